@@ -149,7 +149,6 @@ internal static class FilesBench
 
     private sealed class FixedNodeDirectory : INodeDirectory
     {
-        public IReadOnlyList<(string Cluster, string Node)> GetAll() =>
-            [(Cluster, "one"), (Cluster, "two")];
+        public IReadOnlyList<(string Cluster, string Node)> GetAll() => [(Cluster, "one"), (Cluster, "two")];
     }
 }

@@ -25,7 +25,11 @@ internal static class CameraEventBench
         using var timeout = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken);
         timeout.CancelAfter(Timeout);
         var token = timeout.Token;
-        await using var frigate = await FrigateHost.StartAsync(new() { DisableGeneratedVisitors = true }, TimeProvider.System, token);
+        await using var frigate = await FrigateHost.StartAsync(
+            new() { DisableGeneratedVisitors = true },
+            TimeProvider.System,
+            token
+        );
         await using var server = await ServerProcess.StartWithoutClusterAsync(rig, token);
         await server.SignInAsync(token);
         var port = ServerProcess.FreePort();

@@ -143,8 +143,7 @@ public sealed partial class ProxmoxClient
         {
             return await ReadAsync<CephStatus>(path, options.StorageAge, cancellationToken);
         }
-        catch (ProxmoxException failure)
-            when (IsNodeWithoutCeph(failure))
+        catch (ProxmoxException failure) when (IsNodeWithoutCeph(failure))
         {
             return null;
         }

@@ -25,12 +25,13 @@ public sealed partial class ProxmoxClient
         };
 
     private static ProxmoxException ToOutcomeUnknown(ProxmoxException failure) =>
-        failure.Wrap(ProxmoxFailure.OutcomeUnknown, $"It is unknown whether the request took effect: {failure.Message}");
+        failure.Wrap(
+            ProxmoxFailure.OutcomeUnknown,
+            $"It is unknown whether the request took effect: {failure.Message}"
+        );
 
     private ProxmoxException ApplyErrorDescription(ProxmoxException failure) =>
-        options.DescribeError?.Invoke(failure) is { } message
-            ? failure.Wrap(failure.Kind, message)
-            : failure;
+        options.DescribeError?.Invoke(failure) is { } message ? failure.Wrap(failure.Kind, message) : failure;
 
     /// <summary>Returns the most informative failure, with the messages of all failures joined.</summary>
     private static ProxmoxException CombineFailures(List<ProxmoxException> failures)

@@ -194,7 +194,7 @@ public sealed partial class ProxmoxClient : IDisposable
                         target,
                         body,
                         used => credentials = used,
-                    timeout,
+                        timeout,
                         cancellationToken
                     );
                     endpoints.MarkSucceeded(endpoint);

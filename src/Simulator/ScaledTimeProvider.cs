@@ -119,7 +119,10 @@ public sealed class ScaledTimeProvider : TimeProvider
                 }
 
                 var wait = (dueAt - owner.Elapsed) / owner.speed;
-                inner.Change(TimeSpan.FromTicks(Math.Clamp(wait.Ticks, 0, MaxTimerDelay.Ticks)), Timeout.InfiniteTimeSpan);
+                inner.Change(
+                    TimeSpan.FromTicks(Math.Clamp(wait.Ticks, 0, MaxTimerDelay.Ticks)),
+                    Timeout.InfiniteTimeSpan
+                );
             }
         }
 

@@ -176,11 +176,7 @@ internal static class DependencyRules
         ["OpenAI"] = ["Assistant.Providers.ChatCompletionsClient"],
         ["MailKit"] = ["Notifications.Channels.EmailChannel"],
         ["MimeKit"] = ["Notifications.Channels.EmailChannel"],
-        ["MQTTnet"] =
-        [
-            "Cameras.Frigate.FrigateMqttSubscriber",
-            "Notifications.Channels.MqttChannel",
-        ],
+        ["MQTTnet"] = ["Cameras.Frigate.FrigateMqttSubscriber", "Notifications.Channels.MqttChannel"],
         ["Lib.Net.Http.WebPush"] = ["Notifications.Channels.BrowserPushChannel"],
     };
 }

@@ -39,7 +39,11 @@ public sealed partial class DependencyTests
 
     [Fact]
     public void No_module_uses_the_upper_layer() =>
-        Expect.None(from use in ModuleDependencies where UpperLayer.Contains(use.Target) select Describe(use.Dependency));
+        Expect.None(
+            from use in ModuleDependencies
+            where UpperLayer.Contains(use.Target)
+            select Describe(use.Dependency)
+        );
 
     [Fact]
     public void External_libraries_are_used_only_by_the_allowed_modules() =>

@@ -97,10 +97,7 @@ public sealed class ParameterTypeTests
         """{"parts":{"code":"ab"}}""",
         "parts must be a list of 1 to 3 items, each an object with code, weight (optional); it is an object."
     )]
-    [InlineData(
-        """{"parts":[3]}""",
-        "parts[0] must be an object with code, weight (optional); it is a number."
-    )]
+    [InlineData("""{"parts":[3]}""", "parts[0] must be an object with code, weight (optional); it is a number.")]
     [InlineData(
         """{"parts":[{"code":"ab"},{"code":"a"}]}""",
         "parts[1].code must be text of 2 to 4 characters; it is 1 character long."

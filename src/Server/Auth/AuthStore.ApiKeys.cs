@@ -7,8 +7,7 @@ public sealed partial class AuthStore
 {
     public Task<IReadOnlyList<ApiKey>> ListKeysAsync(CancellationToken cancellationToken) =>
         db.ReadAsync<IReadOnlyList<ApiKey>>(
-            context =>
-                context.Set<ApiKeyEntity>().OrderBy(e => e.Name).ToList().ConvertAll(ToApiKey),
+            context => context.Set<ApiKeyEntity>().OrderBy(e => e.Name).ToList().ConvertAll(ToApiKey),
             cancellationToken
         );
 
@@ -31,7 +30,18 @@ public sealed partial class AuthStore
                     return false;
                 }
 
-                context.Insert(new ApiKeyEntity { Id = key.Id, Name = key.Name, Owner = key.Owner, Hash = hash, Rights = key.Rights, CreatedAt = key.CreatedAt, ExpiresAt = key.ExpiresAt });
+                context.Insert(
+                    new ApiKeyEntity
+                    {
+                        Id = key.Id,
+                        Name = key.Name,
+                        Owner = key.Owner,
+                        Hash = hash,
+                        Rights = key.Rights,
+                        CreatedAt = key.CreatedAt,
+                        ExpiresAt = key.ExpiresAt,
+                    }
+                );
                 return true;
             },
             cancellationToken
@@ -40,14 +50,16 @@ public sealed partial class AuthStore
     public Task SetKeyLastUsedAsync(Guid id, DateTimeOffset at, CancellationToken cancellationToken) =>
         db.WriteAsync(
             context =>
-                context.Set<ApiKeyEntity>().Where(e => e.Id == id).ExecuteUpdate(s => s.SetProperty(e => e.LastUsedAt, at)),
+                context
+                    .Set<ApiKeyEntity>()
+                    .Where(e => e.Id == id)
+                    .ExecuteUpdate(s => s.SetProperty(e => e.LastUsedAt, at)),
             cancellationToken
         );
 
     public Task<bool> RemoveKeyAsync(Guid id, CancellationToken cancellationToken) =>
         db.WriteAsync(
-            context =>
-                context.Set<ApiKeyEntity>().Where(e => e.Id == id).ExecuteDelete() > 0,
+            context => context.Set<ApiKeyEntity>().Where(e => e.Id == id).ExecuteDelete() > 0,
             cancellationToken
         );
 

@@ -13,18 +13,13 @@ public sealed partial class AuthStore
     /// <summary>Returns the hashes of the password file's contents that were last applied to an account.</summary>
     internal Task<IReadOnlyList<string>> GetAppliedFileHashesAsync(string user, CancellationToken cancellationToken) =>
         db.ReadAsync<IReadOnlyList<string>>(
-            context =>
-                context.Set<AppliedPasswordEntity>().Where(e => e.UserName == user).Select(e => e.Hash).ToList(),
+            context => context.Set<AppliedPasswordEntity>().Where(e => e.UserName == user).Select(e => e.Hash).ToList(),
             cancellationToken
         );
 
     /// <summary>Stores one hash as the applied password and deletes the others.</summary>
     internal Task SetAppliedFileHashAsync(string user, string hash, CancellationToken cancellationToken) =>
-        db.WriteAsync(
-            context =>
-                SetAppliedFileHash(context, user, hash),
-            cancellationToken
-        );
+        db.WriteAsync(context => SetAppliedFileHash(context, user, hash), cancellationToken);
 
     /// <summary>Creates or updates the account from the password file.</summary>
     internal Task SaveFromFileAsync(Account account, CancellationToken cancellationToken) =>

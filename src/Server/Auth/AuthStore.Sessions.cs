@@ -15,8 +15,7 @@ public sealed partial class AuthStore
     )
     {
         await db.WriteAsync(
-            context =>
-                context.Set<SessionEntity>().Where(e => e.ExpiresAt <= now).ExecuteDelete(),
+            context => context.Set<SessionEntity>().Where(e => e.ExpiresAt <= now).ExecuteDelete(),
             cancellationToken
         );
         return await ListSessionsAsync(cancellationToken);
@@ -31,7 +30,19 @@ public sealed partial class AuthStore
         db.WriteAsync(
             context =>
             {
-                var row = new SessionEntity { Id = session.Id, UserName = session.Wall is null ? session.User : null, WallTokenId = session.Wall?.Id, Seed = session.Seed, CreatedAt = session.CreatedAt, Address = session.Address, UserAgent = session.UserAgent, Generation = session.Generation, RotatedAt = session.RotatedAt, ExpiresAt = session.ExpiresAt };
+                var row = new SessionEntity
+                {
+                    Id = session.Id,
+                    UserName = session.Wall is null ? session.User : null,
+                    WallTokenId = session.Wall?.Id,
+                    Seed = session.Seed,
+                    CreatedAt = session.CreatedAt,
+                    Address = session.Address,
+                    UserAgent = session.UserAgent,
+                    Generation = session.Generation,
+                    RotatedAt = session.RotatedAt,
+                    ExpiresAt = session.ExpiresAt,
+                };
                 context.Insert(row);
                 RecordActivity(context, row);
             },
@@ -73,11 +84,17 @@ public sealed partial class AuthStore
     {
         if (session.WallTokenId is { } tokenId)
         {
-            context.Set<WallTokenEntity>().Where(e => e.Id == tokenId).ExecuteUpdate(s => s.SetProperty(e => e.LastUsedAt, session.RotatedAt));
+            context
+                .Set<WallTokenEntity>()
+                .Where(e => e.Id == tokenId)
+                .ExecuteUpdate(s => s.SetProperty(e => e.LastUsedAt, session.RotatedAt));
         }
         else
         {
-            context.Set<AccountEntity>().Where(e => e.Name == session.UserName).ExecuteUpdate(s => s.SetProperty(e => e.LastSeenAt, session.RotatedAt));
+            context
+                .Set<AccountEntity>()
+                .Where(e => e.Name == session.UserName)
+                .ExecuteUpdate(s => s.SetProperty(e => e.LastSeenAt, session.RotatedAt));
         }
     }
 
@@ -87,7 +104,12 @@ public sealed partial class AuthStore
             from session in context.Set<SessionEntity>()
             from account in context.Set<AccountEntity>().Where(e => e.Name == session.UserName).DefaultIfEmpty()
             from wall in context.Set<WallTokenEntity>().Where(e => e.Id == session.WallTokenId).DefaultIfEmpty()
-            select new { Session = session, Role = (Role?)account.Role, Wall = wall };
+            select new
+            {
+                Session = session,
+                Role = (Role?)account.Role,
+                Wall = wall,
+            };
         return [.. rows.AsEnumerable().Select(row => (ToSession(row.Session, row.Wall), row.Role ?? Role.Viewer))];
     }
 

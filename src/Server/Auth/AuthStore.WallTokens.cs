@@ -8,7 +8,12 @@ public sealed partial class AuthStore
     public Task<IReadOnlyList<WallTokenView>> ListWallTokensAsync(CancellationToken cancellationToken) =>
         db.ReadAsync<IReadOnlyList<WallTokenView>>(
             context =>
-                context.Set<WallTokenEntity>().OrderBy(e => e.CreatedAt).ThenBy(e => e.Name).ToList().ConvertAll(ToView),
+                context
+                    .Set<WallTokenEntity>()
+                    .OrderBy(e => e.CreatedAt)
+                    .ThenBy(e => e.Name)
+                    .ToList()
+                    .ConvertAll(ToView),
             cancellationToken
         );
 
@@ -35,7 +40,16 @@ public sealed partial class AuthStore
                     return false;
                 }
 
-                context.Insert(new WallTokenEntity { Id = token.Id, Name = token.Name, Hash = hash, CreatedAt = token.CreatedAt, ExpiresAt = token.ExpiresAt });
+                context.Insert(
+                    new WallTokenEntity
+                    {
+                        Id = token.Id,
+                        Name = token.Name,
+                        Hash = hash,
+                        CreatedAt = token.CreatedAt,
+                        ExpiresAt = token.ExpiresAt,
+                    }
+                );
                 return true;
             },
             cancellationToken
@@ -44,8 +58,7 @@ public sealed partial class AuthStore
     /// <summary>Removes a token and its sessions. Returns false if it does not exist.</summary>
     public Task<bool> RemoveWallTokenAsync(Guid id, CancellationToken cancellationToken) =>
         db.WriteAsync(
-            context =>
-                context.Set<WallTokenEntity>().Where(e => e.Id == id).ExecuteDelete() > 0,
+            context => context.Set<WallTokenEntity>().Where(e => e.Id == id).ExecuteDelete() > 0,
             cancellationToken
         );
 

@@ -15,32 +15,22 @@ public sealed partial class AuthStore(AppDb db, IEnumerable<IPersonalTable> user
 
     public Task<Account?> FindAccountAsync(string name, CancellationToken cancellationToken) =>
         db.ReadAsync(
-            context =>
-                context.Find<AccountEntity>(name) is { } row ? ToAccount(row) : null,
+            context => context.Find<AccountEntity>(name) is { } row ? ToAccount(row) : null,
             cancellationToken
         );
 
     public Task<IReadOnlyList<Account>> ListAccountsAsync(CancellationToken cancellationToken) =>
         db.ReadAsync<IReadOnlyList<Account>>(
-            context =>
-                context.Set<AccountEntity>().OrderBy(e => e.Name).ToList().ConvertAll(ToAccount),
+            context => context.Set<AccountEntity>().OrderBy(e => e.Name).ToList().ConvertAll(ToAccount),
             cancellationToken
         );
 
     public Task<bool> HasAccountsAsync(CancellationToken cancellationToken) =>
-        db.ReadAsync(
-            context =>
-                context.Set<AccountEntity>().Any(),
-            cancellationToken
-        );
+        db.ReadAsync(context => context.Set<AccountEntity>().Any(), cancellationToken);
 
     /// <summary>Inserts the account, or updates the one with the same name.</summary>
     public Task SaveAsync(Account account, CancellationToken cancellationToken) =>
-        db.WriteAsync(
-            context =>
-                Upsert(context, account),
-            cancellationToken
-        );
+        db.WriteAsync(context => Upsert(context, account), cancellationToken);
 
     /// <summary>
     /// Adds the account. Returns false if its name is taken, or if <paramref name="onlyIfFirst"/> is set and any account
@@ -68,7 +58,10 @@ public sealed partial class AuthStore(AppDb db, IEnumerable<IPersonalTable> user
     public Task<bool> RehashAsync(string name, string oldHash, string newHash, CancellationToken cancellationToken) =>
         db.WriteAsync(
             context =>
-                context.Set<AccountEntity>().Where(e => e.Name == name && e.PasswordHash == oldHash).ExecuteUpdate(s => s.SetProperty(e => e.PasswordHash, newHash)) > 0,
+                context
+                    .Set<AccountEntity>()
+                    .Where(e => e.Name == name && e.PasswordHash == oldHash)
+                    .ExecuteUpdate(s => s.SetProperty(e => e.PasswordHash, newHash)) > 0,
             cancellationToken
         );
 
@@ -112,7 +105,12 @@ public sealed partial class AuthStore(AppDb db, IEnumerable<IPersonalTable> user
     ) =>
         db.WriteAsync(
             context =>
-                context.Set<AccountEntity>().Where(e => e.Name == name && e.PasswordHash == checkedHash).ExecuteUpdate(s => s.SetProperty(e => e.PasswordHash, hash).SetProperty(e => e.PasswordChangedAt, at)) > 0,
+                context
+                    .Set<AccountEntity>()
+                    .Where(e => e.Name == name && e.PasswordHash == checkedHash)
+                    .ExecuteUpdate(s =>
+                        s.SetProperty(e => e.PasswordHash, hash).SetProperty(e => e.PasswordChangedAt, at)
+                    ) > 0,
             cancellationToken
         );
 

@@ -30,7 +30,14 @@ internal sealed partial class CameraImageStore(
         await db.WriteAsync(
             context =>
             {
-                context.Upsert(new CameraImageEntity { Id = id, At = time.GetUtcNow(), Jpeg = jpeg });
+                context.Upsert(
+                    new CameraImageEntity
+                    {
+                        Id = id,
+                        At = time.GetUtcNow(),
+                        Jpeg = jpeg,
+                    }
+                );
                 context.Set<CameraImageEntity>().OrderByDescending(e => e.At).Skip(MaxImages).ExecuteDelete();
             },
             cancellationToken
@@ -40,11 +47,7 @@ internal sealed partial class CameraImageStore(
 
     /// <exception cref="DbException">The database cannot be read.</exception>
     public Task<byte[]?> FindAsync(string id, CancellationToken cancellationToken) =>
-        db.ReadAsync(
-            context =>
-                context.Find<CameraImageEntity>(id)?.Jpeg,
-            cancellationToken
-        );
+        db.ReadAsync(context => context.Find<CameraImageEntity>(id)?.Jpeg, cancellationToken);
 
     /// <summary>
     /// Returns the image that a tool result refers to, for an external client. The client's model is unknown, so the
@@ -92,8 +95,7 @@ internal sealed partial class CameraImageStore(
             {
                 var cutoff = time.GetUtcNow() - Retention;
                 await db.WriteAsync(
-                    context =>
-                        context.Set<CameraImageEntity>().Where(e => e.At < cutoff).ExecuteDelete(),
+                    context => context.Set<CameraImageEntity>().Where(e => e.At < cutoff).ExecuteDelete(),
                     stoppingToken
                 );
             }

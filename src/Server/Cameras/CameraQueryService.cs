@@ -52,9 +52,7 @@ internal sealed class CameraQueryService(
         var words = SearchWords.Split(cameraName).Except(StopWords).ToList();
         return
             words.Count > 0
-            && monitor
-                .Status.Cameras.Where(c => !words.Except(SearchWords.Split($"{c.Name} {c.Title}")).Any())
-                .ToList()
+            && monitor.Status.Cameras.Where(c => !words.Except(SearchWords.Split($"{c.Name} {c.Title}")).Any()).ToList()
                 is [var only]
             ? only
             : null;

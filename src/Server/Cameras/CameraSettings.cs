@@ -127,11 +127,7 @@ internal sealed class CameraSettingsStore(AppDb db)
                 }
                 else
                 {
-                    Write(
-                        context,
-                        ConnectionKey,
-                        JsonSerializer.Serialize(settings, CamerasJson.Default.NvrSettings)
-                    );
+                    Write(context, ConnectionKey, JsonSerializer.Serialize(settings, CamerasJson.Default.NvrSettings));
                 }
 
                 if (serverChanged)
@@ -162,7 +158,8 @@ internal sealed class CameraSettingsStore(AppDb db)
         _rules = rules;
     }
 
-    private static string? Read(AppDbContext context, string section) => context.Find<CameraSettingsEntity>(section)?.Json;
+    private static string? Read(AppDbContext context, string section) =>
+        context.Find<CameraSettingsEntity>(section)?.Json;
 
     private static void Write(AppDbContext context, string section, string json) =>
         context.Upsert(new CameraSettingsEntity { Section = section, Json = json });

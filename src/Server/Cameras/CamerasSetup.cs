@@ -10,7 +10,9 @@ internal static class CamerasSetup
 {
     public static IHostApplicationBuilder AddCameras(this IHostApplicationBuilder builder)
     {
-        builder.Services.Configure<EventsOptions>(o => o.PersonalEventTypes.UnionWith(["camera.face", "camera.person"]));
+        builder.Services.Configure<EventsOptions>(o =>
+            o.PersonalEventTypes.UnionWith(["camera.face", "camera.person"])
+        );
         builder
             .Services.AddSingleton<CameraSettingsStore>()
             .AddSingleton<CameraSecrets>()

@@ -94,10 +94,7 @@ internal static class BackupCommands
         var clusters = configuration.GetSection("Clusters").Get<List<ClusterOptions>>() ?? [];
         (string Key, string? File)[] configuredFiles =
         [
-            (
-                "Auth:AdminPasswordFile",
-                PasswordFileCheck.GetPath(configuration)
-            ),
+            ("Auth:AdminPasswordFile", PasswordFileCheck.GetPath(configuration)),
             ("Tls:CertificateFile", configuration["Tls:CertificateFile"]),
             ("Tls:KeyFile", configuration["Tls:KeyFile"]),
             .. clusters.SelectMany(

@@ -42,14 +42,12 @@ internal static class RebuildCommand
             }
 
             var events = new EventReader(new(data.File("events.db"), TimeProvider.System));
-            var summary = OfflineAppDb.Write<string[]>(
-                data,
-                context =>
-                    [
-                        RebuildProjection(context, AlertStore.Projection, "alerts"),
-                        RebuildProjection(context, IncidentStore.Projection, "incidents"),
-                        RebuildProjection(context, HealthScanWorker.Projection, "findings"),
-                    ]
+            var summary = OfflineAppDb.Write<string[]>(data, context =>
+                [
+                    RebuildProjection(context, AlertStore.Projection, "alerts"),
+                    RebuildProjection(context, IncidentStore.Projection, "incidents"),
+                    RebuildProjection(context, HealthScanWorker.Projection, "findings"),
+                ]
             );
             foreach (var line in summary)
             {

@@ -102,10 +102,9 @@ public static class EventsApi
     }
 
     private static ProblemHttpResult Unavailable() =>
-        ApiError.Unavailable(
-            "EVENTS_UNAVAILABLE",
-            "The event log cannot be read. See the server log for the cause."
-        ).ToProblem();
+        ApiError
+            .Unavailable("EVENTS_UNAVAILABLE", "The event log cannot be read. See the server log for the cause.")
+            .ToProblem();
 }
 
 /// <summary>The query string of <c>GET /api/events</c>.</summary>

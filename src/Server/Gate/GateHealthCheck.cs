@@ -9,21 +9,22 @@ internal sealed class GateHealthCheck(SafetyKernel kernel) : IHealthCheck
     public Task<HealthCheckResult> CheckHealthAsync(
         HealthCheckContext context,
         CancellationToken cancellationToken = default
-    ) =>
-        Task.FromResult(Check());
+    ) => Task.FromResult(Check());
 
-private HealthCheckResult Check()
-{
-if (kernel.Audit.Trouble is { } problem)
-{
-return HealthCheckResult.Degraded($"Changes are blocked because safety.db is unavailable: {problem}");
-}
+    private HealthCheckResult Check()
+    {
+        if (kernel.Audit.Trouble is { } problem)
+        {
+            return HealthCheckResult.Degraded($"Changes are blocked because safety.db is unavailable: {problem}");
+        }
 
-if (kernel.Audit.Damage is not null)
-{
-return HealthCheckResult.Degraded("The audit log is damaged; verify it.");
-}
+        if (kernel.Audit.Damage is not null)
+        {
+            return HealthCheckResult.Degraded("The audit log is damaged; verify it.");
+        }
 
-return kernel.KillSwitch.State.Active ? HealthCheckResult.Healthy("the kill switch is on") : HealthCheckResult.Healthy();
-}
+        return kernel.KillSwitch.State.Active
+            ? HealthCheckResult.Healthy("the kill switch is on")
+            : HealthCheckResult.Healthy();
+    }
 }

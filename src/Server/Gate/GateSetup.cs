@@ -28,7 +28,9 @@ internal static class GateSetup
             .AddSingleton<ApiKeyCallerFactory>()
             .AddSingleton<KeywordStatusService>()
             .AddSingleton<KeyTurns>();
-        builder.Services.AddSingleton(services => SafetyOptionsMapper.Map(services.GetRequiredService<IOptions<GateOptions>>().Value));
+        builder.Services.AddSingleton(services =>
+            SafetyOptionsMapper.Map(services.GetRequiredService<IOptions<GateOptions>>().Value)
+        );
         builder.Services.AddSingleton(services =>
         {
             var (callers, targets) = (

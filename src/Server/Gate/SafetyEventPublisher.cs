@@ -33,11 +33,11 @@ internal sealed partial class SafetyEventPublisher(EventLog events, ILogger<Safe
             {
                 Type = type,
                 Severity = notice.Kind switch
-{
-NoticeKind.StoreLost => Severity.Critical,
-NoticeKind.KillSwitch or NoticeKind.BreakGlass or NoticeKind.Unrecorded => Severity.Warning,
-_ => Severity.Info,
-},
+                {
+                    NoticeKind.StoreLost => Severity.Critical,
+                    NoticeKind.KillSwitch or NoticeKind.BreakGlass or NoticeKind.Unrecorded => Severity.Warning,
+                    _ => Severity.Info,
+                },
                 Source = Source.System,
                 Summary = notice.Text,
                 Correlation = notice.Id,

@@ -31,7 +31,10 @@ internal static class EntityNameMatcher
         }
 
         List<string> nameWords = words is ["the" or "my" or "our", _, ..] ? words[1..] : words;
-        if (entities.Where(e => SearchWords.Split(e.Name).SequenceEqual(nameWords)).ToList() is { Count: > 0 } nameMatches)
+        if (
+            entities.Where(e => SearchWords.Split(e.Name).SequenceEqual(nameWords)).ToList() is
+            { Count: > 0 } nameMatches
+        )
         {
             return nameMatches;
         }

@@ -325,8 +325,5 @@ internal sealed class HomeDeviceController(
     }
 
     private async Task<HomeAccess> GetAccessAsync(CancellationToken cancellationToken) =>
-        await store.GetAccessAsync(cancellationToken)
-        ?? throw new HomeException(
-            HomeException.NotSetUpMessage
-        );
+        await store.GetAccessAsync(cancellationToken) ?? throw new HomeException(HomeException.NotSetUpMessage);
 }

@@ -121,7 +121,9 @@ internal sealed class HomeSettingsStore(AppDb db, DataFolder folder, HomeSecrets
         {
             Address = storedSettings.Address?.ToString(),
             SettingsJson = JsonSerializer.Serialize(storedSettings.Settings!, HomeJson.Default.HomeSettings),
-            PresenceJson = storedSettings.Presence is null ? null : JsonSerializer.Serialize(storedSettings.Presence, HomeJson.Default.PresenceSettings),
+            PresenceJson = storedSettings.Presence is null
+                ? null
+                : JsonSerializer.Serialize(storedSettings.Presence, HomeJson.Default.PresenceSettings),
         };
         await db.WriteAsync(context => context.Upsert(row), CancellationToken.None);
         _stored = storedSettings;
@@ -131,7 +133,9 @@ internal sealed class HomeSettingsStore(AppDb db, DataFolder folder, HomeSecrets
         new(
             row.Address is null ? null : new(row.Address),
             JsonSerializer.Deserialize(row.SettingsJson, HomeJson.Default.HomeSettings),
-            row.PresenceJson is null ? null : JsonSerializer.Deserialize(row.PresenceJson, HomeJson.Default.PresenceSettings)
+            row.PresenceJson is null
+                ? null
+                : JsonSerializer.Deserialize(row.PresenceJson, HomeJson.Default.PresenceSettings)
         );
 
     private static HomeSettings FromDemo(DemoHome demoHome) =>

@@ -135,7 +135,8 @@ internal sealed partial class NotificationScheduler(
 
         var states = clusters.All.Where(c => !c.Entry.Paused).Select(c => health.GetHealth(c).State).ToList();
         lines.AddRange(states.Where(s => s.Level is not HealthLevel.Healthy).Select(s => $"{s.Cluster}: {s.Summary}"));
-        var summary = $"Daily digest: {GetDigestHeadline(await outbox.CountOpenThreadsAsync(cancellationToken), states)}";
+        var summary =
+            $"Daily digest: {GetDigestHeadline(await outbox.CountOpenThreadsAsync(cancellationToken), states)}";
         await events.AppendAsync(
             new()
             {

@@ -13,12 +13,7 @@ internal sealed class ReminderStore(AppDb db, EventLog events, TimeProvider time
     internal const int MaxReminders = 200;
 
     /// <summary>Returns null if the limit of reminders has been reached.</summary>
-    public Task<Reminder?> AddAsync(
-        string text,
-        DateTimeOffset at,
-        string user,
-        CancellationToken cancellationToken
-    ) =>
+    public Task<Reminder?> AddAsync(string text, DateTimeOffset at, string user, CancellationToken cancellationToken) =>
         db.WriteAsync(
             context =>
             {
@@ -27,7 +22,12 @@ internal sealed class ReminderStore(AppDb db, EventLog events, TimeProvider time
                     return null;
                 }
 
-                var row = new ReminderEntity { At = at, Text = text, CreatedBy = user };
+                var row = new ReminderEntity
+                {
+                    At = at,
+                    Text = text,
+                    CreatedBy = user,
+                };
                 context.Insert(row);
                 return new Reminder(row.Id, at, text, user);
             },
@@ -38,14 +38,18 @@ internal sealed class ReminderStore(AppDb db, EventLog events, TimeProvider time
     public Task<IReadOnlyList<Reminder>> ListAsync(CancellationToken cancellationToken) =>
         db.ReadAsync<IReadOnlyList<Reminder>>(
             context =>
-                context.Set<ReminderEntity>().OrderBy(e => e.At).ThenBy(e => e.Id).Select(e => new Reminder(e.Id, e.At, e.Text, e.CreatedBy)).ToList(),
+                context
+                    .Set<ReminderEntity>()
+                    .OrderBy(e => e.At)
+                    .ThenBy(e => e.Id)
+                    .Select(e => new Reminder(e.Id, e.At, e.Text, e.CreatedBy))
+                    .ToList(),
             cancellationToken
         );
 
     public Task RemoveAsync(long id, CancellationToken cancellationToken) =>
         db.WriteAsync(
-            context =>
-                context.Set<ReminderEntity>().Where(e => e.Id == id).ExecuteDelete(),
+            context => context.Set<ReminderEntity>().Where(e => e.Id == id).ExecuteDelete(),
             cancellationToken
         );
 

@@ -8,7 +8,8 @@ internal static class PlanText
     public static string FormatNumber(int number) => number.ToString(CultureInfo.InvariantCulture);
 
     /// <summary>Returns a count with its noun, such as "1 guest" or "2 guests".</summary>
-    public static string FormatCount(int count, string noun) => count == 1 ? $"1 {noun}" : $"{FormatNumber(count)} {noun}s";
+    public static string FormatCount(int count, string noun) =>
+        count == 1 ? $"1 {noun}" : $"{FormatNumber(count)} {noun}s";
 
     /// <summary>Returns the items separated by commas, or "none".</summary>
     public static string FormatList(IEnumerable<string> items) => string.Join(", ", items.DefaultIfEmpty("none"));

@@ -40,10 +40,7 @@ internal static class ToolsSetup
         }
 
         builder.Services.AddSingleton(s =>
-            ToolCatalogue.Of(
-                s.GetRequiredService<PathPolicy>(),
-                ToolDiscovery.ToolClasses.Select(s.GetRequiredService)
-            )
+            ToolCatalogue.Of(s.GetRequiredService<PathPolicy>(), ToolDiscovery.ToolClasses.Select(s.GetRequiredService))
         );
         return builder;
     }

@@ -6,11 +6,7 @@ namespace Jarvis.Server.Setup;
 public sealed class SetupStore(AppDb db, TimeProvider time)
 {
     public Task<bool> IsFinishedAsync(CancellationToken cancellationToken) =>
-        db.ReadAsync(
-            context =>
-                context.Set<SetupEntity>().Any(),
-            cancellationToken
-        );
+        db.ReadAsync(context => context.Set<SetupEntity>().Any(), cancellationToken);
 
     public Task FinishAsync(string userName, CancellationToken cancellationToken) =>
         db.WriteAsync(

@@ -43,12 +43,12 @@ internal sealed partial class SpeechServerClient(
     /// <summary>Registers the named HTTP client that this class uses.</summary>
     public static void AddHttpClient(IServiceCollection services) =>
         services.AddNamedHttpClient(nameof(SpeechServerClient), _ => new()
-        {
-            AllowAutoRedirect = false,
-            UseCookies = false,
-            ConnectTimeout = TimeSpan.FromSeconds(3),
-            PooledConnectionLifetime = TimeSpan.FromMinutes(5),
-        });
+            {
+                AllowAutoRedirect = false,
+                UseCookies = false,
+                ConnectTimeout = TimeSpan.FromSeconds(3),
+                PooledConnectionLifetime = TimeSpan.FromMinutes(5),
+            });
 
     /// <summary>Sends the first form that the server supports, within the spending caps. The price is in millionths of a US dollar.</summary>
     /// <exception cref="HttpRequestException">The server cannot be reached, refuses, or would cost too much.</exception>

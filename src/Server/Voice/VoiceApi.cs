@@ -38,16 +38,14 @@ internal static class VoiceApi
     {
         var voice = app.MapGroup("/api/voice").WithTags("Voice");
         voice
-            .MapGet(
-                "/",
-                (HttpContext http, VoiceService service, ICallerResolver callers, IServiceProvider services) =>
-                    TypedResults.Ok(
-                        new VoiceView(
-                            HideErrorDetails(service.GetComponents(), callers.ResolveOperator(http.User)),
-                            service.Voices.All,
-                            services.GetService<ServerCertificate>()?.Authority
-                        )
+            .MapGet("/", (HttpContext http, VoiceService service, ICallerResolver callers, IServiceProvider services) =>
+                TypedResults.Ok(
+                    new VoiceView(
+                        HideErrorDetails(service.GetComponents(), callers.ResolveOperator(http.User)),
+                        service.Voices.All,
+                        services.GetService<ServerCertificate>()?.Authority
                     )
+                )
             )
             .RequireAuthorization("viewer")
             .WithSummary(

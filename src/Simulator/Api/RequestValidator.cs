@@ -114,7 +114,7 @@ internal static class RequestValidator
         }
 
         return privileges.Contains('|', StringComparison.Ordinal)
-                ? call.Permissions.HasAny(path, Privileges.From(privileges.Split('|')))
+            ? call.Permissions.HasAny(path, Privileges.From(privileges.Split('|')))
             : call.Permissions.Has(path, Privileges.From(privileges.Split('+')));
     }
 

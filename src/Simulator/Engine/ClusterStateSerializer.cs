@@ -42,8 +42,8 @@ internal sealed class ClusterStateSerializer(VirtualCluster cluster)
             ["replication"] = Map(cluster.Replication.All.Values, r => r.Id, r => $"{r.Target} fails {r.FailCount}"),
             ["faults"] = new JsonArray([.. cluster.Faults.Active.Select(f => (JsonNode)$"{f.Kind} {f.Target}")]),
             ["tasks"] = new JsonArray([
-                .. cluster.Tasks.All
-                    .Where(t => t.Started >= cluster.Origin)
+                .. cluster
+                    .Tasks.All.Where(t => t.Started >= cluster.Origin)
                     .Select(t =>
                         (JsonNode)$"{t.Upid.Node} {t.Upid.Type} {t.Upid.Id} {t.Upid.User} {t.ExitStatus ?? "running"}"
                     ),
@@ -75,10 +75,7 @@ internal sealed class ClusterStateSerializer(VirtualCluster cluster)
             ["offline"] = string.Join(',', storage.OfflineOn.Order(StringComparer.Ordinal)),
             ["type"] = storage.Type,
             ["volumes"] = new JsonArray([
-                .. storage
-                    .Volumes.Select(DescribeVolume)
-                    .Order(StringComparer.Ordinal)
-                    .Select(t => (JsonNode)t),
+                .. storage.Volumes.Select(DescribeVolume).Order(StringComparer.Ordinal).Select(t => (JsonNode)t),
             ]),
         };
 

@@ -14,7 +14,8 @@ internal sealed class MetricsSampler(VirtualCluster cluster)
     /// <summary>The live state of a guest.</summary>
     public GuestSample Sample(VirtualGuest guest) => guest.Sample(cluster.Now);
 
-    public NodeTotals SumGuestUsage(VirtualNode node, DateTimeOffset at) => SumGuestUsage(node, at, cluster.Guests.Values);
+    public NodeTotals SumGuestUsage(VirtualNode node, DateTimeOffset at) =>
+        SumGuestUsage(node, at, cluster.Guests.Values);
 
     public static NodeTotals SumGuestUsage(VirtualNode node, DateTimeOffset at, IEnumerable<VirtualGuest> candidates)
     {

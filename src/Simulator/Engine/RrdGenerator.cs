@@ -93,7 +93,9 @@ internal sealed class RrdGenerator(VirtualCluster cluster)
             var sample = MetricsSampler.Sample(node, at, MetricsSampler.SumGuestUsage(node, at, candidates));
             var net = (node.Load.NetIntegral(time) - node.Load.NetIntegral(time - step)) / step;
             var cpu = Consolidate(step, time, maximum, t =>
-                t == at ? sample.Cpu : MetricsSampler.Sample(node, t, MetricsSampler.SumGuestUsage(node, t, candidates)).Cpu
+                t == at
+                    ? sample.Cpu
+                    : MetricsSampler.Sample(node, t, MetricsSampler.SumGuestUsage(node, t, candidates)).Cpu
             );
             return
             [
@@ -149,7 +151,9 @@ internal sealed class RrdGenerator(VirtualCluster cluster)
         {
             var time = last - ((long)i * layout.Step);
             var values = getValues(time, layout.Step);
-            rows.Add(new RrdRow(time, cluster.Release.Major >= 9 ? values : [.. values.Where(v => !IsVersion9Column(v.Key))]));
+            rows.Add(
+                new RrdRow(time, cluster.Release.Major >= 9 ? values : [.. values.Where(v => !IsVersion9Column(v.Key))])
+            );
         }
 
         return rows;

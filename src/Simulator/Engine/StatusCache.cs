@@ -37,7 +37,14 @@ internal sealed class StatusCache(VirtualCluster cluster)
 
             var currentNodes = nodeRows.ConvertAll(r => r.Node.IsMember ? r : new NodeRow(r.Node, "offline", null));
             var currentStorages = storageRows.ConvertAll(r =>
-                r.Available && HasStatusExpired(cluster.Nodes[r.Node]) ? r with { Available = false, Total = 0, Used = 0 } : r
+                r.Available && HasStatusExpired(cluster.Nodes[r.Node])
+                    ? r with
+                    {
+                        Available = false,
+                        Total = 0,
+                        Used = 0,
+                    }
+                    : r
             );
             return new CachedView(viewAt, currentNodes, rows, currentStorages);
         }
@@ -58,7 +65,11 @@ internal sealed class StatusCache(VirtualCluster cluster)
             [
                 .. cluster.Nodes.Values.Select(n =>
                     cluster.Quorum.CanSee(nodeName, n.Name)
-                        ? new NodeRow(n, "online", MetricsSampler.Sample(n, viewAt, cluster.Metrics.SumGuestUsage(n, viewAt)))
+                        ? new NodeRow(
+                            n,
+                            "online",
+                            MetricsSampler.Sample(n, viewAt, cluster.Metrics.SumGuestUsage(n, viewAt))
+                        )
                         : new NodeRow(n, "offline", null)
                 ),
             ],
@@ -138,8 +149,9 @@ internal sealed class StatusCache(VirtualCluster cluster)
         nodeRows =
         [
             .. cluster.Nodes.Values.Select(n =>
-                IsReporting(n) ? new NodeRow(n, "online", MetricsSampler.Sample(n, at, load.GetValueOrDefault(n.Name)))
-                : GetLastRow(n)
+                IsReporting(n)
+                    ? new NodeRow(n, "online", MetricsSampler.Sample(n, at, load.GetValueOrDefault(n.Name)))
+                    : GetLastRow(n)
             ),
         ];
         storageRows = [.. BuildStorageRows(at)];

@@ -15,7 +15,8 @@ namespace Jarvis.Simulator.Engine;
 /// </summary>
 internal sealed class VirtualCluster
 {
-    private readonly PriorityQueue<(Action Action, bool SkipRefresh), (DateTimeOffset At, long Sequence)> events = new();
+    private readonly PriorityQueue<(Action Action, bool SkipRefresh), (DateTimeOffset At, long Sequence)> events =
+        new();
     private readonly SortedDictionary<string, VirtualNode> nodes = new(StringComparer.Ordinal);
     private readonly SortedDictionary<int, VirtualGuest> guests = [];
     private readonly SortedDictionary<string, VirtualStorage> storages = new(StringComparer.Ordinal);

@@ -103,7 +103,11 @@ internal sealed class FaultInjector(VirtualCluster cluster)
             (disk.IsMissing, disk.Health, disk.ReallocatedSectors, disk.PendingSectors) = (false, "PASSED", 0, 0);
         }
 
-        foreach (var disk in node.Disks.Where(d => d.Health == HealthCheckFaults.SmartDisabled || d.Wearout == HealthCheckFaults.WornLifeLeft))
+        foreach (
+            var disk in node.Disks.Where(d =>
+                d.Health == HealthCheckFaults.SmartDisabled || d.Wearout == HealthCheckFaults.WornLifeLeft
+            )
+        )
         {
             disk.Health = "PASSED";
             disk.Wearout = disk.Type == "hdd" ? null : 100;

@@ -65,7 +65,10 @@ internal sealed class TransportFaults(VirtualCluster cluster, TimeProvider clock
                     "reset" => effects with { Reset = true },
                     _ => effects,
                 };
-                delay += fault.Kind == "slow" ? TimeSpan.FromSeconds(FaultKind.GetNumber(fault, "seconds", 5)) : TimeSpan.Zero;
+                delay +=
+                    fault.Kind == "slow"
+                        ? TimeSpan.FromSeconds(FaultKind.GetNumber(fault, "seconds", 5))
+                        : TimeSpan.Zero;
             }
         }
 

@@ -37,7 +37,8 @@ internal sealed class NodeCertificates : IDisposable
         this.now = now;
         Directory.CreateDirectory(folder);
         Root = Load(CaName) ?? CreateRoot();
-        using var rootKey = Root.GetECDsaPrivateKey() ?? throw new ArgumentException($"{CaFile} must have an ECDSA key");
+        using var rootKey = Root.GetECDsaPrivateKey()
+            ?? throw new ArgumentException($"{CaFile} must have an ECDSA key");
         var signer = X509SignatureGenerator.CreateForECDsa(rootKey);
         foreach (var (node, address) in nodes)
         {

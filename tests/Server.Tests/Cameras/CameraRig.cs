@@ -40,7 +40,11 @@ internal sealed class CameraRig : IAsyncDisposable
     )
     {
         var time = new TestClock(new(2026, 6, 1, 12, 0, 0, TimeSpan.Zero));
-        var nvr = await FrigateHost.StartAsync(options ?? new() { DisableGeneratedVisitors = true }, clock ?? time, Stop);
+        var nvr = await FrigateHost.StartAsync(
+            options ?? new() { DisableGeneratedVisitors = true },
+            clock ?? time,
+            Stop
+        );
         var rig = new CameraRig
         {
             Server = await TestServer.StartAsync(settings, data: data, time: time, configure: adjust),

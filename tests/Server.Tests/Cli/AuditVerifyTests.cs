@@ -22,10 +22,7 @@ public sealed class AuditVerifyTests : IDisposable
             );
             response.EnsureSuccessStatusCode();
             var running = await CliRun.ExecuteWithInputAsync("", "audit", "verify", "--data", _folder.Path);
-            Assert.Equal(
-                (0, "The audit log is intact: 1 row, 0 with deleted text.\n"),
-                (running.Code, running.Output)
-            );
+            Assert.Equal((0, "The audit log is intact: 1 row, 0 with deleted text.\n"), (running.Code, running.Output));
         }
 
         await using (

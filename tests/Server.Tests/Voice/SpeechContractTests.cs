@@ -113,7 +113,10 @@ public sealed class SpeechContractTests
                     ? Results.Text($$"""{"text":"{{returned}}"}""", "application/json")
                     : Results.NotFound()
         );
-        using var transcriber = new RemoteTranscriber(TestHttpClients.Factory, new() { TranscriptionUrl = new(server.Urls.Single()) });
+        using var transcriber = new RemoteTranscriber(
+            TestHttpClients.Factory,
+            new() { TranscriptionUrl = new(server.Urls.Single()) }
+        );
 
         var result = await transcriber.TranscribeAsync(new(new short[160], PcmAudio.MicrophoneRate), Stop);
 
@@ -159,7 +162,8 @@ public sealed class SpeechContractTests
         SpeechContract contract,
         string model = "tts-1"
     ) =>
-        new(TestHttpClients.Factory,
+        new(
+            TestHttpClients.Factory,
             new()
             {
                 SpeechUrl = new(server.Urls.Single()),

@@ -72,7 +72,10 @@ public sealed class BackupTests
     {
         lab.RunTask(c => c.Backups.Backup("pve2", [102], ToNfs, Lab.Root));
         var archive = NewBackups().Single().VolId;
-        Assert.Equal("OK", lab.RunTask(c => c.Backups.Restore("pve3", GuestKind.Qemu, 400, archive, Lab.Root, start: true)));
+        Assert.Equal(
+            "OK",
+            lab.RunTask(c => c.Backups.Restore("pve3", GuestKind.Qemu, 400, archive, Lab.Root, start: true))
+        );
         Assert.True(lab.AdvanceUntil(() => lab.Guest(400).Running, 30));
         Assert.Equal(
             ("db", "pve3", 64 * ByteSizes.GiB, 4),

@@ -109,7 +109,8 @@ public sealed class ChaosTests
                     Lab.Root
                 ),
             () => cluster.Configs.Resize(guest, "scsi0", "+1G", Lab.Root),
-            () => cluster.Configs.Update(guest, new Dictionary<string, string> { ["cores"] = "3", ["memory"] = "1500" }),
+            () =>
+                cluster.Configs.Update(guest, new Dictionary<string, string> { ["cores"] = "3", ["memory"] = "1500" }),
             () => cluster.NodeLifecycle.RunPowerCommand(node, step % 2 == 0 ? "reboot" : "shutdown", Lab.Root),
             () => cluster.NodeLifecycle.WakeOnLan(node, "pve1"),
             () => cluster.NodeLifecycle.WakeOnLan(node, "pve2"),

@@ -26,11 +26,16 @@ public sealed class DeterminismTests
         {
             fine.AdvanceSeconds(10);
             fine.Cluster.Read(c =>
-                c.Status.View.Guests.Count + c.Rrd.GetRows(c.Guests[102], "hour").Count + c.Journal.Read(c.Nodes["pve1"]).Count
+                c.Status.View.Guests.Count
+                + c.Rrd.GetRows(c.Guests[102], "hour").Count
+                + c.Journal.Read(c.Nodes["pve1"]).Count
             );
         }
 
-        Assert.Equal(coarse.Cluster.Serializer.GetCanonicalState().Json, fine.Cluster.Serializer.GetCanonicalState().Json);
+        Assert.Equal(
+            coarse.Cluster.Serializer.GetCanonicalState().Json,
+            fine.Cluster.Serializer.GetCanonicalState().Json
+        );
     }
 
     [Fact]
@@ -38,7 +43,10 @@ public sealed class DeterminismTests
     {
         var lab = new Lab(5);
         var other = new Lab(5, start: Lab.Noon.AddDays(100));
-        Assert.Equal(lab.Cluster.Serializer.GetCanonicalState().Hash, other.Cluster.Serializer.GetCanonicalState().Hash);
+        Assert.Equal(
+            lab.Cluster.Serializer.GetCanonicalState().Hash,
+            other.Cluster.Serializer.GetCanonicalState().Hash
+        );
     }
 
     [Fact]

@@ -94,7 +94,9 @@ public sealed class FaultTests
     public void A_full_storage_refuses_backups()
     {
         lab.Cluster.Faults.Add("disk-fill", "nfs", new Dictionary<string, string> { ["to-percent"] = "100" });
-        var task = lab.Cluster.Read(c => c.Backups.Backup("pve2", [102], new BackupOptions { Storage = "nfs" }, Lab.Root));
+        var task = lab.Cluster.Read(c =>
+            c.Backups.Backup("pve2", [102], new BackupOptions { Storage = "nfs" }, Lab.Root)
+        );
         Assert.Equal("job errors", lab.WaitForTask(task));
         Assert.Contains(lab.Cluster.Tasks.Find(task)?.Log ?? [], l =>
             l.Contains("No space left on device", StringComparison.Ordinal)
@@ -183,7 +185,9 @@ public sealed class FaultTests
     public void A_failing_backup_ends_with_job_errors_and_the_other_guests_are_backed_up()
     {
         lab.Cluster.Faults.Add("backup-fail", "100", new Dictionary<string, string> { ["error"] = "broken pipe" });
-        var upid = lab.Cluster.Read(c => c.Backups.Backup("pve1", [100, 101], new BackupOptions { Storage = "nfs" }, Lab.Root));
+        var upid = lab.Cluster.Read(c =>
+            c.Backups.Backup("pve1", [100, 101], new BackupOptions { Storage = "nfs" }, Lab.Root)
+        );
         Assert.Equal("job errors", lab.WaitForTask(upid));
         Assert.Contains("ERROR: Backup of VM 100 failed - broken pipe", lab.Cluster.Tasks.Find(upid)?.Log ?? []);
         Assert.Equal(

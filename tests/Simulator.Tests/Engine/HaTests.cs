@@ -60,7 +60,9 @@ public sealed class HaTests
     public void A_managed_guest_migrates_on_request()
     {
         var guest = lab.Guest(100);
-        var upid = lab.Cluster.Read(c => c.Migration.Migrate(guest, "pve3", Lab.Root, new MigrationOptions { Online = true }));
+        var upid = lab.Cluster.Read(c =>
+            c.Migration.Migrate(guest, "pve3", Lab.Root, new MigrationOptions { Online = true })
+        );
         Assert.Equal("hamigrate", Upid.Parse(upid)?.Type);
         Assert.True(lab.AdvanceUntil(() => guest.Node == "pve3", 200));
         lab.AdvanceSeconds(20);

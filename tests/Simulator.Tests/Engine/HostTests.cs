@@ -81,11 +81,15 @@ public sealed class HostTests
         Assert.Null(lab.Cluster.Storages["local"].Find("local:iso/some.iso", "pve2"));
         Assert.Equal(
             "refusing to override existing file 'some.iso'",
-            Lab.AssertRefused(() => lab.Cluster.Volumes.Download("pve1", "local", "iso", "some.iso", url, Lab.Root)).Reason
+            Lab.AssertRefused(() =>
+                lab.Cluster.Volumes.Download("pve1", "local", "iso", "some.iso", url, Lab.Root)
+            ).Reason
         );
         Assert.StartsWith(
             "download failed",
-            lab.RunTask(c => c.Volumes.Download("pve1", "local", "iso", "b.iso", new Uri("https://x.invalid/b.iso"), Lab.Root)),
+            lab.RunTask(c =>
+                c.Volumes.Download("pve1", "local", "iso", "b.iso", new Uri("https://x.invalid/b.iso"), Lab.Root)
+            ),
             StringComparison.Ordinal
         );
     }

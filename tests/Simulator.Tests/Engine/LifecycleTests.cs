@@ -159,7 +159,9 @@ public sealed class LifecycleTests
         Assert.Null(guest.Lock);
         Assert.Equal(
             "OK",
-            lab.RunTask(c => c.Migration.Migrate(guest, "pve3", Lab.Root, new() { Online = true, WithLocalDisks = true }))
+            lab.RunTask(c =>
+                c.Migration.Migrate(guest, "pve3", Lab.Root, new() { Online = true, WithLocalDisks = true })
+            )
         );
         Assert.Equal("pve3", lab.Cluster.Storages["local-lvm"].Volumes.Single(v => v.VmId == 102).Node);
     }
@@ -187,7 +189,9 @@ public sealed class LifecycleTests
         Assert.Equal(("pve2", null), (guest.Node, guest.Lock));
         Assert.Equal(
             "OK",
-            lab.RunTask(c => c.Migration.Migrate(guest, "pve3", Lab.Root, new() { Online = true, WithLocalDisks = true }))
+            lab.RunTask(c =>
+                c.Migration.Migrate(guest, "pve3", Lab.Root, new() { Online = true, WithLocalDisks = true })
+            )
         );
     }
 
@@ -199,7 +203,9 @@ public sealed class LifecycleTests
         Assert.Equal("local-lvm:vm-104-cloudinit,media=cdrom,size=4M", guest.Config["ide2"]);
         Assert.Equal(
             "OK",
-            lab.RunTask(c => c.Migration.Migrate(guest, "pve1", Lab.Root, new() { Online = true, WithLocalDisks = true }))
+            lab.RunTask(c =>
+                c.Migration.Migrate(guest, "pve1", Lab.Root, new() { Online = true, WithLocalDisks = true })
+            )
         );
         Assert.Equal(
             ["pve1", "pve1"],
@@ -212,7 +218,9 @@ public sealed class LifecycleTests
         );
         Assert.Equal(
             "can't migrate local disk 'local:iso/debian-13.2.0-amd64-netinst.iso': local cdrom image",
-            lab.RunTask(c => c.Migration.Migrate(guest, "pve3", Lab.Root, new() { Online = true, WithLocalDisks = true }))
+            lab.RunTask(c =>
+                c.Migration.Migrate(guest, "pve3", Lab.Root, new() { Online = true, WithLocalDisks = true })
+            )
         );
     }
 

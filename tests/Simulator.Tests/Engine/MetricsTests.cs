@@ -79,7 +79,10 @@ public sealed class MetricsTests
         lab.RunTask(c => c.Power.Suspend(guest, Lab.Root));
         var paused = lab.Cluster.Metrics.Sample(guest);
         lab.AdvanceSeconds(600);
-        Assert.Equal((0, paused.NetIn), (lab.Cluster.Metrics.Sample(guest).Cpu, lab.Cluster.Metrics.Sample(guest).NetIn));
+        Assert.Equal(
+            (0, paused.NetIn),
+            (lab.Cluster.Metrics.Sample(guest).Cpu, lab.Cluster.Metrics.Sample(guest).NetIn)
+        );
         lab.RunTask(c => c.Power.Resume(guest, Lab.Root));
         var resumed = lab.Cluster.Metrics.Sample(guest);
         Assert.InRange(resumed.NetIn - paused.NetIn, 0, 2_000_000);
@@ -160,7 +163,10 @@ public sealed class MetricsTests
     {
         var storage = lab.Cluster.Storages["nfs"];
         var before = storage.UsedOn("pve1", lab.Cluster.Now);
-        Assert.Equal("OK", lab.RunTask(c => c.Backups.Backup("pve2", [102], new BackupOptions { Storage = "nfs" }, Lab.Root)));
+        Assert.Equal(
+            "OK",
+            lab.RunTask(c => c.Backups.Backup("pve2", [102], new BackupOptions { Storage = "nfs" }, Lab.Root))
+        );
         var backup = Assert.Single(storage.Volumes, v => v.Content == "backup" && v.Created >= Lab.Noon);
         Assert.InRange(storage.UsedOn("pve1", lab.Cluster.Now) - before, backup.Used * .9, backup.Used * 1.1);
     }

@@ -152,14 +152,19 @@ public sealed class NodeFailureTests
     [Fact]
     public void A_running_task_dies_with_its_node_and_leaves_its_lock()
     {
-        var upid = lab.Cluster.Read(c => c.Backups.Backup("pve2", [102], new BackupOptions { Storage = "nfs" }, Lab.Root));
+        var upid = lab.Cluster.Read(c =>
+            c.Backups.Backup("pve2", [102], new BackupOptions { Storage = "nfs" }, Lab.Root)
+        );
         lab.AdvanceSeconds(4);
         lab.Cluster.Faults.Add("node-off", "pve2");
         Assert.Equal("unexpected status", lab.WaitForTask(upid));
         Assert.Equal("backup", lab.Guest(102).Lock);
         lab.Cluster.Read(c => c.NodeLifecycle.Wake(c.Nodes["pve2"].Mac));
         Assert.True(
-            lab.AdvanceUntil(() => lab.Cluster.Tasks.OnNode("pve2").Any(t => t.ExitStatus == "VM is locked (backup)"), 300)
+            lab.AdvanceUntil(
+                () => lab.Cluster.Tasks.OnNode("pve2").Any(t => t.ExitStatus == "VM is locked (backup)"),
+                300
+            )
         );
     }
 

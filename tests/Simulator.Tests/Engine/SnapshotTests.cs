@@ -48,7 +48,9 @@ public sealed class SnapshotTests
         Assert.Equal(("snapshot", "prepare"), (guest.Lock, guest.Snapshots[^1].State));
         Assert.Equal(
             "VM is locked (snapshot)",
-            Lab.AssertRefused(() => lab.Cluster.Migration.Migrate(guest, "pve1", Lab.Root, new() { Online = true })).Reason
+            Lab.AssertRefused(() =>
+                lab.Cluster.Migration.Migrate(guest, "pve1", Lab.Root, new() { Online = true })
+            ).Reason
         );
         lab.Cluster.Tasks.Stop(upid);
         Assert.Null(guest.Lock);

@@ -203,7 +203,9 @@ public sealed class WrongStateTests
     [Fact]
     public void A_stopped_task_is_interrupted_and_releases_its_lock()
     {
-        var upid = lab.Cluster.Read(c => c.Backups.Backup("pve2", [102], new BackupOptions { Storage = "nfs" }, Lab.Root));
+        var upid = lab.Cluster.Read(c =>
+            c.Backups.Backup("pve2", [102], new BackupOptions { Storage = "nfs" }, Lab.Root)
+        );
         lab.AdvanceSeconds(3);
         Assert.Equal("backup", lab.Guest(RunningVm).Lock);
         lab.Cluster.Tasks.Stop(upid);

@@ -17,28 +17,29 @@ internal sealed class QueuedCallStore(AppDb db)
 
     /// <summary>The queued calls of one conversation, or of all conversations if the session is null. Newest answer first.</summary>
     public Task<List<QueuedCall>> ListAsync(string? session, CancellationToken cancellationToken) =>
-        db.ReadAsync(
-            context =>
-                List(context, session),
-            cancellationToken
-        );
+        db.ReadAsync(context => List(context, session), cancellationToken);
 
     /// <summary>Replaces the call with the same id. Returns false if its answer has been deleted.</summary>
     public Task<bool> UpdateAsync(QueuedCall queued, CancellationToken cancellationToken) =>
-        db.WriteAsync(
-            context =>
-                Update(context, queued),
-            cancellationToken
-        );
+        db.WriteAsync(context => Update(context, queued), cancellationToken);
 
     private static List<QueuedCall> List(AppDbContext context, string? session)
     {
         var lines =
             from chat in context.Set<ConversationEntity>()
             join line in context.Set<ChatLineEntity>() on chat.Id equals line.ConversationId
-            where (session == null || chat.Id == session) && line.Role == "assistant" && line.ToolsJson!.Contains("\"Queued\"")
+            where
+                (session == null || chat.Id == session)
+                && line.Role == "assistant"
+                && line.ToolsJson!.Contains("\"Queued\"")
             orderby line.At descending, line.Number descending
-            select new { chat.Id, chat.UserName, line.Number, line.ToolsJson };
+            select new
+            {
+                chat.Id,
+                chat.UserName,
+                line.Number,
+                line.ToolsJson,
+            };
         return
         [
             .. from line in lines.Take(MaxLines).AsEnumerable()
@@ -50,7 +51,9 @@ internal sealed class QueuedCallStore(AppDb db)
 
     private static bool Update(AppDbContext context, QueuedCall queued)
     {
-        var line = context.Set<ChatLineEntity>().Where(e => e.ConversationId == queued.Session && e.Number == queued.LineNumber);
+        var line = context
+            .Set<ChatLineEntity>()
+            .Where(e => e.ConversationId == queued.Session && e.Number == queued.LineNumber);
         List<ChatToolLine> calls = line.Select(e => e.ToolsJson).SingleOrDefault() is { } json ? [.. Parse(json)] : [];
         var index = calls.FindIndex(c => c.CallId == queued.Call.CallId);
         if (index < 0)

@@ -118,7 +118,11 @@ internal static class ChatApi
         ICallerResolver callerResolver,
         ProviderSelector providerSelector,
         CancellationToken cancellationToken
-    ) => await providerSelector.ListAsync(callerResolver.ResolveModel(http.User)?.Role ?? Role.Viewer, cancellationToken);
+    ) =>
+        await providerSelector.ListAsync(
+            callerResolver.ResolveModel(http.User)?.Role ?? Role.Viewer,
+            cancellationToken
+        );
 
     private static Results<ChatRunStreamResult, ProblemHttpResult> Attach(
         string id,
@@ -181,7 +185,9 @@ internal static class ChatApi
         CancellationToken cancellationToken
     ) =>
         search?.Length > MaxSearchOrTitleLength
-            ? ApiError.BadRequest("CHAT_SEARCH", $"The search text must be at most {MaxSearchOrTitleLength} characters.").ToProblem()
+            ? ApiError
+                .BadRequest("CHAT_SEARCH", $"The search text must be at most {MaxSearchOrTitleLength} characters.")
+                .ToProblem()
             : TypedResults.Ok(
                 callerResolver.ResolveModel(http.User) is { } caller
                     ? await conversationStore.ListAsync(caller.User, search?.Trim(), cancellationToken)
@@ -253,7 +259,9 @@ internal static class ChatApi
     {
         if (to.Title?.Trim() is not { Length: > 0 and <= MaxSearchOrTitleLength } title)
         {
-            return ApiError.BadRequest("CHAT_TITLE", $"The title must be 1 to {MaxSearchOrTitleLength} characters.").ToProblem();
+            return ApiError
+                .BadRequest("CHAT_TITLE", $"The title must be 1 to {MaxSearchOrTitleLength} characters.")
+                .ToProblem();
         }
 
         if (

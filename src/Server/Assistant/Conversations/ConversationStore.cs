@@ -73,10 +73,17 @@ internal sealed class ConversationStore(AppDb db, TimeProvider time)
         (AppDbContext context, string id) => context.Set<ConversationEntity>().SingleOrDefault(e => e.Id == id)
     );
     private static readonly Func<AppDbContext, string, int, IEnumerable<HistoryLine>> HistoryQuery = EF.CompileQuery(
-        (AppDbContext context, string id, int after) => context.Set<ChatLineEntity>().Where(e => e.ConversationId == id && e.Number > after).OrderByDescending(e => e.Number).Take(MaxLines).Select(e => new HistoryLine(e.Number, e.Role, e.Provider, ParseMessages(e.MessagesJson)))
+        (AppDbContext context, string id, int after) =>
+            context
+                .Set<ChatLineEntity>()
+                .Where(e => e.ConversationId == id && e.Number > after)
+                .OrderByDescending(e => e.Number)
+                .Take(MaxLines)
+                .Select(e => new HistoryLine(e.Number, e.Role, e.Provider, ParseMessages(e.MessagesJson)))
     );
     private static readonly Func<AppDbContext, string, int?> LastLineQuery = EF.CompileQuery(
-        (AppDbContext context, string id) => context.Set<ChatLineEntity>().Where(e => e.ConversationId == id).Max(e => (int?)e.Number)
+        (AppDbContext context, string id) =>
+            context.Set<ChatLineEntity>().Where(e => e.ConversationId == id).Max(e => (int?)e.Number)
     );
 
     /// <summary>
@@ -94,10 +101,20 @@ internal sealed class ConversationStore(AppDb db, TimeProvider time)
                 if (!string.IsNullOrEmpty(searchText))
                 {
                     var pattern = $"%{EscapeLike(searchText)}%";
-                    chats = chats.Where(chat => EF.Functions.Like(chat.Title, pattern, "\\") || context.Set<ChatLineEntity>().Any(line => line.ConversationId == chat.Id && EF.Functions.Like(line.Text, pattern, "\\")));
+                    chats = chats.Where(chat =>
+                        EF.Functions.Like(chat.Title, pattern, "\\")
+                        || context
+                            .Set<ChatLineEntity>()
+                            .Any(line => line.ConversationId == chat.Id && EF.Functions.Like(line.Text, pattern, "\\"))
+                    );
                 }
 
-                return chats.OrderByDescending(e => e.UsedAt).ThenByDescending(e => e.Id).Take(MaxConversationsPerUser).Select(e => new ChatSession(e.Id, e.Title, e.StartedAt, e.UsedAt)).ToList();
+                return chats
+                    .OrderByDescending(e => e.UsedAt)
+                    .ThenByDescending(e => e.Id)
+                    .Take(MaxConversationsPerUser)
+                    .Select(e => new ChatSession(e.Id, e.Title, e.StartedAt, e.UsedAt))
+                    .ToList();
             },
             cancellationToken
         );
@@ -119,7 +136,19 @@ internal sealed class ConversationStore(AppDb db, TimeProvider time)
                     return null;
                 }
 
-                var lines = Lines(context, id).OrderByDescending(e => e.Number).Take(all ? MaxExportedLines : MaxLines).Select(e => new ChatLine(e.Number, e.Role, e.Text, e.At, e.Provider, ParseTools(e.ToolsJson), ParseDetails(e.DetailsJson))).ToList();
+                var lines = Lines(context, id)
+                    .OrderByDescending(e => e.Number)
+                    .Take(all ? MaxExportedLines : MaxLines)
+                    .Select(e => new ChatLine(
+                        e.Number,
+                        e.Role,
+                        e.Text,
+                        e.At,
+                        e.Provider,
+                        ParseTools(e.ToolsJson),
+                        ParseDetails(e.DetailsJson)
+                    ))
+                    .ToList();
                 lines.Reverse();
                 return lines;
             },
@@ -152,7 +181,10 @@ internal sealed class ConversationStore(AppDb db, TimeProvider time)
     public Task SaveSummaryAsync(string id, int line, string summary, CancellationToken cancellationToken) =>
         db.WriteAsync(
             context =>
-                context.Set<ConversationEntity>().Where(e => e.Id == id && e.SummaryLine < line).ExecuteUpdate(s => s.SetProperty(e => e.Summary, summary).SetProperty(e => e.SummaryLine, line)),
+                context
+                    .Set<ConversationEntity>()
+                    .Where(e => e.Id == id && e.SummaryLine < line)
+                    .ExecuteUpdate(s => s.SetProperty(e => e.Summary, summary).SetProperty(e => e.SummaryLine, line)),
             cancellationToken
         );
 
@@ -170,9 +202,17 @@ internal sealed class ConversationStore(AppDb db, TimeProvider time)
                 var lines =
                     from line in context.Set<ChatLineEntity>()
                     join chat in context.Set<ConversationEntity>() on line.ConversationId equals chat.Id
-                    where line.Role == "assistant" && line.At >= since && (line.ToolsJson!.Contains("\"Running\"") || line.ToolsJson.Contains("\"AwaitingApproval\""))
+                    where
+                        line.Role == "assistant"
+                        && line.At >= since
+                        && (line.ToolsJson!.Contains("\"Running\"") || line.ToolsJson.Contains("\"AwaitingApproval\""))
                     orderby line.At descending
-                    select new { chat.Id, chat.UserName, line.ToolsJson };
+                    select new
+                    {
+                        chat.Id,
+                        chat.UserName,
+                        line.ToolsJson,
+                    };
                 return
                 [
                     .. from line in lines.Take(MaxLines).ToList()
@@ -186,11 +226,7 @@ internal sealed class ConversationStore(AppDb db, TimeProvider time)
 
     /// <summary>Whether the outcome of this call or approval has been posted to the conversation.</summary>
     public Task<bool> HasOutcomeAsync(string id, string call, CancellationToken cancellationToken) =>
-        db.ReadAsync(
-            context =>
-                HasOutcome(context, id, call),
-            cancellationToken
-        );
+        db.ReadAsync(context => HasOutcome(context, id, call), cancellationToken);
 
     /// <summary>
     /// Returns conversations with unprocessed lines that are idle or have reached the line threshold.
@@ -205,8 +241,14 @@ internal sealed class ConversationStore(AppDb db, TimeProvider time)
             {
                 var unprocessed =
                     from chat in context.Set<ConversationEntity>()
-                    let last = context.Set<ChatLineEntity>().Where(e => e.ConversationId == chat.Id).Max(e => (int?)e.Number) ?? 0
-                    where last > chat.ProcessedLine && (chat.UsedAt <= idleSince || last - chat.ProcessedLine >= lineThreshold)
+                    let last = context
+                        .Set<ChatLineEntity>()
+                        .Where(e => e.ConversationId == chat.Id)
+                        .Max(e => (int?)e.Number)
+                        ?? 0
+                    where
+                        last > chat.ProcessedLine
+                        && (chat.UsedAt <= idleSince || last - chat.ProcessedLine >= lineThreshold)
                     orderby chat.UsedAt descending
                     select new UnprocessedConversation(chat.Id, chat.UserName, chat.Tainted, last);
                 return unprocessed.Take(MaxUnprocessed).ToList();
@@ -218,7 +260,10 @@ internal sealed class ConversationStore(AppDb db, TimeProvider time)
     public Task MarkProcessedAsync(string id, int line, CancellationToken cancellationToken) =>
         db.WriteAsync(
             context =>
-                context.Set<ConversationEntity>().Where(e => e.Id == id).ExecuteUpdate(s => s.SetProperty(e => e.ProcessedLine, line)),
+                context
+                    .Set<ConversationEntity>()
+                    .Where(e => e.Id == id)
+                    .ExecuteUpdate(s => s.SetProperty(e => e.ProcessedLine, line)),
             cancellationToken
         );
 
@@ -226,7 +271,10 @@ internal sealed class ConversationStore(AppDb db, TimeProvider time)
     public Task MarkTaintedAsync(string id, CancellationToken cancellationToken) =>
         db.WriteAsync(
             context =>
-                context.Set<ConversationEntity>().Where(e => e.Id == id).ExecuteUpdate(s => s.SetProperty(e => e.Tainted, true)),
+                context
+                    .Set<ConversationEntity>()
+                    .Where(e => e.Id == id)
+                    .ExecuteUpdate(s => s.SetProperty(e => e.Tainted, true)),
             cancellationToken
         );
 
@@ -235,8 +283,7 @@ internal sealed class ConversationStore(AppDb db, TimeProvider time)
     /// </summary>
     public Task<int?> GetLastUserLineAsync(string userName, string id, CancellationToken cancellationToken) =>
         db.ReadAsync<int?>(
-            context =>
-                IsOwnedBy(context, userName, id) ? GetLastUserLine(context, id) : null,
+            context => IsOwnedBy(context, userName, id) ? GetLastUserLine(context, id) : null,
             cancellationToken
         );
 
@@ -248,7 +295,11 @@ internal sealed class ConversationStore(AppDb db, TimeProvider time)
         db.WriteAsync(
             context =>
             {
-                if (FindQuery(context, id) is not { } chat || chat.UserName != userName || GetLastUserLine(context, id) != line)
+                if (
+                    FindQuery(context, id) is not { } chat
+                    || chat.UserName != userName
+                    || GetLastUserLine(context, id) != line
+                )
                 {
                     return false;
                 }
@@ -271,23 +322,27 @@ internal sealed class ConversationStore(AppDb db, TimeProvider time)
     public Task<bool> RenameAsync(string userName, string id, string title, CancellationToken cancellationToken) =>
         db.WriteAsync(
             context =>
-                context.Set<ConversationEntity>().Where(e => e.Id == id && e.UserName == userName).ExecuteUpdate(s => s.SetProperty(e => e.Title, ToTitle(title))) > 0,
+                context
+                    .Set<ConversationEntity>()
+                    .Where(e => e.Id == id && e.UserName == userName)
+                    .ExecuteUpdate(s => s.SetProperty(e => e.Title, ToTitle(title))) > 0,
             cancellationToken
         );
 
     /// <summary>Returns the owner's user name, or null if the conversation does not exist.</summary>
     public Task<string?> GetOwnerAsync(string id, CancellationToken cancellationToken) =>
-        db.ReadAsync(
-            context =>
-                FindQuery(context, id)?.UserName,
-            cancellationToken
-        );
+        db.ReadAsync(context => FindQuery(context, id)?.UserName, cancellationToken);
 
     /// <summary>Returns the users who have chatted since a given time.</summary>
     public Task<IReadOnlyList<string>> GetActiveUsersAsync(DateTimeOffset since, CancellationToken cancellationToken) =>
         db.ReadAsync<IReadOnlyList<string>>(
             context =>
-                context.Set<ConversationEntity>().Where(e => e.UsedAt >= since).Select(e => e.UserName).Distinct().ToList(),
+                context
+                    .Set<ConversationEntity>()
+                    .Where(e => e.UsedAt >= since)
+                    .Select(e => e.UserName)
+                    .Distinct()
+                    .ToList(),
             cancellationToken
         );
 
@@ -298,12 +353,25 @@ internal sealed class ConversationStore(AppDb db, TimeProvider time)
     public Task<string> CreateAsync(string userName, string text, CancellationToken cancellationToken)
     {
         var now = time.GetUtcNow();
-        var chat = new ConversationEntity { Id = Guid.CreateVersion7(now).ToString("N"), UserName = userName, Title = ToTitle(text), StartedAt = now, UsedAt = now };
+        var chat = new ConversationEntity
+        {
+            Id = Guid.CreateVersion7(now).ToString("N"),
+            UserName = userName,
+            Title = ToTitle(text),
+            StartedAt = now,
+            UsedAt = now,
+        };
         return db.WriteAsync(
             context =>
             {
                 // The database deletes their lines.
-                context.Set<ConversationEntity>().Where(e => e.UserName == userName).OrderByDescending(e => e.UsedAt).ThenByDescending(e => e.Id).Skip(MaxConversationsPerUser - 1).ExecuteDelete();
+                context
+                    .Set<ConversationEntity>()
+                    .Where(e => e.UserName == userName)
+                    .OrderByDescending(e => e.UsedAt)
+                    .ThenByDescending(e => e.Id)
+                    .Skip(MaxConversationsPerUser - 1)
+                    .ExecuteDelete();
                 context.Insert(chat);
                 return chat.Id;
             },
@@ -377,9 +445,14 @@ internal sealed class ConversationStore(AppDb db, TimeProvider time)
             Role = line.Role,
             Text = line.Text,
             Provider = line.Provider,
-            ToolsJson = line.Tools.Count == 0 ? null : JsonSerializer.Serialize(line.Tools, AgentJson.Default.IReadOnlyListChatToolLine),
+            ToolsJson =
+                line.Tools.Count == 0
+                    ? null
+                    : JsonSerializer.Serialize(line.Tools, AgentJson.Default.IReadOnlyListChatToolLine),
             MessagesJson = JsonSerializer.Serialize(line.Messages, AIJsonUtilities.DefaultOptions),
-            DetailsJson = line.Details is null ? null : JsonSerializer.Serialize(line.Details, AgentJson.Default.ChatDetails),
+            DetailsJson = line.Details is null
+                ? null
+                : JsonSerializer.Serialize(line.Details, AgentJson.Default.ChatDetails),
         };
 
     private static IReadOnlyList<ChatToolLine> ParseTools(string? json) =>

@@ -251,8 +251,7 @@ internal static class IntentParser
     }
 
     // "What if I rebooted pve2?" is hypothetical. "When was it restarted?" asks about a past action.
-    private static bool IsHypothetical(TokenizedText input) =>
-        input.HasPhrase(HypotheticalPhrases);
+    private static bool IsHypothetical(TokenizedText input) => input.HasPhrase(HypotheticalPhrases);
 
     private static bool IsContentWord(string word) => word.Length > 0 && word != "·" && !Vocabulary.IsStopWord(word);
 }

@@ -82,7 +82,10 @@ internal static partial class ClaimDetector
             match = ContinuedAction().Match(clause);
         }
 
-        return match.Success && !NegationOrCondition().IsMatch(clause[..match.Index]) && !PastTimeReference().IsMatch(clause)
+        return
+            match.Success
+            && !NegationOrCondition().IsMatch(clause[..match.Index])
+            && !PastTimeReference().IsMatch(clause)
             ? match
             : null;
     }

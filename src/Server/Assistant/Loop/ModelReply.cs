@@ -37,7 +37,8 @@ internal sealed class ModelReply(AgentTurn turn, ProviderCandidate provider, boo
     {
         // Tools stay declared in the last round too, because they are part of the prompt prefix that providers cache.
         var tools = turn.GetTools(provider);
-        ChatToolMode toolMode = isLastRound || provider.Card is { CallsTools: false } ? ChatToolMode.None : ChatToolMode.Auto;
+        ChatToolMode toolMode =
+            isLastRound || provider.Card is { CallsTools: false } ? ChatToolMode.None : ChatToolMode.Auto;
         var options = new ChatOptions
         {
             Tools = [.. tools],

@@ -364,10 +364,7 @@ internal static class ProviderRouter
             (words.Any(HereAndNowWords.Contains) || text.HasAny("anything", "already")) && nouns.Count > 0 ? 1 : 0,
             "it refers to your current setup"
         );
-        Add(
-            text.HasPhrase(OverallStatusPhrases) ? 2 : 0,
-            "it asks for the overall status"
-        );
+        Add(text.HasPhrase(OverallStatusPhrases) ? 2 : 0, "it asks for the overall status");
         Add(
             words.Any(StateWords.Contains)
             && (

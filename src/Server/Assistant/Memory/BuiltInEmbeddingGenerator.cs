@@ -40,7 +40,11 @@ internal sealed partial class BuiltInEmbeddingGenerator : IEmbeddingGenerator<st
         {
             cancellationToken.ThrowIfCancellationRequested();
             var vector = Encode(text)
-                ?? throw new ProviderException("Sentence encoder", ProviderErrorKind.Model, "The encoder is unavailable.");
+                ?? throw new ProviderException(
+                    "Sentence encoder",
+                    ProviderErrorKind.Model,
+                    "The encoder is unavailable."
+                );
             embeddings.Add(new(vector));
         }
 

@@ -101,7 +101,9 @@ internal static class MemoryApi
 
         if (search?.Length > MaxSearchLength)
         {
-            return ApiError.BadRequest("MEMORY_SEARCH", $"The search text must be at most {MaxSearchLength} characters.").ToProblem();
+            return ApiError
+                .BadRequest("MEMORY_SEARCH", $"The search text must be at most {MaxSearchLength} characters.")
+                .ToProblem();
         }
 
         var userName = callerResolver.ResolveModel(user)!.User;
@@ -128,7 +130,12 @@ internal static class MemoryApi
     )
     {
         response.Headers.ContentDisposition = "attachment; filename=memory.json";
-        return await memoryStore.ListAsync(callerResolver.ResolveModel(user)!.User, null, MaxExported, cancellationToken);
+        return await memoryStore.ListAsync(
+            callerResolver.ResolveModel(user)!.User,
+            null,
+            MaxExported,
+            cancellationToken
+        );
     }
 
     private static async Task<Results<NoContent, ProblemHttpResult>> AcceptAsync(
@@ -151,10 +158,12 @@ internal static class MemoryApi
     ) =>
         await memoryStore.RestoreAsync(callerResolver.ResolveModel(user)!.User, id, cancellationToken)
             ? TypedResults.NoContent()
-            : ApiError.NotFound(
-                "MEMORY_GONE",
-                "Cannot restore this memory: you have not deleted a memory with this ID within the last day."
-            ).ToProblem();
+            : ApiError
+                .NotFound(
+                    "MEMORY_GONE",
+                    "Cannot restore this memory: you have not deleted a memory with this ID within the last day."
+                )
+                .ToProblem();
 
     private static async Task<Results<NoContent, ProblemHttpResult>> ForgetAsync(
         long id,
@@ -179,7 +188,13 @@ internal static class MemoryApi
         try
         {
             return
-                await memoryStore.EditAsync(callerResolver.ResolveModel(user)!.User, id, to.Text ?? "", cancellationToken) is { } edited
+                await memoryStore.EditAsync(
+                    callerResolver.ResolveModel(user)!.User,
+                    id,
+                    to.Text ?? "",
+                    cancellationToken
+                )
+                    is { } edited
                 ? TypedResults.Ok(edited)
                 : MemoryNotFound();
         }

@@ -27,7 +27,7 @@ internal sealed class MemoryEntity : IUserOwned
     {
         public void Configure(EntityTypeBuilder<MemoryEntity> builder)
         {
-            builder.ToTable("memories", table => 
+            builder.ToTable("memories", table =>
             {
                 // A migration that rebuilds this table must create the triggers again.
                 table.HasTrigger("memories_added");
@@ -37,7 +37,15 @@ internal sealed class MemoryEntity : IUserOwned
                 table.HasTrigger("memories_count_changed");
                 table.HasTrigger("memories_count_gone");
             });
-            builder.HasIndex(e => new { e.UserName, e.Tier, e.Id }, "memories_of");
+            builder.HasIndex(
+                e => new
+                {
+                    e.UserName,
+                    e.Tier,
+                    e.Id,
+                },
+                "memories_of"
+            );
             builder.HasIndex(e => e.Id, "memories_unmeasured").HasFilter("vector IS NULL");
             builder.Property(e => e.UserName).HasColumnName("person");
             builder.Property(e => e.ReplacementKey).HasColumnName("about");

@@ -189,13 +189,19 @@ internal sealed class MemorySearch(MemoryStore memoryStore, EmbeddingService emb
         return
         [
             .. rows.Select(row =>
-                TaggedVector.IsSameModel(row.Embedding, query) ? row : new(row.Memory, FindUnsaved(row.Memory.Text, query))
+                TaggedVector.IsSameModel(row.Embedding, query)
+                    ? row
+                    : new(row.Memory, FindUnsaved(row.Memory.Text, query))
             ),
         ];
     }
 
     /// <summary>Concurrent searches share each computation, and none waits for a database write.</summary>
-    private async Task ComputeOneBatchAsync(IEnumerable<string> texts, float[] query, CancellationToken cancellationToken)
+    private async Task ComputeOneBatchAsync(
+        IEnumerable<string> texts,
+        float[] query,
+        CancellationToken cancellationToken
+    )
     {
         if (_unsaved.Count > MaxUnsavedEmbeddings)
         {
@@ -252,7 +258,9 @@ internal sealed class MemorySearch(MemoryStore memoryStore, EmbeddingService emb
         var succeeded = true;
         foreach (var batch in pending.Chunk(embeddings.BatchSize))
         {
-            if (await embeddings.GenerateAsync([.. batch.Select(row => row.Text)], cancellationToken) is not { } vectors)
+            if (
+                await embeddings.GenerateAsync([.. batch.Select(row => row.Text)], cancellationToken) is not { } vectors
+            )
             {
                 succeeded = false;
                 break;

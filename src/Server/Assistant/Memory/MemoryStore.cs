@@ -58,7 +58,10 @@ public sealed class MemoryStore(AppDb db, IOptions<MemoryOptions> options, TimeP
             {
                 if (memory.ReplacementKey is { } key)
                 {
-                    context.Set<MemoryEntity>().Where(e => e.UserName == memory.UserName && e.Tier == memory.Tier && e.ReplacementKey == key).ExecuteDelete();
+                    context
+                        .Set<MemoryEntity>()
+                        .Where(e => e.UserName == memory.UserName && e.Tier == memory.Tier && e.ReplacementKey == key)
+                        .ExecuteDelete();
                 }
                 else if (FindDuplicate(context, memory, text, now) is { } duplicate)
                 {
@@ -76,7 +79,19 @@ public sealed class MemoryStore(AppDb db, IOptions<MemoryOptions> options, TimeP
                 }
 
                 EnforceLimit(context, memory, proposed, now);
-                var row = new MemoryEntity { UserName = memory.UserName, Tier = memory.Tier, Text = text, Source = PlainText.Shown(memory.Source, 200), Confidence = Math.Clamp(memory.Confidence, 0, 1), Tainted = memory.Tainted, Proposed = proposed, ReplacementKey = memory.ReplacementKey, At = now, ExpiresAt = now + GetLifetime(memory.Tier, proposed) };
+                var row = new MemoryEntity
+                {
+                    UserName = memory.UserName,
+                    Tier = memory.Tier,
+                    Text = text,
+                    Source = PlainText.Shown(memory.Source, 200),
+                    Confidence = Math.Clamp(memory.Confidence, 0, 1),
+                    Tainted = memory.Tainted,
+                    Proposed = proposed,
+                    ReplacementKey = memory.ReplacementKey,
+                    At = now,
+                    ExpiresAt = now + GetLifetime(memory.Tier, proposed),
+                };
                 context.Insert(row);
                 return Reload(context, row);
             },
@@ -93,7 +108,24 @@ public sealed class MemoryStore(AppDb db, IOptions<MemoryOptions> options, TimeP
     ) =>
         db.ReadAsync<IReadOnlyList<MemoryEntry>>(
             context =>
-                Active(context, userName, time.GetUtcNow()).Where(e => tier == null || e.Tier == tier).OrderByDescending(e => e.Proposed).ThenByDescending(e => e.At).ThenByDescending(e => e.Id).Take(limit).Select(e => new MemoryEntry(e.Id, e.Tier, e.Text, e.Source, e.Confidence, e.Tainted, e.Proposed, e.At, e.ExpiresAt)).ToList(),
+                Active(context, userName, time.GetUtcNow())
+                    .Where(e => tier == null || e.Tier == tier)
+                    .OrderByDescending(e => e.Proposed)
+                    .ThenByDescending(e => e.At)
+                    .ThenByDescending(e => e.Id)
+                    .Take(limit)
+                    .Select(e => new MemoryEntry(
+                        e.Id,
+                        e.Tier,
+                        e.Text,
+                        e.Source,
+                        e.Confidence,
+                        e.Tainted,
+                        e.Proposed,
+                        e.At,
+                        e.ExpiresAt
+                    ))
+                    .ToList(),
             cancellationToken
         );
 
@@ -105,7 +137,10 @@ public sealed class MemoryStore(AppDb db, IOptions<MemoryOptions> options, TimeP
         db.ReadAsync<IReadOnlyDictionary<MemoryTier, int>>(
             context =>
             {
-                var counts = Active(context, userName, time.GetUtcNow()).GroupBy(e => e.Tier).Select(rows => new { Tier = rows.Key, Count = rows.Count() }).ToDictionary(group => group.Tier, group => group.Count);
+                var counts = Active(context, userName, time.GetUtcNow())
+                    .GroupBy(e => e.Tier)
+                    .Select(rows => new { Tier = rows.Key, Count = rows.Count() })
+                    .ToDictionary(group => group.Tier, group => group.Count);
                 return Enum.GetValues<MemoryTier>().ToDictionary(tier => tier, tier => counts.GetValueOrDefault(tier));
             },
             cancellationToken
@@ -116,12 +151,7 @@ public sealed class MemoryStore(AppDb db, IOptions<MemoryOptions> options, TimeP
     /// content.
     /// </summary>
     /// <exception cref="MemoryRefusedException">The text contains a secret or is too long.</exception>
-    public Task<MemoryEntry?> EditAsync(
-        string userName,
-        long id,
-        string text,
-        CancellationToken cancellationToken
-    ) =>
+    public Task<MemoryEntry?> EditAsync(string userName, long id, string text, CancellationToken cancellationToken) =>
         db.WriteAsync(
             context =>
             {
@@ -164,7 +194,9 @@ public sealed class MemoryStore(AppDb db, IOptions<MemoryOptions> options, TimeP
             context =>
             {
                 var now = time.GetUtcNow();
-                return Active(context, userName, now).Where(e => e.Id == id).ExecuteUpdate(s => s.SetProperty(e => e.DeletedAt, now)) > 0;
+                return Active(context, userName, now)
+                        .Where(e => e.Id == id)
+                        .ExecuteUpdate(s => s.SetProperty(e => e.DeletedAt, now)) > 0;
             },
             cancellationToken
         );
@@ -175,7 +207,10 @@ public sealed class MemoryStore(AppDb db, IOptions<MemoryOptions> options, TimeP
             context =>
             {
                 var cutoff = time.GetUtcNow() - RestoreWindow;
-                return context.Set<MemoryEntity>().Where(e => e.Id == id && e.UserName == userName && e.DeletedAt > cutoff).ExecuteUpdate(s => s.SetProperty(e => e.DeletedAt, (DateTimeOffset?)null)) > 0;
+                return context
+                        .Set<MemoryEntity>()
+                        .Where(e => e.Id == id && e.UserName == userName && e.DeletedAt > cutoff)
+                        .ExecuteUpdate(s => s.SetProperty(e => e.DeletedAt, (DateTimeOffset?)null)) > 0;
             },
             cancellationToken
         );
@@ -183,8 +218,7 @@ public sealed class MemoryStore(AppDb db, IOptions<MemoryOptions> options, TimeP
     /// <summary>Permanently deletes all memories of a user and returns their count.</summary>
     public Task<int> ClearAsync(string userName, CancellationToken cancellationToken) =>
         db.WriteAsync(
-            context =>
-                context.Set<MemoryEntity>().Where(e => e.UserName == userName).ExecuteDelete(),
+            context => context.Set<MemoryEntity>().Where(e => e.UserName == userName).ExecuteDelete(),
             cancellationToken
         );
 
@@ -217,7 +251,11 @@ public sealed class MemoryStore(AppDb db, IOptions<MemoryOptions> options, TimeP
                     return cached.Rows.FindAll(r => !(r.Memory.ExpiresAt <= now));
                 }
 
-                var rows = Active(context, userName, now).Where(e => !e.Proposed).AsEnumerable().Select(ToEmbeddedMemory).ToList();
+                var rows = Active(context, userName, now)
+                    .Where(e => !e.Proposed)
+                    .AsEnumerable()
+                    .Select(ToEmbeddedMemory)
+                    .ToList();
                 if (
                     _cache.Any(h => h.Value.Changes < changes)
                     || _cache.Sum(h => h.Value.Rows.Count) + rows.Count > MaxCachedRows
@@ -238,8 +276,7 @@ public sealed class MemoryStore(AppDb db, IOptions<MemoryOptions> options, TimeP
         CancellationToken cancellationToken
     ) =>
         db.ReadAsync(
-            context =>
-                expressions.Select(expression => SearchIndex(context, expression)).ToList(),
+            context => expressions.Select(expression => SearchIndex(context, expression)).ToList(),
             cancellationToken
         );
 
@@ -250,7 +287,13 @@ public sealed class MemoryStore(AppDb db, IOptions<MemoryOptions> options, TimeP
     ) =>
         db.ReadAsync<IReadOnlyList<(long, string)>>(
             context =>
-                context.Set<MemoryEntity>().Where(e => e.Embedding == null).OrderBy(e => e.Id).Take(limit).ToList().ConvertAll(row => (row.Id, row.Text)),
+                context
+                    .Set<MemoryEntity>()
+                    .Where(e => e.Embedding == null)
+                    .OrderBy(e => e.Id)
+                    .Take(limit)
+                    .ToList()
+                    .ConvertAll(row => (row.Id, row.Text)),
             cancellationToken
         );
 
@@ -265,7 +308,10 @@ public sealed class MemoryStore(AppDb db, IOptions<MemoryOptions> options, TimeP
                 foreach (var (id, text, vector) in rows)
                 {
                     var bytes = MemoryMarshal.AsBytes(vector.AsSpan()).ToArray();
-                    context.Set<MemoryEntity>().Where(e => e.Id == id && e.Text == text).ExecuteUpdate(s => s.SetProperty(e => e.Embedding, bytes));
+                    context
+                        .Set<MemoryEntity>()
+                        .Where(e => e.Id == id && e.Text == text)
+                        .ExecuteUpdate(s => s.SetProperty(e => e.Embedding, bytes));
                 }
             },
             cancellationToken
@@ -306,11 +352,20 @@ public sealed class MemoryStore(AppDb db, IOptions<MemoryOptions> options, TimeP
     }
 
     private static IQueryable<MemoryEntity> Active(AppDbContext context, string userName, DateTimeOffset now) =>
-        context.Set<MemoryEntity>().Where(e => e.UserName == userName && e.DeletedAt == null && (e.ExpiresAt == null || e.ExpiresAt > now));
+        context
+            .Set<MemoryEntity>()
+            .Where(e => e.UserName == userName && e.DeletedAt == null && (e.ExpiresAt == null || e.ExpiresAt > now));
 
-    private static MemoryEntity? FindDuplicate(AppDbContext context, NewMemory memory, string text, DateTimeOffset now) =>
+    private static MemoryEntity? FindDuplicate(
+        AppDbContext context,
+        NewMemory memory,
+        string text,
+        DateTimeOffset now
+    ) =>
         memory.Tier is MemoryTier.Semantic
-            ? Active(context, memory.UserName, now).OrderBy(e => e.Id).FirstOrDefault(e => e.Tier == MemoryTier.Semantic && EF.Functions.Collate(e.Text, "NOCASE") == text)
+            ? Active(context, memory.UserName, now)
+                .OrderBy(e => e.Id)
+                .FirstOrDefault(e => e.Tier == MemoryTier.Semantic && EF.Functions.Collate(e.Text, "NOCASE") == text)
             : null;
 
     private static void Accept(MemoryEntity row)
@@ -344,10 +399,15 @@ public sealed class MemoryStore(AppDb db, IOptions<MemoryOptions> options, TimeP
 
     // EF Core cannot translate a full-text match.
     private static List<long> SearchIndex(AppDbContext context, string expression) =>
-        [.. context.Database.SqlQuery<long>($"SELECT rowid AS Value FROM memory_words WHERE memory_words MATCH {expression}")];
+        [
+            .. context.Database.SqlQuery<long>(
+                $"SELECT rowid AS Value FROM memory_words WHERE memory_words MATCH {expression}"
+            ),
+        ];
 
     /// <summary>Returns a saved memory as later reads do, with its times truncated to milliseconds.</summary>
-    private static MemoryEntry Reload(AppDbContext context, MemoryEntity row) => ToEntry(context.Find<MemoryEntity>(row.Id)!);
+    private static MemoryEntry Reload(AppDbContext context, MemoryEntity row) =>
+        ToEntry(context.Find<MemoryEntity>(row.Id)!);
 
     private static MemoryEntry ToEntry(MemoryEntity row) =>
         new(row.Id, row.Tier, row.Text, row.Source, row.Confidence, row.Tainted, row.Proposed, row.At, row.ExpiresAt);

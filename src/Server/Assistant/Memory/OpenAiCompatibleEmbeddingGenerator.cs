@@ -24,7 +24,11 @@ internal sealed class OpenAiCompatibleEmbeddingGenerator : IEmbeddingGenerator<s
     private readonly ProviderHttpHandler _connection;
     private readonly TimeProvider _time;
 
-    public OpenAiCompatibleEmbeddingGenerator(EmbeddingServerOptions server, IHttpMessageHandlerFactory httpHandlers, TimeProvider time)
+    public OpenAiCompatibleEmbeddingGenerator(
+        EmbeddingServerOptions server,
+        IHttpMessageHandlerFactory httpHandlers,
+        TimeProvider time
+    )
     {
         _server = server;
         _address = ModelListing.Resolve(
@@ -64,7 +68,8 @@ internal sealed class OpenAiCompatibleEmbeddingGenerator : IEmbeddingGenerator<s
             );
             return Parse(document.RootElement, input.Count);
         }
-        catch (Exception e) when (e is JsonException or InvalidOperationException or InvalidDataException or FormatException)
+        catch (Exception e)
+            when (e is JsonException or InvalidOperationException or InvalidDataException or FormatException)
         {
             throw InvalidResponse();
         }

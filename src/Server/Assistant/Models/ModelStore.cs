@@ -77,7 +77,25 @@ internal sealed class ModelStore(AppDb db, TimeProvider time)
             context =>
             {
                 var existing = context.Find<ModelEntity>(model.Name);
-                context.Upsert(new ModelEntity { Name = existing?.Name ?? model.Name, Kind = existing?.Kind ?? model.Kind, AddedAt = existing?.AddedAt ?? time.GetUtcNow(), Address = model.Address?.ToString(), Model = model.Model, ContextTokens = model.ContextTokens, MaxOutputTokens = model.MaxOutputTokens, CallsTools = model.CallsTools, InputPerMillion = model.InputPerMillion, OutputPerMillion = model.OutputPerMillion, HasKey = model.HasKey, HideNames = model.HideNames, Thinking = model.Thinking, DailyTokens = model.DailyTokens });
+                context.Upsert(
+                    new ModelEntity
+                    {
+                        Name = existing?.Name ?? model.Name,
+                        Kind = existing?.Kind ?? model.Kind,
+                        AddedAt = existing?.AddedAt ?? time.GetUtcNow(),
+                        Address = model.Address?.ToString(),
+                        Model = model.Model,
+                        ContextTokens = model.ContextTokens,
+                        MaxOutputTokens = model.MaxOutputTokens,
+                        CallsTools = model.CallsTools,
+                        InputPerMillion = model.InputPerMillion,
+                        OutputPerMillion = model.OutputPerMillion,
+                        HasKey = model.HasKey,
+                        HideNames = model.HideNames,
+                        Thinking = model.Thinking,
+                        DailyTokens = model.DailyTokens,
+                    }
+                );
             },
             cancellationToken
         );
@@ -108,7 +126,22 @@ internal sealed class ModelStore(AppDb db, TimeProvider time)
         );
 
     private static StoredModel ToModel(ModelEntity row) =>
-        new() { Name = row.Name, Kind = row.Kind, Address = row.Address is null ? null : new(row.Address), Model = row.Model, ContextTokens = row.ContextTokens, MaxOutputTokens = row.MaxOutputTokens, CallsTools = row.CallsTools, InputPerMillion = row.InputPerMillion, OutputPerMillion = row.OutputPerMillion, HasKey = row.HasKey, HideNames = row.HideNames, Thinking = row.Thinking, DailyTokens = row.DailyTokens };
+        new()
+        {
+            Name = row.Name,
+            Kind = row.Kind,
+            Address = row.Address is null ? null : new(row.Address),
+            Model = row.Model,
+            ContextTokens = row.ContextTokens,
+            MaxOutputTokens = row.MaxOutputTokens,
+            CallsTools = row.CallsTools,
+            InputPerMillion = row.InputPerMillion,
+            OutputPerMillion = row.OutputPerMillion,
+            HasKey = row.HasKey,
+            HideNames = row.HideNames,
+            Thinking = row.Thinking,
+            DailyTokens = row.DailyTokens,
+        };
 }
 
 /// <summary>The API key files of models that were added in Settings.</summary>

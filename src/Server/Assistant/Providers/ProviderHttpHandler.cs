@@ -20,16 +20,16 @@ internal sealed class ProviderHttpHandler(string provider, Func<string> getKeyLo
     /// <summary>Registers the connection pool that all providers share.</summary>
     public static void AddHttpClient(IServiceCollection services) =>
         services.AddNamedHttpClient(nameof(ProviderHttpHandler), s => new()
-        {
-            ConnectTimeout = TimeSpan.FromSeconds(
-                s.GetRequiredService<IOptions<AgentOptions>>().Value.ConnectSeconds
-            ),
-            PooledConnectionLifetime = TimeSpan.FromMinutes(5),
-            AllowAutoRedirect = false,
-            UseCookies = false,
-            AutomaticDecompression = DecompressionMethods.All,
-            ActivityHeadersPropagator = null,
-        });
+            {
+                ConnectTimeout = TimeSpan.FromSeconds(
+                    s.GetRequiredService<IOptions<AgentOptions>>().Value.ConnectSeconds
+                ),
+                PooledConnectionLifetime = TimeSpan.FromMinutes(5),
+                AllowAutoRedirect = false,
+                UseCookies = false,
+                AutomaticDecompression = DecompressionMethods.All,
+                ActivityHeadersPropagator = null,
+            });
 
     public static ProviderHttpHandler Create(
         string provider,

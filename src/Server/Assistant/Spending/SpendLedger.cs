@@ -53,7 +53,11 @@ internal sealed class SpendLedger(AppDb db, IOptions<AgentOptions> options, Fixe
         (AppDbContext context) => context.Set<SpendCapsEntity>().SingleOrDefault()
     );
     private static readonly Func<AppDbContext, string, string, long> TotalQuery = EF.CompileQuery(
-        (AppDbContext context, string firstDay, string lastDay) => context.Set<SpendEntity>().Where(e => e.Day.CompareTo(firstDay) >= 0 && e.Day.CompareTo(lastDay) <= 0).Sum(e => e.Micros)
+        (AppDbContext context, string firstDay, string lastDay) =>
+            context
+                .Set<SpendEntity>()
+                .Where(e => e.Day.CompareTo(firstDay) >= 0 && e.Day.CompareTo(lastDay) <= 0)
+                .Sum(e => e.Micros)
     );
 
     /// <summary>The retention cutoff of the last cleanup. Only accessed inside a write transaction.</summary>
@@ -83,19 +87,19 @@ internal sealed class SpendLedger(AppDb db, IOptions<AgentOptions> options, Fixe
                     {
                         throw CreateCapError(charge.Provider, state);
                     }
-            
+
                     if (tokens is not null)
                     {
                         CheckTokenCap(context, charge.Provider, tokens);
                     }
-            
+
                     var oldestDay = FormatDay(time.GetUtcNow() - Retention);
                     if (oldestDay != _oldestRetainedDay)
                     {
                         context.Set<SpendEntity>().Where(e => e.Day.CompareTo(oldestDay) < 0).ExecuteDelete();
                         _oldestRetainedDay = oldestDay;
                     }
-            
+
                     return Insert(context, charge, maxCost, tokens);
                 },
                 cancellationToken
@@ -140,15 +144,24 @@ internal sealed class SpendLedger(AppDb db, IOptions<AgentOptions> options, Fixe
     public Task SettleAsync(long id, TokenCounts tokenCounts, long micros) =>
         db.WriteAsync(
             context =>
-                context.Set<SpendEntity>().Where(e => e.Id == id).ExecuteUpdate(s => s.SetProperty(e => e.Micros, micros).SetProperty(e => e.Input, tokenCounts.Input).SetProperty(e => e.CacheRead, tokenCounts.CacheRead).SetProperty(e => e.CacheWrite, tokenCounts.CacheWrite).SetProperty(e => e.Output, tokenCounts.Output).SetProperty(e => e.Settled, true)),
+                context
+                    .Set<SpendEntity>()
+                    .Where(e => e.Id == id)
+                    .ExecuteUpdate(s =>
+                        s.SetProperty(e => e.Micros, micros)
+                            .SetProperty(e => e.Input, tokenCounts.Input)
+                            .SetProperty(e => e.CacheRead, tokenCounts.CacheRead)
+                            .SetProperty(e => e.CacheWrite, tokenCounts.CacheWrite)
+                            .SetProperty(e => e.Output, tokenCounts.Output)
+                            .SetProperty(e => e.Settled, true)
+                    ),
             CancellationToken.None
         );
 
     /// <summary>Releases the reservation of a rejected request.</summary>
     public Task ReleaseAsync(long id) =>
         db.WriteAsync(
-            context =>
-                context.Set<SpendEntity>().Where(e => e.Id == id).ExecuteDelete(),
+            context => context.Set<SpendEntity>().Where(e => e.Id == id).ExecuteDelete(),
             CancellationToken.None
         );
 
@@ -181,7 +194,32 @@ internal sealed class SpendLedger(AppDb db, IOptions<AgentOptions> options, Fixe
             {
                 var first = from.ToString(DayFormat, CultureInfo.InvariantCulture);
                 var last = to.ToString(DayFormat, CultureInfo.InvariantCulture);
-                return context.Set<SpendEntity>().Where(e => e.Day.CompareTo(first) >= 0 && e.Day.CompareTo(last) <= 0).GroupBy(e => new { e.Day, e.Session, e.Provider, e.Model }).OrderByDescending(rows => rows.Key.Day).ThenByDescending(rows => rows.Max(e => e.Id)).Select(rows => new SpendLine(ParseDay(rows.Key.Day), rows.Key.Session, rows.Key.Provider, rows.Key.Model, rows.LongCount(), rows.Sum(e => e.Micros), rows.Sum(e => e.Input), rows.Sum(e => e.CacheRead), rows.Sum(e => e.CacheWrite), rows.Sum(e => e.Output))).Take(MaxLines).ToList();
+                return context
+                    .Set<SpendEntity>()
+                    .Where(e => e.Day.CompareTo(first) >= 0 && e.Day.CompareTo(last) <= 0)
+                    .GroupBy(e => new
+                    {
+                        e.Day,
+                        e.Session,
+                        e.Provider,
+                        e.Model,
+                    })
+                    .OrderByDescending(rows => rows.Key.Day)
+                    .ThenByDescending(rows => rows.Max(e => e.Id))
+                    .Select(rows => new SpendLine(
+                        ParseDay(rows.Key.Day),
+                        rows.Key.Session,
+                        rows.Key.Provider,
+                        rows.Key.Model,
+                        rows.LongCount(),
+                        rows.Sum(e => e.Micros),
+                        rows.Sum(e => e.Input),
+                        rows.Sum(e => e.CacheRead),
+                        rows.Sum(e => e.CacheWrite),
+                        rows.Sum(e => e.Output)
+                    ))
+                    .Take(MaxLines)
+                    .ToList();
             },
             cancellationToken
         );
@@ -232,7 +270,10 @@ internal sealed class SpendLedger(AppDb db, IOptions<AgentOptions> options, Fixe
     private void CheckTokenCap(AppDbContext context, string provider, TokenReservation tokens)
     {
         var today = FormatDay(time.GetUtcNow());
-        var used = context.Set<SpendEntity>().Where(e => e.Day == today && e.Provider == provider).Sum(e => e.Input + e.Output);
+        var used = context
+            .Set<SpendEntity>()
+            .Where(e => e.Day == today && e.Provider == provider)
+            .Sum(e => e.Input + e.Output);
         var needed = tokens.Input + tokens.Output;
         if (used + needed > tokens.DailyCap)
         {
@@ -251,7 +292,17 @@ internal sealed class SpendLedger(AppDb db, IOptions<AgentOptions> options, Fixe
     private long Insert(AppDbContext context, SpendCharge charge, long micros, TokenReservation? tokens)
     {
         var now = time.GetUtcNow();
-        var row = new SpendEntity { At = now, Day = FormatDay(now), Session = charge.Session, Provider = charge.Provider, Model = charge.Model, Micros = micros, Input = tokens?.Input ?? 0, Output = tokens?.Output ?? 0 };
+        var row = new SpendEntity
+        {
+            At = now,
+            Day = FormatDay(now),
+            Session = charge.Session,
+            Provider = charge.Provider,
+            Model = charge.Model,
+            Micros = micros,
+            Input = tokens?.Input ?? 0,
+            Output = tokens?.Output ?? 0,
+        };
         context.Insert(row);
         return row.Id;
     }

@@ -1,4 +1,5 @@
 using System.Data.Common;
+using Jarvis.Server.Auth.Sessions;
 using Jarvis.Server.Platform.Persistence;
 using Microsoft.AspNetCore.Identity;
 using Microsoft.EntityFrameworkCore;
@@ -51,7 +52,10 @@ internal static class PasswordReset
 
     private static bool SavePassword(AppDbContext context, string user, string hash, DateTimeOffset now)
     {
-        var updated = context.Set<AccountEntity>().Where(e => e.Name == user).ExecuteUpdate(s => s.SetProperty(e => e.PasswordHash, hash).SetProperty(e => e.PasswordChangedAt, now));
+        var updated = context
+            .Set<AccountEntity>()
+            .Where(e => e.Name == user)
+            .ExecuteUpdate(s => s.SetProperty(e => e.PasswordHash, hash).SetProperty(e => e.PasswordChangedAt, now));
         if (updated == 0)
         {
             return false;
@@ -60,7 +64,10 @@ internal static class PasswordReset
         context.Set<SessionEntity>().Where(e => e.UserName == user).ExecuteDelete();
         // An applied password file contains the old password or, if the caller can update it, the new one. The next
         // startup must recognize both.
-        if (context.HasTable<AppliedPasswordEntity>() && context.Set<AppliedPasswordEntity>().Any(e => e.UserName == user))
+        if (
+            context.HasTable<AppliedPasswordEntity>()
+            && context.Set<AppliedPasswordEntity>().Any(e => e.UserName == user)
+        )
         {
             context.Insert(new AppliedPasswordEntity { UserName = user, Hash = hash });
         }

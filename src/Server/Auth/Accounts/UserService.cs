@@ -168,7 +168,12 @@ public sealed class UserService(
             return UserChangeResult.NotFound;
         }
 
-        events.PostUserEvent("password.changed", Severity.Info, currentUser.Name, $"{currentUser.Name} changed their password");
+        events.PostUserEvent(
+            "password.changed",
+            Severity.Info,
+            currentUser.Name,
+            $"{currentUser.Name} changed their password"
+        );
         await sessionService.EndWhereAsync(
             s => s.User == currentUser.Name && !s.IsWall && s.Id != currentUser.Session,
             "the password was changed"

@@ -23,9 +23,15 @@ internal sealed class SessionEntity
     {
         public void Configure(EntityTypeBuilder<SessionEntity> builder)
         {
-            builder.ToTable("sessions", table => table.HasCheckConstraint("sessions_one_owner", "(user IS NULL) <> (wall IS NULL)"));
+            builder.ToTable("sessions", table =>
+                table.HasCheckConstraint("sessions_one_owner", "(user IS NULL) <> (wall IS NULL)")
+            );
             builder.HasOne<AccountEntity>().WithMany().HasForeignKey(e => e.UserName).OnDelete(DeleteBehavior.Cascade);
-            builder.HasOne<WallTokenEntity>().WithMany().HasForeignKey(e => e.WallTokenId).OnDelete(DeleteBehavior.Cascade);
+            builder
+                .HasOne<WallTokenEntity>()
+                .WithMany()
+                .HasForeignKey(e => e.WallTokenId)
+                .OnDelete(DeleteBehavior.Cascade);
             builder.HasIndex(e => e.UserName, "sessions_by_user");
             builder.HasIndex(e => e.WallTokenId, "sessions_by_wall");
             builder.Property(e => e.Id).ValueGeneratedNever();

@@ -60,7 +60,12 @@ internal static class SessionsApi
         }
 
         await sessionService.EndAsync(id, $"revoked by {user.Name}");
-        events.PostUserEvent("session.revoked", Severity.Warning, user.Name, $"{user.Name} ended a session of {session.User} from {session.Row.Address}");
+        events.PostUserEvent(
+            "session.revoked",
+            Severity.Warning,
+            user.Name,
+            $"{user.Name} ended a session of {session.User} from {session.Row.Address}"
+        );
         if (id == user.Session)
         {
             cookies.Clear(context);
@@ -81,7 +86,12 @@ internal static class SessionsApi
         );
         if (ended > 0)
         {
-            events.PostUserEvent("session.revoked", Severity.Warning, user.Name, $"{user.Name} ended all their other sessions ({ended})");
+            events.PostUserEvent(
+                "session.revoked",
+                Severity.Warning,
+                user.Name,
+                $"{user.Name} ended all their other sessions ({ended})"
+            );
         }
 
         return TypedResults.NoContent();

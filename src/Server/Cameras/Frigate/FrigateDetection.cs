@@ -59,8 +59,7 @@ internal sealed partial record FrigateDetection
             Start = start,
             End = GetTime(row, "end_time"),
             Name = row.TryGetProperty("sub_label", out var name) ? ParseSubLabel(name) : null,
-            Score =
-                JsonFields.GetNumber(data, "top_score")
+            Score = JsonFields.GetNumber(data, "top_score")
                 ?? JsonFields.GetNumber(row, "top_score")
                 ?? JsonFields.GetNumber(data, "score"),
             // MQTT messages distinguish the entered zones from the current ones.

@@ -2,7 +2,6 @@ using System.Data.Common;
 
 namespace Jarvis.Server.Cameras.Frigate;
 
-
 /// <summary>Provides the connection to the configured Frigate server, or else to the demo's.</summary>
 internal sealed class NvrConnectionProvider(CameraSettingsStore store, CameraSecrets secrets, ISimulatedNvr simulated)
     : IDisposable
@@ -68,10 +67,7 @@ internal sealed class NvrConnectionProvider(CameraSettingsStore store, CameraSec
     /// <exception cref="NvrException">No cameras are set up.</exception>
     public async Task<NvrConnection> GetAsync(CancellationToken cancellationToken) =>
         await FindAsync(cancellationToken)
-        ?? throw new NvrException(
-            NvrException.NotSetUpMessage,
-            System.Net.HttpStatusCode.NotFound
-        );
+        ?? throw new NvrException(NvrException.NotSetUpMessage, System.Net.HttpStatusCode.NotFound);
 
     /// <summary>Closes the current connection, so that the next use reloads the stored settings.</summary>
     public async Task ReloadAsync()

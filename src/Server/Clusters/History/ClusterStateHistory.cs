@@ -193,8 +193,7 @@ internal sealed partial class ClusterStateHistory(
     /// <summary>Deletes the snapshots that are older than the given time.</summary>
     public Task DeleteOlderThanAsync(DateTimeOffset cutoff, CancellationToken cancellationToken) =>
         db.WriteAsync(
-            context =>
-                context.Set<ClusterSnapshotEntity>().Where(e => e.At < cutoff).ExecuteDelete(),
+            context => context.Set<ClusterSnapshotEntity>().Where(e => e.At < cutoff).ExecuteDelete(),
             cancellationToken
         );
 
@@ -206,7 +205,15 @@ internal sealed partial class ClusterStateHistory(
             var state = Compress(StateBaseline.Serialize(view));
             await db.WriteAsync(
                 context =>
-                    context.Upsert(new ClusterSnapshotEntity { Cluster = view.Key, EventId = eventId, At = clock.GetUtcNow(), State = state }),
+                    context.Upsert(
+                        new ClusterSnapshotEntity
+                        {
+                            Cluster = view.Key,
+                            EventId = eventId,
+                            At = clock.GetUtcNow(),
+                            State = state,
+                        }
+                    ),
                 CancellationToken.None
             );
         }
@@ -230,7 +237,12 @@ internal sealed partial class ClusterStateHistory(
         {
             var row = await db.ReadAsync(
                 context =>
-                    context.Set<ClusterSnapshotEntity>().Where(e => e.Cluster == cluster && e.At <= at).OrderByDescending(e => e.At).ThenByDescending(e => e.EventId).FirstOrDefault(),
+                    context
+                        .Set<ClusterSnapshotEntity>()
+                        .Where(e => e.Cluster == cluster && e.At <= at)
+                        .OrderByDescending(e => e.At)
+                        .ThenByDescending(e => e.EventId)
+                        .FirstOrDefault(),
                 cancellationToken
             );
             return row is null ? null : (row.EventId, row.At, Decompress(row.State));

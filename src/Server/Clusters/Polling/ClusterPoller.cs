@@ -543,6 +543,9 @@ internal sealed partial class ClusterPoller(
         public sealed record MetadataResult(AccessView? Access, string? Version) : PollerMessage;
     }
 
-    [LoggerMessage(Level = LogLevel.Warning, Message = "Cluster {Cluster}: reading {Subject} failed ({Kind}): {Message}")]
+    [LoggerMessage(
+        Level = LogLevel.Warning,
+        Message = "Cluster {Cluster}: reading {Subject} failed ({Kind}): {Message}"
+    )]
     private partial void LogReadFailed(string cluster, string subject, ProxmoxFailure kind, string message);
 }

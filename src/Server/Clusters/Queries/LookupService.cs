@@ -89,7 +89,10 @@ internal sealed class LookupService(ClusterClients clients, TimeProvider clock)
         {
             if (
                 _cache.TryGetValue((cluster, cacheKey), out var cached)
-                && (!cached.Response.IsCompleted || cached.Response.IsCompletedSuccessfully && cached.Age.IsWithin(maxAge))
+                && (
+                    !cached.Response.IsCompleted
+                    || cached.Response.IsCompletedSuccessfully && cached.Age.IsWithin(maxAge)
+                )
             )
             {
                 pending = (Task<T>)cached.Response;

@@ -29,10 +29,7 @@ internal sealed class ClusterActivator(
         {
             var name = options.Name?.Trim() is { Length: > 0 } trimmed ? trimmed : options.Key;
             cluster = new(
-                new(options.Key, name, paused, origin)
-                {
-                    IsDemo = options.Simulated || origin is ClusterOrigin.Demo,
-                },
+                new(options.Key, name, paused, origin) { IsDemo = options.Simulated || origin is ClusterOrigin.Demo },
                 options.CadenceSeconds
             );
             clients.Open(cluster, options);

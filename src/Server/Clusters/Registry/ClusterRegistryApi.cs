@@ -86,7 +86,9 @@ internal static class ClusterRegistryApi
     )
     {
         var changed = await registry.ChangeAsync(key, request, GetUserName(user), cancellationToken);
-        return changed.Value is { } cluster ? TypedResults.Ok(ToSettings(cluster, clients)) : changed.Error!.ToProblem();
+        return changed.Value is { } cluster
+            ? TypedResults.Ok(ToSettings(cluster, clients))
+            : changed.Error!.ToProblem();
     }
 
     private static async Task<Results<NoContent, ProblemHttpResult>> RemoveAsync(

@@ -21,7 +21,8 @@ internal sealed partial class ClusterRepository(
     private readonly Dictionary<string, StoredCluster> _stored = new(StringComparer.Ordinal);
 
     /// <summary>The error to return while the database is unavailable, or null.</summary>
-    public ApiError? UnavailableError => store.UnavailableReason is { } reason ? DatabaseUnavailableError(reason) : null;
+    public ApiError? UnavailableError =>
+        store.UnavailableReason is { } reason ? DatabaseUnavailableError(reason) : null;
 
     public static bool IsStorageException(Exception e) =>
         e is DbException or IOException or UnauthorizedAccessException;

@@ -111,7 +111,19 @@ internal sealed class ClusterStore(AppDb db, TimeProvider clock)
         );
 
     private void Save(AppDbContext context, StoredCluster cluster) =>
-        context.Upsert(new ClusterEntity { Key = cluster.Key, Name = cluster.Name, Scenario = cluster.Scenario, Address = cluster.Address?.ToString(), Fingerprint = cluster.Fingerprint, LearnedEndpoints = string.Join('\n', cluster.LearnedEndpoints), LearnedFingerprints = string.Join('\n', cluster.LearnedFingerprints), AddedAt = context.Find<ClusterEntity>(cluster.Key)?.AddedAt ?? clock.GetUtcNow() });
+        context.Upsert(
+            new ClusterEntity
+            {
+                Key = cluster.Key,
+                Name = cluster.Name,
+                Scenario = cluster.Scenario,
+                Address = cluster.Address?.ToString(),
+                Fingerprint = cluster.Fingerprint,
+                LearnedEndpoints = string.Join('\n', cluster.LearnedEndpoints),
+                LearnedFingerprints = string.Join('\n', cluster.LearnedFingerprints),
+                AddedAt = context.Find<ClusterEntity>(cluster.Key)?.AddedAt ?? clock.GetUtcNow(),
+            }
+        );
 
     private static (IReadOnlyList<StoredCluster> Added, IReadOnlySet<string> Paused) ReadAll(AppDbContext context)
     {

@@ -64,10 +64,7 @@ internal static class ApprovalsApi
 
         return (kernel.Approvals.Find(fix?.ApprovalId ?? id) ?? fixes.FindLatestRequest(id)) is { } approval
             ? TypedResults.Ok(ApprovalView.From(approval))
-            : ApiError.NotFound(
-                "APPROVAL_UNKNOWN",
-                "The approval request was not found."
-            ).ToProblem();
+            : ApiError.NotFound("APPROVAL_UNKNOWN", "The approval request was not found.").ToProblem();
     }
 
     private static async Task<

@@ -155,14 +155,20 @@ internal static class AuditApi
         public AuditFilter Filter =>
             new(NullIfEmpty(Actor), NullIfEmpty(Tool), NullIfEmpty(Verdict), From, Until, NullIfEmpty(Text));
 
-        public IResult? Validate() {
-if (new[] { Actor, Tool, Verdict, Text }.Any(t => t?.Length > MaxFilterLength))
-{
-return VerdictResults.Problem(new(VerdictCode.DenyArgs, $"Each filter value must be at most {MaxFilterLength} characters long."), null);
-}
+        public IResult? Validate()
+        {
+            if (new[] { Actor, Tool, Verdict, Text }.Any(t => t?.Length > MaxFilterLength))
+            {
+                return VerdictResults.Problem(
+                    new(VerdictCode.DenyArgs, $"Each filter value must be at most {MaxFilterLength} characters long."),
+                    null
+                );
+            }
 
-return From >= Until ? VerdictResults.Problem(new(VerdictCode.DenyArgs, "from must be earlier than until."), null) : null;
-}
+            return From >= Until
+                ? VerdictResults.Problem(new(VerdictCode.DenyArgs, "from must be earlier than until."), null)
+                : null;
+        }
 
         private static string? NullIfEmpty(string? text) => string.IsNullOrEmpty(text) ? null : text;
     }

@@ -236,10 +236,7 @@ internal static class ToolsApi
         await GetCallerAsync(http, kernel, callerFactory, false, cancellationToken) is { } caller
         && kernel.Invoker.More(handle, caller, offset ?? 0, MaxOutputChunkLength) is { } chunk
             ? TypedResults.Text(chunk)
-            : ApiError.NotFound(
-                "OUTPUT_UNKNOWN",
-                "The result has expired or belongs to another caller."
-            ).ToProblem();
+            : ApiError.NotFound("OUTPUT_UNKNOWN", "The result has expired or belongs to another caller.").ToProblem();
 
     /// <summary>Returns the signed-in user or the API key caller. Null if the key's owner no longer exists.</summary>
     private static async ValueTask<Caller?> GetCallerAsync(
@@ -270,10 +267,7 @@ internal static class ToolsApi
         VerdictResults.Problem(new(VerdictCode.DenyRole, "The account that owns this API key no longer exists."), null);
 
     private static ProblemHttpResult RunNotFound() =>
-        ApiError.NotFound(
-            "RUN_UNKNOWN",
-            "The run was not found or belongs to another caller."
-        ).ToProblem();
+        ApiError.NotFound("RUN_UNKNOWN", "The run was not found or belongs to another caller.").ToProblem();
 }
 
 /// <summary>

@@ -40,10 +40,7 @@ internal static class VerdictResults
         }
         catch (StoreUnavailableException e)
         {
-            return ApiError.Unavailable(
-                "SAFETY_UNAVAILABLE",
-                e.Message
-            ).ToProblem();
+            return ApiError.Unavailable("SAFETY_UNAVAILABLE", e.Message).ToProblem();
         }
     }
 

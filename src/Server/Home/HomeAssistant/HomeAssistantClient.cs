@@ -41,13 +41,13 @@ internal sealed class HomeAssistantClient(IHttpClientFactory httpClients) : IDis
     /// <summary>Registers the named HTTP client that this class uses.</summary>
     public static void AddHttpClient(IServiceCollection services) =>
         services.AddNamedHttpClient(nameof(HomeAssistantClient), _ => new()
-        {
-            ConnectTimeout = TimeSpan.FromSeconds(5),
-            PooledConnectionLifetime = TimeSpan.FromMinutes(5),
-            AllowAutoRedirect = false,
-            UseCookies = false,
-            ActivityHeadersPropagator = null,
-        });
+            {
+                ConnectTimeout = TimeSpan.FromSeconds(5),
+                PooledConnectionLifetime = TimeSpan.FromMinutes(5),
+                AllowAutoRedirect = false,
+                UseCookies = false,
+                ActivityHeadersPropagator = null,
+            });
 
     /// <exception cref="HomeException">The server is unreachable or is not Home Assistant.</exception>
     public async Task<HomeAssistantConfig> GetConfigAsync(HomeAccess access, CancellationToken cancellationToken)

@@ -15,14 +15,27 @@ internal sealed class PresenceStore(AppDb db)
     public Task<Dictionary<string, PresenceStatus>> GetLatestAsync(CancellationToken cancellationToken) =>
         db.ReadAsync(
             context =>
-                ReadLatest(context).ToDictionary(row => row.Person, row => new PresenceStatus(row.IsHome, row.At, row.IsTransition), StringComparer.Ordinal),
+                ReadLatest(context)
+                    .ToDictionary(
+                        row => row.Person,
+                        row => new PresenceStatus(row.IsHome, row.At, row.IsTransition),
+                        StringComparer.Ordinal
+                    ),
             cancellationToken
         );
 
     public Task AddAsync(string person, PresenceStatus status, CancellationToken cancellationToken) =>
         db.WriteAsync(
             context =>
-                context.Insert(new PresenceEntity { Person = person, IsHome = status.IsHome, IsTransition = status.IsTransition, At = status.Since }),
+                context.Insert(
+                    new PresenceEntity
+                    {
+                        Person = person,
+                        IsHome = status.IsHome,
+                        IsTransition = status.IsTransition,
+                        At = status.Since,
+                    }
+                ),
             cancellationToken
         );
 
@@ -34,7 +47,14 @@ internal sealed class PresenceStore(AppDb db)
     ) =>
         db.ReadAsync<IReadOnlyList<PresenceRow>>(
             context =>
-                context.Set<PresenceEntity>().Where(e => e.At >= from && (person == null || e.Person == person)).OrderByDescending(e => e.At).ThenByDescending(e => e.Id).Take(MaxRows).Select(e => new PresenceRow(e.Person, e.IsHome, e.At)).ToList(),
+                context
+                    .Set<PresenceEntity>()
+                    .Where(e => e.At >= from && (person == null || e.Person == person))
+                    .OrderByDescending(e => e.At)
+                    .ThenByDescending(e => e.Id)
+                    .Take(MaxRows)
+                    .Select(e => new PresenceRow(e.Person, e.IsHome, e.At))
+                    .ToList(),
             cancellationToken
         );
 
@@ -43,19 +63,23 @@ internal sealed class PresenceStore(AppDb db)
         db.WriteAsync(
             context =>
             {
-                var keptIds = ReadLatest(context).Where(row => people.Contains(row.Person)).Select(row => row.Id).ToList();
+                var keptIds = ReadLatest(context)
+                    .Where(row => people.Contains(row.Person))
+                    .Select(row => row.Id)
+                    .ToList();
                 context.Set<PresenceEntity>().Where(e => e.At < before && !keptIds.Contains(e.Id)).ExecuteDelete();
             },
             cancellationToken
         );
 
     public Task ClearAsync(CancellationToken cancellationToken) =>
-        db.WriteAsync(
-            context =>
-                context.Set<PresenceEntity>().ExecuteDelete(),
-            cancellationToken
-        );
+        db.WriteAsync(context => context.Set<PresenceEntity>().ExecuteDelete(), cancellationToken);
 
     private static List<PresenceEntity> ReadLatest(AppDbContext context) =>
-        [.. context.Set<PresenceEntity>().GroupBy(e => e.Person).Select(rows => rows.OrderByDescending(e => e.At).ThenByDescending(e => e.Id).First())];
+        [
+            .. context
+                .Set<PresenceEntity>()
+                .GroupBy(e => e.Person)
+                .Select(rows => rows.OrderByDescending(e => e.At).ThenByDescending(e => e.Id).First()),
+        ];
 }

@@ -430,9 +430,7 @@ internal sealed class HomeTools(
         var link = homeState.Current.Link;
         if (link.State is HomeLink.None)
         {
-            throw new ReadFailedException(
-                HomeException.NotSetUpMessage
-            );
+            throw new ReadFailedException(HomeException.NotSetUpMessage);
         }
 
         if (link.State is not HomeLink.Online)

@@ -35,8 +35,10 @@ internal static class UploadsApi
     ) =>
         await uploadBroker.ProvideAsync(user.Identity?.Name ?? "", id, request.Body)
             ? TypedResults.NoContent()
-            : ApiError.NotFound(
-                "UPLOAD_NOT_WANTED",
-                "No tool is waiting for this file. Send it after upload_file has been approved and is running."
-            ).ToProblem();
+            : ApiError
+                .NotFound(
+                    "UPLOAD_NOT_WANTED",
+                    "No tool is waiting for this file. Send it after upload_file has been approved and is running."
+                )
+                .ToProblem();
 }

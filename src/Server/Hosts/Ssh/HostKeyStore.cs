@@ -22,7 +22,9 @@ internal sealed class HostKeyStore(AppDb db, EventLog events, TimeProvider time)
             ? Task.FromResult<PinnedKey?>(new(demoHost.Key, "the demo", time.GetUtcNow()))
             : db.ReadAsync(
                 context =>
-                    context.Find<HostKeyEntity>(host.Cluster, host.Node) is { } row ? new PinnedKey(new(row.Algorithm, row.Fingerprint), row.AcceptedBy, row.AcceptedAt) : null,
+                    context.Find<HostKeyEntity>(host.Cluster, host.Node) is { } row
+                        ? new PinnedKey(new(row.Algorithm, row.Fingerprint), row.AcceptedBy, row.AcceptedAt)
+                        : null,
                 cancellationToken
             );
 
@@ -70,7 +72,17 @@ internal sealed class HostKeyStore(AppDb db, EventLog events, TimeProvider time)
     {
         await db.WriteAsync(
             context =>
-                context.Upsert(new HostKeyEntity { Cluster = host.Cluster, Node = host.Node, Algorithm = key.Kind, Fingerprint = key.Fingerprint, AcceptedBy = userName, AcceptedAt = time.GetUtcNow() }),
+                context.Upsert(
+                    new HostKeyEntity
+                    {
+                        Cluster = host.Cluster,
+                        Node = host.Node,
+                        Algorithm = key.Kind,
+                        Fingerprint = key.Fingerprint,
+                        AcceptedBy = userName,
+                        AcceptedAt = time.GetUtcNow(),
+                    }
+                ),
             cancellationToken
         );
         _offered.TryRemove((host.Cluster, host.Node), out _);

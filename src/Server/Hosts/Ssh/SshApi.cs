@@ -71,10 +71,9 @@ internal static class SshApi
     }
 
     private static ProblemHttpResult NodeNotFound(string cluster, string node) =>
-        ApiError.NotFound(
-            "NODE_UNKNOWN",
-            $"There is no node {node} in {cluster}; GET /api/ssh/hosts lists them."
-        ).ToProblem();
+        ApiError
+            .NotFound("NODE_UNKNOWN", $"There is no node {node} in {cluster}; GET /api/ssh/hosts lists them.")
+            .ToProblem();
 }
 
 public sealed record AcceptKeyRequest

@@ -110,9 +110,9 @@ internal sealed class GuestConsoleConnector(LiveClusters clusters, LiveStateRead
         }
 
         return $"{guest.Name} has no serial port, which a VM needs for a text console. "
-                + $"Add one in Proxmox (Hardware → Add → Serial Port, or qm set {guest.Vmid} -serial0 socket), "
-                + $"then shut the VM down and start it. For a login prompt, a Linux guest needs the kernel "
-                + $"parameter console=ttyS0.";
+            + $"Add one in Proxmox (Hardware → Add → Serial Port, or qm set {guest.Vmid} -serial0 socket), "
+            + $"then shut the VM down and start it. For a login prompt, a Linux guest needs the kernel "
+            + $"parameter console=ttyS0.";
     }
 
     /// <summary>Works out why the console closed, because Proxmox gives no reason.</summary>

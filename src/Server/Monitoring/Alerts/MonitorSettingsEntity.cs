@@ -13,7 +13,9 @@ internal sealed class MonitorSettingsEntity
     {
         public void Configure(EntityTypeBuilder<MonitorSettingsEntity> builder)
         {
-            builder.ToTable("monitor_settings", table => table.HasCheckConstraint("monitor_settings_single_row", "one = 1"));
+            builder.ToTable("monitor_settings", table =>
+                table.HasCheckConstraint("monitor_settings_single_row", "one = 1")
+            );
             builder.Property(e => e.Id).HasColumnName("one").ValueGeneratedNever();
             builder.Property(e => e.Json).HasColumnName("settings");
         }

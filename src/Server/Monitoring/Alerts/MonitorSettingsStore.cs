@@ -21,11 +21,12 @@ internal sealed class MonitorSettingsStore(AppDb db, EventLog events, IReadOnlyL
         try
         {
             var row = await db.ReadAsync(
-                context =>
-                    context.Set<MonitorSettingsEntity>().SingleOrDefault(),
+                context => context.Set<MonitorSettingsEntity>().SingleOrDefault(),
                 cancellationToken
             );
-            return _cached = row is null ? FromConfiguration() : JsonSerializer.Deserialize(row.Json, MonitoringJson.Default.MonitorSettings)!;
+            return _cached = row is null
+                ? FromConfiguration()
+                : JsonSerializer.Deserialize(row.Json, MonitoringJson.Default.MonitorSettings)!;
         }
         catch (DbException)
         {

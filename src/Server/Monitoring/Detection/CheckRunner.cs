@@ -70,7 +70,11 @@ internal sealed class CheckRunner(
         state.FirstFileSystemReadStarted = true;
         healthData.Pacing.BeginBurst(state.Cluster);
         await Task.WhenAny(
-            errors.RunGuardedAsync("file systems", token => fileSystems.RefreshAsync(state.Cluster, token), cancellationToken),
+            errors.RunGuardedAsync(
+                "file systems",
+                token => fileSystems.RefreshAsync(state.Cluster, token),
+                cancellationToken
+            ),
             Task.Delay(MaxFileSystemWait, time, cancellationToken)
         );
     }
@@ -110,7 +114,11 @@ internal sealed class CheckRunner(
             await alertReconciler.ReconcileAsync(
                 state.Cluster.Key,
                 PeriodicChecks.HandledKinds,
-                ExcludeMaintenance(state, await contexts.CreateAsync(state, cancellationToken), state.Checks.Conditions),
+                ExcludeMaintenance(
+                    state,
+                    await contexts.CreateAsync(state, cancellationToken),
+                    state.Checks.Conditions
+                ),
                 cancellationToken
             );
             checkTracker.Record(state.Cluster, tier);

@@ -29,7 +29,12 @@ internal sealed class ClusterMonitor(
     {
         await Task.Yield();
         using var subscription = clusters.Subscribe(_ => registry.RequestEvaluation());
-        await using var timer = time.CreateTimer(_ => registry.RequestEvaluation(), null, StatusInterval, StatusInterval);
+        await using var timer = time.CreateTimer(
+            _ => registry.RequestEvaluation(),
+            null,
+            StatusInterval,
+            StatusInterval
+        );
         registry.RequestEvaluation();
         try
         {
@@ -100,8 +105,8 @@ internal sealed class ClusterMonitor(
             // Clusters run in parallel, so a slow one does not delay the others.
             await Task.WhenAll(
                 registry.Active.Select(state =>
-                        errors.RunGuardedAsync(tier, cancellationToken => check(state, cancellationToken), stoppingToken)
-                    )
+                    errors.RunGuardedAsync(tier, cancellationToken => check(state, cancellationToken), stoppingToken)
+                )
             );
         }
     }

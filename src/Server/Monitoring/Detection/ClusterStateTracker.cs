@@ -138,7 +138,10 @@ internal sealed class ClusterStateTracker(IReadOnlyList<Alert> active)
 
             if (!_guests.TryGetValue(guest.Vmid, out var detector))
             {
-                _guests[guest.Vmid] = detector = GuestConditions.RestoreDetector(_activeAlerts[$"guest/{guest.Vmid}"], context);
+                _guests[guest.Vmid] = detector = GuestConditions.RestoreDetector(
+                    _activeAlerts[$"guest/{guest.Vmid}"],
+                    context
+                );
             }
 
             if (Evaluate(guest, detector, unreachableNodes, isNewPoll, context))

@@ -194,11 +194,7 @@ internal sealed class GuestCrashDetector
         return reason is DowntimeReason.Temporary ? GraceAfterTask : GraceForHa;
     }
 
-    private DowntimeReason DetermineReason(
-        GuestView guest,
-        DowntimeExplanation explanation,
-        TimeSpan at
-    )
+    private DowntimeReason DetermineReason(GuestView guest, DowntimeExplanation explanation, TimeSpan at)
     {
         if (State is TrackedGuestState.Off)
         {

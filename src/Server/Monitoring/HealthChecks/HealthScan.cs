@@ -109,7 +109,10 @@ internal sealed class HealthScan(
             return null;
         }
 
-        return string.Create(CultureInfo.InvariantCulture, $"{guestName} has not been backed up since {last:yyyy-MM-dd}.");
+        return string.Create(
+            CultureInfo.InvariantCulture,
+            $"{guestName} has not been backed up since {last:yyyy-MM-dd}."
+        );
     }
 
     /// <summary>Finds guests that crash repeatedly, which automatic restarts can hide.</summary>

@@ -122,7 +122,11 @@ internal sealed class HealthScanReporter(
     }
 
     /// <summary>Reuses the previous summary if the facts are unchanged, to avoid paying for it again.</summary>
-    private async Task<LlmSummary?> GetModelSummaryAsync(string cluster, string facts, CancellationToken cancellationToken)
+    private async Task<LlmSummary?> GetModelSummaryAsync(
+        string cluster,
+        string facts,
+        CancellationToken cancellationToken
+    )
     {
         if (_lastSummaries.TryGetValue(cluster, out var previous) && previous.Facts == facts)
         {

@@ -264,12 +264,7 @@ internal sealed partial class IncidentReconciler(
         // Dependent alerts that outlast the recovery time get their own incidents.
         var cause = await GetPrimaryAlertAsync(incident, cancellationToken);
         return time.GetUtcNow() - cause.ClearedAt > DependentRecoveryTime
-            ? await ResolveAsync(
-                incident,
-                "Recovered",
-                [.. remaining.Take(5).Select(a => a.Name)],
-                cancellationToken
-            )
+            ? await ResolveAsync(incident, "Recovered", [.. remaining.Take(5).Select(a => a.Name)], cancellationToken)
             : null;
     }
 

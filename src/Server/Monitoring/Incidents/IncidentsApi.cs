@@ -182,7 +182,11 @@ internal static class IncidentsApi
         CancellationToken cancellationToken
     )
     {
-        var planned = await proposalService.PlanAsync(id, callerResolver.ResolveOperator(user)!.User, cancellationToken);
+        var planned = await proposalService.PlanAsync(
+            id,
+            callerResolver.ResolveOperator(user)!.User,
+            cancellationToken
+        );
         return planned.Value is { } approval
             ? TypedResults.Ok(new PlannedFix(approval.Id, approval.ExpiresAt, approval.Plan.Summary))
             : planned.Error!.ToProblem();
@@ -209,10 +213,12 @@ internal static class IncidentsApi
                         or StoreUnavailableException
             )
         {
-            return ApiError.Unavailable(
-                "MONITORING_UNAVAILABLE",
-                $"Nothing was changed: incident data is unavailable. {StorageFailure.Describe(e) ?? e.Message}"
-            ).ToProblem();
+            return ApiError
+                .Unavailable(
+                    "MONITORING_UNAVAILABLE",
+                    $"Nothing was changed: incident data is unavailable. {StorageFailure.Describe(e) ?? e.Message}"
+                )
+                .ToProblem();
         }
     }
 }

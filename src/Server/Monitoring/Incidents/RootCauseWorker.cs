@@ -47,9 +47,7 @@ internal sealed partial class RootCauseWorker(
                 var facts = string.Join(
                     '\n',
                     incident
-                        .Evidence.Select(e =>
-                            $"{e.At:u} {EvidenceText.Format(e.What, e.Seen, e.Limit)}"
-                        )
+                        .Evidence.Select(e => $"{e.At:u} {EvidenceText.Format(e.What, e.Seen, e.Limit)}")
                         .Prepend($"{incident.Name}: {incident.Summary}")
                 );
                 if (

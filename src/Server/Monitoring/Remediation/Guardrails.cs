@@ -85,7 +85,10 @@ internal static class Guardrails
 
         if (header.Quorate is not true)
         {
-            return new(GuardrailKind.Dependencies, $"{header.Name} has no quorum. No changes are made until quorum is restored.");
+            return new(
+                GuardrailKind.Dependencies,
+                $"{header.Name} has no quorum. No changes are made until quorum is restored."
+            );
         }
 
         return null;
@@ -108,12 +111,20 @@ internal static class Guardrails
     {
         if (context.Runbook.IsSingleAttempt && context.Incident.Attempts.Any(a => a.Runbook == context.Runbook.Name))
         {
-            return new(GuardrailKind.Rate, $"{context.Runbook.Name} did not fix the problem and is only attempted once.", Escalates: true);
+            return new(
+                GuardrailKind.Rate,
+                $"{context.Runbook.Name} did not fix the problem and is only attempted once.",
+                Escalates: true
+            );
         }
 
         if (context.Incident.Attempts.Count(a => IsWithin(context, a, RateLimitWindow)) >= MaxAttempts)
         {
-            return new(GuardrailKind.Rate, $"{MaxAttempts} attempts within an hour did not fix the problem.", Escalates: true);
+            return new(
+                GuardrailKind.Rate,
+                $"{MaxAttempts} attempts within an hour did not fix the problem.",
+                Escalates: true
+            );
         }
 
         return null;

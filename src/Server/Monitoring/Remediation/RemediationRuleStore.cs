@@ -57,7 +57,14 @@ internal sealed class RemediationRuleStore(AppDb db, EventLog events, TimeProvid
     public Task<IReadOnlyList<MaintenanceWindow>> GetWindowsAsync(CancellationToken cancellationToken) =>
         db.ReadAsync<IReadOnlyList<MaintenanceWindow>>(
             context =>
-                context.Set<MaintenanceWindowEntity>().Select(e => e.Json).AsEnumerable().Select(json => JsonSerializer.Deserialize(json, RemediationRuleJson.Default.MaintenanceWindow)!).OrderByDescending(w => w.From).ThenBy(w => w.Id, StringComparer.Ordinal).ToList(),
+                context
+                    .Set<MaintenanceWindowEntity>()
+                    .Select(e => e.Json)
+                    .AsEnumerable()
+                    .Select(json => JsonSerializer.Deserialize(json, RemediationRuleJson.Default.MaintenanceWindow)!)
+                    .OrderByDescending(w => w.From)
+                    .ThenBy(w => w.Id, StringComparer.Ordinal)
+                    .ToList(),
             cancellationToken
         );
 
@@ -87,7 +94,7 @@ internal sealed class RemediationRuleStore(AppDb db, EventLog events, TimeProvid
                 {
                     return false;
                 }
-        
+
                 SaveWindow(context, window);
                 return true;
             },
@@ -139,10 +146,19 @@ internal sealed class RemediationRuleStore(AppDb db, EventLog events, TimeProvid
     public static string NewId() => RandomNumberGenerator.GetHexString(16, lowercase: true);
 
     private static AutonomyRules ReadRules(AppDbContext context, string cluster) =>
-        context.Find<AutonomyRulesEntity>(cluster) is { } row ? JsonSerializer.Deserialize(row.Json, RemediationRuleJson.Default.AutonomyRules)! : new();
+        context.Find<AutonomyRulesEntity>(cluster) is { } row
+            ? JsonSerializer.Deserialize(row.Json, RemediationRuleJson.Default.AutonomyRules)!
+            : new();
 
     private static void SaveWindow(AppDbContext context, MaintenanceWindow window) =>
-        context.Upsert(new MaintenanceWindowEntity { Id = window.Id, Until = window.Until, Json = JsonSerializer.Serialize(window, RemediationRuleJson.Default.MaintenanceWindow) });
+        context.Upsert(
+            new MaintenanceWindowEntity
+            {
+                Id = window.Id,
+                Until = window.Until,
+                Json = JsonSerializer.Serialize(window, RemediationRuleJson.Default.MaintenanceWindow),
+            }
+        );
 
     private void PostEvent(
         string type,

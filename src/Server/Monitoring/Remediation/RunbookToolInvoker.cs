@@ -124,7 +124,16 @@ internal sealed class RunbookToolInvoker(SafetyKernel kernel)
             Autonomy = (int)level,
             Standing =
                 runbook.RequiredAutonomy >= AutonomyLevel.Act
-                    ? [new($"runbook/{runbook.Name}", runbook.Name, runbook.Tool, runbook.TargetKind, (int)runbook.RequiredAutonomy)]
+                    ?
+                    [
+                        new(
+                            $"runbook/{runbook.Name}",
+                            runbook.Name,
+                            runbook.Tool,
+                            runbook.TargetKind,
+                            (int)runbook.RequiredAutonomy
+                        ),
+                    ]
                     : [],
         };
 

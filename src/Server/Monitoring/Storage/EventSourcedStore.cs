@@ -100,8 +100,7 @@ internal sealed class EventSourcedStore<T>(Projection<T> projection, AppDb db, E
     {
         await WaitForWritesAsync(cancellationToken);
         return await db.ReadAsync(
-            context =>
-                ProjectionTable.Find(context, projection.Family, id) is { } data ? projection.Parse(data) : null,
+            context => ProjectionTable.Find(context, projection.Family, id) is { } data ? projection.Parse(data) : null,
             cancellationToken
         );
     }

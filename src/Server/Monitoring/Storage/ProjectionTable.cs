@@ -22,7 +22,17 @@ internal static class ProjectionTable
         string data
     )
     {
-        context.Upsert(new ProjectedRecordEntity { Family = family, Id = id, Cluster = cluster, IsOpen = open, EventId = eventId, Json = data });
+        context.Upsert(
+            new ProjectedRecordEntity
+            {
+                Family = family,
+                Id = id,
+                Cluster = cluster,
+                IsOpen = open,
+                EventId = eventId,
+                Json = data,
+            }
+        );
         SetCursor(context, family, eventId);
     }
 
@@ -35,7 +45,12 @@ internal static class ProjectionTable
 
     /// <summary>Returns the IDs of open records whose last event is older than the given event.</summary>
     public static List<string> GetOpenIdsBefore(AppDbContext context, string family, long eventId) =>
-        [.. Records(context, family).Where(e => e.IsOpen && e.EventId < eventId).OrderBy(e => e.EventId).Select(e => e.Id)];
+        [
+            .. Records(context, family)
+                .Where(e => e.IsOpen && e.EventId < eventId)
+                .OrderBy(e => e.EventId)
+                .Select(e => e.Id),
+        ];
 
     public static void Clear(AppDbContext context, string family)
     {
@@ -48,7 +63,8 @@ internal static class ProjectionTable
         AppDbContext context,
         string family
     ) =>
-        Records(context, family).ToDictionary(e => e.Id, e => (e.Cluster, e.IsOpen, e.EventId, e.Json), StringComparer.Ordinal);
+        Records(context, family)
+            .ToDictionary(e => e.Id, e => (e.Cluster, e.IsOpen, e.EventId, e.Json), StringComparer.Ordinal);
 
     public static string? Find(AppDbContext context, string family, string id) =>
         context.Find<ProjectedRecordEntity>(family, id)?.Json;

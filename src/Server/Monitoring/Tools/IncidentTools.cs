@@ -55,11 +55,7 @@ internal sealed class IncidentTools(
                         a.AcknowledgedBy,
                         a.SilencedUntil,
                         a.Cause,
-                        [
-                            .. a.Why.Select(w =>
-                                EvidenceText.Format(w.What, w.Seen, w.Limit)
-                            ),
-                        ]
+                        [.. a.Why.Select(w => EvidenceText.Format(w.What, w.Seen, w.Limit))]
                     )),
             ],
             Math.Max(0, rows.Count - FanOutQuery.MaxRows),

@@ -30,14 +30,14 @@ internal sealed class ChannelHttpClient(IHttpClientFactory httpClients) : IDispo
     /// <summary>Registers the named HTTP client that this class uses.</summary>
     public static void AddHttpClient(IServiceCollection services) =>
         services.AddNamedHttpClient(nameof(ChannelHttpClient), _ => new()
-        {
-            ConnectTimeout = TimeSpan.FromSeconds(10),
-            PooledConnectionLifetime = TimeSpan.FromMinutes(5),
-            AllowAutoRedirect = false,
-            UseCookies = false,
-            // No propagator also means no tracing, which would record the tokens in request paths.
-            ActivityHeadersPropagator = null,
-        });
+            {
+                ConnectTimeout = TimeSpan.FromSeconds(10),
+                PooledConnectionLifetime = TimeSpan.FromMinutes(5),
+                AllowAutoRedirect = false,
+                UseCookies = false,
+                // No propagator also means no tracing, which would record the tokens in request paths.
+                ActivityHeadersPropagator = null,
+            });
 
     public void Dispose() => Client.Dispose();
 

@@ -41,12 +41,19 @@ internal sealed class ChannelStore(AppDb db, TimeProvider time)
         context.Set<ChannelEntity>().OrderBy(e => e.Id).ToList().ConvertAll(ToChannel);
 
     public static NotificationSettings ReadSettings(AppDbContext context) =>
-        context.Set<NotificationSettingsEntity>().SingleOrDefault() is { } row ? JsonSerializer.Deserialize(row.Json, NotificationsJson.Default.NotificationSettings)! : new();
+        context.Set<NotificationSettingsEntity>().SingleOrDefault() is { } row
+            ? JsonSerializer.Deserialize(row.Json, NotificationsJson.Default.NotificationSettings)!
+            : new();
 
     public Task SaveAsync(NotificationSettings settings, CancellationToken cancellationToken) =>
         db.WriteAsync(
             context =>
-                context.Upsert(new NotificationSettingsEntity { Json = JsonSerializer.Serialize(settings, NotificationsJson.Default.NotificationSettings) }),
+                context.Upsert(
+                    new NotificationSettingsEntity
+                    {
+                        Json = JsonSerializer.Serialize(settings, NotificationsJson.Default.NotificationSettings),
+                    }
+                ),
             cancellationToken
         );
 
@@ -55,15 +62,31 @@ internal sealed class ChannelStore(AppDb db, TimeProvider time)
         db.WriteAsync(
             context =>
             {
-                var values = JsonSerializer.Serialize(new Dictionary<string, string>(channel.Values), NotificationsJson.Default.DictionaryStringString);
+                var values = JsonSerializer.Serialize(
+                    new Dictionary<string, string>(channel.Values),
+                    NotificationsJson.Default.DictionaryStringString
+                );
                 var secrets = string.Join(' ', channel.Secrets);
                 if (channel.Id != 0)
                 {
-                    context.Set<ChannelEntity>().Where(e => e.Id == channel.Id).ExecuteUpdate(s => s.SetProperty(e => e.Name, channel.Name).SetProperty(e => e.ValuesJson, values).SetProperty(e => e.Secrets, secrets));
+                    context
+                        .Set<ChannelEntity>()
+                        .Where(e => e.Id == channel.Id)
+                        .ExecuteUpdate(s =>
+                            s.SetProperty(e => e.Name, channel.Name)
+                                .SetProperty(e => e.ValuesJson, values)
+                                .SetProperty(e => e.Secrets, secrets)
+                        );
                     return channel.Id;
                 }
 
-                var row = new ChannelEntity { Kind = channel.Kind, Name = channel.Name, ValuesJson = values, Secrets = secrets };
+                var row = new ChannelEntity
+                {
+                    Kind = channel.Kind,
+                    Name = channel.Name,
+                    ValuesJson = values,
+                    Secrets = secrets,
+                };
                 context.Insert(row);
                 return row.Id;
             },
@@ -72,15 +95,21 @@ internal sealed class ChannelStore(AppDb db, TimeProvider time)
 
     public Task RemoveAsync(long id, CancellationToken cancellationToken) =>
         db.WriteAsync(
-            context =>
-                context.Set<ChannelEntity>().Where(e => e.Id == id).ExecuteDelete(),
+            context => context.Set<ChannelEntity>().Where(e => e.Id == id).ExecuteDelete(),
             cancellationToken
         );
 
     public Task RecordAttemptAsync(long id, bool accepted, string response, CancellationToken cancellationToken) =>
         db.WriteAsync(
             context =>
-                context.Set<ChannelEntity>().Where(e => e.Id == id).ExecuteUpdate(s => s.SetProperty(e => e.LastAttemptAt, time.GetUtcNow()).SetProperty(e => e.LastAccepted, accepted).SetProperty(e => e.LastResponse, response)),
+                context
+                    .Set<ChannelEntity>()
+                    .Where(e => e.Id == id)
+                    .ExecuteUpdate(s =>
+                        s.SetProperty(e => e.LastAttemptAt, time.GetUtcNow())
+                            .SetProperty(e => e.LastAccepted, accepted)
+                            .SetProperty(e => e.LastResponse, response)
+                    ),
             cancellationToken
         );
 

@@ -74,7 +74,15 @@ internal sealed partial class DiscordChannel(ChannelHttpClient http) : Notificat
         catch (ChannelException e) when (edit && e.Message.Contains("Unknown Message", StringComparison.Ordinal))
         {
             // The message was deleted in Discord, so send a new one.
-            return await SendAsync(message with { IsEdit = false, PreviousMessageId = null }, values, cancellationToken);
+            return await SendAsync(
+                message with
+                {
+                    IsEdit = false,
+                    PreviousMessageId = null,
+                },
+                values,
+                cancellationToken
+            );
         }
     }
 

@@ -56,12 +56,20 @@ internal sealed class EmailChannel(TimeProvider time) : NotificationChannel
             return "From must be a single email address, such as jarvis@example.com.";
         }
 
-        if (!InternetAddressList.TryParse(values["to"], out var to) || to.Count == 0 || to.Any(a => a is not MailboxAddress))
+        if (
+            !InternetAddressList.TryParse(values["to"], out var to)
+            || to.Count == 0
+            || to.Any(a => a is not MailboxAddress)
+        )
         {
             return "To must be one or more email addresses, separated by commas.";
         }
 
-        if (values["security"] is Plain && values["password"].Length > 0 && !ExternalAddress.IsPrivateHost(values["host"]))
+        if (
+            values["security"] is Plain
+            && values["password"].Length > 0
+            && !ExternalAddress.IsPrivateHost(values["host"])
+        )
         {
             return "Sending a password over the internet requires encryption. Choose STARTTLS or TLS.";
         }

@@ -13,7 +13,9 @@ internal sealed class NotificationSettingsEntity
     {
         public void Configure(EntityTypeBuilder<NotificationSettingsEntity> builder)
         {
-            builder.ToTable("notification_settings", table => table.HasCheckConstraint("notification_settings_single_row", "id = 1"));
+            builder.ToTable("notification_settings", table =>
+                table.HasCheckConstraint("notification_settings_single_row", "id = 1")
+            );
             builder.Property(e => e.Id).ValueGeneratedNever();
             builder.Property(e => e.Json).HasColumnName("settings");
         }

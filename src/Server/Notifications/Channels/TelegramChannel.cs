@@ -100,7 +100,15 @@ internal sealed partial class TelegramChannel(ChannelHttpClient http) : Notifica
         catch (ChannelException e)
             when (edit && e.Message.Contains("message to edit not found", StringComparison.Ordinal))
         {
-            return await SendAsync(message with { IsEdit = false, PreviousMessageId = null }, values, cancellationToken);
+            return await SendAsync(
+                message with
+                {
+                    IsEdit = false,
+                    PreviousMessageId = null,
+                },
+                values,
+                cancellationToken
+            );
         }
     }
 

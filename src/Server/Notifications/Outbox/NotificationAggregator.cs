@@ -85,7 +85,14 @@ internal sealed class NotificationAggregator(
     public void AddReminders()
     {
         var cutoff = now - ReminderInterval;
-        var due = context.Set<NotificationThreadEntity>().Where(e => e.IsOpen && e.NotifiedAt <= cutoff).OrderBy(e => e.Thread).Take(MaxRemindersPerRun).Select(e => e.NotificationJson).ToList().ConvertAll(Deserialize);
+        var due = context
+            .Set<NotificationThreadEntity>()
+            .Where(e => e.IsOpen && e.NotifiedAt <= cutoff)
+            .OrderBy(e => e.Thread)
+            .Take(MaxRemindersPerRun)
+            .Select(e => e.NotificationJson)
+            .ToList()
+            .ConvertAll(Deserialize);
         foreach (var notification in due.Where(n => !(n.SilencedUntil > now)))
         {
             SaveThread(notification, now);
@@ -126,7 +133,11 @@ internal sealed class NotificationAggregator(
                     pending.Drop(now, "Decided before it was sent.");
                     context.Save(pending);
                 }
-                else if (notification.Mending && updateMode is MessageUpdateMode.Immutable && _settings.GroupSeconds > 0)
+                else if (
+                    notification.Mending
+                    && updateMode is MessageUpdateMode.Immutable
+                    && _settings.GroupSeconds > 0
+                )
                 {
                     DelayPending(pending, notification);
                 }
@@ -163,7 +174,22 @@ internal sealed class NotificationAggregator(
     }
 
     private void Insert(Notification notification, DeliveryPath path, bool shouldAlert, DateTimeOffset due) =>
-        context.Insert(new DeliveryEntity { Key = Guid.NewGuid().ToString("N"), Thread = notification.Thread, PathKey = path.Key, Channel = path.Channels[0], FallbackChannels = string.Join(',', path.Channels.Skip(1)), NotificationJson = Serialize(notification), Severity = (int)notification.Severity, ShouldAlert = shouldAlert, State = DeliveryState.Waiting, CreatedAt = now, DueAt = due });
+        context.Insert(
+            new DeliveryEntity
+            {
+                Key = Guid.NewGuid().ToString("N"),
+                Thread = notification.Thread,
+                PathKey = path.Key,
+                Channel = path.Channels[0],
+                FallbackChannels = string.Join(',', path.Channels.Skip(1)),
+                NotificationJson = Serialize(notification),
+                Severity = (int)notification.Severity,
+                ShouldAlert = shouldAlert,
+                State = DeliveryState.Waiting,
+                CreatedAt = now,
+                DueAt = due,
+            }
+        );
 
     // A delivery that has already failed keeps its retry backoff.
     private void UpdatePending(DeliveryEntity pending, Notification notification, bool shouldAlert, DateTimeOffset due)
@@ -192,16 +218,35 @@ internal sealed class NotificationAggregator(
     }
 
     private void SaveThread(Notification notification, DateTimeOffset? notifiedAt) =>
-        context.Upsert(new NotificationThreadEntity { Thread = notification.Thread, NotificationJson = Serialize(notification), IsOpen = notification is { Kind: NotificationKind.Problem, Over: false, Known: false }, NotifiedAt = notifiedAt ?? context.Find<NotificationThreadEntity>(notification.Thread)?.NotifiedAt ?? now });
+        context.Upsert(
+            new NotificationThreadEntity
+            {
+                Thread = notification.Thread,
+                NotificationJson = Serialize(notification),
+                IsOpen = notification is { Kind: NotificationKind.Problem, Over: false, Known: false },
+                NotifiedAt = notifiedAt
+                    ?? context.Find<NotificationThreadEntity>(notification.Thread)?.NotifiedAt
+                    ?? now,
+            }
+        );
 
     private Notification? FindThread(string thread) =>
         context.Find<NotificationThreadEntity>(thread) is { } row ? Deserialize(row.NotificationJson) : null;
 
     private DeliveryEntity? FindPending(string thread, string path) =>
-        context.Set<DeliveryEntity>().OrderBy(e => e.Id).FirstOrDefault(e => e.Thread == thread && e.State == DeliveryState.Waiting && e.PathKey == path);
+        context
+            .Set<DeliveryEntity>()
+            .OrderBy(e => e.Id)
+            .FirstOrDefault(e => e.Thread == thread && e.State == DeliveryState.Waiting && e.PathKey == path);
 
     private bool WasSent(string thread, string path) =>
-        context.Set<DeliveryEntity>().Any(e => e.Thread == thread && (e.State == DeliveryState.Sent || e.State == DeliveryState.Sending) && e.PathKey == path);
+        context
+            .Set<DeliveryEntity>()
+            .Any(e =>
+                e.Thread == thread
+                && (e.State == DeliveryState.Sent || e.State == DeliveryState.Sending)
+                && e.PathKey == path
+            );
 
     private static string Serialize(Notification notification) =>
         JsonSerializer.Serialize(notification, NotificationsJson.Default.Notification);

@@ -13,7 +13,9 @@ internal sealed class NotificationCursorEntity
     {
         public void Configure(EntityTypeBuilder<NotificationCursorEntity> builder)
         {
-            builder.ToTable("notification_cursor", table => table.HasCheckConstraint("notification_cursor_single_row", "id = 1"));
+            builder.ToTable("notification_cursor", table =>
+                table.HasCheckConstraint("notification_cursor_single_row", "id = 1")
+            );
             builder.Property(e => e.Id).ValueGeneratedNever();
             builder.Property(e => e.EventId).HasColumnName("event");
         }

@@ -124,7 +124,10 @@ internal sealed partial class NotificationEventConsumer(
         }
         else
         {
-            var earlier = await events.ReadAsync(new() { To = _startedAt.AddMilliseconds(-1), Limit = 1 }, cancellationToken);
+            var earlier = await events.ReadAsync(
+                new() { To = _startedAt.AddMilliseconds(-1), Limit = 1 },
+                cancellationToken
+            );
             _lastReadId = earlier.Items is [var last] ? last.Id : 0;
         }
 

@@ -67,11 +67,7 @@ internal sealed class NotificationOutbox(AppDb db, TimeProvider time) : IDisposa
 
     /// <summary>Returns the ID of the last processed event, or null before the first start.</summary>
     public Task<long?> GetCursorAsync(CancellationToken cancellationToken) =>
-        db.ReadAsync(
-            context =>
-                context.Set<NotificationCursorEntity>().SingleOrDefault()?.EventId,
-            cancellationToken
-        );
+        db.ReadAsync(context => context.Set<NotificationCursorEntity>().SingleOrDefault()?.EventId, cancellationToken);
 
     /// <summary>Queues notifications and saves the event log cursor in one transaction.</summary>
     public async Task WriteAsync(Action<AppDbContext>? enqueue, long? cursor, CancellationToken cancellationToken)
@@ -104,18 +100,17 @@ internal sealed class NotificationOutbox(AppDb db, TimeProvider time) : IDisposa
             context =>
             {
                 var limit = Now + ahead;
-                return Load(context, Waiting(context).Where(e => e.DueAt <= limit).OrderBy(e => e.Attempts).ThenBy(e => e.Id));
+                return Load(
+                    context,
+                    Waiting(context).Where(e => e.DueAt <= limit).OrderBy(e => e.Attempts).ThenBy(e => e.Id)
+                );
             },
             cancellationToken
         );
 
     /// <summary>Returns the time until the next delivery is due, or null if none is pending.</summary>
     public Task<TimeSpan?> GetTimeUntilNextAsync(CancellationToken cancellationToken) =>
-        db.ReadAsync(
-            context =>
-                Waiting(context).Min(e => (DateTimeOffset?)e.DueAt) - Now,
-            cancellationToken
-        );
+        db.ReadAsync(context => Waiting(context).Min(e => (DateTimeOffset?)e.DueAt) - Now, cancellationToken);
 
     /// <summary>Waits until the outbox changes or <paramref name="timeout"/> has elapsed.</summary>
     public async Task WaitForChangeAsync(TimeSpan timeout, CancellationToken cancellationToken)
@@ -145,7 +140,12 @@ internal sealed class NotificationOutbox(AppDb db, TimeProvider time) : IDisposa
     public Task RecoverAsync(IReadOnlyList<long> busyChannels, CancellationToken cancellationToken) =>
         db.WriteAsync(
             context =>
-                context.Set<DeliveryEntity>().Where(e => e.State == DeliveryState.Sending && !busyChannels.Contains(e.Channel)).ExecuteUpdate(s => s.SetProperty(e => e.State, DeliveryState.Waiting).SetProperty(e => e.IsPossibleDuplicate, true)),
+                context
+                    .Set<DeliveryEntity>()
+                    .Where(e => e.State == DeliveryState.Sending && !busyChannels.Contains(e.Channel))
+                    .ExecuteUpdate(s =>
+                        s.SetProperty(e => e.State, DeliveryState.Waiting).SetProperty(e => e.IsPossibleDuplicate, true)
+                    ),
             cancellationToken
         );
 
@@ -165,7 +165,10 @@ internal sealed class NotificationOutbox(AppDb db, TimeProvider time) : IDisposa
                 {
                     var row = Waiting(context).Where(e => e.Id == id);
                     pending.AddRange(Load(context, row));
-                    row.ExecuteUpdate(s => s.SetProperty(e => e.State, DeliveryState.Sending).SetProperty(e => e.Attempts, e => e.Attempts + 1));
+                    row.ExecuteUpdate(s =>
+                        s.SetProperty(e => e.State, DeliveryState.Sending)
+                            .SetProperty(e => e.Attempts, e => e.Attempts + 1)
+                    );
                 }
 
                 return pending;
@@ -184,7 +187,15 @@ internal sealed class NotificationOutbox(AppDb db, TimeProvider time) : IDisposa
             {
                 foreach (var id in deliveries.Select(delivery => delivery.Id))
                 {
-                    context.Set<DeliveryEntity>().Where(e => e.Id == id).ExecuteUpdate(s => s.SetProperty(e => e.State, DeliveryState.Sent).SetProperty(e => e.EndedAt, Now).SetProperty(e => e.Response, response).SetProperty(e => e.MessageId, messageId));
+                    context
+                        .Set<DeliveryEntity>()
+                        .Where(e => e.Id == id)
+                        .ExecuteUpdate(s =>
+                            s.SetProperty(e => e.State, DeliveryState.Sent)
+                                .SetProperty(e => e.EndedAt, Now)
+                                .SetProperty(e => e.Response, response)
+                                .SetProperty(e => e.MessageId, messageId)
+                        );
                 }
             },
             cancellationToken
@@ -220,7 +231,9 @@ internal sealed class NotificationOutbox(AppDb db, TimeProvider time) : IDisposa
     {
         await db.WriteAsync(
             context =>
-                Waiting(context).Where(e => e.Channel == channel && e.Attempts > 0).ExecuteUpdate(s => s.SetProperty(e => e.DueAt, Now)),
+                Waiting(context)
+                    .Where(e => e.Channel == channel && e.Attempts > 0)
+                    .ExecuteUpdate(s => s.SetProperty(e => e.DueAt, Now)),
             cancellationToken
         );
         Wake();
@@ -259,7 +272,9 @@ internal sealed class NotificationOutbox(AppDb db, TimeProvider time) : IDisposa
                 var cutoff = Now - retention;
                 var deliveries = context.Set<DeliveryEntity>();
                 var lastExcessId = (deliveries.Max(e => (long?)e.Id) ?? 0) - MaxHistory;
-                deliveries.Where(e => e.EndedAt < cutoff || (e.EndedAt != null && e.Id <= lastExcessId)).ExecuteDelete();
+                deliveries
+                    .Where(e => e.EndedAt < cutoff || (e.EndedAt != null && e.Id <= lastExcessId))
+                    .ExecuteDelete();
                 context.Set<NotificationThreadEntity>().Where(e => e.NotifiedAt < cutoff && !e.IsOpen).ExecuteDelete();
             },
             cancellationToken
@@ -276,7 +291,13 @@ internal sealed class NotificationOutbox(AppDb db, TimeProvider time) : IDisposa
             context =>
             {
                 var channelNames = context.Set<ChannelEntity>().ToDictionary(e => e.Id, e => e.Name);
-                return context.Set<DeliveryEntity>().Where(e => (before == null || e.Id < before) && (thread == null || e.Thread == thread)).OrderByDescending(e => e.Id).Take(limit).ToList().ConvertAll(row => ToView(row, channelNames.GetValueOrDefault(row.Channel)));
+                return context
+                    .Set<DeliveryEntity>()
+                    .Where(e => (before == null || e.Id < before) && (thread == null || e.Thread == thread))
+                    .OrderByDescending(e => e.Id)
+                    .Take(limit)
+                    .ToList()
+                    .ConvertAll(row => ToView(row, channelNames.GetValueOrDefault(row.Channel)));
             },
             cancellationToken
         );
@@ -287,16 +308,43 @@ internal sealed class NotificationOutbox(AppDb db, TimeProvider time) : IDisposa
 
     /// <summary>Returns the problems that are open and not acknowledged, least recently notified first.</summary>
     public Task<List<Notification>> ListOpenThreadsAsync(int limit, CancellationToken cancellationToken) =>
-        db.ReadAsync(context => context.Set<NotificationThreadEntity>().Where(e => e.IsOpen).OrderBy(e => e.NotifiedAt).Take(limit).Select(e => e.NotificationJson).ToList().ConvertAll(Deserialize), cancellationToken);
+        db.ReadAsync(
+            context =>
+                context
+                    .Set<NotificationThreadEntity>()
+                    .Where(e => e.IsOpen)
+                    .OrderBy(e => e.NotifiedAt)
+                    .Take(limit)
+                    .Select(e => e.NotificationJson)
+                    .ToList()
+                    .ConvertAll(Deserialize),
+            cancellationToken
+        );
 
     public void Dispose() => _changed.Dispose();
 
     private void DropOverflow(AppDbContext context)
     {
-        var fullChannels = Waiting(context).GroupBy(e => e.Channel).Where(rows => rows.Count() > MaxPendingPerChannel).Select(rows => rows.Key).ToList();
+        var fullChannels = Waiting(context)
+            .GroupBy(e => e.Channel)
+            .Where(rows => rows.Count() > MaxPendingPerChannel)
+            .Select(rows => rows.Key)
+            .ToList();
         foreach (var channel in fullChannels)
         {
-            Waiting(context).Where(e => e.Channel == channel).OrderByDescending(e => e.Severity).ThenByDescending(e => e.Id).Skip(MaxPendingPerChannel).ExecuteUpdate(s => s.SetProperty(e => e.State, DeliveryState.Dropped).SetProperty(e => e.EndedAt, Now).SetProperty(e => e.Response, "Too many messages were pending, so the oldest and least severe were dropped."));
+            Waiting(context)
+                .Where(e => e.Channel == channel)
+                .OrderByDescending(e => e.Severity)
+                .ThenByDescending(e => e.Id)
+                .Skip(MaxPendingPerChannel)
+                .ExecuteUpdate(s =>
+                    s.SetProperty(e => e.State, DeliveryState.Dropped)
+                        .SetProperty(e => e.EndedAt, Now)
+                        .SetProperty(
+                            e => e.Response,
+                            "Too many messages were pending, so the oldest and least severe were dropped."
+                        )
+                );
         }
     }
 
@@ -308,7 +356,9 @@ internal sealed class NotificationOutbox(AppDb db, TimeProvider time) : IDisposa
         }
 
         var hasExpired = time.GetUtcNow() - delivery.CreatedAt >= MaxRetryDuration;
-        List<long> channels = hasExpired ? [delivery.Channel, .. delivery.FallbackChannels] : [.. delivery.FallbackChannels, delivery.Channel];
+        List<long> channels = hasExpired
+            ? [delivery.Channel, .. delivery.FallbackChannels]
+            : [.. delivery.FallbackChannels, delivery.Channel];
         row.State = hasExpired ? DeliveryState.Failed : DeliveryState.Waiting;
         row.Response = reason;
         row.DueAt = Now + GetRetryDelay(delivery.Attempts + 1, channels.Count, retryAfter);
@@ -341,21 +391,71 @@ internal sealed class NotificationOutbox(AppDb db, TimeProvider time) : IDisposa
     }
 
     private static bool IsSuperseded(AppDbContext context, DeliveryEntity row) =>
-        context.Set<DeliveryEntity>().Any(e => e.Thread == row.Thread && e.PathKey == row.PathKey && e.Id > row.Id && (e.State == DeliveryState.Waiting || e.State == DeliveryState.Sending || e.State == DeliveryState.Sent));
+        context
+            .Set<DeliveryEntity>()
+            .Any(e =>
+                e.Thread == row.Thread
+                && e.PathKey == row.PathKey
+                && e.Id > row.Id
+                && (
+                    e.State == DeliveryState.Waiting
+                    || e.State == DeliveryState.Sending
+                    || e.State == DeliveryState.Sent
+                )
+            );
 
     private static IQueryable<DeliveryEntity> Waiting(AppDbContext context) =>
         context.Set<DeliveryEntity>().Where(e => e.State == DeliveryState.Waiting);
 
     private static List<Delivery> Load(AppDbContext context, IQueryable<DeliveryEntity> rows) =>
-        rows.Select(row => new { Row = row, PreviousMessageId = context.Set<DeliveryEntity>().Where(e => e.Thread == row.Thread && e.Channel == row.Channel && e.State == DeliveryState.Sent && e.MessageId != null).OrderByDescending(e => e.Id).Select(e => e.MessageId).FirstOrDefault() }).ToList().ConvertAll(result => ToDelivery(result.Row, result.PreviousMessageId));
+        rows.Select(row => new
+            {
+                Row = row,
+                PreviousMessageId = context
+                    .Set<DeliveryEntity>()
+                    .Where(e =>
+                        e.Thread == row.Thread
+                        && e.Channel == row.Channel
+                        && e.State == DeliveryState.Sent
+                        && e.MessageId != null
+                    )
+                    .OrderByDescending(e => e.Id)
+                    .Select(e => e.MessageId)
+                    .FirstOrDefault(),
+            })
+            .ToList()
+            .ConvertAll(result => ToDelivery(result.Row, result.PreviousMessageId));
 
     private static Delivery ToDelivery(DeliveryEntity row, string? previousMessageId) =>
-        new(row.Id, row.Key, row.Thread, row.Channel, row.GetFallbackChannels(), Deserialize(row.NotificationJson), row.ShouldAlert, row.Attempts, row.IsPossibleDuplicate, row.CreatedAt, row.DueAt, previousMessageId);
+        new(
+            row.Id,
+            row.Key,
+            row.Thread,
+            row.Channel,
+            row.GetFallbackChannels(),
+            Deserialize(row.NotificationJson),
+            row.ShouldAlert,
+            row.Attempts,
+            row.IsPossibleDuplicate,
+            row.CreatedAt,
+            row.DueAt,
+            previousMessageId
+        );
 
     private static DeliveryView ToView(DeliveryEntity row, string? channelName)
     {
         var notification = Deserialize(row.NotificationJson);
-        return new(row.Id, notification.Headline, notification.Path, channelName, row.State, row.Attempts, row.EndedAt ?? row.CreatedAt, row.State is DeliveryState.Waiting ? row.DueAt : null, row.Response);
+        return new(
+            row.Id,
+            notification.Headline,
+            notification.Path,
+            channelName,
+            row.State,
+            row.Attempts,
+            row.EndedAt ?? row.CreatedAt,
+            row.State is DeliveryState.Waiting ? row.DueAt : null,
+            row.Response
+        );
     }
 
     private static Notification Deserialize(string json) =>

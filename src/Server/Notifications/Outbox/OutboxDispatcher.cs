@@ -228,9 +228,7 @@ internal sealed partial class OutboxDispatcher(
                 Title = $"{deliveries.Count} notifications",
                 Text = string.Join(
                     '\n',
-                    deliveries
-                        .OrderByDescending(d => d.Notification.Severity)
-                        .Select(d => d.Notification.ListItem)
+                    deliveries.OrderByDescending(d => d.Notification.Severity).Select(d => d.Notification.ListItem)
                 ),
                 Path = "/",
                 At = time.GetUtcNow(),

@@ -130,7 +130,10 @@ internal static class NotificationFactory
             Incident = true,
             Text = JoinLines([
                 // The summary of the proposing event already states the proposal. Later events replace that text.
-                row.Event.Type is "incident.proposed" ? "" : DescribeProposal(incident),
+                row.Event.Type
+                    is "incident.proposed"
+                    ? ""
+                    : DescribeProposal(incident),
                 row.Event.Summary == incident.Summary ? "" : row.Event.Summary,
                 incident.Guess is { } hypothesis ? $"Possible cause (suggested by a model): {hypothesis}" : "",
                 .. FormatEvidence(incident.Evidence),
@@ -152,9 +155,7 @@ internal static class NotificationFactory
         severity.Equals("critical", StringComparison.OrdinalIgnoreCase) ? Severity.Critical : Severity.Warning;
 
     private static IEnumerable<string> FormatEvidence(IReadOnlyList<EvidenceEventData>? facts) =>
-        (facts ?? [])
-            .Take(MaxFacts)
-            .Select(f => EvidenceText.Format(f.What, f.Seen, f.Limit));
+        (facts ?? []).Take(MaxFacts).Select(f => EvidenceText.Format(f.What, f.Seen, f.Limit));
 
     private static string JoinLines(IEnumerable<string> lines) => string.Join('\n', lines.Where(l => l.Length > 0));
 

@@ -290,7 +290,8 @@ internal sealed class EvacuationTools(
 
         return new()
         {
-            Summary = $"Migrate {migrations.Count} of {PlanText.FormatCount(guests.Count, "guest")} from {node} "
+            Summary =
+                $"Migrate {migrations.Count} of {PlanText.FormatCount(guests.Count, "guest")} from {node} "
                 + "to other nodes, one at a time.",
             Changes =
             [
@@ -581,8 +582,7 @@ internal sealed class EvacuationTools(
 /// <summary>The outcome for each guest of a node, in migration order.</summary>
 public sealed record EvacuationReport(string Node, IReadOnlyList<EvacuationStep> Guests)
 {
-    internal string Describe() =>
-        string.Join(' ', Guests.Select(g => $"{g.Name} ({g.Vmid}): {DescribeOutcome(g)}."));
+    internal string Describe() => string.Join(' ', Guests.Select(g => $"{g.Name} ({g.Vmid}): {DescribeOutcome(g)}."));
 
     private static string DescribeOutcome(EvacuationStep step) =>
         step switch

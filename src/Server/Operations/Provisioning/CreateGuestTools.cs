@@ -40,7 +40,8 @@ internal sealed partial class CreateGuestTools(TargetResolver resolver, ProxmoxT
             ["ostemplate"] = template.Value,
             ["cores"] = PlanText.FormatNumber(cores),
             ["memory"] = PlanText.FormatNumber(memoryMib),
-            ["rootfs"] = $"{SelectStorage(liveCluster, node, storage, "rootdir").Name}:{PlanText.FormatNumber(diskGib)}",
+            ["rootfs"] =
+                $"{SelectStorage(liveCluster, node, storage, "rootdir").Name}:{PlanText.FormatNumber(diskGib)}",
             ["net0"] = $"name=eth0,bridge={bridge},ip=dhcp",
             ["unprivileged"] = "1",
             ["features"] = "nesting=1",

@@ -131,8 +131,7 @@ internal sealed class SnapshotTools(TargetResolver resolver, ProxmoxTaskRunner t
         }
 
         var savesMemory =
-            withMemory
-            && handle.Guest is { Type: GuestType.Vm, Status: GuestStatus.Running or GuestStatus.Paused };
+            withMemory && handle.Guest is { Type: GuestType.Vm, Status: GuestStatus.Running or GuestStatus.Paused };
         await SnapshotRules.CheckCreateAsync(handle, savesMemory, cancellationToken);
         return new()
         {

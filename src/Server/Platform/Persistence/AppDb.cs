@@ -8,12 +8,9 @@ namespace Jarvis.Server.Platform.Persistence;
 /// <c>jarvis.db</c>, with the tables of every feature. It is created and migrated before any feature starts. If that
 /// fails, it is retried periodically.
 /// </summary>
-public sealed partial class AppDb(
-    DataFolder folder,
-    TimeProvider time,
-    ILogger<AppDb> log,
-    StorageGuard? guard = null
-) : BackgroundService, IHostedLifecycleService
+public sealed partial class AppDb(DataFolder folder, TimeProvider time, ILogger<AppDb> log, StorageGuard? guard = null)
+    : BackgroundService,
+        IHostedLifecycleService
 {
     internal const string Name = "jarvis.db";
     private const int SqliteCantOpen = 14;

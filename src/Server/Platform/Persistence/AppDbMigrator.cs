@@ -130,9 +130,8 @@ internal static class AppDbMigrator
             .ToList();
         return
         [
-            .. ids.Zip(
-                ids.Prepend(Migration.InitialDatabase),
-                (id, previous) => new AppDbMigration(id, new(() => GenerateScript(previous, id)))
+            .. ids.Zip(ids.Prepend(Migration.InitialDatabase), (id, previous) =>
+                new AppDbMigration(id, new(() => GenerateScript(previous, id)))
             ),
         ];
     }

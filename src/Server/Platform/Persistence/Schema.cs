@@ -15,7 +15,8 @@ public sealed class SchemaTooNewException : Exception
     private const string Advice = "Reinstall the newer release, or restore a backup.";
 
     public SchemaTooNewException(string owner, long found, int supported)
-        : base($"Schema '{owner}' is at version {found}, but this release supports only up to {supported}. {Advice}") { }
+        : base($"Schema '{owner}' is at version {found}, but this release supports only up to {supported}. {Advice}")
+    { }
 
     public SchemaTooNewException(string migration)
         : base($"The database has the migration '{migration}', which this release does not know. {Advice}") { }

@@ -84,8 +84,12 @@ internal sealed class JsonContractFormatterResolver(JsonSerializerOptions json) 
     /// </summary>
     private sealed class MapFormatter<T> : IMessagePackFormatter<T?>
     {
-        private readonly ConditionalWeakTable<object, byte[]>? _encoded =
-            typeof(T).IsDefined(typeof(SerializeOnceAttribute), false) ? new() : null;
+        private readonly ConditionalWeakTable<object, byte[]>? _encoded = typeof(T).IsDefined(
+            typeof(SerializeOnceAttribute),
+            false
+        )
+            ? new()
+            : null;
         private readonly JsonSerializerOptions _json;
         private readonly Field[] _fields;
         private readonly JsonPolymorphismOptions? _polymorphism;

@@ -131,7 +131,11 @@ internal static class TelemetrySetup
                 var provider = Sdk.CreateMeterProviderBuilder()
                     .ConfigureResource(ConfigureServiceResource)
                     .AddMeter(Meters)
-                    .AddView(i => i.Meter.Scope is IMeterFactory scope && scope != ownMeters ? MetricStreamConfiguration.Drop : MetricViews.Create(i, options.Value.MaxSeries))
+                    .AddView(i =>
+                        i.Meter.Scope is IMeterFactory scope && scope != ownMeters
+                            ? MetricStreamConfiguration.Drop
+                            : MetricViews.Create(i, options.Value.MaxSeries)
+                    )
                     .AddPrometheusExporter()
                     .Build();
                 var page = new ApplicationBuilder(services).UseOpenTelemetryPrometheusScrapingEndpoint(

@@ -18,7 +18,9 @@ internal sealed class VoiceChallengeService(SafetyKernel kernel, TimeProvider ti
     /// How long challenge words are still recognised, so that a user who says them late or twice gets an explanation.
     /// </summary>
     private static readonly TimeSpan RecognitionWindow = TimeSpan.FromMinutes(10);
-    private readonly ConcurrentDictionary<string, (Challenge Challenge, string Seen)> _open = new(StringComparer.Ordinal);
+    private readonly ConcurrentDictionary<string, (Challenge Challenge, string Seen)> _open = new(
+        StringComparer.Ordinal
+    );
     private readonly ConcurrentDictionary<string, DateTimeOffset> _lastShownAt = new(StringComparer.Ordinal);
 
     /// <summary>The words sound unlike each other and unlike any voice command.</summary>
@@ -92,7 +94,9 @@ internal sealed class VoiceChallengeService(SafetyKernel kernel, TimeProvider ti
 
     /// <summary>Returns the challenge currently shown to a user.</summary>
     public Challenge? GetOpen(string userName) =>
-        _open.TryGetValue(userName, out var open) && open.Challenge.ExpiresAt > time.GetUtcNow() ? open.Challenge : null;
+        _open.TryGetValue(userName, out var open) && open.Challenge.ExpiresAt > time.GetUtcNow()
+            ? open.Challenge
+            : null;
 
     /// <summary>Whether the user may be about to say challenge words.</summary>
     public bool WasRecentlyShown(string userName) =>

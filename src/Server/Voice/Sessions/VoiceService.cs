@@ -67,7 +67,9 @@ internal sealed partial class VoiceService : IDisposable
             time,
             log
         );
-        _transcriber = options.Value.TranscriptionUrl is null ? null : new(httpClients, options.Value, spendLedger, log);
+        _transcriber = options.Value.TranscriptionUrl is null
+            ? null
+            : new(httpClients, options.Value, spendLedger, log);
         _speech = options.Value.SpeechUrl is null ? null : new(httpClients, options.Value, spendLedger, log);
         _wake = options.Value.WakeUrl is { } wake ? new(wake) : null;
         _engines =

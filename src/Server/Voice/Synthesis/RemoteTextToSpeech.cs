@@ -14,8 +14,7 @@ internal sealed class RemoteTextToSpeech(
     VoiceOptions options,
     SpendLedger? spendLedger = null,
     ILogger? log = null
-) : ITextToSpeech,
-        IDisposable
+) : ITextToSpeech, IDisposable
 {
     private readonly SpeechServerClient _server = new(
         httpClients,

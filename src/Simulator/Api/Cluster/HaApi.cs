@@ -134,7 +134,12 @@ internal static class HaApi
         var guest = call.Cluster.FindGuest(resource.VmId)
             ?? throw PveException.Failed($"no such resource '{resource.Sid}'");
         var target = call.GetRequired("node");
-        call.Cluster.Migration.Migrate(guest, target, call.User, new MigrationOptions { Online = true, Restart = true });
+        call.Cluster.Migration.Migrate(
+            guest,
+            target,
+            call.User,
+            new MigrationOptions { Online = true, Restart = true }
+        );
         json.WriteStartObject();
         json.WriteString("sid"u8, resource.Sid);
         json.WriteString("requested-node"u8, target);

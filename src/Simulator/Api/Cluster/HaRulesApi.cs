@@ -29,7 +29,8 @@ internal static class HaRulesApi
             )
         );
 
-    public static void RemoveGroup(ApiCall call, Utf8JsonWriter json) => call.Cluster.HaPlacement.RemoveGroup(call.Path["group"]);
+    public static void RemoveGroup(ApiCall call, Utf8JsonWriter json) =>
+        call.Cluster.HaPlacement.RemoveGroup(call.Path["group"]);
 
     public static void ListRules(ApiCall call, Utf8JsonWriter json)
     {
@@ -76,5 +77,6 @@ internal static class HaRulesApi
         );
     }
 
-    public static void RemoveRule(ApiCall call, Utf8JsonWriter json) => call.Cluster.HaPlacement.RemoveRule(call.Path["rule"]);
+    public static void RemoveRule(ApiCall call, Utf8JsonWriter json) =>
+        call.Cluster.HaPlacement.RemoveRule(call.Path["rule"]);
 }

@@ -9,7 +9,11 @@ internal static class MetricsApi
 {
     public static void Node(ApiCall call, Utf8JsonWriter json) =>
         Write(
-            call.Cluster.Rrd.GetRows(call.Cluster.GetNode(call.Node), call.GetRequired("timeframe"), WantsMaximum(call)),
+            call.Cluster.Rrd.GetRows(
+                call.Cluster.GetNode(call.Node),
+                call.GetRequired("timeframe"),
+                WantsMaximum(call)
+            ),
             json
         );
 

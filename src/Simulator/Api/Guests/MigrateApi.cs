@@ -15,7 +15,10 @@ internal static class MigrateApi
         var ha = call.MajorVersion >= 9 ? call.Cluster.Ha.FindManagedResource(guest) : null;
         if (ha is not null)
         {
-            json.WriteStringArray("dependent-ha-resources"u8, call.Cluster.HaPlacement.GetDependents(ha).Select(r => r.Sid));
+            json.WriteStringArray(
+                "dependent-ha-resources"u8,
+                call.Cluster.HaPlacement.GetDependents(ha).Select(r => r.Sid)
+            );
         }
 
         var blockers = check

@@ -217,7 +217,8 @@ internal static class HostApi
             : throw PveException.InvalidParameter(name, "value does not match the regex pattern");
     }
 
-    private static string GetMetaPackageVersion(Version release) => release.Major == 7 ? $"{release}-1" : $"{release}.0";
+    private static string GetMetaPackageVersion(Version release) =>
+        release.Major == 7 ? $"{release}-1" : $"{release}.0";
 
     private static void WriteInstalled(
         Utf8JsonWriter json,

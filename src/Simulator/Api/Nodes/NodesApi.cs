@@ -91,7 +91,12 @@ internal static class NodesApi
 
     public static void StartAll(ApiCall call, Utf8JsonWriter json) =>
         json.WriteStringValue(
-            call.Cluster.BulkActions.StartAll(call.Node, call.User, call.GetFlag("force"), GetAuthorizedVmIds(call, "VM.PowerMgmt"))
+            call.Cluster.BulkActions.StartAll(
+                call.Node,
+                call.User,
+                call.GetFlag("force"),
+                GetAuthorizedVmIds(call, "VM.PowerMgmt")
+            )
         );
 
     public static void StopAll(ApiCall call, Utf8JsonWriter json) =>

@@ -41,7 +41,8 @@ internal static class VersionDifferences
     public static bool HasParameter(Version release, string name) =>
         !Parameters.TryGetValue(name, out var since) || release >= since;
 
-    private static RouteTree BuildRoutes(Version release) => new(EndpointTable.All().Where(e => HasEndpoint(release, e)));
+    private static RouteTree BuildRoutes(Version release) =>
+        new(EndpointTable.All().Where(e => HasEndpoint(release, e)));
 
     private static bool HasEndpoint(Version release, PveEndpoint endpoint) =>
         !Array.Exists(Endpoints, e => e.Method == endpoint.Method && e.Path == endpoint.Path && release < e.Since);

@@ -8,7 +8,8 @@ internal sealed class GuestAgentService(VirtualCluster cluster)
     private static readonly TimeSpan AgentStartupTime = TimeSpan.FromSeconds(12);
 
     /// <summary>Whether the guest agent currently responds.</summary>
-    public bool IsResponding(VirtualGuest guest) => guest.AgentAlive && cluster.Now - guest.StartedAt >= AgentStartupTime;
+    public bool IsResponding(VirtualGuest guest) =>
+        guest.AgentAlive && cluster.Now - guest.StartedAt >= AgentStartupTime;
 
     /// <summary>Throws Proxmox's error if the guest agent is unavailable.</summary>
     public void Ping(VirtualGuest guest)
@@ -174,7 +175,13 @@ internal sealed class GuestAgentService(VirtualCluster cluster)
 
         var pid = 900 + (guest.AgentCommands.Count * 7);
         var (exit, output, error) = new GuestShell(cluster, guest).Run(command, input);
-        guest.AgentCommands[pid] = new AgentCommand(pid, cluster.Now + cluster.Random.NextDuration(.1, .5), exit, output, error);
+        guest.AgentCommands[pid] = new AgentCommand(
+            pid,
+            cluster.Now + cluster.Random.NextDuration(.1, .5),
+            exit,
+            output,
+            error
+        );
         if (guest.AgentCommands.Count > 200)
         {
             guest.AgentCommands.Remove(guest.AgentCommands.Keys.Min());

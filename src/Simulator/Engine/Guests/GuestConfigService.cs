@@ -125,12 +125,16 @@ internal sealed class GuestConfigService(VirtualCluster cluster)
             return null;
         }
 
-        return cluster.Tasks.Launch(cluster.GetLiveNode(guest.Node), "resize", VirtualGuest.FormatVmId(guest.VmId), user, run =>
-            run.WithLock(guest, () => run.After(cluster.Random.NextDuration(.4, 1.6), () =>
-                {
-                    Grow();
-                    run.Complete();
-                }))
+        return cluster.Tasks.Launch(
+            cluster.GetLiveNode(guest.Node),
+            "resize",
+            VirtualGuest.FormatVmId(guest.VmId),
+            user,
+            run => run.WithLock(guest, () => run.After(cluster.Random.NextDuration(.4, 1.6), () =>
+                    {
+                        Grow();
+                        run.Complete();
+                    }))
         );
 
         void Grow()
@@ -158,31 +162,48 @@ internal sealed class GuestConfigService(VirtualCluster cluster)
 
         var storage = cluster.GetStorageOn(guest.Node, target);
         var type = guest.Kind == GuestKind.Qemu ? "qmmove" : "move_volume";
-        return cluster.Tasks.Launch(cluster.GetLiveNode(guest.Node), type, VirtualGuest.FormatVmId(guest.VmId), user, run => run.WithLock(guest, () =>
-            {
-                cluster.Volumes.RequireSpace(storage, guest.Node, disk.Size / 2);
-                run.Log($"create full clone of drive {slot} ({disk.Volume})");
-                run.SimulateCopy(disk.Size, cluster.Random.Between(150.0, 400.0), () =>
+        return cluster.Tasks.Launch(
+            cluster.GetLiveNode(guest.Node),
+            type,
+            VirtualGuest.FormatVmId(guest.VmId),
+            user,
+            run => run.WithLock(guest, () =>
                 {
-                    var number = guest.Config.Disks().Count();
-                    var old = cluster.Storages[disk.Storage].Find(disk.Volume, guest.Node);
-                    VolumeService.Allocate(guest, slot, storage, disk.Size, number, cluster.Now, guest.Load.DiskFill, disk.Options);
-                    if (delete && old is not null)
+                    cluster.Volumes.RequireSpace(storage, guest.Node, disk.Size / 2);
+                    run.Log($"create full clone of drive {slot} ({disk.Volume})");
+                    run.SimulateCopy(disk.Size, cluster.Random.Between(150.0, 400.0), () =>
                     {
-                        cluster.Storages[disk.Storage].Remove(old);
-                    }
-                    else
-                    {
-                        guest.Config[
-                            "unused"
-                                + guest.Config.Disks().Count(d => d.Slot.StartsWith("unused", StringComparison.Ordinal))
-                        ] = disk.Volume;
-                    }
+                        var number = guest.Config.Disks().Count();
+                        var old = cluster.Storages[disk.Storage].Find(disk.Volume, guest.Node);
+                        VolumeService.Allocate(
+                            guest,
+                            slot,
+                            storage,
+                            disk.Size,
+                            number,
+                            cluster.Now,
+                            guest.Load.DiskFill,
+                            disk.Options
+                        );
+                        if (delete && old is not null)
+                        {
+                            cluster.Storages[disk.Storage].Remove(old);
+                        }
+                        else
+                        {
+                            guest.Config[
+                                "unused"
+                                    + guest
+                                        .Config.Disks()
+                                        .Count(d => d.Slot.StartsWith("unused", StringComparison.Ordinal))
+                            ] = disk.Volume;
+                        }
 
-                    guest.Refresh();
-                    run.Complete();
-                });
-            }));
+                        guest.Refresh();
+                        run.Complete();
+                    });
+                })
+        );
     }
 
     public string ConvertToTemplate(VirtualGuest guest, string user)
@@ -260,7 +281,8 @@ internal sealed class GuestConfigService(VirtualCluster cluster)
     public string WithMac(GuestKind kind, string value)
     {
         var parts = value.Split(',').ToList();
-        var mac = $"BC:24:11:{cluster.Random.NextHex(2)}:{cluster.Random.NextHex(2)}:{cluster.Random.NextHex(2)}".ToUpperInvariant();
+        var mac =
+            $"BC:24:11:{cluster.Random.NextHex(2)}:{cluster.Random.NextHex(2)}:{cluster.Random.NextHex(2)}".ToUpperInvariant();
         if (kind == GuestKind.Qemu && !parts[0].Contains('=', StringComparison.Ordinal))
         {
             parts[0] += "=" + mac;

@@ -46,65 +46,77 @@ internal sealed class GuestLifecycleService(VirtualCluster cluster)
         }
 
         var template = options.GetValueOrDefault("ostemplate");
-        if (template is not null && cluster.GetStorageOn(nodeName, template.Split(':')[0]).Find(template, nodeName) is null)
+        if (
+            template is not null
+            && cluster.GetStorageOn(nodeName, template.Split(':')[0]).Find(template, nodeName) is null
+        )
         {
             throw PveException.Failed($"volume '{template}' does not exist");
         }
 
-        return cluster.Tasks.Launch(node, kind == GuestKind.Qemu ? "qmcreate" : "vzcreate", VirtualGuest.FormatVmId(vmid), user, run =>
-        {
-            var name = options.GetValueOrDefault(kind == GuestKind.Qemu ? "name" : "hostname");
-            var guest = NewGuest(node.Name, kind, vmid, name, options.GetValueOrDefault("ostype"));
-            guest.Lock = "create";
-            guest.Pool = pool;
-            cluster.Add(guest);
-            run.OnAbort(() => RemoveGuest(guest));
-            ApplyDefaults(guest, name);
-            if (kind == GuestKind.Qemu)
+        return cluster.Tasks.Launch(
+            node,
+            kind == GuestKind.Qemu ? "qmcreate" : "vzcreate",
+            VirtualGuest.FormatVmId(vmid),
+            user,
+            run =>
             {
-                AssignIdentifiers(guest);
-            }
-
-            foreach (var (key, value) in options.Where(o => !CreateOnlyOptions.Contains(o.Key)))
-            {
-                guest.Config[key] = cluster.Configs.ResolveOption(guest, key, value);
-                if (GuestDisk.IsSlot(key))
+                var name = options.GetValueOrDefault(kind == GuestKind.Qemu ? "name" : "hostname");
+                var guest = NewGuest(node.Name, kind, vmid, name, options.GetValueOrDefault("ostype"));
+                guest.Lock = "create";
+                guest.Pool = pool;
+                cluster.Add(guest);
+                run.OnAbort(() => RemoveGuest(guest));
+                ApplyDefaults(guest, name);
+                if (kind == GuestKind.Qemu)
                 {
-                    run.Log($"{key}: successfully created disk '{guest.Config[key]}'");
-                }
-            }
-
-            if (kind == GuestKind.Lxc)
-            {
-                if (guest.Config["rootfs"] is null)
-                {
-                    guest.Config["rootfs"] = cluster.Volumes.Resolve(
-                        guest,
-                        "rootfs",
-                        options.GetValueOrDefault("storage", "local") + ":4"
-                    );
+                    AssignIdentifiers(guest);
                 }
 
-                run.Log($"extracting archive '/var/lib/vz/template/cache/{template?.Split('/')[^1]}'");
-                run.Log("Detected container architecture: amd64");
-            }
+                foreach (var (key, value) in options.Where(o => !CreateOnlyOptions.Contains(o.Key)))
+                {
+                    guest.Config[key] = cluster.Configs.ResolveOption(guest, key, value);
+                    if (GuestDisk.IsSlot(key))
+                    {
+                        run.Log($"{key}: successfully created disk '{guest.Config[key]}'");
+                    }
+                }
 
-            guest.Refresh();
-            run.After(kind == GuestKind.Qemu ? cluster.Random.NextDuration(.8, 2.2) : cluster.Random.NextDuration(3, 9), () =>
-            {
-                guest.Lock = null;
                 if (kind == GuestKind.Lxc)
                 {
-                    run.Log("Creating SSH host key 'ssh_host_ed25519_key' - this may take some time ...");
+                    if (guest.Config["rootfs"] is null)
+                    {
+                        guest.Config["rootfs"] = cluster.Volumes.Resolve(
+                            guest,
+                            "rootfs",
+                            options.GetValueOrDefault("storage", "local") + ":4"
+                        );
+                    }
+
+                    run.Log($"extracting archive '/var/lib/vz/template/cache/{template?.Split('/')[^1]}'");
+                    run.Log("Detected container architecture: amd64");
                 }
 
-                run.Complete();
-                if (options.GetValueOrDefault("start") is "1")
-                {
-                    cluster.Power.StartWorker(guest, user, false);
-                }
-            });
-        });
+                guest.Refresh();
+                run.After(
+                    kind == GuestKind.Qemu ? cluster.Random.NextDuration(.8, 2.2) : cluster.Random.NextDuration(3, 9),
+                    () =>
+                    {
+                        guest.Lock = null;
+                        if (kind == GuestKind.Lxc)
+                        {
+                            run.Log("Creating SSH host key 'ssh_host_ed25519_key' - this may take some time ...");
+                        }
+
+                        run.Complete();
+                        if (options.GetValueOrDefault("start") is "1")
+                        {
+                            cluster.Power.StartWorker(guest, user, false);
+                        }
+                    }
+                );
+            }
+        );
     }
 
     public string Destroy(
@@ -147,8 +159,8 @@ internal sealed class GuestLifecycleService(VirtualCluster cluster)
         return cluster.Tasks.LaunchForGuest(guest, "destroy", user, run => run.WithLock(guest, () =>
             {
                 guest.CheckLock(skiplock);
-                var child = cluster.Storages
-                    .Values.SelectMany(s => s.Volumes)
+                var child = cluster
+                    .Storages.Values.SelectMany(s => s.Volumes)
                     .FirstOrDefault(v =>
                         v.Parent is { } p && v.VmId != guest.VmId && guest.Config.Disks().Any(d => d.Volume == p)
                     );
@@ -173,7 +185,11 @@ internal sealed class GuestLifecycleService(VirtualCluster cluster)
                     }
 
                     run.Log(
-                        "purging " + guest.TypeLabel + " " + VirtualGuest.FormatVmId(guest.VmId) + " from related configurations.."
+                        "purging "
+                            + guest.TypeLabel
+                            + " "
+                            + VirtualGuest.FormatVmId(guest.VmId)
+                            + " from related configurations.."
                     );
                     run.Complete();
                 });
@@ -230,7 +246,11 @@ internal sealed class GuestLifecycleService(VirtualCluster cluster)
         if (target is not null && target != guest.Node)
         {
             cluster.GetNode(target);
-            if (disks.Any(d => !cluster.Storages[d.Storage].Shared || (storage is not null && !cluster.Storages[storage].Shared)))
+            if (
+                disks.Any(d =>
+                    !cluster.Storages[d.Storage].Shared || (storage is not null && !cluster.Storages[storage].Shared)
+                )
+            )
             {
                 throw PveException.Failed(
                     $"can't clone {guest.TypeLabel} to node '{target}' ({guest.TypeLabel} uses local storage)"
@@ -249,7 +269,9 @@ internal sealed class GuestLifecycleService(VirtualCluster cluster)
                 )
             )
             {
-                copy.Config[key] = GuestConfigService.IsNet(key) ? cluster.Configs.WithMac(guest.Kind, WithoutMac(guest.Kind, value)) : value;
+                copy.Config[key] = GuestConfigService.IsNet(key)
+                    ? cluster.Configs.WithMac(guest.Kind, WithoutMac(guest.Kind, value))
+                    : value;
             }
 
             copy.Config[guest.Kind == GuestKind.Qemu ? "name" : "hostname"] = name

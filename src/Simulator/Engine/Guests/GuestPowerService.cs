@@ -154,15 +154,21 @@ internal sealed class GuestPowerService(VirtualCluster cluster)
         RequireRunning(guest);
         if (!toDisk)
         {
-            return cluster.Tasks.Launch(cluster.GetNode(guest.Node), "qmpause", VirtualGuest.FormatVmId(guest.VmId), user, run =>
-            {
-                guest.CheckLock(skiplock);
-                run.After(cluster.Random.NextDuration(.2, .5), () =>
+            return cluster.Tasks.Launch(
+                cluster.GetNode(guest.Node),
+                "qmpause",
+                VirtualGuest.FormatVmId(guest.VmId),
+                user,
+                run =>
                 {
-                    guest.Pause(cluster.Now);
-                    run.Complete();
-                });
-            });
+                    guest.CheckLock(skiplock);
+                    run.After(cluster.Random.NextDuration(.2, .5), () =>
+                    {
+                        guest.Pause(cluster.Now);
+                        run.Complete();
+                    });
+                }
+            );
         }
 
         return cluster.Tasks.LaunchForGuest(guest, "suspend", user, run => run.WithLock(guest, () =>
@@ -236,7 +242,8 @@ internal sealed class GuestPowerService(VirtualCluster cluster)
         }
 
         CheckMemory(guest);
-        var wait = guest.Kind == GuestKind.Qemu ? cluster.Random.NextDuration(1, 3.5) : cluster.Random.NextDuration(.8, 1.8);
+        var wait =
+            guest.Kind == GuestKind.Qemu ? cluster.Random.NextDuration(1, 3.5) : cluster.Random.NextDuration(.8, 1.8);
         run.After(wait, () =>
         {
             if (hibernated)
@@ -322,7 +329,11 @@ internal sealed class GuestPowerService(VirtualCluster cluster)
         var node = cluster.GetNode(guest.Node);
         cluster.ScheduleAfter(delay, () =>
         {
-            if (node.Power == NodePower.On && cluster.Quorum.IsQuorateAt(node.Name) && cluster.IsStillOnNode(guest, node.Name))
+            if (
+                node.Power == NodePower.On
+                && cluster.Quorum.IsQuorateAt(node.Name)
+                && cluster.IsStillOnNode(guest, node.Name)
+            )
             {
                 Start(guest, Principal.Root);
             }
@@ -332,7 +343,8 @@ internal sealed class GuestPowerService(VirtualCluster cluster)
     private void CheckMemory(VirtualGuest guest)
     {
         var node = cluster.GetNode(guest.Node);
-        var used = cluster.GuestsOn(guest.Node)
+        var used = cluster
+            .GuestsOn(guest.Node)
             .Where(g => g.Running && g.Kind == GuestKind.Qemu)
             .Sum(g => g.Sample(cluster.Now).Memory);
         if (guest.Kind == GuestKind.Qemu && used + (guest.MaxMemory / 4) > node.Memory)

@@ -71,7 +71,6 @@ internal sealed class GuestShell(VirtualCluster cluster, VirtualGuest guest)
             return (1, "", "");
         }
 
-        return output is null ? (127, "", $"sh: 1: {words[0]}: not found\n")
-            : (0, output, "");
+        return output is null ? (127, "", $"sh: 1: {words[0]}: not found\n") : (0, output, "");
     }
 }

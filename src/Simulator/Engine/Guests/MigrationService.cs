@@ -30,7 +30,10 @@ internal sealed class MigrationService(VirtualCluster cluster)
             guest.Running,
             allowed,
             missing,
-            [.. disks.Where(d => !cluster.Storages[d.Storage].Shared), .. guest.Config.Disks().Where(d => d.IsBoundToNode)]
+            [
+                .. disks.Where(d => !cluster.Storages[d.Storage].Shared),
+                .. guest.Config.Disks().Where(d => d.IsBoundToNode),
+            ]
         );
     }
 
@@ -97,27 +100,37 @@ internal sealed class MigrationService(VirtualCluster cluster)
 
         if (cluster.Ha.FindManagedResource(guest) is { } ha)
         {
-            return cluster.Tasks.Launch(cluster.GetLiveNode(guest.Node), "hamigrate", VirtualGuest.FormatVmId(guest.VmId), user, run =>
-            {
-                run.Log($"Requesting HA migration for {guest.TypeLabel} {guest.VmId} to node {target}");
-                if (cluster.HaPlacement.GetBlockers(ha, target) is [var blocker, ..])
+            return cluster.Tasks.Launch(
+                cluster.GetLiveNode(guest.Node),
+                "hamigrate",
+                VirtualGuest.FormatVmId(guest.VmId),
+                user,
+                run =>
                 {
-                    run.Log($"resource '{blocker.Sid}' on target node '{target}' in negative affinity with '{ha.Sid}'");
-                    throw PveException.Failed($"command 'ha-manager migrate {ha.Sid} {target}' failed: exit code 2");
-                }
-
-                run.After(cluster.Random.NextDuration(.5, 1.1), () =>
-                {
-                    ha.MigrateTo = target;
-                    foreach (var dependent in cluster.HaPlacement.GetDependents(ha).Where(d => d.Node != target))
+                    run.Log($"Requesting HA migration for {guest.TypeLabel} {guest.VmId} to node {target}");
+                    if (cluster.HaPlacement.GetBlockers(ha, target) is [var blocker, ..])
                     {
-                        dependent.MigrateTo = target;
+                        run.Log(
+                            $"resource '{blocker.Sid}' on target node '{target}' in negative affinity with '{ha.Sid}'"
+                        );
+                        throw PveException.Failed(
+                            $"command 'ha-manager migrate {ha.Sid} {target}' failed: exit code 2"
+                        );
                     }
 
-                    run.Complete();
-                    cluster.HaController.ScheduleStep();
-                });
-            });
+                    run.After(cluster.Random.NextDuration(.5, 1.1), () =>
+                    {
+                        ha.MigrateTo = target;
+                        foreach (var dependent in cluster.HaPlacement.GetDependents(ha).Where(d => d.Node != target))
+                        {
+                            dependent.MigrateTo = target;
+                        }
+
+                        run.Complete();
+                        cluster.HaController.ScheduleStep();
+                    });
+                }
+            );
         }
 
         return MigrateWorker(guest, targetNode, user, options, null);
@@ -135,7 +148,9 @@ internal sealed class MigrationService(VirtualCluster cluster)
                 var source = guest.Node;
                 var live = guest.Running && guest.Kind == GuestKind.Qemu;
                 void LogLine(string text) =>
-                    run.Log($"{cluster.Now.UtcDateTime.ToString("yyyy-MM-dd HH:mm:ss", CultureInfo.InvariantCulture)} {text}");
+                    run.Log(
+                        $"{cluster.Now.UtcDateTime.ToString("yyyy-MM-dd HH:mm:ss", CultureInfo.InvariantCulture)} {text}"
+                    );
                 LogLine(
                     $"starting migration of {guest.TypeLabel} {guest.VmId} to node '{targetNode.Name}' ({targetNode.Ip})"
                 );
@@ -213,7 +228,8 @@ internal sealed class MigrationService(VirtualCluster cluster)
                 void Transfer()
                 {
                     var bytes =
-                        local.Sum(d => (long)(d.Size * guest.Load.DiskFill)) + (live ? guest.Sample(cluster.Now).Memory : 0);
+                        local.Sum(d => (long)(d.Size * guest.Load.DiskFill))
+                        + (live ? guest.Sample(cluster.Now).Memory : 0);
                     if (live)
                     {
                         LogLine($"starting VM {guest.VmId} on remote node '{targetNode.Name}'");
@@ -246,7 +262,9 @@ internal sealed class MigrationService(VirtualCluster cluster)
                         {
                             var transferred = ByteSizes.FormatReadable(bytes * (double)i / steps);
                             var size = ByteSizes.FormatReadable(bytes) + (live ? " VM-state" : "");
-                            LogLine($"migration active, transferred {transferred} of {size}, {ByteSizes.FormatReadable(speed)}/s");
+                            LogLine(
+                                $"migration active, transferred {transferred} of {size}, {ByteSizes.FormatReadable(speed)}/s"
+                            );
                         }
 
                         if (i == steps)
@@ -396,7 +414,10 @@ internal sealed class MigrationService(VirtualCluster cluster)
                 return "online storage migration not possible if snapshot exists";
             }
 
-            if (cluster.Storages[disk.Storage].Type is not ("zfspool" or "btrfs") && !(vm && GuestConfigService.IsQcow2(disk)))
+            if (
+                cluster.Storages[disk.Storage].Type is not ("zfspool" or "btrfs")
+                && !(vm && GuestConfigService.IsQcow2(disk))
+            )
             {
                 return $"can't migrate local disk '{disk.Volume}': non-migratable snapshot exists";
             }

@@ -3,13 +3,7 @@ namespace Jarvis.Simulator.Engine.Guests;
 /// <summary>Creates, deletes and rolls back snapshots.</summary>
 internal sealed class SnapshotService(VirtualCluster cluster)
 {
-    public string Create(
-        VirtualGuest guest,
-        string name,
-        string user,
-        string description = "",
-        bool memory = false
-    )
+    public string Create(VirtualGuest guest, string name, string user, string description = "", bool memory = false)
     {
         cluster.Quorum.Require(guest.Node);
         var isReservedForType =

@@ -96,7 +96,11 @@ internal sealed class HaController(VirtualCluster cluster)
 
     private void RunStep()
     {
-        foreach (var resource in cluster.Ha.Resources.Values.Where(r => cluster.Quorum.IsQuorate && r.RequestedState != "ignored").ToArray())
+        foreach (
+            var resource in cluster
+                .Ha.Resources.Values.Where(r => cluster.Quorum.IsQuorate && r.RequestedState != "ignored")
+                .ToArray()
+        )
         {
             if (cluster.Guests.TryGetValue(resource.VmId, out var guest))
             {
@@ -128,7 +132,9 @@ internal sealed class HaController(VirtualCluster cluster)
             cluster.Status.CatchUp(cluster.Now);
             node.WatchdogArmed = false;
             cluster.Faults.Discard("node-hang", node.Name);
-            foreach (var resource in cluster.Ha.Resources.Values.Where(h => h.Node == node.Name && h.State == "started"))
+            foreach (
+                var resource in cluster.Ha.Resources.Values.Where(h => h.Node == node.Name && h.State == "started")
+            )
             {
                 resource.State = "fence";
             }
@@ -246,8 +252,8 @@ internal sealed class HaController(VirtualCluster cluster)
         if (downtime >= RecoveryDelay && !(guest.Running && node.IsResponding))
         {
             resource.State = "recovery";
-            var recoveryNode = cluster.Nodes
-                .Values.Where(n =>
+            var recoveryNode = cluster
+                .Nodes.Values.Where(n =>
                     n.IsResponding
                     && n.IsMember
                     && !n.Maintenance
@@ -256,7 +262,9 @@ internal sealed class HaController(VirtualCluster cluster)
                     && cluster.HaPlacement.GetBlockers(resource, n.Name).Count == 0
                     && guest
                         .Config.Disks()
-                        .All(d => !cluster.Storages.TryGetValue(d.Storage, out var s) || (s.Shared && s.IsActiveOn(n.Name)))
+                        .All(d =>
+                            !cluster.Storages.TryGetValue(d.Storage, out var s) || (s.Shared && s.IsActiveOn(n.Name))
+                        )
                 )
                 .OrderByDescending(n => cluster.HaPlacement.GetPriority(resource, n.Name))
                 .ThenBy(n => cluster.GuestsOn(n.Name).Count(g => g.Running))

@@ -59,7 +59,9 @@ internal sealed class HaPlacementService(VirtualCluster cluster)
             throw PveException.Failed($"cannot use unmanaged resource(s) {string.Join(", ", unmanaged)}.");
         }
 
-        if (ParsePriorities(rule.Nodes ?? "").Keys.Where(n => !cluster.Nodes.ContainsKey(n)).ToList() is [_, ..] unknown)
+        if (
+            ParsePriorities(rule.Nodes ?? "").Keys.Where(n => !cluster.Nodes.ContainsKey(n)).ToList() is [_, ..] unknown
+        )
         {
             throw PveException.Failed($"cannot use non-existent node(s) {string.Join(", ", unknown)}.");
         }
@@ -130,16 +132,14 @@ internal sealed class HaPlacementService(VirtualCluster cluster)
         }
 
         var current = GetPriority(resource, resource.Node);
-        var failback = groups.TryGetValue(resource.Group ?? "", out var group)
-            ? !group.NoFailback
-            : resource.Failback;
+        var failback = groups.TryGetValue(resource.Group ?? "", out var group) ? !group.NoFailback : resource.Failback;
         if (current is not null && !failback)
         {
             return null;
         }
 
-        return cluster.Nodes
-            .Values.Where(n => n is { IsResponding: true, IsMember: true, Maintenance: false })
+        return cluster
+            .Nodes.Values.Where(n => n is { IsResponding: true, IsMember: true, Maintenance: false })
             .Select(n => (n.Name, Priority: GetPriority(resource, n.Name)))
             .Where(n => n.Priority > (current ?? int.MinValue) && GetBlockers(resource, n.Name).Count == 0)
             .OrderByDescending(n => n.Priority)

@@ -4,7 +4,8 @@ namespace Jarvis.Simulator.Engine.Ha;
 internal sealed class QuorumService(VirtualCluster cluster)
 {
     /// <summary>Whether the side that no partition has cut off has quorum.</summary>
-    public bool IsQuorate => !cluster.Faults.IsActive("quorum-lost") && HasMajority(cluster.Nodes.Values.Count(n => n.IsMember), true);
+    public bool IsQuorate =>
+        !cluster.Faults.IsActive("quorum-lost") && HasMajority(cluster.Nodes.Values.Count(n => n.IsMember), true);
 
     /// <summary>Null unless a <c>qdevice</c> or <c>qdevice-lost</c> fault is active. As with pvecm, an odd number of nodes selects LMS.</summary>
     public VirtualQDevice? QDevice
@@ -17,7 +18,9 @@ internal sealed class QuorumService(VirtualCluster cluster)
                 return null;
             }
 
-            return cluster.Nodes.Count % 2 == 0 ? new(!lost, "Fifty-Fifty split", 1) : new(!lost, "LMS", cluster.Nodes.Count - 1);
+            return cluster.Nodes.Count % 2 == 0
+                ? new(!lost, "Fifty-Fifty split", 1)
+                : new(!lost, "LMS", cluster.Nodes.Count - 1);
         }
     }
 
@@ -26,7 +29,10 @@ internal sealed class QuorumService(VirtualCluster cluster)
         !cluster.Faults.IsPartitioned(node)
             ? IsQuorate
             : !cluster.Faults.IsActive("quorum-lost")
-                && HasMajority(cluster.Nodes.Values.Count(n => n.IsResponding && cluster.Faults.IsPartitioned(n.Name)), false);
+                && HasMajority(
+                    cluster.Nodes.Values.Count(n => n.IsResponding && cluster.Faults.IsPartitioned(n.Name)),
+                    false
+                );
 
     /// <summary>Whether one node sees another as online.</summary>
     public bool CanSee(string from, string other) =>

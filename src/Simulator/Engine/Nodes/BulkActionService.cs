@@ -12,7 +12,8 @@ internal sealed class BulkActionService(VirtualCluster cluster)
         return cluster.Tasks.Launch(cluster.GetLiveNode(nodeName), "startall", "", user, run =>
         {
             var queue = new Queue<VirtualGuest>(
-                cluster.GuestsOn(nodeName)
+                cluster
+                    .GuestsOn(nodeName)
                     .Where(g =>
                         !g.Template
                         && !g.Running
@@ -109,7 +110,8 @@ internal sealed class BulkActionService(VirtualCluster cluster)
         return cluster.Tasks.Launch(cluster.GetLiveNode(nodeName), type, "", user, run =>
         {
             var waiting = new Queue<VirtualGuest>(
-                cluster.GuestsOn(nodeName)
+                cluster
+                    .GuestsOn(nodeName)
                     .Where(g => !g.Template && (g.Running || !runningOnly) && (vmids is null || vmids.Contains(g.VmId)))
                     .OrderByDescending(StartOrder)
                     .ThenBy(g => g.VmId)

@@ -62,7 +62,11 @@ internal sealed class HostService(VirtualCluster cluster)
                 if (name == "postfix" && command != "stop")
                 {
                     // Before version 9, the daemon runs in an instance unit.
-                    cluster.Journal.Write(cluster.GetNode(nodeName), cluster.Release.Major >= 9 ? "postfix" : "postfix@-", "daemon started");
+                    cluster.Journal.Write(
+                        cluster.GetNode(nodeName),
+                        cluster.Release.Major >= 9 ? "postfix" : "postfix@-",
+                        "daemon started"
+                    );
                 }
 
                 run.Complete();

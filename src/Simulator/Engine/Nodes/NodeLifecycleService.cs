@@ -34,7 +34,11 @@ internal sealed class NodeLifecycleService(VirtualCluster cluster)
 
         node.Power = NodePower.ShuttingDown;
         node.Maintenance = true;
-        foreach (var resource in cluster.Ha.Resources.Values.Where(h => h.Node == node.Name && h.State == "started" && reboot))
+        foreach (
+            var resource in cluster.Ha.Resources.Values.Where(h =>
+                h.Node == node.Name && h.State == "started" && reboot
+            )
+        )
         {
             resource.State = "freeze";
         }
@@ -47,18 +51,23 @@ internal sealed class NodeLifecycleService(VirtualCluster cluster)
             foreach (var guest in cluster.GuestsOn(node.Name).Where(g => g.Running).ToArray())
             {
                 run.Log($"Stopping {guest.TypeLabel} {guest.VmId} (timeout = 180 seconds)");
-                var shutdownSeconds = guest.Kind == GuestKind.Lxc ? cluster.Random.Between(.8, 4.0) : cluster.Random.Between(4.0, 16.0);
+                var shutdownSeconds =
+                    guest.Kind == GuestKind.Lxc ? cluster.Random.Between(.8, 4.0) : cluster.Random.Between(4.0, 16.0);
                 maxSeconds = Math.Max(maxSeconds, shutdownSeconds);
-                cluster.Tasks.Launch(node, guest.WorkerPrefix + "shutdown", VirtualGuest.FormatVmId(guest.VmId), Principal.Root, guestRun =>
-                    guestRun.After(TimeSpan.FromSeconds(Math.Round(shutdownSeconds, 1)), () =>
-                    {
-                        if (guest.Running && guest.Node == node.Name)
+                cluster.Tasks.Launch(
+                    node,
+                    guest.WorkerPrefix + "shutdown",
+                    VirtualGuest.FormatVmId(guest.VmId),
+                    Principal.Root,
+                    guestRun => guestRun.After(TimeSpan.FromSeconds(Math.Round(shutdownSeconds, 1)), () =>
                         {
-                            cluster.Power.PowerOff(guest);
-                        }
+                            if (guest.Running && guest.Node == node.Name)
+                            {
+                                cluster.Power.PowerOff(guest);
+                            }
 
-                        guestRun.Complete();
-                    })
+                            guestRun.Complete();
+                        })
                 );
             }
 
@@ -142,7 +151,11 @@ internal sealed class NodeLifecycleService(VirtualCluster cluster)
             node.BootedAt = cluster.Now;
             node.Maintenance = false;
             node.NextPid = 1400;
-            cluster.Journal.Write(node, "kernel", $"Linux version {node.Kernel} (build@proxmox) #1 SMP PREEMPT_DYNAMIC PMX");
+            cluster.Journal.Write(
+                node,
+                "kernel",
+                $"Linux version {node.Kernel} (build@proxmox) #1 SMP PREEMPT_DYNAMIC PMX"
+            );
             cluster.Journal.Write(node, "systemd", "Startup finished. Reached target multi-user.target.");
             cluster.ScheduleAfter(CorosyncDelay, () =>
             {

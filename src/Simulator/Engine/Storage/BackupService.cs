@@ -97,75 +97,92 @@ internal sealed class BackupService(VirtualCluster cluster)
         // A VM's disks return to their own storages. All of a container's go to one storage, by default local.
         storage ??= kind == GuestKind.Lxc ? "local" : null;
         var targetStorage = storage is null ? null : cluster.GetStorageOn(nodeName, storage);
-        return cluster.Tasks.Launch(node, kind == GuestKind.Qemu ? "qmrestore" : "vzrestore", VirtualGuest.FormatVmId(vmid), user, run =>
-        {
-            if (kind == GuestKind.Lxc && targetStorage?.SupportsContent("rootdir") is false)
+        return cluster.Tasks.Launch(
+            node,
+            kind == GuestKind.Qemu ? "qmrestore" : "vzrestore",
+            VirtualGuest.FormatVmId(vmid),
+            user,
+            run =>
             {
-                throw PveException.Failed($"content type 'rootdir' is not available on storage '{targetStorage.Id}'");
-            }
-
-            if (
-                kind == GuestKind.Lxc
-                && user != Principal.Root
-                && backup.SavedConfig.Disks().FirstOrDefault(d => d.IsHostPath) is { } mount
-            )
-            {
-                throw PveException.Failed($"restoring '{mount.Slot}' to bind mount is only possible for root");
-            }
-
-            if (existing is not null)
-            {
-                cluster.Lifecycle.RemoveGuest(existing);
-            }
-
-            var saved = backup.SavedConfig;
-            var guest = cluster.Lifecycle.NewGuest(
-                nodeName,
-                kind,
-                vmid,
-                saved[kind == GuestKind.Qemu ? "name" : "hostname"],
-                saved["ostype"]
-            );
-            guest.Lock = "create";
-            cluster.Add(guest);
-            run.OnAbort(() => cluster.Lifecycle.RemoveGuest(guest));
-            foreach (var (key, value) in saved.Values.Where(v => !GuestDisk.IsSlot(v.Key)))
-            {
-                guest.Config[key] = value;
-            }
-
-            guest.Refresh();
-            var disks = saved.Disks().Where(d => !d.IsCdrom && !d.IsHostPath).ToArray();
-            foreach (var path in saved.Disks().Where(d => d.IsHostPath))
-            {
-                guest.Config[path.Slot] = path.PropertyString;
-            }
-
-            run.Log($"restore {(sourceStorage.Type == "pbs" ? "proxmox backup image" : "vma archive")}: {archive}");
-            run.SimulateCopy(Math.Max(backup.Size, 32 * ByteSizes.MiB), cluster.Random.Between(110.0, 260.0), () =>
-            {
-                foreach (var (disk, i) in disks.Select((d, i) => (d, i)))
+                if (kind == GuestKind.Lxc && targetStorage?.SupportsContent("rootdir") is false)
                 {
-                    var diskStorage = targetStorage
-                        ?? (
-                            cluster.Storages.TryGetValue(disk.Storage, out var s) && s.IsActiveOn(nodeName)
-                                ? s
-                                : throw PveException.Failed(
-                                    $"storage '{disk.Storage}' is not available on node '{nodeName}'"
-                                )
-                        );
-                    VolumeService.Allocate(guest, disk.Slot, diskStorage, disk.Size, i, cluster.Now, guest.Load.DiskFill, disk.Options);
+                    throw PveException.Failed(
+                        $"content type 'rootdir' is not available on storage '{targetStorage.Id}'"
+                    );
                 }
 
-                guest.Lock = null;
+                if (
+                    kind == GuestKind.Lxc
+                    && user != Principal.Root
+                    && backup.SavedConfig.Disks().FirstOrDefault(d => d.IsHostPath) is { } mount
+                )
+                {
+                    throw PveException.Failed($"restoring '{mount.Slot}' to bind mount is only possible for root");
+                }
+
+                if (existing is not null)
+                {
+                    cluster.Lifecycle.RemoveGuest(existing);
+                }
+
+                var saved = backup.SavedConfig;
+                var guest = cluster.Lifecycle.NewGuest(
+                    nodeName,
+                    kind,
+                    vmid,
+                    saved[kind == GuestKind.Qemu ? "name" : "hostname"],
+                    saved["ostype"]
+                );
+                guest.Lock = "create";
+                cluster.Add(guest);
+                run.OnAbort(() => cluster.Lifecycle.RemoveGuest(guest));
+                foreach (var (key, value) in saved.Values.Where(v => !GuestDisk.IsSlot(v.Key)))
+                {
+                    guest.Config[key] = value;
+                }
+
                 guest.Refresh();
-                run.Complete();
-                if (start)
+                var disks = saved.Disks().Where(d => !d.IsCdrom && !d.IsHostPath).ToArray();
+                foreach (var path in saved.Disks().Where(d => d.IsHostPath))
                 {
-                    cluster.Power.StartWorker(guest, user, false);
+                    guest.Config[path.Slot] = path.PropertyString;
                 }
-            });
-        });
+
+                run.Log($"restore {(sourceStorage.Type == "pbs" ? "proxmox backup image" : "vma archive")}: {archive}");
+                run.SimulateCopy(Math.Max(backup.Size, 32 * ByteSizes.MiB), cluster.Random.Between(110.0, 260.0), () =>
+                {
+                    foreach (var (disk, i) in disks.Select((d, i) => (d, i)))
+                    {
+                        var diskStorage = targetStorage
+                            ?? (
+                                cluster.Storages.TryGetValue(disk.Storage, out var s) && s.IsActiveOn(nodeName)
+                                    ? s
+                                    : throw PveException.Failed(
+                                        $"storage '{disk.Storage}' is not available on node '{nodeName}'"
+                                    )
+                            );
+                        VolumeService.Allocate(
+                            guest,
+                            disk.Slot,
+                            diskStorage,
+                            disk.Size,
+                            i,
+                            cluster.Now,
+                            guest.Load.DiskFill,
+                            disk.Options
+                        );
+                    }
+
+                    guest.Lock = null;
+                    guest.Refresh();
+                    run.Complete();
+                    if (start)
+                    {
+                        cluster.Power.StartWorker(guest, user, false);
+                    }
+                });
+            }
+        );
     }
 
     /// <summary>Returns what pruning with this retention setting would keep and remove.</summary>
@@ -400,7 +417,9 @@ internal sealed class BackupService(VirtualCluster cluster)
             }
 
             guest.Lock = null;
-            run.Log($"INFO: Finished Backup of {guest.TypeLabel} {guest.VmId} ({cluster.Now - startedAt:hh\\:mm\\:ss})");
+            run.Log(
+                $"INFO: Finished Backup of {guest.TypeLabel} {guest.VmId} ({cluster.Now - startedAt:hh\\:mm\\:ss})"
+            );
             run.Log($"INFO: Backup finished at {FormatTimestamp(cluster.Now)}");
             BackupNext(run, node, remaining, storage, options, failureCount);
         }
@@ -409,7 +428,12 @@ internal sealed class BackupService(VirtualCluster cluster)
         {
             run.Log($"ERROR: Backup of {guest.TypeLabel} {guest.VmId} failed - {reason}");
             run.Log($"INFO: Failed at {FormatTimestamp(cluster.Now)}");
-            cluster.Journal.Write(node, "pvescheduler", $"ERROR: Backup of {guest.TypeLabel} {guest.VmId} failed - {reason}", 3);
+            cluster.Journal.Write(
+                node,
+                "pvescheduler",
+                $"ERROR: Backup of {guest.TypeLabel} {guest.VmId} failed - {reason}",
+                3
+            );
             BackupNext(run, node, remaining, storage, options, failureCount + 1);
         }
     }

@@ -38,8 +38,8 @@ internal sealed class VolumeService(VirtualCluster cluster)
             return CreateCloudInitDrive(guest, storage);
         }
 
-        var volume =
-            storage.Find(disk.Volume, guest.Node) ?? throw PveException.Failed($"volume '{disk.Volume}' does not exist");
+        var volume = storage.Find(disk.Volume, guest.Node)
+            ?? throw PveException.Failed($"volume '{disk.Volume}' does not exist");
         return disk.Size > 0 || volume.Content is "iso" ? value : (disk with { Size = volume.Size }).PropertyString;
     }
 
@@ -73,7 +73,12 @@ internal sealed class VolumeService(VirtualCluster cluster)
                 cluster.Status.CatchUp(cluster.Now);
                 guest.Pause(cluster.Now);
                 guest.HaltReason = "io-error";
-                cluster.Journal.Write(cluster.Nodes[guest.Node], "kernel", $"EXT4-fs error: no space left on device ({storage.Id})", 3);
+                cluster.Journal.Write(
+                    cluster.Nodes[guest.Node],
+                    "kernel",
+                    $"EXT4-fs error: no space left on device ({storage.Id})",
+                    3
+                );
             }
         }
     }
@@ -100,7 +105,8 @@ internal sealed class VolumeService(VirtualCluster cluster)
         var id = volume?.VmId is { } vmid
             ? $"{vmid}@{storageId}"
             : volid.Split('/')[^1].Replace(':', '-') + "@" + storageId;
-        return cluster.Tasks.Launch(node, "imgdel", id, user, run => run.After(cluster.Random.NextDuration(.2, 1.2), () =>
+        return cluster.Tasks.Launch(node, "imgdel", id, user, run =>
+            run.After(cluster.Random.NextDuration(.2, 1.2), () =>
             {
                 if (volume is null)
                 {
@@ -111,7 +117,8 @@ internal sealed class VolumeService(VirtualCluster cluster)
                 storage.Remove(volume);
                 run.Log($"Removed volume '{volid}'");
                 run.Complete();
-            }));
+            })
+        );
     }
 
     /// <summary>Sets a backup's notes and protection.</summary>
@@ -237,7 +244,8 @@ internal sealed class VolumeService(VirtualCluster cluster)
             throw PveException.Failed($"storage '{storageId}' does not support '{content}' content");
         }
 
-        return cluster.Tasks.Launch(cluster.GetLiveNode(nodeName), "imgcopy", "", user, run => run.After(TimeSpan.FromSeconds(1), () =>
+        return cluster.Tasks.Launch(cluster.GetLiveNode(nodeName), "imgcopy", "", user, run =>
+            run.After(TimeSpan.FromSeconds(1), () =>
             {
                 var volid = $"{storageId}:{content}/{fileName}";
                 if (storage.Find(volid, nodeName) is { } old)
@@ -264,7 +272,8 @@ internal sealed class VolumeService(VirtualCluster cluster)
                 );
                 run.Log($"finished file import to {volid}");
                 run.Complete();
-            }));
+            })
+        );
     }
 
     private string CreateCloudInitDrive(VirtualGuest guest, VirtualStorage storage)

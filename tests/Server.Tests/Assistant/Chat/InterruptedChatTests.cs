@@ -291,8 +291,7 @@ public sealed class InterruptedChatTests
         }
     }
 
-    private sealed class FailingCallerResolver(CallerFactory callerFactory, SafetyKernel kernel)
-        : ICallerResolver
+    private sealed class FailingCallerResolver(CallerFactory callerFactory, SafetyKernel kernel) : ICallerResolver
     {
         private readonly CallerResolver _inner = new(callerFactory, kernel);
 

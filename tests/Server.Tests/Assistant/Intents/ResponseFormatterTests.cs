@@ -96,7 +96,10 @@ public sealed class ResponseFormatterTests
         string expectedResult
     )
     {
-        var lab = Lab.Clusters[0] with { Guests = [.. Lab.Clusters[0].Guests.Select(g => g with { MaxMemory = 8L << 30 })] };
+        var lab = Lab.Clusters[0] with
+        {
+            Guests = [.. Lab.Clusters[0].Guests.Select(g => g with { MaxMemory = 8L << 30 })],
+        };
         var call = new ToolCallRequest(tool, JsonNode.Parse(arguments)!.AsObject());
         var formatter = new ActionFormatter(new([call], Topic.Action, true), [lab]);
         var answer = new ToolAnswer
@@ -120,7 +123,11 @@ public sealed class ResponseFormatterTests
         var intent = new Intent.ToolCalls([], Topic.Status, true) { Focus = new() { ExpectedState = "down" } };
         var node = JsonSerializer.SerializeToElement(new { name = "pve1", status });
 
-        Assert.StartsWith(expected, new NodeFormatter(intent, Lab.Now).DescribeNode(node, default), StringComparison.Ordinal);
+        Assert.StartsWith(
+            expected,
+            new NodeFormatter(intent, Lab.Now).DescribeNode(node, default),
+            StringComparison.Ordinal
+        );
     }
 
     [Theory]

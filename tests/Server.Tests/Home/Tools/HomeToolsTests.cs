@@ -339,11 +339,7 @@ public sealed class HomeToolsTests
         await using var rig = await HomeRig.StartAsync();
 
         var warm = await ChatTests.AskAsync(rig.Tools, "set the thermostat to 21");
-        Assert.Contains(
-            "Set the thermostat to 21",
-            warm.GetProperty("text").GetString(),
-            StringComparison.Ordinal
-        );
+        Assert.Contains("Set the thermostat to 21", warm.GetProperty("text").GetString(), StringComparison.Ordinal);
         Assert.Equal("21", rig.HomeAssistant.GetAttribute("climate.hallway", "temperature"));
         Assert.Contains(
             "Front door is locked",

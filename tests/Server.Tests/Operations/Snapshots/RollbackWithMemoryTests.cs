@@ -17,7 +17,15 @@ public sealed class RollbackWithMemoryTests
         Assert.DoesNotContain("will start the VM", diskOnly, StringComparison.Ordinal);
 
         // The VM is stopped, so a new snapshot has no RAM to save.
-        var stopped = await rig.PlanTextAsync("create_snapshot", new { guest = 104, name = "off", with_memory = true });
+        var stopped = await rig.PlanTextAsync(
+            "create_snapshot",
+            new
+            {
+                guest = 104,
+                name = "off",
+                with_memory = true,
+            }
+        );
         Assert.Contains("Create snapshot off", stopped, StringComparison.Ordinal);
         Assert.DoesNotContain("including RAM", stopped, StringComparison.Ordinal);
     }

@@ -81,7 +81,13 @@ public sealed class StorageFailureTests : IDisposable
         {
             await db.StartingAsync(Cancellation);
             await db.WriteSqlAsync(connection => connection.Run("CREATE TABLE notes AS SELECT 7 AS id"), Cancellation);
-            Assert.Equal(7, await db.ReadAsync(context => ReadNote((SqliteConnection)context.Database.GetDbConnection()), Cancellation));
+            Assert.Equal(
+                7,
+                await db.ReadAsync(
+                    context => ReadNote((SqliteConnection)context.Database.GetDbConnection()),
+                    Cancellation
+                )
+            );
         }
 
         File.Copy(_folder.File("jarvis.db"), _folder.File("copy.db"));

@@ -290,8 +290,7 @@ internal sealed partial class ActionCallBuilder(
 
     private Intent.ToolCalls BuildSnapshotAction(string tool, Mention guest, ActionKind actionKind, bool isExact)
     {
-        var name =
-            FindSnapshotName();
+        var name = FindSnapshotName();
         return name is not null
             ? BuildSingleCall(tool, ArgumentsForGuest(guest, ("name", name)), guest, actionKind, isExact)
             : new Intent.ToolCalls([new("get_snapshots", ArgumentsForGuest(guest))], Topic.Snapshots, isExact)
@@ -306,12 +305,21 @@ internal sealed partial class ActionCallBuilder(
 
     private string? FindSnapshotName()
     {
-        if (FindWordAfter("called", "named", "snapshot", "to", "point") is { } after && !Vocabulary.IsStopWord(after) && after is not ("snapshot" or "last" or "latest" or "of" or "previous"))
+        if (
+            FindWordAfter("called", "named", "snapshot", "to", "point") is { } after
+            && !Vocabulary.IsStopWord(after)
+            && after is not ("snapshot" or "last" or "latest" or "of" or "previous")
+        )
         {
             return after;
         }
 
-        if (FindWordBefore("snapshot") is { } before && !Vocabulary.IsStopWord(before) && !Vocabulary.IsCoreWord(before) && !SnapshotAdjectives.Contains(before))
+        if (
+            FindWordBefore("snapshot") is { } before
+            && !Vocabulary.IsStopWord(before)
+            && !Vocabulary.IsCoreWord(before)
+            && !SnapshotAdjectives.Contains(before)
+        )
         {
             return before;
         }
@@ -626,7 +634,10 @@ internal sealed partial class ActionCallBuilder(
 
     private (string Key, string Value, Func<GuestView, bool> Matches)? ParseGroup()
     {
-        if (mentions.FirstOrDefault(m => m.Tag is not null && m.Guest is null && m.Node is null) is { Tag: { } tag } && !input.HasAny("pool"))
+        if (
+            mentions.FirstOrDefault(m => m.Tag is not null && m.Guest is null && m.Node is null) is { Tag: { } tag }
+            && !input.HasAny("pool")
+        )
         {
             return ("tag", tag, g => g.Tags.Contains(tag, StringComparer.Ordinal));
         }
@@ -636,12 +647,21 @@ internal sealed partial class ActionCallBuilder(
             return ("pool", pool, g => g.Pool == pool);
         }
 
-        if (mentions is [{ Node: { } node, Guest: null }] && input.HasAny("everything", "all", "every", "guests", "vms", "containers", "machines") && input.HasAny("on", "of", "from", "in"))
+        if (
+            mentions is [{ Node: { } node, Guest: null }]
+            && input.HasAny("everything", "all", "every", "guests", "vms", "containers", "machines")
+            && input.HasAny("on", "of", "from", "in")
+        )
         {
             return ("node", node.Name, g => g.Node == node.Name);
         }
 
-        if (mentions.Count == 0 && clusters.Count == 1 && input.HasAny("all", "every", "everything") && (ParseStatus() is not null || input.HasAny("vms", "containers", "lxcs")))
+        if (
+            mentions.Count == 0
+            && clusters.Count == 1
+            && input.HasAny("all", "every", "everything")
+            && (ParseStatus() is not null || input.HasAny("vms", "containers", "lxcs"))
+        )
         {
             return ("", "", g => !g.Template);
         }
@@ -657,7 +677,10 @@ internal sealed partial class ActionCallBuilder(
             return GuestStatus.Running;
         }
 
-        if (input.HasAny("stopped") || input.HasPhrase("is off", "are off", "is down", "are down", "is offline", "are offline"))
+        if (
+            input.HasAny("stopped")
+            || input.HasPhrase("is off", "are off", "is down", "are down", "is offline", "are offline")
+        )
         {
             return GuestStatus.Stopped;
         }

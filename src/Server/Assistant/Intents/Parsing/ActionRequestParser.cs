@@ -150,7 +150,10 @@ internal static class ActionRequestParser
     }
 
     // Each further action follows a comma, "and" or "then". "Off and on again" is one restart.
-    private static List<(ActionKind Action, int At)> SplitActions(TokenizedText input, (ActionKind Action, int At) first)
+    private static List<(ActionKind Action, int At)> SplitActions(
+        TokenizedText input,
+        (ActionKind Action, int At) first
+    )
     {
         List<(ActionKind Action, int At)> parts = [first];
         for (var index = first.At + 1; index < input.Words.Count; index++)

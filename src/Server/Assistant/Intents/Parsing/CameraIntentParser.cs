@@ -93,17 +93,12 @@ internal static partial class CameraIntentParser
             );
         }
 
-        if (
-            input.HasPhrase(UnknownVisitorPhrases)
-        )
+        if (input.HasPhrase(UnknownVisitorPhrases))
         {
             return CreateRead("get_unknown_visitors");
         }
 
-        if (
-            (mentionsCamera || input.HasAny("face", "faces"))
-            && input.HasAny(RecognitionWords)
-        )
+        if ((mentionsCamera || input.HasAny("face", "faces")) && input.HasAny(RecognitionWords))
         {
             return CreateRead("get_recognized_faces");
         }

@@ -69,8 +69,7 @@ internal static class HomeDeviceIntentParser
         if (GetService(entity.Domain, rest) is { } service)
         {
             // "Porch light off" is a command, just like "turn the porch light off".
-            var sentenceType =
-                Classify(input, mention, rest, verbs);
+            var sentenceType = Classify(input, mention, rest, verbs);
             var action = new Intent.ToolCalls(
                 [new("call_home_service", new() { ["entity"] = entity.Name, ["service"] = service })],
                 Topic.Home,
@@ -90,9 +89,7 @@ internal static class HomeDeviceIntentParser
             }
         }
 
-        if (
-            !rest.HasAny(DeviceStateWords) && !input.StartsWithAny("how is", "what is", "what does")
-        )
+        if (!rest.HasAny(DeviceStateWords) && !input.StartsWithAny("how is", "what is", "what does"))
         {
             return null;
         }
@@ -117,7 +114,9 @@ internal static class HomeDeviceIntentParser
 
         if (rest.HasAny(verbs))
         {
-            return SentenceTypeClassifier.Classify(rest.WithWords([.. rest.Words.Select(w => verbs.Contains(w) ? "set" : w)])).Type;
+            return SentenceTypeClassifier
+                .Classify(rest.WithWords([.. rest.Words.Select(w => verbs.Contains(w) ? "set" : w)]))
+                .Type;
         }
 
         return SentenceType.Question;

@@ -58,7 +58,12 @@ internal static partial class HomeIntentParser
         }
 
         var mentionsHeating = input.HasAny(HeatingWords);
-        if (mentionsHeating || input.HasAny("temperature") && ParseTemperature(input) is not null && input.HasAny("set", "change", "raise", "lower", "turn"))
+        if (
+            mentionsHeating
+            || input.HasAny("temperature")
+                && ParseTemperature(input) is not null
+                && input.HasAny("set", "change", "raise", "lower", "turn")
+        )
         {
             return ParseThermostat(input);
         }
@@ -73,8 +78,7 @@ internal static partial class HomeIntentParser
             return null;
         }
 
-        var verb =
-            ParseLockVerb(input);
+        var verb = ParseLockVerb(input);
         var sentenceType = verb is null ? SentenceType.Question : Classify(input, verb);
         if (sentenceType is SentenceType.Question && !IsHypothetical(input))
         {
@@ -167,18 +171,15 @@ internal static partial class HomeIntentParser
     // Substitutes a known action verb for the device verb, so that the sentence is classified like any other request.
     private static SentenceType Classify(TokenizedText input, string verb) =>
         SentenceTypeClassifier
-            .Classify(
-                input.WithWords([
-                    .. input.Words.Select(
-                        (w, i) =>
-                            NormalizeWord(input, verb, w, i)),
-                ])
-            )
+            .Classify(input.WithWords([.. input.Words.Select((w, i) => NormalizeWord(input, verb, w, i))]))
             .Type;
 
     private static string NormalizeWord(TokenizedText input, string verb, string word, int index)
     {
-        if (word == verb && !IsNoun(input.Words, index) || verb is "set" && word is "turn" or "switch" or "put" or "raise" or "lower")
+        if (
+            word == verb && !IsNoun(input.Words, index)
+            || verb is "set" && word is "turn" or "switch" or "put" or "raise" or "lower"
+        )
         {
             return "set";
         }
@@ -186,13 +187,11 @@ internal static partial class HomeIntentParser
         return DoorWords.Contains(word) || HeatingWords.Contains(word) ? TokenizedText.NamePlaceholder : word;
     }
 
-    internal static bool IsHypothetical(TokenizedText input) =>
-        input.HasPhrase(HypotheticalHomePhrases);
+    internal static bool IsHypothetical(TokenizedText input) => input.HasPhrase(HypotheticalHomePhrases);
 
     // "Lock" is a noun in "the lock of the garage" and "a lock".
     private static bool IsNoun(IReadOnlyList<string> words, int index) =>
-        index > 0
-        && WordsBeforeLockNoun.Contains(words[index - 1]);
+        index > 0 && WordsBeforeLockNoun.Contains(words[index - 1]);
 
     private static string ExtractDeviceName(TokenizedText input) =>
         string.Join(

@@ -19,9 +19,7 @@ internal static partial class MemoryIntentParser
     /// <summary>Returns null if the message is about something else.</summary>
     public static Intent? Parse(TokenizedText input, DialogueContext context)
     {
-        if (
-            !input.HasAny(MemoryWords)
-        )
+        if (!input.HasAny(MemoryWords))
         {
             return null;
         }
@@ -73,7 +71,9 @@ internal static partial class MemoryIntentParser
             return CreateForget(lastId);
         }
 
-        return new Intent.DirectReply("Which memory should I delete? Ask what I remember about a subject, then give the memory's number.");
+        return new Intent.DirectReply(
+            "Which memory should I delete? Ask what I remember about a subject, then give the memory's number."
+        );
     }
 
     /// <summary>Returns the ID of the memory if the tool results refer to exactly one.</summary>

@@ -174,8 +174,7 @@ internal static class MentionFinder
                 : null;
         }
 
-        var hasIdPrefix =
-            IdPrefixes.Contains(before);
+        var hasIdPrefix = IdPrefixes.Contains(before);
         if (!hasIdPrefix && (number < 100 || index + 1 < words.Count && Vocabulary.IsUnit(words[index + 1])))
         {
             return null;
@@ -211,11 +210,9 @@ internal static class MentionFinder
     // Tags and pools often have ordinary names, such as "network" or "media", so only the surrounding words show that
     // one is meant.
     private static bool IsGroup(IReadOnlyList<string> words, int index, int length) =>
-        index > 0
-            && WordsBeforeGroup.Contains(words[index - 1])
+        index > 0 && WordsBeforeGroup.Contains(words[index - 1])
         || index > 1
             && words[index - 1] is "with" or "as" or "to"
             && words[index - 2] is "tagged" or "marked" or "labelled" or "belong" or "belongs"
-        || index + length < words.Count
-            && WordsAfterGroup.Contains(words[index + length]);
+        || index + length < words.Count && WordsAfterGroup.Contains(words[index + length]);
 }

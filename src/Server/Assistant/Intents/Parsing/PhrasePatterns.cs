@@ -53,8 +53,7 @@ internal static class PhrasePatterns
     /// <summary>
     /// Whether the word postpones a request or makes it conditional, which the assistant cannot honor.
     /// </summary>
-    public static bool IsDeferralWord(string word) =>
-        DeferralWords.Contains(word);
+    public static bool IsDeferralWord(string word) => DeferralWords.Contains(word);
 
     public static bool IsCondition(List<string> words) =>
         ConditionWords.Contains(words[0]) && words is not ["if", "you", "could" or "would", ..]
@@ -137,8 +136,7 @@ internal static class PhrasePatterns
     }
 
     /// <summary>Whether the clause describes what someone does or did: "we restart plex every week".</summary>
-    public static bool IsStatement(IReadOnlyList<string> words) =>
-        StatementOpeners.Contains(words[0]);
+    public static bool IsStatement(IReadOnlyList<string> words) => StatementOpeners.Contains(words[0]);
 
     /// <summary>Whether the clause contains an indirect question, such as "what stopping nas does".</summary>
     public static bool HasEmbeddedQuestion(TokenizedText clause) =>
@@ -202,11 +200,6 @@ internal static class PhrasePatterns
     }
 
     private static bool AsksForInformation(IReadOnlyList<string> words) =>
-        words
-            .Skip(2)
-            .Take(2)
-            .Any(w =>
-                InformationVerbs.Contains(w)
-            )
+        words.Skip(2).Take(2).Any(w => InformationVerbs.Contains(w))
         || words.Count > 3 && words[2] is "let" && words[3] is "me";
 }

@@ -240,7 +240,11 @@ internal static partial class QuantityParser
             return "hour";
         }
 
-        if (input.HasAny("today", "yesterday") || input.HasAny("lately", "recently") || input.HasPhrase("last day", "past day", "last night", "24 hours", "24h", "a day"))
+        if (
+            input.HasAny("today", "yesterday")
+            || input.HasAny("lately", "recently")
+            || input.HasPhrase("last day", "past day", "last night", "24 hours", "24h", "a day")
+        )
         {
             return "day";
         }

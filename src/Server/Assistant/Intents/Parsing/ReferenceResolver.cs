@@ -51,9 +51,7 @@ internal static class ReferenceResolver
         }
 
         // "Restart the thing" probably means the previous subject, so the match is marked as inexact.
-        if (
-            input.HasPhrase(VagueReferences)
-        )
+        if (input.HasPhrase(VagueReferences))
         {
             return [AsImplicit(subject) with { Exact = false }];
         }
@@ -78,7 +76,12 @@ internal static class ReferenceResolver
             return fuzzyMatches;
         }
 
-        if (input.Words.Count <= MaxShortMessageWords && Vocabulary.StartsAction(input.Words, 0) && !input.Words.Skip(1).Any(Vocabulary.IsGuestNoun) && Vocabulary.FindUnknownWords(input).Count == 0)
+        if (
+            input.Words.Count <= MaxShortMessageWords
+            && Vocabulary.StartsAction(input.Words, 0)
+            && !input.Words.Skip(1).Any(Vocabulary.IsGuestNoun)
+            && Vocabulary.FindUnknownWords(input).Count == 0
+        )
         {
             return [AsImplicit(subject) with { Exact = false }];
         }

@@ -44,11 +44,7 @@ internal static class UndoIntentParser
         var words = input.Words.Skip(input.StartsWithAny(PolitePrefixes) ? 2 : 0).ToList();
         var isPlainUndo =
             words is ["undo" or "take" or "revert" or "reverse" or "put", ..]
-            && words
-                .Skip(1)
-                .All(w =>
-                    UndoFillers.Contains(w)
-                );
+            && words.Skip(1).All(w => UndoFillers.Contains(w));
         if (context.LastActions.Count == 0)
         {
             return new Intent.DirectReply("There is nothing to undo: I have not run any action in this conversation.")

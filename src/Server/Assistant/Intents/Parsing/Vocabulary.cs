@@ -245,13 +245,11 @@ internal static class Vocabulary
     public static bool IsKnownWord(string word) => IsCoreWord(word) || TopicWords.Contains(word);
 
     /// <summary>Whether the word is a generic noun for guests or nodes.</summary>
-    public static bool IsGuestNoun(string word) =>
-        GuestNouns.Contains(word);
+    public static bool IsGuestNoun(string word) => GuestNouns.Contains(word);
 
     /// <summary>Whether the word is the name of a system service on a node.</summary>
     public static bool IsService(string word) =>
-        ServiceNames.Contains(word)
-        || word.EndsWith(".service", StringComparison.Ordinal);
+        ServiceNames.Contains(word) || word.EndsWith(".service", StringComparison.Ordinal);
 
     public static bool IsUnit(string word) => Units.Contains(word);
 
@@ -431,11 +429,9 @@ internal static class Vocabulary
             _ => false,
         };
 
-    private static bool IsResourceNoun(string word) =>
-        ResourceNouns.Contains(word.TrimEnd('s'));
+    private static bool IsResourceNoun(string word) => ResourceNouns.Contains(word.TrimEnd('s'));
 
-    private static bool CanFollowSubject(string word) =>
-        VerbsAfterSubject.Contains(word);
+    private static bool CanFollowSubject(string word) => VerbsAfterSubject.Contains(word);
 
     // Action words are nouns in "the backup", "a snapshot", "boot order" and "backup jobs". "Give me" asks for
     // information.
@@ -456,8 +452,7 @@ internal static class Vocabulary
                 || before is "the" or "a" or "with" or "have" or "has" or "no" or "which",
             "vzdump" => after is not (TokenizedText.NamePlaceholder or "it" or "them" or "vm" or "ct" or "container"),
             "kick" or "reset" => before is "the" && after is "off" or "button",
-            "backup" or "snapshot" => WordsBeforeBackupNoun.Contains(before)
-                || WordsAfterBackupNoun.Contains(after),
+            "backup" or "snapshot" => WordsBeforeBackupNoun.Contains(before) || WordsAfterBackupNoun.Contains(after),
             "restart" or "start" or "stop" when before is "last" or "latest" or "previous" => true,
             "boot" or "start" => after is "order" or "time" or "disk" or "log" or "device" or "mode",
             "change" or "move" or "copy" => before is "a" or "the" or "any" or "this",

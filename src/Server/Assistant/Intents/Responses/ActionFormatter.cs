@@ -22,7 +22,10 @@ internal sealed class ActionFormatter(Intent.ToolCalls intent, IReadOnlyList<Clu
         var description = phrase.Imperative;
         return answer.Status switch
         {
-            ToolStatus.Completed when answer.Tool is "remember" or "forget" => MemoryFormatter.DescribeMemoryChange(answer, call),
+            ToolStatus.Completed when answer.Tool is "remember" or "forget" => MemoryFormatter.DescribeMemoryChange(
+                answer,
+                call
+            ),
             ToolStatus.Completed => $"{DisplayFormat.Capitalize(phrase.Past)}.{DescribeDetails(answer, call)}",
             ToolStatus.AwaitingApproval => DescribeApproval(answer.Approval!),
             ToolStatus.Running => $"In progress: {description}. I will report the result here.",
@@ -41,7 +44,10 @@ internal sealed class ActionFormatter(Intent.ToolCalls intent, IReadOnlyList<Clu
     /// </summary>
     public static string? DescribeUpgrade(ToolAnswer answer)
     {
-        if (answer is not { Tool: "upgrade_node" or "upgrade_container", Status: ToolStatus.Completed, Result: { } report })
+        if (
+            answer
+            is not { Tool: "upgrade_node" or "upgrade_container", Status: ToolStatus.Completed, Result: { } report }
+        )
         {
             return null;
         }
@@ -96,7 +102,9 @@ internal sealed class ActionFormatter(Intent.ToolCalls intent, IReadOnlyList<Clu
         var (nameOrId, cluster) = (call.Arguments["guest"]?.ToString(), call.Arguments["cluster"]?.ToString());
         var isId = int.TryParse(nameOrId, NumberStyles.None, CultureInfo.InvariantCulture, out var vmid);
         var matches = candidates
-            .Where(c => (cluster is null || c.Cluster == cluster) && (isId ? c.Guest.Vmid == vmid : c.Guest.Name == nameOrId))
+            .Where(c =>
+                (cluster is null || c.Cluster == cluster) && (isId ? c.Guest.Vmid == vmid : c.Guest.Name == nameOrId)
+            )
             .DistinctBy(c => (c.Cluster, c.Guest.Vmid))
             .ToList();
         return matches is [var match] ? match.Guest : null;

@@ -126,7 +126,8 @@ internal sealed record ActionPhrase(string Verb, string Rest)
                 $"cores from {cores} to {value}"
             ),
             "onboot" => $"“Start at boot” setting to {(value.ToString() is "true" ? "on" : "off")}",
-            "tags" when value is JsonArray tags => $"tags to {DisplayFormat.List(tags.Select(t => $"{t}"), tags.Count)}",
+            "tags" when value is JsonArray tags =>
+                $"tags to {DisplayFormat.List(tags.Select(t => $"{t}"), tags.Count)}",
             "description" => "description",
             _ => $"{key.Replace('_', ' ')} to {value}",
         };

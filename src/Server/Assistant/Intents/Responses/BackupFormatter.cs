@@ -40,7 +40,8 @@ internal sealed class BackupFormatter(Intent.ToolCalls intent, DateTimeOffset no
         var withoutBackupCount = without.Count + (int)(result.ReadNumber("withoutNotShown") ?? 0);
         if (intent.Target?.Guest is { } guest)
         {
-            return DescribeGuestBackups(guest, newest, result.ReadRows("unread").Count > 0) + result.DescribeUnavailable();
+            return DescribeGuestBackups(guest, newest, result.ReadRows("unread").Count > 0)
+                + result.DescribeUnavailable();
         }
 
         var age = intent.Requests[0].Arguments["max_age_days"]?.ToString() switch
@@ -64,9 +65,10 @@ internal sealed class BackupFormatter(Intent.ToolCalls intent, DateTimeOffset no
 
         var backedUpCount = newest.Count + (int)(result.ReadNumber("newestNotShown") ?? 0);
         var backedUp = DisplayFormat.Capitalize(DisplayFormat.Pluralize(backedUpCount, singular, plural));
-        var newestAge = newest.Count > 0
-            ? $", the newest from {DisplayFormat.Ago(newest.Max(n => n.ReadTimestamp("at")), now)}"
-            : "";
+        var newestAge =
+            newest.Count > 0
+                ? $", the newest from {DisplayFormat.Ago(newest.Max(n => n.ReadTimestamp("at")), now)}"
+                : "";
         var gaps = withoutBackupCount == 0 ? "None is missing a backup." : $"{missing} none: {names}.";
         return $"{backedUp} a backup{newestAge}. {gaps}{result.DescribeUnavailable()}";
     }
@@ -85,7 +87,9 @@ internal sealed class BackupFormatter(Intent.ToolCalls intent, DateTimeOffset no
             return $"The newest backup of {guest.Name}, from {age}, failed verification on {storage} and may not be restorable.";
         }
 
-        var count = (int?)backup.ReadNumber("backups") is 1 ? "is 1 backup" : $"are {backup.ReadNumber("backups")} backups";
+        var count = (int?)backup.ReadNumber("backups") is 1
+            ? "is 1 backup"
+            : $"are {backup.ReadNumber("backups")} backups";
         var size = DisplayFormat.Size(backup.ReadNumber("bytes"));
         return $"{guest.Name} was last backed up {age}, to {storage} ({size}); there {count}.";
     }

@@ -66,7 +66,11 @@ internal sealed class ClusterFormatter(Intent.ToolCalls intent)
         var facts = $"{DescribeOnlineNodes(result)}, {quorum}, {guestCounts}.";
         var health = result.ReadElement("health") ?? default;
         var problemCount = (int)(health.ReadNumber("problemCount") ?? 0);
-        var problems = result.ReadRows("problems").Take(DisplayFormat.MaxListedProblems).Select(p => p.GetString()).ToList();
+        var problems = result
+            .ReadRows("problems")
+            .Take(DisplayFormat.MaxListedProblems)
+            .Select(p => p.GetString())
+            .ToList();
         var listed = string.Join(' ', problems);
         var more = problemCount > problems.Count ? $" And {problemCount - problems.Count} more." : "";
         var uncheckedCount = (int)(health.ReadNumber("uncheckedCount") ?? 0);

@@ -48,7 +48,9 @@ internal sealed class GuestConfigFormatter(Intent.ToolCalls intent)
             {
                 [.. var amount, var unit and ('K' or 'M' or 'G' or 'T')] => $"{amount} {unit}iB",
                 // A size without a unit is in bytes.
-                var size when long.TryParse(size, CultureInfo.InvariantCulture, out var bytes) => DisplayFormat.Size(bytes),
+                var size when long.TryParse(size, CultureInfo.InvariantCulture, out var bytes) => DisplayFormat.Size(
+                    bytes
+                ),
                 _ => "an unknown size",
             };
     }

@@ -74,7 +74,8 @@ internal sealed class GuestFormatter(Intent.ToolCalls intent)
             .Select(f => $"{f.Mount} is {DisplayFormat.Percent(f.Part)} full")
             .ToList();
         var upFor = running && uptime.Length > 0 ? $", up{uptime}" : "";
-        var fullNote = fullFileSystems.Count > 0 ? $" {DisplayFormat.Capitalize(DisplayFormat.List(fullFileSystems))}." : "";
+        var fullNote =
+            fullFileSystems.Count > 0 ? $" {DisplayFormat.Capitalize(DisplayFormat.List(fullFileSystems))}." : "";
         return $"{yesOrNo}{name} is {status} on {result.ReadString("node")}{upFor}{usage}.{fullNote}{lockNote}";
     }
 

@@ -15,7 +15,8 @@ internal sealed class HomeFormatter(DateTimeOffset now)
             people.Where(p => p.ReadString("state") is "justLeft" or "away" or "extendedAway").ToList()
         );
         var verb = home.Count == 1 ? "is" : "are";
-        var text = home.Count == 0 ? "Nobody is at home." : $"{DisplayFormat.List(home.Select(FormatAtHome))} {verb} at home.";
+        var text =
+            home.Count == 0 ? "Nobody is at home." : $"{DisplayFormat.List(home.Select(FormatAtHome))} {verb} at home.";
         if (away.Count > 0)
         {
             text += $" Away: {DisplayFormat.List(away.Select(FormatAway))}.";
@@ -52,7 +53,9 @@ internal sealed class HomeFormatter(DateTimeOffset now)
 
         string FormatThermostat(JsonElement row)
         {
-            var setting = row.ReadString("mode") is "off" ? "switched off" : $"set to {FormatTemperature(row.ReadNumber("target"))}";
+            var setting = row.ReadString("mode") is "off"
+                ? "switched off"
+                : $"set to {FormatTemperature(row.ReadNumber("target"))}";
             var heating = row.ReadString("action") is "heating" ? ", heating" : "";
             return $"{row.ReadString("name")}: {FormatTemperature(row.ReadNumber("current"))}, {setting}{heating}.";
         }
@@ -72,9 +75,10 @@ internal sealed class HomeFormatter(DateTimeOffset now)
         string FormatLock(JsonElement row)
         {
             var state = row.ReadString("state") is "unknown" ? "in an unknown state" : row.ReadString("state");
-            var changed = row.ReadTimestamp("since") is { } since && since > DateTimeOffset.UnixEpoch
-                ? $" (last changed {DisplayFormat.Ago(since, now)})"
-                : "";
+            var changed =
+                row.ReadTimestamp("since") is { } since && since > DateTimeOffset.UnixEpoch
+                    ? $" (last changed {DisplayFormat.Ago(since, now)})"
+                    : "";
             return $"{row.ReadString("name")} is {state}{changed}.";
         }
     }

@@ -34,7 +34,9 @@ internal sealed class MemoryFormatter(DateTimeOffset now)
     {
         if (answer.Tool is "remember")
         {
-            return answer.Result?.ReadBoolean("proposed") is true ? "Saved as a proposed memory. Accept it under Settings → Memory." : "I'll remember that.";
+            return answer.Result?.ReadBoolean("proposed") is true
+                ? "Saved as a proposed memory. Accept it under Settings → Memory."
+                : "I'll remember that.";
         }
 
         if (call?.Arguments["undo"] is null)

@@ -52,7 +52,9 @@ internal sealed class NodeDetailFormatter(DateTimeOffset now)
     {
         var sensors = result
             .ReadRows("sensors")
-            .Select(s => string.Create(CultureInfo.InvariantCulture, $"{s.ReadString("sensor")} {s.ReadNumber("celsius"):0} °C"));
+            .Select(s =>
+                string.Create(CultureInfo.InvariantCulture, $"{s.ReadString("sensor")} {s.ReadNumber("celsius"):0} °C")
+            );
         return $"Temperatures on {result.ReadString("node")}, highest first: {DisplayFormat.List(sensors, 4)}.";
     }
 
@@ -85,9 +87,10 @@ internal sealed class NodeDetailFormatter(DateTimeOffset now)
         var failed = rows.Where(r => r.ReadString("activeState") is "failed" || r.ReadString("state") is "failed")
             .ToList();
         var running = rows.Count(r => r.ReadString("state") is "running");
-        var failures = failed.Count == 0
-            ? "none failed"
-            : $"these FAILED: {DisplayFormat.List(failed.Select(f => f.ReadString("name") ?? ""))}";
+        var failures =
+            failed.Count == 0
+                ? "none failed"
+                : $"these FAILED: {DisplayFormat.List(failed.Select(f => f.ReadString("name") ?? ""))}";
         return rows.Count == 0
             ? "Proxmox lists no such service."
             : $"{DescribeNodeScope(rows)}: {running} of {rows.Count} services are running; {failures}.{result.DescribeUnavailable()}";
@@ -203,7 +206,9 @@ internal sealed class NodeDetailFormatter(DateTimeOffset now)
                     result
                         .ReadRows("problems")
                         .Take(4)
-                        .Select(p => $" {PlainText.Shown(p.ReadString("message") ?? p.ReadString("check") ?? "", 160)}.")
+                        .Select(p =>
+                            $" {PlainText.Shown(p.ReadString("message") ?? p.ReadString("check") ?? "", 160)}."
+                        )
                 );
 
     private static string DescribeHighAvailability(JsonElement result)
@@ -213,9 +218,10 @@ internal sealed class NodeDetailFormatter(DateTimeOffset now)
             .Where(s => s.ReadString("state") is not ("started" or "stopped" or "ignored" or "disabled"))
             .ToList();
         var states = services.Select(s => $"{s.ReadString("guest")} {s.ReadString("state")} on {s.ReadString("node")}");
-        var attention = abnormal.Count > 0
-            ? $" Needs attention: {DisplayFormat.List(abnormal.Select(s => s.ReadString("guest") ?? ""))}."
-            : "";
+        var attention =
+            abnormal.Count > 0
+                ? $" Needs attention: {DisplayFormat.List(abnormal.Select(s => s.ReadString("guest") ?? ""))}."
+                : "";
         return services.Count == 0
             ? $"No guest in {result.ReadString("cluster")} is managed by high availability."
             : $"High availability manages {DisplayFormat.Pluralize(services.Count, "guest")} in {result.ReadString("cluster")}: "

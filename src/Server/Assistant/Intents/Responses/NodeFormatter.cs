@@ -43,10 +43,11 @@ internal sealed class NodeFormatter(Intent.ToolCalls intent, DateTimeOffset now)
                     + $"{result.ReadString("kernel") ?? "(unknown)"}.";
             case Topic.Slow:
                 var bottlenecks = FindNodeBottlenecks(result);
-                var cause = bottlenecks.Count > 0
-                    ? $"Probably because {DisplayFormat.List(bottlenecks)}."
-                    : $"{name} itself is not under load: CPU usage is {DisplayFormat.Percent(result.ReadNumber("cpu"))} "
-                        + $"and memory usage is {DisplayFormat.Percent(result.ReadNumber("memory") / result.ReadNumber("maxMemory"))}.";
+                var cause =
+                    bottlenecks.Count > 0
+                        ? $"Probably because {DisplayFormat.List(bottlenecks)}."
+                        : $"{name} itself is not under load: CPU usage is {DisplayFormat.Percent(result.ReadNumber("cpu"))} "
+                            + $"and memory usage is {DisplayFormat.Percent(result.ReadNumber("memory") / result.ReadNumber("maxMemory"))}.";
                 return $"{cause} {new RankingFormatter(intent).DescribeTopUsage(resources)}".Trim();
         }
 

@@ -10,7 +10,9 @@ internal sealed class ProblemFormatter(Intent.ToolCalls intent)
     public string DescribeProblems(IReadOnlyList<ToolAnswer> answers)
     {
         var (alerts, incidents) = (FindResult("get_alerts"), FindResult("get_incidents"));
-        var clusterSummary = FindResult("get_cluster_status") is { } status ? new ClusterFormatter(intent).DescribeClusters(status, default) : "";
+        var clusterSummary = FindResult("get_cluster_status") is { } status
+            ? new ClusterFormatter(intent).DescribeClusters(status, default)
+            : "";
         // An alert that is caused by another alert is covered by its root cause.
         var rootAlerts = alerts?.ReadRows().Where(a => a.ReadString("cause") is null).ToList();
         var openIncidents = incidents?.ReadRows() ?? [];
@@ -25,7 +27,8 @@ internal sealed class ProblemFormatter(Intent.ToolCalls intent)
                 ? DescribeAlerts(page, rootAlerts, openIncidents.Count > 0)
                 : null,
             openIncidents.Count > 0
-                ? string.Join(' ', openIncidents.Take(DisplayFormat.MaxListedProblems).Select(DescribeIncident)) + moreIncidents
+                ? string.Join(' ', openIncidents.Take(DisplayFormat.MaxListedProblems).Select(DescribeIncident))
+                    + moreIncidents
                 : null,
             openIncidents.Count == 0 && rootAlerts is null && incidents is not null ? "No incident is open." : null,
             // The cluster summary would repeat the same problems.
@@ -55,7 +58,10 @@ internal sealed class ProblemFormatter(Intent.ToolCalls intent)
             ? $"{DisplayFormat.Pluralize(count, "alert is", "alerts are")} active"
             : $"{DisplayFormat.Pluralize(count, "problem needs", "problems need")} attention";
         IReadOnlyList<JsonElement> candidates = rootAlerts.Count > 0 ? rootAlerts : page.ReadRows();
-        var listed = candidates.Take(DisplayFormat.MaxListedProblems).Select(a => DisplayFormat.Sentence(a.ReadString("summary"))).ToList();
+        var listed = candidates
+            .Take(DisplayFormat.MaxListedProblems)
+            .Select(a => DisplayFormat.Sentence(a.ReadString("summary")))
+            .ToList();
         var more = count > listed.Count ? $" And {count - listed.Count} more." : "";
         return $"{heading}: {string.Join(' ', listed)}{more}";
     }
@@ -65,7 +71,8 @@ internal sealed class ProblemFormatter(Intent.ToolCalls intent)
         var name = incident.ReadString("name");
         return incident.ReadString("state")?.ToLowerInvariant() switch
         {
-            "proposed" => $"A fix for {name} awaits your approval: {DisplayFormat.Sentence(incident.ReadString("proposal"))}",
+            "proposed" =>
+                $"A fix for {name} awaits your approval: {DisplayFormat.Sentence(incident.ReadString("proposal"))}",
             "escalated" => $"{name} needs manual action: {DisplayFormat.Sentence(incident.ReadString("blocked"))}",
             "acting" or "verifying" => $"A fix for {name} is in progress.",
             _ => incident.ReadString("blocked") is { } reason

@@ -76,7 +76,9 @@ internal sealed class RankingFormatter(Intent.ToolCalls intent)
                     threshold.IsUpperLimit ? GetSortValue(r) < threshold.Value : GetSortValue(r) > threshold.Value
                 )
                 .ToList();
-            var limit = threshold.IsFraction ? DisplayFormat.Percent(threshold.Value) : DisplayFormat.Size(threshold.Value);
+            var limit = threshold.IsFraction
+                ? DisplayFormat.Percent(threshold.Value)
+                : DisplayFormat.Size(threshold.Value);
             var condition = $"{(threshold.IsUpperLimit ? "less" : "more")} than {limit} {metricName}";
             if (matching.Count == 0)
             {
@@ -100,7 +102,9 @@ internal sealed class RankingFormatter(Intent.ToolCalls intent)
                 .ToList();
             if (free.Count > 0)
             {
-                var others = free.Skip(1).Take(3).Select(r => $"{r.ReadString("name")} with {DisplayFormat.Size(GetFreeMemory(r))}");
+                var others = free.Skip(1)
+                    .Take(3)
+                    .Select(r => $"{r.ReadString("name")} with {DisplayFormat.Size(GetFreeMemory(r))}");
                 return $"{free[0].ReadString("name")} has the most memory free: {DisplayFormat.Size(GetFreeMemory(free[0]))}."
                     + (free.Count > 1 ? $" Next: {DisplayFormat.List(others)}." : "");
             }

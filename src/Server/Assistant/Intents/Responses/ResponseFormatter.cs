@@ -37,7 +37,11 @@ internal sealed class ResponseFormatter(Intent.ToolCalls intent, DateTimeOffset 
             text.AppendJoin(
                 ' ',
                 answers.Select(
-                    (a, i) => new ActionFormatter(intent, Clusters).DescribeOutcome(a, i < intent.Requests.Count ? intent.Requests[i] : null)
+                    (a, i) =>
+                        new ActionFormatter(intent, Clusters).DescribeOutcome(
+                            a,
+                            i < intent.Requests.Count ? intent.Requests[i] : null
+                        )
                 )
             );
         }
@@ -170,7 +174,10 @@ internal sealed class ResponseFormatter(Intent.ToolCalls intent, DateTimeOffset 
             "get_presence_history" => new HomeFormatter(now).DescribePresenceHistory(result),
             "get_thermostat_status" => HomeFormatter.DescribeThermostats(result),
             "get_lock_status" => new HomeFormatter(now).DescribeLocks(result),
-            "whos_at_door" or "query_nvr_detections" or "get_unknown_visitors" => new CameraFormatter(intent, now).DescribeDetections(result),
+            "whos_at_door" or "query_nvr_detections" or "get_unknown_visitors" => new CameraFormatter(
+                intent,
+                now
+            ).DescribeDetections(result),
             "get_recognized_faces" => new CameraFormatter(intent, now).DescribeFaces(result),
             "get_camera_snapshot" => CameraFormatter.DescribeCameraSnapshots(answers),
             "show_live_feed" or "close_live_feed" => CameraFormatter.DescribeLiveFeed(result),

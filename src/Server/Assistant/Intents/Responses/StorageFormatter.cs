@@ -35,7 +35,9 @@ internal sealed class StorageFormatter(Intent.ToolCalls intent)
             var volumes = result
                 .ReadRows()
                 .OrderByDescending(r => r.ReadNumber("sizeBytes"))
-                .Select(r => $"{(r.ReadString("volume") ?? "").Split('/')[^1]} ({DisplayFormat.Size(r.ReadNumber("sizeBytes"))})");
+                .Select(r =>
+                    $"{(r.ReadString("volume") ?? "").Split('/')[^1]} ({DisplayFormat.Size(r.ReadNumber("sizeBytes"))})"
+                );
             return $"On {result.ReadString("storage")}: {DisplayFormat.List(volumes, DisplayFormat.MaxListed, result.CountOmittedRows())}."
                 + (result.ReadString("partial") is { } partial ? $" {partial}" : "");
         }
@@ -46,12 +48,16 @@ internal sealed class StorageFormatter(Intent.ToolCalls intent)
         var templates = intent
             .Focus.Templates.Select(t => $"{t.Guest.Name} ({t.Guest.Vmid} on {t.Guest.Node})")
             .ToList();
-        return templates.Count == 0 ? "" : $" Guest templates: {DisplayFormat.List(templates, DisplayFormat.MaxListed)}.";
+        return templates.Count == 0
+            ? ""
+            : $" Guest templates: {DisplayFormat.List(templates, DisplayFormat.MaxListed)}.";
     }
 
     private static string DescribeBeyondThreshold(List<JsonElement> rows, UsageThreshold threshold)
     {
-        var matching = rows.Where(r => threshold.IsUpperLimit ? GetUsedFraction(r) < threshold.Value : GetUsedFraction(r) > threshold.Value)
+        var matching = rows.Where(r =>
+                threshold.IsUpperLimit ? GetUsedFraction(r) < threshold.Value : GetUsedFraction(r) > threshold.Value
+            )
             .OrderByDescending(GetUsedFraction)
             .Select(r => $"{FormatStorageName(r)} ({DisplayFormat.Percent(GetUsedFraction(r))})")
             .ToList();
@@ -76,8 +82,10 @@ internal sealed class StorageFormatter(Intent.ToolCalls intent)
     private static string DescribeStorageOverview(List<JsonElement> rows)
     {
         var fullCount = rows.Count(r => GetUsedFraction(r) > 0.9);
-        var subject = fullCount == 0 ? "No storage is" : DisplayFormat.Pluralize(fullCount, "storage is", "storages are");
-        var usages = rows.OrderByDescending(r => GetUsedFraction(r) ?? 0).Select(r => $"{FormatStorageName(r)} {FormatUsage(r)}");
+        var subject =
+            fullCount == 0 ? "No storage is" : DisplayFormat.Pluralize(fullCount, "storage is", "storages are");
+        var usages = rows.OrderByDescending(r => GetUsedFraction(r) ?? 0)
+            .Select(r => $"{FormatStorageName(r)} {FormatUsage(r)}");
         return $"{subject} nearly full. {DisplayFormat.List(usages)}.";
 
         static string FormatUsage(JsonElement row)
@@ -89,7 +97,8 @@ internal sealed class StorageFormatter(Intent.ToolCalls intent)
         }
     }
 
-    private static double? GetUsedFraction(JsonElement row) => row.ReadNumber("usedBytes") / row.ReadNumber("totalBytes");
+    private static double? GetUsedFraction(JsonElement row) =>
+        row.ReadNumber("usedBytes") / row.ReadNumber("totalBytes");
 
     private static string FormatStorageName(JsonElement row) =>
         row.ReadString("node") is { } node ? $"{row.ReadString("name")} on {node}" : row.ReadString("name") ?? "";

@@ -46,17 +46,17 @@ internal sealed partial class PseudonymStore(AppDb db, LiveClusters clusters)
         return known;
     }
 
-    private static void Add(
-        AppDbContext context,
-        IEnumerable<(string Kind, string Name)> entries,
-        bool evictAddresses
-    )
+    private static void Add(AppDbContext context, IEnumerable<(string Kind, string Name)> entries, bool evictAddresses)
     {
         var pseudonyms = context.Set<PseudonymEntity>();
         if (evictAddresses)
         {
             // Evict only addresses: logs contain many of them, while names are few.
-            pseudonyms.Where(e => EF.Functions.Like(e.Alias, "address-%")).OrderBy(e => e.Id).Take(MaxEntries / 2).ExecuteDelete();
+            pseudonyms
+                .Where(e => EF.Functions.Like(e.Alias, "address-%"))
+                .OrderBy(e => e.Id)
+                .Take(MaxEntries / 2)
+                .ExecuteDelete();
         }
 
         var stored = pseudonyms.ToList();
@@ -64,7 +64,8 @@ internal sealed partial class PseudonymStore(AppDb db, LiveClusters clusters)
         var aliases = stored.Select(e => e.Alias).ToHashSet(StringComparer.Ordinal);
         foreach (var (kind, name) in entries.Where(entry => names.Add(entry.Name)))
         {
-            var alias = $"{kind}-{RandomNumberGenerator.GetString(Pseudonymizer.CodeAlphabet, Pseudonymizer.CodeLength)}";
+            var alias =
+                $"{kind}-{RandomNumberGenerator.GetString(Pseudonymizer.CodeAlphabet, Pseudonymizer.CodeLength)}";
             if (aliases.Add(alias))
             {
                 pseudonyms.Add(new() { Name = name, Alias = alias });

@@ -120,7 +120,9 @@ internal sealed class BackupVolumeReader(LiveStateReader guestReader, LookupServ
                 node,
                 BackupOwner.GetGuestType(r),
                 r.VmId,
-                r.CTime is > 0 and <= TimestampLimits.MaxUnixSeconds ? DateTimeOffset.FromUnixTimeSeconds(r.CTime.Value) : null,
+                r.CTime is > 0 and <= TimestampLimits.MaxUnixSeconds
+                    ? DateTimeOffset.FromUnixTimeSeconds(r.CTime.Value)
+                    : null,
                 r.Size,
                 r.Protected is true
             )),

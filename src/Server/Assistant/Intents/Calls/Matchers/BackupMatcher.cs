@@ -25,11 +25,8 @@ internal sealed class BackupMatcher(QueryContext context)
         }
 
         var asksForMissing =
-            context.Input.HasAny("forgot", "forgotten")
-            || context.Input.HasPhrase(MissingBackupPhrases);
-        if (
-            context.Input.HasAny(BackupOutcomeWords) && context.Guest is null
-        )
+            context.Input.HasAny("forgot", "forgotten") || context.Input.HasPhrase(MissingBackupPhrases);
+        if (context.Input.HasAny(BackupOutcomeWords) && context.Guest is null)
         {
             var filter = context.Node is { } node ? context.ArgumentsForNode(node) : [];
             filter["errors_only"] = true;
@@ -51,7 +48,11 @@ internal sealed class BackupMatcher(QueryContext context)
             m.Storage is not null
             && m.At > 0
             && context.Input.Words[m.At - 1] is "on" or "in" or "at" or "the" or "from" or "to"
-            && (m.Guest is null || m != context.Guest || context.Input.HasPhrase($"on {context.Input.Words[m.At]}", $"in {context.Input.Words[m.At]}"))
+            && (
+                m.Guest is null
+                || m != context.Guest
+                || context.Input.HasPhrase($"on {context.Input.Words[m.At]}", $"in {context.Input.Words[m.At]}")
+            )
         );
         if (storage is { Guest: null })
         {
@@ -76,8 +77,10 @@ internal sealed class BackupMatcher(QueryContext context)
     }
 
     public Intent.ToolCalls? MatchSnapshots() =>
-        (context.Input.HasAny("snapshot", "snapshots") || context.Input.HasAny("roll", "revert") && context.Input.Words[^1] is "to")
-        && context.Guest is { } guest
+        (
+            context.Input.HasAny("snapshot", "snapshots")
+            || context.Input.HasAny("roll", "revert") && context.Input.Words[^1] is "to"
+        ) && context.Guest is { } guest
             ? QueryContext.BuildRead("get_snapshots", Topic.Snapshots, guest, context.ArgumentsForGuest(guest))
             : null;
 }

@@ -21,8 +21,7 @@ internal sealed class EventMatcher(QueryContext context)
                 context.Input.HasAny("was", "were", "did")
                 && context.Input.HasAny("state", "status", "look")
                 && context.Input.HasAny("cluster", "everything", "things")
-            )
-                && !context.Input.HasPhrase(PastStatePhrases)
+            ) && !context.Input.HasPhrase(PastStatePhrases)
             || QuantityParser.ParsePointInTime(context.Input, context.Now) is not { } timestamp
         )
         {
@@ -42,9 +41,27 @@ internal sealed class EventMatcher(QueryContext context)
     /// </summary>
     public Intent.ToolCalls? MatchAlerts()
     {
-        if ((context.Input.HasAny("alert", "alerts", "alarm", "alarms", "incident", "incidents") || context.Input.HasAny("warning", "warnings", "critical") && (context.Input.HasAny("active", "open", "current", "currently", "moment") || context.Input.Text.Contains("right now", StringComparison.OrdinalIgnoreCase))) && (context.Guest ?? context.Node) is null && QuantityParser.ParsePeriodStart(context.Input, context.Now) is null && QuantityParser.ParsePeriodEnd(context.Input, context.Now) is null && !context.Input.HasAny(PastTenseWords))
+        if (
+            (
+                context.Input.HasAny("alert", "alerts", "alarm", "alarms", "incident", "incidents")
+                || context.Input.HasAny("warning", "warnings", "critical")
+                    && (
+                        context.Input.HasAny("active", "open", "current", "currently", "moment")
+                        || context.Input.Text.Contains("right now", StringComparison.OrdinalIgnoreCase)
+                    )
+            )
+            && (context.Guest ?? context.Node) is null
+            && QuantityParser.ParsePeriodStart(context.Input, context.Now) is null
+            && QuantityParser.ParsePeriodEnd(context.Input, context.Now) is null
+            && !context.Input.HasAny(PastTenseWords)
+        )
         {
-            return QueryContext.BuildRead(context.Input.HasAny("incident", "incidents") ? "get_incidents" : "get_alerts", Topic.ActiveProblems, null, []);
+            return QueryContext.BuildRead(
+                context.Input.HasAny("incident", "incidents") ? "get_incidents" : "get_alerts",
+                Topic.ActiveProblems,
+                null,
+                []
+            );
         }
 
         return null;
@@ -55,11 +72,7 @@ internal sealed class EventMatcher(QueryContext context)
         var problems =
             context.Input.HasAny(PastProblemWords)
             || (context.Guest ?? context.Node) is null && context.Input.HasAny("crash", "crashed", "crashes", "died");
-        if (
-            !problems
-            && !context.Input.HasAny(EventWords)
-            && !context.Input.HasPhrase(EventPhrases)
-        )
+        if (!problems && !context.Input.HasAny(EventWords) && !context.Input.HasPhrase(EventPhrases))
         {
             return null;
         }
@@ -67,8 +80,7 @@ internal sealed class EventMatcher(QueryContext context)
         var arguments = new JsonObject();
         if (problems || context.Input.HasAny("critical") || context.Input.HasPhrase("went wrong"))
         {
-            arguments["at_least"] =
-                ParseMinSeverity();
+            arguments["at_least"] = ParseMinSeverity();
         }
 
         if (context.Input.HasPhrase("did you", "have you"))
@@ -91,10 +103,20 @@ internal sealed class EventMatcher(QueryContext context)
         && (
             Vocabulary.FindAction(context.Input.Words) is not null
             || context.Input.HasAny("crash", "crashed", "died")
-            || context.Guest?.Guest?.Status is GuestStatus.Stopped && context.Input.HasAny("down", "off", "offline", "running")
+            || context.Guest?.Guest?.Status is GuestStatus.Stopped
+                && context.Input.HasAny("down", "off", "offline", "running")
         )
         && (
-            context.Input.HasAny(CauseWords) || context.Input.HasPhrase("how often", "how many times", "how come", "did i", "did you", "have you", "what made")
+            context.Input.HasAny(CauseWords)
+            || context.Input.HasPhrase(
+                "how often",
+                "how many times",
+                "how come",
+                "did i",
+                "did you",
+                "have you",
+                "what made"
+            )
         )
             ? BuildEventQuery([], Topic.Events)
             : null;
@@ -130,7 +152,11 @@ internal sealed class EventMatcher(QueryContext context)
             arguments["to"] = QuantityParser.FormatTimestamp(to);
         }
 
-        if (QuantityParser.ParseNumberBefore(context.Input, "events", "alerts", "warnings", "errors") is { } limit and <= 200)
+        if (
+            QuantityParser.ParseNumberBefore(context.Input, "events", "alerts", "warnings", "errors")
+            is { } limit
+                and <= 200
+        )
         {
             arguments["limit"] = limit;
         }

@@ -21,10 +21,7 @@ internal sealed class MetricHistoryMatcher(QueryContext context)
             subject is null
             || range is null
                 && !isForecast
-                && (
-                    context.Input.HasPhrase("load average")
-                    || !context.Input.HasAny(HistoryWords)
-                )
+                && (context.Input.HasPhrase("load average") || !context.Input.HasAny(HistoryWords))
         )
         {
             return null;
@@ -33,7 +30,8 @@ internal sealed class MetricHistoryMatcher(QueryContext context)
         // A local storage fills up at a different rate on each node.
         if (
             isForecast
-            && context.Clusters.SelectMany(c => c.Storages).Count(s => !s.Missing && s.Name == subject.Storage?.Name) > 1
+            && context.Clusters.SelectMany(c => c.Storages).Count(s => !s.Missing && s.Name == subject.Storage?.Name)
+                > 1
         )
         {
             return context.Input.HasPhrase("running out") ? null : ForecastOnEachNode(subject);
@@ -44,19 +42,13 @@ internal sealed class MetricHistoryMatcher(QueryContext context)
             range ??= "month";
         }
 
-        var metric =
-            ParseMetric(subject);
+        var metric = ParseMetric(subject);
         if (metric is null)
         {
             return null;
         }
 
-        var arguments = new JsonObject
-        {
-            ["target"] =
-                FormatTarget(subject),
-            ["metric"] = metric,
-        };
+        var arguments = new JsonObject { ["target"] = FormatTarget(subject), ["metric"] = metric };
         if (range is not null)
         {
             arguments["range"] = range;
@@ -89,7 +81,9 @@ internal sealed class MetricHistoryMatcher(QueryContext context)
 
         if (context.Input.HasAny("disk", "space", "storage", "usage", "full"))
         {
-            return (subject.Storage is null || subject.Guest is not null) && context.Input.HasPhrase("cpu usage") ? "cpu" : "disk";
+            return (subject.Storage is null || subject.Guest is not null) && context.Input.HasPhrase("cpu usage")
+                ? "cpu"
+                : "disk";
         }
 
         if (context.Input.HasAny("network", "traffic", "bandwidth"))
@@ -112,8 +106,8 @@ internal sealed class MetricHistoryMatcher(QueryContext context)
 
     private Intent.ToolCalls? ForecastOnEachNode(Mention storage)
     {
-        var parts = context.Clusters
-            .Where(c => c.Key == storage.Cluster)
+        var parts = context
+            .Clusters.Where(c => c.Key == storage.Cluster)
             .SelectMany(c => c.Storages)
             .Where(s => !s.Missing && s.Name == storage.Called)
             .Select(s =>

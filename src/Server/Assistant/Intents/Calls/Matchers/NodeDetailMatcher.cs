@@ -17,8 +17,7 @@ internal sealed class NodeDetailMatcher(QueryContext context)
     /// </summary>
     public Intent.ToolCalls? MatchNodeDetails()
     {
-        var topic =
-            ParseNodeTopic();
+        var topic = ParseNodeTopic();
         if (topic is not { } nodeTopic || TopicQueryBuilder.GetNodeTool(nodeTopic) is not { } tool)
         {
             return null;
@@ -31,7 +30,10 @@ internal sealed class NodeDetailMatcher(QueryContext context)
             return QueryContext.BuildRead(tool, nodeTopic, context.Guest, []);
         }
 
-        if (context.Node is null && nodeTopic is Topic.Zfs or Topic.Ceph or Topic.Ha or Topic.Replication or Topic.Network)
+        if (
+            context.Node is null
+            && nodeTopic is Topic.Zfs or Topic.Ceph or Topic.Ha or Topic.Replication or Topic.Network
+        )
         {
             return QueryContext.BuildRead(tool, nodeTopic, null, []);
         }
@@ -53,12 +55,24 @@ internal sealed class NodeDetailMatcher(QueryContext context)
 
     private Topic? ParseNodeTopic()
     {
-        if (context.Input.HasAny(UpdateWords) || context.Input.HasPhrase("up to date") && !context.Input.HasAny("replication", "replicas") || context.Input.HasAny("newer", "newest", "latest") && context.Input.HasAny("version", "versions", "release") && context.Guest is null)
+        if (
+            context.Input.HasAny(UpdateWords)
+            || context.Input.HasPhrase("up to date") && !context.Input.HasAny("replication", "replicas")
+            || context.Input.HasAny("newer", "newest", "latest")
+                && context.Input.HasAny("version", "versions", "release")
+                && context.Guest is null
+        )
         {
             return Topic.Updates;
         }
 
-        if (context.Guest is null && (context.Input.HasAny("temperature", "temperatures", "temp", "temps", "hot", "warm", "overheating") && (context.Node is not null || context.Input.HasAny(TemperatureSubjects))))
+        if (
+            context.Guest is null
+            && (
+                context.Input.HasAny("temperature", "temperatures", "temp", "temps", "hot", "warm", "overheating")
+                && (context.Node is not null || context.Input.HasAny(TemperatureSubjects))
+            )
+        )
         {
             return Topic.Temperature;
         }
@@ -68,17 +82,42 @@ internal sealed class NodeDetailMatcher(QueryContext context)
             return Topic.Certificates;
         }
 
-        if (context.Input.HasAny("journal", "syslog", "dmesg") || context.Input.HasAny("log", "logs") && !context.Input.HasAny("event", "task") && context.Guest is null && (context.Node is not null || FindServiceName() is not null))
+        if (
+            context.Input.HasAny("journal", "syslog", "dmesg")
+            || context.Input.HasAny("log", "logs")
+                && !context.Input.HasAny("event", "task")
+                && context.Guest is null
+                && (context.Node is not null || FindServiceName() is not null)
+        )
         {
             return Topic.Journal;
         }
 
-        if (context.Input.HasAny("service", "services", "daemon", "daemons", "systemd", "units") || context.Guest is null && FindServiceName() is not null)
+        if (
+            context.Input.HasAny("service", "services", "daemon", "daemons", "systemd", "units")
+            || context.Guest is null && FindServiceName() is not null
+        )
         {
             return Topic.Services;
         }
 
-        if (context.Input.HasAny(PhysicalDiskWords) || context.Input.HasPhrase("physical disk", "physical disks", "disk health", "hard drive", "hard drives", "health of the disks") || context.Input.HasAny("disk", "disks", "drive", "drives") && context.Guest is null && (context.Node is not null && !context.Input.HasAny("full", "space", "free", "usage", "root") || context.Input.HasAny(DiskHealthWords)))
+        if (
+            context.Input.HasAny(PhysicalDiskWords)
+            || context.Input.HasPhrase(
+                "physical disk",
+                "physical disks",
+                "disk health",
+                "hard drive",
+                "hard drives",
+                "health of the disks"
+            )
+            || context.Input.HasAny("disk", "disks", "drive", "drives")
+                && context.Guest is null
+                && (
+                    context.Node is not null && !context.Input.HasAny("full", "space", "free", "usage", "root")
+                    || context.Input.HasAny(DiskHealthWords)
+                )
+        )
         {
             return Topic.Disks;
         }
@@ -103,7 +142,15 @@ internal sealed class NodeDetailMatcher(QueryContext context)
             return Topic.Replication;
         }
 
-        if (context.Guest is null && context.Input.HasAny(InterfaceWords) || context.Guest is null && context.Node is not null && context.Input.HasAny("ip", "ips", "address", "addresses") || context.Input.HasAny("network", "networks") && context.Guest is null && context.ParseThroughputMeasure() is null)
+        if (
+            context.Guest is null && context.Input.HasAny(InterfaceWords)
+            || context.Guest is null
+                && context.Node is not null
+                && context.Input.HasAny("ip", "ips", "address", "addresses")
+            || context.Input.HasAny("network", "networks")
+                && context.Guest is null
+                && context.ParseThroughputMeasure() is null
+        )
         {
             return Topic.Network;
         }
@@ -132,7 +179,9 @@ internal sealed class NodeDetailMatcher(QueryContext context)
     private IEnumerable<Mention> GetTargetNodes() =>
         context.Node is { } node
             ? [node]
-            : context.Clusters
-                .SelectMany(c => c.Nodes.Where(n => !n.Missing).Select(n => new Mention(0, 0, true, c.Key, Node: n)))
+            : context
+                .Clusters.SelectMany(c =>
+                    c.Nodes.Where(n => !n.Missing).Select(n => new Mention(0, 0, true, c.Key, Node: n))
+                )
                 .Take(QueryContext.MaxTargets);
 }

@@ -40,7 +40,10 @@ internal sealed record QueryContext(
             return Topic.Network;
         }
 
-        if (Input.HasAny("disk", "disks", "storage") && Input.HasAny("writing", "writes", "reading", "reads", "io", "i/o", "iops"))
+        if (
+            Input.HasAny("disk", "disks", "storage")
+            && Input.HasAny("writing", "writes", "reading", "reads", "io", "i/o", "iops")
+        )
         {
             return Topic.Disks;
         }
@@ -65,8 +68,7 @@ internal sealed record QueryContext(
             Preamble = subject is null ? null : ActionCallBuilder.DescribeGuess([subject]),
         };
 
-    private static bool RefersToSameNode(TokenizedText input) =>
-        input.HasPhrase(SameNodePhrases);
+    private static bool RefersToSameNode(TokenizedText input) => input.HasPhrase(SameNodePhrases);
 
     private static Mention? GetNodeOfGuest(Mention guest, IReadOnlyList<ClusterView> clusters) =>
         clusters.First(c => c.Key == guest.Cluster).Nodes.FirstOrDefault(n => n.Name == guest.Guest!.Node) is { } node

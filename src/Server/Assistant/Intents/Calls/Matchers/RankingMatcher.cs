@@ -22,7 +22,15 @@ internal sealed class RankingMatcher(QueryContext context)
         var asksAboutShortage =
             context.Guest is null
             && context.Input.HasAny("memory", "ram", "cpu")
-            && context.Input.HasPhrase("low on", "out of", "short on", "short of", "tight on", "enough memory", "enough ram")
+            && context.Input.HasPhrase(
+                "low on",
+                "out of",
+                "short on",
+                "short of",
+                "tight on",
+                "enough memory",
+                "enough ram"
+            )
             && !context.Input.HasAny("vm", "vms", "guest", "guests", "container", "containers");
         var wantsLowest = context.Input.HasAny("least", "lowest", "idle", "idlest", "smallest", "lightest");
         var wantsHighest =
@@ -40,9 +48,9 @@ internal sealed class RankingMatcher(QueryContext context)
         }
 
         // The resource with the most free capacity is the one with the lowest usage.
-        wantsLowest = asksForCapacity || wantsLowest ^ context.Input.HasAny("free", "available", "spare", "headroom", "left");
-        var measure = context.ParseThroughputMeasure()
-            ?? ParseUsageMeasure(asksForCapacity);
+        wantsLowest =
+            asksForCapacity || wantsLowest ^ context.Input.HasAny("free", "available", "spare", "headroom", "left");
+        var measure = context.ParseThroughputMeasure() ?? ParseUsageMeasure(asksForCapacity);
         var nodes =
             (
                 asksAboutShortage
@@ -61,7 +69,10 @@ internal sealed class RankingMatcher(QueryContext context)
         };
         if (kind is "storage" && (threshold is not null || wantsHighest))
         {
-            return QueryContext.BuildRead("get_storage", Topic.Full, null, []) with { Focus = new() { Threshold = threshold } };
+            return QueryContext.BuildRead("get_storage", Topic.Full, null, []) with
+            {
+                Focus = new() { Threshold = threshold },
+            };
         }
 
         if (asksForCapacity && kind is "vm")
@@ -125,16 +136,15 @@ internal sealed class RankingMatcher(QueryContext context)
     // "Top 5", "the 3 biggest".
     private int? ParseRankingCount()
     {
-        var index = context.Input
-            .Words.ToList()
+        var index = context
+            .Input.Words.ToList()
             .FindIndex(w => w is "top" or "biggest" or "largest" or "busiest" or "smallest");
         if (index < 0)
         {
             return null;
         }
 
-        var count =
-            QuantityParser.ParseNumber(context.Input.Words.ElementAtOrDefault(index + 1) ?? "")
+        var count = QuantityParser.ParseNumber(context.Input.Words.ElementAtOrDefault(index + 1) ?? "")
             ?? QuantityParser.ParseNumber(context.Input.Words.ElementAtOrDefault(index - 1) ?? "");
         return count is >= 1 and <= 50 ? (int)count : null;
     }

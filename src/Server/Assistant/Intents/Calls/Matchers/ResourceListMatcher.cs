@@ -13,7 +13,10 @@ internal sealed class ResourceListMatcher(QueryContext context)
 
     public Intent.ToolCalls? MatchSearch()
     {
-        if (context.Input.Words.FirstOrDefault(w => IPAddress.TryParse(w, out _) && w.Any(c => c is '.' or ':')) is { } address)
+        if (
+            context.Input.Words.FirstOrDefault(w => IPAddress.TryParse(w, out _) && w.Any(c => c is '.' or ':')) is
+            { } address
+        )
         {
             return QueryContext.BuildRead("find_resource", Topic.SearchResults, null, new() { ["query"] = address });
         }
@@ -32,10 +35,7 @@ internal sealed class ResourceListMatcher(QueryContext context)
             TokenizedText
                 .Parse(context.Input.Text)
                 .Words.Skip(1)
-                .Where(w =>
-                    !Vocabulary.IsStopWord(w)
-                    && !SearchNoiseWords.Contains(w)
-                )
+                .Where(w => !Vocabulary.IsStopWord(w) && !SearchNoiseWords.Contains(w))
         );
         return query.Length is > 0 and <= 100
             ? QueryContext.BuildRead("find_resource", Topic.SearchResults, null, new() { ["query"] = query })
@@ -60,7 +60,8 @@ internal sealed class ResourceListMatcher(QueryContext context)
         }
 
         var (vms, containers) = (
-            context.Input.HasAny("vm", "vms") || context.Input.HasPhrase("virtual machine", "virtual machines", "machines"),
+            context.Input.HasAny("vm", "vms")
+                || context.Input.HasPhrase("virtual machine", "virtual machines", "machines"),
             context.Input.HasAny("container", "containers", "lxc", "lxcs", "ct", "cts")
         );
         var guests =
@@ -151,7 +152,9 @@ internal sealed class ResourceListMatcher(QueryContext context)
             };
             if (status is not null)
             {
-                return status is "running" && context.Input.Words.Take(i).TakeLast(2).Contains("not") ? "stopped" : status;
+                return status is "running" && context.Input.Words.Take(i).TakeLast(2).Contains("not")
+                    ? "stopped"
+                    : status;
             }
         }
 

@@ -11,8 +11,7 @@ internal sealed class SpendingMatcher(QueryContext context)
         context.Mentions.Count == 0
         && (
             context.Input.HasAny("spent", "spend", "spending", "budget")
-            || context.Input.HasAny("cost", "costs")
-                && context.Input.HasAny(ModelCostWords)
+            || context.Input.HasAny("cost", "costs") && context.Input.HasAny(ModelCostWords)
         )
             ? QueryContext.BuildRead("get_spend", Topic.Spend, null, [])
             : null;

@@ -16,9 +16,7 @@ internal sealed class StatusMatcher(QueryContext context)
 
     public Intent.ToolCalls? MatchSlowness()
     {
-        if (
-            !context.Input.HasAny(SlownessWords) && context.Input.Words is not (["why"] or ["why", "not"])
-        )
+        if (!context.Input.HasAny(SlownessWords) && context.Input.Words is not (["why"] or ["why", "not"]))
         {
             return null;
         }
@@ -41,15 +39,21 @@ internal sealed class StatusMatcher(QueryContext context)
         return new([new("get_node_status", context.ArgumentsForNode(node)), guests], Topic.Slow, true)
         {
             Target = node,
-            Focus = context.Input.HasAny("memory", "ram") ? focus with { Measure = Topic.Memory, Details = ["arc"] } : focus,
+            Focus = context.Input.HasAny("memory", "ram")
+                ? focus with
+                {
+                    Measure = Topic.Memory,
+                    Details = ["arc"],
+                }
+                : focus,
         };
     }
 
     /// <summary>Builds a lookup for every named guest: "are web and db running?".</summary>
     public Intent.ToolCalls? MatchGuests()
     {
-        var targets = context.Mentions
-            .Where(m => m.Guest is not null && m.Exact)
+        var targets = context
+            .Mentions.Where(m => m.Guest is not null && m.Exact)
             .DistinctBy(m => (m.Cluster, m.Guest!.Vmid))
             .Take(QueryContext.MaxTargets)
             .ToList();
@@ -68,8 +72,8 @@ internal sealed class StatusMatcher(QueryContext context)
 
     public Intent.ToolCalls? MatchNodes()
     {
-        var targets = context.Mentions
-            .Where(m => m.Node is not null && m.Guest is null)
+        var targets = context
+            .Mentions.Where(m => m.Node is not null && m.Guest is null)
             .DistinctBy(m => (m.Cluster, m.Node!.Name))
             .Take(QueryContext.MaxTargets)
             .ToList();
@@ -88,9 +92,16 @@ internal sealed class StatusMatcher(QueryContext context)
 
     public Intent.ToolCalls? MatchClusterOverview()
     {
-        if (context.Input.HasAny("problem", "problems", "issue", "issues", "trouble", "wrong", "broken") || context.Input.HasPhrase(AttentionPhrases))
+        if (
+            context.Input.HasAny("problem", "problems", "issue", "issues", "trouble", "wrong", "broken")
+            || context.Input.HasPhrase(AttentionPhrases)
+        )
         {
-            return new([new("get_alerts", []), new("get_incidents", []), new("get_cluster_status", [])], Topic.ActiveProblems, true);
+            return new(
+                [new("get_alerts", []), new("get_incidents", []), new("get_cluster_status", [])],
+                Topic.ActiveProblems,
+                true
+            );
         }
 
         if (context.Input.HasAny(OverviewWords) || context.Input.HasPhrase(OverviewPhrases))
@@ -110,7 +121,9 @@ internal sealed class StatusMatcher(QueryContext context)
     {
         if (context.Input.HasAny("disk", "disks", "drive", "drives", "volume", "volumes", "space"))
         {
-            return context.Input.HasAny("usage", "space", "full", "free", "left", "used", "filling") ? Topic.Full : Topic.Disk;
+            return context.Input.HasAny("usage", "space", "full", "free", "left", "used", "filling")
+                ? Topic.Full
+                : Topic.Disk;
         }
 
         if (context.Input.HasAny(ConfigWords) && !context.Input.HasAny("running"))
@@ -143,7 +156,10 @@ internal sealed class StatusMatcher(QueryContext context)
             return Topic.Uptime;
         }
 
-        if (context.Input.HasAny("where") || context.Input.HasPhrase("which node", "what node", "which host", "what host", "which server", "on which"))
+        if (
+            context.Input.HasAny("where")
+            || context.Input.HasPhrase("which node", "what node", "which host", "what host", "which server", "on which")
+        )
         {
             return Topic.Place;
         }
@@ -194,8 +210,5 @@ internal sealed class StatusMatcher(QueryContext context)
             ? null
             : FindStateWord();
 
-    private string? FindStateWord() =>
-        context.Input.Words.FirstOrDefault(w =>
-            StateWords.Contains(w)
-        );
+    private string? FindStateWord() => context.Input.Words.FirstOrDefault(w => StateWords.Contains(w));
 }

@@ -9,8 +9,7 @@ internal sealed class StorageMatcher(QueryContext context)
 
     public Intent.ToolCalls? MatchStorageContent()
     {
-        var kind =
-            ParseContentKind();
+        var kind = ParseContentKind();
         var asksForContent =
             kind is not null
             || context.Input.HasPhrase(StorageContentPhrases)
@@ -49,8 +48,8 @@ internal sealed class StorageMatcher(QueryContext context)
             return null;
         }
 
-        var storageNames = context.Clusters
-            .SelectMany(c => c.Storages)
+        var storageNames = context
+            .Clusters.SelectMany(c => c.Storages)
             .Where(s => !s.Missing && s.Content.Contains(kind, StringComparer.Ordinal))
             .Select(s => s.Name)
             .Distinct(StringComparer.Ordinal)
@@ -72,19 +71,38 @@ internal sealed class StorageMatcher(QueryContext context)
 
     public Intent.ToolCalls? MatchStorageUsage()
     {
-        if ((context.Input.HasAny("full", "space", "capacity", "fill", "filling", "filled") || context.Guest is null && context.Input.HasPhrase("disk usage") || context.Input.HasAny("storage", "storages") && !context.Input.HasAny("vm", "vms", "status of the vms")) && (context.Guest is null || context.Storage is not null))
+        if (
+            (
+                context.Input.HasAny("full", "space", "capacity", "fill", "filling", "filled")
+                || context.Guest is null && context.Input.HasPhrase("disk usage")
+                || context.Input.HasAny("storage", "storages")
+                    && !context.Input.HasAny("vm", "vms", "status of the vms")
+            ) && (context.Guest is null || context.Storage is not null)
+        )
         {
-            return QueryContext.BuildRead("get_storage", Topic.Full, context.Storage ?? context.Node, context.Node is { } node && context.Storage is null ? context.ArgumentsForNode(node) : []) with { Focus = new() { Storage = context.Storage?.Storage?.Name }, };
+            return QueryContext.BuildRead(
+                "get_storage",
+                Topic.Full,
+                context.Storage ?? context.Node,
+                context.Node is { } node && context.Storage is null ? context.ArgumentsForNode(node) : []
+            ) with
+            {
+                Focus = new() { Storage = context.Storage?.Storage?.Name },
+            };
         }
 
         return null;
     }
 
-    public Intent.ToolCalls? MatchStorage() => context.Storage is { } storage ? new TopicQueryBuilder(context).BuildForTopic(Topic.Full, storage) : null;
+    public Intent.ToolCalls? MatchStorage() =>
+        context.Storage is { } storage ? new TopicQueryBuilder(context).BuildForTopic(Topic.Full, storage) : null;
 
     private string? ParseContentKind()
     {
-        if (context.Input.HasAny("iso", "isos") || context.Input.HasPhrase("install image", "install images", "installation media"))
+        if (
+            context.Input.HasAny("iso", "isos")
+            || context.Input.HasPhrase("install image", "install images", "installation media")
+        )
         {
             return "iso";
         }
@@ -94,6 +112,8 @@ internal sealed class StorageMatcher(QueryContext context)
             return "vztmpl";
         }
 
-        return (context.Input.HasAny("images") || context.Input.HasPhrase("vm disks")) && context.Storage is not null ? "images" : null;
+        return (context.Input.HasAny("images") || context.Input.HasPhrase("vm disks")) && context.Storage is not null
+            ? "images"
+            : null;
     }
 }

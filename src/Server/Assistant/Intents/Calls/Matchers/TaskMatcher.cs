@@ -7,19 +7,38 @@ namespace Jarvis.Server.Assistant.Intents.Calls.Matchers;
 internal sealed class TaskMatcher(QueryContext context)
 {
     public Intent.ToolCalls? MatchTaskLog() =>
-        context.Input
-            .Text.Split(' ', StringSplitOptions.RemoveEmptyEntries)
+        context
+            .Input.Text.Split(' ', StringSplitOptions.RemoveEmptyEntries)
             .FirstOrDefault(w => w.StartsWith("UPID:", StringComparison.OrdinalIgnoreCase))
             is { } upid
-            ? QueryContext.BuildRead("get_task_log", Topic.TaskLog, null, new() { ["upid"] = upid.TrimEnd('?', '.', '!', ',', '"') })
+            ? QueryContext.BuildRead(
+                "get_task_log",
+                Topic.TaskLog,
+                null,
+                new() { ["upid"] = upid.TrimEnd('?', '.', '!', ',', '"') }
+            )
             : null;
 
     // "Is the migration done?", "is the backup still running?"
     public Intent.ToolCalls? MatchTaskProgress()
     {
-        if (context.Input.HasAny("migration", "migrations", "restore", "clone", "backup", "backups") && context.Input.StartsWithAny("is", "are", "has", "did", "any") && (context.Input.HasAny("finished", "finish", "progress", "underway") || context.Input.HasPhrase("still running", "still going", "done yet") || context.Input.HasAny("migration", "migrations")) && !context.Input.HasAny("failed", "fail", "errors", "night"))
+        if (
+            context.Input.HasAny("migration", "migrations", "restore", "clone", "backup", "backups")
+            && context.Input.StartsWithAny("is", "are", "has", "did", "any")
+            && (
+                context.Input.HasAny("finished", "finish", "progress", "underway")
+                || context.Input.HasPhrase("still running", "still going", "done yet")
+                || context.Input.HasAny("migration", "migrations")
+            )
+            && !context.Input.HasAny("failed", "fail", "errors", "night")
+        )
         {
-            return QueryContext.BuildRead("get_recent_tasks", Topic.Tasks, context.Guest, context.Guest is { } guest ? context.ArgumentsForGuest(guest) : []);
+            return QueryContext.BuildRead(
+                "get_recent_tasks",
+                Topic.Tasks,
+                context.Guest,
+                context.Guest is { } guest ? context.ArgumentsForGuest(guest) : []
+            );
         }
 
         return null;
@@ -47,8 +66,7 @@ internal sealed class TaskMatcher(QueryContext context)
             return null;
         }
 
-        var arguments =
-            CreateSubjectArguments();
+        var arguments = CreateSubjectArguments();
         if (failed)
         {
             arguments["errors_only"] = true;
@@ -59,7 +77,12 @@ internal sealed class TaskMatcher(QueryContext context)
             arguments["limit"] = limit;
         }
 
-        return QueryContext.BuildRead("get_recent_tasks", failed ? Topic.FailedTasks : Topic.Tasks, context.Guest ?? context.Node, arguments);
+        return QueryContext.BuildRead(
+            "get_recent_tasks",
+            failed ? Topic.FailedTasks : Topic.Tasks,
+            context.Guest ?? context.Node,
+            arguments
+        );
     }
 
     private JsonObject CreateSubjectArguments()

@@ -22,7 +22,12 @@ internal sealed class TopicQueryBuilder(QueryContext context)
                     subject,
                     context.ArgumentsForGuest(subject)
                 ),
-                Topic.Snapshots => QueryContext.BuildRead("get_snapshots", topic, subject, context.ArgumentsForGuest(subject)),
+                Topic.Snapshots => QueryContext.BuildRead(
+                    "get_snapshots",
+                    topic,
+                    subject,
+                    context.ArgumentsForGuest(subject)
+                ),
                 Topic.Backups or Topic.NoBackup => QueryContext.BuildRead(
                     "get_backups",
                     Topic.Backups,
@@ -50,14 +55,29 @@ internal sealed class TopicQueryBuilder(QueryContext context)
                 or Topic.Place
                 or Topic.Address
                 or Topic.Network
-                or Topic.Full => QueryContext.BuildRead("get_guest_status", topic, subject, context.ArgumentsForGuest(subject)),
-                _ => QueryContext.BuildRead("get_guest_status", Topic.Status, subject, context.ArgumentsForGuest(subject)),
+                or Topic.Full => QueryContext.BuildRead(
+                    "get_guest_status",
+                    topic,
+                    subject,
+                    context.ArgumentsForGuest(subject)
+                ),
+                _ => QueryContext.BuildRead(
+                    "get_guest_status",
+                    Topic.Status,
+                    subject,
+                    context.ArgumentsForGuest(subject)
+                ),
             };
         }
 
         if (subject.Node is not null)
         {
-            return QueryContext.BuildRead(GetNodeTool(topic) ?? "get_node_status", topic, subject, context.ArgumentsForNode(subject));
+            return QueryContext.BuildRead(
+                GetNodeTool(topic) ?? "get_node_status",
+                topic,
+                subject,
+                context.ArgumentsForNode(subject)
+            );
         }
 
         if (subject.Storage is null)
@@ -67,7 +87,12 @@ internal sealed class TopicQueryBuilder(QueryContext context)
 
         if (topic is Topic.Content)
         {
-            return QueryContext.BuildRead("get_storage_content", topic, subject, new() { ["storage"] = subject.Storage.Name });
+            return QueryContext.BuildRead(
+                "get_storage_content",
+                topic,
+                subject,
+                new() { ["storage"] = subject.Storage.Name }
+            );
         }
 
         if (topic is Topic.Backups)
@@ -75,7 +100,10 @@ internal sealed class TopicQueryBuilder(QueryContext context)
             return QueryContext.BuildRead("get_backups", topic, subject, new() { ["storage"] = subject.Storage.Name });
         }
 
-        return QueryContext.BuildRead("get_storage", Topic.Full, subject, []) with { Focus = new() { Storage = subject.Storage.Name }, };
+        return QueryContext.BuildRead("get_storage", Topic.Full, subject, []) with
+        {
+            Focus = new() { Storage = subject.Storage.Name },
+        };
     }
 
     public static string? GetNodeTool(Topic topic) =>
