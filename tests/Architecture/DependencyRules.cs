@@ -56,7 +56,7 @@ internal static class DependencyRules
         ["Assistant.Evaluation"] = ["Assistant", "Auth", "Clusters", "Demo", "Platform.Persistence"],
         ["Assistant.Memory"] = ["Platform.Persistence"],
         ["Auth"] = ["Events", "Platform.Persistence"],
-        ["Cameras"] = ["Events", "Home", "Platform.Persistence"],
+        ["Cameras"] = ["Events", "Platform.Persistence"],
         ["Clusters"] = ["Demo", "Events", "Hosts", "Platform.Persistence", "Platform.Realtime"],
         ["Demo"] = [],
         ["Events"] = ["Platform.Persistence"],
@@ -76,6 +76,23 @@ internal static class DependencyRules
         ["Platform.Persistence"] = [],
         ["Platform.Realtime"] = [],
         ["Platform.ToolSchemas"] = [],
+    };
+
+    /// <summary>Module => single types that it may use from modules that are otherwise closed to it.</summary>
+    public static readonly Dictionary<string, string[]> AllowedTypes = new()
+    {
+        // An embedding server is reached like a model provider.
+        ["Assistant.Memory"] =
+        [
+            "Assistant.Models.ModelListing",
+            "Assistant.Providers.ApiKeySource",
+            "Assistant.Providers.JsonFields",
+            "Assistant.Providers.OpenAiCompatibleOptions",
+            "Assistant.Providers.ProviderErrorKind",
+            "Assistant.Providers.ProviderException",
+            "Assistant.Providers.ProviderHeaders",
+            "Assistant.Providers.ProviderHttpHandler",
+        ],
     };
 
     /// <summary>The modules that every module may use.</summary>
@@ -129,6 +146,7 @@ internal static class DependencyRules
         ["MessagePack"] = ["Platform.Realtime"],
         ["ModelContextProtocol"] = ["Mcp"],
         ["Microsoft.Extensions.AI"] = ["Assistant", "Assistant.Memory", "Mcp"],
+        ["Microsoft.ML.OnnxRuntime"] = ["Voice"],
         ["Renci.SshNet"] = ["Hosts"],
     };
 
@@ -141,8 +159,10 @@ internal static class DependencyRules
         "Migrations",
         "Platform.Persistence",
         "Assistant.Spending.SpendLedger",
+        "Auth.Accounts.PasswordReset",
         "Clusters.History.ClusterStateHistory",
         "Monitoring.Storage",
+        "Notifications.Outbox.NotificationAggregator",
         "Notifications.Outbox.NotificationOutbox",
     ];
 
@@ -158,6 +178,7 @@ internal static class DependencyRules
         "Events.EventReader",
         "Events.EventStore",
         "Events.EventVerifier",
+        "Events.OfflineEventVerifier",
     ];
 
     /// <summary>Folder or file => its namespace. The libraries keep their public namespaces in sub-folders.</summary>
@@ -166,7 +187,7 @@ internal static class DependencyRules
         ["src/Proxmox"] = "Jarvis.Proxmox",
         ["src/Proxmox/Wire"] = "Jarvis.Proxmox.Wire",
         ["src/Safety"] = "Jarvis.Safety",
-        ["src/Safety/Storage/SafetySettingsTable.cs"] = "Jarvis.Safety.Ledger",
+        ["src/Safety/Authorization/KillState.cs"] = "Jarvis.Safety.Ledger",
     };
 
     /// <summary>Vendor library => the only type that may use it. MQTT has one publisher and one subscriber.</summary>

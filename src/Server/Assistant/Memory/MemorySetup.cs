@@ -44,6 +44,7 @@ internal static class MemorySetup
 
         return new OpenAiCompatibleEmbeddingGenerator(
             server,
+            new(server.KeyFile, server.KeyVariable, Environment.GetEnvironmentVariable),
             services.GetRequiredService<IHttpMessageHandlerFactory>(),
             services.GetRequiredService<TimeProvider>()
         );

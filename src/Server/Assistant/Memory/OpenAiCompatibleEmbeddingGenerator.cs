@@ -26,6 +26,7 @@ internal sealed class OpenAiCompatibleEmbeddingGenerator : IEmbeddingGenerator<s
 
     public OpenAiCompatibleEmbeddingGenerator(
         EmbeddingServerOptions server,
+        ApiKeySource key,
         IHttpMessageHandlerFactory httpHandlers,
         TimeProvider time
     )
@@ -35,7 +36,7 @@ internal sealed class OpenAiCompatibleEmbeddingGenerator : IEmbeddingGenerator<s
             server.Endpoint ?? throw new ArgumentException("The endpoint is missing.", nameof(server)),
             "embeddings"
         );
-        _key = new(server.KeyFile, server.KeyVariable, Environment.GetEnvironmentVariable);
+        _key = key;
         _connection = ProviderHttpHandler.Create(Name, () => _key.Location, httpHandlers);
         _time = time;
     }

@@ -5,7 +5,7 @@ namespace Jarvis.Server.Assistant.Intents.Parsing;
 /// <summary>The named word and phrase lists in <c>word-lists.txt</c>.</summary>
 internal static class WordLists
 {
-    private static readonly Dictionary<string, List<string>> Lists = ReadEmbedded();
+    private static readonly FrozenDictionary<string, string[]> Lists = ReadEmbedded();
 
     /// <summary>Returns the entries in the order of the file.</summary>
     /// <exception cref="KeyNotFoundException">The file has no list with this name.</exception>
@@ -14,7 +14,7 @@ internal static class WordLists
     /// <exception cref="KeyNotFoundException">The file has no list with this name.</exception>
     public static FrozenSet<string> GetSet(string name) => Lists[name].ToFrozenSet(StringComparer.Ordinal);
 
-    private static Dictionary<string, List<string>> ReadEmbedded()
+    private static FrozenDictionary<string, string[]> ReadEmbedded()
     {
         const StringSplitOptions Options = StringSplitOptions.RemoveEmptyEntries | StringSplitOptions.TrimEntries;
         using var reader = new StreamReader(typeof(WordLists).Assembly.GetManifestResourceStream("word-lists.txt")!);
@@ -33,6 +33,6 @@ internal static class WordLists
             }
         }
 
-        return lists;
+        return lists.ToFrozenDictionary(list => list.Key, list => list.Value.ToArray(), StringComparer.Ordinal);
     }
 }
