@@ -211,7 +211,8 @@ public sealed class SafetyKernel : IDisposable
                     : "";
             var text = PlainText.Shown(prefix + _context.Rules.Output.Clean(result.Text), 2000);
             FinishRun(run, result.State, AuditPart.Reconciled, text, ApprovalState.Consumed);
-            _context.Host.Tell(new Notice(NoticeKind.RunEnded, run.AuditId, $"{run.Tool}: {result.State}. {text}"));
+            var summary = $"{ToolExecutor.DescribeEnd(run.Tool, result.State)} {text}";
+            _context.Host.Tell(new Notice(NoticeKind.RunEnded, run.AuditId, summary));
             resolvedCount++;
         }
 

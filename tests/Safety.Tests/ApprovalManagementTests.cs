@@ -182,7 +182,7 @@ public sealed class ApprovalManagementTests : IDisposable
             (r.Verdict, r.Approval, r.Actor, r.Part) == ("APPROVED", first.Id, "person:otto", AuditPart.Decision)
         );
         Assert.Equal(
-            ["stop_vm: Approved by otto", "stop_vm: Denied by otto"],
+            ["The stop_vm request was approved by otto.", "The stop_vm request was denied by otto."],
             _rig.Cluster.Notices.Where(n => n.Kind == NoticeKind.ApprovalDecided).Select(n => n.Text)
         );
         var completed = await _rig.Redeem(first, Guest101);

@@ -161,7 +161,7 @@ public sealed class RunOutcomeTests : IDisposable
             _kernel.Audit.Of(id)[1].Text
         );
         Assert.Equal(
-            ["go_on: Unknown"],
+            ["The result of the go_on action is unknown."],
             _rig.Cluster.Notices.Where(n => n.Kind == NoticeKind.RunEnded && n.Id == id).Select(n => n.Text)
         );
         Assert.False(_kernel.Invoker.Cancel(id, Rig.Otto));

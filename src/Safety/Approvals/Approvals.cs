@@ -66,7 +66,12 @@ public sealed class Approvals
             }
 
             _context.Host.Tell(
-                new Notice(NoticeKind.ApprovalDecided, id, $"{approval.Tool}: {approval.State} by {approval.DecidedBy}")
+                new Notice(
+                    NoticeKind.ApprovalDecided,
+                    id,
+                    $"The {approval.Tool} request was {(decision is Decision.Approve ? "approved" : "denied")} "
+                        + $"by {approval.DecidedBy}."
+                )
             );
             return decision switch
             {

@@ -334,9 +334,17 @@ internal sealed class ToolExecutor(KernelContext context)
         });
         if (call.Tier > Tier.Green)
         {
-            context.Host.Tell(new Notice(NoticeKind.RunEnded, outcome.AuditId, $"{call.Tool.Name}: {state}"));
+            context.Host.Tell(new Notice(NoticeKind.RunEnded, outcome.AuditId, DescribeEnd(call.Tool.Name, state)));
         }
     }
+
+    public static string DescribeEnd(string tool, RunState state) =>
+        state switch
+        {
+            RunState.Completed => $"The {tool} action completed.",
+            RunState.Failed => $"The {tool} action failed.",
+            _ => $"The result of the {tool} action is unknown.",
+        };
 
     public static (RunState State, string Text) Summarize(ToolOutcome outcome) =>
         outcome switch

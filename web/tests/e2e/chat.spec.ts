@@ -60,7 +60,7 @@ test('a newcomer asks, has something started, and is shown the plan of what does
   await log.getByRole('button', { name: 'Decide' }).click()
   await page.getByRole('dialog').getByRole('button', { name: 'Approve' }).click()
   await expect.poll(statuses).toEqual({ ...before, 104: 'stopped', 105: 'running' })
-  await expect(log).toContainText(/Approved by \S+\. Done/)
+  await expect(log).toContainText(/Approved by \S+\. Shut down/)
 })
 
 test('what is asked before the connection stands is sent once it does', { tag: '@journey' }, async ({

@@ -68,7 +68,7 @@ test('a call of a model is decided in the chat, and what became of it is told', 
   await log(page).getByRole('button', { name: 'Decide' }).click()
   await page.getByRole('dialog').getByRole('button', { name: 'Approve' }).click()
   await expect.poll(statuses).toEqual({ ...before, 104: 'stopped' })
-  await expect(log(page)).toContainText(/Approved by \S+\. Done/)
+  await expect(log(page)).toContainText(/Approved by \S+\. Shut down/)
   await expect(log(page).getByText('waits for consent')).toHaveCount(0)
   await expect(log(page)).toContainText('The machine is down; dust away.')
 })

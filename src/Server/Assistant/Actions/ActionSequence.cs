@@ -12,12 +12,14 @@ namespace Jarvis.Server.Assistant.Actions;
 /// <param name="request">The user's message.</param>
 /// <param name="singleResponse">The client receives one JSON response and does not see later messages.</param>
 /// <param name="describe">Describes a call as a verb phrase, such as "back up gitea".</param>
+/// <param name="describeCompleted">Describes a call in the past tense, or returns null if it cannot.</param>
 /// <param name="waits">How long to wait for each action.</param>
 /// <param name="time">Measures the waits.</param>
 internal sealed partial class ActionSequence(
     string request,
     bool singleResponse,
     Func<FunctionCallContent, string> describe,
+    Func<FunctionCallContent, string?> describeCompleted,
     ActionWaits waits,
     TimeProvider time
 )
@@ -50,7 +52,8 @@ internal sealed partial class ActionSequence(
     public bool IsInBackground => _steps.Exists(s => s.Answer.Status is ToolStatus.Running or ToolStatus.Queued);
 
     /// <summary>An empty sequence for the model's next answer to the same request.</summary>
-    public ActionSequence Next() => new(request, singleResponse: false, describe, waits, time) { Depth = Depth + 1 };
+    public ActionSequence Next() =>
+        new(request, singleResponse: false, describe, describeCompleted, waits, time) { Depth = Depth + 1 };
 
     /// <summary>Runs, queues or skips a call. <paramref name="round"/> numbers the model's responses from 1.</summary>
     public async Task<ToolAnswer> AddAsync(
@@ -119,10 +122,12 @@ internal sealed partial class ActionSequence(
 
     /// <summary>Reports the state of every step. Used instead of a model's reply, which is slower and may say "done".</summary>
     public string GetStatusMessage() =>
-        string.Join(
-            ' ',
-            _steps.Select(step => $"{GetLabel(step)}: {Describe(step)}.").Append("I will report the result here.")
-        );
+        string.Join(' ', _steps.Select(DescribeStatus).Append("I will report the result here."));
+
+    private string DescribeStatus(ActionStep step) =>
+        step.Succeeded && describeCompleted(step.Call) is { } completed
+            ? $"{completed}."
+            : $"{GetLabel(step)}: {Describe(step)}.";
 
     private static string GetLabel(ActionStep step) =>
         step.Answer.Status switch

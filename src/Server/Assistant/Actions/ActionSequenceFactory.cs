@@ -11,6 +11,7 @@ internal sealed class ActionSequenceFactory(ActionHistoryRecorder actionHistory,
             message,
             singleResponse,
             call => actionHistory.Describe(call.Name, AgentLoop.GetDisplayArguments(call)),
+            call => actionHistory.DescribeCompleted(call.Name, AgentLoop.GetDisplayArguments(call)),
             waits,
             time
         );

@@ -341,8 +341,12 @@ internal sealed partial class ChatOutcomeReporter(
                 _ => "Refused",
             };
         var details = FormatDetails(answer, command);
-        var text =
-            $"{(approval is null ? "" : $"Approved by {approval.DecidedBy}. ")}{statusText}: {description}.{details}";
+        var completed =
+            answer.Status is ToolStatus.Completed && command?.Failure is null
+                ? actionHistory.DescribeCompleted(call.Name, call.Args)
+                : null;
+        var headline = completed ?? $"{statusText}: {description}";
+        var text = $"{(approval is null ? "" : $"Approved by {approval.DecidedBy}. ")}{headline}.{details}";
         await PostOutcomeAsync(
             destination,
             text,
@@ -359,7 +363,7 @@ internal sealed partial class ChatOutcomeReporter(
             quotesOutput: details.Length > 0
                 && answer.Status is not ToolStatus.Refused
                 && ResponseFormatter.DescribeUpgrade(answer) is null,
-            spokenText: $"{statusText}: {actionName}.",
+            spokenText: completed is null ? $"{statusText}: {actionName}." : $"{completed}.",
             answer: answer
         );
     }

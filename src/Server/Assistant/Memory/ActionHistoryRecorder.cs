@@ -100,6 +100,40 @@ internal sealed partial class ActionHistoryRecorder(
     /// <summary>Describes a call as a verb phrase that contains only names.</summary>
     public string Describe(string tool, JsonElement args)
     {
+        var names = GetNames(args);
+        if (names.Count == 0)
+        {
+            return tool.Replace('_', ' ');
+        }
+
+        return CreatePhrase(tool, args, names)?.Imperative
+            ?? $"{tool.Replace('_', ' ')} ({string.Join(", ", names.Select(n => n.Value))})";
+    }
+
+    /// <summary>Describes a completed call in the past tense: "Backed up cache (103)". Null if it has no phrase.</summary>
+    public string? DescribeCompleted(string tool, JsonElement args)
+    {
+        var names = GetNames(args);
+        // "Stopped guests" would not say which guests.
+        return names.Count > 0 && tool is not "bulk_guests" && CreatePhrase(tool, args, names) is { } phrase
+            ? DisplayFormat.Capitalize(phrase.Past)
+            : null;
+    }
+
+    private static ActionPhrase? CreatePhrase(string tool, JsonElement args, JsonObject names) =>
+        tool switch
+        {
+            "update_guest" => new("change", $"settings of {names["guest"]}"),
+            "create_snapshot" => new("create", $"a snapshot of {names["guest"]}"),
+            "rollback_snapshot" => new("roll back", $"{names["guest"]} to a snapshot"),
+            "delete_snapshot" => new("delete", $"a snapshot of {names["guest"]}"),
+            "restart_service" => new("restart", $"{args.ReadString("service")} on {names["node"]}"),
+            "clone_guest" => new("clone", $"{names["guest"]}"),
+            _ => ActionPhrase.Create(new(tool, names)),
+        };
+
+    private JsonObject GetNames(JsonElement args)
+    {
         var names = new JsonObject();
         foreach (var name in NameArguments)
         {
@@ -113,20 +147,7 @@ internal sealed partial class ActionHistoryRecorder(
             }
         }
 
-        return names.Count == 0
-            ? tool.Replace('_', ' ')
-            : tool switch
-            {
-                "update_guest" => $"change settings of {names["guest"]}",
-                "create_snapshot" => $"create a snapshot of {names["guest"]}",
-                "rollback_snapshot" => $"roll back {names["guest"]} to a snapshot",
-                "delete_snapshot" => $"delete a snapshot of {names["guest"]}",
-                "restart_service" => $"restart {args.ReadString("service")} on {names["node"]}",
-                "clone_guest" => $"clone {names["guest"]}",
-                _ when ResponseFormatter.DescribeCall(new(tool, names)) is var description && description != tool =>
-                    description,
-                _ => $"{tool.Replace('_', ' ')} ({string.Join(", ", names.Select(n => n.Value))})",
-            };
+        return names;
     }
 
     // Users know guests by name rather than by VMID.

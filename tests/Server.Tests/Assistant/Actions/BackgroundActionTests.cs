@@ -39,9 +39,9 @@ public sealed class BackgroundActionTests
         var outcomes = lines.Where(IsOutcome).ToList();
         Assert.Collection(
             outcomes.Select(GetText),
-            text => Assert.StartsWith("Done: back up cache", text, StringComparison.Ordinal),
+            text => Assert.StartsWith("Backed up cache", text, StringComparison.Ordinal),
             text => Assert.Matches("^Failed: back up dns.*job errors", text),
-            text => Assert.StartsWith("Done: back up files", text, StringComparison.Ordinal)
+            text => Assert.StartsWith("Backed up files", text, StringComparison.Ordinal)
         );
         // A reloaded page links each call of the answer to its progress and result by the audit id.
         Assert.Equal(outcomes.SelectMany(GetAuditIds), GetAuditIds(lines[1]));
@@ -89,7 +89,7 @@ public sealed class BackgroundActionTests
 
         var lines = await FinishAsync(rig, answer);
 
-        Assert.Equal("Done: back up cache (103).", GetText(lines[^2]));
+        Assert.Equal("Backed up cache (103).", GetText(lines[^2]));
         Assert.Equal(["awaitingApproval"], GetStatuses(lines[^1]));
         Assert.Equal(JsonValueKind.Null, lines[^1].GetProperty("details").GetProperty("unproven").ValueKind);
         var resumed = rig.Llm.Requests.ElementAt(1);

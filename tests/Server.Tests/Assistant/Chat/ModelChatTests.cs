@@ -163,7 +163,7 @@ public sealed class ModelChatTests
             ["user", "assistant", "outcome", "assistant"],
             lines.Select(l => l.GetProperty("role").GetString())
         );
-        Assert.Contains("Approved by admin. Done", lines[2].GetProperty("text").GetString(), StringComparison.Ordinal);
+        Assert.Matches(@"Approved by admin\. Shut down .*104", lines[2].GetProperty("text").GetString());
         Assert.Equal("VM 104 is down, as you wished.", lines[3].GetProperty("text").GetString());
         Assert.Equal(JsonValueKind.Null, lines[3].GetProperty("details").GetProperty("unproven").ValueKind);
         Assert.Contains(" stopped ", (await rig.Tools.GetGuestStatesAsync())[104], StringComparison.Ordinal);

@@ -63,9 +63,9 @@ public sealed class VoiceHubTests
             )
         );
         await rig.WithClockAsync(device.UntilAsync(() => device.SpeechEndCount == 2));
-        Assert.InRange(device.DecodeSpeech().Length.TotalSeconds, 1, 4);
+        Assert.InRange(device.DecodeSpeech().Length.TotalSeconds, 0.5, 4);
         Assert.Equal(
-            "Done: back up cache.",
+            "Backed up cache.",
             (await rig.Cluster.RequestAsync($"/api/chat/sessions/{device.Session}"))
                 .GetProperty("lines")
                 .EnumerateArray()
