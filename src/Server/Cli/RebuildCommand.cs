@@ -6,6 +6,7 @@ using Jarvis.Server.Monitoring.HealthChecks;
 using Jarvis.Server.Monitoring.Incidents;
 using Jarvis.Server.Monitoring.Storage;
 using Jarvis.Server.Platform.Persistence;
+using Microsoft.Extensions.Options;
 
 namespace Jarvis.Server.Cli;
 
@@ -70,6 +71,10 @@ internal static class RebuildCommand
                         + $"{(correctedCount == 0 ? "all matched the event log" : $"{correctedCount} did not match the event log")}."
                 );
             }
+        }
+        catch (OptionsValidationException)
+        {
+            return await FailAsync($"a server is using {data.Path}; stop it first.");
         }
         catch (Exception e)
             when (e is DbException or IOException or UnauthorizedAccessException or SchemaTooNewException)

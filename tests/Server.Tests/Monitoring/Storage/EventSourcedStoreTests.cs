@@ -81,6 +81,21 @@ public sealed class EventSourcedStoreTests : IDisposable
     }
 
     [Fact]
+    public async Task Rebuilding_fails_with_a_message_if_the_folder_cannot_be_locked()
+    {
+        var lockFile = _folder.File("in-use");
+        await File.WriteAllTextAsync(_folder.File("events.db"), "", Cancellation);
+        await File.WriteAllTextAsync(lockFile, "", Cancellation);
+        // A shared lock passes the check for a running server, but blocks the exclusive lock.
+        await using var shared = new FileStream(lockFile, FileMode.Open, FileAccess.Read, FileShare.Read);
+
+        var run = await CliRun.ExecuteAsync("rebuild", "--data", _folder.Path);
+
+        Assert.Equal(1, run.Code);
+        Assert.Contains("a server is using", run.Error, StringComparison.Ordinal);
+    }
+
+    [Fact]
     public async Task An_event_that_was_not_projected_before_a_crash_is_applied_after_the_restart()
     {
         await using (var server = await StartAsync())
