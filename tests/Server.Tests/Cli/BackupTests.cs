@@ -205,6 +205,22 @@ public sealed class BackupTests : IDisposable
     }
 
     [Fact]
+    public async Task A_folder_with_only_lost_and_found_needs_no_replace_and_its_files_are_kept()
+    {
+        await CreateBackupAsync();
+        var target = _folder.File("volume");
+        Directory.CreateDirectory(Path.Combine(target, "lost+found"));
+        await File.WriteAllTextAsync(Path.Combine(target, "lost+found", "#12"), "recovered", Cancellation);
+
+        var run = await CliRun.ExecuteAsync("restore", Archive, "--data", target);
+
+        Assert.Equal(0, run.Code);
+        Assert.True(File.Exists(Path.Combine(target, "jarvis.db")));
+        var previousFolder = Assert.Single(Directory.EnumerateDirectories(_folder.Path, "volume.before-*"));
+        Assert.True(File.Exists(Path.Combine(previousFolder, "lost+found", "#12")));
+    }
+
+    [Fact]
     public async Task Nothing_is_restored_while_a_server_uses_the_folder()
     {
         await CreateBackupAsync();

@@ -73,7 +73,10 @@ public sealed class DataFolderRestore(DataFolder folder, IReadOnlyList<Schema> s
     }
 
     private bool IsEmpty() =>
-        Directory.EnumerateFileSystemEntries(folder.Path).All(e => DataFolder.IsLockFile(Path.GetFileName(e)));
+        Directory
+            .EnumerateFileSystemEntries(folder.Path)
+            .Select(e => Path.GetFileName(e))
+            .All(name => name is DataFiles.LostAndFound || DataFolder.IsLockFile(name));
 
     private IDisposable AcquireLock()
     {
@@ -230,7 +233,8 @@ public sealed class DataFolderRestore(DataFolder folder, IReadOnlyList<Schema> s
             throw;
         }
 
-        if (!empty)
+        // lost+found can hold recovered files, so it is never deleted.
+        if (!empty || Path.Exists(Path.Combine(previousFolder, DataFiles.LostAndFound)))
         {
             return previousFolder;
         }
