@@ -1,4 +1,3 @@
-using System.Collections.Concurrent;
 using Jarvis.Safety;
 using Jarvis.Server.Operations;
 
@@ -10,26 +9,32 @@ namespace Jarvis.Server.Assistant.Tools;
 /// </summary>
 internal sealed class WebExfiltrationGuard
 {
-    private const int MaxConversations = 200;
+    public const int MaxConversations = 200;
     private const int MaxLinks = 500;
-    private readonly ConcurrentDictionary<string, ConcurrentQueue<string>> _knownUrls = new(StringComparer.Ordinal);
+    private readonly Lock _lock = new();
+
+    /// <summary>The URLs of each conversation, least recently updated conversation first.</summary>
+    private readonly OrderedDictionary<string, string[]> _knownUrls = new(StringComparer.Ordinal);
 
     public void AddKnownUrls(Turn turn, IEnumerable<string> urls)
     {
-        if (_knownUrls.Count >= MaxConversations)
+        lock (_lock)
         {
-            _knownUrls.Clear();
+            _knownUrls.Remove(turn.Conversation, out var previous);
+            _knownUrls.Add(turn.Conversation, [.. (previous ?? []).Concat(urls).TakeLast(MaxLinks)]);
+            if (_knownUrls.Count > MaxConversations)
+            {
+                _knownUrls.RemoveAt(0);
+            }
         }
+    }
 
-        var conversationUrls = _knownUrls.GetOrAdd(turn.Conversation, _ => new());
-        foreach (var url in urls)
+    public bool IsKnown(Turn turn, string url)
+    {
+        lock (_lock)
         {
-            conversationUrls.Enqueue(url);
-        }
-
-        while (conversationUrls.Count > MaxLinks)
-        {
-            conversationUrls.TryDequeue(out _);
+            return _knownUrls.TryGetValue(turn.Conversation, out var urls)
+                && urls.Contains(url, StringComparer.Ordinal);
         }
     }
 
@@ -43,7 +48,7 @@ internal sealed class WebExfiltrationGuard
             return;
         }
 
-        if (_knownUrls.GetValueOrDefault(run.Turn.Conversation)?.Contains(url.Value.AbsoluteUri) is true)
+        if (IsKnown(run.Turn, url.Value.AbsoluteUri))
         {
             return;
         }
