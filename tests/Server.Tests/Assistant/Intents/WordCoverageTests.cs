@@ -143,6 +143,12 @@ public sealed class WordCoverageTests
             StringComparison.Ordinal
         );
 
+    [Theory]
+    [InlineData("set immich to 2.5 cores")]
+    [InlineData("set immich to 2.5 cores and 8 gb ram")]
+    public void A_fractional_number_of_cores_is_not_truncated(string message) =>
+        Assert.IsNotType<Intent.ToolCalls>(DemoLab.Resolve(message));
+
     [Fact]
     public void The_end_of_a_long_message_is_not_ignored()
     {

@@ -470,7 +470,13 @@ internal sealed partial class ActionCallBuilder(
             );
         }
 
-        var cores = ParseCores();
+        var requestedCores = ParseCores();
+        if (requestedCores is { } number && !double.IsInteger(number))
+        {
+            return new Intent.DirectReply("The number of cores must be a whole number, so nothing was changed.");
+        }
+
+        int? cores = requestedCores is >= 1 and <= 512 ? (int)requestedCores : null;
         if (ParseMebibytes() is { } memory)
         {
             if (!isIncrease && !isDecrease)
@@ -508,7 +514,7 @@ internal sealed partial class ActionCallBuilder(
         );
     }
 
-    private int? ParseCores()
+    private double? ParseCores()
     {
         if (!input.HasAny("cores", "core", "cpus", "cpu", "processors", "vcpus", "vcpu"))
         {
@@ -524,8 +530,7 @@ internal sealed partial class ActionCallBuilder(
             .Reverse()
             .Select(QuantityParser.ParseNumber)
             .FirstOrDefault(n => n is not null);
-        var count = before ?? (FindWordAfter("to") is { } word ? QuantityParser.ParseNumber(word) : null);
-        return count is >= 1 and <= 512 ? (int)count : null;
+        return before ?? (FindWordAfter("to") is { } word ? QuantityParser.ParseNumber(word) : null);
     }
 
     // The guest's other tags are kept.
