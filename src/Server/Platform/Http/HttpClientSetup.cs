@@ -15,6 +15,10 @@ internal static class HttpClientSetup
     {
         // URLs and headers can contain secrets. As a default, this also covers the clients that libraries request.
         services.ConfigureHttpClientDefaults(client => client.RemoveAllLoggers());
+        // The factory also creates clients for unregistered names. A redirect could send their secrets to another host.
+        services.ConfigureHttpClientDefaults(client =>
+            client.UseSocketsHttpHandler((handler, _) => handler.AllowAutoRedirect = false)
+        );
         services
             .AddHttpClient(name)
             .ConfigurePrimaryHttpMessageHandler(provider => createHandler(provider))
