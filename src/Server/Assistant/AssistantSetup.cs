@@ -60,9 +60,7 @@ internal static class AssistantSetup
         builder
             .Services.AddSingleton<ModelConfigService>()
             .AddSingleton<ModelTester>()
-            .AddSingleton(s => new ModelSetupStatus(async cancellationToken =>
-                (await s.GetRequiredService<ProviderList>().GetAllAsync(cancellationToken)).Count > 0
-            ));
+            .AddSingleton<ModelSetupStatus>();
         builder.Services.ConfigureHttpJsonOptions(o =>
         {
             foreach (

@@ -1,6 +1,6 @@
 using System.Data.Common;
 using System.Text.Json;
-using Jarvis.Server.Cameras.Frigate;
+using Jarvis.Server.Platform.Inputs;
 using Jarvis.Server.Platform.Persistence;
 using Microsoft.EntityFrameworkCore;
 
@@ -61,7 +61,7 @@ internal sealed partial class CameraImageStore(
     {
         if (
             result.ValueKind is not JsonValueKind.Object
-            || FrigateDetection.GetString(result, "picture") is not { } path
+            || JsonFields.GetString(result, "picture") is not { } path
             || !path.StartsWith(Root, StringComparison.Ordinal)
             || !path.EndsWith(Extension, StringComparison.Ordinal)
         )
@@ -69,7 +69,7 @@ internal sealed partial class CameraImageStore(
             return default;
         }
 
-        var camera = FrigateDetection.GetString(result, "camera") ?? "";
+        var camera = JsonFields.GetString(result, "camera") ?? "";
         try
         {
             return (await settings.GetRulesAsync(cancellationToken)).Cloud.Contains(camera)

@@ -10,9 +10,6 @@ using Jarvis.Server.Platform.Persistence;
 
 namespace Jarvis.Server.Assistant.Models;
 
-/// <summary>Reports whether any model is configured, for features that need no further details.</summary>
-public sealed record ModelSetupStatus(Func<CancellationToken, Task<bool>> AnyAsync);
-
 /// <summary>
 /// Adds, updates, tests and removes models, and sets the spending caps. Changes run one at a time: a model is tested,
 /// then saved atomically with its key.

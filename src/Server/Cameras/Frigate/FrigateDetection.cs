@@ -89,8 +89,6 @@ internal sealed partial record FrigateDetection
 
     public static bool IsValidCameraName(string text) => CameraNamePattern().IsMatch(text);
 
-    internal static string? GetString(JsonElement element, string name) => JsonFields.GetString(element, name);
-
     private static IReadOnlyList<string>? GetStrings(JsonElement element, string name) =>
         element.TryGetProperty(name, out var list) && list.ValueKind is JsonValueKind.Array
             ? [.. list.EnumerateArray().Take(MaxZones).Select(JsonFields.AsString).OfType<string>().Select(Clean)]

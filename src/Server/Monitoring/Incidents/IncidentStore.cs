@@ -57,11 +57,14 @@ internal sealed class IncidentStore(AppDb db, EventLog events, TimeProvider time
     private static NewEvent CreateEvent(string type, Incident incident, string summary, string? actor) =>
         new()
         {
-            Type = type, // Intermediate steps are informational, not new problems.
-            Severity =
-                type is not ("incident.opened" or "incident.escalated") ? Severity.Info
-                : incident.Severity is AlertSeverity.Critical ? Severity.Critical
-                : Severity.Warning,
+            Type = type,
+            Severity = (type, incident.Severity) switch
+            {
+                // Intermediate steps are informational, not new problems.
+                (not ("incident.opened" or "incident.escalated"), _) => Severity.Info,
+                (_, AlertSeverity.Critical) => Severity.Critical,
+                _ => Severity.Warning,
+            },
             Source = actor is null ? Source.Monitor : Source.User,
             Actor = actor,
             Summary = summary,

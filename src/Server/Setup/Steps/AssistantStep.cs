@@ -3,7 +3,7 @@ using Jarvis.Server.Assistant.Models;
 namespace Jarvis.Server.Setup.Steps;
 
 /// <summary>Configures a language model. Without one, the built-in assistant answers.</summary>
-public sealed class AssistantStep(ModelSetupStatus models) : SetupStep
+internal sealed class AssistantStep(ModelSetupStatus models) : SetupStep
 {
     public override string Id => "assistant";
 
