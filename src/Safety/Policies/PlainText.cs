@@ -90,7 +90,8 @@ public static partial class PlainText
                 or (>= 0xE0000 and <= 0xE0FFF);
 
     [GeneratedRegex(
-        @"(?:\u001b[\]PX^_]|[\u009d\u0090\u0098\u009e\u009f])[^\u0007\u001b\u009c]*(?:\u0007|\u001b\\|\u009c)?|(?:\u001b\[|\u009b)[0-?]*[ -/]*[@-~]?|\u001b[ -/]*[0-~]?"
+        @"(?:\u001b[\]PX^_]|[\u009d\u0090\u0098\u009e\u009f])[^\u0007\u001b\u009c]*(?:\u0007|\u001b\\|\u009c)?"
+            + @"|(?:\u001b\[|\u009b)[0-?]*[ -/]*[@-~]?|\u001b[ -/]*[0-~]?"
     )]
     private static partial Regex EscapeSequence();
 }

@@ -77,17 +77,21 @@ public sealed partial class SecretRedactor(IReadOnlyList<string> known)
     private string CleanAndRedact(string text, Func<string, string> clean) => Redact(clean(text));
 
     [GeneratedRegex(
-        @"(?i)(?:\A|[_\-.])(?:password|passwd|passphrase|secret|token|api_?key|private_?key|access_?key|credentials?|cookie|ticket|csrf\w*|authorization)\z|(?i)(?:password|secret|token|apikey)\z"
+        @"(?i)(?:\A|[_\-.])(?:password|passwd|passphrase|secret|token|api_?key|private_?key|access_?key"
+            + @"|credentials?|cookie|ticket|csrf\w*|authorization)\z|(?i)(?:password|secret|token|apikey)\z"
     )]
     private static partial Regex SecretName();
 
     [GeneratedRegex(
-        """(?i)(?<name>\b[a-z0-9_\-.]{0,40}(?:password|passwd|passphrase|secret|token|api[_\-]?key|private[_\-]?key|access[_\-]?key|credential|pwd)["']?\s{0,3}[=:]\s{0,3}["']?)(?!\[redacted\])[^\s"'&,;]+"""
+        """(?i)(?<name>\b[a-z0-9_\-.]{0,40}(?:password|passwd|passphrase|secret|token|api[_\-]?key"""
+            + """|private[_\-]?key|access[_\-]?key|credential|pwd)["']?\s{0,3}[=:]\s{0,3}["']?)"""
+            + """(?!\[redacted\])[^\s"'&,;]+"""
     )]
     private static partial Regex NamedSecret();
 
     [GeneratedRegex(
-        @"(?i)(?<scheme>\b(?:authorization|proxy-authorization)["":=\s]{1,4}(?:(?:bearer|basic|digest)\s+)?|\bbearer\s+|PVEAPIToken=|PVEAuthCookie=)(?!\[redacted\]|(?:bearer|basic|digest)\s)[^\s""',;]{4,}"
+        @"(?i)(?<scheme>\b(?:authorization|proxy-authorization)["":=\s]{1,4}(?:(?:bearer|basic|digest)\s+)?"
+            + @"|\bbearer\s+|PVEAPIToken=|PVEAuthCookie=)(?!\[redacted\]|(?:bearer|basic|digest)\s)[^\s""',;]{4,}"
     )]
     private static partial Regex Authorization();
 
@@ -98,7 +102,9 @@ public sealed partial class SecretRedactor(IReadOnlyList<string> known)
     private static partial Regex PrivateKey();
 
     [GeneratedRegex(
-        @"\beyJ[A-Za-z0-9_\-]{8,}\.[A-Za-z0-9_\-]{4,}\.[A-Za-z0-9_\-]*|\b(?:sk|pk|rk)-[A-Za-z0-9_\-]{16,}|\bgh[pousr]_[A-Za-z0-9]{20,}|\bgithub_pat_[A-Za-z0-9_]{20,}|\bAKIA[0-9A-Z]{16}\b|\bxox[abprs]-[A-Za-z0-9\-]{10,}|\$(?:5|6|y|2[aby])\$[./A-Za-z0-9$]{20,}"
+        @"\beyJ[A-Za-z0-9_\-]{8,}\.[A-Za-z0-9_\-]{4,}\.[A-Za-z0-9_\-]*|\b(?:sk|pk|rk)-[A-Za-z0-9_\-]{16,}"
+            + @"|\bgh[pousr]_[A-Za-z0-9]{20,}|\bgithub_pat_[A-Za-z0-9_]{20,}|\bAKIA[0-9A-Z]{16}\b"
+            + @"|\bxox[abprs]-[A-Za-z0-9\-]{10,}|\$(?:5|6|y|2[aby])\$[./A-Za-z0-9$]{20,}"
     )]
     private static partial Regex KnownTokenFormat();
 }

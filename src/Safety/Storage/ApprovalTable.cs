@@ -11,7 +11,8 @@ internal sealed class ApprovalTable(StatementCache sql)
 
     public void Insert(Approval approval) =>
         sql.Execute(
-            $"INSERT INTO approvals({Columns}) VALUES ($0, $1, $2, $3, $4, $5, $6, $7, $8, $9, $10, $11, $12, $13, $14, $15, $16, $17, $18, $19, $20, $21, $22, $23, $24, $25, $26)",
+            $"INSERT INTO approvals({Columns}) VALUES ($0, $1, $2, $3, $4, $5, $6, $7, $8, $9, $10, $11, $12, "
+                + "$13, $14, $15, $16, $17, $18, $19, $20, $21, $22, $23, $24, $25, $26)",
             approval.Id,
             (int)approval.State,
             (int)approval.Consent,

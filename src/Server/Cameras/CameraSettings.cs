@@ -59,7 +59,9 @@ public sealed partial record CameraRules
 
     // Matches whole words only, so that outdoor_pool and indoor_kitchen do not count as doors.
     [GeneratedRegex(
-        @"(?:\A|[_\-0-9])(?:front|back|rear|side|main|house|garage)?(?:door|doorbell|doorway|porch|entry|entryway|entrance|gate|gateway|drive|driveway)s?(?:cam|camera)?(?:\z|[_\-0-9])",
+        @"(?:\A|[_\-0-9])(?:front|back|rear|side|main|house|garage)?"
+            + @"(?:door|doorbell|doorway|porch|entry|entryway|entrance|gate|gateway|drive|driveway)s?(?:cam|camera)?"
+            + @"(?:\z|[_\-0-9])",
         RegexOptions.IgnoreCase | RegexOptions.CultureInvariant
     )]
     private static partial Regex EntranceNamePattern();

@@ -257,7 +257,8 @@ internal sealed partial class DemoShell(
             .Replace("\"", "\\\"", StringComparison.Ordinal);
         File.AppendAllText(
             Path.Combine(sshd.Folder, "authorized"),
-            $"restrict,pty,command=\"'{script}' {(sshd.TerminalOnlyReason is null ? $"enter {node}" : "shell")}\" ecdsa-sha2-nistp256 {Convert.ToBase64String(publicKey)}\n"
+            $"restrict,pty,command=\"'{script}' {(sshd.TerminalOnlyReason is null ? $"enter {node}" : "shell")}\" "
+                + $"ecdsa-sha2-nistp256 {Convert.ToBase64String(publicKey)}\n"
         );
         return new(sshd.Port, Environment.UserName, file, sshd.Fingerprint, sshd.TerminalOnlyReason);
     }

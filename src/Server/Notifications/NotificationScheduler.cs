@@ -117,7 +117,8 @@ internal sealed partial class NotificationScheduler(
         if (resolved.Count > 0)
         {
             lines.Add(
-                $"Resolved:\n{string.Join('\n', resolved.Take(MaxListed).Select(s => $"- {s.Event.Summary}"))}{(resolved.Count > MaxListed ? "\n- and more" : "")}"
+                $"Resolved:\n{string.Join('\n', resolved.Take(MaxListed).Select(s => $"- {s.Event.Summary}"))}"
+                    + (resolved.Count > MaxListed ? "\n- and more" : "")
             );
         }
 

@@ -24,7 +24,8 @@ internal static partial class ToolFinder
             $"[GREEN] Returns the descriptions and arguments of other tools. "
                 + $"Use it before you say that something cannot be done. {usage}",
             JsonElement.Parse(
-                """{"type":"object","properties":{"query":{"type":"string","description":"Tool names or keywords."}},"required":["query"],"additionalProperties":false}"""
+                """{"type":"object","properties":{"query":"""
+                    + """{"type":"string","description":"Tool names or keywords."}},"required":["query"],"additionalProperties":false}"""
             )
         );
 

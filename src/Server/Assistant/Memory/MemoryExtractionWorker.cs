@@ -220,12 +220,17 @@ internal sealed partial class MemoryExtractionWorker(
                 t is { Tier: > Jarvis.Safety.Tier.Green, Status: { } status } && status is not ToolStatus.Refused
             )
             .Select(t =>
-                $"{t.Name.Replace('_', ' ')} {t.Args.ReadString("guest") ?? t.Args.ReadString("node")} ({t.Status switch { ToolStatus.Completed => "done", ToolStatus.Failed => "failed", ToolStatus.AwaitingApproval => "approval requested", _ => "started" }})".Replace(
-                    "  ",
-                    " ",
-                    StringComparison.Ordinal
-                )
-            )
+            {
+                var target = t.Args.ReadString("guest") ?? t.Args.ReadString("node");
+                var result = t.Status switch
+                {
+                    ToolStatus.Completed => "done",
+                    ToolStatus.Failed => "failed",
+                    ToolStatus.AwaitingApproval => "approval requested",
+                    _ => "started",
+                };
+                return $"{t.Name.Replace('_', ' ')} {target} ({result})".Replace("  ", " ", StringComparison.Ordinal);
+            })
             .Distinct()
             .TakeLast(8)
             .ToList();

@@ -26,7 +26,11 @@ internal static partial class MemorySecretFilter
 
     // Matches "the password of nas is hunter2", but not "the password is kept in the vault".
     [GeneratedRegex(
-        @"(?i)(?<name>\b(?:pass(?:word|wd|phrase|code|key)|pin(?: code)?|token|api[ \-]?key|private key|access key|credentials?|recovery codes?)\b[^.!?;\n]{0,60}?\b(?:is|are|was|to|reads)\s+[""'“]?)(?!(?:in|on|at|kept|stored|saved|written|the|a|an|not|never|no|with|under|behind|changed|managed|rotated|needed|required|expired|expires|set|same|known|only|always|redacted|reset|too|by|from|for|my|our|be|valid|invalid|use|log|get|unlock)\b|\[redacted\])[^\s""'”]{3,}"
+        @"(?i)(?<name>\b(?:pass(?:word|wd|phrase|code|key)|pin(?: code)?|token|api[ \-]?key|private key"
+            + @"|access key|credentials?|recovery codes?)\b[^.!?;\n]{0,60}?\b(?:is|are|was|to|reads)\s+[""'“]?)"
+            + @"(?!(?:in|on|at|kept|stored|saved|written|the|a|an|not|never|no|with|under|behind|changed|managed"
+            + @"|rotated|needed|required|expired|expires|set|same|known|only|always|redacted|reset|too|by|from|for"
+            + @"|my|our|be|valid|invalid|use|log|get|unlock)\b|\[redacted\])[^\s""'”]{3,}"
     )]
     private static partial Regex StatedSecretPattern();
 

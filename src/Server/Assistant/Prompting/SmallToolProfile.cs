@@ -35,7 +35,8 @@ internal sealed class SmallToolProfile(SafetyKernel kernel, LiveClusters cluster
                 "act",
                 $"Runs a tool. These change something (* marks a required argument): {DescribeWriteTools(kernel.Invoker.Catalogue)}",
                 JsonElement.Parse(
-                    """{"type":"object","properties":{"tool":{"type":"string"},"args":{"type":"object","additionalProperties":true}},"required":["tool","args"]}"""
+                    """{"type":"object","properties":{"tool":{"type":"string"},"args":"""
+                        + """{"type":"object","additionalProperties":true}},"required":["tool","args"]}"""
                 ),
                 name => ToolDeclarations.IsOffered(kernel.Invoker.Catalogue.Find(name))
             ),
@@ -48,12 +49,15 @@ internal sealed class SmallToolProfile(SafetyKernel kernel, LiveClusters cluster
             Declare(
                 "history",
                 "Recent events, or with name and metric, the history of that metric.",
-                """{"type":"object","properties":{"name":{"type":"string"},"metric":{"enum":["cpu","memory","disk","net_in","net_out","disk_read","disk_write"]},"range":{"enum":["hour","day","week","month","year"]}}}"""
+                """{"type":"object","properties":{"name":{"type":"string"},"metric":"""
+                    + """{"enum":["cpu","memory","disk","net_in","net_out","disk_read","disk_write"]},"range":"""
+                    + """{"enum":["hour","day","week","month","year"]}}}"""
             ),
             Declare(
                 "inspect",
                 "The state of a node, guest or storage by name. Without a name, the whole cluster.",
-                """{"type":"object","properties":{"name":{"type":"string"},"aspect":{"enum":["status","config","snapshots","backups","disks","updates","services","log","tasks"]}}}"""
+                """{"type":"object","properties":{"name":{"type":"string"},"aspect":"""
+                    + """{"enum":["status","config","snapshots","backups","disks","updates","services","log","tasks"]}}}"""
             ),
             ToolDeclarations.ReadMoreDeclaration,
         ]

@@ -62,7 +62,8 @@ internal sealed class ToolDeclarations(SafetyKernel kernel, SmallToolProfile sma
             ReadMore,
             "[GREEN] Returns the next part of a truncated result.",
             JsonElement.Parse(
-                """{"type":"object","properties":{"handle":{"type":"string"},"offset":{"type":"integer","minimum":0,"description":"Characters to skip."}},"required":["handle"],"additionalProperties":false}"""
+                """{"type":"object","properties":{"handle":{"type":"string"},"offset":"""
+                    + """{"type":"integer","minimum":0,"description":"Characters to skip."}},"required":["handle"],"additionalProperties":false}"""
             )
         );
 
@@ -110,7 +111,8 @@ internal sealed class ToolDeclarations(SafetyKernel kernel, SmallToolProfile sma
                 CallTool,
                 $"Runs one of the other tools. Get its arguments from {ToolFinder.Name} first.",
                 JsonElement.Parse(
-                    """{"type":"object","properties":{"tool":{"type":"string"},"arguments":{"type":"object","additionalProperties":true}},"required":["tool","arguments"],"additionalProperties":false}"""
+                    """{"type":"object","properties":{"tool":{"type":"string"},"arguments":"""
+                        + """{"type":"object","additionalProperties":true}},"required":["tool","arguments"],"additionalProperties":false}"""
                 ),
                 name => IsOffered(catalogue.Find(name))
             ),

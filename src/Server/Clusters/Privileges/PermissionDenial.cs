@@ -124,7 +124,8 @@ internal sealed partial record PermissionDenial(string Message, IReadOnlyList<st
 
     // Task logs can quote a guest, so privileges over users and permissions are never suggested.
     [GeneratedRegex(
-        @"Permission check failed \((?<path>/[A-Za-z0-9/._-]{0,200}), (?:(?<privilege>(?:VM|Sys|Datastore|SDN|Mapping|Pool)(?:\.[A-Za-z]{1,30}){1,2})\|?){1,16}\)"
+        @"Permission check failed \((?<path>/[A-Za-z0-9/._-]{0,200}), "
+            + @"(?:(?<privilege>(?:VM|Sys|Datastore|SDN|Mapping|Pool)(?:\.[A-Za-z]{1,30}){1,2})\|?){1,16}\)"
     )]
     private static partial Regex MissingPrivilege();
 

@@ -192,7 +192,16 @@ internal sealed class StorageTools(TargetResolver resolver, BackupLister backupL
             [var only] => only,
             [] => throw new ReadFailedException(
                 $"There is no storage {storage}{(node is null ? "" : $" on {node}")}. Available: "
-                    + $"{string.Join(", ", resolver.GetClusters(cluster).SelectMany(c => c.Current.View.Storages).Select(s => s.Name).Distinct().Order(StringComparer.Ordinal))}."
+                    + string.Join(
+                        ", ",
+                        resolver
+                            .GetClusters(cluster)
+                            .SelectMany(c => c.Current.View.Storages)
+                            .Select(s => s.Name)
+                            .Distinct()
+                            .Order(StringComparer.Ordinal)
+                    )
+                    + "."
             ),
             _ when matches.Select(f => f.Cluster).Distinct().Count() > 1 => throw new ReadFailedException(
                 $"Several clusters have a storage {storage}: "

@@ -122,7 +122,11 @@ internal sealed class NotificationAggregator(
                 : notification with
                 {
                     Text =
-                        $"{notification.Text}\nOccurred at {TimeZoneInfo.ConvertTime(notification.At, NotificationRouter.GetTimeZone(_settings)).ToString("HH:mm", CultureInfo.InvariantCulture)}.",
+                        $"{notification.Text}\nOccurred at "
+                        + TimeZoneInfo
+                            .ConvertTime(notification.At, NotificationRouter.GetTimeZone(_settings))
+                            .ToString("HH:mm", CultureInfo.InvariantCulture)
+                        + ".",
                 };
             var updateMode = channels.First(c => c.Key == path.Channels[0]).Value;
             var isDecided = notification is { Kind: NotificationKind.Approval, Over: true };

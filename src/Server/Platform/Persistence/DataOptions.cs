@@ -18,7 +18,10 @@ public sealed class DataOptions
     /// <summary>Whether the data folder is backed up before a database is migrated. If the backup fails, the database is not migrated.</summary>
     public bool BackupBeforeMigration { get; set; } = true;
 
-    /// <summary>Folder for pre-upgrade backups. By default, <c>backups</c> beside a data folder named <c>data</c>, otherwise <c>upgrade-backups</c> inside the data folder.</summary>
+    /// <summary>
+    /// Folder for pre-upgrade backups. By default, <c>backups</c> beside a data folder named <c>data</c>, otherwise
+    /// <c>upgrade-backups</c> inside the data folder.
+    /// </summary>
     public string? BackupFolder { get; set; }
 
     /// <summary>Number of pre-upgrade backups to keep. Other files in the backup folder are never deleted.</summary>

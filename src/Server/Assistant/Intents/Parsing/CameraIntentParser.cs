@@ -218,7 +218,10 @@ internal static partial class CameraIntentParser
     }
 
     [GeneratedRegex(
-        @"\b(?:who|anyone|anybody|someone|somebody|people|visitors?|there)(?: (?:is|was|were|has|have|been|there|just|standing|waiting|else|came|come|by|over|up|right|now))* (?:at|outside|by|before|to|in front of|on) (?:the |my |our )?(?:front |back |side |main )?(?:door|doorbell|doorstep|gate|entrance|porch)\b"
+        @"\b(?:who|anyone|anybody|someone|somebody|people|visitors?|there)"
+            + @"(?: (?:is|was|were|has|have|been|there|just|standing|waiting|else|came|come|by|over|up|right|now))* "
+            + @"(?:at|outside|by|before|to|in front of|on) (?:the |my |our )?(?:front |back |side |main )?"
+            + @"(?:door|doorbell|doorstep|gate|entrance|porch)\b"
             + @"|\bwho (?:rang|knocked)\b|\b(?:did|has) (?:anyone|anybody|someone|somebody) (?:just )?(?:ring|rang|rung|knock|knocked)\b",
         RegexOptions.CultureInvariant
     )]

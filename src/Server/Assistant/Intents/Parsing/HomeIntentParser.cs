@@ -216,7 +216,9 @@ internal static partial class HomeIntentParser
             : null;
 
     [GeneratedRegex(
-        @"\b(?:who(?:['’]s| is| all is)?|is (?:any|some)(?:one|body)|(?:any|some)(?:one|body)|is every(?:one|body)|are (?:we|they) all|where is every(?:one|body)) (?:still |already |currently )?(?:at )?(?:home|(?:in|at) the house)\b(?![\s-]*assistant)|\bwhere(?:['’]s| is) every(?:one|body)\b",
+        @"\b(?:who(?:['’]s| is| all is)?|is (?:any|some)(?:one|body)|(?:any|some)(?:one|body)|is every"
+            + @"(?:one|body)|are (?:we|they) all|where is every(?:one|body)) (?:still |already |currently )?(?:at )?"
+            + @"(?:home|(?:in|at) the house)\b(?![\s-]*assistant)|\bwhere(?:['’]s| is) every(?:one|body)\b",
         RegexOptions.IgnoreCase | RegexOptions.CultureInvariant
     )]
     private static partial Regex PresencePattern();

@@ -107,7 +107,8 @@ internal sealed partial class PseudonymStore(AppDb db, LiveClusters clusters)
 
     /// <summary>Matches IPv4, MAC and possible IPv6 addresses, also directly after a JSON escape sequence.</summary>
     [GeneratedRegex(
-        @"(?<=^|[^0-9a-z]|\\[bfnrt]|\\u[0-9a-f]{4})(?:\d{1,3}(?:\.\d{1,3}){3}|[0-9a-f]{2}(?:[:-][0-9a-f]{2}){5}|[0-9a-f]{1,4}(?::{1,2}[0-9a-f]{1,4}){1,7}(?:::)?)(?![0-9a-z])",
+        @"(?<=^|[^0-9a-z]|\\[bfnrt]|\\u[0-9a-f]{4})(?:\d{1,3}(?:\.\d{1,3}){3}|[0-9a-f]{2}"
+            + @"(?:[:-][0-9a-f]{2}){5}|[0-9a-f]{1,4}(?::{1,2}[0-9a-f]{1,4}){1,7}(?:::)?)(?![0-9a-z])",
         RegexOptions.IgnoreCase | RegexOptions.CultureInvariant
     )]
     private static partial Regex AddressPattern();

@@ -286,7 +286,8 @@ internal sealed partial class GuestStopAnalyzer(
             : TimeSpan.Zero;
 
     [GeneratedRegex(
-        @"\b(?<vmid>\d{3,9})\.scope: (?:Deactivated|Succeeded|Failed|Consumed)|pve-container@(?<vmid>\d{3,9})\.service: (?:Deactivated|Succeeded|Main process exited|Failed)"
+        @"\b(?<vmid>\d{3,9})\.scope: (?:Deactivated|Succeeded|Failed|Consumed)|pve-container@"
+            + @"(?<vmid>\d{3,9})\.service: (?:Deactivated|Succeeded|Main process exited|Failed)"
     )]
     private static partial Regex StopLine();
 
@@ -294,7 +295,10 @@ internal sealed partial class GuestStopAnalyzer(
     private static partial Regex StartLine();
 
     [GeneratedRegex(
-        @"(?:kvm|qemu[\w-]{0,40}|lxc-start)\[\d+\]: segfault|Out of memory: Killed process \d+ \((?:kvm|qemu|lxc|systemd|init)|oom-kill|died with signal|core-dump|Main process exited, code=(?:killed|dumped)|QEMU.{0,200}(?:exited|terminated) (?:with|on)|QEMU\[\d+\]: .{0,300}[Aa]ssertion .{0,200}failed|traps: (?:kvm|CPU \d+/KVM)\[\d+\]|CPU \d+/KVM\[\d+\]: segfault"
+        @"(?:kvm|qemu[\w-]{0,40}|lxc-start)\[\d+\]: segfault|Out of memory: Killed process \d+ \((?:kvm|qemu"
+            + @"|lxc|systemd|init)|oom-kill|died with signal|core-dump|Main process exited, code=(?:killed|dumped)"
+            + @"|QEMU.{0,200}(?:exited|terminated) (?:with|on)|QEMU\[\d+\]: .{0,300}[Aa]ssertion .{0,200}failed"
+            + @"|traps: (?:kvm|CPU \d+/KVM)\[\d+\]|CPU \d+/KVM\[\d+\]: segfault"
     )]
     private static partial Regex CrashLine();
 
