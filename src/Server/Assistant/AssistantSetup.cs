@@ -5,7 +5,6 @@ using Jarvis.Server.Assistant.Loop;
 using Jarvis.Server.Assistant.Memory;
 using Jarvis.Server.Assistant.Models;
 using Jarvis.Server.Assistant.Prompting;
-using Jarvis.Server.Assistant.Providers;
 using Jarvis.Server.Platform.Persistence;
 
 namespace Jarvis.Server.Assistant;

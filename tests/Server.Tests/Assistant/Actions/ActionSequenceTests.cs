@@ -106,7 +106,7 @@ public sealed class ActionSequenceTests
     }
 
     private ActionSequence Create(string request, bool singleResponse = false) =>
-        new(request, singleResponse, call => call.Name, new ActionWaits(), _time);
+        new(request, singleResponse, call => call.Name, _ => null, new ActionWaits(), _time);
 
     private Task<ToolAnswer> AddAsync(
         ActionSequence sequence,

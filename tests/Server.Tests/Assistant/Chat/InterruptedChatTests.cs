@@ -233,8 +233,14 @@ public sealed class InterruptedChatTests
                 .GetString()!
                 .StartsWith("Not run, because the approval request expired", StringComparison.Ordinal)
         );
+        // The restart can come before or after Proxmox accepts the task, so the call may end in any state.
         Assert.Single(lines, l =>
-            IsOutcome(l) && l.GetProperty("text").GetString()!.Contains(": start ", StringComparison.Ordinal)
+            IsOutcome(l)
+            && l.GetProperty("text").GetString() is { } text
+            && (
+                text.StartsWith("Started ", StringComparison.Ordinal)
+                || text.Contains(": start ", StringComparison.Ordinal)
+            )
         );
     }
 

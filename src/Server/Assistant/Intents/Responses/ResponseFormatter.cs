@@ -71,9 +71,6 @@ internal sealed class ResponseFormatter(Intent.ToolCalls intent, DateTimeOffset 
     /// <inheritdoc cref="ActionFormatter.DescribeUpgrade"/>
     public static string? DescribeUpgrade(ToolAnswer answer) => ActionFormatter.DescribeUpgrade(answer);
 
-    /// <summary>Describes a call as an imperative phrase, such as "restart jellyfin", or by its tool's name.</summary>
-    public static string DescribeCall(ToolCallRequest call) => ActionPhrase.Create(call)?.Imperative ?? call.Tool;
-
     /// <inheritdoc cref="GuestConfigFormatter.GetDisks"/>
     public static IReadOnlyList<KeyValuePair<string, string>> GetDisks(JsonElement settings) =>
         GuestConfigFormatter.GetDisks(settings);
