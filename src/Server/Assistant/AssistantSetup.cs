@@ -5,7 +5,6 @@ using Jarvis.Server.Assistant.Loop;
 using Jarvis.Server.Assistant.Memory;
 using Jarvis.Server.Assistant.Models;
 using Jarvis.Server.Assistant.Prompting;
-using Jarvis.Server.Assistant.Providers;
 using Jarvis.Server.Platform.Persistence;
 
 namespace Jarvis.Server.Assistant;
@@ -60,9 +59,7 @@ internal static class AssistantSetup
         builder
             .Services.AddSingleton<ModelConfigService>()
             .AddSingleton<ModelTester>()
-            .AddSingleton(s => new ModelSetupStatus(async cancellationToken =>
-                (await s.GetRequiredService<ProviderList>().GetAllAsync(cancellationToken)).Count > 0
-            ));
+            .AddSingleton<ModelSetupStatus>();
         builder.Services.ConfigureHttpJsonOptions(o =>
         {
             foreach (

@@ -55,7 +55,7 @@ public sealed class InterruptedChatTests
             lines[1].GetProperty("tools").EnumerateArray().Select(t => t.GetProperty("status").GetString())
         );
         Assert.True(lines[1].GetProperty("details").GetProperty("stopped").GetBoolean());
-        Assert.Equal("Done: start spare (105).", lines[2].GetProperty("text").GetString());
+        Assert.Equal("Started spare (105).", lines[2].GetProperty("text").GetString());
         // The next model request includes both calls, so neither is repeated.
         var sent = rig.Llm.Requests.Last().Text;
         Assert.Contains("The call may still be running", sent, StringComparison.Ordinal);
@@ -233,8 +233,14 @@ public sealed class InterruptedChatTests
                 .GetString()!
                 .StartsWith("Not run, because the approval request expired", StringComparison.Ordinal)
         );
+        // The restart can come before or after Proxmox accepts the task, so the call may end in any state.
         Assert.Single(lines, l =>
-            IsOutcome(l) && l.GetProperty("text").GetString()!.Contains(": start ", StringComparison.Ordinal)
+            IsOutcome(l)
+            && l.GetProperty("text").GetString() is { } text
+            && (
+                text.StartsWith("Started ", StringComparison.Ordinal)
+                || text.Contains(": start ", StringComparison.Ordinal)
+            )
         );
     }
 
