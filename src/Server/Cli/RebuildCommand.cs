@@ -37,7 +37,7 @@ internal static class RebuildCommand
             }
 
             // Only the server migrates, because it takes a backup first.
-            if (OfflineAppDb.NeedsMigration(data))
+            if (OfflineAppDb.NeedsMigration(data, "monitoring"))
             {
                 return await FailAsync("jarvis.db needs a migration; start and stop the server once, then try again.");
             }

@@ -24,12 +24,17 @@ internal static class OfflineAppDb
         return context.RunInTransaction(write);
     }
 
-    /// <summary>Whether the file is missing or has pending migrations.</summary>
+    /// <summary>Whether the file is missing, or a pending migration may change the tables of a schema.</summary>
     /// <exception cref="DbException">The file cannot be read.</exception>
     /// <exception cref="SchemaTooNewException">A newer release has migrated the database.</exception>
-    public static bool NeedsMigration(DataFolder folder) =>
-        !File.Exists(folder.File(AppDb.Name))
-        || DatabaseInspector.Read(folder.File(AppDb.Name), connection =>
-            AppDbMigrator.GetPending(connection, AppDbMigrator.Migrations).Count > 0
-        );
+    public static bool NeedsMigration(DataFolder folder, string schema) =>
+        !File.Exists(folder.File(AppDb.Name)) || DatabaseInspector.Read(folder.File(AppDb.Name), connection =>
+        {
+            // The baseline changes nothing in a schema that already has all of its steps.
+            var pending = AppDbMigrator.GetPending(connection, AppDbMigrator.Migrations);
+            var steps = AppDbMigrator.Baseline.Single(s => s.Owner == schema).Steps.Count;
+            return pending.Exists(migration => migration != AppDbMigrator.Migrations[0])
+                || !connection.HasTable("schema_versions")
+                || SchemaMigrator.ReadVersions(connection).GetValueOrDefault(schema) < steps;
+        });
 }
