@@ -34,7 +34,10 @@ public sealed partial class DependencyTests
             from use in ModuleDependencies
             where !SharedModules.Contains(use.Target)
             where !AllowedDependencies.GetValueOrDefault(use.Source, []).Contains(use.Target)
-            where !AllowedTypes.GetValueOrDefault(use.Source, []).Any(type => use.Dependency.Target == $"Jarvis.Server.{type}")
+            where
+                !AllowedTypes
+                    .GetValueOrDefault(use.Source, [])
+                    .Any(type => use.Dependency.Target == $"Jarvis.Server.{type}")
             select Describe(use.Dependency)
         );
 

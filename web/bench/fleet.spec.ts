@@ -92,11 +92,7 @@ test('5 000 guests scroll smoothly and few of them are in the page', async ({ pa
       }),
     )
   })
-  figure(
-    'scrolling from the first guest to the last: median frame time',
-    ms(Math.min(...frames)),
-    '< 34 ms',
-  )
+  figure('scrolling from the first guest to the last: median frame time', ms(Math.min(...frames)), '< 34 ms')
   longestTask('scrolling', work)
   expect(Math.min(...frames)).toBeLessThan(34)
   expectNoLongTask(work)

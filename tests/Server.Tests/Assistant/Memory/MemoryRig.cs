@@ -53,7 +53,12 @@ internal sealed class MemoryRig : IDisposable
         Search?.Dispose();
         _generator = server.Endpoint is null
             ? new BuiltInEmbeddingGenerator(Options.Create(_options), NullLogger<BuiltInEmbeddingGenerator>.Instance)
-            : new OpenAiCompatibleEmbeddingGenerator(server, new(server.KeyFile, server.KeyVariable, Environment.GetEnvironmentVariable), TestHttpClients.Handlers, Time);
+            : new OpenAiCompatibleEmbeddingGenerator(
+                server,
+                new(server.KeyFile, server.KeyVariable, Environment.GetEnvironmentVariable),
+                TestHttpClients.Handlers,
+                Time
+            );
         _embeddings = new(_generator, Options.Create(server), Time, NullLogger<EmbeddingService>.Instance);
         Search = new(Store, _embeddings, Time);
     }

@@ -38,6 +38,11 @@ public sealed class ApiServerFixture : IAsyncLifetime
 
         // Counters and histograms count from the first scrape on.
         FirstScrape = await ScrapeAsync();
+        using (var newConnection = _server.NewClient())
+        {
+            await newConnection.GetStringAsync("/openapi/v1.json", TestContext.Current.CancellationToken);
+        }
+
         await Admin.PostAsync("/api/demo", new { scenario = "three-nodes" });
         await Polling.UntilAsync("the demo cluster", async () =>
             (await Admin.GetAsync("/api/clusters"))[0]?["quorate"] is not null

@@ -113,7 +113,7 @@ internal static partial class MemoryIntentParser
 
     private const string PrefixPattern =
         @"^\W*(?:(?:hey|hi|ok|okay|oh|and|also|please|kindly|jarvis|can you|could you|would you|will you"
-            + @"|i want you to|i'd like you to|i would like you to|you should|you must|always)\b[\s,:]*)*";
+        + @"|i want you to|i'd like you to|i would like you to|you should|you must|always)\b[\s,:]*)*";
 
     // "Remember to …" is a reminder, and "remember the crash?" a question.
     [GeneratedRegex(

@@ -79,7 +79,7 @@ internal sealed class RankingFormatter(Intent.ToolCalls intent)
             var limit = threshold.IsFraction
                 ? DisplayFormat.Percent(threshold.Value)
                 : DisplayFormat.Size(threshold.Value);
-            var condition = $"{(threshold.IsUpperLimit ? "less" : "more")} than {limit} {metricName}";
+            var condition = $"{(threshold.IsUpperLimit ? "less" : "more")} than {limit} of {metricName}";
             if (matching.Count == 0)
             {
                 return threshold.IsUpperLimit
