@@ -27,6 +27,8 @@ public sealed record Approval
 
     /// <summary>The gate's verdict. <c>NEEDS_FACTOR</c> requires the approval keyword.</summary>
     public required VerdictCode Verdict { get; init; }
+
+    /// <summary>The reason why the call needs approval.</summary>
     public required string Why { get; init; }
 
     /// <summary>

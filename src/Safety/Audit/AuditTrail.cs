@@ -17,7 +17,8 @@ public enum AuditPart
 
 /// <summary>
 /// The result of verifying the audit log. <see cref="Whole"/> is true if the chain is intact. <see cref="Removed"/>
-/// counts rows whose payload was deleted, for example by retention.
+/// counts rows whose payload was deleted, for example by retention. <c>Why</c> is the reason why the verification
+/// failed.
 /// </summary>
 public sealed record AuditVerification(bool Whole, long Rows, long? FirstBad, string? Why, long Removed);
 

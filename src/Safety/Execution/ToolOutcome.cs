@@ -11,12 +11,13 @@ public abstract record ToolOutcome
     /// <summary>The call succeeded.</summary>
     public sealed record Completed(ToolOutput Output, string? Upid, string? Snapshot) : ToolOutcome;
 
-    /// <summary>The call ran and failed. The text describes the attempt and the error.</summary>
+    /// <summary>The call ran and failed. <c>Why</c> describes the attempt and the error.</summary>
     public sealed record Failed(string Why, string? Upid, string? Snapshot = null) : ToolOutcome;
 
     /// <summary>The call was refused and did not run.</summary>
     public sealed record Refused : ToolOutcome
     {
+        /// <summary>The reason for the refusal.</summary>
         public string Why => Verdict.Why;
 
         /// <summary>Whether this outcome acknowledges a denial that the caller has just made.</summary>
@@ -31,7 +32,9 @@ public abstract record ToolOutcome
     /// <summary>The call is still running. Poll for its outcome by audit ID.</summary>
     public sealed record Running(RunProgress? Progress = null) : ToolOutcome;
 
-    /// <summary>The call started, but it is unknown whether it took effect. It is never retried.</summary>
+    /// <summary>
+    /// The call started, but it is unknown whether it took effect. It is never retried. <c>Why</c> is the reason.
+    /// </summary>
     public sealed record Unknown(string Why, string? Upid, string? Snapshot = null) : ToolOutcome;
 }
 

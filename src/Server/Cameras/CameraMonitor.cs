@@ -476,7 +476,7 @@ internal sealed partial class CameraMonitor(
         }
     }
 
-    private async Task PublishAsync((VisitorDetection? Told, VisitorDetection? Face) result)
+    private async Task PublishAsync((VisitorDetection? Alert, VisitorDetection? Face) result)
     {
         if (result.Face is { Detection: var face, Name: { } name })
         {
@@ -498,7 +498,7 @@ internal sealed partial class CameraMonitor(
             );
         }
 
-        if (result.Told is not var (detection, personName))
+        if (result.Alert is not var (detection, personName))
         {
             return;
         }

@@ -75,7 +75,7 @@ internal sealed class CameraQueryService(
     }
 
     /// <summary>Returns the known faces, each with its number of training images and its latest detection.</summary>
-    public async Task<IReadOnlyList<(string Name, int? Pictures, FrigateDetection? Last)>> GetKnownFacesAsync(
+    public async Task<IReadOnlyList<(string Name, int? ImageCount, FrigateDetection? Last)>> GetKnownFacesAsync(
         CancellationToken cancellationToken
     )
     {
@@ -141,7 +141,7 @@ internal sealed class CameraQueryService(
             rules.Faces,
             [
                 .. known
-                    .Select(k => new FaceView(k.Name, k.Pictures, k.Last is { } last ? toView(last) : null))
+                    .Select(k => new FaceView(k.Name, k.ImageCount, k.Last is { } last ? toView(last) : null))
                     .OrderByDescending(f => f.Last?.At),
             ],
             rules.Faces ? [.. people.Where(p => p.Name is null).Take(12).Select(toView)] : []

@@ -169,7 +169,7 @@ internal sealed record CameraFaceEventData(string Name, string Camera, double? S
 
 /// <summary>
 /// Payload of the <c>camera.offline</c> and <c>camera.online</c> events. The camera is null if the event concerns
-/// Frigate itself.
+/// Frigate itself. <c>Why</c> is the error, if any.
 /// </summary>
 internal sealed record CameraStatusEventData(string? Camera, string Title, string? Why);
 

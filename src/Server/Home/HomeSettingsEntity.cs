@@ -7,10 +7,12 @@ namespace Jarvis.Server.Home;
 internal sealed class HomeSettingsEntity
 {
     public int Id { get; set; } = 1;
+
+    /// <summary>The address of Home Assistant. Settings without an address belong to the demo.</summary>
     public string? Address { get; set; }
     public required string SettingsJson { get; set; }
 
-    /// <summary>The residents while no Home Assistant is connected. Settings without an address belong to the demo.</summary>
+    /// <summary>The residents, stored here while no Home Assistant is connected.</summary>
     public string? PresenceJson { get; set; }
 
     internal sealed class Configuration : IEntityTypeConfiguration<HomeSettingsEntity>

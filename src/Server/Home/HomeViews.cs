@@ -60,7 +60,9 @@ public sealed record HomeEntityView(string Id, string Name, string State, string
 /// <summary>A resident. If the presence is unknown, the state is null and <c>Why</c> gives the reason.</summary>
 public sealed record PersonView(string Name, PresenceState? State, DateTimeOffset? Since, string? Why);
 
-/// <summary>The state of the Home Assistant connection and when it last changed.</summary>
+/// <summary>
+/// The state of the Home Assistant connection and when it last changed. <c>Why</c> is the error, if any.
+/// </summary>
 public sealed record HomeLinkView(
     HomeLink State,
     DateTimeOffset Since,

@@ -123,7 +123,7 @@ internal sealed class FanOutQuery(TargetResolver resolver)
         CancellationToken cancellationToken
     )
     {
-        var results = new (IReadOnlyList<T>? Rows, string? Why)[targets.Count];
+        var results = new (IReadOnlyList<T>? Rows, string? Error)[targets.Count];
         await Parallel.ForEachAsync(
             Enumerable.Range(0, targets.Count),
             new ParallelOptions { MaxDegreeOfParallelism = MaxParallelReads, CancellationToken = cancellationToken },
@@ -154,7 +154,7 @@ internal sealed class FanOutQuery(TargetResolver resolver)
         var unread = targets
             .Zip(results)
             .Where(a => a.Second.Rows is null)
-            .Select(a => new UnreadSource(getLabel(a.First), a.Second.Why!))
+            .Select(a => new UnreadSource(getLabel(a.First), a.Second.Error!))
             .ToList();
         if (unread.Count == targets.Count)
         {

@@ -6,5 +6,5 @@ namespace Jarvis.Server.Operations;
 /// </summary>
 public sealed record Rows<T>(IReadOnlyList<T> Items, int NotShown, IReadOnlyList<UnreadSource> Unread);
 
-/// <summary>A node, storage or cluster that could not be read, and the reason.</summary>
+/// <summary>A node, storage or cluster (<c>What</c>) that could not be read, and the error (<c>Why</c>).</summary>
 public sealed record UnreadSource(string What, string Why);

@@ -10,7 +10,7 @@ public sealed class BulkToolsTests
     [InlineData("shutdown", """{"tag":"PROD"}""", new[] { 100, 101, 102 }, " stopped ")]
     [InlineData("stop", """{"node":"pve2"}""", new[] { 102, 103 }, " stopped ")]
     [InlineData("snapshot", """{"pool":"prod","node":"pve2"}""", new[] { 102 }, "bulk-2026")]
-    [Drives("bulk_guests")]
+    [CoversTools("bulk_guests")]
     public async Task Action_applies_only_to_the_guests_that_match_the_selector(
         string action,
         string selector,

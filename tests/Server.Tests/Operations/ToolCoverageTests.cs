@@ -14,7 +14,7 @@ public sealed class ToolCoverageTests
             .Assembly.GetTypes()
             .SelectMany(t => t.GetMethods(BindingFlags.Public | BindingFlags.Instance | BindingFlags.DeclaredOnly))
             .Where(m => m.GetCustomAttributes().Any(a => a is FactAttribute))
-            .SelectMany(m => m.GetCustomAttributes<DrivesAttribute>())
+            .SelectMany(m => m.GetCustomAttributes<CoversToolsAttribute>())
             .SelectMany(d => d.Tools)
             .ToHashSet(StringComparer.Ordinal);
 

@@ -16,7 +16,7 @@ internal abstract record Intent
     /// Whether the intent refers to recorded conversation state, such as an offer, and must not be reinterpreted by a
     /// model.
     /// </summary>
-    public bool ByCode { get; init; }
+    public bool BypassesModel { get; init; }
 
     /// <summary>Lexicon sections that account for words in addition to those of the tool calls.</summary>
     public IReadOnlyList<string> ExtraFacets { get; init; } = [];

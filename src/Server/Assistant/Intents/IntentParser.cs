@@ -230,7 +230,7 @@ internal static class IntentParser
         {
             if (ConfirmationParser.IsConfirmation(input, proposal))
             {
-                return proposal with { IsExact = true, ByCode = true, Notice = null };
+                return proposal with { IsExact = true, BypassesModel = true, Notice = null };
             }
 
             if (

@@ -162,7 +162,7 @@ internal sealed class IntentResolver(DateTimeOffset now, HomeEntityNames homeNam
         {
             if (effect is not null)
             {
-                return new Intent.DirectReply(effect) { ByCode = withdrew };
+                return new Intent.DirectReply(effect) { BypassesModel = withdrew };
             }
 
             // "Don't restart it" and "forget it" have a meaning of their own.

@@ -28,7 +28,7 @@ internal enum Topic
     Slow,
     List,
     Count,
-    Most,
+    Ranking,
     Full,
     Content,
     Updates,

@@ -37,7 +37,7 @@ internal sealed class ProviderSelector(ProviderList providerList, ProviderChain 
             return (new([builtInCandidate], ["You selected this provider."]), null);
         }
 
-        if (intent.ByCode)
+        if (intent.BypassesModel)
         {
             return (
                 new([builtInCandidate], ["The message refers to an earlier proposal or action, which needs no model."]),
@@ -61,7 +61,7 @@ internal sealed class ProviderSelector(ProviderList providerList, ProviderChain 
                 .OfType<FunctionCallContent>()
                 .Any()
             is true;
-        var routingDecision = ProviderRouter.Decide(
+        var routingDecision = MessageTopicClassifier.Decide(
             message,
             intent,
             homeNames,

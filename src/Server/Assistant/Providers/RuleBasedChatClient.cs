@@ -70,7 +70,7 @@ internal sealed class RuleBasedChatClient(
                 // The guest has only one disk, so resize that one.
                 var arguments = (JsonObject)pendingCalls.Requests[0].Arguments.DeepClone();
                 (arguments["disk"], arguments["add_gib"]) = (disk.Key, addGib);
-                _intent = new Intent.ToolCalls([new("resize_disk", arguments)], Topic.Action, true)
+                _intent = new Intent.ToolCalls([new("resize_disk", arguments)], Topic.Action, IsExact: true)
                 {
                     Target = guest,
                     Action = ActionKind.Resize,

@@ -9,7 +9,7 @@ public sealed record AdminPasswordFile(string? File, string User)
     internal const string LengthMessage = "The password must be 8 to 1024 characters long.";
 
     /// <summary>Returns the first line of the file, or the reason why it cannot be used.</summary>
-    public (string? Password, string? Trouble) Read()
+    public (string? Password, string? Error) Read()
     {
         var (password, error) = ReadText();
         return (password?.Value, error);

@@ -183,7 +183,7 @@ internal sealed class FrigateClient : IDisposable
     /// Returns the known faces and the number of training images for each. Before Frigate 0.16, falls back to all
     /// sub-labels. The same fallback applies to a viewer account, because from 0.17 only admins may list the faces.
     /// </summary>
-    public async Task<IReadOnlyList<(string Name, int? Pictures)>> GetFacesAsync(CancellationToken cancellationToken)
+    public async Task<IReadOnlyList<(string Name, int? ImageCount)>> GetFacesAsync(CancellationToken cancellationToken)
     {
         try
         {

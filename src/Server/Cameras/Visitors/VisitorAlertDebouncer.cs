@@ -33,7 +33,7 @@ internal sealed class VisitorAlertDebouncer(TimeProvider time)
         {
             lock (_gate)
             {
-                return _waiting.Count == 0 ? null : _waiting.Values.Min(g => g.TakeDue);
+                return _waiting.Count == 0 ? null : _waiting.Values.Min(g => g.DueAt);
             }
         }
     }
@@ -91,7 +91,7 @@ internal sealed class VisitorAlertDebouncer(TimeProvider time)
     /// <summary>
     /// Processes a person detection. Returns the visitor to alert about now and the newly recognised face, if any.
     /// </summary>
-    public (VisitorDetection? Told, VisitorDetection? Face) OnDetection(FrigateDetection detection, CameraRules rules)
+    public (VisitorDetection? Alert, VisitorDetection? Face) OnDetection(FrigateDetection detection, CameraRules rules)
     {
         if (!detection.IsPerson || detection.IsFalsePositive)
         {
@@ -131,7 +131,7 @@ internal sealed class VisitorAlertDebouncer(TimeProvider time)
             }
             else if (_waiting.TryAdd(detection.Id, visit))
             {
-                visit.TakeDue = time.GetUtcNow() + FaceRecognitionTimeout;
+                visit.DueAt = time.GetUtcNow() + FaceRecognitionTimeout;
             }
 
             return (null, face);
@@ -139,7 +139,7 @@ internal sealed class VisitorAlertDebouncer(TimeProvider time)
     }
 
     /// <summary>Processes a face recognition update, which arrives without the rest of the detection.</summary>
-    public (VisitorDetection? Told, VisitorDetection? Face) OnFaceRecognized(string id, string name, CameraRules rules)
+    public (VisitorDetection? Alert, VisitorDetection? Face) OnFaceRecognized(string id, string name, CameraRules rules)
     {
         FrigateDetection? detection;
         lock (_gate)
@@ -162,8 +162,8 @@ internal sealed class VisitorAlertDebouncer(TimeProvider time)
             return
             [
                 .. _waiting
-                    .Values.Where(g => g.TakeDue <= now)
-                    .OrderBy(g => g.TakeDue)
+                    .Values.Where(g => g.DueAt <= now)
+                    .OrderBy(g => g.DueAt)
                     .ToList()
                     .Select(g => CreateAlert(g, rules))
                     .OfType<VisitorDetection>(),
@@ -211,6 +211,6 @@ internal sealed class VisitorAlertDebouncer(TimeProvider time)
         public required FrigateDetection Detection { get; set; }
         public string? Face { get; set; }
         public bool IsHandled { get; set; }
-        public DateTimeOffset TakeDue { get; set; }
+        public DateTimeOffset DueAt { get; set; }
     }
 }

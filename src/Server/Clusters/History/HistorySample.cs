@@ -79,5 +79,5 @@ public sealed record HistorySeries(
     }
 }
 
-/// <summary>The status of the metric history store.</summary>
+/// <summary>The status of the metric history store. <c>Trouble</c> is the current error, or null.</summary>
 public sealed record HistoryHealth(bool Available, string? Trouble, long LostBlocks, int Targets);

@@ -10,7 +10,7 @@ namespace Jarvis.Server.Clusters.Polling;
 /// Stateful: use one instance per cluster.</summary>
 internal sealed class GuestStateResolver
 {
-    /// <summary>The list is up to 10 s old, so a state that lasted a moment can appear in two or three readings.</summary>
+    /// <summary><c>/cluster/resources</c> is up to 10 s old, so a brief state can appear in several polls.</summary>
     private static readonly TimeSpan MaxTransition = TimeSpan.FromSeconds(30);
 
     /// <summary>How long a finished pause or resume task overrides the list.</summary>
@@ -93,7 +93,7 @@ internal sealed class GuestStateResolver
         };
     }
 
-    /// <summary>These states normally last a moment. A VM that stays in one does not execute.</summary>
+    /// <summary>These states normally last a moment. A VM that stays in one is not running.</summary>
     private (GuestStatus Status, string? Halt) InTransition(
         int vmid,
         string status,

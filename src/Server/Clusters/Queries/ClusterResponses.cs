@@ -6,6 +6,8 @@ namespace Jarvis.Server.Clusters.Queries;
 
 /// <summary>
 /// A cluster in the REST API. CPU is a fraction, sizes are in bytes and uptime is in seconds. Null means unknown.
+/// <c>BlindSince</c> is the time since which the cluster has been unreachable. <c>Trouble</c> is the current error, or
+/// null.
 /// </summary>
 public sealed record ClusterResponse(
     string Key,

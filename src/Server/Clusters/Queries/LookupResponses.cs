@@ -33,7 +33,9 @@ public sealed record BackupView(
 /// <summary>The backups that were listed, newest first, and the unreadable storages that may contain more.</summary>
 public sealed record BackupList(IReadOnlyList<BackupView> Items, IReadOnlyList<UnreadableStorage> Unread);
 
-/// <summary>A storage (<c>NAME</c> when shared, else <c>NODE/NAME</c>) that could not be read.</summary>
+/// <summary>
+/// A storage (<c>NAME</c> when shared, else <c>NODE/NAME</c>) that could not be read. <c>Why</c> is the error.
+/// </summary>
 public sealed record UnreadableStorage(string Storage, string Why);
 
 /// <summary>A volume on a storage. <c>Kind</c> is images, rootdir, iso, vztmpl, backup, snippets or import.</summary>

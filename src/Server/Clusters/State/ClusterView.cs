@@ -27,6 +27,8 @@ public sealed record ClusterHeader
 
     /// <summary>The time of the last response from Proxmox; null before the first response.</summary>
     public required DateTimeOffset? ObservedAt { get; init; }
+
+    /// <summary>The time since which the cluster has been unreachable; null while it is reachable.</summary>
     public required DateTimeOffset? BlindSince { get; init; }
 
     /// <summary>The error of the last poll; null while polls succeed.</summary>

@@ -29,6 +29,7 @@ internal static class TaskNames
         ["config"] = "Change",
         ["create"] = "Creation",
         ["destroy"] = "Removal",
+        // Proxmox names the VM task qmigrate, with one m.
         ["igrate"] = "Migration",
         ["migrate"] = "Migration",
         ["pause"] = "Pause",

@@ -146,7 +146,7 @@ internal sealed class ClusterTools(TargetResolver resolver, IHealthSource health
     }
 }
 
-/// <summary>A cluster overview. Unknown values are null.</summary>
+/// <summary>A cluster overview. Unknown values are null. <c>Trouble</c> is the current error, or null.</summary>
 public sealed record ClusterSummary(
     string Cluster,
     string Name,

@@ -129,7 +129,7 @@ public sealed record RunView(
     RunProgress? Progress
 );
 
-/// <summary>A pending or past approval request.</summary>
+/// <summary>A pending or past approval request. <c>Why</c> is the reason why the call needs approval.</summary>
 public sealed record ApprovalView(
     string Id,
     ApprovalState State,

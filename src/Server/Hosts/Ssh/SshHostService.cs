@@ -37,6 +37,8 @@ public sealed record SshHostView
 
     /// <summary>The unaccepted host key that the node presents.</summary>
     public HostKey? Offered { get; init; }
+
+    /// <summary>The last connection error, or null.</summary>
     public string? Trouble { get; init; }
 
     /// <summary>

@@ -21,6 +21,8 @@ public sealed record Finding : IProjectedEntry<Finding>
 
     /// <summary>A one-sentence description for users.</summary>
     public required string Summary { get; init; }
+
+    /// <summary>The evidence for the finding.</summary>
     public IReadOnlyList<Evidence> Why { get; init; } = [];
 
     /// <summary>The priority, from 1 (highest) to 9 (lowest).</summary>

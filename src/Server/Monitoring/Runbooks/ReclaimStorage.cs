@@ -117,7 +117,7 @@ internal sealed class ReclaimStorage : Runbook
     public override ValueTask<bool> IsFixedAsync(RunbookContext context, CancellationToken cancellationToken) =>
         new(context.Storage is { Used: { } used, Total: > 0 and var total } && used < total * TargetUsage);
 
-    private static async Task<(IReadOnlyList<Volume>? Volumes, string? Why)> ListVolumesAsync(
+    private static async Task<(IReadOnlyList<Volume>? Volumes, string? Error)> ListVolumesAsync(
         RunbookContext context,
         StorageView storage,
         CancellationToken cancellationToken

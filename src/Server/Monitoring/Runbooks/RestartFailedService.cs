@@ -57,7 +57,7 @@ internal sealed class RestartFailedService : Runbook
     public override async ValueTask<bool> IsFixedAsync(RunbookContext context, CancellationToken cancellationToken) =>
         (await GetFailedServicesAsync(context, cancellationToken)).Failed is [];
 
-    private static async Task<(IReadOnlyList<string>? Failed, string? Why)> GetFailedServicesAsync(
+    private static async Task<(IReadOnlyList<string>? Failed, string? Error)> GetFailedServicesAsync(
         RunbookContext context,
         CancellationToken cancellationToken
     )

@@ -72,7 +72,8 @@ public sealed record RunbookPlan(
 );
 
 /// <summary>
-/// The result of starting a runbook manually. It either runs under the audit ID or waits for the approval.
+/// The result of starting a runbook manually. It either runs under the audit ID or waits for the approval. <c>Why</c>
+/// is the reason for the verdict.
 /// </summary>
 public sealed record RunbookStarted(string Verdict, string Why, string AuditId, string? ApprovalId);
 

@@ -179,7 +179,7 @@ internal sealed class IncidentTools(
             : throw new WrongStateException($"No active alert has the ID {id}.");
 }
 
-/// <summary>An active alert. <c>Cause</c> is the alert that caused it.</summary>
+/// <summary>An active alert. <c>Cause</c> is the alert that caused it. <c>Why</c> is the evidence.</summary>
 public sealed record AlertRow(
     string Id,
     string Cluster,

@@ -173,6 +173,8 @@ internal sealed record AlertEventData
     public required string Id { get; init; }
     public required string Severity { get; init; }
     public required string Summary { get; init; }
+
+    /// <summary>The evidence for the alert.</summary>
     public IReadOnlyList<EvidenceEventData>? Why { get; init; }
     public DateTimeOffset? ClearedAt { get; init; }
     public string? AcknowledgedBy { get; init; }

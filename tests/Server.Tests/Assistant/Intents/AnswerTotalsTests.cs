@@ -39,7 +39,7 @@ public sealed class AnswerTotalsTests
     public void A_ranking_of_some_rows_says_so() =>
         Assert.EndsWith(
             "This covers only 200 of 814 entries.",
-            Answer("get_cluster_resources", Topic.Most, Guests),
+            Answer("get_cluster_resources", Topic.Ranking, Guests),
             StringComparison.Ordinal
         );
 

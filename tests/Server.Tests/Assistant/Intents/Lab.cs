@@ -90,7 +90,7 @@ internal static class Lab
     )
     {
         var message = new Utterance(text, Clusters);
-        return ProviderRouter.Decide(
+        return MessageTopicClassifier.Decide(
             message,
             IntentParser.Parse(message, DialogueContext.Empty, Now, HomeNames),
             HomeNames,

@@ -12,7 +12,7 @@ public sealed class MemoryApiTests
     private const string OtherPassword = "another password for tests";
 
     [Fact]
-    [Drives("remember", "recall", "forget")]
+    [CoversTools("remember", "recall", "forget")]
     public async Task A_fact_can_be_saved_recalled_deleted_and_restored()
     {
         await using var rig = await ToolRig.StartAsync();

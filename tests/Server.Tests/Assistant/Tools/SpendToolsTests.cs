@@ -7,7 +7,7 @@ namespace Jarvis.Server.Tests.Assistant.Tools;
 public sealed class SpendToolsTests
 {
     [Fact]
-    [Drives("get_spend")]
+    [CoversTools("get_spend")]
     public async Task Model_costs_are_reported_in_dollars_and_answered_without_a_model()
     {
         await using var rig = await ToolRig.StartAsync();

@@ -20,7 +20,7 @@ public sealed class WebToolsTests
         """;
 
     [Fact]
-    [Drives("web_search", "fetch_webpage", "open_url")]
+    [CoversTools("web_search", "fetch_webpage", "open_url")]
     public async Task Search_returns_results_and_fetch_returns_the_readable_text()
     {
         await using var web = await FakeWebServer.StartAsync();

@@ -11,7 +11,7 @@ namespace Jarvis.Server.Tests.Cameras.Tools;
 public sealed class CameraToolsTests
 {
     [Fact]
-    [Drives(
+    [CoversTools(
         "get_camera_snapshot",
         "query_nvr_detections",
         "whos_at_door",
@@ -95,7 +95,7 @@ public sealed class CameraToolsTests
     }
 
     [Fact]
-    [Drives("analyze_camera_snapshot")]
+    [CoversTools("analyze_camera_snapshot")]
     public async Task Local_models_may_analyze_snapshots_and_cloud_models_only_where_allowed()
     {
         await using var llm = await FakeLlm.StartAsync();

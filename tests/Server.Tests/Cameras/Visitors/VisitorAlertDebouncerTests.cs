@@ -61,10 +61,10 @@ public sealed class VisitorAlertDebouncerTests
     [Fact]
     public void A_known_visitor_does_not_suppress_the_alert_for_an_unknown_one()
     {
-        Assert.Equal("Anna", _debouncer.OnDetection(NewDetection() with { Name = "Anna" }, _rules).Told?.Name);
-        Assert.Null(_debouncer.OnDetection(NewDetection() with { Name = "Ben" }, _rules).Told);
+        Assert.Equal("Anna", _debouncer.OnDetection(NewDetection() with { Name = "Anna" }, _rules).Alert?.Name);
+        Assert.Null(_debouncer.OnDetection(NewDetection() with { Name = "Ben" }, _rules).Alert);
         Assert.Equal(["front_door"], GetAlertedCameras(NewDetection()));
-        Assert.Null(_debouncer.OnDetection(NewDetection() with { Name = "Anna" }, _rules).Told);
+        Assert.Null(_debouncer.OnDetection(NewDetection() with { Name = "Anna" }, _rules).Alert);
     }
 
     [Fact]

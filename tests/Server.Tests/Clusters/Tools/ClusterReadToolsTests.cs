@@ -10,7 +10,7 @@ namespace Jarvis.Server.Tests.Clusters.Tools;
 public sealed class ClusterReadToolsTests
 {
     [Fact]
-    [Drives("get_recent_tasks", "get_task_log")]
+    [CoversTools("get_recent_tasks", "get_task_log")]
     public async Task Tasks_are_listed_with_their_exit_status_and_log()
     {
         await using var rig = await ToolRig.StartAsync();
@@ -63,7 +63,7 @@ public sealed class ClusterReadToolsTests
     }
 
     [Fact]
-    [Drives("get_backups", "get_storage_content")]
+    [CoversTools("get_backups", "get_storage_content")]
     public async Task Backups_are_grouped_by_guest_and_an_offline_storage_is_not_reported_as_empty()
     {
         await using var rig = await ToolRig.StartAsync();
@@ -156,7 +156,7 @@ public sealed class ClusterReadToolsTests
     }
 
     [Fact]
-    [Drives("get_metrics_history", "get_guest_status")]
+    [CoversTools("get_metrics_history", "get_guest_status")]
     public async Task Metric_history_matches_Proxmox_and_guest_status_includes_agent_data()
     {
         await using var rig = await ToolRig.StartAsync();
@@ -235,7 +235,7 @@ public sealed class ClusterReadToolsTests
     }
 
     [Fact]
-    [Drives("find_resource", "get_cluster_resources")]
+    [CoversTools("find_resource", "get_cluster_resources")]
     public async Task Resources_are_found_by_fuzzy_name_or_address_and_listed_by_type()
     {
         await using var rig = await ToolRig.StartAsync();
@@ -301,7 +301,7 @@ public sealed class ClusterReadToolsTests
     }
 
     [Fact]
-    [Drives("get_events", "get_cluster_at")]
+    [CoversTools("get_events", "get_cluster_at")]
     public async Task Events_and_past_cluster_states_are_returned()
     {
         await using var rig = await ToolRig.StartAsync();

@@ -8,7 +8,7 @@ namespace Jarvis.Server.Tests.Clusters.Tools;
 public sealed class InventoryToolsTests
 {
     [Fact]
-    [Drives("get_cluster_status", "get_node_status", "get_vms", "get_containers", "get_storage")]
+    [CoversTools("get_cluster_status", "get_node_status", "get_vms", "get_containers", "get_storage")]
     public async Task Inventory_is_read_from_the_snapshot_without_changing_the_cluster()
     {
         await using var rig = await ToolRig.StartAsync();
@@ -48,7 +48,7 @@ public sealed class InventoryToolsTests
     }
 
     [Fact]
-    [Drives("get_guest_config", "get_snapshots")]
+    [CoversTools("get_guest_config", "get_snapshots")]
     public async Task Guest_details_are_read_by_VMID_or_name()
     {
         await using var rig = await ToolRig.StartAsync();

@@ -7,7 +7,7 @@ namespace Jarvis.Server.Tests.Clusters.Tools;
 public sealed class NodeReadToolsTests
 {
     [Fact]
-    [Drives("get_disks", "get_zfs_pools", "get_certificates")]
+    [CoversTools("get_disks", "get_zfs_pools", "get_certificates")]
     public async Task Hardware_is_listed_worst_first_and_reflects_faults()
     {
         await using var rig = await ToolRig.StartAsync();
@@ -79,7 +79,7 @@ public sealed class NodeReadToolsTests
     }
 
     [Fact]
-    [Drives("get_network", "get_updates", "get_services", "get_journal")]
+    [CoversTools("get_network", "get_updates", "get_services", "get_journal")]
     public async Task Network_updates_services_and_journal_reflect_changes()
     {
         await using var rig = await ToolRig.StartAsync();
@@ -164,7 +164,7 @@ public sealed class NodeReadToolsTests
     }
 
     [Fact]
-    [Drives("get_ceph_status", "get_ha_status", "get_replication")]
+    [CoversTools("get_ceph_status", "get_ha_status", "get_replication")]
     public async Task Ceph_HA_and_replication_status_include_their_problems()
     {
         await using var rig = await ToolRig.StartAsync();

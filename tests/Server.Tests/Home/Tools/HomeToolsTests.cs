@@ -19,7 +19,7 @@ public sealed class HomeToolsTests
         );
 
     [Fact]
-    [Drives("get_thermostat_status", "set_thermostat")]
+    [CoversTools("get_thermostat_status", "set_thermostat")]
     public async Task A_thermostat_is_set_within_its_limits()
     {
         await using var rig = await HomeRig.StartAsync();
@@ -50,7 +50,7 @@ public sealed class HomeToolsTests
     }
 
     [Fact]
-    [Drives("get_lock_status", "lock_door", "unlock_door")]
+    [CoversTools("get_lock_status", "lock_door", "unlock_door")]
     public async Task Unlocking_a_door_needs_approval_and_locking_does_not()
     {
         await using var rig = await HomeRig.StartAsync();
@@ -150,7 +150,7 @@ public sealed class HomeToolsTests
     }
 
     [Fact]
-    [Drives("get_entity_state", "call_home_service")]
+    [CoversTools("get_entity_state", "call_home_service")]
     public async Task Services_are_called_only_for_exposed_entities_in_allowed_domains()
     {
         await using var rig = await HomeRig.StartAsync();
@@ -360,7 +360,7 @@ public sealed class HomeToolsTests
     }
 
     [Fact]
-    [Drives("get_who_is_home", "get_presence_history")]
+    [CoversTools("get_who_is_home", "get_presence_history")]
     public async Task An_arrival_is_reported_and_stored_in_the_history()
     {
         await using var rig = await HomeRig.StartAsync();
@@ -433,7 +433,7 @@ public sealed class HomeToolsTests
     }
 
     [Fact]
-    [Drives("scan_network_devices")]
+    [CoversTools("scan_network_devices")]
     [Trait(TestLevel.Name, TestLevel.Full)]
     public async Task A_network_scan_lists_the_neighbour_table_of_the_node()
     {

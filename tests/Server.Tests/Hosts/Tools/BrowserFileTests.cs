@@ -15,7 +15,7 @@ public sealed class BrowserFileTests
     private static readonly byte[] Content = RandomNumberGenerator.GetBytes(3_000_001);
 
     [Fact]
-    [Drives("upload_file")]
+    [CoversTools("upload_file")]
     public async Task Upload_is_accepted_only_after_approval_with_the_keyword()
     {
         await using var rig = await HostRig.StartAsync();
@@ -96,7 +96,7 @@ public sealed class BrowserFileTests
     }
 
     [Fact]
-    [Drives("export_file")]
+    [CoversTools("export_file")]
     public async Task Export_sends_the_whole_file_or_explains_the_failure()
     {
         await using var rig = await HostRig.StartAsync();

@@ -14,7 +14,7 @@ public sealed class DownloadTests
     private static readonly string Hash = Convert.ToHexStringLower(SHA256.HashData(Image));
 
     [Fact]
-    [Drives("download_file")]
+    [CoversTools("download_file")]
     public async Task Download_is_saved_intact_under_an_unused_name()
     {
         await using var web = await FakeWebServer.StartAsync();

@@ -11,7 +11,7 @@ public sealed class FileToolsTests
     private const UnixFileMode Private = UnixFileMode.UserRead | UnixFileMode.UserWrite;
 
     [Fact]
-    [Drives("list_directory", "get_file_info", "read_file", "search_files")]
+    [CoversTools("list_directory", "get_file_info", "read_file", "search_files")]
     public async Task Files_are_listed_searched_and_read()
     {
         await using var rig = await HostRig.StartAsync();
@@ -206,7 +206,7 @@ public sealed class FileToolsTests
     }
 
     [Fact]
-    [Drives("copy_file", "transfer_file")]
+    [CoversTools("copy_file", "transfer_file")]
     public async Task Copy_preserves_content_and_permissions_and_never_overwrites()
     {
         await using var rig = await HostRig.StartAsync();
@@ -265,7 +265,7 @@ public sealed class FileToolsTests
     }
 
     [Fact]
-    [Drives("write_file", "delete_file")]
+    [CoversTools("write_file", "delete_file")]
     public async Task Write_keeps_a_backup_and_delete_requires_the_keyword()
     {
         await using var rig = await HostRig.StartAsync();

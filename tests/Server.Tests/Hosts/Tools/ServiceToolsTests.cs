@@ -33,7 +33,7 @@ public sealed class ServiceToolsTests
     }
 
     [Fact]
-    [Drives("restart_service")]
+    [CoversTools("restart_service")]
     public async Task Restart_succeeds_only_if_the_service_runs_afterwards()
     {
         await using var rig = await HostRig.StartAsync();
@@ -91,7 +91,7 @@ public sealed class ServiceToolsTests
     }
 
     [Fact]
-    [Drives("manage_service")]
+    [CoversTools("manage_service")]
     public async Task Service_is_stopped_and_started_after_approval_with_the_keyword()
     {
         await using var rig = await HostRig.StartAsync();
@@ -125,7 +125,7 @@ public sealed class ServiceToolsTests
     }
 
     [Fact]
-    [Drives("install_package")]
+    [CoversTools("install_package")]
     public async Task Packages_are_installed_after_the_plan_lists_their_dependencies()
     {
         await using var rig = await HostRig.StartAsync();
@@ -172,7 +172,7 @@ public sealed class ServiceToolsTests
     }
 
     [Fact]
-    [Drives("refresh_updates")]
+    [CoversTools("refresh_updates")]
     public async Task Package_lists_are_refreshed_through_the_Proxmox_API()
     {
         await using var rig = await ToolRig.StartAsync();

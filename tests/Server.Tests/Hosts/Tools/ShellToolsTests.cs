@@ -7,7 +7,7 @@ namespace Jarvis.Server.Tests.Hosts.Tools;
 public sealed class ShellToolsTests
 {
     [Fact]
-    [Drives("execute_ssh")]
+    [CoversTools("execute_ssh")]
     [Trait(TestLevel.Name, TestLevel.Full)]
     public async Task Read_only_command_returns_the_output_of_the_host()
     {
@@ -60,7 +60,7 @@ public sealed class ShellToolsTests
     }
 
     [Fact]
-    [Drives("execute_command")]
+    [CoversTools("execute_command")]
     [Trait(TestLevel.Name, TestLevel.Full)]
     public async Task Arbitrary_command_runs_as_shown_after_approval_with_the_keyword()
     {
@@ -96,7 +96,7 @@ public sealed class ShellToolsTests
     }
 
     [Fact]
-    [Drives("get_node_temperature")]
+    [CoversTools("get_node_temperature")]
     [Trait(TestLevel.Name, TestLevel.Full)]
     public async Task Temperatures_come_from_the_sensors_of_the_host()
     {
@@ -136,7 +136,7 @@ public sealed class ShellToolsTests
     }
 
     [Fact]
-    [Drives("inspect_guest", "execute_in_guest")]
+    [CoversTools("inspect_guest", "execute_in_guest")]
     [Trait(TestLevel.Name, TestLevel.Full)]
     public async Task Inside_a_container_commands_run_through_its_node_and_inside_a_VM_through_its_agent()
     {

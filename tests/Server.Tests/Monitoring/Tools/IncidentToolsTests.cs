@@ -8,7 +8,7 @@ namespace Jarvis.Server.Tests.Monitoring.Tools;
 public sealed class IncidentToolsTests
 {
     [Fact]
-    [Drives("get_alerts", "get_incidents", "acknowledge_incident", "silence_alert")]
+    [CoversTools("get_alerts", "get_incidents", "acknowledge_incident", "silence_alert")]
     public async Task Incidents_are_listed_acknowledged_and_silenced_without_changing_the_cluster()
     {
         await using var rig = await RemediationRig.StartAsync(level: 1);

@@ -6,7 +6,7 @@ namespace Jarvis.Server.Tests.Notifications.Tools;
 public sealed class NotificationToolsTests
 {
     [Fact]
-    [Drives("notify")]
+    [CoversTools("notify")]
     public async Task Notifications_are_sent_only_through_configured_channels()
     {
         await using var working = await FakeWebhookServer.StartAsync();

@@ -7,7 +7,7 @@ namespace Jarvis.Server.Tests.Notifications.Tools;
 public sealed class ReminderToolsTests
 {
     [Fact]
-    [Drives("set_reminder", "list_reminders", "cancel_reminder")]
+    [CoversTools("set_reminder", "list_reminders", "cancel_reminder")]
     public async Task Reminder_is_sent_once_when_due_unless_it_was_cancelled()
     {
         await using var phone = await FakeWebhookServer.StartAsync();

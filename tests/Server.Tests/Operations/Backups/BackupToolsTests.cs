@@ -9,7 +9,7 @@ public sealed class BackupToolsTests
     [InlineData(101, "snapshot", "nfs", "running")]
     [InlineData(103, "stop", "local", "running")]
     [InlineData(105, "suspend", "nfs", "stopped")]
-    [Drives("backup_guest")]
+    [CoversTools("backup_guest")]
     public async Task Backup_is_created_and_the_guest_is_unchanged(int vmid, string mode, string storage, string status)
     {
         await using var rig = await ToolRig.StartAsync();
@@ -75,7 +75,7 @@ public sealed class BackupToolsTests
     [Theory]
     [InlineData("102", "nfs", null)]
     [InlineData("101", "nfs", 777)]
-    [Drives("restore_backup")]
+    [CoversTools("restore_backup")]
     public async Task Restore_creates_a_new_guest_and_leaves_the_original_unchanged(
         string sourceVmid,
         string storage,
@@ -121,7 +121,7 @@ public sealed class BackupToolsTests
     }
 
     [Fact]
-    [Drives("delete_backup")]
+    [CoversTools("delete_backup")]
     public async Task Deleting_the_newest_backup_adds_a_warning()
     {
         await using var rig = await ToolRig.StartAsync();

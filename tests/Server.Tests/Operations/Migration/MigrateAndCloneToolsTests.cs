@@ -9,7 +9,7 @@ public sealed class MigrateAndCloneToolsTests
     [InlineData(100, "pve2", "running", "qemu")]
     [InlineData(101, "pve3", "running", "lxc")]
     [InlineData(106, "pve1", "stopped", "lxc")]
-    [Drives("migrate_guest")]
+    [CoversTools("migrate_guest")]
     public async Task Guest_is_migrated_and_keeps_its_power_state(int vmid, string target, string status, string kind)
     {
         await using var rig = await ToolRig.StartAsync();
@@ -171,7 +171,7 @@ public sealed class MigrateAndCloneToolsTests
     [Theory]
     [InlineData(900, null, 107, "pve1")]
     [InlineData(106, "pve2", 300, "pve2")]
-    [Drives("clone_guest")]
+    [CoversTools("clone_guest")]
     public async Task Clone_is_created_and_the_source_is_unchanged(int vmid, string? target, int newVmid, string node)
     {
         await using var rig = await ToolRig.StartAsync();
@@ -203,7 +203,7 @@ public sealed class MigrateAndCloneToolsTests
     }
 
     [Fact]
-    [Drives("evacuate_node")]
+    [CoversTools("evacuate_node")]
     public async Task Evacuation_migrates_all_guests_to_other_nodes()
     {
         await using var rig = await ToolRig.StartAsync();
@@ -233,7 +233,7 @@ public sealed class MigrateAndCloneToolsTests
     }
 
     [Fact]
-    [Drives("return_guests")]
+    [CoversTools("return_guests")]
     public async Task Guests_return_to_their_node_after_maintenance()
     {
         await using var rig = await ToolRig.StartAsync();

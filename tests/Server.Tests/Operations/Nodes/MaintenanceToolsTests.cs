@@ -19,7 +19,7 @@ public sealed class MaintenanceToolsTests
     private static readonly (string, string) LongSessionSetting = ("Auth:AccessMinutes", "60");
 
     [Fact]
-    [Drives("maintain_node")]
+    [CoversTools("maintain_node")]
     public async Task Node_is_drained_upgraded_and_rebooted_and_its_guests_return()
     {
         await using var rig = await HostRig.StartAsync(null, LongSessionSetting);

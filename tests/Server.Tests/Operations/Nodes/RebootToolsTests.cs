@@ -10,7 +10,7 @@ public sealed class RebootToolsTests
     private static readonly TimeSpan ClockStep = TimeSpan.FromSeconds(5);
 
     [Fact]
-    [Drives("reboot_node")]
+    [CoversTools("reboot_node")]
     public async Task Node_reboots_only_with_the_correct_keyword_and_its_guests_start_again()
     {
         await using var rig = await StartAsync();

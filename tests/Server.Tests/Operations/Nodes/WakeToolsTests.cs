@@ -11,7 +11,7 @@ public sealed class WakeToolsTests
     private const string MacAddress = "02:AB:CD:EF:00:07";
 
     [Fact]
-    [Drives("wake_node")]
+    [CoversTools("wake_node")]
     public async Task Offline_node_is_woken_by_the_packet()
     {
         using var listener = new UdpClient(new IPEndPoint(IPAddress.Loopback, 0));

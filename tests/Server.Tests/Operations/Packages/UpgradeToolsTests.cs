@@ -9,7 +9,7 @@ public sealed class UpgradeToolsTests
     private static readonly TimeSpan Second = TimeSpan.FromSeconds(1);
 
     [Fact]
-    [Drives("upgrade_node")]
+    [CoversTools("upgrade_node")]
     public async Task Node_is_upgraded_with_apt_as_planned()
     {
         await using var rig = await HostRig.StartAsync();
@@ -60,7 +60,7 @@ public sealed class UpgradeToolsTests
     }
 
     [Fact]
-    [Drives("get_container_updates", "refresh_container_updates", "upgrade_container")]
+    [CoversTools("get_container_updates", "refresh_container_updates", "upgrade_container")]
     public async Task Container_updates_are_listed_and_installed()
     {
         await using var rig = await HostRig.StartAsync();

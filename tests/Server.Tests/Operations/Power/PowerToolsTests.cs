@@ -12,7 +12,7 @@ public sealed class PowerToolsTests
     [InlineData("shutdown_vm", 100, "stopped")] // managed by HA
     [InlineData("stop_vm", 104, "stopped")]
     [InlineData("stop_container", 103, "stopped")]
-    [Drives("start_vm", "start_container", "shutdown_vm", "shutdown_container", "stop_vm", "stop_container")]
+    [CoversTools("start_vm", "start_container", "shutdown_vm", "shutdown_container", "stop_vm", "stop_container")]
     public async Task Power_action_changes_only_the_specified_guest(string tool, int vmid, string expected)
     {
         await using var rig = await ToolRig.StartAsync();
@@ -53,7 +53,7 @@ public sealed class PowerToolsTests
     [Theory]
     [InlineData("restart_vm", "qemu", 104)]
     [InlineData("restart_container", "lxc", 103)]
-    [Drives("restart_vm", "restart_container")]
+    [CoversTools("restart_vm", "restart_container")]
     public async Task Guest_is_restarted(string tool, string kind, int vmid)
     {
         await using var rig = await ToolRig.StartAsync();
@@ -72,7 +72,7 @@ public sealed class PowerToolsTests
     }
 
     [Fact]
-    [Drives("suspend_vm", "resume_vm")]
+    [CoversTools("suspend_vm", "resume_vm")]
     public async Task VM_is_paused_and_resumed()
     {
         await using var rig = await ToolRig.StartAsync();

@@ -12,7 +12,7 @@ public sealed class UnlockToolsTests
     private const string UnlockRequest = """{"tool":"unlock_guest","args":{"guest":104},"confirmed":true}""";
 
     [Fact]
-    [Drives("unlock_guest")]
+    [CoversTools("unlock_guest")]
     public async Task With_an_API_token_the_error_gives_the_manual_command_and_nothing_changes()
     {
         await using var rig = await ToolRig.StartAsync();

@@ -9,7 +9,7 @@ public sealed class CreateGuestToolsTests
     private const string Key = "ssh-ed25519 AAAAC3NzaC1lZDI1NTE5AAAAIJ0m0l2yYlq0c1r0mXyQb8o1v5x7m3v0a9c2d4e6f8g0 me";
 
     [Fact]
-    [Drives("create_container")]
+    [CoversTools("create_container")]
     public async Task Container_is_created_from_a_template_and_not_started()
     {
         await using var rig = await ToolRig.StartAsync();
@@ -51,7 +51,7 @@ public sealed class CreateGuestToolsTests
     }
 
     [Fact]
-    [Drives("create_vm")]
+    [CoversTools("create_vm")]
     public async Task VM_is_created_with_an_ISO_in_its_drive_and_not_started()
     {
         await using var rig = await ToolRig.StartAsync();
@@ -146,7 +146,7 @@ public sealed class CreateGuestToolsTests
     }
 
     [Fact]
-    [Drives("destroy_vm", "destroy_container", "wipe_disk", "delete_storage", "remove_node")]
+    [CoversTools("destroy_vm", "destroy_container", "wipe_disk", "delete_storage", "remove_node")]
     public async Task Destructive_tools_are_always_refused_with_instructions()
     {
         await using var rig = await ToolRig.StartAsync();

@@ -6,7 +6,7 @@ namespace Jarvis.Server.Tests.Operations.Provisioning;
 public sealed class GuestConfigToolsTests
 {
     [Fact]
-    [Drives("update_guest")]
+    [CoversTools("update_guest")]
     public async Task Settings_are_changed_after_a_snapshot_and_pending_changes_are_listed()
     {
         await using var rig = await ToolRig.StartAsync();
@@ -135,7 +135,7 @@ public sealed class GuestConfigToolsTests
     [Theory]
     [InlineData(104, "scsi0", "pve3/qemu", "90G")]
     [InlineData(103, "rootfs", "pve2/lxc", "18G")]
-    [Drives("resize_disk")]
+    [CoversTools("resize_disk")]
     public async Task Disk_is_resized(int vmid, string disk, string guestPath, string expected)
     {
         await using var rig = await ToolRig.StartAsync();

@@ -8,7 +8,7 @@ public sealed class InstallMediaTests
     private const string Image = "debian-13.2.0-amd64-netinst.iso";
 
     [Fact]
-    [Drives("delete_install_media")]
+    [CoversTools("delete_install_media")]
     public async Task ISO_is_deleted_only_from_the_specified_node()
     {
         await using var rig = await ToolRig.StartAsync();

@@ -5,7 +5,7 @@ namespace Jarvis.Server.Tests.Operations.Snapshots;
 public sealed class SnapshotToolsTests
 {
     [Fact]
-    [Drives("create_snapshot", "delete_snapshot")]
+    [CoversTools("create_snapshot", "delete_snapshot")]
     public async Task Snapshot_is_created_and_deleted()
     {
         await using var rig = await ToolRig.StartAsync();
@@ -29,7 +29,7 @@ public sealed class SnapshotToolsTests
     }
 
     [Fact]
-    [Drives("rollback_snapshot")]
+    [CoversTools("rollback_snapshot")]
     public async Task Guest_is_rolled_back_and_runs_again()
     {
         await using var rig = await ToolRig.StartAsync();

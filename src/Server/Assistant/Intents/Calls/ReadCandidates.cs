@@ -60,7 +60,7 @@ internal sealed class ReadCandidates(Utterance message, IReadOnlyList<Mention> m
             focus = focus with { Period = (from, QuantityParser.ParsePeriodEnd(message.Corrected, now)) };
         }
 
-        if (read.Topic is Topic.Most && read.Requests[0].Arguments["type"]?.ToString() is "vm")
+        if (read.Topic is Topic.Ranking && read.Requests[0].Arguments["type"]?.ToString() is "vm")
         {
             focus = LimitToGroup(focus, mentions.FirstOrDefault(m => m.Guest is null && (m.Tag ?? m.Pool) is not null));
         }

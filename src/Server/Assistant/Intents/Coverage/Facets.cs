@@ -2,7 +2,10 @@ using System.Text.Json.Nodes;
 
 namespace Jarvis.Server.Assistant.Intents.Coverage;
 
-/// <summary>Lists what an interpretation does, as names of lexicon sections: its tools, arguments and answer topics.</summary>
+/// <summary>
+/// Returns the <c>lexicon.txt</c> sections (facets) whose words an intent accounts for. Used to detect words that the
+/// parser ignored.
+/// </summary>
 internal static class Facets
 {
     public const string Action = "action";
@@ -71,7 +74,7 @@ internal static class Facets
             facets.Add($"{first.Arguments["type"]}.{topic}");
         }
 
-        if (read.Topic is Topic.Most or Topic.Slow)
+        if (read.Topic is Topic.Ranking or Topic.Slow)
         {
             facets.Add($"measure.{Format(focus.Measure)}");
         }
@@ -81,7 +84,7 @@ internal static class Facets
         AddIf(focus.LowestFirst, "ranking.least");
         AddIf(focus.Threshold is { IsFraction: true }, "bound.share");
         AddIf(
-            focus is { Threshold.IsFraction: false, Measure: Topic.Memory } && read.Topic is Topic.Most,
+            focus is { Threshold.IsFraction: false, Measure: Topic.Memory } && read.Topic is Topic.Ranking,
             "bound.size"
         );
         AddIf(focus.Period is not null, "period");

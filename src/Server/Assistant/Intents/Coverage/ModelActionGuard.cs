@@ -12,7 +12,7 @@ internal static class ModelActionGuard
             _ when message.SentenceType is not SentenceType.Request => false,
             // The parser has accounted for every word of this action.
             Intent.ToolCalls { Action: not null } or Intent.ToolCalls { GrowByGib: not null } => true,
-            // A postponed offer.
+            // The user postponed an offered action: "sure, tomorrow".
             Intent.Unrecognized { DefersAction: true, Miss: null } => false,
             // A recognized action is negated, unless the negation describes its target: "that is not responding".
             Intent.Unrecognized { DefersAction: true, Miss.Kind: MissKind.Negation } => HasDescription(message)
@@ -25,7 +25,10 @@ internal static class ModelActionGuard
     private static bool HasDescription(Utterance message) =>
         message.Lexicon.Matches("guard.description", Token.Split(message, message.NamedResources));
 
-    /// <summary>Every time, condition and negation counts, unless the lexicon lists it as a courtesy or a description.</summary>
+    /// <summary>
+    /// Returns true if the message has a time phrase, condition or negation that the lexicon does not list as a
+    /// courtesy or a description.
+    /// </summary>
     private static bool HasQualifier(Utterance message, string negationSection)
     {
         var tokens = Token.Split(message, message.NamedResources);

@@ -24,7 +24,7 @@ internal sealed partial class WordCoverage
     /// because it passes the text on unchanged.</summary>
     public static bool IsExempt(Intent intent) =>
         intent
-            is { ByCode: true }
+            is { BypassesModel: true }
                 or Intent.Greeting
                 or Intent.DirectReply { ExtraFacets.Count: 0 }
                 or Intent.ToolCalls

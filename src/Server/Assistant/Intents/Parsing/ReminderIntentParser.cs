@@ -13,7 +13,7 @@ internal static partial class ReminderIntentParser
     {
         if (input.HasAny("reminders") && !input.HasAny("remind", "set", "cancel", "delete"))
         {
-            return new Intent.ToolCalls([new("list_reminders", [])], Topic.Memories, true);
+            return new Intent.ToolCalls([new("list_reminders", [])], Topic.Memories, IsExact: true);
         }
 
         if (
@@ -58,7 +58,7 @@ internal static partial class ReminderIntentParser
                 ),
             ],
             Topic.Action,
-            true
+            IsExact: true
         )
         {
             Action = ActionKind.Remember,
@@ -72,7 +72,7 @@ internal static partial class ReminderIntentParser
             return TimeSpan.FromDays(1);
         }
 
-        var amount = match.Groups["many"].Value.ToLowerInvariant() switch
+        var amount = match.Groups["amount"].Value.ToLowerInvariant() switch
         {
             "a" or "an" => 1,
             "half an" => 0.5,
@@ -89,7 +89,7 @@ internal static partial class ReminderIntentParser
     }
 
     private const string DelayPattern =
-        @"(?:in (?<many>half an|\d{1,3}|[a-z]+) (?<unit>min(?:ute)?s?|h(?:ou)?rs?|days?|weeks?)|(?<day>tomorrow))";
+        @"(?:in (?<amount>half an|\d{1,3}|[a-z]+) (?<unit>min(?:ute)?s?|h(?:ou)?rs?|days?|weeks?)|(?<day>tomorrow))";
 
     [GeneratedRegex(
         $@"\bremind (?:me|us),? (?:{DelayPattern},? (?:to|of|about|that) (?<text>.{{2,200}}?)"

@@ -49,7 +49,7 @@ internal static class UndoIntentParser
         {
             return new Intent.DirectReply("There is nothing to undo: I have not run any action in this conversation.")
             {
-                ByCode = isPlainUndo,
+                BypassesModel = isPlainUndo,
             };
         }
 
@@ -58,7 +58,7 @@ internal static class UndoIntentParser
         {
             if (action.Status is not ToolStatus.Completed || GetInverse(action) is not { } inverse)
             {
-                return new Intent.DirectReply(DescribeWhyNotUndoable(action)) { ByCode = isPlainUndo };
+                return new Intent.DirectReply(DescribeWhyNotUndoable(action)) { BypassesModel = isPlainUndo };
             }
 
             inverses.Add(inverse);
@@ -68,10 +68,10 @@ internal static class UndoIntentParser
         {
             Target = context.Target,
             Action = inverses[0].Action,
-            ByCode = isPlainUndo,
+            BypassesModel = isPlainUndo,
         };
         return isHypothetical || input.HasQuestionMark && !input.StartsWithAny(PolitePrefixes)
-            ? new Intent.Hypothetical(calls) { ByCode = isPlainUndo }
+            ? new Intent.Hypothetical(calls) { BypassesModel = isPlainUndo }
             : calls;
     }
 

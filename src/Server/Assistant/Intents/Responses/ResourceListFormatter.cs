@@ -18,7 +18,7 @@ internal sealed class ResourceListFormatter(Intent.ToolCalls intent)
             "pool" => "pool",
             _ => "guest",
         };
-        if (intent.Topic is Topic.Most or Topic.Slow)
+        if (intent.Topic is Topic.Ranking or Topic.Slow)
         {
             return new RankingFormatter(intent).DescribeTopUsage(result) + result.DescribeUnavailable();
         }

@@ -57,7 +57,10 @@ internal sealed class GuestFileSystems(LookupService lookupService, UncheckedIte
 
     private readonly ConditionalWeakTable<LiveCluster, ConcurrentDictionary<int, Entry>> _entries = [];
 
-    /// <summary>Windows lists volumes that are not mounted, such as the recovery partition, under a label instead of a path.</summary>
+    /// <summary>
+    /// Returns true for a mounted, writable, disk-backed file system. Windows lists volumes that are not mounted, such
+    /// as the recovery partition, under a label instead of a path.
+    /// </summary>
     public static bool CanFillUp(GuestFileSystem fileSystem) =>
         fileSystem is { MountPoint: ['/', ..] or [_, ':', ..], TotalBytes: > 0, UsedBytes: >= 0 }
         && !IgnoredTypes.Contains(fileSystem.Type ?? "");

@@ -3,7 +3,7 @@ using Jarvis.Server.Tests.Assistant.Intents;
 
 namespace Jarvis.Server.Tests.Assistant.Loop;
 
-public sealed class ProviderRouterTests(ITestOutputHelper output)
+public sealed class MessageTopicClassifierTests(ITestOutputHelper output)
 {
     private static readonly IReadOnlyList<RoutableProvider> All =
     [
@@ -72,7 +72,7 @@ public sealed class ProviderRouterTests(ITestOutputHelper output)
 
     private static List<string[]> LoadRows(string file = "routes.tsv")
     {
-        using var stream = typeof(ProviderRouterTests).Assembly.GetManifestResourceStream(file)!;
+        using var stream = typeof(MessageTopicClassifierTests).Assembly.GetManifestResourceStream(file)!;
         using var reader = new StreamReader(stream);
         return
         [

@@ -17,8 +17,9 @@ internal sealed record RoutingDecision(
 /// <summary>
 /// Classifies a message as cluster-related or general conversation from its keywords, resource names and the previous
 /// turn. Cluster messages go to models that can call tools, and conversation goes to free models first.
+/// <see cref="ProviderSelector"/> uses the result to choose the model.
 /// </summary>
-internal static class ProviderRouter
+internal static class MessageTopicClassifier
 {
     private const int ClusterThreshold = 2;
     private const int MaxNounScore = 3;
