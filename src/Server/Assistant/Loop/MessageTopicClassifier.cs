@@ -25,233 +25,34 @@ internal static class MessageTopicClassifier
     private const int MaxNounScore = 3;
     private const int MaxFollowUpWords = 6;
 
-    private static readonly FrozenSet<string> ClusterNouns = FrozenSet.ToFrozenSet(
-        (
-            "vm vms container containers guest guests node nodes cluster storage storages backup backups "
-            + "snapshot snapshots task tasks quorum ceph zfs ha replication memory ram cpu disk disks pool "
-            + "pools journal log logs "
-            + "update updates certificate certificates service services uptime load swap network traffic ip "
-            + "mac maintenance lxc lxcs osd osds onboot lab homelab server servers space corosync "
-            + "temperature proxmox hypervisor rack host hosts bandwidth cores vcpus template templates iso isos "
-            + "machine machines clock clocks camera cameras doorbell thermostat job jobs alert alerts "
-            + "warning warnings event events incident incidents tag gb gigabytes health crash crashed "
-            + "problem problems status overview vlan bridge slow offline unreachable outage overloaded "
-            + "degraded stopped crashing running migration migrations"
-        ).Split(' '),
-        StringComparer.Ordinal
-    );
+    private static readonly FrozenSet<string> ClusterNouns = WordLists.GetSet("routing-cluster-nouns");
 
     // Nouns that almost always refer to the cluster.
-    private static readonly FrozenSet<string> DistinctiveNouns = FrozenSet.ToFrozenSet(
-        "vm vms container cluster quorum node nodes lxc lxcs storages osds snapshots guests containers pve proxmox alert alerts incident incidents".Split(
-            ' '
-        ),
-        StringComparer.Ordinal
-    );
+    private static readonly FrozenSet<string> DistinctiveNouns = WordLists.GetSet("routing-distinctive-nouns");
 
-    private static readonly FrozenSet<string> HereAndNowWords = FrozenSet.ToFrozenSet(
-        "my our mine here now currently today tonight yesterday week hour hours last since still over".Split(' '),
-        StringComparer.Ordinal
-    );
+    private static readonly FrozenSet<string> HereAndNowWords = WordLists.GetSet("routing-here-and-now-words");
 
-    private static readonly FrozenSet<string> QuestionWords = FrozenSet.ToFrozenSet(
-        "is are did do which any show list check who when where why many much full".Split(' '),
-        StringComparer.Ordinal
-    );
+    private static readonly FrozenSet<string> QuestionWords = WordLists.GetSet("routing-question-words");
 
-    private static readonly string[] GeneralKnowledgePhrases =
-    [
-        "what is a",
-        "what is an",
-        "what is the difference",
-        "what is the history",
-        "what is the meaning",
-        "what is the best",
-        "what is the capital",
-        "what is a good",
-        "what are the pros",
-        "what are typical",
-        "what does it mean",
-        "difference between",
-        "explain",
-        "in general",
-        "in theory",
-        "under the hood",
-        "differ from",
-        "different from",
-        "stand for",
-        "stands for",
-        "mean by",
-        "do people",
-        "should people",
-        "people use",
-        "who invented",
-        "who develops",
-        "who was",
-        "who won",
-        "write me",
-        "write a",
-        "compose",
-        "draft",
-        "translate",
-        "convert",
-        "recipe",
-        "recommend",
-        "suggest",
-        "think of",
-        "tell me a joke",
-        "tell me a story",
-        "tell me something",
-        "story about",
-        "poem",
-        "haiku",
-        "joke",
-        "song",
-        "sing",
-        "worth the money",
-        "should i buy",
-        "for beginners",
-        "to a beginner",
-        "pros and cons",
-        "legal to",
-        "define",
-        "pronounce",
-        "free software",
-        "overkill",
-        "good for",
-        "naming scheme",
-        "names for",
-        "usually",
-        "do you like",
-        "first released",
-        "typical",
-        "best way",
-        "best for",
-        "trend in",
-        "what makes",
-        "what was the first",
-        "meaning of",
-        "come from",
-        "how should i",
-        "how does",
-        "how do i exit",
-        "how do you",
-        "electricity cost",
-        "a million",
-        "so loud",
-        "how loud",
-        "blog post",
-        "birthday card",
-        "server room",
-    ];
+    private static readonly string[] GeneralKnowledgePhrases = WordLists.Get("routing-general-knowledge-phrases");
 
-    private static readonly string[] Greetings = ["good night", "good morning", "hello", "thanks", "thank"];
+    private static readonly string[] Greetings = WordLists.Get("routing-greetings");
 
-    private static readonly string[] CurrentStatePhrases =
-    [
-        "at the moment",
-        "currently",
-        "which node",
-        "which guest",
-        "which vm",
-    ];
+    private static readonly string[] CurrentStatePhrases = WordLists.Get("routing-current-state-phrases");
 
     /// <summary>Words that describe the state of a running system.</summary>
-    private static readonly FrozenSet<string> StateWords = FrozenSet.ToFrozenSet(
-        (
-            "break down up running stopped offline online healthy unhealthy green red locked stuck hanging hung "
-            + "frozen broken failing failed dead sluggish slow laggy full hot overheating hammering hogging waiting "
-            + "pending responding reachable unreachable restarted back"
-        ).Split(' '),
-        StringComparer.Ordinal
-    );
+    private static readonly FrozenSet<string> StateWords = WordLists.GetSet("routing-state-words");
 
     /// <summary>Words that compare or evaluate a product or technique in general.</summary>
-    private static readonly FrozenSet<string> ComparisonWords = FrozenSet.ToFrozenSet(
-        (
-            "vs versus better best difference differences alternative alternatives worth requirements released "
-            + "invented popular learn commercial licence license rule necessary recommended advantages "
-            + "disadvantages purpose"
-        ).Split(' '),
-        StringComparer.Ordinal
-    );
+    private static readonly FrozenSet<string> ComparisonWords = WordLists.GetSet("routing-comparison-words");
 
-    private static readonly string[] SmallTalkPhrases =
-    [
-        "joke",
-        "poem",
-        "you are funny",
-        "capital of",
-        "funny",
-        "talk about something else",
-        "bored",
-        "sandwich",
-        "cook",
-        "story",
-    ];
+    private static readonly string[] SmallTalkPhrases = WordLists.Get("routing-small-talk-phrases");
 
-    private static readonly string[] OverallStatusPhrases =
-    [
-        "everything all right",
-        "all right",
-        "all good",
-        "approval",
-        "approvals",
-        "proposed fixes",
-        "everything okay",
-        "what happened",
-        "what changed",
-        "anything wrong",
-        "free space",
-        "what did i change",
-        "went wrong",
-        "going wrong",
-        "not working",
-        "not responding",
-        "data safe",
-        "about my",
-        "over there",
-        "my setup",
-    ];
+    private static readonly string[] OverallStatusPhrases = WordLists.Get("routing-overall-status-phrases");
 
-    private static readonly FrozenSet<string> PleasantryOpeners = FrozenSet.Create(
-        StringComparer.Ordinal,
-        "thanks",
-        "thank",
-        "what's",
-        "whats",
-        "sup",
-        "thx",
-        "bye",
-        "goodbye",
-        "cheers",
-        "sorry",
-        "lol",
-        "haha",
-        "nice",
-        "cool",
-        "great",
-        "good",
-        "well",
-        "hello",
-        "hi",
-        "hey"
-    );
+    private static readonly FrozenSet<string> PleasantryOpeners = WordLists.GetSet("routing-pleasantry-openers");
 
-    private static readonly FrozenSet<string> SpecificQuestionWords = FrozenSet.Create(
-        StringComparer.Ordinal,
-        "the",
-        "on",
-        "up",
-        "down",
-        "off",
-        "wrong",
-        "new",
-        "left",
-        "going",
-        "do",
-        "tagged"
-    );
+    private static readonly FrozenSet<string> SpecificQuestionWords = WordLists.GetSet("routing-specific-question-words");
 
     public static RoutingDecision Decide(
         Utterance message,

@@ -19,27 +19,7 @@ internal static partial class CameraIntentParser
 
     private static readonly (string Label, string[] Words)[] Labels =
     [
-        (
-            "person",
-            [
-                "who",
-                "anyone",
-                "anybody",
-                "someone",
-                "somebody",
-                "everyone",
-                "everybody",
-                "person",
-                "persons",
-                "people",
-                "man",
-                "woman",
-                "visitor",
-                "visitors",
-                "burglar",
-                "burglars",
-            ]
-        ),
+        ("person", WordLists.Get("person-words")),
         ("car", ["car", "cars", "vehicle", "vehicles"]),
         ("dog", ["dog", "dogs"]),
         ("cat", ["cat", "cats"]),

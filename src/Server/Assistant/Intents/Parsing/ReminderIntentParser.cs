@@ -8,6 +8,8 @@ namespace Jarvis.Server.Assistant.Intents.Parsing;
 /// </summary>
 internal static partial class ReminderIntentParser
 {
+    private static readonly string[] Openers = WordLists.Get("reminder-openers");
+
     /// <summary>Returns null if the message is about something else.</summary>
     public static Intent? Parse(TokenizedText input, DateTimeOffset now)
     {
@@ -16,16 +18,7 @@ internal static partial class ReminderIntentParser
             return new Intent.ToolCalls([new("list_reminders", [])], Topic.Memories, IsExact: true);
         }
 
-        if (
-            !input.StartsWithAny(
-                "remind me",
-                "remind us",
-                "can you remind",
-                "could you remind",
-                "would you remind",
-                "will you remind"
-            )
-        )
+        if (!input.StartsWithAny(Openers))
         {
             return null;
         }
