@@ -119,7 +119,10 @@ public sealed class Approvals
         {
             if (!transaction.Limits.RemoveDenial(id))
             {
-                return new Verdict(VerdictCode.DenyState, "This request has no active denial.");
+                return new Verdict(
+                    VerdictCode.DenyState,
+                    "Cannot undo the denial: the request was not denied, or the denial no longer applies."
+                );
             }
 
             AppendAudit(transaction, _context.AuditEntries.NewId(), by, id, "", "UNDENIED", null);

@@ -39,7 +39,7 @@ internal sealed class ClusterHealthCheck(LiveClusters clusters, MetricHistory hi
         {
             { BlindSince: { } since } header => $"{view.Key} has been unreachable since {since:u}: {header.Trouble}",
             { ObservedAt: null } header =>
-                $"{view.Key} has not been read yet{(header.Trouble is { } error ? $": {error}" : "")}",
+                $"{view.Key} has not been polled yet{(header.Trouble is { } error ? $": {error}" : "")}",
             _ => null,
         };
 }

@@ -31,7 +31,7 @@ internal sealed class TargetResolver(LiveClusters clusters, LiveStateReader fact
     public static UnreadSource? GetReadProblem(LiveCluster cluster) =>
         cluster.Current.View.Header switch
         {
-            { ObservedAt: null, Trouble: var error } => new(cluster.Key, error ?? "The cluster has not been read yet."),
+            { ObservedAt: null, Trouble: var error } => new(cluster.Key, error ?? "The cluster has not been polled yet."),
             { BlindSince: { } since, ObservedAt: { } observedAt } => new(
                 cluster.Key,
                 $"The cluster has been unreachable since {since:u}. The data shown is from {observedAt:u}."
@@ -104,7 +104,7 @@ internal sealed class TargetResolver(LiveClusters clusters, LiveStateReader fact
         string.Concat(
             GetClusters(key)
                 .Where(c => c.Current.View.Header.ObservedAt is null)
-                .Select(c => $" {c.Key} has not been read yet.")
+                .Select(c => $" {c.Key} has not been polled yet.")
         );
 
     /// <summary>Queries Proxmox within the cluster's request budget. Identical queries share one response.</summary>

@@ -57,7 +57,7 @@ test('a call of a model is decided in the chat, and what became of it is told', 
       },
     )
     .on({ userMessage: 'dust', hasToolResult: true }, { content: 'It waits for **your** word.' })
-    .on({ userMessage: /Told by the server/ }, { content: 'The machine is down; dust away.' })
+    .on({ userMessage: /Server notice, not a user message/ }, { content: 'The machine is down; dust away.' })
   const before = await statuses()
   await signIn(page, server.url, '/chat')
   await ask(page, 'please shut down vm 104, I want to dust it', 'Claude')
@@ -232,7 +232,7 @@ test('with a model of one’s own and no Claude, tools run and what waits is dec
       },
     )
     .on({ userMessage: 'dust', hasToolResult: true }, { content: 'It waits for your word.' })
-    .on({ userMessage: /Told by the server/ }, { content: 'Dust away.' })
+    .on({ userMessage: /Server notice, not a user message/ }, { content: 'Dust away.' })
   const before = await statuses()
   await alone(page, qwen(models.url), async () => {
     await expect(page.getByLabel('Who answers').getByRole('option')).toHaveText([

@@ -53,7 +53,7 @@ test.beforeAll(async () => {
       { toolCalls: [{ id: 'call_4', name: 'shutdown_vm', arguments: { guest: 108 } }] },
     )
     .on({ userMessage: 'want to dust', hasToolResult: true }, { content: 'It waits for your word.' })
-    .on({ userMessage: /Told by the server/ }, { content: 'It is down; dust away.' })
+    .on({ userMessage: /Server notice, not a user message/ }, { content: 'It is down; dust away.' })
     .on(
       { userMessage: 'feels lonely', hasToolResult: false },
       { toolCalls: [{ id: 'call_5', name: 'shutdown_vm', arguments: { guest: 108 } }] },

@@ -337,7 +337,7 @@ internal sealed partial class BackgroundActionService(
             $"{request.Actions.Describe(step)}: {ToolResultFormatter.ForModel(kernel, request.Turn, step.Call, step.Answer).Result}"
         );
         var text = $"""
-            [Told by the server, not by the operator] Results of the background actions:
+            [Server notice, not a user message] Results of the background actions:
             {string.Join('\n', results)}
             The operator's request was: "{request.Actions.Request}"
             Continue with any remaining steps of the operator's request. Do not repeat these actions. If nothing remains, report briefly.

@@ -98,7 +98,7 @@ internal sealed partial class ChatOutcomeReporter(
             return;
         }
 
-        var message = new ChatMessage(ChatRole.User, $"[Told by the server, not by the operator] {text}");
+        var message = new ChatMessage(ChatRole.User, $"[Server notice, not a user message] {text}");
         await conversationStore.AddAsync(session, [new("outcome", text, null, [], [message])], CancellationToken.None);
         runs.NotifyChanged(userName, new(ChatChangeKind.Added, session, null));
         Announce(session, text);
@@ -424,7 +424,7 @@ internal sealed partial class ChatOutcomeReporter(
         var turn = new Turn(destination.Channel, destination.Session);
         var message = new ChatMessage(
             ChatRole.User,
-            $"[Told by the server, not by the operator] {(isUntrusted ? turn.Wrap("the outcome of a call", text) : text)}"
+            $"[Server notice, not a user message] {(isUntrusted ? turn.Wrap("the outcome of a call", text) : text)}"
         )
         {
             AdditionalProperties = call switch

@@ -57,7 +57,7 @@ internal sealed class ImageAnalyzer(ProviderList providerList, ProviderChain cha
         {
             throw new ImageAnalysisException(
                 model is null
-                    ? "No model is configured for image analysis. An administrator can add one in Settings, Models."
+                    ? "No model is configured for image analysis. An administrator can add one in Settings → Models."
                     : $"The image analysis model {model} is no longer configured."
             );
         }

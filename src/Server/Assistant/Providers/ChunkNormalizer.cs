@@ -36,7 +36,9 @@ internal sealed class ChunkNormalizer(HttpMessageHandler inner) : DelegatingHand
         // Some servers report an error and then end the stream as if the answer were complete.
         if (chunk["error"] is not null)
         {
-            throw new InvalidDataException("The server reported an error in the response stream.");
+            throw new InvalidDataException(
+                "The model server reported an error in the response stream. Check that server's log."
+            );
         }
 
         var choice = chunk["choices"] is JsonArray and [JsonObject first, ..] ? first : [];

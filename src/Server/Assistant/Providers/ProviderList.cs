@@ -20,7 +20,7 @@ internal sealed class ProviderList(
     TimeProvider time
 ) : IDisposable
 {
-    private const string KeyLocation = "Settings, Models";
+    private const string KeyLocation = "Settings → Models";
     private volatile IReadOnlyList<(StoredModel Model, ModelProvider Provider)> _added = [];
 
     public IReadOnlyList<ModelProvider> Configured => configured;

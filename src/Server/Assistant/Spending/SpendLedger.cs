@@ -42,7 +42,7 @@ public sealed record SpendLine(
 /// </summary>
 internal sealed class SpendLedger(AppDb db, IOptions<AgentOptions> options, FixedCaps fixedCaps, TimeProvider time)
 {
-    private const string SettingsLocation = "set in Settings, Models";
+    private const string SettingsLocation = "set in Settings → Models";
     private const int MaxLines = 10_000;
     private const string DayFormat = "yyyy-MM-dd";
     private const string MonthFormat = "yyyy-MM";

@@ -367,7 +367,8 @@ internal sealed class FrigateClient : IDisposable
             {
                 HttpRequestError.SecureConnectionError when _certificate.RejectedFingerprint is { } fingerprint =>
                     $"The certificate of {Host} is not trusted. If it is Frigate's certificate, enter its fingerprint: {fingerprint}",
-                HttpRequestError.SecureConnectionError => $"{Host} does not support TLS. Try http://.",
+                HttpRequestError.SecureConnectionError =>
+                    $"The TLS handshake with {Host} failed. Check the port and Frigate's TLS settings.",
                 HttpRequestError.NameResolutionError => $"Cannot resolve the host name of {Host}.",
                 HttpRequestError.ConfigurationLimitExceeded =>
                     $"The response from {Host} exceeds the limit of {MaxResponseBytes >> 20} MiB.",

@@ -59,7 +59,7 @@ internal sealed partial class ClusterStateHistory(
                     Severity = Severity.Info,
                     Source = Source.System,
                     Cluster = view.Key,
-                    Summary = $"Saved a snapshot of the state of {view.Header.Name} for the history.",
+                    Summary = $"Saved the state of {view.Header.Name} to the history.",
                 },
                 CancellationToken.None
             )

@@ -1,3 +1,4 @@
+using System.Globalization;
 using Jarvis.Server.Clusters.History;
 using Jarvis.Server.Clusters.State;
 using Jarvis.Server.Events;
@@ -320,7 +321,7 @@ internal static class ChangeEventFactory
                 _ when old.Total != storage.Total => CreateEvent(
                     "storage.resized",
                     Severity.Info,
-                    $"The size of storage {storage.Id} changed."
+                    $"The size of storage {storage.Id} changed from {FormatSize(old.Total)} to {FormatSize(storage.Total)}."
                 ),
                 _ => null,
             };
@@ -390,4 +391,9 @@ internal static class ChangeEventFactory
         $"{guest.Name} ({(guest.Type is GuestType.Vm ? "VM" : "container")} {guest.Vmid})";
 
     private static string Pluralize(int count, string noun) => count == 1 ? $"1 {noun}" : $"{count} {noun}s";
+
+    private static string FormatSize(long? bytes) =>
+        bytes is { } size
+            ? string.Create(CultureInfo.InvariantCulture, $"{size / (double)(1L << 30):0.##} GiB")
+            : "an unknown size";
 }

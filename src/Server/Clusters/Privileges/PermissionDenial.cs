@@ -108,7 +108,7 @@ internal sealed partial record PermissionDenial(string Message, IReadOnlyList<st
         }
 
         return RootOnly().IsMatch(text)
-            ? new($"No privilege allows this for an API token ({text.Trim()}). Do it in Proxmox as root@pam.", [])
+            ? new($"An API token cannot do this ({text.Trim()}). Sign in to Proxmox as root@pam to do it.", [])
             : null;
     }
 

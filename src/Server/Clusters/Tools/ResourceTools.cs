@@ -165,7 +165,7 @@ internal sealed class ResourceTools(TargetResolver resolver)
                 .Where(c => c.Current.View.Header.ObservedAt is null)
                 .Select(c => new UnreadSource(
                     c.Key,
-                    c.Current.View.Header.Trouble ?? "The cluster has not been read yet."
+                    c.Current.View.Header.Trouble ?? "The cluster has not been polled yet."
                 )),
         ];
         var matches = clusters.SelectMany(c => FindByName(c, searchText)).ToList();

@@ -164,7 +164,7 @@ internal sealed partial class PresenceTracker(
             (false, _) or (_, false) => (false, null),
             _ when person.Entity is null => (
                 null,
-                phoneScanner.Error ?? "The phone has not been checked for long enough yet."
+                phoneScanner.Error ?? "The phone has not responded yet. Jarvis is still checking."
             ),
             _ when snapshot.Link.Why is { } reason => (null, reason),
             _ when snapshot.Link.State is HomeLink.None => (null, "Home Assistant is not connected."),

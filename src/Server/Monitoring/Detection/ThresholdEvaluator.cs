@@ -70,7 +70,7 @@ internal sealed class ThresholdEvaluator(
         };
 
     /// <summary>
-    /// Returns the current conditions, or null if the cluster is unreachable or has not been read yet.
+    /// Returns the current conditions, or null if the cluster is unreachable or has not been polled yet.
     /// </summary>
     public IReadOnlyList<AlertCondition>? Evaluate(
         ClusterView view,

@@ -93,7 +93,7 @@ internal static class HealthEvaluator
         {
             _ when inputs.IsPaused => "Monitoring of this cluster is paused.",
             { Header.BlindSince: { } since } => $"The cluster has been unreachable since {since:u}.",
-            { Header.ObservedAt: null } => "The cluster has not been read yet.",
+            { Header.ObservedAt: null } => "The cluster has not been polled yet.",
             { Header.Access: { CanSeeNodes: false } or { CanSeeGuests: false } } =>
                 "The API token lacks the privileges to see the cluster.",
             { Nodes.Count: 0 } => "No node is known yet.",

@@ -88,7 +88,7 @@ public sealed class ModelsApiTests
         Assert.Empty(FindFilesContaining(data, WrongKey));
         await SendAsync(server, HttpMethod.Post, "/api/models", 200, claude with { untried = true }, admin);
         Assert.Contains(
-            "Settings, Models",
+            "Settings → Models",
             (await SendAsync<object>(server, HttpMethod.Post, "/api/models/claude/test", 422, null, admin))
                 .GetProperty("detail")
                 .GetString(),
@@ -278,7 +278,7 @@ public sealed class ModelsApiTests
             capped.GetProperty("caps").GetRawText()
         );
         Assert.Contains(
-            "set in Settings, Models",
+            "set in Settings → Models",
             capped.GetProperty("models")[0].GetProperty("trouble").GetString(),
             StringComparison.Ordinal
         );

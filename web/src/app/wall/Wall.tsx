@@ -41,7 +41,7 @@ function Locked() {
       <Wordmark large />
       <Notice title="This display is not let in" tone="warn">
         <p>{refusal ?? (expired ? 'Its access has ended.' : 'It was opened without its link.')}</p>
-        <p>An administrator makes a link for it under Settings, Wall displays.</p>
+        <p>An administrator can create a link under Settings → Wall displays.</p>
         <a className="btn" href="/">
           Sign in by name
         </a>

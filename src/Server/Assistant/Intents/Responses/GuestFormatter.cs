@@ -144,7 +144,7 @@ internal sealed class GuestFormatter(Intent.ToolCalls intent)
         var nodeFindings = NodeFormatter.FindNodeBottlenecks(node);
         findings.AddRange(nodeFindings);
         return findings.Count > 0
-            ? $"Probably because {DisplayFormat.List(findings)}."
+            ? $"{name} is probably slow because {DisplayFormat.List(findings)}."
             : $"I found no cause: the CPU usage of {name} is {DisplayFormat.Percent(result.ReadNumber("cpuFraction"))}, its "
                 + $"memory usage {memoryUse}, and its node {node.ReadString("name") ?? result.ReadString("node")} is not under "
                 + $"load. I cannot see the processes inside the guest.";

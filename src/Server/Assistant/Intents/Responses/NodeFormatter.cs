@@ -45,7 +45,7 @@ internal sealed class NodeFormatter(Intent.ToolCalls intent, DateTimeOffset now)
                 var bottlenecks = FindNodeBottlenecks(result);
                 var cause =
                     bottlenecks.Count > 0
-                        ? $"Probably because {DisplayFormat.List(bottlenecks)}."
+                        ? $"{name} is probably slow because {DisplayFormat.List(bottlenecks)}."
                         : $"{name} itself is not under load: CPU usage is {DisplayFormat.Percent(result.ReadNumber("cpu"))} "
                             + $"and memory usage is {DisplayFormat.Percent(result.ReadNumber("memory") / result.ReadNumber("maxMemory"))}.";
                 return $"{cause} {new RankingFormatter(intent).DescribeTopUsage(resources)}".Trim();

@@ -57,11 +57,11 @@ internal sealed class EmptyAnswerClient(IChatClient inner, string provider, Mode
         {
             var spent = hasReasoning ? "while thinking" : "before writing any text";
             return $"the model reached its limit of {limit} output tokens {spent}. "
-                + $"Turn thinking off or raise the limit in Settings, Models.";
+                + $"Turn thinking off or raise the limit in Settings → Models.";
         }
 
         return hasReasoning
-            ? "the model stopped after thinking. Try turning thinking off in Settings, Models."
+            ? "the model stopped after thinking. Try turning thinking off in Settings → Models."
             : "the model stopped without writing any text.";
     }
 }

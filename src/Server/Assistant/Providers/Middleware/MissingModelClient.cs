@@ -71,7 +71,7 @@ internal sealed class MissingModelClient(IChatClient inner, ModelProvider provid
             ProviderErrorKind.Model,
             $"{provider.Name} does not offer the model {model}: it was retired, or the name is wrong. "
                 + $"Available models include {string.Join(", ", similar)}. "
-                + $"Choose one in Settings, Models, or in the configuration.",
+                + $"Choose one in Settings → Models, or in the configuration.",
             failure.Status
         );
     }

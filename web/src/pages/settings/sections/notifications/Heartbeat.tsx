@@ -36,7 +36,7 @@ export function Heartbeat({ heartbeat, settings, onChange }: Props) {
     })
   return (
     <section className="settings-block">
-      <h2>If Jarvis itself falls silent</h2>
+      <h2>Heartbeat (dead-man’s switch)</h2>
       <p>
         A service such as Healthchecks or Uptime Kuma gives you an address that has to be called every few
         minutes, and tells you when nobody calls any more.
