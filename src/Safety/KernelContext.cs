@@ -4,19 +4,19 @@ namespace Jarvis.Safety;
 internal sealed class KernelContext
 {
     public KernelContext(
-        ToolCatalogue catalogue,
+        ToolCatalogue catalog,
         HostDelegates host,
         SafetyOptions options,
         string folder,
         TimeProvider time
     )
     {
-        Catalogue = catalogue;
+        Catalogue = catalog;
         Host = host with { Tell = IgnoreExceptions(host.Tell) };
         Time = time;
         Clock = new MonotonicClock(time);
         OutputCache = new ToolOutputCache(time);
-        Rules = new SafetyRules(catalogue, options, OutputCache);
+        Rules = new SafetyRules(catalog, options, OutputCache);
         AuditEntries = new AuditEntryFactory(Rules, time);
         Store = new SafetyStore(folder, time, Clock, Host.Tell)
         {
@@ -25,7 +25,7 @@ internal sealed class KernelContext
             AfterOpen = host.AfterStoreOpen,
         };
         KillSwitch = new KillSwitchState(Store);
-        Preparer = new ToolCallPreparer(catalogue, Host, options.PlanWithin, time);
+        Preparer = new ToolCallPreparer(catalog, Host, options.PlanWithin, time);
         Executor = new ToolExecutor(this);
     }
 

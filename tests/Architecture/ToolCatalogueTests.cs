@@ -43,7 +43,7 @@ public sealed class ToolCatalogueTests
     [Fact]
     public void The_server_discovers_every_tool_class() => Assert.Equal(FindToolClasses(), ToolDiscovery.ToolClasses);
 
-    /// <summary>Builds the catalogue from uninitialized tool objects, so the tools cannot run.</summary>
+    /// <summary>Builds the catalog from uninitialized tool objects, so the tools cannot run.</summary>
     private static ToolCatalogue Catalogue() =>
         ToolCatalogue.Of(FindToolClasses().Select(RuntimeHelpers.GetUninitializedObject));
 

@@ -5,13 +5,13 @@ using Jarvis.Safety;
 
 namespace Jarvis.Architecture;
 
-/// <summary>Generates the tool reference from the catalogue.</summary>
+/// <summary>Generates the tool reference from the catalog.</summary>
 internal static class ToolsPage
 {
     private const string Introduction = """
         # Tools
 
-        Generated from the catalogue by `make gen`. Do not edit.
+        Generated from the catalog by `make gen`. Do not edit.
 
         These are the tools that models, MCP clients, scripts and the dashboard can call. The tier determines how a call is approved:
 
@@ -30,10 +30,10 @@ internal static class ToolsPage
 
         """;
 
-    public static string Render(ToolCatalogue catalogue)
+    public static string Render(ToolCatalogue catalog)
     {
         var page = new StringBuilder(Introduction);
-        foreach (var tool in catalogue.Tools)
+        foreach (var tool in catalog.Tools)
         {
             var tier = tool.Tier.ToString().ToUpperInvariant() + (tool.CanBeRaised ? ", can escalate" : "");
             page.Append(

@@ -6,7 +6,7 @@ namespace Jarvis.Safety;
 /// <summary>
 /// Binds arguments, resolves targets, escalates the tier, builds the plan and predicts side effects. Changes nothing.
 /// </summary>
-internal sealed class ToolCallPreparer(ToolCatalogue catalogue, HostDelegates host, TimeSpan timeout, TimeProvider time)
+internal sealed class ToolCallPreparer(ToolCatalogue catalog, HostDelegates host, TimeSpan timeout, TimeProvider time)
 {
     private const int MaxTargets = 500;
 
@@ -88,7 +88,7 @@ internal sealed class ToolCallPreparer(ToolCatalogue catalogue, HostDelegates ho
             Tool = tool,
             Values = values,
             CanonicalArguments = canonical,
-            Digest = PreparedToolCall.Hash($"{tool.Name}\n{catalogue.Version}\n{canonical}"),
+            Digest = PreparedToolCall.Hash($"{tool.Name}\n{catalog.Version}\n{canonical}"),
             Tier = tier,
             EscalationReason = tier > tool.Tier ? escalation!.Why : null,
             Targets = targets,

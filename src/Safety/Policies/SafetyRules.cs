@@ -9,13 +9,13 @@ namespace Jarvis.Safety;
 internal sealed class SafetyRules
 {
     private readonly Lock _rulesLock = new();
-    private readonly ToolCatalogue _catalogue;
+    private readonly ToolCatalogue _catalog;
     private readonly ToolOutputCache _outputCache;
     private volatile EffectiveRules _rules;
 
-    public SafetyRules(ToolCatalogue catalogue, SafetyOptions configured, ToolOutputCache outputCache)
+    public SafetyRules(ToolCatalogue catalog, SafetyOptions configured, ToolOutputCache outputCache)
     {
-        _catalogue = catalogue;
+        _catalog = catalog;
         _outputCache = outputCache;
         _rules = BuildRules(configured, null, []);
     }
@@ -73,7 +73,7 @@ internal sealed class SafetyRules
             new SafetyGate(new ProtectedTargets(options.Protected)),
             output,
             new PlanRenderer(output),
-            PreparedToolCall.Hash($"{_catalogue.Version}\n{policy?.Version}\n{SerializeTwoPersonRules(options)}")
+            PreparedToolCall.Hash($"{_catalog.Version}\n{policy?.Version}\n{SerializeTwoPersonRules(options)}")
         );
     }
 

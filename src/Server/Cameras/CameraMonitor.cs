@@ -449,7 +449,7 @@ internal sealed partial class CameraMonitor(
     private async Task HandleDetectionAsync(FrigateDetection detection, CancellationToken cancellationToken) =>
         await PublishAsync(debouncer.OnDetection(detection, await store.GetRulesAsync(cancellationToken)));
 
-    /// <summary>Reports visitors whose faces were not recognised in time.</summary>
+    /// <summary>Reports visitors whose faces were not recognized in time.</summary>
     private async Task FaceTimeoutLoopAsync(NvrConnection connection, CancellationToken cancellationToken)
     {
         var (shortInterval, longInterval) = (TimeSpan.FromMilliseconds(250), TimeSpan.FromSeconds(1));
@@ -463,7 +463,7 @@ internal sealed partial class CameraMonitor(
                 continue;
             }
 
-            // Without MQTT, faces recognised since the last poll are not known yet.
+            // Without MQTT, faces recognized since the last poll are not known yet.
             if (!_isMqttActive)
             {
                 await PollDetectionsAsync(connection, cancellationToken);
@@ -488,7 +488,7 @@ internal sealed partial class CameraMonitor(
                     Source = Source.Monitor,
                     Target = $"camera/{face.Camera}",
                     Correlation = face.Id,
-                    Summary = $"Camera {GetTitle(face.Camera)} recognised {name}.",
+                    Summary = $"Camera {GetTitle(face.Camera)} recognized {name}.",
                     Data = JsonSerializer.SerializeToElement(
                         new CameraFaceEventData(name, face.Camera, face.Score, face.Id, face.Start),
                         CamerasJson.Default.CameraFaceEventData

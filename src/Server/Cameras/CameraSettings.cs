@@ -42,7 +42,7 @@ public sealed partial record CameraRules
     [Range(0, 1_440)]
     public int PauseMinutes { get; set; } = 5;
 
-    /// <summary>Uses the names of faces that Frigate recognises. If false, names are neither read nor stored.</summary>
+    /// <summary>Uses the names of faces that Frigate recognizes. If false, names are neither read nor stored.</summary>
     public bool Faces { get; set; } = true;
 
     /// <summary>The cameras whose images may be sent to a model outside the local network.</summary>
@@ -50,7 +50,7 @@ public sealed partial record CameraRules
     public IReadOnlyList<string> Cloud { get; set; } = [];
 
     /// <summary>
-    /// The name of the configured model that analyses images; null for any model with vision support.
+    /// The name of the configured model that analyzes images; null for any model with vision support.
     /// </summary>
     [MaxLength(60)]
     public string? Model { get; set; }

@@ -73,16 +73,16 @@ public sealed record DetectionView(
 /// </summary>
 public sealed record DetectionPage(IReadOnlyList<DetectionView> Items, DateTimeOffset? Next);
 
-/// <summary>A person whom Frigate can recognise.</summary>
+/// <summary>A person whom Frigate can recognize.</summary>
 /// <param name="Name">The name in Frigate.</param>
 /// <param name="Pictures">The number of training images; null before Frigate 0.16.</param>
 /// <param name="Last">The latest detection; null if there is none within Frigate's retention period.</param>
 public sealed record FaceView(string Name, int? Pictures, DetectionView? Last);
 
-/// <summary>Known faces and recent unrecognised people.</summary>
+/// <summary>Known faces and recent unrecognized people.</summary>
 /// <param name="Kept">False if face names are neither read nor stored.</param>
 /// <param name="Known">The known faces.</param>
-/// <param name="Unknown">The latest detections of unrecognised people.</param>
+/// <param name="Unknown">The latest detections of unrecognized people.</param>
 public sealed record FacesView(bool Kept, IReadOnlyList<FaceView> Known, IReadOnlyList<DetectionView> Unknown);
 
 /// <summary>The Frigate connection settings. Passwords are never returned.</summary>

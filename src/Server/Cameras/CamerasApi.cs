@@ -24,7 +24,7 @@ internal static class CamerasApi
         read.MapGet("/", GetCamerasAsync).WithSummary("Lists the cameras with their image and stream URLs.");
         read.MapGet("/events", GetDetectionsAsync).WithSummary("Lists detections, newest first.");
         read.MapGet("/faces", GetFacesAsync)
-            .WithSummary("Lists known faces with their latest detection, and recent unrecognised people.");
+            .WithSummary("Lists known faces with their latest detection, and recent unrecognized people.");
         app.Services.GetRequiredService<CameraMediaEndpoints>().Map(read);
         var settings = api.MapGroup("/settings")
             .RequireAuthorization("admin")

@@ -19,7 +19,7 @@ public enum SpeechContract
     ElevenLabs,
 }
 
-/// <summary>Voice settings. By default, speech is recognised and synthesised by programs on this machine.</summary>
+/// <summary>Voice settings. By default, speech is recognized and synthesized by programs on this machine.</summary>
 public sealed class VoiceOptions : IValidatableObject
 {
     internal const string Section = "Voice";
@@ -36,7 +36,7 @@ public sealed class VoiceOptions : IValidatableObject
     public string FliteVoice { get; set; } = "slt";
 
     /// <summary>
-    /// A speech-to-text server to prefer over the embedded recogniser, such as <c>http://127.0.0.1:8000</c>. Empty for
+    /// A speech-to-text server to prefer over the embedded recognizer, such as <c>http://127.0.0.1:8000</c>. Empty for
     /// none.
     /// </summary>
     public Uri? TranscriptionUrl { get; set; }
@@ -59,7 +59,7 @@ public sealed class VoiceOptions : IValidatableObject
 
     /// <summary>
     /// An openWakeWord server, such as <c>tcp://127.0.0.1:10400</c>. It checks audio from an always-on microphone for
-    /// “hey Jarvis” when the embedded recogniser did not detect it. Empty for none.
+    /// “hey Jarvis” when the embedded recognizer did not detect it. Empty for none.
     /// </summary>
     public Uri? WakeUrl { get; set; }
 

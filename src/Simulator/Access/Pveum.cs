@@ -103,7 +103,7 @@ internal static class Pveum
         return options;
     }
 
-    /// <summary>Splits shell text at newlines, semicolons and spaces, honouring single quotes and backslashes.</summary>
+    /// <summary>Splits shell text at newlines, semicolons and spaces, honoring single quotes and backslashes.</summary>
     private static List<string[]> SplitCommands(string script)
     {
         List<string[]> commands = [];

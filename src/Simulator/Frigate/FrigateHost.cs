@@ -91,7 +91,7 @@ public sealed class FrigateHost : IAsyncDisposable
     /// <summary>Makes an object appear on a camera now and returns its ID.</summary>
     /// <param name="camera">front_door, driveway, garden or garage.</param>
     /// <param name="label">person, car, cat or dog.</param>
-    /// <param name="face">The name of the recognised person, if any.</param>
+    /// <param name="face">The name of the recognized person, if any.</param>
     /// <param name="recognitionDelay">How long face recognition takes.</param>
     /// <param name="duration">How long the object stays in view.</param>
     public string AddTrackedObject(

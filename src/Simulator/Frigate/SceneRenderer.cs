@@ -67,7 +67,7 @@ internal static class SceneRenderer
         int height
     ) => Render(camera, at, visibleObjects, width, height).Planes;
 
-    /// <summary>Returns the object's horizontal centre, ground line and height.</summary>
+    /// <summary>Returns the object's horizontal center, ground line and height.</summary>
     public static (double X, double Ground, double Tall) GetPosition(
         VirtualTrackedObject trackedObject,
         DateTimeOffset at

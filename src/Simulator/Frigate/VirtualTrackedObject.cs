@@ -1,7 +1,7 @@
 namespace Jarvis.Simulator.Frigate;
 
 /// <summary>
-/// An object that a camera tracks while it is in view. A known face is recognised a few seconds after the start.
+/// An object that a camera tracks while it is in view. A known face is recognized a few seconds after the start.
 /// </summary>
 internal sealed record VirtualTrackedObject(
     string Id,

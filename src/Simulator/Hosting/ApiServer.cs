@@ -48,7 +48,7 @@ internal sealed partial class ApiServer : IAsyncDisposable
         Cluster = new VirtualCluster(
             scaled,
             options.Seed,
-            ScenarioCatalogue
+            ScenarioCatalog
                 .Load(options.Scenario, options.Nodes ?? 10, options.Guests ?? 200)
                 .WithVersion(options.Version)
         );

@@ -39,7 +39,7 @@ internal static class CommandLine
 
             options = (equals > 0 ? name[..equals] : name) switch
             {
-                "--scenario" => options with { Scenario = OneOf("--scenario", NextValue(), ScenarioCatalogue.Names) },
+                "--scenario" => options with { Scenario = OneOf("--scenario", NextValue(), ScenarioCatalog.Names) },
                 "--pve-version" => options with { Version = OneOf("--pve-version", NextValue(), PveRelease.Majors) },
                 "--replay" => options with { ReplayFile = NextValue() },
                 "--replay-cluster" => options with

@@ -28,7 +28,7 @@ public sealed class InterruptedTurnTests
         using var pace = new PeriodicTimer(TimeSpan.FromSeconds(1.6), TimeProvider.System);
         for (var round = -1; round < (Bench.Long ? 200 : 2); round++)
         {
-            // By now every recogniser in the pool has been created.
+            // By now every recognizer in the pool has been created.
             if (round == 0)
             {
                 (threads, files, memory) = (
@@ -72,7 +72,7 @@ public sealed class InterruptedTurnTests
             }
         }
 
-        // All recognisers are back in the pool.
+        // All recognizers are back in the pool.
         await using var last = await TestVoiceDevice.ConnectAsync(rig);
         Assert.Equal("how is the cluster", await last.SayAsync(rig, clip));
         TestContext.Current.SendDiagnosticMessage(

@@ -43,7 +43,7 @@ public sealed class VoiceCommandTests(ITestOutputHelper output)
                 }
             }
 
-            // A recognised command takes effect in the cluster.
+            // A recognized command takes effect in the cluster.
             if (startedSpare)
             {
                 Assert.Contains(" running ", (await rig.GetGuestStatesAsync())[105], StringComparison.Ordinal);

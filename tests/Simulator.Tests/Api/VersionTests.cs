@@ -67,7 +67,7 @@ public sealed class VersionTests
     public void An_unknown_version_is_refused(string version) =>
         Assert.Contains(
             "must be 7, 8 or 9",
-            Assert.Throws<ArgumentException>(() => ScenarioCatalogue.Load("three-nodes").WithVersion(version)).Message,
+            Assert.Throws<ArgumentException>(() => ScenarioCatalog.Load("three-nodes").WithVersion(version)).Message,
             StringComparison.Ordinal
         );
 

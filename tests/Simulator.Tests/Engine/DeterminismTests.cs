@@ -84,7 +84,7 @@ public sealed class DeterminismTests
     public void A_fleet_keeps_its_size_as_time_passes()
     {
         var lab = new Lab(1);
-        var fleet = new VirtualCluster(lab.Clock, 1, ScenarioCatalogue.Load("fleet", 100, 5000));
+        var fleet = new VirtualCluster(lab.Clock, 1, ScenarioCatalog.Load("fleet", 100, 5000));
         fleet.Read(c => c.Status.View);
         for (var i = 0; i < 5; i++)
         {
@@ -99,7 +99,7 @@ public sealed class DeterminismTests
     [InlineData(0, 10)]
     [InlineData(10, 60_000)]
     public void A_fleet_size_outside_the_limits_is_rejected(int nodes, int guests) =>
-        Assert.Throws<ArgumentException>(() => ScenarioCatalogue.Load("fleet", nodes, guests));
+        Assert.Throws<ArgumentException>(() => ScenarioCatalog.Load("fleet", nodes, guests));
 
     private static void RunActions(Lab lab)
     {

@@ -15,7 +15,7 @@ internal sealed class Lab
     public Lab(int seed = 1, string scenario = "three-nodes", DateTimeOffset? start = null)
     {
         Clock = new FakeTimeProvider(start ?? Noon);
-        Cluster = new VirtualCluster(Clock, seed, ScenarioCatalogue.Load(scenario));
+        Cluster = new VirtualCluster(Clock, seed, ScenarioCatalog.Load(scenario));
     }
 
     public FakeTimeProvider Clock { get; }

@@ -22,7 +22,7 @@ public sealed class MigrationRuleTests
         foreach (var version in new[] { "8", "9" })
         {
             var clock = new FakeTimeProvider(Lab.Noon);
-            var cluster = new VirtualCluster(clock, 1, ScenarioCatalogue.Load("three-nodes").WithVersion(version));
+            var cluster = new VirtualCluster(clock, 1, ScenarioCatalog.Load("three-nodes").WithVersion(version));
             if (version == "8")
             {
                 cluster.HaPlacement.AddGroup(new("main", nodes, strict, !failback));

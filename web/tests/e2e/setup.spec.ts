@@ -47,7 +47,7 @@ test('a newcomer makes the account, connects a cluster and sees it live', { tag:
 
   await page.goto('about:blank')
   await page.goto(server.link ?? '')
-  await expect(page.getByText('The one-time link was recognised.')).toBeVisible()
+  await expect(page.getByText('The one-time link was recognized.')).toBeVisible()
   expect(page.url()).toBe(`${server.url}/setup`)
   await page.getByLabel('Password', { exact: true }).fill(admin.password)
   await press(page, 'Make the account')

@@ -33,7 +33,7 @@ export async function setUpDemo(page: Page, clone: Clone): Promise<Started> {
 export async function setUpCluster(page: Page, clone: Clone, lab: Simulator): Promise<Started> {
   const jarvis = await clone.run('real', '--setup')
   await page.goto(await jarvis.says(/(http\S+\/setup#\S+)/))
-  await expect(page.getByText('The one-time link was recognised.')).toBeVisible()
+  await expect(page.getByText('The one-time link was recognized.')).toBeVisible()
   await page.getByLabel('Password', { exact: true }).fill(admin.password)
   await press(page, 'Make the account')
 

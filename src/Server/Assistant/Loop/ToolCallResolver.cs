@@ -9,7 +9,7 @@ using Microsoft.Extensions.AI;
 namespace Jarvis.Server.Assistant.Loop;
 
 /// <summary>
-/// Translates a model's call into a call of a catalogue tool. This happens before the call is shown or run, so the gate, the
+/// Translates a model's call into a call of a catalog tool. This happens before the call is shown or run, so the gate, the
 /// audit log, approvals and the chat all see the real tool. The history keeps the call as the model wrote it.
 /// </summary>
 internal sealed class ToolCallResolver(SafetyKernel kernel, SmallToolProfile smallProfile)
@@ -17,11 +17,11 @@ internal sealed class ToolCallResolver(SafetyKernel kernel, SmallToolProfile sma
     public FunctionCallContent Resolve(FunctionCallContent call) =>
         Resolve(kernel.Invoker.Catalogue, smallProfile.Resolve(call));
 
-    internal static FunctionCallContent Resolve(ToolCatalogue catalogue, FunctionCallContent call)
+    internal static FunctionCallContent Resolve(ToolCatalogue catalog, FunctionCallContent call)
     {
         if (call.Name == ToolDeclarations.CallTool)
         {
-            call = Unwrap(catalogue, call, "arguments");
+            call = Unwrap(catalog, call, "arguments");
         }
 
         if (RawArguments.GetBytes(call) is not { } arguments)
@@ -29,14 +29,14 @@ internal sealed class ToolCallResolver(SafetyKernel kernel, SmallToolProfile sma
             return call;
         }
 
-        var unquoted = QuotedIntegers.Unquote(arguments, catalogue.Find(call.Name)?.Schema);
+        var unquoted = QuotedIntegers.Unquote(arguments, catalog.Find(call.Name)?.Schema);
         return unquoted.Length == arguments.Length
             ? call
             : RawArguments.CreateCall(call.CallId, call.Name, Encoding.UTF8.GetString(unquoted.Span));
     }
 
     /// <summary>Returns the call inside <c>{"tool": …, argumentsName: {…}}</c>, with its argument text unchanged.</summary>
-    internal static FunctionCallContent Unwrap(ToolCatalogue catalogue, FunctionCallContent call, string argumentsName)
+    internal static FunctionCallContent Unwrap(ToolCatalogue catalog, FunctionCallContent call, string argumentsName)
     {
         if (RawArguments.GetBytes(call) is not { } envelope)
         {
@@ -72,7 +72,7 @@ internal sealed class ToolCallResolver(SafetyKernel kernel, SmallToolProfile sma
             return RefuseEnvelope(call, argumentsName);
         }
 
-        if (catalogue.Find(tool) is null)
+        if (catalog.Find(tool) is null)
         {
             return Refuse(call, $"There is no tool '{PlainText.Shown(tool, 60)}'. Search with {ToolFinder.Name}.");
         }

@@ -6,7 +6,7 @@ using Microsoft.Extensions.AI;
 
 namespace Jarvis.Server.Assistant.Loop;
 
-/// <summary>Implements <c>find_tools</c>. It only reads the catalogue, so it bypasses the gate and does not taint the turn.</summary>
+/// <summary>Implements <c>find_tools</c>. It only reads the catalog, so it bypasses the gate and does not taint the turn.</summary>
 internal static partial class ToolFinder
 {
     public const string Name = "find_tools";
@@ -30,9 +30,9 @@ internal static partial class ToolFinder
         );
 
     /// <summary>Answers a <c>find_tools</c> call.</summary>
-    /// <param name="catalogue">The tools to search.</param>
+    /// <param name="catalog">The tools to search.</param>
     /// <param name="arguments">A valid JSON object.</param>
-    public static ToolAnswer Run(ToolCatalogue catalogue, ReadOnlyMemory<byte> arguments)
+    public static ToolAnswer Run(ToolCatalogue catalog, ReadOnlyMemory<byte> arguments)
     {
         if (ReadQuery(arguments) is not { Length: > 0 and <= MaxQueryLength } query)
         {
@@ -42,10 +42,10 @@ internal static partial class ToolFinder
             );
         }
 
-        var found = Search(catalogue, query);
+        var found = Search(catalog, query);
         if (found.Count == 0)
         {
-            var names = catalogue.Tools.Where(ToolDeclarations.IsOffered).Select(tool => tool.Name);
+            var names = catalog.Tools.Where(ToolDeclarations.IsOffered).Select(tool => tool.Name);
             return CreateAnswer(ToolStatus.Completed, $"No tool matches. The tools are: {string.Join(", ", names)}.");
         }
 
@@ -56,11 +56,11 @@ internal static partial class ToolFinder
     }
 
     /// <summary>Tools that the query names come first, followed by the best matches for its other words.</summary>
-    internal static IReadOnlyList<Tool> Search(ToolCatalogue catalogue, string query)
+    internal static IReadOnlyList<Tool> Search(ToolCatalogue catalog, string query)
     {
-        var tools = catalogue.Tools.Where(ToolDeclarations.IsOffered).ToList();
+        var tools = catalog.Tools.Where(ToolDeclarations.IsOffered).ToList();
         var terms = Identifier.Matches(query.ToLowerInvariant()).Select(match => match.Value).ToList();
-        var named = terms.Select(catalogue.Find).Where(ToolDeclarations.IsOffered).OfType<Tool>().ToList();
+        var named = terms.Select(catalog.Find).Where(ToolDeclarations.IsOffered).OfType<Tool>().ToList();
         var keywords = terms.Except(named.Select(tool => tool.Name)).SelectMany(SplitWords).Distinct();
         return [.. named.Concat(Rank(tools, keywords)).Distinct().Take(MaxResults)];
     }

@@ -11,7 +11,7 @@ using Microsoft.Extensions.AI;
 
 namespace Jarvis.Server.Assistant.Prompting;
 
-/// <summary>A few generic tools for models with a small context. Each call is translated into a catalogue tool, and is checked
+/// <summary>A few generic tools for models with a small context. Each call is translated into a catalog tool, and is checked
 /// and shown under that tool's name.</summary>
 internal sealed class SmallToolProfile(SafetyKernel kernel, LiveClusters clusters)
 {
@@ -147,10 +147,10 @@ internal sealed class SmallToolProfile(SafetyKernel kernel, LiveClusters cluster
             );
     }
 
-    private static string DescribeWriteTools(ToolCatalogue catalogue) =>
+    private static string DescribeWriteTools(ToolCatalogue catalog) =>
         string.Join(
             "; ",
-            from tool in catalogue.Tools
+            from tool in catalog.Tools
             where tool.Tier is > Tier.Green and < Tier.Black
             orderby tool.Name
             select $"{tool.Name}({DescribeParameters(tool.Schema)})"

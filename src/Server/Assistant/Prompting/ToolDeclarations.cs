@@ -14,7 +14,7 @@ namespace Jarvis.Server.Assistant.Prompting;
 /// </summary>
 internal sealed class ToolDeclarations(SafetyKernel kernel, SmallToolProfile smallProfile)
 {
-    /// <summary>Continues a truncated result. It is not in the catalogue because it only returns text that was already read.</summary>
+    /// <summary>Continues a truncated result. It is not in the catalog because it only returns text that was already read.</summary>
     public const string ReadMore = "read_more";
 
     public const string CallTool = "call_tool";
@@ -96,9 +96,9 @@ internal sealed class ToolDeclarations(SafetyKernel kernel, SmallToolProfile sma
             PublishedSchema.Create(tool.Schema)
         );
 
-    internal static IReadOnlyList<AITool> Create(ToolCatalogue catalogue)
+    internal static IReadOnlyList<AITool> Create(ToolCatalogue catalog)
     {
-        var offered = catalogue.Tools.Where(IsOffered).ToList();
+        var offered = catalog.Tools.Where(IsOffered).ToList();
         var otherNames = offered
             .Select(tool => tool.Name)
             .Where(name => !CommonTools.Contains(name))
@@ -114,7 +114,7 @@ internal sealed class ToolDeclarations(SafetyKernel kernel, SmallToolProfile sma
                     """{"type":"object","properties":{"tool":{"type":"string"},"arguments":"""
                         + """{"type":"object","additionalProperties":true}},"required":["tool","arguments"],"additionalProperties":false}"""
                 ),
-                name => IsOffered(catalogue.Find(name))
+                name => IsOffered(catalog.Find(name))
             ),
             ReadMoreDeclaration,
         ];

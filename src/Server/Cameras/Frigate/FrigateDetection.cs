@@ -6,7 +6,7 @@ using Jarvis.Server.Platform.Inputs;
 namespace Jarvis.Server.Cameras.Frigate;
 
 /// <summary>
-/// An object that a camera tracks or has tracked, normalised across Frigate versions and across MQTT and HTTP.
+/// An object that a camera tracks or has tracked, normalized across Frigate versions and across MQTT and HTTP.
 /// </summary>
 internal sealed partial record FrigateDetection
 {
@@ -17,7 +17,7 @@ internal sealed partial record FrigateDetection
     public required string Camera { get; init; }
     public required string Label { get; init; }
 
-    /// <summary>The sub-label: the recognised face, or the text on an object. Null if unknown.</summary>
+    /// <summary>The sub-label: the recognized face, or the text on an object. Null if unknown.</summary>
     public string? Name { get; init; }
     public double? Score { get; init; }
     public IReadOnlyList<string> Zones { get; init; } = [];

@@ -4,18 +4,18 @@ namespace Jarvis.Server.Cameras.Visitors;
 
 /// <summary>A person whom a camera detected.</summary>
 /// <param name="Detection">The latest state of the detection.</param>
-/// <param name="Name">The recognised name; null for an unknown person.</param>
+/// <param name="Name">The recognized name; null for an unknown person.</param>
 internal sealed record VisitorDetection(FrigateDetection Detection, string? Name);
 
 /// <summary>
-/// Decides which visitors trigger an alert: once per visitor, by name if the face is recognised in time, and with a
+/// Decides which visitors trigger an alert: once per visitor, by name if the face is recognized in time, and with a
 /// cooldown per camera. An alert for a known person does not suppress one for an unknown person.
 /// </summary>
 internal sealed class VisitorAlertDebouncer(TimeProvider time)
 {
     private const int MaxTrackedVisits = 20_000;
 
-    /// <summary>Frigate recognises a face shortly after it detects the person.</summary>
+    /// <summary>Frigate recognizes a face shortly after it detects the person.</summary>
     internal static readonly TimeSpan FaceRecognitionTimeout = TimeSpan.FromSeconds(3);
 
     /// <summary>Detections older than this trigger no alert.</summary>
@@ -40,7 +40,7 @@ internal sealed class VisitorAlertDebouncer(TimeProvider time)
 
     /// <summary>Restores an event that was stored before a restart. Call in chronological order.</summary>
     /// <param name="visitor">The visitor, with the event's time as the detection time.</param>
-    /// <param name="wasAlerted">True if an alert was raised; false if only a face was recognised.</param>
+    /// <param name="wasAlerted">True if an alert was raised; false if only a face was recognized.</param>
     public void Restore(VisitorDetection visitor, bool wasAlerted)
     {
         lock (_gate)
@@ -89,7 +89,7 @@ internal sealed class VisitorAlertDebouncer(TimeProvider time)
     }
 
     /// <summary>
-    /// Processes a person detection. Returns the visitor to alert about now and the newly recognised face, if any.
+    /// Processes a person detection. Returns the visitor to alert about now and the newly recognized face, if any.
     /// </summary>
     public (VisitorDetection? Alert, VisitorDetection? Face) OnDetection(FrigateDetection detection, CameraRules rules)
     {
@@ -151,7 +151,7 @@ internal sealed class VisitorAlertDebouncer(TimeProvider time)
     }
 
     /// <summary>
-    /// Returns alerts for the visitors who are still unrecognised and whose deadline had passed at the given time
+    /// Returns alerts for the visitors who are still unrecognized and whose deadline had passed at the given time
     /// (default: now).
     /// </summary>
     public IReadOnlyList<VisitorDetection> TakeDue(CameraRules rules, DateTimeOffset? asOf = null)

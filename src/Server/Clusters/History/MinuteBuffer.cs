@@ -121,7 +121,7 @@ internal sealed class ClusterHistoryBuffer(string cluster)
 
     /// <summary>
     /// Samples arrive once per step, with jitter. They are aligned to the middle of the steps, because a slightly early
-    /// sample would otherwise leave a gap and overwrite its neighbour.
+    /// sample would otherwise leave a gap and overwrite its neighbor.
     /// </summary>
     private long AlignToStep(double second)
     {

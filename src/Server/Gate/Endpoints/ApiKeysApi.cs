@@ -46,14 +46,14 @@ internal static class ApiKeysApi
     private static async Task<Results<Created<NewApiKey>, ProblemHttpResult>> AddAsync(
         ApiKeyRequest request,
         ApiKeyService keys,
-        ToolCatalogue catalogue,
+        ToolCatalogue catalog,
         LiveClusters clusters,
         CurrentUser user,
         CancellationToken cancellationToken
     )
     {
         var grants = request.Grants ?? [];
-        if (Validate(request, grants, catalogue, clusters) is { } error)
+        if (Validate(request, grants, catalog, clusters) is { } error)
         {
             return VerdictResults.Problem(new(VerdictCode.DenyArgs, error), null);
         }
@@ -110,7 +110,7 @@ internal static class ApiKeysApi
     private static string? Validate(
         ApiKeyRequest request,
         IReadOnlyList<Grant> grants,
-        ToolCatalogue catalogue,
+        ToolCatalogue catalog,
         LiveClusters clusters
     )
     {
@@ -131,7 +131,7 @@ internal static class ApiKeysApi
                 return "A grant must specify a tool and its targets.";
             }
 
-            if (catalogue.Find(grant.Tool) is not { } tool)
+            if (catalog.Find(grant.Tool) is not { } tool)
             {
                 return $"There is no tool named {PlainText.Shown(grant.Tool, 60)}. GET /api/tools lists all tools.";
             }

@@ -53,7 +53,7 @@ internal static class ToolsApi
             .WithSummary("Requests cancellation of a run.");
     }
 
-    private static IReadOnlyList<ToolView> List(ToolCatalogue catalogue) => [.. catalogue.Tools.Select(ToolView.From)];
+    private static IReadOnlyList<ToolView> List(ToolCatalogue catalog) => [.. catalog.Tools.Select(ToolView.From)];
 
     private static async Task<
         Results<Ok<ToolCallResponse>, Accepted<ToolCallResponse>, ProblemHttpResult>

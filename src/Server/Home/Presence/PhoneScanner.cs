@@ -5,8 +5,8 @@ using Jarvis.Server.Hosts.Ssh;
 
 namespace Jarvis.Server.Home.Presence;
 
-/// <summary>An entry in a node's neighbour (ARP) table.</summary>
-public sealed record Neighbour(string Address, string? Mac, string Interface, bool Answers);
+/// <summary>An entry in a node's neighbor (ARP) table.</summary>
+public sealed record Neighbor(string Address, string? Mac, string Interface, bool Answers);
 
 /// <summary>
 /// Detects phones on a node's network. Phones sleep, so one that responded within the last few minutes counts as
@@ -25,18 +25,18 @@ internal sealed class PhoneScanner(SshHostResolver hosts, SshCommandRunner comma
     /// <summary>Why the last scan failed; null if it succeeded.</summary>
     public string? Error { get; private set; }
 
-    /// <summary>The command that lists a node's neighbour table.</summary>
-    public static RemoteCommand NeighbourTableCommand { get; } = new("ip", "-j", "neigh", "show");
+    /// <summary>The command that lists a node's neighbor table.</summary>
+    public static RemoteCommand NeighborTableCommand { get; } = new("ip", "-j", "neigh", "show");
 
-    /// <exception cref="JsonException">The output is not a neighbour table.</exception>
-    public static IReadOnlyList<Neighbour> ParseNeighbours(string output) =>
+    /// <exception cref="JsonException">The output is not a neighbor table.</exception>
+    public static IReadOnlyList<Neighbor> ParseNeighbors(string output) =>
         [
             .. from row in JsonElement.Parse(string.IsNullOrWhiteSpace(output) ? "[]" : output).EnumerateArray()
             let state = row.TryGetProperty("state", out var states) ? states.ToString() : ""
             where
                 !state.Contains("FAILED", StringComparison.Ordinal)
                 && !state.Contains("INCOMPLETE", StringComparison.Ordinal)
-            select new Neighbour(
+            select new Neighbor(
                 row.GetProperty("dst").GetString()!,
                 row.TryGetProperty("lladdr", out var mac) ? mac.GetString() : null,
                 row.GetProperty("dev").GetString()!,
@@ -105,10 +105,10 @@ internal sealed class PhoneScanner(SshHostResolver hosts, SshCommandRunner comma
                 }
             );
             // A sleeping phone that ignores pings usually still answers ARP requests.
-            var table = await commands.RunAsync(host, NeighbourTableCommand, cancellationToken);
-            foreach (var neighbour in ParseNeighbours(table.Output).Where(n => n.Answers && phones.Contains(n.Address)))
+            var table = await commands.RunAsync(host, NeighborTableCommand, cancellationToken);
+            foreach (var neighbor in ParseNeighbors(table.Output).Where(n => n.Answers && phones.Contains(n.Address)))
             {
-                _lastSeen[neighbour.Address] = time.GetUtcNow();
+                _lastSeen[neighbor.Address] = time.GetUtcNow();
             }
 
             _scanningSince ??= now;

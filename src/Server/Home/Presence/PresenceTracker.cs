@@ -6,7 +6,7 @@ using Jarvis.Server.Home.HomeAssistant;
 namespace Jarvis.Server.Home.Presence;
 
 /// <summary>
-/// Tracks arrivals and departures from Home Assistant entities, phones on the network and faces recognised at an
+/// Tracks arrivals and departures from Home Assistant entities, phones on the network and faces recognized at an
 /// entrance.
 /// </summary>
 internal sealed partial class PresenceTracker(
@@ -130,7 +130,7 @@ internal sealed partial class PresenceTracker(
         {
             _homeByFaceSince.Remove(person.Name);
         }
-        // A phone may be left behind or have a flat battery. A resident recognised at the door after an absence counts
+        // A phone may be left behind or have a flat battery. A resident recognized at the door after an absence counts
         // as home until a device confirms it, or for half a day.
         else if (
             previous is { IsHome: false }
@@ -142,8 +142,8 @@ internal sealed partial class PresenceTracker(
         }
 
         return
-            _homeByFaceSince.TryGetValue(person.Name, out var recognisedAt)
-            && now - recognisedAt < PresenceRules.ExtendedAwayAfter / 2
+            _homeByFaceSince.TryGetValue(person.Name, out var recognizedAt)
+            && now - recognizedAt < PresenceRules.ExtendedAwayAfter / 2
             ? (true, null)
             : (byDevices, reason);
     }

@@ -237,12 +237,12 @@ internal sealed class HomeTools(
     )
     {
         var shell = shellService.GetShell(node, cluster);
-        var result = await shellService.RunCheckedAsync(shell, PhoneScanner.NeighbourTableCommand, cancellationToken);
+        var result = await shellService.RunCheckedAsync(shell, PhoneScanner.NeighborTableCommand, cancellationToken);
         var people = store
             .Settings.Presence.People.Where(p => p.Phone is not null)
             .ToLookup(p => p.Phone!, p => p.Name);
         var rows = PhoneScanner
-            .ParseNeighbours(result.Output)
+            .ParseNeighbors(result.Output)
             .Select(n => new DeviceRow(n.Address, n.Mac, n.Interface, n.Answers, people[n.Address].FirstOrDefault()))
             .OrderBy(r => r.Address, StringComparer.Ordinal)
             .ToList();

@@ -2,7 +2,7 @@ namespace Jarvis.Server.Hosts.Ssh;
 
 /// <summary>
 /// Builds the idempotent shell command that prepares a node for SSH: it creates an account with only the rights that
-/// the tools need, authorises the key, and prints the host keys for verification.
+/// the tools need, authorizes the key, and prints the host keys for verification.
 /// </summary>
 internal static class NodeSetupCommand
 {
@@ -38,7 +38,7 @@ internal static class NodeSetupCommand
         "/usr/bin/kill -KILL -- *",
     ];
 
-    /// <summary>Returns null if there is no usable key to authorise.</summary>
+    /// <summary>Returns null if there is no usable key to authorize.</summary>
     public static string? Build(SshHost host)
     {
         string key;

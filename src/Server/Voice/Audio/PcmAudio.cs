@@ -9,7 +9,7 @@ internal sealed record PcmAudio(short[] Samples, int Rate)
     /// <summary>The sample rate that microphones send.</summary>
     public const int MicrophoneRate = 16_000;
 
-    /// <summary>The sample rate of synthesised speech sent to clients.</summary>
+    /// <summary>The sample rate of synthesized speech sent to clients.</summary>
     public const int OutputRate = 24_000;
     private const int WavHeaderBytes = 44;
 

@@ -10,7 +10,7 @@ public sealed record RecognitionResult(string Text, double Confidence, string En
 internal sealed record SpeechVocabulary(string Dictionary, SpeechGrammar Grammar);
 
 /// <summary>
-/// Recognises the grammar's phrases and rejects other speech by comparing against a free phone decoder. The speaker and
+/// Recognizes the grammar's phrases and rejects other speech by comparing against a free phone decoder. The speaker and
 /// the background noise are unknown at first, so the audio is decoded again with an adapted cepstral mean after one
 /// second and, if confidence is low, at the end.
 /// </summary>
@@ -151,7 +151,7 @@ internal sealed class EmbeddedSpeechRecognizer : IDisposable
         }
     }
 
-    /// <summary>Returns the text recognised so far.</summary>
+    /// <summary>Returns the text recognized so far.</summary>
     public string GetPartialText() => _wordDecoder.GetHypothesis().Text;
 
     /// <summary>Ends the utterance without a result.</summary>

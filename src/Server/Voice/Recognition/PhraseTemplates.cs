@@ -6,7 +6,7 @@ using Jarvis.Server.Voice.Sessions;
 namespace Jarvis.Server.Voice.Recognition;
 
 /// <summary>
-/// The sentences that the embedded recogniser listens for, with slots for the names of guests, nodes and devices.
+/// The sentences that the embedded recognizer listens for, with slots for the names of guests, nodes and devices.
 /// </summary>
 internal static class PhraseTemplates
 {
@@ -85,8 +85,8 @@ internal static class PhraseTemplates
     }
 
     /// <summary>
-    /// Joins multi-word names with no-break spaces, so that the recogniser treats each as one word. The names are
-    /// sorted, so that starting or stopping a guest does not rebuild the recogniser.
+    /// Joins multi-word names with no-break spaces, so that the recognizer treats each as one word. The names are
+    /// sorted, so that starting or stopping a guest does not rebuild the recognizer.
     /// </summary>
     private static IReadOnlyList<string> Normalize(IEnumerable<string?> names) =>
         [

@@ -8,7 +8,7 @@ internal sealed class PocketSphinx : SafeHandleZeroOrMinusOneIsInvalid
 {
     public const string ModelFolder = "/usr/share/pocketsphinx/model/en-us";
 
-    /// <summary>The token for a silence between recognised words.</summary>
+    /// <summary>The token for a silence between recognized words.</summary>
     public const string SilenceToken = "<sil>";
     private const string Library = "libpocketsphinx.so.3";
     private const string BaseLibrary = "libsphinxbase.so.3";
@@ -88,7 +88,7 @@ internal sealed class PocketSphinx : SafeHandleZeroOrMinusOneIsInvalid
     /// </summary>
     public static void TrimNativeHeap() => _ = malloc_trim(0);
 
-    /// <summary>The cepstral mean that normalises voices and microphones. It starts as the model's default.</summary>
+    /// <summary>The cepstral mean that normalizes voices and microphones. It starts as the model's default.</summary>
     public float[] CepstralMean
     {
         get
@@ -154,12 +154,12 @@ internal sealed class PocketSphinx : SafeHandleZeroOrMinusOneIsInvalid
 
     public void EndUtterance() => Check(ps_end_utt(this));
 
-    /// <summary>Returns the text recognised so far and its score.</summary>
+    /// <summary>Returns the text recognized so far and its score.</summary>
     public (string Text, int Score) GetHypothesis() =>
         (Marshal.PtrToStringUTF8(ps_get_hyp(this, out var score)) ?? "", score);
 
     /// <summary>
-    /// Returns the recognised words or phones, including fillers, whose names start with a bracket. Each has its range
+    /// Returns the recognized words or phones, including fillers, whose names start with a bracket. Each has its range
     /// of 10 ms frames and its total score.
     /// </summary>
     public IEnumerable<(string Name, int From, int To, int Score)> GetSegments()

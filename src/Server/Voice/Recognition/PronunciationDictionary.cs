@@ -169,7 +169,7 @@ internal static partial class PronunciationDictionary
                 .SelectMany(w => JoinPronunciations(w, known))
                 .ToList();
             // Non-rhotic speakers drop the r and lengthen or glide the vowel before it. With a short vowel, their
-            // "start" would be recognised as "stop".
+            // "start" would be recognized as "stop".
             foreach (
                 var phones in variants
                     .Concat(WithSilentR("AA AA"))

@@ -3,11 +3,11 @@ using Jarvis.Server.Voice.Audio;
 namespace Jarvis.Server.Voice.Recognition;
 
 /// <summary>
-/// One utterance in progress. The embedded recogniser decodes it as it arrives. A speech-to-text server, if configured,
+/// One utterance in progress. The embedded recognizer decodes it as it arrives. A speech-to-text server, if configured,
 /// is queried at the end, and its result wins if it arrives in time.
 /// </summary>
-/// <param name="recognizer">The embedded recogniser; null if it is not installed.</param>
-/// <param name="pool">The pool to return the recogniser to.</param>
+/// <param name="recognizer">The embedded recognizer; null if it is not installed.</param>
+/// <param name="pool">The pool to return the recognizer to.</param>
 /// <param name="server">The speech-to-text server; null for none.</param>
 /// <param name="time">Times out the server request.</param>
 /// <param name="challenge">Whether challenge words are possible, and whether they are the most likely input.</param>
@@ -22,7 +22,7 @@ internal sealed class SpeechCapture(
     /// <summary>The minimum confidence at which a transcript is acted on.</summary>
     public const double MinConfidence = 0.6;
 
-    /// <summary>The timeout for the server when the embedded recogniser already has a confident result.</summary>
+    /// <summary>The timeout for the server when the embedded recognizer already has a confident result.</summary>
     public static readonly TimeSpan ServerTimeoutWithFallback = TimeSpan.FromMilliseconds(450);
     private static readonly TimeSpan ServerTimeout = TimeSpan.FromSeconds(20);
     private readonly List<short> _samples = [];
@@ -123,7 +123,7 @@ internal sealed class SpeechCapture(
         }
         catch (InvalidOperationException)
         {
-            // The recogniser failed mid-utterance. The pool creates a new one when needed.
+            // The recognizer failed mid-utterance. The pool creates a new one when needed.
             leased.Dispose();
             pool.Return(null);
         }

@@ -3,7 +3,7 @@ using System.Text.RegularExpressions;
 namespace Jarvis.Server.Voice.Recognition;
 
 /// <summary>
-/// The sentences that can be recognised: the phrase templates, with their slots filled by current names.
+/// The sentences that can be recognized: the phrase templates, with their slots filled by current names.
 /// </summary>
 /// <param name="slots">The possible values of each slot.</param>
 internal sealed partial class SpeechGrammar(IReadOnlyDictionary<string, IReadOnlyList<string>> slots)
@@ -33,7 +33,7 @@ internal sealed partial class SpeechGrammar(IReadOnlyDictionary<string, IReadOnl
             .Any(Sentences.Value.Contains);
 
     /// <summary>Writes the grammar in JSpeech Grammar Format.</summary>
-    /// <param name="pronounceable">The words that have a pronunciation. Others cannot be recognised.</param>
+    /// <param name="pronounceable">The words that have a pronunciation. Others cannot be recognized.</param>
     /// <param name="forChallenge">True for only the challenge words; false for everything else.</param>
     public string ToJsgf(IReadOnlySet<string> pronounceable, bool forChallenge)
     {

@@ -6,7 +6,7 @@ using Jarvis.Server.Clusters.State;
 namespace Jarvis.Server.Voice.Recognition;
 
 /// <summary>
-/// A pool of embedded speech recognisers. They are created on first use, and again when the names in the vocabulary
+/// A pool of embedded speech recognizers. They are created on first use, and again when the names in the vocabulary
 /// change.
 /// </summary>
 internal sealed class SpeechRecognizerPool : IDisposable
@@ -29,7 +29,7 @@ internal sealed class SpeechRecognizerPool : IDisposable
         }
     }
 
-    /// <summary>Waits for a recogniser with the current vocabulary. The caller must return it.</summary>
+    /// <summary>Waits for a recognizer with the current vocabulary. The caller must return it.</summary>
     /// <exception cref="VoiceUnavailableException">A required package is not installed.</exception>
     public async Task<EmbeddedSpeechRecognizer> RentAsync(CancellationToken cancellationToken)
     {
@@ -121,7 +121,7 @@ internal sealed class SpeechRecognizerPool : IDisposable
         var file = Path.GetTempFileName();
         try
         {
-            // Each word is its own sentence, so that neighbouring words do not affect its pronunciation.
+            // Each word is its own sentence, so that neighboring words do not affect its pronunciation.
             await File.WriteAllLinesAsync(file, words.Select(w => $"{w}."), cancellationToken);
             var output = Encoding.UTF8.GetString(
                 await SpeechProcess.RunAsync("espeak-ng", ["-q", "--ipa", "-v", "en-us", "-f", file], cancellationToken)

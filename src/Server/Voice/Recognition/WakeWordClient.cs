@@ -9,7 +9,7 @@ namespace Jarvis.Server.Voice.Recognition;
 
 /// <summary>
 /// Client for openWakeWord over the Wyoming protocol, as used by Home Assistant. It detects “hey Jarvis” with voices
-/// and rooms that the embedded recogniser misses.
+/// and rooms that the embedded recognizer misses.
 /// </summary>
 internal sealed class WakeWordClient(Uri address)
 {

@@ -5,7 +5,7 @@ using Jarvis.Server.Voice.Synthesis;
 namespace Jarvis.Server.Voice.Sessions;
 
 /// <summary>
-/// Turns alerts into speech: one sentence each, most severe first. If there are too many, the rest are summarised in
+/// Turns alerts into speech: one sentence each, most severe first. If there are too many, the rest are summarized in
 /// one sentence.
 /// </summary>
 internal static class SpokenAlerts

@@ -15,7 +15,7 @@ internal sealed class VoiceChallengeService(SafetyKernel kernel, TimeProvider ti
     private static readonly TimeSpan Lifetime = TimeSpan.FromSeconds(60);
 
     /// <summary>
-    /// How long challenge words are still recognised, so that a user who says them late or twice gets an explanation.
+    /// How long challenge words are still recognized, so that a user who says them late or twice gets an explanation.
     /// </summary>
     private static readonly TimeSpan RecognitionWindow = TimeSpan.FromMinutes(10);
     private readonly ConcurrentDictionary<string, (Challenge Challenge, string Seen)> _open = new(

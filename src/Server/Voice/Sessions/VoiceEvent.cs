@@ -20,7 +20,7 @@ public enum VoiceMode
     Wake,
 }
 
-/// <summary>The format of synthesised speech: 20 ms Opus packets or 16-bit PCM. Both are mono at 24 kHz.</summary>
+/// <summary>The format of synthesized speech: 20 ms Opus packets or 16-bit PCM. Both are mono at 24 kHz.</summary>
 public enum AudioFormat
 {
     Opus,

@@ -3,7 +3,7 @@ using Jarvis.Server.Voice.Synthesis;
 
 namespace Jarvis.Server.Voice.Sessions;
 
-/// <summary>Sends the events and the synthesised speech of a voice session to its device.</summary>
+/// <summary>Sends the events and the synthesized speech of a voice session to its device.</summary>
 internal sealed class VoiceOutput(VoiceService service, FollowUpWindow followUp, CancellationToken closed) : IDisposable
 {
     private const int MaxQueuedEvents = 64;

@@ -103,10 +103,10 @@ internal sealed partial class VoiceService : IDisposable
         [
             .. _transcriber is null
                 ? (VoicePart[])[]
-                : [new(_transcriber.Name, "recognises speech (preferred)", false, null, _transcriber.LastError)],
+                : [new(_transcriber.Name, "recognizes speech (preferred)", false, null, _transcriber.LastError)],
             new(
                 "PocketSphinx",
-                "recognises speech",
+                "recognizes speech",
                 _transcriber is null,
                 PocketSphinx.InstallationError is null ? null : "apt-get install libpocketsphinx3 pocketsphinx-en-us"
             ),
@@ -166,7 +166,7 @@ internal sealed partial class VoiceService : IDisposable
     public VoiceActivityDetector? CreateActivityDetector() => _vadModel.Value is { } model ? new(model) : null;
 
     /// <exception cref="VoiceUnavailableException">
-    /// No speech recogniser is available. The message says what to install.
+    /// No speech recognizer is available. The message says what to install.
     /// </exception>
     public async Task<SpeechCapture> StartCaptureAsync(VoiceUser user, CancellationToken cancellationToken)
     {
@@ -187,7 +187,7 @@ internal sealed partial class VoiceService : IDisposable
     }
 
     /// <summary>
-    /// Asks the wake word server whether the audio contains the wake phrase that the embedded recogniser missed. The
+    /// Asks the wake word server whether the audio contains the wake phrase that the embedded recognizer missed. The
     /// timeout is under half a second.
     /// </summary>
     public async Task<bool> DetectWakeWordAsync(SpeechCapture capture, CancellationToken cancellationToken)

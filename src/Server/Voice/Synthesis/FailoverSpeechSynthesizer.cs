@@ -4,7 +4,7 @@ using Jarvis.Server.Voice.Audio;
 namespace Jarvis.Server.Voice.Synthesis;
 
 /// <summary>
-/// Synthesises one answer. The engine that starts it is used for the rest; if an engine fails or is slow, the next
+/// Synthesizes one answer. The engine that starts it is used for the rest; if an engine fails or is slow, the next
 /// takes over.
 /// </summary>
 internal sealed class FailoverSpeechSynthesizer(

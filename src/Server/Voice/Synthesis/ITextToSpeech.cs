@@ -10,7 +10,7 @@ internal interface ITextToSpeech
     /// </summary>
     string Name { get; }
 
-    /// <summary>Streams the audio of a sentence as it is synthesised.</summary>
+    /// <summary>Streams the audio of a sentence as it is synthesized.</summary>
     /// <param name="text">The sentence.</param>
     /// <param name="speed">1 for normal speed. Not every engine supports other speeds.</param>
     /// <param name="cancellationToken">Cancels the synthesis.</param>

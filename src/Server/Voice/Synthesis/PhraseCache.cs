@@ -7,7 +7,7 @@ using Microsoft.Extensions.Caching.Memory;
 
 namespace Jarvis.Server.Voice.Synthesis;
 
-/// <summary>Caches synthesised sentences in memory and on disk, so that repeats are instant and free.</summary>
+/// <summary>Caches synthesized sentences in memory and on disk, so that repeats are instant and free.</summary>
 internal sealed class PhraseCache(DataFolder data, TimeProvider time) : IAsyncDisposable
 {
     /// <summary>Longer texts are rarely repeated.</summary>
@@ -121,7 +121,7 @@ internal sealed class PhraseCache(DataFolder data, TimeProvider time) : IAsyncDi
         }
         catch (Exception e) when (e is IOException or UnauthorizedAccessException)
         {
-            // Caching is best effort. The sentence is synthesised again next time.
+            // Caching is best effort. The sentence is synthesized again next time.
         }
     }
 

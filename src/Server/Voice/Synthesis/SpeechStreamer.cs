@@ -7,7 +7,7 @@ namespace Jarvis.Server.Voice.Synthesis;
 
 /// <summary>
 /// Streams an answer as audio while it is still being generated. Sentences are sent in order, and the next two are
-/// synthesised in advance.
+/// synthesized in advance.
 /// </summary>
 internal sealed class SpeechStreamer(
     FailoverSpeechSynthesizer synthesizer,

@@ -4,7 +4,7 @@ using Jarvis.Server.Assistant.Intents.Parsing;
 
 namespace Jarvis.Server.Tests.Assistant.Intents;
 
-/// <summary>Adding a time, condition or negation to a labelled action phrase never runs that action, requests its
+/// <summary>Adding a time, condition or negation to a labeled action phrase never runs that action, requests its
 /// approval or offers it, as if it were for now. Nor may a model run it.</summary>
 public sealed class QualifiedActionTests(ITestOutputHelper output)
 {

@@ -14,7 +14,7 @@ namespace Jarvis.Server.Tests.Cameras.Streaming;
 [CollectionDefinition(nameof(CameraMemoryTestGroup), DisableParallelization = true)]
 public sealed class CameraMemoryTestGroup;
 
-/// <summary>Camera media is served only through this server, and only to authorised users.</summary>
+/// <summary>Camera media is served only through this server, and only to authorized users.</summary>
 [Collection(nameof(CameraMemoryTestGroup))]
 public sealed class CameraMediaTests
 {

@@ -139,7 +139,7 @@ public sealed class VisitorAlertDebouncerTests
             Start = _time.GetUtcNow(),
         };
 
-    /// <summary>Reports a visitor who is never recognised, and returns the cameras that raise an alert.</summary>
+    /// <summary>Reports a visitor who is never recognized, and returns the cameras that raise an alert.</summary>
     private IEnumerable<string> GetAlertedCameras(FrigateDetection detection, CameraRules? rules = null)
     {
         _debouncer.OnDetection(detection, rules ?? _rules);

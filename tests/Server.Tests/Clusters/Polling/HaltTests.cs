@@ -53,7 +53,7 @@ public sealed class HaltTests
         );
 
     [Fact]
-    public void An_unrecognised_state_is_unknown() =>
+    public void An_unrecognized_state_is_unknown() =>
         Assert.Equal((GuestStatus.Unknown, null), State(Listed(0, "colo")));
 
     [Fact]

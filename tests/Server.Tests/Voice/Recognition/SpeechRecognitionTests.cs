@@ -120,7 +120,7 @@ public sealed class SpeechRecognitionTests
         var clip = SpokenCommands.AddNoise(await SpeechClips.SynthesizeAsync("how is the cluster", "rms"));
         Assert.Equal("how is the cluster", (await RecognizeAsync(pool, clip)).Text);
 
-        // Commands are still recognised during a challenge, and so are challenge words said late.
+        // Commands are still recognized during a challenge, and so are challenge words said late.
         foreach (var expected in (bool[])[true, false])
         {
             foreach (

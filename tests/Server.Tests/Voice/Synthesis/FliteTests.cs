@@ -9,7 +9,7 @@ namespace Jarvis.Server.Tests.Voice.Synthesis;
 [Trait(TestLevel.Name, TestLevel.Full)]
 public sealed class FliteTests
 {
-    /// <summary>flite synthesises this in three chunks.</summary>
+    /// <summary>flite synthesizes this in three chunks.</summary>
     private const string Sentence = "Done: twenty four guests run. Do you want more? All three nodes are online";
 
     private static CancellationToken Stop => TestContext.Current.CancellationToken;

@@ -21,7 +21,7 @@ public sealed class RhVoiceTests
             "RHVoice is in Debian's non-free section, which is not enabled here"
         );
         using var pool = new SpeechRecognizerPool(() => Lab.Clusters, () => Lab.HomeNames);
-        // Synthesise concurrently, as for several users.
+        // Synthesize concurrently, as for several users.
         var clips = await Task.WhenAll(
             Enumerable
                 .Range(0, 3)

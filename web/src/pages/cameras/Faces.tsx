@@ -6,7 +6,7 @@ import { Still } from '../../ui/Still.tsx'
 import { Told } from '../../ui/Told.tsx'
 import { Detection, titleOf } from './Detection.tsx'
 
-/** Who is known and where they were last, and who was not recognised. */
+/** Who is known and where they were last, and who was not recognized. */
 export function Faces({ cameras }: { readonly cameras: readonly CameraView[] }) {
   const asked = useAnswer('faces', faces)
   return (
@@ -26,7 +26,7 @@ export function Faces({ cameras }: { readonly cameras: readonly CameraView[] }) 
               </ul>
             </section>
             <section className="cameras-part" aria-labelledby="cameras-unknown">
-              <h2 id="cameras-unknown">Not recognised</h2>
+              <h2 id="cameras-unknown">Not recognized</h2>
               {unknown.length === 0 && <p className="dim">Nobody unknown was seen lately.</p>}
               <ul className="still-grid cameras-small">
                 {unknown.map((seen) => (

@@ -2,7 +2,7 @@ using System.Collections.Frozen;
 
 namespace Jarvis.Server.Assistant.Intents.Parsing;
 
-/// <summary>Recognises action words that only describe a guest, as in "nextcloud is back up".</summary>
+/// <summary>Recognizes action words that only describe a guest, as in "nextcloud is back up".</summary>
 internal static class StatementDetector
 {
     private static readonly FrozenSet<string> LinkingVerbs = WordLists.GetSet("linking-verbs");

@@ -7,7 +7,7 @@ namespace Jarvis.Server.Assistant.Providers.Middleware;
 
 /// <summary>
 /// Sends a signed thinking block back only to the model that produced it, and only if everything before the block is unchanged.
-/// Anthropic rejects any other replay with HTTP 400. The prefix changes when results are shortened, old turns are summarised or a
+/// Anthropic rejects any other replay with HTTP 400. The prefix changes when results are shortened, old turns are summarized or a
 /// name gets a new alias, so each block is stamped with a hash of the request that produced it.
 /// </summary>
 internal sealed class ReasoningReplayClient(IChatClient inner, string origin) : StreamingClient(inner)

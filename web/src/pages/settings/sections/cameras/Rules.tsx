@@ -53,7 +53,7 @@ export function Rules({ view: { rules: before, cameras }, onChange }: Props) {
             checked={rules.faces}
             onChange={(event) => setRules({ ...rules, faces: event.target.checked })}
           />
-          <span>Name people whom Frigate recognises. Without this no name is read or kept.</span>
+          <span>Name people whom Frigate recognizes. Without this no name is read or kept.</span>
         </label>
         <fieldset className="pick-cameras">
           <legend>Entrances</legend>

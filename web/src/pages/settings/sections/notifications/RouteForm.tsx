@@ -24,7 +24,7 @@ export function RouteForm({ view, before, busy, refusal, onSave, onCancel }: Pro
   const ticks = [
     ['approvals', 'What waits for a person'],
     ['digest', 'The daily digest'],
-    ['visitors', 'Visitors whom a camera recognises'],
+    ['visitors', 'Visitors whom a camera recognizes'],
   ] as const
   const toggle = (id: number, on: boolean) =>
     set({ channels: on ? [...route.channels, id] : route.channels.filter((each) => each !== id) })

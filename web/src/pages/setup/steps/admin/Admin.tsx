@@ -61,7 +61,7 @@ function NewAdmin({ onDone }: { onDone: () => void }) {
       <p>This account may do everything. More can be made later, with less power.</p>
       {linked && !tokenRefused ? (
         <p className="entry-hint">
-          <Mark shape="disc" tone="good" /> The one-time link was recognised.
+          <Mark shape="disc" tone="good" /> The one-time link was recognized.
         </p>
       ) : (
         <Field

@@ -3,7 +3,7 @@ using System.Text.Json;
 namespace Jarvis.Simulator.Scenarios;
 
 /// <summary>The built-in scenarios.</summary>
-internal static class ScenarioCatalogue
+internal static class ScenarioCatalog
 {
     public static readonly IReadOnlyList<string> Names = ["homelab", "three-nodes", "fleet"];
 
@@ -28,7 +28,7 @@ internal static class ScenarioCatalogue
 
     private static Scenario Read(string name)
     {
-        using var stream = typeof(ScenarioCatalogue).Assembly.GetManifestResourceStream(name + ".json")
+        using var stream = typeof(ScenarioCatalog).Assembly.GetManifestResourceStream(name + ".json")
             ?? throw new InvalidOperationException($"scenario {name} is not embedded");
         return JsonSerializer.Deserialize(stream, ScenarioJsonContext.Default.Scenario)
             ?? throw new InvalidOperationException($"scenario {name} is empty");
