@@ -3,7 +3,7 @@ using Microsoft.Data.Sqlite;
 
 namespace Jarvis.Safety;
 
-/// <summary>The audit table. It is written only inside a store transaction.</summary>
+/// <summary>The audit table. It is written only inside a store transaction; reads use their own connection.</summary>
 internal sealed class AuditTable
 {
     public const int CheckpointRows = 1000;
@@ -111,6 +111,72 @@ internal sealed class AuditTable
 
     public void OnRolledBack() => _head = _committed;
 
+    /// <summary>Deletes the payloads of older rows and returns their number.</summary>
+    public int DeletePayloadsBefore(DateTimeOffset moment) =>
+        _sql.Execute(
+            "DELETE FROM payloads WHERE seq IN (SELECT seq FROM audit WHERE at < $0)",
+            ApprovalTable.ToUnixMilliseconds(moment)
+        );
+
+    /// <summary>Returns the matching rows below a sequence number, newest first.</summary>
+    public static List<AuditRow> ReadPage(SafetyStore store, long before, int limit, AuditFilter filter)
+    {
+        return ReadRows(
+            store,
+            """
+            SELECT audit.*, payloads.text FROM audit LEFT JOIN payloads USING (seq)
+            WHERE audit.seq < $0 AND ($2 IS NULL OR instr(lower(actor), lower($2)) > 0) AND ($3 IS NULL OR tool = $3) AND ($4 IS NULL OR verdict = $4)
+                AND ($5 IS NULL OR at >= $5) AND ($6 IS NULL OR at < $6) AND ($7 IS NULL OR instr(lower(payloads.text), lower($7)) > 0)
+            ORDER BY audit.seq DESC LIMIT $1
+            """,
+            before,
+            limit,
+            filter.Actor,
+            filter.Tool,
+            filter.Verdict,
+            ToUnixMilliseconds(filter.From),
+            ToUnixMilliseconds(filter.Until),
+            filter.Text
+        );
+    }
+
+    /// <summary>Returns the rows of one call, oldest first.</summary>
+    public static List<AuditRow> ReadCall(SafetyStore store, string auditId)
+    {
+        return ReadRows(
+            store,
+            "SELECT audit.*, payloads.text FROM audit LEFT JOIN payloads USING (seq) WHERE audit.id = $0 "
+                + "ORDER BY audit.seq",
+            auditId
+        );
+    }
+
+    public static AuditVerification Verify(SafetyStore store, CancellationToken cancellationToken) =>
+        Query(store, connection => AuditVerifier.Verify(connection, store.LoadKey(), cancellationToken));
+
+    public static AuditVerification VerifyFolder(string folder, CancellationToken cancellationToken)
+    {
+        try
+        {
+            var key = AuditKey.Load(Path.Combine(folder, "safety.key"), createIfMissing: false);
+            using var connection = new SqliteConnection(
+                new SqliteConnectionStringBuilder
+                {
+                    DataSource = Path.Combine(folder, "safety.db"),
+                    Mode = SqliteOpenMode.ReadOnly,
+                    Pooling = false,
+                }.ToString()
+            );
+            connection.Open();
+            return AuditVerifier.Verify(connection, key, cancellationToken);
+        }
+        catch (Exception e)
+            when (e is SqliteException or IOException or UnauthorizedAccessException or InvalidDataException)
+        {
+            throw new StoreUnavailableException($"The audit log cannot be verified: {e.Message}", e);
+        }
+    }
+
     public static AuditEntry MapEntry(SqliteDataReader row) =>
         new()
         {
@@ -127,4 +193,47 @@ internal sealed class AuditTable
             Digest = row.GetString(11),
             Payload = "",
         };
+
+    private static List<AuditRow> ReadRows(SafetyStore store, string query, params object?[] values) =>
+        Query(store, connection =>
+        {
+            using var sql = new StatementCache(connection);
+            return sql.Query(query, MapRow, new ReadOnlySpan<object?>(values));
+        });
+
+    private static T Query<T>(SafetyStore store, Func<SqliteConnection, T> read)
+    {
+        try
+        {
+            using var connection = store.OpenReader();
+            return read(connection);
+        }
+        catch (Exception e)
+            when (e is SqliteException or IOException or UnauthorizedAccessException or InvalidDataException)
+        {
+            throw new StoreUnavailableException($"The audit log cannot be read: {store.Error ?? e.Message}", e);
+        }
+    }
+
+    private static long? ToUnixMilliseconds(DateTimeOffset? at) => at?.ToUnixTimeMilliseconds();
+
+    private static AuditRow MapRow(SqliteDataReader row)
+    {
+        var entry = MapEntry(row);
+        return new(
+            row.GetInt64(0),
+            entry.Id,
+            entry.Part,
+            entry.At,
+            entry.Kind,
+            entry.Actor,
+            entry.Channel,
+            entry.Tool,
+            entry.Tier,
+            entry.Verdict,
+            entry.Approval,
+            entry.Digest,
+            row.IsDBNull(14) ? null : row.GetString(14)
+        );
+    }
 }
