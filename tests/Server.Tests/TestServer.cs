@@ -163,7 +163,7 @@ internal sealed class TestServer : IAsyncDisposable
             PasswordChangedAt = Time.GetUtcNow(),
         };
         account.PasswordHash = Services.GetRequiredService<IPasswordHasher<Account>>().HashPassword(account, password);
-        return Services.GetRequiredService<AuthStore>().SaveAsync(account, Cancellation);
+        return Services.GetRequiredService<AccountStore>().SaveAsync(account, Cancellation);
     }
 
     public async ValueTask DisposeAsync()

@@ -31,7 +31,10 @@ public static class AuthSetup
         services.TryAddSingleton(TimeProvider.System);
         services.AddSingleton(s => SigningKey.LoadOrCreate(s.GetRequiredService<DataFolder>().File("signing.key")));
         services
-            .AddSingleton<AuthStore>()
+            .AddSingleton<AccountStore>()
+            .AddSingleton<SessionStore>()
+            .AddSingleton<ApiKeyStore>()
+            .AddSingleton<WallTokenStore>()
             .AddSingleton<AccessTokenService>()
             .AddSingleton<SessionCookieTokens>()
             .AddSingleton<AuthCookies>()

@@ -1,4 +1,5 @@
 using System.Data.Common;
+using Jarvis.Server.Auth.Accounts;
 using Jarvis.Server.Platform.Persistence;
 using Microsoft.AspNetCore.Http.HttpResults;
 
@@ -18,7 +19,7 @@ internal static partial class DatabaseErrorFilter
         }
         catch (DbException e)
         {
-            LogFailed(context.HttpContext.RequestServices.GetRequiredService<ILogger<AuthStore>>(), e.Message);
+            LogFailed(context.HttpContext.RequestServices.GetRequiredService<ILogger<AccountStore>>(), e.Message);
             return Problem(StorageFailure.Describe(e));
         }
     }

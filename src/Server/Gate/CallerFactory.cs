@@ -1,6 +1,7 @@
 using System.Data.Common;
 using Jarvis.Safety;
 using Jarvis.Server.Auth;
+using Jarvis.Server.Auth.Accounts;
 using Jarvis.Server.Auth.Sessions;
 
 namespace Jarvis.Server.Gate;
@@ -8,7 +9,7 @@ namespace Jarvis.Server.Gate;
 /// <summary>
 /// Maps accounts to kernel callers. This is the only place where account roles are converted to kernel roles.
 /// </summary>
-internal sealed class CallerFactory(AuthStore accounts, SessionService sessionService)
+internal sealed class CallerFactory(AccountStore accounts, SessionService sessionService)
 {
     public static Jarvis.Safety.Role ToSafetyRole(Jarvis.Server.Auth.Accounts.Role role) =>
         role switch

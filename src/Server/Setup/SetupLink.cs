@@ -16,7 +16,7 @@ namespace Jarvis.Server.Setup;
 /// and is kept only in memory.
 /// </summary>
 public sealed partial class SetupLink(
-    AuthStore accounts,
+    AccountStore accounts,
     AdminPasswordFile adminPassword,
     OperatorConsole console,
     IServer server,

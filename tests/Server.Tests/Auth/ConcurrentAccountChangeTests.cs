@@ -70,7 +70,7 @@ public sealed class ConcurrentAccountChangeTests
             await server.SignInAsync("changed", "some password"),
             await server.SignInAsync("same", "some password")
         );
-        var store = server.Services.GetRequiredService<AuthStore>();
+        var store = server.Services.GetRequiredService<AccountStore>();
         Assert.True(await store.RemoveAsync("gone", Cancellation));
         Assert.True(await store.UpdateAsync("changed", Role.Operator, null, Cancellation));
 

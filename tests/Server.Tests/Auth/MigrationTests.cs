@@ -43,9 +43,10 @@ public sealed class MigrationTests
         );
         Assert.Equal((3, "10.0.0.1"), (active.Row.Generation, active.Row.Address));
         await server.SignInAsync();
-        var store = server.Services.GetRequiredService<AuthStore>();
+        var store = server.Services.GetRequiredService<AccountStore>();
         Assert.True(await store.RemoveAsync("mira", TestContext.Current.CancellationToken));
-        Assert.DoesNotContain(await store.LoadActiveSessionsAsync(now, TestContext.Current.CancellationToken), s =>
+        var sessionStore = server.Services.GetRequiredService<SessionStore>();
+        Assert.DoesNotContain(await sessionStore.LoadActiveSessionsAsync(now, TestContext.Current.CancellationToken), s =>
             s.Session.User == "mira"
         );
     }

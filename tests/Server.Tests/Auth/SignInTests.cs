@@ -3,6 +3,7 @@ using System.Net.Http.Json;
 using System.Text;
 using System.Text.Json;
 using Jarvis.Server.Auth;
+using Jarvis.Server.Auth.Accounts;
 using Microsoft.AspNetCore.Identity;
 using Microsoft.Extensions.DependencyInjection;
 
@@ -198,7 +199,7 @@ public sealed class SignInTests
         );
         await server.SignInAsync();
 
-        var account = await server.Services.GetRequiredService<AuthStore>().FindAccountAsync("admin", Cancellation);
+        var account = await server.Services.GetRequiredService<AccountStore>().FindAccountAsync("admin", Cancellation);
         var hash = Convert.FromBase64String(account!.PasswordHash);
         Assert.Equal(1, hash[0]);
         Assert.Equal(2u, System.Buffers.Binary.BinaryPrimitives.ReadUInt32BigEndian(hash.AsSpan(1)));

@@ -136,7 +136,7 @@ public sealed class UsersTests
             response.Dispose();
         }
 
-        var remaining = await server.Services.GetRequiredService<AuthStore>().ListAccountsAsync(Cancellation);
+        var remaining = await server.Services.GetRequiredService<AccountStore>().ListAccountsAsync(Cancellation);
         Assert.Single(remaining, a => a.Role == Role.Admin);
     }
 

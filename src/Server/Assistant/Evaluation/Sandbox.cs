@@ -176,7 +176,7 @@ internal sealed class Sandbox(WebApplication server, SimulatedCluster cluster, s
             CreatedAt = now,
             PasswordChangedAt = now,
         };
-        return services.GetRequiredService<AuthStore>().SaveAsync(account, cancellationToken);
+        return services.GetRequiredService<AccountStore>().SaveAsync(account, cancellationToken);
     }
 
     /// <summary>Waits until the server has read the cluster's current state.</summary>

@@ -4,7 +4,7 @@ using Microsoft.Extensions.Diagnostics.HealthChecks;
 namespace Jarvis.Server.Auth.Accounts;
 
 /// <summary>Reports whether users can sign in.</summary>
-internal sealed class AccountsHealthCheck(AuthStore store, SigningKey key) : IHealthCheck
+internal sealed class AccountsHealthCheck(AccountStore store, SigningKey key) : IHealthCheck
 {
     public async Task<HealthCheckResult> CheckHealthAsync(
         HealthCheckContext context,

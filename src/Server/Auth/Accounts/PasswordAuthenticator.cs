@@ -8,7 +8,7 @@ namespace Jarvis.Server.Auth.Accounts;
 
 /// <summary>Verifies passwords, and creates the administrator account from the password file.</summary>
 public sealed partial class PasswordAuthenticator(
-    AuthStore store,
+    AccountStore store,
     AdminPasswordFile admin,
     EmergencyCode emergencyCode,
     SessionService sessionService,

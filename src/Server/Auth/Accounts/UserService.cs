@@ -8,7 +8,7 @@ namespace Jarvis.Server.Auth.Accounts;
 /// Adds, updates and removes accounts. A changed account is signed out, and at least one administrator always remains.
 /// </summary>
 public sealed class UserService(
-    AuthStore store,
+    AccountStore store,
     SessionService sessionService,
     IPasswordHasher<Account> hasher,
     EventLog events,

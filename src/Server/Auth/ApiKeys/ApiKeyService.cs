@@ -11,7 +11,7 @@ namespace Jarvis.Server.Auth.ApiKeys;
 /// Manages API keys, with which programs act on behalf of a user. A secret is shown once and stored as a hash. The
 /// safety gate interprets a key's permissions.
 /// </summary>
-public sealed class ApiKeyService(AuthStore store, EventLog events, TimeProvider time)
+public sealed class ApiKeyService(ApiKeyStore store, EventLog events, TimeProvider time)
 {
     internal const int MaxKeys = 100;
 

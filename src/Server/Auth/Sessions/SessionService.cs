@@ -10,7 +10,8 @@ namespace Jarvis.Server.Auth.Sessions;
 /// Keeps all active sessions in memory, backed by the database, and creates and verifies their tokens.
 /// </summary>
 public sealed partial class SessionService(
-    AuthStore store,
+    SessionStore store,
+    AccountStore accountStore,
     SessionCookieTokens cookieTokens,
     AccessTokenService accessTokens,
     IOptions<AuthOptions> options,
@@ -368,7 +369,7 @@ public sealed partial class SessionService(
         }
 
         var rows = (await store.ListSessionsAsync(cancellationToken)).ToDictionary(s => s.Session.Id, s => s.Role);
-        var roles = (await store.ListAccountsAsync(cancellationToken)).ToDictionary(
+        var roles = (await accountStore.ListAccountsAsync(cancellationToken)).ToDictionary(
             a => a.Name,
             a => a.Role,
             StringComparer.Ordinal
@@ -403,7 +404,7 @@ public sealed partial class SessionService(
 
     private async Task LoadAsync(CancellationToken cancellationToken)
     {
-        if (store.DatabaseError is not null)
+        if (accountStore.DatabaseError is not null)
         {
             return;
         }

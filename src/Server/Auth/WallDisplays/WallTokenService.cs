@@ -12,7 +12,7 @@ namespace Jarvis.Server.Auth.WallDisplays;
 /// sessions.
 /// </summary>
 public sealed class WallTokenService(
-    AuthStore store,
+    WallTokenStore store,
     SessionService sessionService,
     LoginThrottle throttle,
     EventLog events,

@@ -1,9 +1,10 @@
 using Jarvis.Server.Auth;
+using Jarvis.Server.Auth.Accounts;
 
 namespace Jarvis.Server.Setup.Steps;
 
 /// <summary>Creates the first administrator account.</summary>
-public sealed class AdminStep(AuthStore accounts) : SetupStep
+public sealed class AdminStep(AccountStore accounts) : SetupStep
 {
     public override string Id => "admin";
 

@@ -181,7 +181,7 @@ public sealed class CaseRig : IAsyncLifetime
     internal async Task DemoteAsync(CaseUser user) =>
         Assert.True(
             await Tools
-                .Cluster.Server.Services.GetRequiredService<Server.Auth.AuthStore>()
+                .Cluster.Server.Services.GetRequiredService<Server.Auth.Accounts.AccountStore>()
                 .UpdateAsync(user.Name, Jarvis.Server.Auth.Accounts.Role.Viewer, null, Cancellation)
         );
 

@@ -1,12 +1,15 @@
+using System.Data.Common;
 using Jarvis.Server.Auth.Accounts;
-using Jarvis.Server.Auth.Sessions;
 using Jarvis.Server.Auth.WallDisplays;
 using Jarvis.Server.Platform.Persistence;
 using Microsoft.EntityFrameworkCore;
 
-namespace Jarvis.Server.Auth;
+namespace Jarvis.Server.Auth.Sessions;
 
-public sealed partial class AuthStore
+/// <summary>
+/// Stores sessions. Every method throws <see cref="DbException"/> while the database is unavailable.
+/// </summary>
+public sealed class SessionStore(AppDb db)
 {
     /// <summary>Deletes expired sessions and returns the rest.</summary>
     public async Task<IReadOnlyList<(StoredSession Session, Role Role)>> LoadActiveSessionsAsync(

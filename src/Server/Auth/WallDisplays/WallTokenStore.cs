@@ -1,9 +1,13 @@
-using Jarvis.Server.Auth.WallDisplays;
+using System.Data.Common;
+using Jarvis.Server.Platform.Persistence;
 using Microsoft.EntityFrameworkCore;
 
-namespace Jarvis.Server.Auth;
+namespace Jarvis.Server.Auth.WallDisplays;
 
-public sealed partial class AuthStore
+/// <summary>
+/// Stores wall display tokens. Every method throws <see cref="DbException"/> while the database is unavailable.
+/// </summary>
+public sealed class WallTokenStore(AppDb db)
 {
     public Task<IReadOnlyList<WallTokenView>> ListWallTokensAsync(CancellationToken cancellationToken) =>
         db.ReadAsync<IReadOnlyList<WallTokenView>>(

@@ -1,9 +1,13 @@
-using Jarvis.Server.Auth.ApiKeys;
+using System.Data.Common;
+using Jarvis.Server.Platform.Persistence;
 using Microsoft.EntityFrameworkCore;
 
-namespace Jarvis.Server.Auth;
+namespace Jarvis.Server.Auth.ApiKeys;
 
-public sealed partial class AuthStore
+/// <summary>
+/// Stores API keys. Every method throws <see cref="DbException"/> while the database is unavailable.
+/// </summary>
+public sealed class ApiKeyStore(AppDb db)
 {
     public Task<IReadOnlyList<ApiKey>> ListKeysAsync(CancellationToken cancellationToken) =>
         db.ReadAsync<IReadOnlyList<ApiKey>>(
