@@ -35,6 +35,16 @@ internal static class PasswordReset
             return false;
         }
 
+        // A running server waits only 5 seconds for the write lock. EF Core's first query builds the model and loads
+        // the query compiler, so run it before taking that lock.
+        if (
+            folderLock is null
+            && !OfflineAppDb.Read(folder, context => context.Set<AccountEntity>().Any(e => e.Name == user))
+        )
+        {
+            return false;
+        }
+
         // No migration is run, because a server of another version may be using these tables.
         var hash = hasher.HashPassword(account, password);
         if (!OfflineAppDb.Write(folder, context => SavePassword(context, user, hash, now)))
