@@ -79,7 +79,7 @@ internal static partial class ConfigurationPage
         | A file is invalid, empty or unreadable, or a named file is missing | Every command prints the file, line and cause, and exits with 78. |
         | A value cannot be used | The server prints the key and the allowed values, and exits with 78. `doctor` prints the same and exits with 1. |
         | An unknown key or section, or a misspelt variable such as `JARVIS_SAFETY_PROTECTEDGUESTS` | A warning with the most similar key |
-        | A protection is replaced by a later source | A warning |
+        | A later source overrides a `Safety:Protected…` list | A warning |
         | A protected guest, node, storage, pool or tag matches nothing in the connected clusters | A warning. The rule still applies as soon as something matches it. |
 
         Warnings appear in the log, in `doctor`, and for administrators in the dashboard (`GET /api/configuration/warnings`).

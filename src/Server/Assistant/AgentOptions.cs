@@ -18,7 +18,7 @@ public sealed class AgentOptions
     /// <summary>Answers requests that the built-in assistant matches exactly without calling a model.</summary>
     public bool FastPath { get; set; } = true;
 
-    /// <summary>Connection timeout for a provider in seconds, measured by the system clock.</summary>
+    /// <summary>Connection timeout for a provider in seconds.</summary>
     [Range(1, 120)]
     public int ConnectSeconds { get; set; } = 10;
 

@@ -52,16 +52,16 @@ public sealed class ClusterOptions : IValidatableObject
     public string CaFile { get; set; } = "";
 
     /// <summary>
-    /// Marks the cluster as simulated. The demo sets this automatically. By default, Jarvis acts on a simulated cluster
-    /// without asking for approval.
+    /// Marks the cluster as simulated. The demo sets this automatically. By default, runbooks apply
+    /// non-destructive fixes on a simulated cluster without approval.
     /// </summary>
     public bool Simulated { get; set; }
 
-    /// <summary>Poll interval for nodes, guests and quorum, in seconds (2 to 300).</summary>
+    /// <summary>Poll interval for nodes, guests and quorum, in seconds.</summary>
     [Range(2, 300)]
     public double CadenceSeconds { get; set; } = 10;
 
-    /// <summary>Timeout of one API call, in seconds of real time (1 to 120).</summary>
+    /// <summary>Timeout of one API call, in seconds.</summary>
     [Range(1, 120)]
     public double TimeoutSeconds { get; set; } = 15;
 

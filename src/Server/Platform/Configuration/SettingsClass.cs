@@ -66,6 +66,11 @@ internal static class SettingTypes
                 $"text of at most {maxLength.Length} characters",
             _ => "text",
         };
-        return element is null ? description : $"a list, each {description}";
+        if (element is null)
+        {
+            return description;
+        }
+
+        return description is "text" ? "a list of strings" : $"a list, each {description}";
     }
 }
