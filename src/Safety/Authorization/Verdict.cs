@@ -33,9 +33,7 @@ public enum Consent
     BreakGlass,
 }
 
-/// <summary>
-/// The gate's decision and its reason, which is safe to show to the caller. <c>Why</c> is the reason.
-/// </summary>
+/// <summary>The gate's decision and its reason (<c>Why</c>), which is safe to show to the caller.</summary>
 public sealed record Verdict(VerdictCode Code, string Why, Consent Consent = Consent.None)
 {
     public bool Allows => Code is VerdictCode.Allow or VerdictCode.AllowLogged;

@@ -58,5 +58,5 @@ public sealed class TargetAttribute(Kind kind) : Attribute
 [AttributeUsage(AttributeTargets.Method)]
 public sealed class ClusterWideAttribute : Attribute;
 
-/// <summary>An escalation of the tier caused by the arguments, with its reason. <c>Why</c> is the reason.</summary>
+/// <summary>An escalation of the tier caused by the arguments, with its reason (<c>Why</c>).</summary>
 public sealed record Raised(Tier Tier, string Why);

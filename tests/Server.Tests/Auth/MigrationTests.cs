@@ -1,4 +1,3 @@
-using Jarvis.Server.Auth;
 using Jarvis.Server.Auth.Accounts;
 using Jarvis.Server.Auth.Sessions;
 using Jarvis.Server.Platform.Persistence;

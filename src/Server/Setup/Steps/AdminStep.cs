@@ -1,4 +1,3 @@
-using Jarvis.Server.Auth;
 using Jarvis.Server.Auth.Accounts;
 
 namespace Jarvis.Server.Setup.Steps;
