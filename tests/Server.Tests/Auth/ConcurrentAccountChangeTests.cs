@@ -1,5 +1,4 @@
 using System.Net;
-using Jarvis.Server.Auth;
 using Jarvis.Server.Auth.Accounts;
 using Jarvis.Server.Auth.Sessions;
 using Jarvis.Server.Auth.WallDisplays;
@@ -70,7 +69,7 @@ public sealed class ConcurrentAccountChangeTests
             await server.SignInAsync("changed", "some password"),
             await server.SignInAsync("same", "some password")
         );
-        var store = server.Services.GetRequiredService<AuthStore>();
+        var store = server.Services.GetRequiredService<AccountStore>();
         Assert.True(await store.RemoveAsync("gone", Cancellation));
         Assert.True(await store.UpdateAsync("changed", Role.Operator, null, Cancellation));
 

@@ -1,7 +1,6 @@
 using System.Net;
 using System.Net.Http.Json;
 using System.Text.Json;
-using Jarvis.Server.Auth;
 using Jarvis.Server.Auth.Accounts;
 using Jarvis.Server.Events;
 using Microsoft.AspNetCore.Identity;
@@ -136,7 +135,7 @@ public sealed class UsersTests
             response.Dispose();
         }
 
-        var remaining = await server.Services.GetRequiredService<AuthStore>().ListAccountsAsync(Cancellation);
+        var remaining = await server.Services.GetRequiredService<AccountStore>().ListAccountsAsync(Cancellation);
         Assert.Single(remaining, a => a.Role == Role.Admin);
     }
 

@@ -183,7 +183,7 @@ internal sealed class FrigateClient : IDisposable
     /// Returns the known faces and the number of training images for each. Before Frigate 0.16, falls back to all
     /// sub-labels. The same fallback applies to a viewer account, because from 0.17 only admins may list the faces.
     /// </summary>
-    public async Task<IReadOnlyList<(string Name, int? Pictures)>> GetFacesAsync(CancellationToken cancellationToken)
+    public async Task<IReadOnlyList<(string Name, int? ImageCount)>> GetFacesAsync(CancellationToken cancellationToken)
     {
         try
         {
@@ -367,7 +367,8 @@ internal sealed class FrigateClient : IDisposable
             {
                 HttpRequestError.SecureConnectionError when _certificate.RejectedFingerprint is { } fingerprint =>
                     $"The certificate of {Host} is not trusted. If it is Frigate's certificate, enter its fingerprint: {fingerprint}",
-                HttpRequestError.SecureConnectionError => $"{Host} does not support TLS. Try http://.",
+                HttpRequestError.SecureConnectionError =>
+                    $"The TLS handshake with {Host} failed. Check the port and Frigate's TLS settings.",
                 HttpRequestError.NameResolutionError => $"Cannot resolve the host name of {Host}.",
                 HttpRequestError.ConfigurationLimitExceeded =>
                     $"The response from {Host} exceeds the limit of {MaxResponseBytes >> 20} MiB.",

@@ -61,10 +61,10 @@ public sealed class VisitorAlertDebouncerTests
     [Fact]
     public void A_known_visitor_does_not_suppress_the_alert_for_an_unknown_one()
     {
-        Assert.Equal("Anna", _debouncer.OnDetection(NewDetection() with { Name = "Anna" }, _rules).Told?.Name);
-        Assert.Null(_debouncer.OnDetection(NewDetection() with { Name = "Ben" }, _rules).Told);
+        Assert.Equal("Anna", _debouncer.OnDetection(NewDetection() with { Name = "Anna" }, _rules).Alert?.Name);
+        Assert.Null(_debouncer.OnDetection(NewDetection() with { Name = "Ben" }, _rules).Alert);
         Assert.Equal(["front_door"], GetAlertedCameras(NewDetection()));
-        Assert.Null(_debouncer.OnDetection(NewDetection() with { Name = "Anna" }, _rules).Told);
+        Assert.Null(_debouncer.OnDetection(NewDetection() with { Name = "Anna" }, _rules).Alert);
     }
 
     [Fact]
@@ -139,7 +139,7 @@ public sealed class VisitorAlertDebouncerTests
             Start = _time.GetUtcNow(),
         };
 
-    /// <summary>Reports a visitor who is never recognised, and returns the cameras that raise an alert.</summary>
+    /// <summary>Reports a visitor who is never recognized, and returns the cameras that raise an alert.</summary>
     private IEnumerable<string> GetAlertedCameras(FrigateDetection detection, CameraRules? rules = null)
     {
         _debouncer.OnDetection(detection, rules ?? _rules);
