@@ -259,6 +259,22 @@ internal sealed class ProxmoxTaskRunner(TargetRefresher refresher, LookupService
         }
     }
 
+    /// <summary>
+    /// A backup or migration ends with a status such as "job errors" and logs the cause. The cause comes first, because
+    /// chat and notifications shorten the message.
+    /// </summary>
+    internal static string DescribeFailure(TaskResult result)
+    {
+        const string marker = "ERROR: ";
+        var cause = result
+            .LastLogLines.Where(line => !line.StartsWith("TASK ", StringComparison.Ordinal))
+            .Select(line => line.Split(marker, 2))
+            .FirstOrDefault(parts => parts.Length == 2)
+            ?[1];
+        var status = cause is null ? result.ExitStatus : $"{result.ExitStatus} ({cause})";
+        return $"the task failed: {status}. Last log lines: {string.Join(" / ", result.LastLogLines)}";
+    }
+
     /// <summary>Runs an action that Proxmox may perform either as a task or synchronously.</summary>
     public async Task<TaskReport> RunAsync(
         LiveCluster cluster,
@@ -296,7 +312,7 @@ internal sealed class ProxmoxTaskRunner(TargetRefresher refresher, LookupService
                     $"{operation}: the outcome of task {upid} is unknown: {result.ExitStatus}"
                 ),
                 TaskOutcome.Error => throw new TaskFailedException(
-                    $"{operation}: the task failed: {result.ExitStatus}. Last log lines: {string.Join(" / ", result.LastLogLines)}"
+                    $"{operation}: {DescribeFailure(result)}"
                         + PermissionDenial.ExplainTask(result, lookupService.GetTokenId(cluster))
                 ),
                 _ => new(
