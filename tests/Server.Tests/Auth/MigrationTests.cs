@@ -45,8 +45,9 @@ public sealed class MigrationTests
         var store = server.Services.GetRequiredService<AccountStore>();
         Assert.True(await store.RemoveAsync("mira", TestContext.Current.CancellationToken));
         var sessionStore = server.Services.GetRequiredService<SessionStore>();
-        Assert.DoesNotContain(await sessionStore.LoadActiveSessionsAsync(now, TestContext.Current.CancellationToken), s =>
-            s.Session.User == "mira"
+        Assert.DoesNotContain(
+            await sessionStore.LoadActiveSessionsAsync(now, TestContext.Current.CancellationToken),
+            s => s.Session.User == "mira"
         );
     }
 }

@@ -18,6 +18,8 @@ public sealed class VoiceCommandTests(ITestOutputHelper output)
             var startedSpare = false;
             foreach (var (command, voice, noisy) in pass)
             {
+                // The clock runs while commands are recognized, so one token would expire during a pass.
+                rig.Cluster.Signed = await rig.Cluster.Server.SignInAsync();
                 await using var device = await TestVoiceDevice.ConnectAsync(rig);
                 var clip = await SpeechClips.SynthesizeAsync(command.Said, voice);
                 var transcript = await device.SayAsync(rig, noisy ? SpokenCommands.AddNoise(clip) : clip) ?? "";

@@ -175,7 +175,11 @@ internal sealed class ChatOrchestrator(
         {
             next = next with
             {
-                Proposal = new(refused, Topic.Action, IsExact: true) { Action = ActionKind.Change, IsUntrusted = turn.Tainted },
+                Proposal = new(refused, Topic.Action, IsExact: true)
+                {
+                    Action = ActionKind.Change,
+                    IsUntrusted = turn.Tainted,
+                },
             };
         }
         else if (answerBuilder.Provider != RuleBasedChatClient.Name)

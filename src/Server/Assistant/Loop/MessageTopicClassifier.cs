@@ -52,7 +52,9 @@ internal static class MessageTopicClassifier
 
     private static readonly FrozenSet<string> PleasantryOpeners = WordLists.GetSet("routing-pleasantry-openers");
 
-    private static readonly FrozenSet<string> SpecificQuestionWords = WordLists.GetSet("routing-specific-question-words");
+    private static readonly FrozenSet<string> SpecificQuestionWords = WordLists.GetSet(
+        "routing-specific-question-words"
+    );
 
     public static RoutingDecision Decide(
         Utterance message,

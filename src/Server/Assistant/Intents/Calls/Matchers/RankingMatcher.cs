@@ -91,7 +91,12 @@ internal sealed class RankingMatcher(QueryContext context)
             return null;
         }
 
-        return QueryContext.BuildRead("get_cluster_resources", Topic.Ranking, context.Node, new() { ["type"] = kind }) with
+        return QueryContext.BuildRead(
+            "get_cluster_resources",
+            Topic.Ranking,
+            context.Node,
+            new() { ["type"] = kind }
+        ) with
         {
             Focus = new()
             {
