@@ -85,14 +85,14 @@ internal sealed partial class OutboxDispatcher(
 
     private async Task DispatchDueAsync(CancellationToken cancellationToken)
     {
-        var settings = await store.ReadSettingsAsync(cancellationToken);
-        var upcoming = await outbox.GetDueAsync(TimeSpan.FromSeconds(settings.GroupSeconds), cancellationToken);
-        var now = time.GetUtcNow();
-        if (!upcoming.Any(d => d.DueAt <= now))
+        if (await outbox.GetTimeUntilNextAsync(cancellationToken) is not { } next || next > TimeSpan.Zero)
         {
             return;
         }
 
+        var settings = await store.ReadSettingsAsync(cancellationToken);
+        var upcoming = await outbox.GetDueAsync(TimeSpan.FromSeconds(settings.GroupSeconds), cancellationToken);
+        var now = time.GetUtcNow();
         var channels = await store.ReadAsync(cancellationToken);
         foreach (
             var group in upcoming
