@@ -7,8 +7,7 @@ namespace Jarvis.Server.Assistant.Intents.Coverage;
 internal sealed partial class Lexicon
 {
     private static readonly Lazy<Lexicon> Embedded = new(ReadEmbedded);
-    private readonly Dictionary<string, List<WordPattern>> _sections = new(StringComparer.Ordinal);
-    private readonly Dictionary<(string Section, string Word), List<WordPattern>> _patternsByWord = [];
+    private readonly Dictionary<string, Section> _sections = new(StringComparer.Ordinal);
     private readonly HashSet<string> _words = new(StringComparer.Ordinal);
 
     /// <exception cref="FormatException">The text uses a word list that it does not define.</exception>
@@ -56,12 +55,12 @@ internal sealed partial class Lexicon
     public bool Contains(string word) => _words.Contains(word);
 
     /// <summary>The entries of a section that holds plain text instead of patterns.</summary>
-    public IEnumerable<string> GetEntries(string section) => _sections[section].Select(p => p.Text);
+    public IEnumerable<string> GetEntries(string section) => _sections[section].Patterns.Select(p => p.Text);
 
     public List<WordMatch> Find(string section, IReadOnlyList<Token> tokens)
     {
         var matches = new List<WordMatch>();
-        if (!_sections.ContainsKey(section))
+        if (!_sections.TryGetValue(section, out var entries))
         {
             return matches;
         }
@@ -81,7 +80,7 @@ internal sealed partial class Lexicon
 
         void FindByWord(string word)
         {
-            if (!_patternsByWord.TryGetValue((section, word), out var patterns))
+            if (!entries.PatternsByWord.TryGetValue(word, out var patterns))
             {
                 return;
             }
@@ -105,16 +104,8 @@ internal sealed partial class Lexicon
         _words.UnionWith(patterns.SelectMany(p => p.Words));
         foreach (var section in sections)
         {
-            _sections.TryAdd(section, []);
-            _sections[section].AddRange(patterns);
-            foreach (var pattern in patterns)
-            {
-                foreach (var word in pattern.RequiredWords)
-                {
-                    _patternsByWord.TryAdd((section, word), []);
-                    _patternsByWord[(section, word)].Add(pattern);
-                }
-            }
+            _sections.TryAdd(section, new());
+            patterns.ForEach(_sections[section].Add);
         }
     }
 
@@ -126,4 +117,22 @@ internal sealed partial class Lexicon
 
     [GeneratedRegex(@"\{[a-z-]+\}")]
     private static partial Regex ListReference();
+
+    private sealed class Section
+    {
+        public List<WordPattern> Patterns { get; } = [];
+
+        /// <summary>The patterns by each of their required words.</summary>
+        public Dictionary<string, List<WordPattern>> PatternsByWord { get; } = new(StringComparer.Ordinal);
+
+        public void Add(WordPattern pattern)
+        {
+            Patterns.Add(pattern);
+            foreach (var word in pattern.RequiredWords)
+            {
+                PatternsByWord.TryAdd(word, []);
+                PatternsByWord[word].Add(pattern);
+            }
+        }
+    }
 }
