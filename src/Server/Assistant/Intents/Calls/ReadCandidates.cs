@@ -9,6 +9,9 @@ internal sealed class ReadCandidates(Utterance message, IReadOnlyList<Mention> m
     private const int MaxParts = 8;
     private const int MaxFollowUpWords = 6;
 
+    /// <summary>Cached, because many candidates use the same tool.</summary>
+    private readonly Dictionary<string, List<string>> _detailsByTool = new(StringComparer.Ordinal);
+
     private Lexicon Lexicon => message.Lexicon;
 
     private IReadOnlyList<Token> Tokens => field ??= Token.Split(message, mentions);
@@ -47,10 +50,7 @@ internal sealed class ReadCandidates(Utterance message, IReadOnlyList<Mention> m
 
     private Intent.ToolCalls Refine(Intent.ToolCalls read)
     {
-        var prefix = $"{read.Requests[0].Tool}+";
-        var details = Lexicon
-            .Sections.Where(s => s.StartsWith(prefix, StringComparison.Ordinal) && Lexicon.Matches(s, Tokens))
-            .Select(s => s[prefix.Length..]);
+        var details = GetDetails(read.Requests[0].Tool);
         var focus = read.Focus with { Details = [.. details.Union(read.Focus.Details)] };
         if (
             read.Requests[0].Tool is "get_recent_tasks"
@@ -86,6 +86,22 @@ internal sealed class ReadCandidates(Utterance message, IReadOnlyList<Mention> m
         {
             Focus = focus,
         };
+    }
+
+    /// <summary>Returns the details of a tool's result that the message asks for.</summary>
+    private List<string> GetDetails(string tool)
+    {
+        if (!_detailsByTool.TryGetValue(tool, out var details))
+        {
+            var prefix = $"{tool}+";
+            details = Lexicon
+                .Sections.Where(s => s.StartsWith(prefix, StringComparison.Ordinal) && Lexicon.Matches(s, Tokens))
+                .Select(s => s[prefix.Length..])
+                .ToList();
+            _detailsByTool[tool] = details;
+        }
+
+        return details;
     }
 
     // These tool results have neither the guest type nor the tags, so the cluster snapshot selects the guests.
