@@ -10,7 +10,7 @@ public static class WizardSetup
         services.AddSingleton<SetupLink>().AddHostedService(s => s.GetRequiredService<SetupLink>());
         foreach (
             var step in typeof(SetupStep)
-                .Assembly.GetExportedTypes()
+                .Assembly.GetTypes()
                 .Where(t => !t.IsAbstract && t.IsAssignableTo(typeof(SetupStep)))
         )
         {
