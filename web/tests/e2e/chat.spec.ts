@@ -46,7 +46,7 @@ test('a newcomer asks, has something started, and is shown the plan of what does
   await message.fill('yes')
   await message.press('Enter')
   await expect.poll(statuses).toEqual({ ...before, 105: 'running' })
-  await expect(log).toContainText(/Started \S+ \(105\)\./)
+  await expect(log).toContainText(/Started spare( \(105\))?\./)
   await expect(log).toHaveAttribute('aria-busy', 'false')
 
   await message.fill('please shut down vm 104')

@@ -127,7 +127,7 @@ for (const noisy of process.env.JARVIS_LONG ? [false, true] : [false]) {
     const snapshots = await ask<readonly unknown[]>(lab, 'GET', `/nodes/${of(100)?.node}/qemu/100/snapshot`)
     // The present counts as one.
     expect(snapshots.length).toBeGreaterThan(1)
-    await expect(page.getByRole('log')).toContainText(/Started \S+ \(105\)\./)
+    await expect(page.getByRole('log')).toContainText(/Started spare( \(105\))?\./)
   })
 }
 

@@ -365,7 +365,9 @@ public sealed class OutboxTests
             silencedUntil: rig.Server.Time.GetUtcNow().AddHours(1)
         );
         await rig.AdvanceAsync(2 * Minute);
-        await rig.WaitUntilAsync(() => smtp.Received.Count > 0);
+        await rig.WaitUntilAsync(() =>
+            smtp.Received.Any(mail => $"{mail.GetProperty("text")}".Contains("node 11 is hot", StringComparison.Ordinal))
+        );
 
         var text = string.Concat(smtp.Received.Select(c => $"{c.GetProperty("text").GetString()}"));
         Assert.InRange(smtp.Received.Count, 1, 3);
