@@ -14,15 +14,22 @@ internal static class Bench
     {
         var cancellationToken = TestContext.Current.CancellationToken;
         using var bench = Process.Start(
-            new ProcessStartInfo(GetExecutablePath(), args) { RedirectStandardOutput = true }
+            new ProcessStartInfo(GetExecutablePath(), args)
+            {
+                RedirectStandardOutput = true,
+                RedirectStandardError = true,
+            }
         )!;
+        var errors = bench.StandardError.ReadToEndAsync(cancellationToken);
         try
         {
             var line = await bench
                 .StandardOutput.ReadLineAsync(cancellationToken)
                 .AsTask()
                 .WaitAsync(TimeSpan.FromSeconds(Long ? 900 : 120), cancellationToken);
-            return JsonElement.Parse(line!);
+            return JsonElement.Parse(
+                line ?? throw new InvalidOperationException($"The benchmark failed: {await errors}")
+            );
         }
         finally
         {
