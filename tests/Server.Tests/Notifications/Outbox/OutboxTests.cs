@@ -366,7 +366,9 @@ public sealed class OutboxTests
         );
         await rig.AdvanceAsync(2 * Minute);
         await rig.WaitUntilAsync(() =>
-            smtp.Received.Any(mail => $"{mail.GetProperty("text")}".Contains("node 11 is hot", StringComparison.Ordinal))
+            smtp.Received.Any(mail =>
+                $"{mail.GetProperty("text")}".Contains("node 11 is hot", StringComparison.Ordinal)
+            )
         );
 
         var text = string.Concat(smtp.Received.Select(c => $"{c.GetProperty("text").GetString()}"));
