@@ -13,6 +13,7 @@ public sealed class SlowestFirstOrderer : ITestCollectionOrderer
     [
         SharedCaseRig.Name,
         "StoryTests",
+        "UndoChatTests",
         ".Voice.",
         ".Terminals.",
         ".Evaluation.",
