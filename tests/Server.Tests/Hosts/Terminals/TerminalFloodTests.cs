@@ -21,9 +21,13 @@ public sealed class TerminalFloodTests
         await other.TypeAsync("stty -echo; echo rea''dy; cat\r");
         await other.WaitForTextAsync("ready\r\n");
         await EchoAsync(other);
-        var before = GC.GetTotalMemory(forceFullCollection: true);
         await flood.TypeAsync("yes\r");
-        await flood.UntilAsync(() => flood.Bytes > 20 << 20);
+        // The first output fills the process's buffer pools, by an amount that depends on which tests ran before.
+        await flood.UntilAsync(() => flood.Bytes > 2 << 20);
+        flood.Clear();
+        var before = GC.GetTotalMemory(forceFullCollection: true);
+        var bytesBefore = flood.Bytes;
+        await flood.UntilAsync(() => flood.Bytes - bytesBefore > 20 << 20);
         await EchoAsync(other);
 
         flood.Acknowledges = false;
