@@ -57,6 +57,7 @@ internal static class ChatApi
             .DisableValidation()
             .WithMetadata(new RequestSizeLimitAttribute(MaxBodyBytes))
             .Produces<ChatAnswer>()
+            .AlsoProducesText("text/event-stream")
             .ProducesProblem(400)
             .ProducesProblem(404)
             .ProducesProblem(409)
@@ -77,6 +78,7 @@ internal static class ChatApi
             .ProducesProblem(404)
             .WithSummary("Returns the last 200 lines of one of your conversations.");
         chat.MapGet("/sessions/{id}/export", ExportAsync)
+            .Produces<Stream>(200, "text/markdown", "application/json")
             .ProducesProblem(400)
             .ProducesProblem(404)
             .WithSummary("Exports one of your conversations as Markdown or JSON.");

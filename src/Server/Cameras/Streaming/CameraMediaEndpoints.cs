@@ -46,29 +46,43 @@ internal sealed class CameraMediaEndpoints(
 
     public void Map(IEndpointRouteBuilder api)
     {
-        api.MapGet("/{camera}/latest.jpg", StillAsync).WithSummary("Gets a camera's current image.");
-        api.MapGet("/pictures/{id}.jpg", StoredImageAsync).WithSummary("Gets an image that a tool call captured.");
-        api.MapGet("/{camera}/live", MjpegAsync).WithSummary("Streams a camera's live view as MJPEG.");
-        api.MapGet("/{camera}/live.mp4", VideoAsync).WithSummary("Streams a camera's live video as fragmented MP4.");
+        api.MapGet("/{camera}/latest.jpg", StillAsync)
+            .Produces<Stream>(contentType: "image/jpeg")
+            .WithSummary("Gets a camera's current image.");
+        api.MapGet("/pictures/{id}.jpg", StoredImageAsync)
+            .Produces<Stream>(contentType: "image/jpeg")
+            .WithSummary("Gets an image that a tool call captured.");
+        api.MapGet("/{camera}/live", MjpegAsync)
+            .Produces<Stream>(contentType: "multipart/x-mixed-replace")
+            .WithSummary("Streams a camera's live view as MJPEG.");
+        api.MapGet("/{camera}/live.mp4", VideoAsync)
+            .Produces<Stream>(contentType: "video/mp4")
+            .WithSummary("Streams a camera's live video as fragmented MP4.");
         api.MapGet("/{camera}/live.m3u8", PlaylistAsync)
+            .Produces<Stream>(contentType: "application/vnd.apple.mpegurl")
             .WithSummary("Gets the HLS playlist of a camera's live video. Its URLs need no token.");
         api.MapGet("/{camera}/live/{first:long}.mp4", (string camera, long first) =>
                 HlsPart(camera, s => s.FirstSequenceNumber == first ? s.Init : null)
             )
+            .Produces<Stream>(contentType: "video/mp4")
             .WithSummary("Gets the initialization segment of an HLS playlist.");
         api.MapGet("/{camera}/live/{number:long}.m4s", (string camera, long number) =>
                 HlsPart(camera, s => s.Find(number)?.Bytes)
             )
+            .Produces<Stream>(contentType: "video/mp4")
             .WithSummary("Gets an HLS media segment. Supports range requests.");
         api.MapGet("/events/{id}/thumbnail.jpg", (string id, CancellationToken cancellationToken) =>
                 EventImageAsync(id, "thumbnail.jpg", cancellationToken)
             )
+            .Produces<Stream>(contentType: "image/jpeg")
             .WithSummary("Gets a detection's thumbnail.");
         api.MapGet("/events/{id}/snapshot.jpg", (string id, CancellationToken cancellationToken) =>
                 EventImageAsync(id, "snapshot.jpg", cancellationToken)
             )
+            .Produces<Stream>(contentType: "image/jpeg")
             .WithSummary("Gets a detection's full-size snapshot.");
         api.MapGet("/events/{id}/clip.mp4", ClipAsync)
+            .Produces<Stream>(contentType: "video/mp4")
             .WithSummary("Gets a detection's video clip. Supports range requests.");
     }
 

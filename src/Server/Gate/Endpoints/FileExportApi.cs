@@ -17,7 +17,7 @@ internal static class FileExportApi
         app.MapPost("/api/files/export", ExportAsync)
             .WithTags("Files")
             .RequireAuthorization("viewer")
-            .Produces(200, contentType: "application/octet-stream")
+            .Produces<Stream>(200, contentType: "application/octet-stream")
             .ProducesProblem(400)
             .ProducesProblem(403)
             .ProducesProblem(409)

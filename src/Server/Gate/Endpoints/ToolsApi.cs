@@ -44,6 +44,7 @@ internal static class ToolsApi
         tools
             .MapGet("/output/{handle}", GetOutputAsync)
             .AllowApiKeys()
+            .Produces<string>(contentType: "text/plain")
             .ProducesProblem(404)
             .WithSummary("Returns another part of a truncated result. Results are kept for 15 minutes.");
         tools

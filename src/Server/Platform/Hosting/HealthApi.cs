@@ -16,7 +16,7 @@ internal static class HealthApi
     {
         var health = app.MapGroup("/api/health").WithTags("health");
         health.MapGet("/live", () => TypedResults.Ok(new HealthStatusView(HealthStatus.Healthy))).AllowAnonymous();
-        health.MapGet("/ready", ReadyAsync).AllowAnonymous();
+        health.MapGet("/ready", ReadyAsync).AllowAnonymous().Produces<HealthStatusView>(503);
         health.MapGet("/", DetailAsync);
     }
 

@@ -1,3 +1,4 @@
+using Microsoft.OpenApi;
 using Scalar.AspNetCore;
 
 namespace Jarvis.Server.Platform.Http;
@@ -32,7 +33,13 @@ internal static class OpenApiSetup
 
     public static WebApplicationBuilder AddApiDescription(this WebApplicationBuilder builder)
     {
-        builder.Services.AddOpenApi("v1", o => o.AddDocumentTransformer(
+        builder.Services.AddOpenApi("v1", options =>
+        {
+            options.AddSchemaTransformer(new PropertySchemaTransformer());
+            options.AddDocumentTransformer(new EnumSchemaTransformer());
+            options.AddDocumentTransformer(new JsonElementSchemaTransformer());
+            options.AddDocumentTransformer(new ResponseSchemaTransformer());
+            options.AddDocumentTransformer(
                 (document, _, _) =>
                 {
                     document.Info.Title = "Jarvis";
@@ -40,9 +47,25 @@ internal static class OpenApiSetup
                     document.Servers = [];
                     return Task.CompletedTask;
                 }
-            ));
+            );
+        });
         return builder;
     }
+
+    /// <summary>
+    /// Adds a text format to a declared 200 response. A second <c>Produces</c> call would replace the first.
+    /// </summary>
+    public static RouteHandlerBuilder AlsoProducesText(this RouteHandlerBuilder endpoint, string contentType) =>
+        endpoint.AddOpenApiOperationTransformer(
+            (operation, _, _) =>
+            {
+                operation.Responses!["200"].Content![contentType] = new OpenApiMediaType
+                {
+                    Schema = new OpenApiSchema { Type = JsonSchemaType.String },
+                };
+                return Task.CompletedTask;
+            }
+        );
 
     public static void Map(WebApplication app)
     {
