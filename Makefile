@@ -6,8 +6,9 @@ run:
 test:
 	./test.sh
 
-# Regenerates the hub contract and the other golden files.
+# Regenerates the TypeScript types in web/src/contract and the other golden files.
 gen:
+	npm ci --prefix eng/openapi --prefer-offline --no-audit --no-fund --loglevel=error
 	UPDATE_GOLDEN=1 dotnet run --project tests/Architecture
 
 lint:

@@ -37,7 +37,7 @@ npm_install() {
 }
 
 install_npm_packages() {
-  npm_install web && npm_install models || return 1
+  npm_install web && npm_install models && npm_install eng/openapi || return 1
   if [[ $level != default ]]; then npm_install tests/McpHost && npm_install tests/Tokenizer; fi
 }
 

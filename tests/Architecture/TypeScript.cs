@@ -19,10 +19,8 @@ internal sealed class TypeScript
             + string.Join("\n", methods.Concat(ts._types.Values));
     }
 
-    /// <summary>
-    /// Generates the REST types. Types that the hubs also use are imported from the hub declarations.
-    /// </summary>
-    public static string ForRest(IReadOnlyList<Type> records, params Type[] hubs)
+    /// <summary>Returns the records and enums that <see cref="ForHubs"/> declares.</summary>
+    public static IEnumerable<Type> GetMessageTypes(params Type[] hubs)
     {
         var ts = new TypeScript();
         foreach (var hub in hubs)
@@ -30,19 +28,7 @@ internal sealed class TypeScript
             ts.Interface(hub);
         }
 
-        var hubTypes = ts._types.Keys.ToHashSet(StringComparer.Ordinal);
-        foreach (var record in records)
-        {
-            ts.NonNullableName(record);
-        }
-
-        var restTypes = ts._types.Where(t => !hubTypes.Contains(t.Key)).Select(t => t.Value).ToList();
-        var shared = hubTypes
-            .Where(name => restTypes.Any(text => System.Text.RegularExpressions.Regex.IsMatch(text, $@"\b{name}\b")))
-            .Order(StringComparer.Ordinal);
-        return "// Generated from the endpoints' records by `make gen`. Do not edit.\n\n"
-            + $"import type {{ {string.Join(", ", shared)} }} from './hubs.gen.ts'\n\n"
-            + string.Join("\n", restTypes);
+        return ts._declared.Values;
     }
 
     private string Interface(Type hub) =>

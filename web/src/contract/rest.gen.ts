@@ -1,1480 +1,3004 @@
-// Generated from the endpoints' records by `make gen`. Do not edit.
-
-import type { AccessView, ClusterOrigin, EventView, GuestStatus, GuestType, NodeStatus, Severity, StorageStatus, TaskView, Tier, Timing, ToolStatus, Usage } from './hubs.gen.ts'
-
-export interface Alert {
-  readonly id: string;
-  readonly kind: string;
-  readonly cluster: string;
-  readonly target: string;
-  readonly node: string | null;
-  readonly name: string;
-  readonly severity: AlertSeverity;
-  readonly summary: string;
-  readonly why: readonly Evidence[];
-  readonly raisedAt: string;
-  readonly clearedAt: string | null;
-  readonly acknowledgedBy: string | null;
-  readonly silencedUntil: string | null;
-  readonly cause: string | null;
-  readonly isOpen: boolean;
-}
-
-export interface AlertPage {
-  readonly items: readonly Alert[];
-  readonly next: string | null;
-  readonly trouble: string | null;
-}
-
-export type AlertSeverity = 'warning' | 'critical';
-
-export interface AlertThreshold {
-  readonly warning: number | null;
-  readonly critical: number | null;
-  readonly warningEnds: number | null;
-  readonly criticalEnds: number | null;
-  readonly forMinutes: number | null;
-}
-
-export interface ApiKeyRequest {
-  readonly name: string;
-  readonly role: string;
-  readonly ceiling: string;
-  readonly grants: readonly Grant[] | null;
-  readonly days: number | null;
-}
-
-export interface ApiKeyView {
-  readonly id: string;
-  readonly name: string;
-  readonly owner: string;
-  readonly role: Role;
-  readonly ceiling: Tier;
-  readonly grants: readonly Grant[];
-  readonly createdAt: string;
-  readonly usedAt: string | null;
-  readonly expiresAt: string | null;
-}
-
-export interface ApiPathUsage {
-  readonly method: string;
-  readonly path: string;
-  readonly calls: number;
-  readonly failures: number;
-  readonly bytes: number;
-  readonly meanMilliseconds: number;
-  readonly maxMilliseconds: number;
-}
-
-export interface ApiUsageResponse {
-  readonly cluster: string;
-  readonly calls: number;
-  readonly failures: number;
-  readonly bytes: number;
-  readonly answerMilliseconds: number;
-  readonly budgetPerMinute: number;
-  readonly paths: readonly ApiPathUsage[];
-}
-
-export type ApprovalState = 'requested' | 'approved' | 'denied' | 'consumed' | 'expired' | 'unknown';
-
-export interface ApprovalView {
-  readonly id: string;
-  readonly state: ApprovalState;
-  readonly tool: string;
-  readonly tier: Tier;
-  readonly why: string;
-  readonly keywordRequired: boolean;
-  readonly twoPersons: boolean;
-  readonly actor: string;
-  readonly person: string | null;
-  readonly channel: string;
-  readonly plan: ShownPlan;
-  readonly seen: string;
-  readonly askedAt: string;
-  readonly expiresAt: string;
-  readonly decidedAt: string | null;
-  readonly decidedBy: string | null;
-  readonly reason: string | null;
-  readonly auditId: string;
-  readonly run: string | null;
-}
-
-export interface AuditPage {
-  readonly items: readonly AuditRowView[];
-  readonly next: number | null;
-}
-
-export type AuditPart = 'whole' | 'intent' | 'outcome' | 'reconciled' | 'decision';
-
-export interface AuditRowView {
-  readonly seq: number;
-  readonly id: string;
-  readonly part: AuditPart;
-  readonly at: string;
-  readonly kind: string;
-  readonly actor: string;
-  readonly channel: string;
-  readonly tool: string;
-  readonly tier: Tier;
-  readonly verdict: string;
-  readonly digest: string;
-  readonly text: string | null;
-}
-
-export interface AuditVerification {
-  readonly whole: boolean;
-  readonly rows: number;
-  readonly firstBad: number | null;
-  readonly why: string | null;
-  readonly removed: number;
-}
-
-export interface AuthorityView {
-  readonly fingerprint: string;
-  readonly pem: string;
-}
-
-export interface AutonomyRequest {
-  readonly level: number | null;
-  readonly cluster: string | null;
-  readonly runbook: string | null;
-  readonly tag: string | null;
-}
-
-export interface AutonomyRules {
-  readonly level: number | null;
-  readonly runbooks: Readonly<Record<string, number>>;
-  readonly tags: Readonly<Record<string, number>>;
-  readonly disabled: readonly string[];
-}
-
-export interface AvailableModel {
-  readonly id: string;
-  readonly contextTokens: number | null;
-  readonly inputPerMillion: number | null;
-  readonly outputPerMillion: number | null;
-  readonly retiresAt: string | null;
-}
-
-export interface AvailableModels {
-  readonly models: readonly AvailableModel[];
-}
-
-export interface BackupList {
-  readonly items: readonly BackupView[];
-  readonly unread: readonly UnreadableStorage[];
-}
-
-export interface BackupView {
-  readonly volume: string;
-  readonly storage: string;
-  readonly at: string | null;
-  readonly bytes: number | null;
-  readonly notes: string | null;
-  readonly protected: boolean;
-}
-
-export interface BreakGlassRequest {
-  readonly password: string;
-  readonly reason: string;
-}
-
-export interface BreakGlassView {
-  readonly user: string;
-  readonly reason: string;
-  readonly until: string;
-  readonly yours: boolean;
-}
-
-export interface BrokerView {
-  readonly address: string;
-  readonly user: string | null;
-  readonly hasPassword: boolean;
-  readonly fingerprint: string | null;
-  readonly topic: string;
-}
-
-export type CallOutcome = 'completed' | 'failed' | 'running' | 'unknown' | 'waiting' | 'planned';
-
-export interface CameraRules {
-  readonly alerts: boolean;
-  readonly entrances: readonly string[] | null;
-  readonly pauseMinutes: number;
-  readonly faces: boolean;
-  readonly cloud: readonly string[];
-  readonly model: string | null;
-}
-
-export interface CameraSettingsView {
-  readonly nvr: NvrView | null;
-  readonly rules: CameraRules;
-  readonly cameras: readonly CameraView[];
-  readonly told: boolean;
-  readonly brokerTrouble: string | null;
-}
-
-export interface CameraView {
-  readonly name: string;
-  readonly title: string;
-  readonly enabled: boolean;
-  readonly online: boolean | null;
-  readonly entrance: boolean;
-  readonly still: string;
-  readonly live: string;
-  readonly video: string | null;
-  readonly playlist: string | null;
-}
-
-export interface CamerasView {
-  readonly setUp: boolean;
-  readonly simulated: boolean;
-  readonly version: string | null;
-  readonly trouble: string | null;
-  readonly told: boolean;
-  readonly cameras: readonly CameraView[];
-}
-
-export interface CapsView {
-  readonly dailyUsd: number;
-  readonly monthlyUsd: number;
-  readonly dailyFixed: boolean;
-  readonly monthlyFixed: boolean;
-}
-
-export interface Challenge {
-  readonly approvalId: string;
-  readonly words: string;
-  readonly expiresAt: string;
-}
-
-export interface Change {
-  readonly what: string;
-  readonly before: string | null;
-  readonly after: string | null;
-}
-
-export interface ChannelField {
-  readonly id: string;
-  readonly label: string;
-  readonly secret: boolean;
-  readonly optional: boolean;
-  readonly place: boolean;
-  readonly hint: string | null;
-  readonly example: string | null;
-  readonly choices: readonly string[] | null;
-}
-
-export interface ChannelKindView {
-  readonly kind: string;
-  readonly title: string;
-  readonly fields: readonly ChannelField[];
-}
-
-export interface ChannelTestResult {
-  readonly said: string;
-  readonly milliseconds: number;
-}
-
-export interface ChannelView {
-  readonly id: number;
-  readonly kind: string;
-  readonly name: string;
-  readonly values: Readonly<Record<string, string>>;
-  readonly secrets: readonly string[];
-  readonly last: LastDeliveryAttempt | null;
-}
-
-export interface ChatAnswer {
-  readonly sessionId: string;
-  readonly runId: string;
-  readonly provider: string;
-  readonly reasons: readonly string[];
-  readonly text: string;
-  readonly tools: readonly ChatToolLine[];
-  readonly approvals: readonly string[];
-  readonly proposals: readonly ChatProposal[];
-  readonly usage: Usage | null;
-  readonly unproven: string | null;
-  readonly error: string | null;
-  readonly cut: ChatTruncationReason | null;
-}
-
-export interface ChatConversation {
-  readonly id: string;
-  readonly lines: readonly ChatLine[];
-  readonly runId: string | null;
-}
-
-export interface ChatDetails {
-  readonly model: string | null;
-  readonly reasons: readonly string[];
-  readonly usage: Usage | null;
-  readonly unproven: string | null;
-  readonly proposals: readonly ChatProposal[];
-  readonly error: string | null;
-  readonly stopped: boolean;
-  readonly cut: ChatTruncationReason | null;
-  readonly timing: Timing | null;
-}
-
-export interface ChatLine {
-  readonly number: number;
-  readonly role: string;
-  readonly text: string;
-  readonly at: string;
-  readonly provider: string | null;
-  readonly tools: readonly ChatToolLine[];
-  readonly details: ChatDetails | null;
-}
-
-export interface ChatProposal {
-  readonly tool: string;
-  readonly args: unknown;
-}
-
-export interface ChatProvider {
-  readonly name: string;
-  readonly model: string | null;
-  readonly unready: string | null;
-}
-
-export interface ChatSession {
-  readonly id: string;
-  readonly title: string;
-  readonly startedAt: string;
-  readonly usedAt: string;
-}
-
-export interface ChatToolLine {
-  readonly callId: string;
-  readonly name: string;
-  readonly args: unknown;
-  readonly tier: Tier | null;
-  readonly status: ToolStatus | null;
-  readonly verdict: string | null;
-  readonly isError: boolean;
-  readonly summary: string | null;
-  readonly auditId: string | null;
-  readonly approvalId: string | null;
-  readonly milliseconds: number | null;
-}
-
-export type ChatTruncationReason = 'serverStopped' | 'length' | 'withheld';
-
-export interface ClusterListing {
-  readonly key: string;
-  readonly name: string;
-  readonly observedAt: string | null;
-  readonly blind: boolean;
-  readonly quorate: boolean | null;
-  readonly nodes: number;
-  readonly guests: number;
-  readonly paused: boolean;
-  readonly origin: ClusterOrigin;
-}
-
-export interface ClusterResponse {
-  readonly key: string;
-  readonly name: string;
-  readonly sequence: number;
-  readonly observedAt: string | null;
-  readonly blind: boolean;
-  readonly blindSince: string | null;
-  readonly trouble: string | null;
-  readonly quorate: boolean | null;
-  readonly version: string | null;
-  readonly access: AccessView | null;
-  readonly nodes: readonly NodeResponse[];
-  readonly guests: readonly GuestResponse[];
-  readonly storages: readonly StorageResponse[];
-}
-
-export interface ClusterSettings {
-  readonly key: string;
-  readonly name: string;
-  readonly origin: ClusterOrigin;
-  readonly paused: boolean;
-  readonly endpoints: readonly string[];
-  readonly fingerprints: readonly string[];
-  readonly tokenId: string | null;
-  readonly cadenceSeconds: number;
-}
-
-export interface ConfigEntry {
-  readonly key: string;
-  readonly value: string;
-}
-
-export interface ConfigurationWarningsView {
-  readonly warnings: readonly string[];
-}
-
-export interface ConnectionTestNode {
-  readonly name: string;
-  readonly address: string | null;
-  readonly fingerprint: string | null;
-  readonly online: boolean;
-}
-
-export interface ConnectionTestResponse {
-  readonly name: string;
-  readonly version: string;
-  readonly tokenId: string;
-  readonly quorate: boolean | null;
-  readonly nodes: readonly ConnectionTestNode[];
-  readonly guests: number | null;
-  readonly storages: number | null;
-  readonly canSeeNodes: boolean;
-  readonly canSeeGuests: boolean;
-  readonly canSeeStorage: boolean;
-  readonly missing: readonly string[];
-  readonly cure: readonly string[];
-  readonly access: TokenAccess;
-}
-
-export interface CurrentUserResponse {
-  readonly user: string;
-  readonly role: Role;
-  readonly session: string;
-  readonly expiresAt: string;
-  readonly emergency: boolean;
-  readonly wall: boolean;
-}
-
-export interface DecisionRequest {
-  readonly decision: string;
-  readonly keyword: string | null;
-  readonly reason: string | null;
-  readonly seen: string | null;
-  readonly args: unknown;
-}
-
-export type DeliveryState = 'waiting' | 'sending' | 'sent' | 'failed' | 'dropped';
-
-export interface DeliveryView {
-  readonly id: number;
-  readonly title: string;
-  readonly path: string | null;
-  readonly channel: string | null;
-  readonly state: DeliveryState;
-  readonly attempts: number;
-  readonly at: string;
-  readonly dueAt: string | null;
-  readonly said: string | null;
-}
-
-export interface DetectionPage {
-  readonly items: readonly DetectionView[];
-  readonly next: string | null;
-}
-
-export interface DetectionView {
-  readonly id: string;
-  readonly camera: string;
-  readonly label: string;
-  readonly name: string | null;
-  readonly score: number | null;
-  readonly zones: readonly string[];
-  readonly at: string;
-  readonly endedAt: string | null;
-  readonly thumbnail: string;
-  readonly snapshot: string | null;
-  readonly clip: string | null;
-}
-
-export type Effect = 'reads' | 'adds' | 'changes' | 'interrupts' | 'removes';
-
-export interface EntityPage {
-  readonly items: readonly HomeEntityView[];
-  readonly total: number;
-}
-
-export interface EventPageView {
-  readonly items: readonly EventView[];
-  readonly next: number | null;
-  readonly newest: number;
-}
-
-export interface Evidence {
-  readonly what: string;
-  readonly seen: string;
-  readonly limit: string | null;
-  readonly at: string | null;
-}
-
-export interface ExposedEntity {
-  readonly id: string;
-  readonly name: string;
-}
-
-export interface FaceView {
-  readonly name: string;
-  readonly pictures: number | null;
-  readonly last: DetectionView | null;
-}
-
-export interface FacesView {
-  readonly kept: boolean;
-  readonly known: readonly FaceView[];
-  readonly unknown: readonly DetectionView[];
-}
-
-export interface Finding {
-  readonly id: string;
-  readonly kind: string;
-  readonly cluster: string;
-  readonly target: string;
-  readonly summary: string;
-  readonly why: readonly Evidence[];
-  readonly rank: number;
-  readonly proposal: ProposedCall | null;
-  readonly state: FindingState;
-  readonly foundAt: string;
-  readonly by: string | null;
-  readonly reason: string | null;
-  readonly isOpen: boolean;
-}
-
-export interface FindingDecision {
-  readonly state: FindingState;
-  readonly reason: string | null;
-}
-
-export interface FindingPage {
-  readonly items: readonly Finding[];
-  readonly roundAt: string | null;
-  readonly reports: readonly HealthScanReport[];
-}
-
-export type FindingState = 'new' | 'accepted' | 'dismissed' | 'fixed';
-
-export interface Grant {
-  readonly tool: string;
-  readonly targets: readonly Target[];
-}
-
-export interface GuestConfig {
-  readonly entries: readonly ConfigEntry[];
-}
-
-export interface GuestDetail {
-  readonly cluster: string;
-  readonly guest: GuestResponse;
-  readonly tasks: readonly TaskView[];
-}
-
-export interface GuestResponse {
-  readonly vmid: number;
-  readonly name: string;
-  readonly node: string;
-  readonly type: GuestType;
-  readonly status: GuestStatus;
-  readonly halt: string | null;
-  readonly cpu: number | null;
-  readonly maxCpu: number | null;
-  readonly memory: number | null;
-  readonly maxMemory: number | null;
-  readonly memoryHost: number | null;
-  readonly disk: number | null;
-  readonly maxDisk: number | null;
-  readonly netIn: number | null;
-  readonly netOut: number | null;
-  readonly diskRead: number | null;
-  readonly diskWrite: number | null;
-  readonly uptime: number | null;
-  readonly tags: readonly string[];
-  readonly pool: string | null;
-  readonly lock: string | null;
-  readonly haState: string | null;
-  readonly template: boolean;
-  readonly missing: boolean;
-}
-
-export interface HealthCheckView {
-  readonly name: string;
-  readonly status: HealthStatus;
-  readonly description: string | null;
-  readonly milliseconds: number;
-}
-
-export interface HealthDetails {
-  readonly state: HealthState;
-  readonly problems: readonly HealthProblem[];
-  readonly pendingFixes: readonly PendingFix[];
-}
-
-export type HealthLevel = 'unknown' | 'checking' | 'healthy' | 'warning' | 'critical';
-
-export interface HealthPage {
-  readonly items: readonly HealthDetails[];
-}
-
-export interface HealthProblem {
-  readonly level: HealthLevel;
-  readonly target: string;
-  readonly title: string;
-  readonly detail: string | null;
-  readonly incidentId: string | null;
-}
-
-export interface HealthScanReport {
-  readonly cluster: string;
-  readonly at: string;
-  readonly findings: number;
-  readonly alerts: number;
-  readonly words: string;
-  readonly model: string | null;
-  readonly costMicros: number;
-}
-
-export interface HealthState {
-  readonly cluster: string;
-  readonly level: HealthLevel;
-  readonly summary: string;
-  readonly firstChecksFinished: boolean;
-  readonly problemCount: number;
-  readonly alertCount: number;
-  readonly incidentCount: number;
-  readonly pendingFixCount: number;
-  readonly uncheckedCount: number;
-}
-
-export type HealthStatus = 'unhealthy' | 'degraded' | 'healthy';
-
-export interface HealthView {
-  readonly status: HealthStatus;
-  readonly checkedAt: string;
-  readonly checks: readonly HealthCheckView[];
-}
-
-export interface HeartbeatView {
-  readonly isSet: boolean;
-  readonly last: LastDeliveryAttempt | null;
-}
-
-export interface HistoricalClusterState {
-  readonly cluster: string;
-  readonly at: string;
-  readonly observedFrom: string;
-  readonly blindSince: string | null;
-  readonly quorate: boolean | null;
-  readonly nodes: Readonly<Record<string, string>>;
-  readonly storages: Readonly<Record<string, string>>;
-  readonly guestsByStatus: Readonly<Record<string, number>>;
-  readonly guests: readonly HistoricalGuestState[];
-  readonly guestsNotShown: number;
-  readonly gaps: readonly string[];
-}
-
-export interface HistoricalGuestState {
-  readonly vmid: number;
-  readonly name: string | null;
-  readonly node: string | null;
-  readonly status: string;
-  readonly since: string | null;
-}
-
-export interface HomeEntityView {
-  readonly id: string;
-  readonly name: string;
-  readonly state: string;
-  readonly unit: string | null;
-  readonly since: string;
-}
-
-export type HomeLink = 'none' | 'connecting' | 'online' | 'offline';
-
-export interface HomeLinkView {
-  readonly state: HomeLink;
-  readonly since: string;
-  readonly why: string | null;
-  readonly name: string;
-  readonly version: string;
-  readonly simulated: boolean;
-}
-
-export interface HomeSettings {
-  readonly entities: readonly ExposedEntity[];
-  readonly leastTemperature: number;
-  readonly mostTemperature: number;
-  readonly domains: readonly string[];
-  readonly presence: PresenceSettings;
-}
-
-export interface HomeSetupView {
-  readonly link: HomeLinkView;
-  readonly address: string | null;
-  readonly unit: string;
-  readonly settings: HomeSettings;
-}
-
-export interface HomeView {
-  readonly link: HomeLinkView;
-  readonly unit: string;
-  readonly thermostats: readonly ThermostatView[];
-  readonly locks: readonly LockView[];
-  readonly things: readonly HomeEntityView[];
-  readonly people: readonly PersonView[];
-  readonly presence: boolean;
-}
-
-export interface HostKey {
-  readonly kind: string;
-  readonly fingerprint: string;
-}
-
-export interface Incident {
-  readonly id: string;
-  readonly state: IncidentState;
-  readonly kind: string;
-  readonly cluster: string;
-  readonly target: string;
-  readonly node: string | null;
-  readonly name: string;
-  readonly severity: AlertSeverity;
-  readonly summary: string;
-  readonly alerts: readonly string[];
-  readonly openedAt: string;
-  readonly resolvedAt: string | null;
-  readonly acknowledgedBy: string | null;
-  readonly silencedUntil: string | null;
-  readonly quiet: boolean;
-  readonly evidence: readonly Evidence[];
-  readonly guess: string | null;
-  readonly runbook: string | null;
-  readonly proposal: ProposedCall | null;
-  readonly offers: readonly ProposedCall[];
-  readonly approval: string | null;
-  readonly blocked: string | null;
-  readonly attempts: readonly RemediationAttempt[];
-  readonly isOpen: boolean;
-}
-
-export interface IncidentDetails {
-  readonly incident: Incident;
-  readonly events: readonly EventView[];
-}
-
-export interface IncidentPage {
-  readonly items: readonly Incident[];
-  readonly next: string | null;
-}
-
-export type IncidentState = 'open' | 'diagnosing' | 'proposed' | 'acting' | 'verifying' | 'resolved' | 'escalated';
-
-export interface KeywordRequest {
-  readonly password: string;
-  readonly keyword: string | null;
-}
-
-export interface KeywordView {
-  readonly set: boolean;
-  readonly lockedUntil: string | null;
-}
-
-export interface KillSwitchView {
-  readonly active: boolean;
-  readonly by: string | null;
-  readonly at: string | null;
-}
-
-export type Kind = 'guest' | 'node' | 'service' | 'storage' | 'volume' | 'path' | 'entity';
-
-export interface KnownModel {
-  readonly id: string;
-  readonly inputPerMillion: number;
-  readonly outputPerMillion: number;
-}
-
-export interface LastDeliveryAttempt {
-  readonly at: string;
-  readonly taken: boolean;
-  readonly said: string;
-}
-
-export type LockState = 'locked' | 'unlocked' | 'locking' | 'unlocking' | 'jammed' | 'open' | 'unknown';
-
-export interface LockView {
-  readonly id: string;
-  readonly name: string;
-  readonly state: LockState;
-  readonly since: string;
-}
-
-export interface MaintenanceWindow {
-  readonly id: string;
-  readonly cluster: string;
-  readonly target: string;
-  readonly from: string;
-  readonly until: string | null;
-  readonly reason: string | null;
-  readonly by: string;
-  readonly inWords: string;
-}
-
-export interface MeasureSettings {
-  readonly name: string;
-  readonly kind: string;
-  readonly unit: string;
-  readonly lowIsBad: boolean;
-  readonly hasPast: boolean;
-  readonly usual: AlertThreshold;
-  readonly now: AlertThreshold;
-}
-
-export interface MemoryEntry {
-  readonly id: number;
-  readonly tier: MemoryTier;
-  readonly text: string;
-  readonly source: string;
-  readonly confidence: number;
-  readonly tainted: boolean;
-  readonly proposed: boolean;
-  readonly at: string;
-  readonly expiresAt: string | null;
-}
-
-export interface MemoryPage {
-  readonly items: readonly MemoryEntry[];
-  readonly counts: Readonly<Record<string, number>>;
-  readonly byMeaning: boolean;
-}
-
-export type MemoryTier = 'conversation' | 'episodic' | 'semantic';
-
-export interface MetricsResponse {
-  readonly cluster: string;
-  readonly target: string;
-  readonly range: string;
-  readonly stepSeconds: number;
-  readonly source: string;
-  readonly times: readonly number[];
-  readonly series: Readonly<Record<string, readonly (number | null)[]>>;
-}
-
-export type ModelKind = 'claude' | 'openAi';
-
-export interface ModelRequest {
-  readonly kind: ModelKind | null;
-  readonly name: string | null;
-  readonly address: string | null;
-  readonly model: string;
-  readonly contextTokens: number | null;
-  readonly maxOutputTokens: number | null;
-  readonly callsTools: boolean;
-  readonly inputPerMillion: number | null;
-  readonly outputPerMillion: number | null;
-  readonly hideNames: boolean;
-  readonly thinking: ThinkingMode;
-  readonly dailyTokens: number | null;
-  readonly key: string | null;
-  readonly untried: boolean;
-}
-
-export interface ModelTestResult {
-  readonly name: string;
-  readonly model: string;
-  readonly milliseconds: number;
-  readonly warnings: readonly string[];
-}
-
-export interface ModelView {
-  readonly name: string;
-  readonly kind: ModelKind;
-  readonly configured: boolean;
-  readonly address: string;
-  readonly model: string | null;
-  readonly contextTokens: number | null;
-  readonly maxOutputTokens: number | null;
-  readonly callsTools: boolean;
-  readonly inputPerMillion: number | null;
-  readonly outputPerMillion: number | null;
-  readonly hasKey: boolean;
-  readonly hideNames: boolean;
-  readonly trouble: string | null;
-  readonly thinking: ThinkingMode;
-  readonly dailyTokens: number | null;
-  readonly reportedContextTokens: number | null;
-}
-
-export interface ModelsView {
-  readonly models: readonly ModelView[];
-  readonly caps: CapsView;
-  readonly known: readonly KnownModel[];
-}
-
-export interface MonitorSettings {
-  readonly limits: Readonly<Record<string, AlertThreshold>>;
-  readonly targets: Readonly<Record<string, Readonly<Record<string, AlertThreshold>>>>;
-}
-
-export interface MonitorStatus {
-  readonly stopped: boolean;
-  readonly trouble: string | null;
-  readonly clusters: readonly MonitoredCluster[];
-}
-
-export interface MonitoredCluster {
-  readonly cluster: string;
-  readonly demo: boolean;
-  readonly level: number;
-  readonly chosen: boolean;
-  readonly rules: AutonomyRules;
-  readonly mayAct: boolean | null;
-  readonly alerts: number;
-  readonly incidents: number;
-  readonly lookedAt: string | null;
-}
-
-export interface NewApiKey {
-  readonly key: ApiKeyView;
-  readonly secret: string;
-}
-
-export interface NewWallToken {
-  readonly id: string;
-  readonly name: string;
-  readonly token: string;
-}
-
-export interface NodeDetail {
-  readonly cluster: string;
-  readonly node: NodeResponse;
-  readonly guests: readonly GuestResponse[];
-  readonly storages: readonly StorageResponse[];
-  readonly tasks: readonly TaskView[];
-}
-
-export interface NodeResponse {
-  readonly name: string;
-  readonly online: boolean;
-  readonly status: NodeStatus;
-  readonly cpu: number | null;
-  readonly maxCpu: number | null;
-  readonly memory: number | null;
-  readonly maxMemory: number | null;
-  readonly rootUsed: number | null;
-  readonly rootTotal: number | null;
-  readonly uptime: number | null;
-  readonly temperature: number | null;
-  readonly load: readonly number[] | null;
-  readonly version: string | null;
-  readonly kernel: string | null;
-  readonly missing: boolean;
-  readonly observedAt: string;
-}
-
-export interface NotificationRoute {
-  readonly name: string;
-  readonly atLeast: Severity;
-  readonly approvals: boolean;
-  readonly digest: boolean;
-  readonly visitors: boolean;
-  readonly clusters: readonly string[];
-  readonly tags: readonly string[];
-  readonly channels: readonly number[];
-  readonly firstOnly: boolean;
-  readonly quietFrom: string | null;
-  readonly quietTo: string | null;
-  readonly criticalPasses: boolean;
-}
-
-export interface NotificationSettings {
-  readonly address: string | null;
-  readonly timeZone: string | null;
-  readonly groupSeconds: number;
-  readonly reminderHours: number;
-  readonly digestAt: string | null;
-  readonly heartbeatMinutes: number;
-  readonly routes: readonly NotificationRoute[];
-}
-
-export interface NotificationsView {
-  readonly channels: readonly ChannelView[];
-  readonly kinds: readonly ChannelKindView[];
-  readonly settings: NotificationSettings;
-  readonly heartbeat: HeartbeatView;
-  readonly pushKey: string;
-}
-
-export interface NvrView {
-  readonly address: string;
-  readonly user: string | null;
-  readonly hasPassword: boolean;
-  readonly fingerprint: string | null;
-  readonly broker: BrokerView | null;
-}
-
-export interface PendingFix {
-  readonly incidentId: string;
-  readonly problem: string;
-  readonly action: string;
-  readonly approvalId: string | null;
-}
-
-export interface PersonView {
-  readonly name: string;
-  readonly state: PresenceState | null;
-  readonly since: string | null;
-  readonly why: string | null;
-}
-
-export interface PlannedFix {
-  readonly approvalId: string;
-  readonly expiresAt: string;
-  readonly inWords: string;
-}
-
-export interface Policy {
-  readonly protected: readonly TargetRule[];
-  readonly twoPersons: readonly TargetRule[];
-  readonly writesPerHour: number;
-  readonly writesPerIncident: number;
-  readonly requestsPerMinute: number;
-  readonly approvalMinutes: number;
-}
-
-export interface PolicyView {
-  readonly policy: Policy;
-  readonly configuredProtected: readonly TargetRule[];
-  readonly configuredTwoPersons: readonly TargetRule[];
-  readonly own: readonly TargetRule[];
-  readonly version: string;
-  readonly by: string | null;
-  readonly at: string | null;
-}
-
-export interface PresenceRow {
-  readonly person: string;
-  readonly home: boolean;
-  readonly at: string;
-}
-
-export interface PresenceSettings {
-  readonly on: boolean;
-  readonly keepDays: number;
-  readonly node: string | null;
-  readonly cluster: string | null;
-  readonly people: readonly Resident[];
-}
-
-export type PresenceState = 'home' | 'justLeft' | 'away' | 'justArrived' | 'extendedAway';
-
-export interface ProbeResponse {
-  readonly address: string;
-  readonly fingerprint: string;
-  readonly subject: string;
-  readonly issuer: string;
-  readonly names: readonly string[];
-  readonly notBefore: string;
-  readonly notAfter: string;
-  readonly publiclyTrusted: boolean;
-  readonly version: string | null;
-  readonly tokenSetup: TokenSetup;
-}
-
-export interface ProposedCall {
-  readonly tool: string;
-  readonly arguments: string;
-  readonly inWords: string;
-}
-
-export interface RemediationAttempt {
-  readonly at: string;
-  readonly runbook: string;
-  readonly auditId: string | null;
-  readonly outcome: string | null;
-  readonly key: string | null;
-  readonly endedAt: string | null;
-}
-
-export interface ReplayRequest {
-  readonly cluster: string | null;
-  readonly target: string;
-  readonly measure: string;
-  readonly limit: AlertThreshold | null;
-  readonly days: number | null;
-}
-
-export interface Resident {
-  readonly name: string;
-  readonly entity: string | null;
-  readonly phone: string | null;
-  readonly face: string | null;
-}
-
-export type Role = 'device' | 'viewer' | 'operator' | 'admin';
-
-export interface RunProgress {
-  readonly text: string;
-  readonly share: number | null;
-}
-
-export interface RunView {
-  readonly auditId: string;
-  readonly tool: string;
-  readonly targets: string;
-  readonly tier: Tier;
-  readonly actor: string;
-  readonly mine: boolean;
-  readonly at: string;
-  readonly progress: RunProgress | null;
-}
-
-export interface RunbookPlan {
-  readonly hindered: string | null;
-  readonly call: ProposedCall | null;
-  readonly verdict: string | null;
-  readonly why: string | null;
-  readonly plan: ShownPlan | null;
-  readonly evidence: readonly Evidence[];
-}
-
-export interface RunbookRun {
-  readonly incident: string;
-  readonly target: string;
-  readonly name: string;
-  readonly at: string;
-  readonly auditId: string | null;
-  readonly outcome: string | null;
-  readonly resolved: boolean;
-}
-
-export interface RunbookStarted {
-  readonly verdict: string;
-  readonly why: string;
-  readonly auditId: string;
-  readonly approvalId: string | null;
-}
-
-export interface RunbookTarget {
-  readonly target: string;
-  readonly cluster: string | null;
-}
-
-export interface RunbookView {
-  readonly name: string;
-  readonly summary: string;
-  readonly cures: string;
-  readonly tool: string;
-  readonly needs: number;
-  readonly level: number;
-  readonly enabled: boolean;
-  readonly coolDownSeconds: number;
-  readonly runs: readonly RunbookRun[];
-}
-
-export interface SessionView {
-  readonly id: string;
-  readonly user: string;
-  readonly startedAt: string;
-  readonly seenAt: string;
-  readonly expiresAt: string;
-  readonly address: string;
-  readonly agent: string;
-  readonly current: boolean;
-  readonly wall: boolean;
-}
-
-export interface SettingsPage {
-  readonly measures: readonly MeasureSettings[];
-  readonly settings: MonitorSettings;
-}
-
-export interface SetupState {
-  readonly needsAdmin: boolean;
-  readonly offered: boolean;
-  readonly steps: readonly SetupStepView[];
-}
-
-export interface SetupStepView {
-  readonly id: string;
-  readonly title: string;
-  readonly done: boolean;
-  readonly required: boolean;
-}
-
-export interface ShownPlan {
-  readonly tool: string;
-  readonly arguments: string;
-  readonly tier: Tier;
-  readonly raisedBecause: string | null;
-  readonly summary: string;
-  readonly changes: readonly Change[];
-  readonly targets: readonly ShownTarget[];
-  readonly warnings: readonly string[];
-  readonly duration: string | null;
-  readonly undo: string | null;
-  readonly askedAfterReading: readonly string[];
-  readonly modelSays: string | null;
-}
-
-export interface ShownTarget {
-  readonly text: string;
-  readonly effect: Effect;
-  readonly holds: readonly string[];
-}
-
-export interface SignInResponse {
-  readonly accessToken: string;
-  readonly expiresIn: number;
-  readonly role: Role;
-  readonly user: string;
-  readonly emergency: boolean;
-  readonly wall: boolean;
-}
-
-export interface SilenceRequest {
-  readonly minutes: number | null;
-}
-
-export interface SnapshotView {
-  readonly name: string;
-  readonly description: string | null;
-  readonly at: string | null;
-  readonly parent: string | null;
-  readonly memory: boolean;
-  readonly current: boolean;
-}
-
-export interface SpendLine {
-  readonly day: string;
-  readonly session: string;
-  readonly provider: string;
-  readonly model: string;
-  readonly calls: number;
-  readonly micros: number;
-  readonly input: number;
-  readonly cacheRead: number;
-  readonly cacheWrite: number;
-  readonly output: number;
-}
-
-export interface SpendView {
-  readonly today: number;
-  readonly thisMonth: number;
-  readonly dailyCap: number;
-  readonly monthlyCap: number;
-  readonly left: number;
-  readonly priced: boolean;
-  readonly lines: readonly SpendLine[];
-}
-
-export interface SshHostView {
-  readonly cluster: string;
-  readonly node: string;
-  readonly state: SshState;
-  readonly address: string | null;
-  readonly port: number | null;
-  readonly user: string | null;
-  readonly accepted: HostKey | null;
-  readonly acceptedBy: string | null;
-  readonly acceptedAt: string | null;
-  readonly offered: HostKey | null;
-  readonly trouble: string | null;
-  readonly setUpLine: string | null;
-}
-
-export type SshState = 'notSetUp' | 'keyUnknown' | 'keyChanged' | 'ready' | 'failed' | 'untried';
-
-export interface StorageResponse {
-  readonly id: string;
-  readonly name: string;
-  readonly node: string | null;
-  readonly shared: boolean;
-  readonly type: string;
-  readonly used: number | null;
-  readonly total: number | null;
-  readonly active: boolean;
-  readonly status: StorageStatus;
-  readonly content: readonly string[];
-  readonly missing: boolean;
-}
-
-export interface Target {
-  readonly cluster: string;
-  readonly kind: Kind;
-  readonly id: string;
-}
-
-export interface TargetRule {
-  readonly kind: Kind;
-  readonly cluster: string | null;
-  readonly id: string | null;
-  readonly name: string | null;
-  readonly tag: string | null;
-  readonly pool: string | null;
-  readonly why: string;
-}
-
-export interface TaskLog {
-  readonly upid: string;
-  readonly status: string | null;
-  readonly exit: string | null;
-  readonly lines: readonly string[];
-  readonly next: number | null;
-}
-
-export interface ThermostatView {
-  readonly id: string;
-  readonly name: string;
-  readonly mode: string;
-  readonly action: string | null;
-  readonly current: number | null;
-  readonly target: number | null;
-  readonly least: number;
-  readonly most: number;
-  readonly modes: readonly string[];
-}
-
-export type ThinkingMode = 'auto' | 'off';
-
-export interface ThresholdBreach {
-  readonly from: string;
-  readonly to: string | null;
-  readonly severity: AlertSeverity;
-  readonly worst: number;
-}
-
-export interface ThresholdReplayResult {
-  readonly measure: string;
-  readonly cluster: string;
-  readonly target: string;
-  readonly limit: AlertThreshold;
-  readonly knownFrom: string | null;
-  readonly alerts: readonly ThresholdBreach[];
-}
-
-export interface TokenAccess {
-  readonly level: string;
-  readonly missingToManage: readonly string[];
-  readonly manageCommands: readonly string[];
-}
-
-export interface TokenExtra {
-  readonly id: string;
-  readonly title: string;
-  readonly risk: string;
-  readonly commands: readonly string[];
-}
-
-export interface TokenProfile {
-  readonly access: string;
-  readonly majorVersion: number;
-  readonly title: string;
-  readonly description: string;
-  readonly commands: readonly string[];
-  readonly extras: readonly TokenExtra[];
-}
-
-export interface TokenSetup {
-  readonly tokenId: string;
-  readonly majorVersion: number | null;
-  readonly profiles: readonly TokenProfile[];
-}
-
-export interface ToolCallResponse {
-  readonly outcome: CallOutcome;
-  readonly verdict: string;
-  readonly auditId: string | null;
-  readonly result: unknown;
-  readonly handle: string | null;
-  readonly upid: string | null;
-  readonly snapshot: string | null;
-  readonly why: string | null;
-  readonly approval: ApprovalView | null;
-  readonly progress: RunProgress | null;
-  readonly plan: ShownPlan | null;
-  readonly seen: string | null;
-}
-
-export interface ToolView {
-  readonly name: string;
-  readonly description: string;
-  readonly tier: Tier;
-  readonly canBeRaised: boolean;
-  readonly readsOutsideText: boolean;
-  readonly snapshotFirst: boolean;
-  readonly hasPlan: boolean;
-  readonly timeoutSeconds: number;
-  readonly schema: unknown;
-}
-
-export interface UncheckedItem {
-  readonly cluster: string;
-  readonly target: string;
-  readonly check: string;
-  readonly reason: string;
-  readonly since: string;
-  readonly lastAttempt: string;
-  readonly isError: boolean;
-}
-
-export interface UncheckedPage {
-  readonly items: readonly UncheckedItem[];
-}
-
-export interface UnreadableStorage {
-  readonly storage: string;
-  readonly why: string;
-}
-
-export interface UserView {
-  readonly name: string;
-  readonly role: Role;
-  readonly createdAt: string;
-  readonly passwordAt: string;
-  readonly sessions: number;
-  readonly seenAt: string | null;
-  readonly you: boolean;
-}
-
-export interface VoiceChoice {
-  readonly id: string;
-  readonly title: string;
-}
-
-export interface VoicePart {
-  readonly name: string;
-  readonly does: string;
-  readonly needed: boolean;
-  readonly install: string | null;
-  readonly lastError: string | null;
-}
-
-export interface VoiceView {
-  readonly parts: readonly VoicePart[];
-  readonly voices: readonly VoiceChoice[];
-  readonly authority: AuthorityView | null;
-}
-
-export interface VolumePage {
-  readonly items: readonly VolumeView[];
-  readonly more: boolean;
-}
-
-export interface VolumeView {
-  readonly volume: string;
-  readonly kind: string;
-  readonly format: string | null;
-  readonly bytes: number | null;
-  readonly at: string | null;
-  readonly vmid: number | null;
-}
-
-export interface WallTokenView {
-  readonly id: string;
-  readonly name: string;
-  readonly createdAt: string;
-  readonly usedAt: string | null;
-  readonly expiresAt: string | null;
-}
-
-export interface WindowRequest {
-  readonly cluster: string | null;
-  readonly target: string | null;
-  readonly from: string | null;
-  readonly until: string | null;
-  readonly reason: string | null;
-}
+// Generated from the OpenAPI document by `make gen`. Do not edit.
+
+import type * as Hubs from './hubs.gen.ts'
+
+export type paths = Record<string, never>;
+export type webhooks = Record<string, never>;
+export interface components {
+    schemas: {
+        readonly AcceptKeyRequest: {
+            /** @description The fingerprint as `ssh-keygen -l` prints it: `SHA256:…`. */
+            readonly fingerprint: string;
+        };
+        readonly AccessView: Hubs.AccessView;
+        readonly AddClusterRequest: {
+            readonly key: string;
+            readonly name: null | string;
+            readonly address: string;
+            readonly fingerprint: null | string;
+            readonly token: string;
+        };
+        /**
+         * @description A current or past problem. At most one alert is active per kind and target; its severity can change while it is
+         *     active.
+         */
+        readonly Alert: {
+            /** @description A unique ID of 1 to 64 characters that is never reused. */
+            readonly id: string;
+            /** @description One of AlertKinds. */
+            readonly kind: string;
+            readonly cluster: string;
+            /** @description `node/NAME`, `guest/VMID`, `storage/ID` or `cluster`. */
+            readonly target: string;
+            readonly node: null | string;
+            /** @description The display name of the target, such as `jellyfin (104)`. */
+            readonly name: string;
+            readonly severity: components["schemas"]["AlertSeverity"];
+            /** @description A one-sentence description for users. */
+            readonly summary: string;
+            /** @description The measurements and facts that raised the alert. */
+            readonly why: readonly components["schemas"]["Evidence"][];
+            /** Format: date-time */
+            readonly raisedAt: string;
+            /** Format: date-time */
+            readonly clearedAt: null | string;
+            readonly acknowledgedBy: null | string;
+            /** Format: date-time */
+            readonly silencedUntil: null | string;
+            /**
+             * @description The ID of the parent alert, such as that of a guest's offline node. An alert with a parent gets no notification
+             *     of its own.
+             */
+            readonly cause: null | string;
+        };
+        /**
+         * @description A page of alerts, newest first. Pass `Next` as `before` to get the next page. `Trouble` is the reason
+         *     why alerts cannot be raised, if any.
+         */
+        readonly AlertPage: {
+            readonly items: readonly components["schemas"]["Alert"][];
+            readonly next: null | string;
+            readonly trouble: null | string;
+        };
+        /** @enum {string} */
+        readonly AlertSeverity: "warning" | "critical";
+        /**
+         * @description The values at which an alert is raised and cleared. A null value is inherited from the defaults, or is not monitored
+         *     if there is no default.
+         */
+        readonly AlertThreshold: {
+            /** Format: double */
+            readonly warning: null | number;
+            /** Format: double */
+            readonly critical: null | number;
+            /**
+             * Format: double
+             * @description The value past which a warning clears.
+             */
+            readonly warningEnds: null | number;
+            /**
+             * Format: double
+             * @description The value past which a critical alert drops to a warning.
+             */
+            readonly criticalEnds: null | number;
+            /**
+             * Format: double
+             * @description How long the threshold must be exceeded before an alert is raised. Null means two consecutive evaluations.
+             */
+            readonly forMinutes: null | number;
+        };
+        /**
+         * @description The values at which an alert is raised and cleared. A null value is inherited from the defaults, or is not monitored
+         *     if there is no default.
+         */
+        readonly AlertThresholdInput: {
+            /** Format: double */
+            readonly warning: null | number;
+            /** Format: double */
+            readonly critical: null | number;
+            /**
+             * Format: double
+             * @description The value past which a warning clears.
+             */
+            readonly warningEnds: null | number;
+            /**
+             * Format: double
+             * @description The value past which a critical alert drops to a warning.
+             */
+            readonly criticalEnds: null | number;
+            /**
+             * Format: double
+             * @description How long the threshold must be exceeded before an alert is raised. Null means two consecutive evaluations.
+             */
+            readonly forMinutes: null | number;
+        };
+        readonly ApiKeyRequest: {
+            readonly name: string;
+            readonly role: string;
+            /** @description The highest tier that the key can run without approval. */
+            readonly ceiling: string;
+            /** @description Tools above its ceiling that the key can run on specific targets. */
+            readonly grants: null | readonly components["schemas"]["Grant"][];
+            /**
+             * Format: int32
+             * @description Days until the key expires, or null for no expiry.
+             */
+            readonly days: null | number;
+        };
+        /** @description An API key without its secret. */
+        readonly ApiKeyView: {
+            /** Format: uuid */
+            readonly id: string;
+            readonly name: string;
+            readonly owner: string;
+            readonly role: components["schemas"]["Role"];
+            readonly ceiling: components["schemas"]["Tier"];
+            readonly grants: readonly components["schemas"]["Grant"][];
+            /** Format: date-time */
+            readonly createdAt: string;
+            /** Format: date-time */
+            readonly usedAt: null | string;
+            /** Format: date-time */
+            readonly expiresAt: null | string;
+        };
+        readonly ApiPathUsage: {
+            readonly method: string;
+            readonly path: string;
+            /** Format: int32 */
+            readonly calls: number;
+            /** Format: int32 */
+            readonly failures: number;
+            /** Format: int64 */
+            readonly bytes: number;
+            /** Format: double */
+            readonly meanMilliseconds: number;
+            /** Format: double */
+            readonly maxMilliseconds: number;
+        };
+        /** @description The Proxmox API calls for one cluster in the last minute, in total and by path. */
+        readonly ApiUsageResponse: {
+            readonly cluster: string;
+            /** Format: int32 */
+            readonly calls: number;
+            /** Format: int32 */
+            readonly failures: number;
+            /** Format: int64 */
+            readonly bytes: number;
+            /** Format: double */
+            readonly answerMilliseconds: number;
+            /** Format: int32 */
+            readonly budgetPerMinute: number;
+            readonly paths: readonly components["schemas"]["ApiPathUsage"][];
+        };
+        /** @enum {string} */
+        readonly ApprovalState: "requested" | "approved" | "denied" | "consumed" | "expired" | "unknown";
+        /** @description A pending or past approval request. `Why` is the reason why the call needs approval. */
+        readonly ApprovalView: {
+            readonly id: string;
+            readonly state: components["schemas"]["ApprovalState"];
+            readonly tool: string;
+            readonly tier: components["schemas"]["Tier"];
+            readonly why: string;
+            readonly keywordRequired: boolean;
+            readonly twoPersons: boolean;
+            readonly actor: string;
+            readonly person: null | string;
+            readonly channel: string;
+            readonly plan: components["schemas"]["ShownPlan"];
+            readonly seen: string;
+            /** Format: date-time */
+            readonly askedAt: string;
+            /** Format: date-time */
+            readonly expiresAt: string;
+            /** Format: date-time */
+            readonly decidedAt: null | string;
+            readonly decidedBy: null | string;
+            readonly reason: null | string;
+            readonly auditId: string;
+            readonly run: null | string;
+        };
+        /** @description A page of audit rows, newest first. Pass `Next` as `before` to get the next page. */
+        readonly AuditPage: {
+            readonly items: readonly components["schemas"]["AuditRowView"][];
+            /** Format: int64 */
+            readonly next: null | number;
+        };
+        /**
+         * @description The part of a call that an audit row records. A refused or pending call has a single row; a run has an intent row
+         *     and an outcome row.
+         * @enum {string}
+         */
+        readonly AuditPart: "whole" | "intent" | "outcome" | "reconciled" | "decision";
+        /** @description A row of the audit log. `Text` is its JSON payload, or null if that was deleted. */
+        readonly AuditRowView: {
+            /** Format: int64 */
+            readonly seq: number;
+            readonly id: string;
+            readonly part: components["schemas"]["AuditPart"];
+            /** Format: date-time */
+            readonly at: string;
+            readonly kind: string;
+            readonly actor: string;
+            readonly channel: string;
+            readonly tool: string;
+            readonly tier: components["schemas"]["Tier"];
+            readonly verdict: string;
+            readonly digest: string;
+            readonly text: null | string;
+        };
+        /**
+         * @description The result of verifying the audit log. bool AuditVerification.Whole is true if the chain is intact. long AuditVerification.Removed
+         *     counts rows whose payload was deleted, for example by retention. `Why` is the reason why the verification
+         *     failed.
+         */
+        readonly AuditVerification: {
+            readonly whole: boolean;
+            /** Format: int64 */
+            readonly rows: number;
+            /** Format: int64 */
+            readonly firstBad: null | number;
+            readonly why: null | string;
+            /** Format: int64 */
+            readonly removed: number;
+        };
+        /** @description The certificate of the server's built-in CA as PEM, with its SHA-256 fingerprint. */
+        readonly AuthorityView: {
+            readonly fingerprint: string;
+            readonly pem: string;
+        };
+        /** @description Sets the autonomy level of a cluster, or an override for a runbook or a tag. A null level removes the override. */
+        readonly AutonomyRequest: {
+            /** Format: int32 */
+            readonly level: null | number;
+            readonly cluster: null | string;
+            readonly runbook: null | string;
+            readonly tag: null | string;
+        };
+        /** @description The autonomy settings of one cluster: a level, plus overrides per runbook and per guest tag. */
+        readonly AutonomyRules: {
+            /**
+             * Format: int32
+             * @description Null until a user has chosen a level.
+             */
+            readonly level: null | number;
+            readonly runbooks: {
+                readonly [key: string]: number;
+            };
+            readonly tags: {
+                readonly [key: string]: number;
+            };
+            /** @description The names of disabled runbooks. */
+            readonly disabled: readonly string[];
+        };
+        /** @description A model that a provider offers. Prices are US dollars per million tokens. Null means not reported. */
+        readonly AvailableModel: {
+            readonly id: string;
+            /** Format: int32 */
+            readonly contextTokens: null | number;
+            /** Format: double */
+            readonly inputPerMillion: null | number;
+            /** Format: double */
+            readonly outputPerMillion: null | number;
+            /** Format: date-time */
+            readonly retiresAt: null | string;
+        };
+        /** @description The models that a provider offers. */
+        readonly AvailableModels: {
+            readonly models: readonly components["schemas"]["AvailableModel"][];
+        };
+        /** @description The provider to list. Without a key, the key of the saved model with this name is used if its host is the same. */
+        readonly AvailableModelsRequest: {
+            readonly kind: null | components["schemas"]["ModelKind"];
+            readonly name: null | string;
+            readonly address: null | string;
+            readonly key: null | string;
+        };
+        /** @description The backups that were listed, newest first, and the unreadable storages that may contain more. */
+        readonly BackupList: {
+            readonly items: readonly components["schemas"]["BackupView"][];
+            readonly unread: readonly components["schemas"]["UnreadableStorage"][];
+        };
+        /** @description A backup of a guest. */
+        readonly BackupView: {
+            readonly volume: string;
+            readonly storage: string;
+            /** Format: date-time */
+            readonly at: null | string;
+            /** Format: int64 */
+            readonly bytes: null | number;
+            readonly notes: null | string;
+            readonly protected: boolean;
+        };
+        readonly BreakGlassRequest: {
+            /** @description The current user's password. */
+            readonly password: string;
+            /** @description The reason, 5 to 500 characters. It is recorded and shown to all users. */
+            readonly reason: string;
+        };
+        /** @description An active break-glass session. `Yours` is true if it is the current session. */
+        readonly BreakGlassView: {
+            readonly user: string;
+            readonly reason: string;
+            /** Format: date-time */
+            readonly until: string;
+            readonly yours: boolean;
+        };
+        /** @description The MQTT broker to which Frigate publishes its events. */
+        readonly BrokerRequest: {
+            /** @description For example, `mqtts://broker.lan:8883`. */
+            readonly address: string;
+            readonly user: null | string;
+            readonly password: null | string;
+            readonly fingerprint: null | string;
+            /** @description Frigate's `mqtt.topic_prefix`. */
+            readonly topic: string;
+        };
+        readonly BrokerView: {
+            readonly address: string;
+            readonly user: null | string;
+            readonly hasPassword: boolean;
+            readonly fingerprint: null | string;
+            readonly topic: string;
+        };
+        /**
+         * @description The status of a call.
+         * @enum {string}
+         */
+        readonly CallOutcome: "completed" | "failed" | "running" | "unknown" | "waiting" | "planned";
+        /**
+         * @description Rules for visitor notifications and for sending images outside the local network. The properties have setters
+         *     because init-only properties would lose their defaults when omitted from JSON.
+         */
+        readonly CameraRules: {
+            /** @description Sends a notification when a person arrives at an entrance. */
+            readonly alerts: boolean;
+            /** @description The entrance cameras. If null, entrances are inferred from the camera names. */
+            readonly entrances: null | readonly string[];
+            /**
+             * Format: int32
+             * @description The cooldown, in minutes, after a notification for a camera.
+             */
+            readonly pauseMinutes: number;
+            /** @description Uses the names of faces that Frigate recognizes. If false, names are neither read nor stored. */
+            readonly faces: boolean;
+            /** @description The cameras whose images may be sent to a model outside the local network. */
+            readonly cloud: readonly string[];
+            /** @description The name of the configured model that analyzes images; null for any model with vision support. */
+            readonly model: null | string;
+        };
+        /**
+         * @description Rules for visitor notifications and for sending images outside the local network. The properties have setters
+         *     because init-only properties would lose their defaults when omitted from JSON.
+         */
+        readonly CameraRulesInput: {
+            /** @description Sends a notification when a person arrives at an entrance. */
+            readonly alerts: boolean;
+            /** @description The entrance cameras. If null, entrances are inferred from the camera names. */
+            readonly entrances: null | readonly string[];
+            /**
+             * Format: int32
+             * @description The cooldown, in minutes, after a notification for a camera.
+             */
+            readonly pauseMinutes: number;
+            /** @description Uses the names of faces that Frigate recognizes. If false, names are neither read nor stored. */
+            readonly faces: boolean;
+            /** @description The cameras whose images may be sent to a model outside the local network. */
+            readonly cloud: readonly string[];
+            /** @description The name of the configured model that analyzes images; null for any model with vision support. */
+            readonly model: null | string;
+        };
+        /** @description The camera settings, for administrators. */
+        readonly CameraSettingsView: {
+            readonly nvr: null | components["schemas"]["NvrView"];
+            /** @description The notification and privacy rules. */
+            readonly rules: components["schemas"]["CameraRules"];
+            /** @description All cameras, with their display names and whether each is an entrance. */
+            readonly cameras: readonly components["schemas"]["CameraView"][];
+            /** @description Whether Frigate pushes events over MQTT. */
+            readonly told: boolean;
+            /** @description Why no events arrive over MQTT. */
+            readonly brokerTrouble: null | string;
+        };
+        /**
+         * @description A camera. `Still`, `Live` and `Playlist` are signed URLs that need no token and are valid for at
+         *     least four minutes.
+         */
+        readonly CameraView: {
+            /** @description The camera's name in Frigate. */
+            readonly name: string;
+            /** @description The display name. */
+            readonly title: string;
+            /** @description Whether the camera is enabled in Frigate. */
+            readonly enabled: boolean;
+            /** @description Whether the camera delivers frames; null if unknown. */
+            readonly online: null | boolean;
+            /** @description Whether visitors at this camera trigger notifications. */
+            readonly entrance: boolean;
+            /** @description URL of the current image. */
+            readonly still: string;
+            /** @description URL of the live MJPEG stream. */
+            readonly live: string;
+            /** @description URL of the live fragmented MP4 stream, which requires a token; null if the camera is not in go2rtc. */
+            readonly video: null | string;
+            /** @description URL of the HLS playlist, delayed by a few seconds, for browsers that cannot play the stream. */
+            readonly playlist: null | string;
+        };
+        /** @description The current state of the cameras. */
+        readonly CamerasView: {
+            /** @description False if Frigate is not configured. */
+            readonly setUp: boolean;
+            /** @description True for the demo's cameras. */
+            readonly simulated: boolean;
+            /** @description The Frigate version. */
+            readonly version: null | string;
+            /** @description Why the cameras are unavailable; null if they are available. */
+            readonly trouble: null | string;
+            /** @description True if Frigate pushes events over MQTT; otherwise it is polled every five seconds. */
+            readonly told: boolean;
+            /** @description The cameras, in Frigate's order. */
+            readonly cameras: readonly components["schemas"]["CameraView"][];
+        };
+        /** @description New spending caps in US dollars. Null leaves a cap unchanged. */
+        readonly CapsRequest: {
+            /** Format: double */
+            readonly dailyUsd: null | number;
+            /** Format: double */
+            readonly monthlyUsd: null | number;
+        };
+        /** @description Spending caps in US dollars. A fixed cap is set in the configuration and can only be changed there. */
+        readonly CapsView: {
+            /** Format: double */
+            readonly dailyUsd: number;
+            /** Format: double */
+            readonly monthlyUsd: number;
+            readonly dailyFixed: boolean;
+            readonly monthlyFixed: boolean;
+        };
+        /** @description Two words shown in the web UI. Saying them next approves one tool call. */
+        readonly Challenge: {
+            readonly approvalId: string;
+            readonly words: string;
+            /** Format: date-time */
+            readonly expiresAt: string;
+        };
+        readonly Change: {
+            readonly what: string;
+            readonly before: null | string;
+            readonly after: null | string;
+        };
+        /** @description Changes to a cluster. Null values are left unchanged. */
+        readonly ChangeClusterRequest: {
+            readonly name: null | string;
+            readonly paused: null | boolean;
+            readonly token: null | string;
+            readonly fingerprint: null | string;
+            readonly address: null | string;
+            /** @description Confirms that the new address belongs to this cluster, although none of its certificates is known. */
+            readonly sameCluster: boolean;
+        };
+        /** @description A field of a channel's settings form. The value of a secret field is never shown again. */
+        readonly ChannelField: {
+            readonly id: string;
+            readonly label: string;
+            readonly secret: boolean;
+            readonly optional: boolean;
+            /** @description Whether the field determines where secrets are sent. Changing it requires entering the secrets again. */
+            readonly place: boolean;
+            readonly hint: null | string;
+            readonly example: null | string;
+            /** @description The allowed values, of which the first is the default. Null for free text. */
+            readonly choices: null | readonly string[];
+        };
+        readonly ChannelKindView: {
+            readonly kind: string;
+            readonly title: string;
+            readonly fields: readonly components["schemas"]["ChannelField"][];
+        };
+        /** @description A channel to add or update. Stored secrets that the request omits are kept. */
+        readonly ChannelRequest: {
+            readonly kind: string;
+            readonly name: string;
+            /** @description The field values, by field ID. */
+            readonly values: {
+                readonly [key: string]: string;
+            };
+            /** @description The IDs of stored secrets to delete. */
+            readonly forget: readonly string[];
+        };
+        /** @description The result of a successful test: the service's response (`Said`) and the duration. */
+        readonly ChannelTestResult: {
+            readonly said: string;
+            /** Format: int64 */
+            readonly milliseconds: number;
+        };
+        /** @description A channel as shown to users. `Secrets` contains only field IDs. */
+        readonly ChannelView: {
+            /** Format: int64 */
+            readonly id: number;
+            readonly kind: string;
+            readonly name: string;
+            readonly values: {
+                readonly [key: string]: string;
+            };
+            readonly secrets: readonly string[];
+            readonly last: null | components["schemas"]["LastDeliveryAttempt"];
+        };
+        /** @description The complete answer to a message. */
+        readonly ChatAnswer: {
+            readonly sessionId: string;
+            readonly runId: string;
+            readonly provider: string;
+            readonly reasons: readonly string[];
+            readonly text: string;
+            readonly tools: readonly components["schemas"]["ChatToolLine"][];
+            readonly approvals: readonly string[];
+            readonly proposals: readonly components["schemas"]["ChatProposal"][];
+            readonly usage: null | components["schemas"]["Usage"];
+            readonly unproven: null | string;
+            readonly error: null | string;
+            readonly cut: null | components["schemas"]["ChatTruncationReason"];
+        };
+        /** @description The most recent lines of a conversation, and the id of the run in progress, if any. */
+        readonly ChatConversation: {
+            readonly id: string;
+            readonly lines: readonly components["schemas"]["ChatLine"][];
+            readonly runId: null | string;
+        };
+        /**
+         * @description Details of an answer: the model and why it was selected, usage and cost, any unverified claim, proposals, timing,
+         *     and why it ended early.
+         */
+        readonly ChatDetails: {
+            readonly model: null | string;
+            readonly reasons: readonly string[];
+            readonly usage: null | components["schemas"]["Usage"];
+            readonly unproven: null | string;
+            readonly proposals: readonly components["schemas"]["ChatProposal"][];
+            readonly error: null | string;
+            readonly stopped: boolean;
+            readonly cut: null | components["schemas"]["ChatTruncationReason"];
+            readonly timing: null | components["schemas"]["Timing"];
+        };
+        /**
+         * @description A message as shown to the user. An answer includes its provider and tool calls. The role is `user`,
+         *     `assistant`, or `outcome` for the result of a call that ended after its answer.
+         */
+        readonly ChatLine: {
+            /** Format: int32 */
+            readonly number: number;
+            readonly role: string;
+            readonly text: string;
+            /** Format: date-time */
+            readonly at: string;
+            readonly provider: null | string;
+            readonly tools: readonly components["schemas"]["ChatToolLine"][];
+            readonly details: null | components["schemas"]["ChatDetails"];
+        };
+        /** @description An action that runs if the user confirms it. */
+        readonly ChatProposal: {
+            readonly tool: string;
+            readonly args: components["schemas"]["JsonElement"];
+        };
+        /** @description A provider that the user can select. `Unready` is the reason why it is currently unavailable. */
+        readonly ChatProvider: {
+            readonly name: string;
+            readonly model: null | string;
+            readonly unready: null | string;
+        };
+        readonly ChatRename: {
+            readonly title: string;
+        };
+        readonly ChatRequest: Hubs.ChatRequest;
+        /** @description An entry in the conversation list. */
+        readonly ChatSession: {
+            readonly id: string;
+            readonly title: string;
+            /** Format: date-time */
+            readonly startedAt: string;
+            /** Format: date-time */
+            readonly usedAt: string;
+        };
+        /** @description A tool call of an answer, as shown to the user. */
+        readonly ChatToolLine: {
+            readonly callId: string;
+            readonly name: string;
+            readonly args: components["schemas"]["JsonElement"];
+            readonly tier: null | components["schemas"]["Tier"];
+            readonly status: null | components["schemas"]["ToolStatus"];
+            readonly verdict: null | string;
+            readonly isError: boolean;
+            readonly summary: null | string;
+            readonly auditId: null | string;
+            readonly approvalId: null | string;
+            /** Format: double */
+            readonly milliseconds: null | number;
+        };
+        /** @enum {string} */
+        readonly ChatTruncationReason: "serverStopped" | "length" | "withheld";
+        /** @description How many memories were deleted. */
+        readonly ClearMemoriesResponse: {
+            /** Format: int32 */
+            readonly deleted: number;
+        };
+        /** @description A cluster in the list of clusters. */
+        readonly ClusterListing: {
+            readonly key: string;
+            readonly name: string;
+            /** Format: date-time */
+            readonly observedAt: null | string;
+            readonly blind: boolean;
+            readonly quorate: null | boolean;
+            /** Format: int32 */
+            readonly nodes: number;
+            /** Format: int32 */
+            readonly guests: number;
+            readonly paused: boolean;
+            readonly origin: components["schemas"]["ClusterOrigin"];
+        };
+        readonly ClusterOrigin: Hubs.ClusterOrigin;
+        /**
+         * @description A cluster in the REST API. CPU is a fraction, sizes are in bytes and uptime is in seconds. Null means unknown.
+         *     `BlindSince` is the time since which the cluster has been unreachable. `Trouble` is the current error, or
+         *     null.
+         */
+        readonly ClusterResponse: {
+            readonly key: string;
+            readonly name: string;
+            /** Format: int64 */
+            readonly sequence: number;
+            /** Format: date-time */
+            readonly observedAt: null | string;
+            readonly blind: boolean;
+            /** Format: date-time */
+            readonly blindSince: null | string;
+            readonly trouble: null | string;
+            readonly quorate: null | boolean;
+            readonly version: null | string;
+            readonly access: null | components["schemas"]["AccessView"];
+            readonly nodes: readonly components["schemas"]["NodeResponse"][];
+            readonly guests: readonly components["schemas"]["GuestResponse"][];
+            readonly storages: readonly components["schemas"]["StorageResponse"][];
+        };
+        /** @description A cluster's connection and polling settings. Never includes the token's secret. */
+        readonly ClusterSettings: {
+            readonly key: string;
+            readonly name: string;
+            readonly origin: components["schemas"]["ClusterOrigin"];
+            readonly paused: boolean;
+            readonly endpoints: readonly string[];
+            readonly fingerprints: readonly string[];
+            readonly tokenId: null | string;
+            /** Format: double */
+            readonly cadenceSeconds: number;
+        };
+        readonly ConfigEntry: {
+            readonly key: string;
+            readonly value: string;
+        };
+        /** @description Settings and protections that have no effect. */
+        readonly ConfigurationWarningsView: {
+            /** @description One message for each, without the values of unknown settings. */
+            readonly warnings: readonly string[];
+        };
+        /** @description Confirms the user's password before a sensitive action. */
+        readonly ConfirmRequest: {
+            readonly password: string;
+        };
+        /** @description The address of Home Assistant and a long-lived access token. */
+        readonly ConnectHomeRequest: {
+            readonly address: string;
+            readonly token: string;
+        };
+        /** @description A node as listed in the cluster's membership. */
+        readonly ConnectionTestNode: {
+            readonly name: string;
+            readonly address: null | string;
+            readonly fingerprint: null | string;
+            readonly online: boolean;
+        };
+        readonly ConnectionTestRequest: {
+            readonly address: string;
+            readonly fingerprint: null | string;
+            readonly token: string;
+        };
+        /**
+         * @description What a token can see of a cluster; a value is null if the token cannot see it. `Cure` lists the commands that
+         *     grant the missing privileges.
+         */
+        readonly ConnectionTestResponse: {
+            readonly name: string;
+            readonly version: string;
+            readonly tokenId: string;
+            readonly quorate: null | boolean;
+            readonly nodes: readonly components["schemas"]["ConnectionTestNode"][];
+            /** Format: int32 */
+            readonly guests: null | number;
+            /** Format: int32 */
+            readonly storages: null | number;
+            readonly canSeeNodes: boolean;
+            readonly canSeeGuests: boolean;
+            readonly canSeeStorage: boolean;
+            readonly missing: readonly string[];
+            readonly cure: readonly string[];
+            readonly access: components["schemas"]["TokenAccess"];
+        };
+        readonly CreateFirstAdminRequest: {
+            readonly token: string;
+            readonly user: string;
+            readonly password: string;
+        };
+        readonly CreateUserRequest: {
+            readonly name: string;
+            readonly role: string;
+            readonly password: string;
+        };
+        readonly CreateWallTokenRequest: {
+            readonly name: string;
+            /**
+             * Format: int32
+             * @description Days until the token expires, or null for no expiry.
+             */
+            readonly days: null | number;
+        };
+        /** @description The account and session of the current request. */
+        readonly CurrentUserResponse: {
+            readonly user: string;
+            readonly role: components["schemas"]["Role"];
+            /** Format: uuid */
+            readonly session: string;
+            /** Format: date-time */
+            readonly expiresAt: string;
+            readonly emergency: boolean;
+            readonly wall: boolean;
+        };
+        /** @description A decision on an approval request. `args` replaces the requested arguments. */
+        readonly DecisionRequest: {
+            /** @description `approve` or `deny`. */
+            readonly decision: string;
+            readonly keyword: null | string;
+            readonly reason: null | string;
+            /** @description The digest of the plan that the user reviewed. */
+            readonly seen: null | string;
+            readonly args: null | components["schemas"]["JsonElement"];
+        };
+        /**
+         * @description The state of a delivery. Only `Sent` is confirmed by the receiving service.
+         * @enum {string}
+         */
+        readonly DeliveryState: "waiting" | "sending" | "sent" | "failed" | "dropped";
+        /** @description A delivery as shown to users. `Said` is the service's last response. */
+        readonly DeliveryView: {
+            /** Format: int64 */
+            readonly id: number;
+            readonly title: string;
+            readonly path: null | string;
+            readonly channel: null | string;
+            readonly state: components["schemas"]["DeliveryState"];
+            /** Format: int32 */
+            readonly attempts: number;
+            /** Format: date-time */
+            readonly at: string;
+            /** Format: date-time */
+            readonly dueAt: null | string;
+            readonly said: null | string;
+        };
+        readonly DemoRequest: {
+            readonly scenario: string;
+        };
+        /**
+         * @description A page of detections, newest first. Pass `Next` as `before` to get the next page; it is null on the last
+         *     page.
+         */
+        readonly DetectionPage: {
+            readonly items: readonly components["schemas"]["DetectionView"][];
+            /** Format: date-time */
+            readonly next: null | string;
+        };
+        /** @description An object that a camera detected. Its media URLs need no token and are valid for at least four minutes. */
+        readonly DetectionView: {
+            readonly id: string;
+            readonly camera: string;
+            readonly label: string;
+            readonly name: null | string;
+            /** Format: double */
+            readonly score: null | number;
+            readonly zones: readonly string[];
+            /** Format: date-time */
+            readonly at: string;
+            /** Format: date-time */
+            readonly endedAt: null | string;
+            readonly thumbnail: string;
+            readonly snapshot: null | string;
+            readonly clip: null | string;
+        };
+        /** @description The new text of a memory. */
+        readonly EditMemoryRequest: {
+            readonly text: string;
+        };
+        /**
+         * @description The effect of a call on a target, from least to most severe. Effect.Interrupts and above also apply to the
+         *     target's dependents, such as a node's guests.
+         * @enum {string}
+         */
+        readonly Effect: "reads" | "adds" | "changes" | "interrupts" | "removes";
+        /** @description The first matching entities and the total number of matches. */
+        readonly EntityPage: {
+            readonly items: readonly components["schemas"]["HomeEntityView"][];
+            /** Format: int32 */
+            readonly total: number;
+        };
+        /**
+         * @description A page of events, newest first. Pass `next` as `before` to get the next page. `newest` is the ID of
+         *     the last event in the log when the page was read.
+         */
+        readonly EventPageView: {
+            readonly items: readonly components["schemas"]["EventView"][];
+            /** Format: int64 */
+            readonly next: null | number;
+            /** Format: int64 */
+            readonly newest: number;
+        };
+        readonly EventView: Hubs.EventView;
+        /**
+         * @description An observed value (`Seen`) with its label (`What`) and its threshold or expected value (`Limit`),
+         *     formatted for display.
+         */
+        readonly Evidence: {
+            readonly what: string;
+            readonly seen: string;
+            readonly limit: null | string;
+            /** Format: date-time */
+            readonly at: null | string;
+        };
+        /**
+         * @description Documents the body of `POST /api/tools/execute`. The real body is parsed manually to preserve the raw
+         *     arguments.
+         */
+        readonly ExecuteBody: {
+            readonly tool: string;
+            readonly args: null | components["schemas"]["JsonElement"];
+            readonly confirmed: null | boolean;
+            readonly dryRun: null | boolean;
+            readonly seen: null | string;
+        };
+        /** @description The arguments of `export_file`. */
+        readonly ExportRequest: {
+            readonly node: string;
+            readonly path: string;
+            readonly cluster: null | string;
+        };
+        /** @description An exposed entity with the name that an administrator gave it. */
+        readonly ExposedEntity: {
+            readonly id: string;
+            readonly name: string;
+        };
+        /** @description A person whom Frigate can recognize. */
+        readonly FaceView: {
+            /** @description The name in Frigate. */
+            readonly name: string;
+            /**
+             * Format: int32
+             * @description The number of training images; null before Frigate 0.16.
+             */
+            readonly pictures: null | number;
+            readonly last: null | components["schemas"]["DetectionView"];
+        };
+        /** @description Known faces and recent unrecognized people. */
+        readonly FacesView: {
+            /** @description False if face names are neither read nor stored. */
+            readonly kept: boolean;
+            /** @description The known faces. */
+            readonly known: readonly components["schemas"]["FaceView"][];
+            /** @description The latest detections of unrecognized people. */
+            readonly unknown: readonly components["schemas"]["DetectionView"][];
+        };
+        /** @description A recommendation from a health check. Unlike an alert, it does not mean that something is broken. */
+        readonly Finding: {
+            /** @description A unique ID of 1 to 64 characters that is never reused. */
+            readonly id: string;
+            /** @description The type of finding, such as `no-backup`. */
+            readonly kind: string;
+            readonly cluster: string;
+            /** @description `node/NAME` or `guest/VMID`. */
+            readonly target: string;
+            /** @description A one-sentence description for users. */
+            readonly summary: string;
+            /** @description The evidence for the finding. */
+            readonly why: readonly components["schemas"]["Evidence"][];
+            /**
+             * Format: int32
+             * @description The priority, from 1 (highest) to 9 (lowest).
+             */
+            readonly rank: number;
+            readonly proposal: null | components["schemas"]["ProposedCall"];
+            readonly state: components["schemas"]["FindingState"];
+            /** Format: date-time */
+            readonly foundAt: string;
+            readonly by: null | string;
+            /** @description The reason given for dismissing the finding. */
+            readonly reason: null | string;
+        };
+        /** @description A decision on a finding. The reason for a dismissal is stored. */
+        readonly FindingDecision: {
+            readonly state: components["schemas"]["FindingState"];
+            readonly reason: null | string;
+        };
+        /**
+         * @description The unfixed findings, most important first, and each cluster's latest report. `RoundAt` is when the last health
+         *     check finished, or null before the first.
+         */
+        readonly FindingPage: {
+            readonly items: readonly components["schemas"]["Finding"][];
+            /** Format: date-time */
+            readonly roundAt: null | string;
+            readonly reports: readonly components["schemas"]["HealthScanReport"][];
+        };
+        /** @enum {string} */
+        readonly FindingState: "new" | "accepted" | "dismissed" | "fixed";
+        /** @description Allows an API key to run a tool above its tier limit on specific targets. */
+        readonly Grant: {
+            readonly tool: string;
+            readonly targets: readonly components["schemas"]["Target"][];
+        };
+        /** @description A guest's configuration with Proxmox's keys, sorted by key. Secrets are masked. */
+        readonly GuestConfig: {
+            readonly entries: readonly components["schemas"]["ConfigEntry"][];
+        };
+        /** @description A guest with its tasks. */
+        readonly GuestDetail: {
+            readonly cluster: string;
+            readonly guest: components["schemas"]["GuestResponse"];
+            readonly tasks: readonly components["schemas"]["TaskView"][];
+        };
+        readonly GuestResponse: {
+            /** Format: int32 */
+            readonly vmid: number;
+            readonly name: string;
+            readonly node: string;
+            readonly type: components["schemas"]["GuestType"];
+            readonly status: components["schemas"]["GuestStatus"];
+            readonly halt: null | string;
+            /** Format: double */
+            readonly cpu: null | number;
+            /** Format: double */
+            readonly maxCpu: null | number;
+            /** Format: int64 */
+            readonly memory: null | number;
+            /** Format: int64 */
+            readonly maxMemory: null | number;
+            /** Format: int64 */
+            readonly memoryHost: null | number;
+            /** Format: int64 */
+            readonly disk: null | number;
+            /** Format: int64 */
+            readonly maxDisk: null | number;
+            /** Format: double */
+            readonly netIn: null | number;
+            /** Format: double */
+            readonly netOut: null | number;
+            /** Format: double */
+            readonly diskRead: null | number;
+            /** Format: double */
+            readonly diskWrite: null | number;
+            /** Format: int64 */
+            readonly uptime: null | number;
+            readonly tags: readonly string[];
+            readonly pool: null | string;
+            readonly lock: null | string;
+            readonly haState: null | string;
+            readonly template: boolean;
+            readonly missing: boolean;
+        };
+        readonly GuestStatus: Hubs.GuestStatus;
+        readonly GuestType: Hubs.GuestType;
+        readonly HealthCheckView: {
+            readonly name: string;
+            readonly status: components["schemas"]["HealthStatus"];
+            readonly description: null | string;
+            /** Format: double */
+            readonly milliseconds: number;
+        };
+        /** @description A health state with its worst problems and oldest pending fixes. The lists are limited; the state has the totals. */
+        readonly HealthDetails: {
+            readonly state: components["schemas"]["HealthState"];
+            readonly problems: readonly components["schemas"]["HealthProblem"][];
+            readonly pendingFixes: readonly components["schemas"]["PendingFix"][];
+        };
+        /**
+         * @description The overall health of a cluster.
+         * @enum {string}
+         */
+        readonly HealthLevel: "unknown" | "checking" | "healthy" | "warning" | "critical";
+        /** @description The health of every cluster. */
+        readonly HealthPage: {
+            readonly items: readonly components["schemas"]["HealthDetails"][];
+        };
+        /** @description One reason why a cluster is not healthy. */
+        readonly HealthProblem: {
+            /** @description Warning or critical. */
+            readonly level: components["schemas"]["HealthLevel"];
+            /** @description `node/NAME`, `guest/VMID`, `storage/ID` or `cluster`. */
+            readonly target: string;
+            /** @description A short statement without untrusted text and without a final period. */
+            readonly title: string;
+            /** @description The alert's or incident's summary. May contain untrusted text. */
+            readonly detail: null | string;
+            /** @description The open incident for this problem. */
+            readonly incidentId: null | string;
+        };
+        /** @description The result of a health check of one cluster. */
+        readonly HealthScanReport: {
+            readonly cluster: string;
+            /** Format: date-time */
+            readonly at: string;
+            /**
+             * Format: int32
+             * @description The number of open findings.
+             */
+            readonly findings: number;
+            /** Format: int32 */
+            readonly alerts: number;
+            /** @description A summary of the most important points, in a few sentences. */
+            readonly words: string;
+            /** @description The language model that wrote the summary, or null if none was used. */
+            readonly model: null | string;
+            /**
+             * Format: int64
+             * @description The cost of the summary, in millionths of a US dollar.
+             */
+            readonly costMicros: number;
+        };
+        /** @description A cluster's health with total counts. Contains no untrusted text, so it is safe in prompts and trusted tool results. */
+        readonly HealthState: {
+            /** @description The cluster's key. */
+            readonly cluster: string;
+            /** @description The overall health. */
+            readonly level: components["schemas"]["HealthLevel"];
+            /** @description One or two sentences that explain the level. */
+            readonly summary: string;
+            /** @description Whether every kind of check has run since monitoring of this cluster started. */
+            readonly firstChecksFinished: boolean;
+            /**
+             * Format: int32
+             * @description Distinct problems. An alert caused by another open alert is not counted.
+             */
+            readonly problemCount: number;
+            /**
+             * Format: int32
+             * @description All open alerts, including acknowledged and silenced ones.
+             */
+            readonly alertCount: number;
+            /**
+             * Format: int32
+             * @description Open incidents.
+             */
+            readonly incidentCount: number;
+            /**
+             * Format: int32
+             * @description Proposed fixes that await approval.
+             */
+            readonly pendingFixCount: number;
+            /**
+             * Format: int32
+             * @description Items that could not be checked, whether or not the cause is an error.
+             */
+            readonly uncheckedCount: number;
+        };
+        /** @enum {string} */
+        readonly HealthStatus: "unhealthy" | "degraded" | "healthy";
+        readonly HealthStatusView: {
+            readonly status: components["schemas"]["HealthStatus"];
+        };
+        readonly HealthView: {
+            readonly status: components["schemas"]["HealthStatus"];
+            /** Format: date-time */
+            readonly checkedAt: string;
+            readonly checks: readonly components["schemas"]["HealthCheckView"][];
+        };
+        /** @description The heartbeat URL of an external monitoring service. Null disables the heartbeat. */
+        readonly HeartbeatRequest: {
+            readonly address: null | string;
+        };
+        readonly HeartbeatView: {
+            readonly isSet: boolean;
+            readonly last: null | components["schemas"]["LastDeliveryAttempt"];
+        };
+        /**
+         * @description The state of a cluster at a past time. `ObservedFrom` is the time of the baseline that it was reconstructed
+         *     from, `BlindSince` is set if the cluster was unreachable, and `Gaps` describes missing data.
+         */
+        readonly HistoricalClusterState: {
+            readonly cluster: string;
+            /** Format: date-time */
+            readonly at: string;
+            /** Format: date-time */
+            readonly observedFrom: string;
+            /** Format: date-time */
+            readonly blindSince: null | string;
+            readonly quorate: null | boolean;
+            readonly nodes: {
+                readonly [key: string]: string;
+            };
+            readonly storages: {
+                readonly [key: string]: string;
+            };
+            readonly guestsByStatus: {
+                readonly [key: string]: number;
+            };
+            readonly guests: readonly components["schemas"]["HistoricalGuestState"][];
+            /** Format: int32 */
+            readonly guestsNotShown: number;
+            readonly gaps: readonly string[];
+        };
+        /** @description The state of a guest at a past time. `Since` is null if the state has not changed since the baseline. */
+        readonly HistoricalGuestState: {
+            /** Format: int32 */
+            readonly vmid: number;
+            readonly name: null | string;
+            readonly node: null | string;
+            readonly status: string;
+            /** Format: date-time */
+            readonly since: null | string;
+        };
+        /** @description Any other exposed entity, with its raw state. */
+        readonly HomeEntityView: {
+            readonly id: string;
+            readonly name: string;
+            readonly state: string;
+            readonly unit: null | string;
+            /** Format: date-time */
+            readonly since: string;
+        };
+        /**
+         * @description The state of the connection to Home Assistant.
+         * @enum {string}
+         */
+        readonly HomeLink: "none" | "connecting" | "online" | "offline";
+        /** @description The state of the Home Assistant connection and when it last changed. `Why` is the error, if any. */
+        readonly HomeLinkView: {
+            readonly state: components["schemas"]["HomeLink"];
+            /** Format: date-time */
+            readonly since: string;
+            readonly why: null | string;
+            readonly name: string;
+            readonly version: string;
+            readonly simulated: boolean;
+        };
+        /** @description The exposed entities, their limits and the residents. Properties omitted from JSON keep their defaults. */
+        readonly HomeSettings: {
+            /** @description The exposed Home Assistant entities. All others are neither shown nor controlled. */
+            readonly entities: readonly components["schemas"]["ExposedEntity"][];
+            /**
+             * Format: double
+             * @description The minimum thermostat target, in Home Assistant's temperature unit.
+             */
+            readonly leastTemperature: number;
+            /**
+             * Format: double
+             * @description The maximum thermostat target, in Home Assistant's temperature unit.
+             */
+            readonly mostTemperature: number;
+            /** @description The domains whose services may be called. Locks and thermostats have dedicated tools. */
+            readonly domains: readonly string[];
+            readonly presence: components["schemas"]["PresenceSettings"];
+        };
+        /** @description The exposed entities, their limits and the residents. Properties omitted from JSON keep their defaults. */
+        readonly HomeSettingsInput: {
+            /** @description The exposed Home Assistant entities. All others are neither shown nor controlled. */
+            readonly entities: readonly components["schemas"]["ExposedEntity"][];
+            /**
+             * Format: double
+             * @description The minimum thermostat target, in Home Assistant's temperature unit.
+             */
+            readonly leastTemperature: number;
+            /**
+             * Format: double
+             * @description The maximum thermostat target, in Home Assistant's temperature unit.
+             */
+            readonly mostTemperature: number;
+            /** @description The domains whose services may be called. Locks and thermostats have dedicated tools. */
+            readonly domains: readonly string[];
+            readonly presence: components["schemas"]["PresenceSettingsInput"];
+        };
+        /** @description The smart home configuration. The address is null if Home Assistant is not connected. The token is never returned. */
+        readonly HomeSetupView: {
+            readonly link: components["schemas"]["HomeLinkView"];
+            /** Format: uri */
+            readonly address: null | string;
+            readonly unit: string;
+            readonly settings: components["schemas"]["HomeSettings"];
+        };
+        /** @description The last reported smart home state. It may be stale while the connection is not online. */
+        readonly HomeView: {
+            readonly link: components["schemas"]["HomeLinkView"];
+            readonly unit: string;
+            readonly thermostats: readonly components["schemas"]["ThermostatView"][];
+            readonly locks: readonly components["schemas"]["LockView"][];
+            readonly things: readonly components["schemas"]["HomeEntityView"][];
+            readonly people: readonly components["schemas"]["PersonView"][];
+            readonly presence: boolean;
+        };
+        /** @description An SSH host key: its algorithm, and its fingerprint as `ssh-keygen -l` prints it. */
+        readonly HostKey: {
+            readonly kind: string;
+            readonly fingerprint: string;
+        };
+        /** @description An alert that needs action, with its diagnosis and remediation attempts. */
+        readonly Incident: {
+            /**
+             * @description A unique ID of 1 to 64 characters that is never reused. It is the `correlation` of all the incident's
+             *     events.
+             */
+            readonly id: string;
+            readonly state: components["schemas"]["IncidentState"];
+            /** @description One of AlertKinds. */
+            readonly kind: string;
+            readonly cluster: string;
+            readonly target: string;
+            readonly node: null | string;
+            readonly name: string;
+            readonly severity: components["schemas"]["AlertSeverity"];
+            readonly summary: string;
+            /** @description The ID of the primary alert, followed by those of related alerts. */
+            readonly alerts: readonly string[];
+            /** Format: date-time */
+            readonly openedAt: string;
+            /** Format: date-time */
+            readonly resolvedAt: null | string;
+            readonly acknowledgedBy: null | string;
+            /** Format: date-time */
+            readonly silencedUntil: null | string;
+            /** @description The silence was set by the autonomy level, not by a user. It ends when an operator is needed. */
+            readonly quiet: boolean;
+            /** @description The facts collected by the monitor, without a language model. */
+            readonly evidence: readonly components["schemas"]["Evidence"][];
+            /** @description A language model's two-sentence hypothesis about the cause. It is always labeled as model output. */
+            readonly guess: null | string;
+            readonly runbook: null | string;
+            readonly proposal: null | components["schemas"]["ProposedCall"];
+            /** @description Alternative tool calls that users can run under their own account. */
+            readonly offers: readonly components["schemas"]["ProposedCall"][];
+            /** @description The ID of the pending approval, once a user has opened the proposal. */
+            readonly approval: null | string;
+            /** @description The reason why no fix is running. The monitor rechecks it periodically. */
+            readonly blocked: null | string;
+            readonly attempts: readonly components["schemas"]["RemediationAttempt"][];
+        };
+        /** @description An incident and its events, oldest first. */
+        readonly IncidentDetails: {
+            readonly incident: components["schemas"]["Incident"];
+            readonly events: readonly components["schemas"]["EventView"][];
+        };
+        /** @description A page of incidents, newest first, without their evidence. Pass `Next` as `before` to get the next page. */
+        readonly IncidentPage: {
+            readonly items: readonly components["schemas"]["Incident"][];
+            readonly next: null | string;
+        };
+        /** @enum {string} */
+        readonly IncidentState: "open" | "diagnosing" | "proposed" | "acting" | "verifying" | "resolved" | "escalated";
+        readonly JsonElement: unknown;
+        readonly KeywordRequest: {
+            /** @description The current user's password. */
+            readonly password: string;
+            /** @description The new keyword of 6 to 128 characters, or null to clear it. */
+            readonly keyword: null | string;
+        };
+        /** @description Whether the approval keyword is set and, after too many failed attempts, when the lockout ends. */
+        readonly KeywordView: {
+            readonly set: boolean;
+            /** Format: date-time */
+            readonly lockedUntil: null | string;
+        };
+        readonly KillSwitchRequest: {
+            readonly active: boolean;
+        };
+        /** @description The state of the kill switch, and the user who last changed it. */
+        readonly KillSwitchView: {
+            readonly active: boolean;
+            readonly by: null | string;
+            /** Format: date-time */
+            readonly at: null | string;
+        };
+        /**
+         * @description The kind of target that a parameter identifies.
+         * @enum {string}
+         */
+        readonly Kind: "guest" | "node" | "service" | "storage" | "volume" | "path" | "entity";
+        /** @description A model with its prices in US dollars per million tokens. */
+        readonly KnownModel: {
+            readonly id: string;
+            /** Format: double */
+            readonly inputPerMillion: number;
+            /** Format: double */
+            readonly outputPerMillion: number;
+        };
+        /** @description Whether a channel accepted its last message (`Taken`), and its response (`Said`). */
+        readonly LastDeliveryAttempt: {
+            /** Format: date-time */
+            readonly at: string;
+            readonly taken: boolean;
+            readonly said: string;
+        };
+        /** @enum {string} */
+        readonly LockState: "locked" | "unlocked" | "locking" | "unlocking" | "jammed" | "open" | "unknown";
+        readonly LockView: {
+            readonly id: string;
+            readonly name: string;
+            readonly state: components["schemas"]["LockState"];
+            /** Format: date-time */
+            readonly since: string;
+        };
+        readonly LoginRequest: {
+            readonly user: string;
+            readonly password: string;
+        };
+        /**
+         * @description A period of planned work. Outages and slowdowns of the target are expected, and no fixes run. A window without an
+         *     end marks the target as intentionally off.
+         */
+        readonly MaintenanceWindow: {
+            /** @description A unique ID of 1 to 64 characters that is never reused. */
+            readonly id: string;
+            readonly cluster: string;
+            /**
+             * @description `cluster`, `node/NAME` (including the node's guests and storages), `guest/VMID` or
+             *     `storage/ID`.
+             */
+            readonly target: string;
+            /** Format: date-time */
+            readonly from: string;
+            /** Format: date-time */
+            readonly until: null | string;
+            readonly reason: null | string;
+            readonly by: string;
+        };
+        /**
+         * @description A measure with its default thresholds (`Usual`) and the thresholds that apply to targets without an override
+         *     (`Now`).
+         */
+        readonly MeasureSettings: {
+            readonly name: string;
+            readonly kind: string;
+            readonly unit: string;
+            readonly lowIsBad: boolean;
+            readonly hasPast: boolean;
+            readonly usual: components["schemas"]["AlertThreshold"];
+            readonly now: components["schemas"]["AlertThreshold"];
+        };
+        /** @description A stored memory of one user. */
+        readonly MemoryEntry: {
+            /**
+             * Format: int64
+             * @description The ID, which is never reused.
+             */
+            readonly id: number;
+            /** @description The kind of memory. */
+            readonly tier: components["schemas"]["MemoryTier"];
+            /** @description A single line of text. */
+            readonly text: string;
+            /** @description A readable description of its origin. */
+            readonly source: string;
+            /**
+             * Format: double
+             * @description From 0 to 1. A fact that the user stated has confidence 1.
+             */
+            readonly confidence: number;
+            /** @description Whether it may contain untrusted text. Readers of the memory and the safety gate are informed of this. */
+            readonly tainted: boolean;
+            /** @description Whether it is a proposal, which is not used until the user accepts it. */
+            readonly proposed: boolean;
+            /**
+             * Format: date-time
+             * @description When it was created or last edited.
+             */
+            readonly at: string;
+            /**
+             * Format: date-time
+             * @description When it expires, or null if it never does.
+             */
+            readonly expiresAt: null | string;
+        };
+        /**
+         * @description A user's memories and their count per tier. `ByMeaning` is false if semantic search is unavailable and only
+         *     word search is used.
+         */
+        readonly MemoryPage: {
+            readonly items: readonly components["schemas"]["MemoryEntry"][];
+            readonly counts: {
+                readonly [key: string]: number;
+            };
+            readonly byMeaning: boolean;
+        };
+        /**
+         * @description The kind of a memory, which sets its retention. By default, conversation summaries are kept for a week, episodes for
+         *     a month, and facts indefinitely.
+         * @enum {string}
+         */
+        readonly MemoryTier: "conversation" | "episodic" | "semantic";
+        /** @description The metric history of a target: one array per metric, each as long as `Times` (epoch seconds). */
+        readonly MetricsResponse: {
+            readonly cluster: string;
+            readonly target: string;
+            readonly range: string;
+            /** Format: double */
+            readonly stepSeconds: number;
+            readonly source: string;
+            readonly times: readonly number[];
+            readonly series: {
+                readonly [key: string]: readonly (null | number)[];
+            };
+        };
+        /**
+         * @description The API through which a model is called.
+         * @enum {string}
+         */
+        readonly ModelKind: "claude" | "openAi";
+        /** @description The settings of a model. In an update, a null key keeps the saved key and an empty key removes it. */
+        readonly ModelRequest: {
+            readonly kind: null | components["schemas"]["ModelKind"];
+            /** @description The display name. Claude is always named Claude. */
+            readonly name: null | string;
+            /** @description The base URL of the API, such as `http://127.0.0.1:11434/v1`. Omit for Claude. */
+            readonly address: null | string;
+            readonly model: string;
+            /** Format: int32 */
+            readonly contextTokens: null | number;
+            /** Format: int32 */
+            readonly maxOutputTokens: null | number;
+            readonly callsTools: boolean;
+            /**
+             * Format: double
+             * @description US dollars per million input tokens. Omit for a free model, or for a Claude model with a known price.
+             */
+            readonly inputPerMillion: null | number;
+            /** Format: double */
+            readonly outputPerMillion: null | number;
+            /** @description Replaces resource names and network addresses with aliases in everything sent to the model. */
+            readonly hideNames: boolean;
+            /** @description Whether the model may think before it answers in the chat. */
+            readonly thinking: components["schemas"]["ThinkingMode"];
+            /**
+             * Format: int32
+             * @description The maximum input and output tokens per day (UTC). With this cap, a paid model needs no price.
+             */
+            readonly dailyTokens: null | number;
+            readonly key: null | string;
+            /** @description Saves the model without testing it. */
+            readonly untried: boolean;
+        };
+        /** @description The result of a successful test conversation. Warnings name settings that probably need a change. */
+        readonly ModelTestResult: {
+            readonly name: string;
+            readonly model: string;
+            /** Format: int64 */
+            readonly milliseconds: number;
+            readonly warnings: readonly string[];
+        };
+        /**
+         * @description A configured model. The API key is never returned. `Trouble` is the reason why the model is unavailable, or
+         *     null if it is available.
+         */
+        readonly ModelView: {
+            readonly name: string;
+            readonly kind: components["schemas"]["ModelKind"];
+            readonly configured: boolean;
+            readonly address: string;
+            readonly model: null | string;
+            /** Format: int32 */
+            readonly contextTokens: null | number;
+            /** Format: int32 */
+            readonly maxOutputTokens: null | number;
+            readonly callsTools: boolean;
+            /** Format: double */
+            readonly inputPerMillion: null | number;
+            /** Format: double */
+            readonly outputPerMillion: null | number;
+            readonly hasKey: boolean;
+            readonly hideNames: boolean;
+            readonly trouble: null | string;
+            readonly thinking: components["schemas"]["ThinkingMode"];
+            /** Format: int32 */
+            readonly dailyTokens: null | number;
+            /** Format: int32 */
+            readonly reportedContextTokens: null | number;
+        };
+        /** @description The configured models in fallback order, and the spending caps. */
+        readonly ModelsView: {
+            /** @description The models. The built-in assistant is the last fallback and is not listed. */
+            readonly models: readonly components["schemas"]["ModelView"][];
+            /** @description The spending caps. */
+            readonly caps: components["schemas"]["CapsView"];
+            /** @description The current Claude models with their prices, the default first. */
+            readonly known: readonly components["schemas"]["KnownModel"][];
+        };
+        /** @description The alert thresholds that users have set, globally and per target. */
+        readonly MonitorSettings: {
+            /** @description Global thresholds by measure name. Measures that are not listed use their defaults. */
+            readonly limits: {
+                readonly [key: string]: components["schemas"]["AlertThreshold"];
+            };
+            /** @description Overrides by `CLUSTER TARGET`, such as `home guest/104`, then by measure name. */
+            readonly targets: {
+                readonly [key: string]: {
+                    readonly [key: string]: components["schemas"]["AlertThreshold"];
+                };
+            };
+        };
+        /** @description The alert thresholds that users have set, globally and per target. */
+        readonly MonitorSettingsInput: {
+            /** @description Global thresholds by measure name. Measures that are not listed use their defaults. */
+            readonly limits: {
+                readonly [key: string]: components["schemas"]["AlertThresholdInput"];
+            };
+            /** @description Overrides by `CLUSTER TARGET`, such as `home guest/104`, then by measure name. */
+            readonly targets: {
+                readonly [key: string]: {
+                    readonly [key: string]: components["schemas"]["AlertThresholdInput"];
+                };
+            };
+        };
+        /**
+         * @description The monitor's status per cluster. `Stopped` is the kill switch. `Trouble` is the reason why alerts and
+         *     fixes are suspended, if any.
+         */
+        readonly MonitorStatus: {
+            readonly stopped: boolean;
+            readonly trouble: null | string;
+            readonly clusters: readonly components["schemas"]["MonitoredCluster"][];
+        };
+        readonly MonitoredCluster: {
+            /** @description The cluster key. */
+            readonly cluster: string;
+            /** @description Whether this is the simulated demo cluster. */
+            readonly demo: boolean;
+            /**
+             * Format: int32
+             * @description The autonomy level: 0 records, 1 notifies, 2 proposes fixes, 3 applies fixes, 4 applies fixes and reports daily.
+             */
+            readonly level: number;
+            /** @description Whether a user has chosen the level. */
+            readonly chosen: boolean;
+            /** @description The overrides of the level. */
+            readonly rules: components["schemas"]["AutonomyRules"];
+            /** @description False if the API token is monitor-only, or null if that is unknown. */
+            readonly mayAct: null | boolean;
+            /**
+             * Format: int32
+             * @description The number of active alerts.
+             */
+            readonly alerts: number;
+            /**
+             * Format: int32
+             * @description The number of open incidents.
+             */
+            readonly incidents: number;
+            /**
+             * Format: date-time
+             * @description When nodes and guests were last evaluated, or null before the first evaluation.
+             */
+            readonly lookedAt: null | string;
+        };
+        /** @description A newly created API key with its secret, which is shown only once. */
+        readonly NewApiKey: {
+            readonly key: components["schemas"]["ApiKeyView"];
+            readonly secret: string;
+        };
+        /** @description A newly created wall token with its secret, which is shown only once. */
+        readonly NewWallToken: {
+            /** Format: uuid */
+            readonly id: string;
+            readonly name: string;
+            readonly token: string;
+        };
+        /** @description A node with its guests, storages and tasks. */
+        readonly NodeDetail: {
+            readonly cluster: string;
+            readonly node: components["schemas"]["NodeResponse"];
+            readonly guests: readonly components["schemas"]["GuestResponse"][];
+            readonly storages: readonly components["schemas"]["StorageResponse"][];
+            readonly tasks: readonly components["schemas"]["TaskView"][];
+        };
+        readonly NodeResponse: {
+            readonly name: string;
+            readonly online: boolean;
+            readonly status: components["schemas"]["NodeStatus"];
+            /** Format: double */
+            readonly cpu: null | number;
+            /** Format: int32 */
+            readonly maxCpu: null | number;
+            /** Format: int64 */
+            readonly memory: null | number;
+            /** Format: int64 */
+            readonly maxMemory: null | number;
+            /** Format: int64 */
+            readonly rootUsed: null | number;
+            /** Format: int64 */
+            readonly rootTotal: null | number;
+            /** Format: int64 */
+            readonly uptime: null | number;
+            /** Format: double */
+            readonly temperature: null | number;
+            readonly load: null | readonly number[];
+            readonly version: null | string;
+            readonly kernel: null | string;
+            readonly missing: boolean;
+            /** Format: date-time */
+            readonly observedAt: string;
+        };
+        readonly NodeStatus: Hubs.NodeStatus;
+        /** @description A rule that sends matching notifications to channels. */
+        readonly NotificationRoute: {
+            readonly name: string;
+            /** @description The minimum severity of problems. */
+            readonly atLeast: components["schemas"]["Severity"];
+            readonly approvals: boolean;
+            readonly digest: boolean;
+            /** @description Whether to send visitors that a camera recognizes. An unknown visitor is a warning instead. */
+            readonly visitors: boolean;
+            /** @description Cluster keys, or empty for all clusters. Notifications without a cluster always match. */
+            readonly clusters: readonly string[];
+            /** @description Guest tags, of which any one must match. Empty matches everything, including targets that are not guests. */
+            readonly tags: readonly string[];
+            /** @description Channel IDs in order, or empty for all channels. */
+            readonly channels: readonly number[];
+            /** @description Failover mode: use the first channel, and each later one only if those before it fail. */
+            readonly firstOnly: boolean;
+            /** Format: time */
+            readonly quietFrom: null | string;
+            /** Format: time */
+            readonly quietTo: null | string;
+            /** @description Whether critical notifications are sent during quiet hours. */
+            readonly criticalPasses: boolean;
+        };
+        /** @description A rule that sends matching notifications to channels. */
+        readonly NotificationRouteInput: {
+            readonly name: string;
+            /** @description The minimum severity of problems. */
+            readonly atLeast: components["schemas"]["Severity"];
+            readonly approvals: boolean;
+            readonly digest: boolean;
+            /** @description Whether to send visitors that a camera recognizes. An unknown visitor is a warning instead. */
+            readonly visitors: boolean;
+            /** @description Cluster keys, or empty for all clusters. Notifications without a cluster always match. */
+            readonly clusters: readonly string[];
+            /** @description Guest tags, of which any one must match. Empty matches everything, including targets that are not guests. */
+            readonly tags: readonly string[];
+            /** @description Channel IDs in order, or empty for all channels. */
+            readonly channels: readonly number[];
+            /** @description Failover mode: use the first channel, and each later one only if those before it fail. */
+            readonly firstOnly: boolean;
+            /** Format: time */
+            readonly quietFrom: null | string;
+            /** Format: time */
+            readonly quietTo: null | string;
+            /** @description Whether critical notifications are sent during quiet hours. */
+            readonly criticalPasses: boolean;
+        };
+        /**
+         * @description The routes and timing of notifications. Properties with defaults have setters, because an init-only property loses
+         *     its default when the JSON omits it.
+         */
+        readonly NotificationSettings: {
+            /**
+             * Format: uri
+             * @description The server's address, for links in messages. Null omits the links.
+             */
+            readonly address: null | string;
+            /** @description A time zone such as `Europe/Berlin`. Null uses the server's time zone. */
+            readonly timeZone: null | string;
+            /**
+             * Format: int32
+             * @description How long a message that cannot be edited is delayed, so that it can include the outcome.
+             */
+            readonly groupSeconds: number;
+            /**
+             * Format: int32
+             * @description Hours between reminders for an open problem. 0 disables reminders.
+             */
+            readonly reminderHours: number;
+            /**
+             * Format: time
+             * @description The time of the daily digest. Null disables it.
+             */
+            readonly digestAt: null | string;
+            /**
+             * Format: int32
+             * @description Minutes between heartbeats to the external monitoring service.
+             */
+            readonly heartbeatMinutes: number;
+            readonly routes: readonly components["schemas"]["NotificationRoute"][];
+        };
+        /**
+         * @description The routes and timing of notifications. Properties with defaults have setters, because an init-only property loses
+         *     its default when the JSON omits it.
+         */
+        readonly NotificationSettingsInput: {
+            /**
+             * Format: uri
+             * @description The server's address, for links in messages. Null omits the links.
+             */
+            readonly address: null | string;
+            /** @description A time zone such as `Europe/Berlin`. Null uses the server's time zone. */
+            readonly timeZone: null | string;
+            /**
+             * Format: int32
+             * @description How long a message that cannot be edited is delayed, so that it can include the outcome.
+             */
+            readonly groupSeconds: number;
+            /**
+             * Format: int32
+             * @description Hours between reminders for an open problem. 0 disables reminders.
+             */
+            readonly reminderHours: number;
+            /**
+             * Format: time
+             * @description The time of the daily digest. Null disables it.
+             */
+            readonly digestAt: null | string;
+            /**
+             * Format: int32
+             * @description Minutes between heartbeats to the external monitoring service.
+             */
+            readonly heartbeatMinutes: number;
+            readonly routes: readonly components["schemas"]["NotificationRouteInput"][];
+        };
+        /**
+         * @description The complete notification configuration. `PushKey` is the public key that browsers use to subscribe to Web
+         *     Push.
+         */
+        readonly NotificationsView: {
+            readonly channels: readonly components["schemas"]["ChannelView"][];
+            readonly kinds: readonly components["schemas"]["ChannelKindView"][];
+            readonly settings: components["schemas"]["NotificationSettings"];
+            readonly heartbeat: components["schemas"]["HeartbeatView"];
+            readonly pushKey: string;
+        };
+        /**
+         * @description Frigate connection settings entered by an administrator. A null password keeps the stored one; an empty password
+         *     deletes it.
+         */
+        readonly NvrRequest: {
+            /** @description For example, `http://frigate.lan:5000`. */
+            readonly address: string;
+            readonly user: null | string;
+            readonly password: null | string;
+            readonly fingerprint: null | string;
+            readonly broker: null | components["schemas"]["BrokerRequest"];
+            /** @description Saves the settings without testing the connection. */
+            readonly untried: boolean;
+        };
+        /** @description The Frigate connection settings. Passwords are never returned. */
+        readonly NvrView: {
+            readonly address: string;
+            readonly user: null | string;
+            readonly hasPassword: boolean;
+            readonly fingerprint: null | string;
+            readonly broker: null | components["schemas"]["BrokerView"];
+        };
+        readonly PasswordRequest: {
+            readonly current: string;
+            readonly next: string;
+        };
+        /** @description A proposed fix. `ApprovalId` is set once a user has opened the proposal. */
+        readonly PendingFix: {
+            readonly incidentId: string;
+            readonly problem: string;
+            readonly action: string;
+            readonly approvalId: null | string;
+        };
+        /** @description A resident. If the presence is unknown, the state is null and `Why` gives the reason. */
+        readonly PersonView: {
+            readonly name: string;
+            readonly state: null | components["schemas"]["PresenceState"];
+            /** Format: date-time */
+            readonly since: null | string;
+            readonly why: null | string;
+        };
+        /** @description The approval request for a proposed fix. Read and decide it under `/api/approvals`. */
+        readonly PlannedFix: {
+            readonly approvalId: string;
+            /** Format: date-time */
+            readonly expiresAt: string;
+            readonly inWords: string;
+        };
+        /**
+         * @description The safety rules that administrators set at run time. Its protections add to those in the configuration, and its
+         *     limits replace the configured ones.
+         */
+        readonly Policy: {
+            readonly protected: readonly components["schemas"]["TargetRule"][];
+            /** @description Targets under the two-person rule: the user who requests a call cannot approve it. */
+            readonly twoPersons: readonly components["schemas"]["TargetRule"][];
+            /**
+             * Format: int32
+             * @description Maximum writes per hour for each model, API key or MCP client on one cluster.
+             */
+            readonly writesPerHour: number;
+            /**
+             * Format: int32
+             * @description Maximum writes per hour by all runbooks for one incident.
+             */
+            readonly writesPerIncident: number;
+            /**
+             * Format: int32
+             * @description Maximum approval requests per minute for each caller.
+             */
+            readonly requestsPerMinute: number;
+            /**
+             * Format: int32
+             * @description Minutes until an approval request expires.
+             */
+            readonly approvalMinutes: number;
+        };
+        /**
+         * @description The safety rules that administrators set at run time. Its protections add to those in the configuration, and its
+         *     limits replace the configured ones.
+         */
+        readonly PolicyInput: {
+            readonly protected: readonly components["schemas"]["TargetRuleInput"][];
+            /** @description Targets under the two-person rule: the user who requests a call cannot approve it. */
+            readonly twoPersons: readonly components["schemas"]["TargetRuleInput"][];
+            /**
+             * Format: int32
+             * @description Maximum writes per hour for each model, API key or MCP client on one cluster.
+             */
+            readonly writesPerHour: number;
+            /**
+             * Format: int32
+             * @description Maximum writes per hour by all runbooks for one incident.
+             */
+            readonly writesPerIncident: number;
+            /**
+             * Format: int32
+             * @description Maximum approval requests per minute for each caller.
+             */
+            readonly requestsPerMinute: number;
+            /**
+             * Format: int32
+             * @description Minutes until an approval request expires.
+             */
+            readonly approvalMinutes: number;
+        };
+        /** @description The active safety rules. */
+        readonly PolicyView: {
+            /** @description The policy set by administrators, in the format that PUT accepts. */
+            readonly policy: components["schemas"]["Policy"];
+            /** @description The protections from the configuration, which can be changed only there. */
+            readonly configuredProtected: readonly components["schemas"]["TargetRule"][];
+            /** @description The two-person rules from the configuration. */
+            readonly configuredTwoPersons: readonly components["schemas"]["TargetRule"][];
+            /** @description The nodes or guests on which this server was detected to run. They are also protected. */
+            readonly own: readonly components["schemas"]["TargetRule"][];
+            /** @description Changes with any rule or tool. Requests made under another version can no longer run. */
+            readonly version: string;
+            /** @description The user who set the policy, or null if only the configuration applies. */
+            readonly by: null | string;
+            /**
+             * Format: date-time
+             * @description When the policy was set.
+             */
+            readonly at: null | string;
+        };
+        /** @description An arrival or departure. */
+        readonly PresenceRow: {
+            readonly person: string;
+            readonly home: boolean;
+            /** Format: date-time */
+            readonly at: string;
+        };
+        /** @description Settings for presence detection. */
+        readonly PresenceSettings: {
+            readonly on: boolean;
+            /**
+             * Format: int32
+             * @description The retention of the presence history, in days.
+             */
+            readonly keepDays: number;
+            /** @description The node that checks its network for phones, and its cluster; null for none. */
+            readonly node: null | string;
+            readonly cluster: null | string;
+            readonly people: readonly components["schemas"]["Resident"][];
+        };
+        /** @description Settings for presence detection. */
+        readonly PresenceSettingsInput: {
+            readonly on: boolean;
+            /**
+             * Format: int32
+             * @description The retention of the presence history, in days.
+             */
+            readonly keepDays: number;
+            /** @description The node that checks its network for phones, and its cluster; null for none. */
+            readonly node: null | string;
+            readonly cluster: null | string;
+            readonly people: readonly components["schemas"]["ResidentInput"][];
+        };
+        /** @enum {string} */
+        readonly PresenceState: "home" | "justLeft" | "away" | "justArrived" | "extendedAway";
+        readonly ProbeRequest: {
+            readonly address: string;
+        };
+        /**
+         * @description The certificate that an address presents, for comparison with the certificate shown on the node. `Version` is
+         *     the Proxmox VE version on its login page, or null.
+         */
+        readonly ProbeResponse: {
+            readonly address: string;
+            readonly fingerprint: string;
+            readonly subject: string;
+            readonly issuer: string;
+            readonly names: readonly string[];
+            /** Format: date-time */
+            readonly notBefore: string;
+            /** Format: date-time */
+            readonly notAfter: string;
+            readonly publiclyTrusted: boolean;
+            readonly version: null | string;
+            readonly tokenSetup: components["schemas"]["TokenSetup"];
+        };
+        readonly ProblemDetails: {
+            readonly type?: null | string;
+            readonly title?: null | string;
+            /** Format: int32 */
+            readonly status?: null | number;
+            readonly detail?: null | string;
+            readonly instance?: null | string;
+            readonly code: string;
+            readonly traceId: string;
+        };
+        /** @description A tool call with its JSON arguments and a description (`InWords`) in the imperative. */
+        readonly ProposedCall: {
+            readonly tool: string;
+            readonly arguments: string;
+            readonly inWords: string;
+        };
+        /** @description One run of a runbook for an incident. The audit ID identifies the tool call and its result. */
+        readonly RemediationAttempt: {
+            /** Format: date-time */
+            readonly at: string;
+            readonly runbook: string;
+            readonly auditId: null | string;
+            readonly outcome: null | string;
+            /** @description The idempotency key of the call. Sending it again returns the earlier call instead of repeating it. */
+            readonly key: null | string;
+            /** Format: date-time */
+            readonly endedAt: null | string;
+        };
+        /** @description Thresholds to test against the history of one target. Omitted values default to the target's current thresholds. */
+        readonly ReplayRequest: {
+            readonly cluster: null | string;
+            readonly target: string;
+            readonly measure: string;
+            readonly limit: null | components["schemas"]["AlertThresholdInput"];
+            /** Format: int32 */
+            readonly days: null | number;
+        };
+        /** @description A resident and the sources of their presence. */
+        readonly Resident: {
+            readonly name: string;
+            /** @description A Home Assistant `person` or `device_tracker` entity; null for none. */
+            readonly entity: null | string;
+            /** @description The IP address of the resident's phone on the node's network; null for none. */
+            readonly phone: null | string;
+            /** @description The resident's face name in Frigate; null to use the resident's name. */
+            readonly face: null | string;
+        };
+        /** @description A resident and the sources of their presence. */
+        readonly ResidentInput: {
+            readonly name: string;
+            /** @description A Home Assistant `person` or `device_tracker` entity; null for none. */
+            readonly entity: null | string;
+            /** @description The IP address of the resident's phone on the node's network; null for none. */
+            readonly phone: null | string;
+            /** @description The resident's face name in Frigate; null to use the resident's name. */
+            readonly face: null | string;
+        };
+        /**
+         * @description The role of an account. Each role includes the roles before it. A device can only use the voice assistant.
+         * @enum {string}
+         */
+        readonly Role: "device" | "viewer" | "operator" | "admin";
+        readonly RunEvent: Hubs.RunEvent;
+        /** @description The progress of a run. `Share` is the completed fraction from 0 to 1, or null if unknown. */
+        readonly RunProgress: {
+            readonly text: string;
+            /** Format: double */
+            readonly share: null | number;
+        };
+        /** @description A running call. `Mine` is true if the current caller started it. */
+        readonly RunView: {
+            readonly auditId: string;
+            readonly tool: string;
+            readonly targets: string;
+            readonly tier: components["schemas"]["Tier"];
+            readonly actor: string;
+            readonly mine: boolean;
+            /** Format: date-time */
+            readonly at: string;
+            readonly progress: null | components["schemas"]["RunProgress"];
+        };
+        /** @description The result of a dry run. */
+        readonly RunbookPlan: {
+            /** @description The reason why the runbook would do nothing, or null if it would run. */
+            readonly hindered: null | string;
+            readonly call: null | components["schemas"]["ProposedCall"];
+            /** @description The gate's verdict for the current user. */
+            readonly verdict: null | string;
+            /** @description The reason for the verdict. */
+            readonly why: null | string;
+            readonly plan: null | components["schemas"]["ShownPlan"];
+            /** @description The facts that the call is based on. */
+            readonly evidence: readonly components["schemas"]["Evidence"][];
+        };
+        /** @description Enables or disables a runbook in a cluster. */
+        readonly RunbookRequest: {
+            readonly enabled: boolean;
+            readonly cluster: null | string;
+        };
+        /** @description One attempt of a runbook. The incident has the details. */
+        readonly RunbookRun: {
+            readonly incident: string;
+            readonly target: string;
+            readonly name: string;
+            /** Format: date-time */
+            readonly at: string;
+            readonly auditId: null | string;
+            readonly outcome: null | string;
+            readonly resolved: boolean;
+        };
+        /**
+         * @description The result of starting a runbook manually. It either runs under the audit ID or waits for the approval. `Why`
+         *     is the reason for the verdict.
+         */
+        readonly RunbookStarted: {
+            readonly verdict: string;
+            readonly why: string;
+            readonly auditId: string;
+            readonly approvalId: null | string;
+        };
+        /** @description The target of a manually started runbook. */
+        readonly RunbookTarget: {
+            readonly target: string;
+            readonly cluster: null | string;
+        };
+        /** @description A runbook with its settings in one cluster and its recent runs, newest first. */
+        readonly RunbookView: {
+            readonly name: string;
+            readonly summary: string;
+            /** @description The kind of alert that the runbook fixes. */
+            readonly cures: string;
+            readonly tool: string;
+            /**
+             * Format: int32
+             * @description The lowest autonomy level at which the runbook runs without approval. 2 means that it always needs approval.
+             */
+            readonly needs: number;
+            /** Format: int32 */
+            readonly level: number;
+            readonly enabled: boolean;
+            /** Format: double */
+            readonly coolDownSeconds: number;
+            readonly runs: readonly components["schemas"]["RunbookRun"][];
+        };
+        /** @description An active session. */
+        readonly SessionView: {
+            /**
+             * Format: uuid
+             * @description The ID used to end the session.
+             */
+            readonly id: string;
+            /** @description The account name, or `wall:NAME`. */
+            readonly user: string;
+            /**
+             * Format: date-time
+             * @description The time of the sign-in.
+             */
+            readonly startedAt: string;
+            /**
+             * Format: date-time
+             * @description The time of the last request.
+             */
+            readonly seenAt: string;
+            /**
+             * Format: date-time
+             * @description When the session expires unless it is renewed.
+             */
+            readonly expiresAt: string;
+            /** @description The IP address of the sign-in. */
+            readonly address: string;
+            /** @description The browser's user agent. */
+            readonly agent: string;
+            /** @description Whether this is the session of the current request. */
+            readonly current: boolean;
+            /** @description Whether this is a wall display. */
+            readonly wall: boolean;
+        };
+        /** @description The threshold settings and the measures that support thresholds. */
+        readonly SettingsPage: {
+            readonly measures: readonly components["schemas"]["MeasureSettings"][];
+            readonly settings: components["schemas"]["MonitorSettings"];
+        };
+        /** @description The state of the setup wizard. */
+        readonly SetupState: {
+            /** @description Whether no account exists, so that the first one must be created with the one-time link. */
+            readonly needsAdmin: boolean;
+            /** @description Whether the wizard should be shown to the requesting administrator. */
+            readonly offered: boolean;
+            /** @description The steps in order. Empty unless the caller is an administrator. */
+            readonly steps: readonly components["schemas"]["SetupStepView"][];
+        };
+        readonly SetupStepView: {
+            readonly id: string;
+            readonly title: string;
+            readonly done: boolean;
+            readonly required: boolean;
+        };
+        readonly Severity: Hubs.Severity;
+        /** @description A plan as it is shown to the approver. It is built from stored data, and every text is escaped to a single line. */
+        readonly ShownPlan: {
+            readonly tool: string;
+            readonly arguments: string;
+            readonly tier: components["schemas"]["Tier"];
+            readonly raisedBecause: null | string;
+            readonly summary: string;
+            readonly changes: readonly components["schemas"]["Change"][];
+            readonly targets: readonly components["schemas"]["ShownTarget"][];
+            readonly warnings: readonly string[];
+            readonly duration: null | string;
+            readonly undo: null | string;
+            /** @description The sources of untrusted text that were read before the call was requested. */
+            readonly askedAfterReading: readonly string[];
+            /** @description The model's own explanation. It is not verified. */
+            readonly modelSays: null | string;
+        };
+        readonly ShownTarget: {
+            readonly text: string;
+            readonly effect: components["schemas"]["Effect"];
+            readonly holds: readonly string[];
+        };
+        /** @description A new or renewed session. The refresh token is sent as a cookie. */
+        readonly SignInResponse: {
+            /** @description The token for `Authorization: Bearer`. Keep it in memory only. */
+            readonly accessToken: string;
+            /**
+             * Format: int32
+             * @description Seconds until the access token expires.
+             */
+            readonly expiresIn: number;
+            /** @description The account's role. */
+            readonly role: components["schemas"]["Role"];
+            /** @description The account name. */
+            readonly user: string;
+            /** @description True for an emergency sign-in while the database is unavailable. The session ends when the server stops. */
+            readonly emergency: boolean;
+            /** @description True for a read-only wall display that signed in with a wall token. */
+            readonly wall: boolean;
+        };
+        /** @description How long to suppress notifications. Null ends the silence. */
+        readonly SilenceRequest: {
+            /** Format: int32 */
+            readonly minutes: null | number;
+        };
+        /**
+         * @description A snapshot of a guest. `Current` marks the guest's present state, whose parent is the snapshot that it is based
+         *     on.
+         */
+        readonly SnapshotView: {
+            readonly name: string;
+            readonly description: null | string;
+            /** Format: date-time */
+            readonly at: null | string;
+            readonly parent: null | string;
+            readonly memory: boolean;
+            readonly current: boolean;
+        };
+        readonly Source: Hubs.Source;
+        /** @description The spending of one conversation with one model on one day (UTC). */
+        readonly SpendLine: {
+            /** Format: date */
+            readonly day: string;
+            readonly session: string;
+            readonly provider: string;
+            readonly model: string;
+            /** Format: int64 */
+            readonly calls: number;
+            /** Format: int64 */
+            readonly micros: number;
+            /** Format: int64 */
+            readonly input: number;
+            /** Format: int64 */
+            readonly cacheRead: number;
+            /** Format: int64 */
+            readonly cacheWrite: number;
+            /** Format: int64 */
+            readonly output: number;
+        };
+        /** @description Model spending. Amounts are in millionths of a US dollar, and days are UTC. */
+        readonly SpendView: {
+            /**
+             * Format: int64
+             * @description Spent today, including reservations for requests in progress.
+             */
+            readonly today: number;
+            /**
+             * Format: int64
+             * @description Spent this month, including reservations.
+             */
+            readonly thisMonth: number;
+            /**
+             * Format: int64
+             * @description The daily spending cap.
+             */
+            readonly dailyCap: number;
+            /**
+             * Format: int64
+             * @description The monthly spending cap.
+             */
+            readonly monthlyCap: number;
+            /**
+             * Format: int64
+             * @description The remaining budget under both caps.
+             */
+            readonly left: number;
+            /** @description Whether a paid model is configured. */
+            readonly priced: boolean;
+            /** @description Spending per day, conversation and model, newest day first. */
+            readonly lines: readonly components["schemas"]["SpendLine"][];
+        };
+        /** @description A node's SSH settings and status, for administrators. The address is null if SSH is not configured. */
+        readonly SshHostView: {
+            readonly cluster: string;
+            readonly node: string;
+            readonly state: components["schemas"]["SshState"];
+            readonly address: null | string;
+            /** Format: int32 */
+            readonly port: null | number;
+            readonly user: null | string;
+            readonly accepted: null | components["schemas"]["HostKey"];
+            readonly acceptedBy: null | string;
+            /** Format: date-time */
+            readonly acceptedAt: null | string;
+            readonly offered: null | components["schemas"]["HostKey"];
+            /** @description The last connection error, or null. */
+            readonly trouble: null | string;
+            /**
+             * @description A command to paste into a root shell on the node. It creates the account and prints the host keys for
+             *     verification.
+             */
+            readonly setUpLine: null | string;
+        };
+        /**
+         * @description A node's SSH status: not configured, key awaiting verification, key changed, ready, failed, or not tested yet.
+         * @enum {string}
+         */
+        readonly SshState: "notSetUp" | "keyUnknown" | "keyChanged" | "ready" | "failed" | "untried";
+        readonly StorageResponse: {
+            readonly id: string;
+            readonly name: string;
+            readonly node: null | string;
+            readonly shared: boolean;
+            readonly type: string;
+            /** Format: int64 */
+            readonly used: null | number;
+            /** Format: int64 */
+            readonly total: null | number;
+            readonly active: boolean;
+            readonly status: components["schemas"]["StorageStatus"];
+            readonly content: readonly string[];
+            readonly missing: boolean;
+        };
+        readonly StorageStatus: Hubs.StorageStatus;
+        /** Format: binary */
+        readonly Stream: string;
+        /** @description A resource that a call can affect. string Target.Cluster is empty for a resource outside any cluster. */
+        readonly Target: {
+            readonly cluster: string;
+            readonly kind: components["schemas"]["Kind"];
+            readonly id: string;
+        };
+        /** @description Matches targets of one kind by ID, name, tag or pool. All given criteria must match. */
+        readonly TargetRule: {
+            readonly kind: components["schemas"]["Kind"];
+            readonly cluster: null | string;
+            readonly id: null | string;
+            readonly name: null | string;
+            readonly tag: null | string;
+            readonly pool: null | string;
+            /** @description The reason shown to a caller whose call is refused. */
+            readonly why: string;
+        };
+        /** @description Matches targets of one kind by ID, name, tag or pool. All given criteria must match. */
+        readonly TargetRuleInput: {
+            readonly kind: components["schemas"]["Kind"];
+            readonly cluster: null | string;
+            readonly id: null | string;
+            readonly name: null | string;
+            readonly tag: null | string;
+            readonly pool: null | string;
+            /** @description The reason shown to a caller whose call is refused. */
+            readonly why: string;
+        };
+        /** @description A page of a task's log. `Next` is the start of the next page, or null at the end of a finished task. */
+        readonly TaskLog: {
+            readonly upid: string;
+            readonly status: null | string;
+            readonly exit: null | string;
+            readonly lines: readonly string[];
+            /** Format: int32 */
+            readonly next: null | number;
+        };
+        readonly TaskState: Hubs.TaskState;
+        readonly TaskView: Hubs.TaskView;
+        /**
+         * @description A thermostat. Temperatures are in Home Assistant's unit, and null if not reported. `Least` and `Most` are
+         *     the target limits.
+         */
+        readonly ThermostatView: {
+            readonly id: string;
+            readonly name: string;
+            readonly mode: string;
+            readonly action: null | string;
+            /** Format: double */
+            readonly current: null | number;
+            /** Format: double */
+            readonly target: null | number;
+            /** Format: double */
+            readonly least: number;
+            /** Format: double */
+            readonly most: number;
+            readonly modes: readonly string[];
+        };
+        /**
+         * @description Whether a model may think before it answers in the chat. Background jobs and voice always ask it not to.
+         * @enum {string}
+         */
+        readonly ThinkingMode: "auto" | "off";
+        /**
+         * @description A period in which a threshold would have been exceeded, with the worst value. `To` is null if it is still
+         *     exceeded.
+         */
+        readonly ThresholdBreach: {
+            /** Format: date-time */
+            readonly from: string;
+            /** Format: date-time */
+            readonly to: null | string;
+            readonly severity: components["schemas"]["AlertSeverity"];
+            /** Format: double */
+            readonly worst: number;
+        };
+        /** @description The alerts that a threshold would have raised since `KnownFrom`, the start of the available history. */
+        readonly ThresholdReplayResult: {
+            readonly measure: string;
+            readonly cluster: string;
+            readonly target: string;
+            readonly limit: components["schemas"]["AlertThreshold"];
+            /** Format: date-time */
+            readonly knownFrom: null | string;
+            readonly alerts: readonly components["schemas"]["ThresholdBreach"][];
+        };
+        readonly Tier: Hubs.Tier;
+        readonly Timing: Hubs.Timing;
+        /** @description How much of "Monitor and manage" a token has. */
+        readonly TokenAccess: {
+            /** @description `monitor` if it cannot change anything, `manage` if it has all of it, otherwise `partial`. */
+            readonly level: string;
+            /** @description The privileges of "Monitor and manage" that it does not have everywhere. */
+            readonly missingToManage: readonly string[];
+            /** @description The commands that grant them; empty if none is missing. */
+            readonly manageCommands: readonly string[];
+        };
+        /** @description An optional feature whose privileges allow more than the feature needs. */
+        readonly TokenExtra: {
+            /** @description The name of its Proxmox role. */
+            readonly id: string;
+            /** @description What it enables. */
+            readonly title: string;
+            /** @description What else its privileges allow. */
+            readonly risk: string;
+            /** @description To run as root on one node. */
+            readonly commands: readonly string[];
+        };
+        /** @description One access level on one major version of Proxmox VE. */
+        readonly TokenProfile: {
+            /** @description `monitor` or `manage`. */
+            readonly access: string;
+            /**
+             * Format: int32
+             * @description 7, 8 or 9.
+             */
+            readonly majorVersion: number;
+            /** @description The access level's display name. */
+            readonly title: string;
+            /** @description What the token can do. */
+            readonly description: string;
+            /** @description To run as root on one node. */
+            readonly commands: readonly string[];
+            /** @description Optional features whose commands follow Commands. */
+            readonly extras: readonly components["schemas"]["TokenExtra"][];
+        };
+        /** @description The ways to create an API token for a cluster. */
+        readonly TokenSetup: {
+            /** @description The token that the commands create. */
+            readonly tokenId: string;
+            /**
+             * Format: int32
+             * @description The profiles that match the detected version; null if the user has to choose.
+             */
+            readonly majorVersion: null | number;
+            /** @description One for each access level and supported major version of Proxmox VE. */
+            readonly profiles: readonly components["schemas"]["TokenProfile"][];
+        };
+        /** @description The outcome of a tool call. If the result was truncated, it is returned as text with a handle to the full output. */
+        readonly ToolCallResponse: {
+            readonly outcome: components["schemas"]["CallOutcome"];
+            /** @description The verdict code, such as `ALLOW_LOGGED`. */
+            readonly verdict: string;
+            readonly auditId: null | string;
+            readonly result: null | components["schemas"]["JsonElement"];
+            readonly handle: null | string;
+            readonly upid: null | string;
+            /** @description The name of the snapshot taken before the call. It is also set if the call then failed. */
+            readonly snapshot: null | string;
+            /** @description The reason why the call failed, needs approval or has an unknown outcome. */
+            readonly why: null | string;
+            readonly approval: null | components["schemas"]["ApprovalView"];
+            readonly progress: null | components["schemas"]["RunProgress"];
+            readonly plan: null | components["schemas"]["ShownPlan"];
+            /**
+             * @description Send this back as `seen` to bind the call to the dry run. The call is then refused if its targets have
+             *     changed.
+             */
+            readonly seen: null | string;
+        };
+        readonly ToolStatus: Hubs.ToolStatus;
+        /** @description A tool as shown to callers: its schema, its tier and whether arguments can escalate the tier. */
+        readonly ToolView: {
+            readonly name: string;
+            readonly description: string;
+            readonly tier: components["schemas"]["Tier"];
+            readonly canBeRaised: boolean;
+            readonly readsOutsideText: boolean;
+            readonly snapshotFirst: boolean;
+            readonly hasPlan: boolean;
+            /** Format: double */
+            readonly timeoutSeconds: number;
+            readonly schema: components["schemas"]["JsonElement"];
+        };
+        readonly TurnEvent: Hubs.TurnEvent;
+        readonly TurnEventApprovalNeeded: {
+            /** @enum {string} */
+            readonly $type: "approvalNeeded";
+            readonly callId: string;
+            readonly approvalId: string;
+            readonly tool: string;
+            readonly tier: components["schemas"]["Tier"];
+            readonly keywordRequired: boolean;
+            readonly summary: string;
+            /** Format: date-time */
+            readonly expiresAt: string;
+        };
+        /** @description The run has started in this conversation. */
+        readonly TurnEventBegun: {
+            /** @enum {string} */
+            readonly $type: "begun";
+            readonly sessionId: string;
+        };
+        readonly TurnEventFailed: {
+            /** @enum {string} */
+            readonly $type: "failed";
+            readonly code: string;
+            readonly message: string;
+        };
+        readonly TurnEventFinished: {
+            /** @enum {string} */
+            readonly $type: "finished";
+            readonly reason: string;
+        };
+        /** @description An action that was not requested explicitly enough to run. The user can confirm it. */
+        readonly TurnEventProposed: {
+            /** @enum {string} */
+            readonly $type: "proposed";
+            readonly tool: string;
+            readonly args: components["schemas"]["JsonElement"];
+        };
+        /** @description The provider and model that answer from here on, and why they were selected. */
+        readonly TurnEventRouted: {
+            /** @enum {string} */
+            readonly $type: "routed";
+            readonly provider: string;
+            readonly model: null | string;
+            readonly reasons: readonly string[];
+        };
+        /** @description Milliseconds from the start of the answer to its first token (null if it has no text) and to its end. */
+        readonly TurnEventTiming: {
+            /** @enum {string} */
+            readonly $type: "timing";
+            /** Format: double */
+            readonly firstWords: null | number;
+            /** Format: double */
+            readonly whole: number;
+        };
+        readonly TurnEventToken: {
+            /** @enum {string} */
+            readonly $type: "token";
+            readonly text: string;
+        };
+        readonly TurnEventToolFinished: {
+            /** @enum {string} */
+            readonly $type: "toolFinished";
+            readonly callId: string;
+            readonly tool: string;
+            readonly status: components["schemas"]["ToolStatus"];
+            readonly verdict: string;
+            readonly isError: boolean;
+            readonly summary: null | string;
+            readonly auditId: string;
+            /** Format: double */
+            readonly milliseconds: number;
+        };
+        /** @description The progress of a call. The share is from 0 to 1, or null if unknown. */
+        readonly TurnEventToolProgress: {
+            /** @enum {string} */
+            readonly $type: "toolProgress";
+            readonly callId: string;
+            readonly text: string;
+            /** Format: double */
+            readonly share: null | number;
+        };
+        readonly TurnEventToolStarted: {
+            /** @enum {string} */
+            readonly $type: "toolStarted";
+            readonly callId: string;
+            readonly tool: string;
+            readonly args: components["schemas"]["JsonElement"];
+            readonly tier: null | components["schemas"]["Tier"];
+        };
+        /** @description The answer claims an action that no completed tool call confirms. */
+        readonly TurnEventUnproven: {
+            /** @enum {string} */
+            readonly $type: "unproven";
+            readonly sentence: string;
+        };
+        /**
+         * @description The tokens and the cost of the answer so far, and the remaining budget. Amounts are in millionths of a US
+         *     dollar.
+         */
+        readonly TurnEventUsage: {
+            /** @enum {string} */
+            readonly $type: "usage";
+            /** Format: int64 */
+            readonly inputTokens: number;
+            /** Format: int64 */
+            readonly outputTokens: number;
+            /** Format: int64 */
+            readonly costMicros: number;
+            /** Format: int64 */
+            readonly leftMicros: null | number;
+        };
+        /** @description Something that monitoring tried to check and could not. */
+        readonly UncheckedItem: {
+            /** @description The cluster's key. */
+            readonly cluster: string;
+            /** @description `node/NAME`, `guest/VMID`, `storage/ID` or `cluster`. */
+            readonly target: string;
+            /** @description What was to be checked, such as `ZFS pools`. */
+            readonly check: string;
+            /** @description Why the last attempt failed. */
+            readonly reason: string;
+            /**
+             * Format: date-time
+             * @description The first of the consecutive failed attempts.
+             */
+            readonly since: string;
+            /**
+             * Format: date-time
+             * @description The most recent one.
+             */
+            readonly lastAttempt: string;
+            /** @description False when the cause is a setting, such as a missing privilege or disabled SMART, or has its own alert. */
+            readonly isError: boolean;
+        };
+        /** @description Everything whose last check failed. */
+        readonly UncheckedPage: {
+            readonly items: readonly components["schemas"]["UncheckedItem"][];
+        };
+        /** @description A storage (`NAME` when shared, else `NODE/NAME`) that could not be read. `Why` is the error. */
+        readonly UnreadableStorage: {
+            readonly storage: string;
+            readonly why: string;
+        };
+        readonly UpdateUserRequest: {
+            readonly role: null | string;
+            readonly password: null | string;
+        };
+        readonly Usage: Hubs.Usage;
+        /** @description An account as shown to administrators. */
+        readonly UserView: {
+            /** @description The lowercase account name. */
+            readonly name: string;
+            /** @description The account's role. */
+            readonly role: components["schemas"]["Role"];
+            /**
+             * Format: date-time
+             * @description When the account was created.
+             */
+            readonly createdAt: string;
+            /**
+             * Format: date-time
+             * @description When the password was last set.
+             */
+            readonly passwordAt: string;
+            /**
+             * Format: int32
+             * @description The number of active sessions.
+             */
+            readonly sessions: number;
+            /**
+             * Format: date-time
+             * @description When the account was last active, or null if never.
+             */
+            readonly seenAt: null | string;
+            /** @description Whether this is the account of the current request. */
+            readonly you: boolean;
+        };
+        /** @description The result of verifying the hash chain. */
+        readonly VerifyResult: {
+            readonly ok: boolean;
+            /**
+             * Format: int64
+             * @description The number of verified rows.
+             */
+            readonly rows: number;
+            /**
+             * Format: int64
+             * @description The number of rows whose text was deleted. These rows can still be verified.
+             */
+            readonly deletedTexts: number;
+            /**
+             * Format: int64
+             * @description The last id that retention removed; 0 if none.
+             */
+            readonly removedThrough: number;
+            /**
+             * Format: int64
+             * @description The first row at which the chain breaks, if it does.
+             */
+            readonly brokenAt: null | number;
+            /** @description A description of the problem. */
+            readonly why: null | string;
+        };
+        /** @description A voice that a device can choose. */
+        readonly VoiceChoice: {
+            readonly id: string;
+            readonly title: string;
+        };
+        /** @description A component of the voice feature. */
+        readonly VoicePart: {
+            /** @description The component's name. */
+            readonly name: string;
+            /** @description Its purpose. */
+            readonly does: string;
+            /** @description True if no other component can replace it. */
+            readonly needed: boolean;
+            /** @description The command or instructions to install it; null if it is installed. */
+            readonly install: null | string;
+            /** @description For a speech server, why the latest request failed; null if it succeeded or none was sent. */
+            readonly lastError: null | string;
+        };
+        /** @description The status of the voice feature. */
+        readonly VoiceView: {
+            /** @description Its components. */
+            readonly parts: readonly components["schemas"]["VoicePart"][];
+            /** @description The available voices. */
+            readonly voices: readonly components["schemas"]["VoiceChoice"][];
+            readonly authority: null | components["schemas"]["AuthorityView"];
+        };
+        /** @description The newest volumes, and whether there are more. */
+        readonly VolumePage: {
+            readonly items: readonly components["schemas"]["VolumeView"][];
+            readonly more: boolean;
+        };
+        /** @description A volume on a storage. `Kind` is images, rootdir, iso, vztmpl, backup, snippets or import. */
+        readonly VolumeView: {
+            readonly volume: string;
+            readonly kind: string;
+            readonly format: null | string;
+            /** Format: int64 */
+            readonly bytes: null | number;
+            /** Format: date-time */
+            readonly at: null | string;
+            /** Format: int32 */
+            readonly vmid: null | number;
+        };
+        readonly WallSignInRequest: {
+            readonly token: string;
+        };
+        /** @description A wall token without its secret. */
+        readonly WallTokenView: {
+            /** Format: uuid */
+            readonly id: string;
+            readonly name: string;
+            /** Format: date-time */
+            readonly createdAt: string;
+            /** Format: date-time */
+            readonly usedAt: null | string;
+            /** Format: date-time */
+            readonly expiresAt: null | string;
+        };
+        /** @description A new maintenance window. Without a start it begins now, and without an end it lasts until a user ends it. */
+        readonly WindowRequest: {
+            readonly cluster: null | string;
+            readonly target: null | string;
+            /** Format: date-time */
+            readonly from: null | string;
+            /** Format: date-time */
+            readonly until: null | string;
+            readonly reason: null | string;
+        };
+    };
+    responses: never;
+    parameters: never;
+    requestBodies: never;
+    headers: never;
+    pathItems: never;
+}
+export type AcceptKeyRequest = components['schemas']['AcceptKeyRequest'];
+export type AccessView = components['schemas']['AccessView'];
+export type AddClusterRequest = components['schemas']['AddClusterRequest'];
+export type Alert = components['schemas']['Alert'];
+export type AlertPage = components['schemas']['AlertPage'];
+export type AlertSeverity = components['schemas']['AlertSeverity'];
+export type AlertThreshold = components['schemas']['AlertThreshold'];
+export type AlertThresholdInput = components['schemas']['AlertThresholdInput'];
+export type ApiKeyRequest = components['schemas']['ApiKeyRequest'];
+export type ApiKeyView = components['schemas']['ApiKeyView'];
+export type ApiPathUsage = components['schemas']['ApiPathUsage'];
+export type ApiUsageResponse = components['schemas']['ApiUsageResponse'];
+export type ApprovalState = components['schemas']['ApprovalState'];
+export type ApprovalView = components['schemas']['ApprovalView'];
+export type AuditPage = components['schemas']['AuditPage'];
+export type AuditPart = components['schemas']['AuditPart'];
+export type AuditRowView = components['schemas']['AuditRowView'];
+export type AuditVerification = components['schemas']['AuditVerification'];
+export type AuthorityView = components['schemas']['AuthorityView'];
+export type AutonomyRequest = components['schemas']['AutonomyRequest'];
+export type AutonomyRules = components['schemas']['AutonomyRules'];
+export type AvailableModel = components['schemas']['AvailableModel'];
+export type AvailableModels = components['schemas']['AvailableModels'];
+export type AvailableModelsRequest = components['schemas']['AvailableModelsRequest'];
+export type BackupList = components['schemas']['BackupList'];
+export type BackupView = components['schemas']['BackupView'];
+export type BreakGlassRequest = components['schemas']['BreakGlassRequest'];
+export type BreakGlassView = components['schemas']['BreakGlassView'];
+export type BrokerRequest = components['schemas']['BrokerRequest'];
+export type BrokerView = components['schemas']['BrokerView'];
+export type CallOutcome = components['schemas']['CallOutcome'];
+export type CameraRules = components['schemas']['CameraRules'];
+export type CameraRulesInput = components['schemas']['CameraRulesInput'];
+export type CameraSettingsView = components['schemas']['CameraSettingsView'];
+export type CameraView = components['schemas']['CameraView'];
+export type CamerasView = components['schemas']['CamerasView'];
+export type CapsRequest = components['schemas']['CapsRequest'];
+export type CapsView = components['schemas']['CapsView'];
+export type Challenge = components['schemas']['Challenge'];
+export type Change = components['schemas']['Change'];
+export type ChangeClusterRequest = components['schemas']['ChangeClusterRequest'];
+export type ChannelField = components['schemas']['ChannelField'];
+export type ChannelKindView = components['schemas']['ChannelKindView'];
+export type ChannelRequest = components['schemas']['ChannelRequest'];
+export type ChannelTestResult = components['schemas']['ChannelTestResult'];
+export type ChannelView = components['schemas']['ChannelView'];
+export type ChatAnswer = components['schemas']['ChatAnswer'];
+export type ChatConversation = components['schemas']['ChatConversation'];
+export type ChatDetails = components['schemas']['ChatDetails'];
+export type ChatLine = components['schemas']['ChatLine'];
+export type ChatProposal = components['schemas']['ChatProposal'];
+export type ChatProvider = components['schemas']['ChatProvider'];
+export type ChatRename = components['schemas']['ChatRename'];
+export type ChatRequest = components['schemas']['ChatRequest'];
+export type ChatSession = components['schemas']['ChatSession'];
+export type ChatToolLine = components['schemas']['ChatToolLine'];
+export type ChatTruncationReason = components['schemas']['ChatTruncationReason'];
+export type ClearMemoriesResponse = components['schemas']['ClearMemoriesResponse'];
+export type ClusterListing = components['schemas']['ClusterListing'];
+export type ClusterOrigin = components['schemas']['ClusterOrigin'];
+export type ClusterResponse = components['schemas']['ClusterResponse'];
+export type ClusterSettings = components['schemas']['ClusterSettings'];
+export type ConfigEntry = components['schemas']['ConfigEntry'];
+export type ConfigurationWarningsView = components['schemas']['ConfigurationWarningsView'];
+export type ConfirmRequest = components['schemas']['ConfirmRequest'];
+export type ConnectHomeRequest = components['schemas']['ConnectHomeRequest'];
+export type ConnectionTestNode = components['schemas']['ConnectionTestNode'];
+export type ConnectionTestRequest = components['schemas']['ConnectionTestRequest'];
+export type ConnectionTestResponse = components['schemas']['ConnectionTestResponse'];
+export type CreateFirstAdminRequest = components['schemas']['CreateFirstAdminRequest'];
+export type CreateUserRequest = components['schemas']['CreateUserRequest'];
+export type CreateWallTokenRequest = components['schemas']['CreateWallTokenRequest'];
+export type CurrentUserResponse = components['schemas']['CurrentUserResponse'];
+export type DecisionRequest = components['schemas']['DecisionRequest'];
+export type DeliveryState = components['schemas']['DeliveryState'];
+export type DeliveryView = components['schemas']['DeliveryView'];
+export type DemoRequest = components['schemas']['DemoRequest'];
+export type DetectionPage = components['schemas']['DetectionPage'];
+export type DetectionView = components['schemas']['DetectionView'];
+export type EditMemoryRequest = components['schemas']['EditMemoryRequest'];
+export type Effect = components['schemas']['Effect'];
+export type EntityPage = components['schemas']['EntityPage'];
+export type EventPageView = components['schemas']['EventPageView'];
+export type EventView = components['schemas']['EventView'];
+export type Evidence = components['schemas']['Evidence'];
+export type ExecuteBody = components['schemas']['ExecuteBody'];
+export type ExportRequest = components['schemas']['ExportRequest'];
+export type ExposedEntity = components['schemas']['ExposedEntity'];
+export type FaceView = components['schemas']['FaceView'];
+export type FacesView = components['schemas']['FacesView'];
+export type Finding = components['schemas']['Finding'];
+export type FindingDecision = components['schemas']['FindingDecision'];
+export type FindingPage = components['schemas']['FindingPage'];
+export type FindingState = components['schemas']['FindingState'];
+export type Grant = components['schemas']['Grant'];
+export type GuestConfig = components['schemas']['GuestConfig'];
+export type GuestDetail = components['schemas']['GuestDetail'];
+export type GuestResponse = components['schemas']['GuestResponse'];
+export type GuestStatus = components['schemas']['GuestStatus'];
+export type GuestType = components['schemas']['GuestType'];
+export type HealthCheckView = components['schemas']['HealthCheckView'];
+export type HealthDetails = components['schemas']['HealthDetails'];
+export type HealthLevel = components['schemas']['HealthLevel'];
+export type HealthPage = components['schemas']['HealthPage'];
+export type HealthProblem = components['schemas']['HealthProblem'];
+export type HealthScanReport = components['schemas']['HealthScanReport'];
+export type HealthState = components['schemas']['HealthState'];
+export type HealthStatus = components['schemas']['HealthStatus'];
+export type HealthStatusView = components['schemas']['HealthStatusView'];
+export type HealthView = components['schemas']['HealthView'];
+export type HeartbeatRequest = components['schemas']['HeartbeatRequest'];
+export type HeartbeatView = components['schemas']['HeartbeatView'];
+export type HistoricalClusterState = components['schemas']['HistoricalClusterState'];
+export type HistoricalGuestState = components['schemas']['HistoricalGuestState'];
+export type HomeEntityView = components['schemas']['HomeEntityView'];
+export type HomeLink = components['schemas']['HomeLink'];
+export type HomeLinkView = components['schemas']['HomeLinkView'];
+export type HomeSettings = components['schemas']['HomeSettings'];
+export type HomeSettingsInput = components['schemas']['HomeSettingsInput'];
+export type HomeSetupView = components['schemas']['HomeSetupView'];
+export type HomeView = components['schemas']['HomeView'];
+export type HostKey = components['schemas']['HostKey'];
+export type Incident = components['schemas']['Incident'];
+export type IncidentDetails = components['schemas']['IncidentDetails'];
+export type IncidentPage = components['schemas']['IncidentPage'];
+export type IncidentState = components['schemas']['IncidentState'];
+export type JsonElement = components['schemas']['JsonElement'];
+export type KeywordRequest = components['schemas']['KeywordRequest'];
+export type KeywordView = components['schemas']['KeywordView'];
+export type KillSwitchRequest = components['schemas']['KillSwitchRequest'];
+export type KillSwitchView = components['schemas']['KillSwitchView'];
+export type Kind = components['schemas']['Kind'];
+export type KnownModel = components['schemas']['KnownModel'];
+export type LastDeliveryAttempt = components['schemas']['LastDeliveryAttempt'];
+export type LockState = components['schemas']['LockState'];
+export type LockView = components['schemas']['LockView'];
+export type LoginRequest = components['schemas']['LoginRequest'];
+export type MaintenanceWindow = components['schemas']['MaintenanceWindow'];
+export type MeasureSettings = components['schemas']['MeasureSettings'];
+export type MemoryEntry = components['schemas']['MemoryEntry'];
+export type MemoryPage = components['schemas']['MemoryPage'];
+export type MemoryTier = components['schemas']['MemoryTier'];
+export type MetricsResponse = components['schemas']['MetricsResponse'];
+export type ModelKind = components['schemas']['ModelKind'];
+export type ModelRequest = components['schemas']['ModelRequest'];
+export type ModelTestResult = components['schemas']['ModelTestResult'];
+export type ModelView = components['schemas']['ModelView'];
+export type ModelsView = components['schemas']['ModelsView'];
+export type MonitorSettings = components['schemas']['MonitorSettings'];
+export type MonitorSettingsInput = components['schemas']['MonitorSettingsInput'];
+export type MonitorStatus = components['schemas']['MonitorStatus'];
+export type MonitoredCluster = components['schemas']['MonitoredCluster'];
+export type NewApiKey = components['schemas']['NewApiKey'];
+export type NewWallToken = components['schemas']['NewWallToken'];
+export type NodeDetail = components['schemas']['NodeDetail'];
+export type NodeResponse = components['schemas']['NodeResponse'];
+export type NodeStatus = components['schemas']['NodeStatus'];
+export type NotificationRoute = components['schemas']['NotificationRoute'];
+export type NotificationRouteInput = components['schemas']['NotificationRouteInput'];
+export type NotificationSettings = components['schemas']['NotificationSettings'];
+export type NotificationSettingsInput = components['schemas']['NotificationSettingsInput'];
+export type NotificationsView = components['schemas']['NotificationsView'];
+export type NvrRequest = components['schemas']['NvrRequest'];
+export type NvrView = components['schemas']['NvrView'];
+export type PasswordRequest = components['schemas']['PasswordRequest'];
+export type PendingFix = components['schemas']['PendingFix'];
+export type PersonView = components['schemas']['PersonView'];
+export type PlannedFix = components['schemas']['PlannedFix'];
+export type Policy = components['schemas']['Policy'];
+export type PolicyInput = components['schemas']['PolicyInput'];
+export type PolicyView = components['schemas']['PolicyView'];
+export type PresenceRow = components['schemas']['PresenceRow'];
+export type PresenceSettings = components['schemas']['PresenceSettings'];
+export type PresenceSettingsInput = components['schemas']['PresenceSettingsInput'];
+export type PresenceState = components['schemas']['PresenceState'];
+export type ProbeRequest = components['schemas']['ProbeRequest'];
+export type ProbeResponse = components['schemas']['ProbeResponse'];
+export type ProblemDetails = components['schemas']['ProblemDetails'];
+export type ProposedCall = components['schemas']['ProposedCall'];
+export type RemediationAttempt = components['schemas']['RemediationAttempt'];
+export type ReplayRequest = components['schemas']['ReplayRequest'];
+export type Resident = components['schemas']['Resident'];
+export type ResidentInput = components['schemas']['ResidentInput'];
+export type Role = components['schemas']['Role'];
+export type RunEvent = components['schemas']['RunEvent'];
+export type RunProgress = components['schemas']['RunProgress'];
+export type RunView = components['schemas']['RunView'];
+export type RunbookPlan = components['schemas']['RunbookPlan'];
+export type RunbookRequest = components['schemas']['RunbookRequest'];
+export type RunbookRun = components['schemas']['RunbookRun'];
+export type RunbookStarted = components['schemas']['RunbookStarted'];
+export type RunbookTarget = components['schemas']['RunbookTarget'];
+export type RunbookView = components['schemas']['RunbookView'];
+export type SessionView = components['schemas']['SessionView'];
+export type SettingsPage = components['schemas']['SettingsPage'];
+export type SetupState = components['schemas']['SetupState'];
+export type SetupStepView = components['schemas']['SetupStepView'];
+export type Severity = components['schemas']['Severity'];
+export type ShownPlan = components['schemas']['ShownPlan'];
+export type ShownTarget = components['schemas']['ShownTarget'];
+export type SignInResponse = components['schemas']['SignInResponse'];
+export type SilenceRequest = components['schemas']['SilenceRequest'];
+export type SnapshotView = components['schemas']['SnapshotView'];
+export type Source = components['schemas']['Source'];
+export type SpendLine = components['schemas']['SpendLine'];
+export type SpendView = components['schemas']['SpendView'];
+export type SshHostView = components['schemas']['SshHostView'];
+export type SshState = components['schemas']['SshState'];
+export type StorageResponse = components['schemas']['StorageResponse'];
+export type StorageStatus = components['schemas']['StorageStatus'];
+export type Stream = components['schemas']['Stream'];
+export type Target = components['schemas']['Target'];
+export type TargetRule = components['schemas']['TargetRule'];
+export type TargetRuleInput = components['schemas']['TargetRuleInput'];
+export type TaskLog = components['schemas']['TaskLog'];
+export type TaskState = components['schemas']['TaskState'];
+export type TaskView = components['schemas']['TaskView'];
+export type ThermostatView = components['schemas']['ThermostatView'];
+export type ThinkingMode = components['schemas']['ThinkingMode'];
+export type ThresholdBreach = components['schemas']['ThresholdBreach'];
+export type ThresholdReplayResult = components['schemas']['ThresholdReplayResult'];
+export type Tier = components['schemas']['Tier'];
+export type Timing = components['schemas']['Timing'];
+export type TokenAccess = components['schemas']['TokenAccess'];
+export type TokenExtra = components['schemas']['TokenExtra'];
+export type TokenProfile = components['schemas']['TokenProfile'];
+export type TokenSetup = components['schemas']['TokenSetup'];
+export type ToolCallResponse = components['schemas']['ToolCallResponse'];
+export type ToolStatus = components['schemas']['ToolStatus'];
+export type ToolView = components['schemas']['ToolView'];
+export type TurnEvent = components['schemas']['TurnEvent'];
+export type TurnEventApprovalNeeded = components['schemas']['TurnEventApprovalNeeded'];
+export type TurnEventBegun = components['schemas']['TurnEventBegun'];
+export type TurnEventFailed = components['schemas']['TurnEventFailed'];
+export type TurnEventFinished = components['schemas']['TurnEventFinished'];
+export type TurnEventProposed = components['schemas']['TurnEventProposed'];
+export type TurnEventRouted = components['schemas']['TurnEventRouted'];
+export type TurnEventTiming = components['schemas']['TurnEventTiming'];
+export type TurnEventToken = components['schemas']['TurnEventToken'];
+export type TurnEventToolFinished = components['schemas']['TurnEventToolFinished'];
+export type TurnEventToolProgress = components['schemas']['TurnEventToolProgress'];
+export type TurnEventToolStarted = components['schemas']['TurnEventToolStarted'];
+export type TurnEventUnproven = components['schemas']['TurnEventUnproven'];
+export type TurnEventUsage = components['schemas']['TurnEventUsage'];
+export type UncheckedItem = components['schemas']['UncheckedItem'];
+export type UncheckedPage = components['schemas']['UncheckedPage'];
+export type UnreadableStorage = components['schemas']['UnreadableStorage'];
+export type UpdateUserRequest = components['schemas']['UpdateUserRequest'];
+export type Usage = components['schemas']['Usage'];
+export type UserView = components['schemas']['UserView'];
+export type VerifyResult = components['schemas']['VerifyResult'];
+export type VoiceChoice = components['schemas']['VoiceChoice'];
+export type VoicePart = components['schemas']['VoicePart'];
+export type VoiceView = components['schemas']['VoiceView'];
+export type VolumePage = components['schemas']['VolumePage'];
+export type VolumeView = components['schemas']['VolumeView'];
+export type WallSignInRequest = components['schemas']['WallSignInRequest'];
+export type WallTokenView = components['schemas']['WallTokenView'];
+export type WindowRequest = components['schemas']['WindowRequest'];
+export type $defs = Record<string, never>;
+export type operations = Record<string, never>;
