@@ -200,7 +200,9 @@ public sealed partial class ProxmoxClient
             GuestPath("/config", node, type, vmid),
             new Form()
                 .Add("cores", change.Cores)
+                .Add("sockets", type == GuestType.Qemu ? change.Sockets : null)
                 .Add("memory", change.MemoryMib)
+                .Add("swap", type == GuestType.Lxc ? change.SwapMib : null)
                 .Add("balloon", type == GuestType.Qemu ? change.BalloonMib : null)
                 .Add(type == GuestType.Qemu ? "name" : "hostname", change.Name)
                 .Add("tags", change.Tags)

@@ -20,6 +20,7 @@ using Jarvis.Server.Mcp;
 using Jarvis.Server.Monitoring;
 using Jarvis.Server.Notifications;
 using Jarvis.Server.Operations;
+using Jarvis.Server.Operations.Pickers;
 using Jarvis.Server.Platform.Hosting;
 using Jarvis.Server.Platform.Persistence;
 using Jarvis.Server.Platform.Realtime;
@@ -81,6 +82,7 @@ internal static class Product
         app.MapCluster();
         app.MapSsh();
         app.MapGate();
+        app.MapPickersApi();
         app.MapAssistant();
         app.MapMemory();
         app.MapMonitoring();

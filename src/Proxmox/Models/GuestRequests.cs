@@ -66,7 +66,13 @@ public sealed record GuestChange
 {
     public int? Cores { get; init; }
 
+    /// <summary>The number of CPU sockets. VMs only.</summary>
+    public int? Sockets { get; init; }
+
     public int? MemoryMib { get; init; }
+
+    /// <summary>Containers only.</summary>
+    public int? SwapMib { get; init; }
 
     /// <summary>The minimum memory for ballooning. VMs only.</summary>
     public int? BalloonMib { get; init; }

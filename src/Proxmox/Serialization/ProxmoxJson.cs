@@ -31,6 +31,7 @@ internal sealed record AgentResponse<T>
 [JsonSerializable(typeof(Envelope<IReadOnlyDictionary<string, IReadOnlyDictionary<string, bool>>>))]
 [JsonSerializable(typeof(Envelope<IReadOnlyDictionary<string, JsonElement>>))]
 [JsonSerializable(typeof(Envelope<IReadOnlyList<AclRow>>))]
+[JsonSerializable(typeof(Envelope<IReadOnlyList<ApplianceTemplate>>))]
 [JsonSerializable(typeof(Envelope<IReadOnlyList<AptPackage>>))]
 [JsonSerializable(typeof(Envelope<IReadOnlyList<BackupJob>>))]
 [JsonSerializable(typeof(Envelope<IReadOnlyList<CephPool>>))]

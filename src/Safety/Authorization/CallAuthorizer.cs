@@ -203,6 +203,8 @@ internal sealed class CallAuthorizer(KernelContext context)
             Targets = call.Targets,
             Consequences = call.Consequences,
             StateError = GetStateError(call, turn),
+            StateErrorArgument = call.StateErrorArgument,
+            SecretArgument = call.SecretArgument,
             Tainted = turn.Tainted,
             RequestedByUser = turn.WasRequested(call.Tool.Name, call.Targets),
             IsQuestion = turn.IsQuestion,

@@ -16,6 +16,12 @@ internal sealed record GateInput
 
     /// <summary>The reason why the target's current state does not allow the call.</summary>
     public string? StateError { get; init; }
+
+    /// <summary>The argument that <see cref="StateError"/> is about, or null.</summary>
+    public string? StateErrorArgument { get; init; }
+
+    /// <summary>The name of a secret argument that has a value, or null.</summary>
+    public string? SecretArgument { get; init; }
     public required bool Tainted { get; init; }
 
     /// <summary>Whether the user explicitly requested this tool on these targets.</summary>

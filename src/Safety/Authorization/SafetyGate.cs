@@ -24,6 +24,7 @@ internal sealed class SafetyGate(ProtectedTargets protectedTargets)
         ?? CheckForbiddenTier(call)
         ?? CheckRole(call)
         ?? CheckUserIntent(call)
+        ?? CheckSecret(call)
         ?? CheckTargetState(call)
         ?? CheckBudget(call);
 
@@ -95,8 +96,17 @@ internal sealed class SafetyGate(ProtectedTargets protectedTargets)
             : null;
     }
 
+    // A secret that a model supplies has already been sent to the model's provider.
+    private static Verdict? CheckSecret(GateInput call) =>
+        call is { SecretArgument: { } name, Caller: Caller.Model or Caller.McpClient }
+            ? new(VerdictCode.DenyArgs, $"A model cannot set {name}. Omit it, or have the user enter it in the dashboard.")
+            {
+                Argument = name,
+            }
+            : null;
+
     private static Verdict? CheckTargetState(GateInput call) =>
-        call.StateError is { } reason ? new(VerdictCode.DenyState, reason) : null;
+        call.StateError is { } reason ? new(VerdictCode.DenyState, reason) { Argument = call.StateErrorArgument } : null;
 
     private static Verdict? CheckBudget(GateInput call)
     {

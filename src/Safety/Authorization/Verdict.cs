@@ -36,6 +36,9 @@ public enum Consent
 /// <summary>The gate's decision and its reason (<c>Why</c>), which is safe to show to the caller.</summary>
 public sealed record Verdict(VerdictCode Code, string Why, Consent Consent = Consent.None)
 {
+    /// <summary>The top-level argument that caused a refusal, in snake_case. Null if no single argument did.</summary>
+    public string? Argument { get; init; }
+
     public bool Allows => Code is VerdictCode.Allow or VerdictCode.AllowLogged;
 
     public bool Waits => Code is VerdictCode.NeedsFactor or VerdictCode.NeedsHuman;

@@ -7,4 +7,7 @@ internal sealed class InvalidArgumentsException(string message, VerdictCode code
     : Exception(message)
 {
     public VerdictCode Code => code;
+
+    /// <summary>The top-level argument that is invalid, if known.</summary>
+    public string? Argument { get; set; }
 }

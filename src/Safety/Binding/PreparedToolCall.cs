@@ -23,6 +23,15 @@ internal sealed record PreparedToolCall
     /// <summary>The reason why the target's current state does not allow the call, or null.</summary>
     public string? StateError { get; init; }
 
+    /// <summary>The argument that <see cref="StateError"/> is about, or null.</summary>
+    public string? StateErrorArgument { get; init; }
+
+    /// <summary>The name of a secret argument that has a value, or null.</summary>
+    public string? SecretArgument =>
+        Array.FindIndex(Values, value => value is SecretText) is >= 0 and var index
+            ? Tool.Parameters.Members[index].Name
+            : null;
+
     public string Cluster => Targets.FirstOrDefault(t => t.State.Target.Cluster.Length > 0)?.State.Target.Cluster ?? "";
 
     /// <summary>

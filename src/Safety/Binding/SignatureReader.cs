@@ -39,6 +39,12 @@ internal sealed class SignatureReader(string location, ICollection<string> probl
             problems.Add($"{location}: the default value of {parameter.Name} cannot be determined; make it nullable");
         }
 
+        // Redaction goes by the argument's name.
+        if (type == typeof(SecretText) && !SecretRedactor.IsSecretName(ToJsonName(parameter.Name!)))
+        {
+            problems.Add($"{location}: {parameter.Name} is a secret, so it needs a name such as password");
+        }
+
         var target = parameter.GetCustomAttribute<TargetAttribute>();
         if (target is not null && !CanIdentify(target.Kind, GetElementType(type) ?? type))
         {
@@ -77,6 +83,7 @@ internal sealed class SignatureReader(string location, ICollection<string> probl
         return type switch
         {
             _ when type == typeof(string) => new StringType(min, max),
+            _ when type == typeof(SecretText) => new SecretTextType(min, max),
             _ when type == typeof(int) => new IntegerType(
                 range?.Minimum as int? ?? int.MinValue,
                 range?.Maximum as int? ?? int.MaxValue,

@@ -28,7 +28,11 @@ internal sealed class ToolCallPreparer(ToolCatalogue catalog, HostDelegates host
         }
         catch (Exception e) when (Verdict.FromException(e) is { } code)
         {
-            throw new InvalidArgumentsException(e.Message, code);
+            var type = code is VerdictCode.DenySsrf ? typeof(PublicUrl) : typeof(RemotePath);
+            throw new InvalidArgumentsException(e.Message, code)
+            {
+                Argument = tool.Parameters.Members.Where(m => m.Type == type).ToList() is [var only] ? only.Name : null,
+            };
         }
     }
 
@@ -63,14 +67,14 @@ internal sealed class ToolCallPreparer(ToolCatalogue catalog, HostDelegates host
         // Also plan a call that its arguments escalate to BLACK, because a protected target takes precedence in the
         // verdict.
         var needsPlan = tier > Tier.Green && tool.Tier < Tier.Black;
-        var (plan, stateError) = ((Plan?)null, (string?)null);
+        var (plan, stateError) = ((Plan?)null, (WrongStateException?)null);
         try
         {
             plan = needsPlan ? await tool.PlanAsync(values, linkedSource.Token) : null;
         }
         catch (WrongStateException e)
         {
-            stateError = e.Message;
+            stateError = e;
         }
 
         if (plan is { Touches.Count: > 0 })
@@ -94,7 +98,8 @@ internal sealed class ToolCallPreparer(ToolCatalogue catalog, HostDelegates host
             Targets = targets,
             Consequences = consequences,
             Plan = plan,
-            StateError = stateError,
+            StateError = stateError?.Message,
+            StateErrorArgument = stateError?.Argument,
         };
     }
 
@@ -118,12 +123,22 @@ internal sealed class ToolCallPreparer(ToolCatalogue catalog, HostDelegates host
         var values = await TargetVisitor.ReplaceAsync(tool.Parameters, bound, async (member, value) =>
         {
             var attribute = member.Target!;
-            var state = await AddTargetsAsync(
-                targets,
-                new TargetQuery(attribute.Kind, TargetVisitor.ToText(value), cluster, node?.Value),
-                attribute.Effect,
-                cancellationToken
-            );
+            TargetState state;
+            try
+            {
+                state = await AddTargetsAsync(
+                    targets,
+                    new TargetQuery(attribute.Kind, TargetVisitor.ToText(value), cluster, node?.Value),
+                    attribute.Effect,
+                    cancellationToken
+                );
+            }
+            catch (InvalidArgumentsException e) when (tool.Parameters.Members.Contains(member))
+            {
+                e.Argument = member.Name;
+                throw;
+            }
+
             if (state.Target.Cluster.Length > 0)
             {
                 cluster ??= state.Target.Cluster;

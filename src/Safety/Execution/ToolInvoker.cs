@@ -276,7 +276,7 @@ public sealed class ToolInvoker
         }
         catch (InvalidArgumentsException e)
         {
-            return (null, new Verdict(e.Code, e.Message));
+            return (null, new Verdict(e.Code, e.Message) { Argument = e.Argument });
         }
         catch (OperationCanceledException) when (cancellationToken.IsCancellationRequested)
         {

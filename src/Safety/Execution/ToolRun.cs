@@ -60,7 +60,15 @@ public sealed class ToolRun
 /// <summary>
 /// Thrown by a plan method when the target's current state does not allow the call. The call is refused.
 /// </summary>
-public sealed class WrongStateException(string message) : Exception(message);
+public sealed class WrongStateException(string message) : Exception(message)
+{
+    /// <summary>Creates a refusal that one argument caused, so that a form can show it at that field.</summary>
+    public WrongStateException(string message, string argument)
+        : this(message) => Argument = argument;
+
+    /// <summary>The name of the argument in snake_case, or null.</summary>
+    public string? Argument { get; }
+}
 
 /// <summary>Thrown by a tool that cannot determine whether its request took effect.</summary>
 public sealed class OutcomeUnknownException(string message, Exception? inner = null) : Exception(message, inner);

@@ -4,6 +4,8 @@ using Jarvis.Server.Hosts.Tools;
 using Jarvis.Server.Operations.Migration;
 using Jarvis.Server.Operations.Nodes;
 using Jarvis.Server.Operations.Packages;
+using Jarvis.Server.Operations.Pickers;
+using Jarvis.Server.Operations.Provisioning;
 
 namespace Jarvis.Server.Operations;
 
@@ -29,6 +31,8 @@ internal static class ToolsSetup
         builder.Services.AddSingleton<FanOutQuery>();
         builder.Services.AddSingleton<WebSearchClient>().AddSingleton<WebExfiltrationGuard>();
         builder.Services.AddSingleton<GuestMigrator>();
+        builder.Services.AddSingleton<NewGuestFinisher>().AddSingleton<DownloadUrlChecker>();
+        builder.Services.AddSingleton<ProvisioningOptionsReader>();
         builder.Services.AddSingleton<CephRebootGuard>().AddSingleton<QDeviceRebootGuard>();
         builder.Services.AddSingleton<NodeShellService>().AddSingleton<PackageUpgrader>();
         builder.Services.AddSingleton<IReadOnlyList<WakeOptions>>(s =>

@@ -115,6 +115,9 @@ internal sealed record GuestSpec
 
     /// <summary>A serial port, which a VM needs for a text console.</summary>
     public bool Serial { get; set; }
+
+    /// <summary>A cloud-init drive on the storage of the VM's first disk.</summary>
+    public bool CloudInit { get; set; }
     public string? Lock { get; set; }
 
     /// <summary>Requested HA state; null where HA doesn't manage it.</summary>

@@ -114,6 +114,7 @@ internal sealed class ScenarioLoader(VirtualCluster cluster, Scenario scenario)
                         {
                             { VmId: not null } => "raw",
                             { Content: "iso" } => "iso",
+                            { Content: "import" } => Path.GetExtension(file.Name).TrimStart('.'),
                             _ when file.Name.EndsWith(".tar.zst", StringComparison.Ordinal) => "tzst",
                             _ => "txz",
                         },
@@ -245,6 +246,12 @@ internal sealed class ScenarioLoader(VirtualCluster cluster, Scenario scenario)
         config["template"] = spec.Template ? "1" : null;
         guest.Refresh();
         AddDisk(guest, guest.Kind == GuestKind.Qemu ? "scsi0" : "rootfs", spec.Storage, spec.DiskGib, 0);
+        if (spec.CloudInit && guest.Kind == GuestKind.Qemu)
+        {
+            config["ide2"] = cluster.Volumes.AddCloudInitDrive(guest, cluster.Storages[spec.Storage]);
+            config["ipconfig0"] = "ip=dhcp";
+        }
+
         if (spec.DataDiskGib > 0)
         {
             AddDisk(

@@ -44,6 +44,9 @@ public sealed class ToolPrivilegeTests
             ),
             ("rollback_snapshot", new { guest = 104, name = "one" }),
             ("delete_snapshot", new { guest = 104, name = "one" }),
+            ("add_disk", new { guest = 105, size_gib = 1 }),
+            ("set_network_interface", new { guest = 105, bridge = "guestnet" }),
+            ("remove_network_interface", new { guest = 105, device = "net1" }),
             (
                 "resize_disk",
                 new

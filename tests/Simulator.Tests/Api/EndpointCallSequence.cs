@@ -146,6 +146,8 @@ internal static class EndpointCallSequence
             Get("/nodes/pve1/tasks/<upid>/status"),
             Get("/nodes/pve1/tasks/<upid>/log"),
             Delete("/nodes/pve1/tasks/<upid>"),
+            Get("/nodes/pve1/aplinfo"),
+            Post("/nodes/pve1/aplinfo", ("storage", "local"), ("template", "debian-12-standard_12.12-1_amd64.tar.zst")),
             Post("/nodes/pve1/storage/local/upload"),
             Post(
                 "/nodes/pve1/storage/local/download-url",

@@ -50,17 +50,7 @@ internal sealed class ObjectType : ParameterType
 
             present[index] = true;
             reader.Read();
-            var member = _members[index];
-            if (reader.TokenType != JsonTokenType.Null)
-            {
-                values[index] = member.ParameterType.Read(ref reader, MemberPath(path, index));
-            }
-            else if (!member.AllowsNull)
-            {
-                throw new InvalidArgumentsException(
-                    $"{MemberPath(path, index)} must be {member.ParameterType.ExpectedFormat}; it is null."
-                );
-            }
+            values[index] = ReadMember(ref reader, _members[index], MemberPath(path, index));
         }
 
         for (var i = 0; i < _members.Length; i++)
@@ -74,7 +64,10 @@ internal sealed class ObjectType : ParameterType
             {
                 throw new InvalidArgumentsException(
                     $"{MemberPath(path, i)} is missing; it must be {_members[i].ParameterType.ExpectedFormat}."
-                );
+                )
+                {
+                    Argument = _members[i].Name,
+                };
             }
 
             values[i] = _members[i].Default;
@@ -99,6 +92,29 @@ internal sealed class ObjectType : ParameterType
         }
 
         writer.WriteEndObject();
+    }
+
+    private static object? ReadMember(ref Utf8JsonReader reader, Parameter member, string path)
+    {
+        try
+        {
+            if (reader.TokenType != JsonTokenType.Null)
+            {
+                return member.ParameterType.Read(ref reader, path);
+            }
+
+            return member.AllowsNull
+                ? null
+                : throw new InvalidArgumentsException(
+                    $"{path} must be {member.ParameterType.ExpectedFormat}; it is null."
+                );
+        }
+        catch (InvalidArgumentsException e)
+        {
+            // The outermost object sets this last, which leaves the name of the top-level argument.
+            e.Argument = member.Name;
+            throw;
+        }
     }
 
     private int IndexOf(ref Utf8JsonReader reader, string path)

@@ -83,6 +83,14 @@ internal static class PrivilegeCatalog
         "Datastore.Allocate also allows deleting any volume, and changing or removing storages."
     );
 
+    private static readonly OptionalRole Downloads = new(
+        "JarvisDownloads",
+        "Download container templates, ISO images and cloud images",
+        ["Datastore.AllocateTemplate"],
+        "Datastore.AllocateTemplate also allows uploading files to storages and, with Sys.Modify, "
+            + "making a node request any URL."
+    );
+
     /// <summary>
     /// What "Monitor only" adds to PVEAuditor. The journal is needed to distinguish a guest's own shutdown from a
     /// crash.
@@ -136,7 +144,7 @@ internal static class PrivilegeCatalog
 
     /// <summary>Returns the optional role that grants a privilege, or null.</summary>
     public static OptionalRole? FindOptionalRole(string privilege) =>
-        new[] { Backups, LegacyAgent, Updates, OrphanedDisks, GuestCommands, Consoles, InstallMedia }.FirstOrDefault(
+        new[] { Backups, LegacyAgent, Updates, OrphanedDisks, GuestCommands, Consoles, InstallMedia, Downloads }.FirstOrDefault(
             role => role.Privileges.Contains(privilege, StringComparer.Ordinal)
         );
 
@@ -168,9 +176,9 @@ internal static class PrivilegeCatalog
             CreateCommands(PveumCommands.GrantNewRole(ManageRole, GetManagePrivileges(major), TokenId)),
             major switch
             {
-                7 => CreateExtras(LegacyAgent, InstallMedia),
-                8 => CreateExtras(LegacyAgent, Consoles, InstallMedia),
-                _ => CreateExtras(GuestCommands, Consoles, InstallMedia),
+                7 => CreateExtras(LegacyAgent, InstallMedia, Downloads),
+                8 => CreateExtras(LegacyAgent, Consoles, InstallMedia, Downloads),
+                _ => CreateExtras(GuestCommands, Consoles, InstallMedia, Downloads),
             }
         );
 

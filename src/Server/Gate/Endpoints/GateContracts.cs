@@ -61,6 +61,9 @@ public sealed record ToolCallResponse
 
     /// <summary>The reason why the call failed, needs approval or has an unknown outcome.</summary>
     public string? Why { get; init; }
+
+    /// <summary>The argument that caused the refusal of a dry run, in snake_case.</summary>
+    public string? Argument { get; init; }
     public ApprovalView? Approval { get; init; }
 
     /// <summary>The progress of a running call, if the tool reports any.</summary>

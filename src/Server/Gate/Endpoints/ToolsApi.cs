@@ -116,6 +116,7 @@ internal static class ToolsApi
                         Verdict = preview.Verdict.Name,
                         AuditId = null,
                         Why = preview.Verdict.Why,
+                        Argument = preview.Verdict.Argument,
                         Plan = preview.Plan,
                         Seen = preview.Seen,
                     }

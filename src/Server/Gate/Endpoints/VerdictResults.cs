@@ -25,6 +25,11 @@ internal static class VerdictResults
             extensions["auditId"] = auditId;
         }
 
+        if (verdict.Argument is not null)
+        {
+            extensions["argument"] = verdict.Argument;
+        }
+
         return TypedResults.Problem(verdict.Why, statusCode: GetStatusCode(verdict.Code), extensions: extensions);
     }
 

@@ -173,7 +173,8 @@ internal sealed class BackupTools(TargetResolver resolver, BackupVolumeReader ba
         if (mode is BackupMode.Stop && handle.Guest.HaState is "started")
         {
             throw new WrongStateException(
-                $"Cannot back up {handle.DisplayName} in stop mode: it is a started HA resource. Use snapshot mode."
+                $"Cannot back up {handle.DisplayName} in stop mode: it is a started HA resource. Use snapshot mode.",
+                "mode"
             );
         }
 
@@ -186,7 +187,8 @@ internal sealed class BackupTools(TargetResolver resolver, BackupVolumeReader ba
         {
             throw new WrongStateException(
                 $"Cannot back up {handle.DisplayName} without interrupting it: {reason}. "
-                    + $"Choose mode suspend or stop, which needs approval."
+                    + $"Choose mode suspend or stop, which needs approval.",
+                "mode"
             );
         }
 
@@ -390,7 +392,7 @@ internal sealed class BackupTools(TargetResolver resolver, BackupVolumeReader ba
             && original is not null
             && NodeStorages.GetAvailable(liveCluster, node.Value, "rootdir").Any(s => s.Name == original)
             ? original
-            : CreateGuestTools.SelectStorage(liveCluster, node, storage, "rootdir").Name;
+            : NodeStorages.Select(liveCluster, node.Value, storage, "rootdir").Name;
     }
 
     // Without a storage, each disk of a VM returns to its own.

@@ -40,12 +40,12 @@ internal sealed class GuestMigrator(ProxmoxTaskRunner taskRunner, TimeProvider t
     {
         if (target == handle.Guest.Node)
         {
-            throw new WrongStateException($"{handle.DisplayName} is already on that node.");
+            throw new WrongStateException($"{handle.DisplayName} is already on that node.", "target_node");
         }
 
         if (handle.Cluster.Current.Node(target) is not { Status: NodeStatus.Online } node)
         {
-            throw new WrongStateException($"Node {target} is not online.");
+            throw new WrongStateException($"Node {target} is not online.", "target_node");
         }
 
         var status = await TargetResolver.RequireUnlockedAsync(handle, cancellationToken);
@@ -87,7 +87,8 @@ internal sealed class GuestMigrator(ProxmoxTaskRunner taskRunner, TimeProvider t
             {
                 throw new WrongStateException(
                     $"Cannot migrate {handle.DisplayName}: it uses {Sizes.FormatGib(handle.Guest.Memory)} of memory, and {target} "
-                        + $"has {Sizes.FormatGib(free)} free."
+                        + $"has {Sizes.FormatGib(free)} free.",
+                    "target_node"
                 );
             }
 

@@ -179,7 +179,8 @@ internal static class MigrationRules
             if (NodeStorages.Find(handle.Cluster, target, name) is not { Status: StorageStatus.Available })
             {
                 throw new WrongStateException(
-                    $"Cannot migrate {handle.DisplayName} to {target}: {volume.Slot} needs storage {name}, which is not available there."
+                    $"Cannot migrate {handle.DisplayName} to {target}: {volume.Slot} needs storage {name}, which is not available there.",
+                    "target_node"
                 );
             }
 
@@ -209,7 +210,8 @@ internal static class MigrationRules
             )
             {
                 throw new WrongStateException(
-                    $"Cannot migrate {handle.DisplayName} to {target}: storage {name} is not available there."
+                    $"Cannot migrate {handle.DisplayName} to {target}: storage {name} is not available there.",
+                    "target_node"
                 );
             }
         }
@@ -296,7 +298,8 @@ internal static class MigrationRules
             throw new WrongStateException(
                 $"Cannot migrate {handle.DisplayName} to {target} while it runs: "
                     + $"it is replicated only to {string.Join(", ", replicas)}. "
-                    + $"Choose a replication target, or shut it down first."
+                    + $"Choose a replication target, or shut it down first.",
+                "target_node"
             );
         }
     }

@@ -34,6 +34,8 @@ internal sealed class GuestConfigTools(TargetResolver resolver, ProxmoxTaskRunne
         [Description("replaces all tags"), MaxLength(20)] IReadOnlyList<string>? tags = null,
         [MaxLength(8000)] string? description = null,
         [Description("start at boot")] bool? onboot = null,
+        [Description("VMs only"), Range(1, 4)] int? sockets = null,
+        [Description("containers only"), Range(0, 8_388_608)] int? swapMib = null,
         ClusterKey? cluster = null,
         CancellationToken cancellationToken = default
     )
@@ -42,7 +44,9 @@ internal sealed class GuestConfigTools(TargetResolver resolver, ProxmoxTaskRunne
         var change = new GuestChange
         {
             Cores = cores,
+            Sockets = sockets,
             MemoryMib = memoryMib,
+            SwapMib = swapMib,
             BalloonMib = balloonMib,
             Name = name,
             Tags = tags is null ? null : string.Join(';', tags),
@@ -71,31 +75,9 @@ internal sealed class GuestConfigTools(TargetResolver resolver, ProxmoxTaskRunne
         );
         return new(
             GetChangedKeys(change, handle.Type),
-            await ReadPendingKeysAsync(handle, cancellationToken),
+            await PendingChanges.ReadKeysAsync(handle, cancellationToken),
             run.Snapshot
         );
-    }
-
-    // The change has been applied, so a failed read must not be reported as a failed change.
-    private static async Task<IReadOnlyList<string>?> ReadPendingKeysAsync(
-        GuestHandle handle,
-        CancellationToken cancellationToken
-    )
-    {
-        try
-        {
-            var pending = await handle.Client.GetPendingAsync(
-                handle.Guest.Node,
-                handle.Type,
-                handle.Vmid,
-                cancellationToken
-            );
-            return [.. pending.Where(p => p.Pending is not null || p.Delete is > 0).Select(p => p.Key)];
-        }
-        catch (ProxmoxException)
-        {
-            return null;
-        }
     }
 
     [Tool(
@@ -135,6 +117,8 @@ internal sealed class GuestConfigTools(TargetResolver resolver, ProxmoxTaskRunne
         IReadOnlyList<string>? tags,
         string? description,
         bool? onboot,
+        int? sockets,
+        int? swapMib,
         ClusterKey? cluster,
         CancellationToken cancellationToken
     )
@@ -144,8 +128,19 @@ internal sealed class GuestConfigTools(TargetResolver resolver, ProxmoxTaskRunne
         if (balloonMib is not null && handle.Type is GuestType.Lxc)
         {
             throw new WrongStateException(
-                $"Cannot set a balloon size for {handle.DisplayName}: containers do not use ballooning."
+                $"Cannot set a balloon size for {handle.DisplayName}: containers do not use ballooning.",
+                "balloon_mib"
             );
+        }
+
+        if (sockets is not null && handle.Type is GuestType.Lxc)
+        {
+            throw new WrongStateException("Containers have no CPU sockets. Set the cores instead.", "sockets");
+        }
+
+        if (swapMib is not null && handle.Type is GuestType.Qemu)
+        {
+            throw new WrongStateException("A VM manages its own swap space. Change it inside the guest.", "swap_mib");
         }
 
         if (name is not null)
@@ -164,19 +159,25 @@ internal sealed class GuestConfigTools(TargetResolver resolver, ProxmoxTaskRunne
         {
             throw new WrongStateException(
                 $"The balloon size ({balloonMib ?? config.BalloonMib} MiB) cannot exceed the memory "
-                    + $"({memoryMib ?? config.MemoryMib} MiB)."
+                    + $"({memoryMib ?? config.MemoryMib} MiB).",
+                balloonMib is null ? "memory_mib" : "balloon_mib"
             );
         }
 
         var (changes, mayNeedRestart) = GetChanges(
             config,
-            cores,
-            memoryMib,
-            balloonMib,
-            name,
-            tags,
-            description,
-            onboot
+            new()
+            {
+                Cores = cores,
+                Sockets = sockets,
+                MemoryMib = memoryMib,
+                BalloonMib = balloonMib,
+                SwapMib = swapMib,
+                Name = name,
+                Description = description,
+                OnBoot = onboot,
+            },
+            tags
         );
         if (changes.Count == 0)
         {
@@ -227,14 +228,16 @@ internal sealed class GuestConfigTools(TargetResolver resolver, ProxmoxTaskRunne
         if (!resizable.TryGetValue(disk, out var diskOptions))
         {
             throw new WrongStateException(
-                $"{handle.DisplayName} has no disk {disk}. Available: {PlanText.FormatList(resizable.Keys.Order(StringComparer.Ordinal))}."
+                $"{handle.DisplayName} has no disk {disk}. Available: {PlanText.FormatList(resizable.Keys.Order(StringComparer.Ordinal))}.",
+                "disk"
             );
         }
 
         if (new GuestVolume(disk, diskOptions) is { IsHostPath: true } path)
         {
             throw new WrongStateException(
-                $"Cannot resize {disk} of {handle.DisplayName}: it is the host path {path.Source}."
+                $"Cannot resize {disk} of {handle.DisplayName}: it is the host path {path.Source}.",
+                "disk"
             );
         }
 
@@ -308,13 +311,8 @@ internal sealed class GuestConfigTools(TargetResolver resolver, ProxmoxTaskRunne
 
     private static (List<Change> Changes, bool Slow) GetChanges(
         GuestConfig config,
-        int? cores,
-        int? memoryMib,
-        int? balloonMib,
-        string? name,
-        IReadOnlyList<string>? tags,
-        string? description,
-        bool? onboot
+        GuestChange change,
+        IReadOnlyList<string>? tags
     )
     {
         List<Change> changes = [];
@@ -326,18 +324,20 @@ internal sealed class GuestConfigTools(TargetResolver resolver, ProxmoxTaskRunne
             }
         }
 
-        Compare("cores", FormatNumber(config.Cores), FormatNumber(cores));
-        Compare("memory (MiB)", FormatNumber(config.MemoryMib), FormatNumber(memoryMib));
+        Compare("cores", FormatNumber(config.Cores), FormatNumber(change.Cores));
+        Compare("sockets", FormatNumber(config.Sockets ?? 1), FormatNumber(change.Sockets));
+        Compare("memory (MiB)", FormatNumber(config.MemoryMib), FormatNumber(change.MemoryMib));
         var mayNeedRestart = changes.Count > 0;
-        Compare("balloon (MiB)", FormatNumber(config.BalloonMib), FormatNumber(balloonMib));
-        Compare("name", config.Name, name);
+        Compare("balloon (MiB)", FormatNumber(config.BalloonMib), FormatNumber(change.BalloonMib));
+        Compare("swap (MiB)", FormatNumber(config.SwapMib), FormatNumber(change.SwapMib));
+        Compare("name", config.Name, change.Name);
         Compare(
             "tags",
             string.Join(' ', config.Tags.Order(StringComparer.Ordinal)),
             tags is null ? null : string.Join(' ', tags.Order(StringComparer.Ordinal))
         );
-        Compare("description", config.Description?.TrimEnd('\n') ?? "", description?.TrimEnd('\n'));
-        Compare("start at boot", FormatYesNo(config.OnBoot), onboot is { } boot ? FormatYesNo(boot) : null);
+        Compare("description", config.Description?.TrimEnd('\n') ?? "", change.Description?.TrimEnd('\n'));
+        Compare("start at boot", FormatYesNo(config.OnBoot), change.OnBoot is { } boot ? FormatYesNo(boot) : null);
         return (changes, mayNeedRestart);
     }
 
@@ -346,7 +346,9 @@ internal sealed class GuestConfigTools(TargetResolver resolver, ProxmoxTaskRunne
             .. new (string Key, object? Value)[]
             {
                 ("cores", change.Cores),
+                ("sockets", change.Sockets),
                 ("memory", change.MemoryMib),
+                ("swap", change.SwapMib),
                 ("balloon", change.BalloonMib),
                 (type is GuestType.Qemu ? "name" : "hostname", change.Name),
                 ("tags", change.Tags),

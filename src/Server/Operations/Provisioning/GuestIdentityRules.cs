@@ -14,7 +14,8 @@ internal static partial class GuestIdentityRules
         {
             throw new WrongStateException(
                 "A guest name must have at most 63 letters, digits, dots and dashes, and must start and end "
-                    + "with a letter or digit."
+                    + "with a letter or digit.",
+                "name"
             );
         }
     }
@@ -26,7 +27,8 @@ internal static partial class GuestIdentityRules
         {
             throw new WrongStateException(
                 $"VMID {requested} is in use by {existing.Name} on {existing.Node}, and guests are never overwritten. "
-                    + $"Specify a free VMID, or omit it."
+                    + $"Specify a free VMID, or omit it.",
+                "new_vmid"
             );
         }
     }
@@ -38,7 +40,8 @@ internal static partial class GuestIdentityRules
         {
             throw new WrongStateException(
                 $"'{invalid}' is not a valid tag. Use up to 64 lowercase letters, digits and underscores; - + . "
-                    + $"are allowed after the first character."
+                    + $"are allowed after the first character.",
+                "tags"
             );
         }
     }

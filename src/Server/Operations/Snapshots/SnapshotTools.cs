@@ -120,13 +120,14 @@ internal sealed class SnapshotTools(TargetResolver resolver, ProxmoxTaskRunner t
         var (handle, snapshots) = await ReadSnapshotsAsync(guest, cluster, cancellationToken);
         if (snapshots.Any(r => r.Name == name.Value))
         {
-            throw new WrongStateException($"{handle.DisplayName} already has a snapshot named {name}.");
+            throw new WrongStateException($"{handle.DisplayName} already has a snapshot named {name}.", "name");
         }
 
         if (SnapshotRules.IsReservedName(handle.Type, name.Value))
         {
             throw new WrongStateException(
-                $"Cannot create a snapshot of {handle.DisplayName}: Proxmox reserves the name {name}. Choose another name."
+                $"Cannot create a snapshot of {handle.DisplayName}: Proxmox reserves the name {name}. Choose another name.",
+                "name"
             );
         }
 
@@ -209,6 +210,7 @@ internal sealed class SnapshotTools(TargetResolver resolver, ProxmoxTaskRunner t
     private static Snapshot GetSnapshot(GuestHandle handle, IReadOnlyList<Snapshot> snapshots, SnapshotName name) =>
         snapshots.FirstOrDefault(r => r.Name == name.Value)
         ?? throw new WrongStateException(
-            $"{handle.DisplayName} has no snapshot {name}. Available: {(snapshots.Count == 0 ? "none" : string.Join(", ", snapshots.Select(r => r.Name)))}."
+            $"{handle.DisplayName} has no snapshot {name}. Available: {(snapshots.Count == 0 ? "none" : string.Join(", ", snapshots.Select(r => r.Name)))}.",
+            "name"
         );
 }

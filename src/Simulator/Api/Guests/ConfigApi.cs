@@ -1,5 +1,6 @@
 using System.Globalization;
 using System.Text.Json;
+using Jarvis.Simulator.Access;
 using Jarvis.Simulator.Api.Routing;
 using Jarvis.Simulator.Engine.Guests;
 
@@ -83,7 +84,7 @@ internal static class ConfigApi
         json.WriteObjectArray(config.Values.Keys.Union(config.Pending.Keys), key =>
         {
             json.WriteString("key"u8, key);
-            json.WriteOptionalString("value"u8, config[key]);
+            json.WriteOptionalString("value"u8, LoginParameters.Mask(key, config[key]));
             if (!config.Pending.TryGetValue(key, out var next))
             {
                 return;
@@ -95,7 +96,7 @@ internal static class ConfigApi
             }
             else
             {
-                json.WriteString("pending"u8, next);
+                json.WriteString("pending"u8, LoginParameters.Mask(key, next));
             }
         });
     }
@@ -144,7 +145,7 @@ internal static class ConfigApi
         }
         else
         {
-            json.WriteString(key, value);
+            json.WriteString(key, LoginParameters.Mask(key, value));
         }
     }
 
@@ -155,9 +156,26 @@ internal static class ConfigApi
             RequireSettingPrivilege(call, name);
         }
 
-        return call
+        LoginParameters.Validate(call);
+        var settings = call
             .Arguments.Where(a => !ControlParameters.Contains(a.Key))
             .ToDictionary(a => a.Key, a => a.Value[0], StringComparer.Ordinal);
+        DeviceAccess.Require(call.Context.Access, call.Permissions, settings);
+        foreach (var disk in settings.Select(s => GuestDisk.Parse(s.Key, s.Value)).OfType<GuestDisk>())
+        {
+            // STORAGE:SIZE allocates a volume.
+            if (disk.Volume.Split(':') is [var storage, var size] && size.All(char.IsAsciiDigit))
+            {
+                call.Permissions.Require("/storage/" + storage, "Datastore.AllocateSpace");
+            }
+        }
+
+        if (settings.TryGetValue("cipassword", out var password))
+        {
+            settings["cipassword"] = LoginParameters.Hash(password);
+        }
+
+        return settings;
     }
 
     private static void RequireSettingPrivilege(ApiCall call, string name)
@@ -177,7 +195,11 @@ internal static class ConfigApi
                 "VM.Config.Cloudinit",
             _ => "VM.Config.Options",
         };
-        if (!ControlParameters.Contains(name) || name == "revert")
+        if (privilege == "VM.Config.Cloudinit")
+        {
+            call.Permissions.RequireAny($"/vms/{call.Path["vmid"]}", privilege, "VM.Config.Network");
+        }
+        else if (!ControlParameters.Contains(name) || name == "revert")
         {
             call.Permissions.Require($"/vms/{call.Path["vmid"]}", privilege);
         }

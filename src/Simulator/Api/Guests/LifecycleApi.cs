@@ -42,6 +42,7 @@ internal static class LifecycleApi
             return;
         }
 
+        LoginParameters.Validate(call);
         var options = call
             .Arguments.Where(a => a.Key is not "vmid")
             .ToDictionary(a => a.Key, a => a.Value[0], StringComparer.Ordinal);

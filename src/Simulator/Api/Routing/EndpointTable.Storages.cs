@@ -54,6 +54,8 @@ internal static partial class EndpointTable
                     + "verify-certificates?:boolean",
                 ContentApi.Download
             ),
+            Get("/nodes/{node}/aplinfo", "all", "", AppliancesApi.List),
+            Post("/nodes/{node}/aplinfo", "all", "storage:storage template", AppliancesApi.Download),
             Get(
                 "/nodes/{node}/storage/{storage}/prunebackups",
                 StorageAudit,

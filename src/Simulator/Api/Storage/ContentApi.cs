@@ -94,6 +94,14 @@ internal static class ContentApi
             throw PveException.InvalidParameter("url", "value does not match the regex pattern");
         }
 
+        if (call.Arguments.ContainsKey("checksum") != call.Arguments.ContainsKey("checksum-algorithm"))
+        {
+            var (missing, given) = call.Arguments.ContainsKey("checksum")
+                ? ("checksum-algorithm", "checksum")
+                : ("checksum", "checksum-algorithm");
+            throw PveException.InvalidParameter(missing, $"missing property - '{given}' requires this property");
+        }
+
         json.WriteStringValue(
             call.Cluster.Volumes.Download(
                 call.Node,
@@ -172,7 +180,7 @@ internal static class ContentApi
             "iso" => name.EndsWith(".iso", StringComparison.OrdinalIgnoreCase)
                 || name.EndsWith(".img", StringComparison.OrdinalIgnoreCase),
             "vztmpl" => name.Contains(".tar.", StringComparison.Ordinal),
-            _ => true,
+            _ => Path.GetExtension(name) is ".ova" or ".qcow2" or ".raw" or ".vmdk",
         };
         return hasValidExtension && !name.Contains('/', StringComparison.Ordinal) && name.Length is > 0 and <= 255
             ? name

@@ -220,6 +220,11 @@ internal sealed class GuestLifecycleService(VirtualCluster cluster)
             throw PveException.Failed($"Linked clone feature for '{boot?.Volume}' is not available");
         }
 
+        if (!isFullClone && storage is not null)
+        {
+            throw PveException.Failed("parameter 'storage' not allowed for linked clones");
+        }
+
         if (isFullClone && guest.Kind == GuestKind.Lxc && guest.Running && snapshot is null)
         {
             throw PveException.Failed("cannot do full clones on a running container without snapshots");
@@ -303,6 +308,12 @@ internal sealed class GuestLifecycleService(VirtualCluster cluster)
                         disk.Options,
                         isFullClone ? null : disk.Volume
                     );
+                }
+
+                foreach (var drive in source.Disks().Where(d => d.IsCloudInit))
+                {
+                    var location = $"{storage ?? drive.Storage}:cloudinit";
+                    copy.Config[drive.Slot] = cluster.Volumes.Resolve(copy, drive.Slot, location);
                 }
 
                 copy.Node = target ?? copy.Node;

@@ -6,6 +6,11 @@ namespace Jarvis.Simulator.Engine.Storage;
 /// <summary>Allocates, uploads, downloads and deletes storage volumes.</summary>
 internal sealed class VolumeService(VirtualCluster cluster)
 {
+    private const string ImportOption = "import-from=";
+
+    /// <summary>The virtual size of a small cloud image, which is larger than its file.</summary>
+    private const long MinImageSize = 3 * ByteSizes.GiB;
+
     // "storage:8" allocates a new 8 GiB volume. Any other value names a volume that must exist.
     public string Resolve(VirtualGuest guest, string slot, string value)
     {
@@ -17,6 +22,16 @@ internal sealed class VolumeService(VirtualCluster cluster)
 
         var storage = cluster.GetStorageOn(guest.Node, disk.Storage);
         var name = disk.Volume[(disk.Storage.Length + 1)..];
+        if (disk.Options.Split(',').FirstOrDefault(o => o.StartsWith(ImportOption, StringComparison.Ordinal)) is { } import)
+        {
+            return name == "0"
+                ? Import(guest, disk, storage, import)
+                : throw PveException.InvalidParameter(
+                    slot,
+                    "'import-from' requires special syntax - use <storage ID>:0,import-from=<source>"
+                );
+        }
+
         if (double.TryParse(name, CultureInfo.InvariantCulture, out var gib))
         {
             RequireSpace(storage, guest.Node, 0);
@@ -35,7 +50,8 @@ internal sealed class VolumeService(VirtualCluster cluster)
 
         if (name == "cloudinit" && guest.Kind == GuestKind.Qemu)
         {
-            return CreateCloudInitDrive(guest, storage);
+            RequireSpace(storage, guest.Node, 0);
+            return AddCloudInitDrive(guest, storage);
         }
 
         var volume = storage.Find(disk.Volume, guest.Node)
@@ -167,7 +183,12 @@ internal sealed class VolumeService(VirtualCluster cluster)
                     {
                         VolId = volid,
                         Content = content,
-                        Format = content == "iso" ? "iso" : "tzst",
+                        Format = content switch
+                        {
+                            "iso" => "iso",
+                            "import" => Path.GetExtension(fileName)[1..],
+                            _ => "tzst",
+                        },
                         Size = size,
                         Used = size,
                         Created = cluster.Now,
@@ -276,9 +297,29 @@ internal sealed class VolumeService(VirtualCluster cluster)
         );
     }
 
-    private string CreateCloudInitDrive(VirtualGuest guest, VirtualStorage storage)
+    private string Import(VirtualGuest guest, GuestDisk disk, VirtualStorage storage, string importOption)
     {
-        RequireSpace(storage, guest.Node, 0);
+        var source = importOption[ImportOption.Length..];
+        var image = cluster.GetStorageOn(guest.Node, source.Split(':')[0]).Find(source, guest.Node)
+            ?? throw PveException.Failed($"volume '{source}' does not exist");
+        if (image.Content is not ("images" or "import"))
+        {
+            throw PveException.InvalidParameter(
+                disk.Slot,
+                $"{source} has wrong type '{image.Content}' - needs to be 'images' or 'import'"
+            );
+        }
+
+        RequireSpace(storage, guest.Node, image.Used);
+        var size = image.Content == "import" ? Math.Max(image.Size, MinImageSize) : image.Size;
+        var options = string.Join(',', disk.Options.Split(',').Where(o => o != importOption));
+        Allocate(guest, disk.Slot, storage, size, 0, cluster.Now, (double)image.Used / size, options);
+        return guest.Config[disk.Slot]!;
+    }
+
+    /// <summary>Creates a VM's cloud-init volume and returns the value for its drive.</summary>
+    public string AddCloudInitDrive(VirtualGuest guest, VirtualStorage storage)
+    {
         var (id, size) = (VirtualGuest.FormatVmId(guest.VmId), 4 * ByteSizes.MiB);
         var volume = storage.IsFile ? $"{storage.Id}:{id}/vm-{id}-cloudinit.qcow2" : $"{storage.Id}:vm-{id}-cloudinit";
         if (storage.Find(volume, guest.Node) is null)

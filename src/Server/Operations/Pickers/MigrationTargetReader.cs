@@ -1,0 +1,64 @@
+using Jarvis.Safety;
+using Jarvis.Server.Clusters.State;
+using Jarvis.Server.Operations.Migration;
+
+namespace Jarvis.Server.Operations.Pickers;
+
+/// <summary>Runs the checks of a migration plan against every other node.</summary>
+internal static class MigrationTargetReader
+{
+    /// <summary>Each check takes several API calls, so only the nodes with the most free memory are checked.</summary>
+    private const int MaxCheckedNodes = 16;
+    private const int MaxParallelChecks = 4;
+
+    public static async Task<MigrationTargets> ReadAsync(GuestHandle handle, CancellationToken cancellationToken)
+    {
+        var nodes = handle
+            .Cluster.Current.View.Nodes.Where(n => n.Name != handle.Guest.Node)
+            .OrderByDescending(n => n.Status is NodeStatus.Online)
+            .ThenByDescending(n => n.MaxMemory - n.Memory)
+            .ToList();
+        var targets = new MigrationTarget[nodes.Count];
+        await Parallel.ForAsync(
+            0,
+            nodes.Count,
+            new ParallelOptions { MaxDegreeOfParallelism = MaxParallelChecks, CancellationToken = cancellationToken },
+            async (index, token) => targets[index] = await CheckAsync(handle, nodes[index], index < MaxCheckedNodes, token)
+        );
+        return new([.. targets.OrderByDescending(t => t.Available)]);
+    }
+
+    private static async Task<MigrationTarget> CheckAsync(
+        GuestHandle handle,
+        NodeView node,
+        bool askProxmox,
+        CancellationToken cancellationToken
+    )
+    {
+        if (node.Status is not NodeStatus.Online)
+        {
+            return new(node.Name, false, $"Node {node.Name} is not online.", null, null, null, []);
+        }
+
+        var target = new MigrationTarget(node.Name, true, null, node.MaxMemory - node.Memory, node.MaxMemory, node.Cpu, []);
+        if (handle.Cluster.Current.Node(handle.Guest.Node) is not { Status: NodeStatus.Online })
+        {
+            return target with { Available = false, Reason = $"The guest's node {handle.Guest.Node} is not online." };
+        }
+
+        if (!askProxmox)
+        {
+            return target with { Warnings = ["This node is checked when you select it."] };
+        }
+
+        try
+        {
+            var migration = await GuestMigrator.PrepareAsync(handle, node.Name, cancellationToken);
+            return target with { Warnings = migration.Warnings };
+        }
+        catch (WrongStateException e)
+        {
+            return target with { Available = false, Reason = e.Message };
+        }
+    }
+}

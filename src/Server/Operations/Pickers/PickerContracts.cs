@@ -1,0 +1,73 @@
+namespace Jarvis.Server.Operations.Pickers;
+
+/// <summary>The other nodes of a guest's cluster: available ones first, then by free memory.</summary>
+public sealed record MigrationTargets(IReadOnlyList<MigrationTarget> Targets);
+
+/// <summary>A node as a migration target. Memory is in bytes, and the CPU usage is from 0 to 1.</summary>
+public sealed record MigrationTarget(
+    string Node,
+    bool Available,
+    string? Reason,
+    long? FreeMemory,
+    long? TotalMemory,
+    double? Cpu,
+    IReadOnlyList<string> Warnings
+);
+
+/// <summary>The choices for a guest on a node. A list that could not be read is incomplete and named in <c>Unread</c>.</summary>
+public sealed record ProvisioningOptions(
+    int? NextVmid,
+    IReadOnlyList<StorageOption> Storages,
+    IReadOnlyList<BridgeOption> Bridges,
+    IReadOnlyList<MediaOption> Templates,
+    IReadOnlyList<MediaOption> Isos,
+    IReadOnlyList<MediaOption> Images,
+    IReadOnlyList<VmTemplateOption> VmTemplates,
+    IReadOnlyList<UnreadOption> Unread
+);
+
+/// <summary>A storage that is configured for the node. Sizes are in bytes.</summary>
+public sealed record StorageOption(
+    string Name,
+    string Type,
+    bool Shared,
+    bool Available,
+    IReadOnlyList<string> Content,
+    long? Free,
+    long? Total
+);
+
+/// <summary>A bridge or an SDN vnet.</summary>
+public sealed record BridgeOption(string Name, bool Vnet, string? Cidr, string? Comment);
+
+/// <summary>A container template, ISO image or cloud image on a storage.</summary>
+public sealed record MediaOption(string Volume, string Storage, string Name, long? Size);
+
+public sealed record VmTemplateOption(int Vmid, string Name, string Node);
+
+/// <summary>A list that could not be read completely.</summary>
+public sealed record UnreadOption(string Source, string Reason);
+
+public sealed record DownloadableTemplates(IReadOnlyList<DownloadableTemplate> Templates);
+
+/// <summary>A container template in a node's template index.</summary>
+public sealed record DownloadableTemplate(
+    string Template,
+    string? Package,
+    string? Version,
+    string? Section,
+    string? Description
+);
+
+/// <summary>The tools that the cluster's API token cannot run on a guest or node.</summary>
+public sealed record DeniedActions(IReadOnlyList<DeniedAction> Actions);
+
+/// <summary>A tool that Proxmox would refuse, with the commands that grant the missing privileges.</summary>
+public sealed record DeniedAction(
+    string Tool,
+    IReadOnlyList<MissingPrivilege> Missing,
+    string Reason,
+    IReadOnlyList<string> Commands
+);
+
+public sealed record MissingPrivilege(string Privilege, string Path);

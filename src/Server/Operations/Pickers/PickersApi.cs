@@ -1,0 +1,211 @@
+using Jarvis.Server.Clusters.Privileges;
+using Jarvis.Server.Clusters.Queries;
+using Jarvis.Server.Clusters.State;
+using Jarvis.Server.Platform.Http;
+using Microsoft.AspNetCore.Http.HttpResults;
+
+namespace Jarvis.Server.Operations.Pickers;
+
+/// <summary>Read-only endpoints that supply the choices in the dashboard's action dialogs.</summary>
+internal static class PickersApi
+{
+    private const int MaxTemplates = 1_000;
+    private static readonly TimeSpan CacheDuration = TimeSpan.FromSeconds(5);
+
+    public static void MapPickersApi(this IEndpointRouteBuilder app)
+    {
+        var api = app.MapGroup("/api/clusters/{key}")
+            .WithTags("Cluster")
+            .RequireAuthorization("viewer")
+            .ProducesProblem(404)
+            .ProducesProblem(409);
+        api.MapGet("/guests/{vmid:int}/migration-targets", GetMigrationTargetsAsync)
+            .WithSummary("The nodes that a guest can migrate to, and why the others are unavailable.");
+        api.MapGet("/guests/{vmid:int}/denied-actions", GetGuestDeniedActionsAsync)
+            .WithSummary("The tools that the API token cannot run on a guest.");
+        api.MapGet("/nodes/{node}/denied-actions", GetNodeDeniedActionsAsync)
+            .WithSummary("The tools that the API token cannot run on a node.");
+        api.MapGet("/nodes/{node}/provisioning-options", GetProvisioningOptionsAsync)
+            .WithSummary("A node's storages, bridges, templates and images, and the next free VMID.");
+        api.MapGet("/nodes/{node}/downloadable-templates", GetDownloadableTemplatesAsync)
+            .WithSummary("The container templates that a node can download.");
+    }
+
+    private static async Task<Results<Ok<MigrationTargets>, ProblemHttpResult>> GetMigrationTargetsAsync(
+        string key,
+        int vmid,
+        LiveClusters clusters,
+        LookupService lookupService,
+        CancellationToken cancellationToken
+    )
+    {
+        if (FindGuest(clusters, key, vmid, out var problem) is not var (cluster, guest))
+        {
+            return problem!;
+        }
+
+        return ToHttpResult(
+            await lookupService.QueryAsync(
+                cluster,
+                $"migration targets {vmid}",
+                CacheDuration,
+                1,
+                client => MigrationTargetReader.ReadAsync(new(cluster, guest, client), CancellationToken.None),
+                cancellationToken
+            )
+        );
+    }
+
+    private static async Task<Results<Ok<DeniedActions>, ProblemHttpResult>> GetGuestDeniedActionsAsync(
+        string key,
+        int vmid,
+        LiveClusters clusters,
+        LookupService lookupService,
+        CancellationToken cancellationToken
+    )
+    {
+        if (FindGuest(clusters, key, vmid, out var problem) is not var (cluster, guest))
+        {
+            return problem!;
+        }
+
+        var major = GetMajorVersion(cluster.Current.Node(guest.Node));
+        var actions = ActionPrivileges.ForGuest(vmid, guest.Type is GuestType.Vm, major);
+        return await FindDeniedAsync(cluster, actions, lookupService, cancellationToken);
+    }
+
+    private static async Task<Results<Ok<DeniedActions>, ProblemHttpResult>> GetNodeDeniedActionsAsync(
+        string key,
+        string node,
+        LiveClusters clusters,
+        LookupService lookupService,
+        CancellationToken cancellationToken
+    )
+    {
+        if (FindNode(clusters, key, node, requireOnline: false, out var problem) is not { } cluster)
+        {
+            return problem!;
+        }
+
+        var actions = ActionPrivileges.ForNode(node, GetMajorVersion(cluster.Current.Node(node)));
+        return await FindDeniedAsync(cluster, actions, lookupService, cancellationToken);
+    }
+
+    private static async Task<Results<Ok<ProvisioningOptions>, ProblemHttpResult>> GetProvisioningOptionsAsync(
+        string key,
+        string node,
+        LiveClusters clusters,
+        ProvisioningOptionsReader reader,
+        CancellationToken cancellationToken
+    )
+    {
+        if (FindNode(clusters, key, node, requireOnline: true, out var problem) is not { } cluster)
+        {
+            return problem!;
+        }
+
+        return TypedResults.Ok(await reader.ReadAsync(cluster, node, cancellationToken));
+    }
+
+    private static async Task<Results<Ok<DownloadableTemplates>, ProblemHttpResult>> GetDownloadableTemplatesAsync(
+        string key,
+        string node,
+        LiveClusters clusters,
+        LookupService lookupService,
+        CancellationToken cancellationToken
+    )
+    {
+        if (FindNode(clusters, key, node, requireOnline: true, out var problem) is not { } cluster)
+        {
+            return problem!;
+        }
+
+        return ToHttpResult(
+            await lookupService.QueryAsync(
+                cluster,
+                $"template index {node}",
+                CacheDuration,
+                1,
+                async client => new DownloadableTemplates([
+                    .. (await client.GetApplianceTemplatesAsync(node, CancellationToken.None))
+                        .OrderBy(t => t.Section != "system")
+                        .ThenBy(t => t.Template, StringComparer.Ordinal)
+                        .Take(MaxTemplates)
+                        .Select(t => new DownloadableTemplate(t.Template, t.Package, t.Version, t.Section, t.Headline)),
+                ]),
+                cancellationToken
+            )
+        );
+    }
+
+    private static async Task<Results<Ok<DeniedActions>, ProblemHttpResult>> FindDeniedAsync(
+        LiveCluster cluster,
+        IReadOnlyList<ActionRequirements> actions,
+        LookupService lookupService,
+        CancellationToken cancellationToken
+    )
+    {
+        var result = await lookupService.QueryAsync(
+            cluster,
+            "action permissions",
+            CacheDuration,
+            1,
+            client => client.GetPermissionsAsync(CancellationToken.None),
+            cancellationToken
+        );
+        return result.Value is { } permissions
+            ? TypedResults.Ok(DeniedActionFinder.Find(actions, permissions, lookupService.GetTokenId(cluster)))
+            : result.Error!.ToProblem();
+    }
+
+    // Version 7 needs the fewest privileges, so an unknown version disables no action by mistake.
+    private static int GetMajorVersion(NodeView? node) => PrivilegeCatalog.ParseMajorVersion(node?.Version) ?? 7;
+
+    private static Results<Ok<T>, ProblemHttpResult> ToHttpResult<T>(ApiResult<T> result)
+        where T : class => result.Value is { } value ? TypedResults.Ok(value) : result.Error!.ToProblem();
+
+    private static (LiveCluster Cluster, GuestView Guest)? FindGuest(
+        LiveClusters clusters,
+        string key,
+        int vmid,
+        out ProblemHttpResult? problem
+    )
+    {
+        if (ClusterApi.Find(clusters, key, out problem) is not { } cluster)
+        {
+            return null;
+        }
+
+        if (cluster.Current.Guest(vmid) is { Missing: false } guest)
+        {
+            return (cluster, guest);
+        }
+
+        problem = ApiError.NotFound("GUEST_UNKNOWN", $"{key} has no guest {vmid}.").ToProblem();
+        return null;
+    }
+
+    private static LiveCluster? FindNode(
+        LiveClusters clusters,
+        string key,
+        string node,
+        bool requireOnline,
+        out ProblemHttpResult? problem
+    )
+    {
+        if (ClusterApi.Find(clusters, key, out problem) is not { } cluster)
+        {
+            return null;
+        }
+
+        problem = cluster.Current.Node(node) switch
+        {
+            null => ApiError.NotFound("NODE_UNKNOWN", $"{key} has no node '{node}'.").ToProblem(),
+            { Status: not NodeStatus.Online } when requireOnline => ApiError
+                .Conflict("NODE_OFFLINE", $"Node {node} is not online. Choose another node.")
+                .ToProblem(),
+            _ => null,
+        };
+        return problem is null ? cluster : null;
+    }
+}

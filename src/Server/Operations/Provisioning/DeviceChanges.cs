@@ -1,0 +1,226 @@
+using System.Text.RegularExpressions;
+using Jarvis.Safety;
+using GuestConfig = Jarvis.Proxmox.GuestConfig;
+using GuestType = Jarvis.Proxmox.GuestType;
+
+namespace Jarvis.Server.Operations.Provisioning;
+
+/// <summary>A change to one device: the parameters for Proxmox, and the plan that describes them.</summary>
+internal sealed record DeviceChange(string Device, IReadOnlyDictionary<string, string> Settings, Plan Plan);
+
+internal sealed record DiskRequest(int SizeGib, StorageId? Storage, string? MountPath, bool Backup);
+
+/// <summary>A change to a network interface. Without a device, an interface is added.</summary>
+internal sealed record InterfaceRequest(string? Device, NetworkSettings Network, bool? Firewall, bool? Connected);
+
+/// <summary>Works out changes to a guest's disks and network interfaces from its configuration.</summary>
+internal static partial class DeviceChanges
+{
+    private const int MaxInterfaces = 32;
+    private const int MaxMountPoints = 256;
+
+    // A new disk joins the boot disk's bus, because the guest may have no driver for another.
+    private static readonly (string Prefix, int Count)[] Buses = [("scsi", 31), ("virtio", 16), ("sata", 6), ("ide", 4)];
+
+    /// <exception cref="WrongStateException">The disk cannot be added.</exception>
+    public static DeviceChange AddDisk(GuestHandle handle, GuestConfig config, DiskRequest request)
+    {
+        var isVm = handle.Type is GuestType.Qemu;
+        ValidateMountPath(config, request.MountPath, isVm);
+        var storage = NodeStorages.Select(handle.Cluster, handle.Guest.Node, request.Storage, isVm ? "images" : "rootdir");
+        var (prefix, count) = isVm ? SelectBus(config) : ("mp", MaxMountPoints);
+        var slot = FindFreeSlot(handle, config, prefix, count);
+        var size = PlanText.FormatNumber(request.SizeGib);
+        var mount = isVm ? "" : $",mp={request.MountPath}";
+        var value = $"{storage.Name}:{size}{mount},backup={(request.Backup ? "1" : "0")}";
+        var description = $"{size} GiB on {storage.Name}{(isVm ? "" : $", mounted at {request.MountPath}")}";
+        return new(
+            slot,
+            new Dictionary<string, string>(StringComparer.Ordinal) { [slot] = value },
+            new()
+            {
+                Summary = $"Add a disk to {handle.DisplayName}: {description}.",
+                Changes = [new(slot, null, request.Backup ? description : $"{description}, not in backups")],
+                Warnings =
+                [
+                    isVm
+                        ? "You will need to partition and format the disk inside the guest."
+                        : $"Existing files in {request.MountPath} will be hidden by the new volume.",
+                    .. NodeStorages.WarnOfLowSpace(storage, request.SizeGib),
+                ],
+                Undo = "detach and remove the disk in Proxmox",
+                Binds = [$"{slot}: {value}"],
+            }
+        );
+    }
+
+    /// <exception cref="WrongStateException">The request does not fit the guest, or changes nothing.</exception>
+    public static DeviceChange SetInterface(GuestHandle handle, GuestConfig config, InterfaceRequest request)
+    {
+        var before = request.Device is null ? null : GetInterface(handle, config, request.Device);
+        if (before is null && request.Network.Bridge is null)
+        {
+            throw new WrongStateException("A new network interface needs a bridge.", "bridge");
+        }
+
+        var device = request.Device ?? FindFreeSlot(handle, config, "net", MaxInterfaces);
+        var value = request.Network.ApplyLink(before ?? CreateInterface(handle, config));
+        value = SetFlag(SetFlag(value, "firewall", request.Firewall), "link_down", !request.Connected);
+        Dictionary<string, string> settings = new(StringComparer.Ordinal);
+        List<string> warnings = [];
+        var ipKey = GetIpConfigKey(device);
+        if (handle.Type is GuestType.Lxc)
+        {
+            value = request.Network.ApplyAddress(value);
+        }
+        else if (request.Network.IpAddress is not null)
+        {
+            RequireCloudInit(handle, config);
+            if (request.Network.ApplyAddress(config[ipKey] ?? "") is var ipConfig && ipConfig != config[ipKey])
+            {
+                settings[ipKey] = ipConfig;
+                warnings.Add("Cloud-init applies the address at the next start, and may create new SSH host keys.");
+            }
+        }
+
+        if (value != before)
+        {
+            settings[device] = value;
+        }
+
+        if (settings.Count == 0)
+        {
+            throw new WrongStateException($"Nothing to change: {device} of {handle.DisplayName} has these settings.");
+        }
+
+        var after = NetworkSettings.Describe(value, settings.GetValueOrDefault(ipKey) ?? config[ipKey]);
+        var plan = new Plan
+        {
+            Summary = $"Add the network interface {device} to {handle.DisplayName}: {after}.",
+            Changes = [new(device, null, after)],
+            Warnings = warnings,
+            Undo = $"remove {device}",
+            Binds = [$"{device}: {before}"],
+        };
+        if (before is null)
+        {
+            return new(device, settings, plan);
+        }
+
+        var current = NetworkSettings.Describe(before, config[ipKey]);
+        return new(
+            device,
+            settings,
+            plan with
+            {
+                Summary = $"Change {device} of {handle.DisplayName} to {after}.",
+                Changes = [new(device, current, after)],
+                Warnings = ["Connections through this interface may be interrupted.", .. warnings],
+                Undo = $"change it back to {current}",
+                // This can cut a guest off the network, so the rules for protected guests apply as for a stop.
+                Touches = [new(new(Kind.Guest, PlanText.FormatNumber(handle.Vmid), handle.Cluster.Key), Effect.Interrupts)],
+            }
+        );
+    }
+
+    /// <exception cref="WrongStateException">The guest has no such interface.</exception>
+    public static DeviceChange RemoveInterface(GuestHandle handle, GuestConfig config, string device)
+    {
+        var before = GetInterface(handle, config, device);
+        var ipKey = GetIpConfigKey(device);
+        return new(
+            device,
+            new Dictionary<string, string>(StringComparer.Ordinal)
+            {
+                ["delete"] = config[ipKey] is null ? device : $"{device},{ipKey}",
+            },
+            new()
+            {
+                Summary = $"Remove the network interface {device} from {handle.DisplayName}.",
+                Changes = [new(device, NetworkSettings.Describe(before, config[ipKey]), null)],
+                Warnings =
+                [
+                    config.Networks.Count == 1
+                        ? "This is the guest's only network interface."
+                        : "Connections through this interface will be interrupted.",
+                ],
+                Undo = "add an interface, which gets a new MAC address",
+                Binds = [$"{device}: {before}"],
+            }
+        );
+    }
+
+    private static void ValidateMountPath(GuestConfig config, string? path, bool isVm)
+    {
+        var error = (isVm, path) switch
+        {
+            (true, null) => null,
+            (true, _) => "A VM's disk has no mount path. Mount it inside the guest.",
+            (false, null) => "A container's disk needs a mount path, such as /srv/data.",
+            (false, { } text) when !MountPathPattern().IsMatch(text) =>
+                "The mount path must be an absolute path below /, with letters, digits, dots, dashes and underscores.",
+            _ when config.Disks.Values.Any(d => d["mp"]?.TrimEnd('/') == path) => $"{path} is already a mount point.",
+            _ => null,
+        };
+        if (error is not null)
+        {
+            throw new WrongStateException(error, "mount_path");
+        }
+    }
+
+    private static (string Prefix, int Count) SelectBus(GuestConfig config)
+    {
+        var bootSlot = NewGuestFinisher.FindBootDisk(config)?.Slot ?? "";
+        return Buses.FirstOrDefault(bus => bootSlot.StartsWith(bus.Prefix, StringComparison.Ordinal), Buses[0]);
+    }
+
+    private static string FindFreeSlot(GuestHandle handle, GuestConfig config, string prefix, int count) =>
+        Enumerable.Range(0, count).Select(i => prefix + PlanText.FormatNumber(i)).FirstOrDefault(s => config[s] is null)
+        ?? throw new WrongStateException($"{handle.DisplayName} has no free {prefix} slot.");
+
+    private static string GetInterface(GuestHandle handle, GuestConfig config, string device) =>
+        config.Networks.ContainsKey(device)
+            ? config.Settings[device]
+            : throw new WrongStateException(
+                $"{handle.DisplayName} has no network interface {device}. "
+                    + $"Available: {PlanText.FormatList(config.Networks.Keys.Order(StringComparer.Ordinal))}.",
+                "device"
+            );
+
+    private static string CreateInterface(GuestHandle handle, GuestConfig config)
+    {
+        if (handle.Type is GuestType.Qemu)
+        {
+            return "virtio";
+        }
+
+        var used = config.Networks.Values.Select(n => n["name"]).ToHashSet(StringComparer.Ordinal);
+        var name = Enumerable.Range(0, used.Count + 1).Select(i => $"eth{PlanText.FormatNumber(i)}").First(n => !used.Contains(n));
+        return $"name={name},ip={NetworkSettings.Dhcp}";
+    }
+
+    private static void RequireCloudInit(GuestHandle handle, GuestConfig config)
+    {
+        if (!GuestVolume.From(config).Any(v => v.IsCloudInit))
+        {
+            throw new WrongStateException(
+                $"{handle.DisplayName} has no cloud-init drive. Set the address inside the guest.",
+                "ip_address"
+            );
+        }
+    }
+
+    private static string GetIpConfigKey(string device) => $"ipconfig{device["net".Length..]}";
+
+    private static string SetFlag(string value, string key, bool? flag) =>
+        flag switch
+        {
+            true => NetworkSettings.SetOption(value, key, "1"),
+            false => NetworkSettings.SetOption(value, key, null),
+            null => value,
+        };
+
+    // Excludes commas, which would add options to the property string, and the segments . and ..
+    [GeneratedRegex(@"\A(?:/(?!\.{1,2}(?:/|\z))[a-zA-Z0-9_.\-]+)+\z")]
+    private static partial Regex MountPathPattern();
+}

@@ -1,0 +1,209 @@
+using System.Globalization;
+using Jarvis.Proxmox;
+using Jarvis.Safety;
+using Jarvis.Server.Operations.Migration;
+using GuestType = Jarvis.Proxmox.GuestType;
+using NodeStatus = Jarvis.Server.Clusters.State.NodeStatus;
+using StorageView = Jarvis.Server.Clusters.State.StorageView;
+
+namespace Jarvis.Server.Operations.Provisioning;
+
+/// <summary>The options of a clone. Null values select the next free VMID, and the source's node and storages.</summary>
+internal sealed record CloneOptions(string Name, VmId? NewVmid, NodeName? TargetNode, bool? Full, StorageId? Storage);
+
+/// <summary>Plans and creates clones.</summary>
+internal static class GuestCloner
+{
+    public static async Task<CloneReport> CloneAsync(
+        ProxmoxTaskRunner taskRunner,
+        GuestHandle handle,
+        CloneOptions options,
+        ToolRun run,
+        CancellationToken cancellationToken
+    )
+    {
+        var vmid = options.NewVmid?.Value ?? await handle.Client.GetNextIdAsync(cancellationToken);
+        var request = new CloneRequest
+        {
+            NewId = vmid,
+            Name = options.Name,
+            Target = options.TargetNode?.Value is { } otherNode && otherNode != handle.Guest.Node ? otherNode : null,
+            Full = IsFullClone(handle, options.Full),
+            Storage = options.Storage?.Value,
+        };
+        var report = await taskRunner.RunAsync(
+            handle,
+            $"Cloning {handle.DisplayName}",
+            token => handle.Client.CloneGuestAsync(handle.Guest.Node, handle.Type, handle.Vmid, request, token),
+            run,
+            cancellationToken
+        );
+        return new(vmid, report);
+    }
+
+    /// <exception cref="WrongStateException">Proxmox would refuse the clone.</exception>
+    public static async Task<Plan> PlanAsync(
+        GuestHandle handle,
+        CloneOptions options,
+        CancellationToken cancellationToken
+    )
+    {
+        var (name, newVmid, targetNode, full, _) = options;
+        var status = await TargetResolver.RequireUnlockedAsync(handle, cancellationToken);
+        GuestIdentityRules.ValidateName(name);
+        GuestIdentityRules.RequireFreeVmid(handle.Cluster, newVmid);
+        var isFullClone = IsFullClone(handle, full);
+        if (!isFullClone && !handle.Guest.Template)
+        {
+            throw new WrongStateException(
+                $"Cannot create a linked clone of {handle.DisplayName}: it is not a template. Create a full clone instead.",
+                "full"
+            );
+        }
+
+        if (isFullClone && handle.Type is GuestType.Lxc && status.Status == "running")
+        {
+            throw new WrongStateException(
+                $"Cannot create a full clone of {handle.DisplayName} while it is running. Stop the container first."
+            );
+        }
+
+        var config = await handle.Client.GetGuestConfigNowAsync(
+            handle.Guest.Node,
+            handle.Type,
+            handle.Vmid,
+            cancellationToken
+        );
+        if (GuestVolume.From(config).FirstOrDefault(v => v is { IsHostPath: true, IsCdrom: false }) is { } path)
+        {
+            throw new WrongStateException(
+                $"Cannot clone {handle.DisplayName}: {path.Slot} is the host path {path.Source}, which Proxmox cannot "
+                    + $"clone. Detach it first."
+            );
+        }
+
+        if (
+            HostDeviceRules.FindRootOnlyDevice(
+                config.Settings,
+                handle.Cluster.Current.Node(handle.Guest.Node)?.Version
+            ) is
+            { } device
+        )
+        {
+            throw new WrongStateException(
+                $"Cannot clone {handle.DisplayName}: {device} is a host device without a resource mapping, which only "
+                    + $"root@pam may clone. Use qm clone on {handle.Guest.Node}."
+            );
+        }
+
+        if (isFullClone && status.Status == "running" && config["tpmstate0"] is not null)
+        {
+            throw new WrongStateException(
+                $"Cannot clone {handle.DisplayName}: Proxmox cannot copy the TPM state of a running VM. Shut it down first."
+            );
+        }
+
+        var disks = config
+            .Disks.Where(d => d.Value["media"] != "cdrom" && !d.Key.StartsWith("unused", StringComparison.Ordinal))
+            .Select(d =>
+                (
+                    d.Key,
+                    Gib: Sizes.ParseGib(d.Value["size"]),
+                    Storage: NodeStorages.Find(
+                        handle.Cluster,
+                        handle.Guest.Node,
+                        (d.Value["file"] ?? d.Value["volume"] ?? "").Split(':')[0]
+                    )
+                )
+            )
+            .ToList();
+        if (targetNode?.Value is { } otherNode && otherNode != handle.Guest.Node)
+        {
+            if (handle.Cluster.Current.Node(otherNode) is not { Status: NodeStatus.Online })
+            {
+                throw new WrongStateException($"Node {otherNode} is not online.", "target_node");
+            }
+
+            if (disks.Find(d => d.Storage is { Shared: false }) is { Key: { } slot, Storage: { } local })
+            {
+                throw new WrongStateException(
+                    $"Cannot clone {handle.DisplayName} to {otherNode}: {slot} is on the local storage {local.Name}. "
+                        + $"Clone it on its own node, then migrate the clone.",
+                    "target_node"
+                );
+            }
+        }
+
+        var targetStorage = GetTargetStorage(handle, options);
+        var lowSpaceStorages = isFullClone
+            ? disks
+                .Select(d => (d.Gib, Storage: targetStorage ?? d.Storage))
+                .Where(d => d.Storage is not null)
+                .GroupBy(d => d.Storage!.Id, StringComparer.Ordinal)
+                .Where(s =>
+                    (s.First().Storage!.Total - s.First().Storage!.Used) / (double)(1L << 30) < s.Sum(d => d.Gib)
+                )
+                .Select(s => s.Key)
+            : [];
+        var vmid = newVmid?.Value ?? await handle.Client.GetNextIdAsync(cancellationToken);
+        return new()
+        {
+            Summary =
+                $"Create a {(isFullClone ? "full" : "linked")} clone of {handle.DisplayName} as "
+                + $"{vmid.ToString(CultureInfo.InvariantCulture)} ({name}) on {targetNode?.Value ?? handle.Guest.Node}.",
+            Changes =
+            [
+                new($"{vmid.ToString(CultureInfo.InvariantCulture)} ({name})", null, "stopped"),
+                .. targetStorage is null ? [] : (Change[])[new("storage", null, targetStorage.Name)],
+            ],
+            Warnings =
+            [
+                .. newVmid is null
+                    ? (string[])["The VMID may differ: the next free one is used when cloning starts."]
+                    : [],
+                .. isFullClone ? [] : (string[])["A linked clone depends on its template for as long as it exists."],
+                .. status.Status == "running"
+                    ? (string[])
+                        [
+                            "The guest is running, so the clone's disks will be in the same state as after a power failure.",
+                        ]
+                    : [],
+                .. GuestCopyWarnings.Create(config),
+                .. lowSpaceStorages.Select(s => $"{s} may not have enough free space for the clone."),
+            ],
+            Undo = "remove the clone in Proxmox",
+        };
+    }
+
+    private static bool IsFullClone(GuestHandle handle, bool? full) => full ?? !handle.Guest.Template;
+
+    private static StorageView? GetTargetStorage(GuestHandle handle, CloneOptions options)
+    {
+        if (options.Storage is not { } requested)
+        {
+            return null;
+        }
+
+        if (!IsFullClone(handle, options.Full))
+        {
+            throw new WrongStateException(
+                "A linked clone stays on its template's storage. Create a full clone to choose a storage.",
+                "storage"
+            );
+        }
+
+        var content = handle.Type is GuestType.Qemu ? "images" : "rootdir";
+        var storage = NodeStorages.GetRequired(handle.Cluster, handle.Guest.Node, requested, content);
+        if (options.TargetNode?.Value is not { } target || target == handle.Guest.Node)
+        {
+            return storage;
+        }
+
+        return storage.Shared
+            ? NodeStorages.GetRequired(handle.Cluster, target, requested, content)
+            : throw new WrongStateException(
+                $"A clone on another node needs a shared storage, and {storage.Name} is local.",
+                "storage"
+            );
+    }
+}

@@ -1,0 +1,157 @@
+using System.ComponentModel;
+using System.ComponentModel.DataAnnotations;
+using Jarvis.Safety;
+using GuestConfig = Jarvis.Proxmox.GuestConfig;
+
+namespace Jarvis.Server.Operations.Provisioning;
+
+/// <summary>Tools that add disks to a guest and change its network interfaces.</summary>
+internal sealed class GuestDeviceTools(TargetResolver resolver, ProxmoxTaskRunner taskRunner)
+{
+    private const int TenMinutes = 600;
+
+    [Tool(Tier.Red, Outside = true, TimeoutSeconds = TenMinutes, Plan = nameof(PlanAddDiskAsync))]
+    [Description("Adds an empty disk to a virtual machine, or a mount point to a container.")]
+    public async Task<DeviceReport> AddDiskAsync(
+        [Target(Kind.Guest, Effect = Effect.Changes)] GuestRef guest,
+        [Range(1, 16_384)] int sizeGib,
+        ToolRun run,
+        [Description("default: a storage of the node")] StorageId? storage = null,
+        [Description("containers only, e.g. /srv/data"), Length(1, 255)] string? mountPath = null,
+        [Description("include it in backups")] bool backup = true,
+        ClusterKey? cluster = null,
+        CancellationToken cancellationToken = default
+    )
+    {
+        var (handle, config) = await ReadAsync(guest, cluster, cancellationToken);
+        var change = DeviceChanges.AddDisk(handle, config, new(sizeGib, storage, mountPath, backup));
+        return await ApplyAsync(handle, config, change, run, cancellationToken);
+    }
+
+    [Tool(Tier.Red, Outside = true, TimeoutSeconds = TenMinutes, Plan = nameof(PlanSetNetworkInterfaceAsync))]
+    [Description(
+        "Changes a guest's network interface, or adds one. Omitted settings and the MAC address stay as they are."
+    )]
+    public async Task<DeviceReport> SetNetworkInterfaceAsync(
+        [Target(Kind.Guest, Effect = Effect.Changes)] GuestRef guest,
+        ToolRun run,
+        [Description("e.g. net0; omit it to add an interface"), Length(4, 5)] string? device = null,
+        [Description("bridge or SDN vnet"), Length(1, 15)] string? bridge = null,
+        [Description("0 removes the tag"), Range(0, 4094)] int? vlan = null,
+        [Description(NetworkSettings.AddressDescription), MaxLength(64)] string? ipAddress = null,
+        [Description("only with a static ip_address"), MaxLength(64)] string? gateway = null,
+        bool? firewall = null,
+        bool? connected = null,
+        ClusterKey? cluster = null,
+        CancellationToken cancellationToken = default
+    )
+    {
+        var (handle, config) = await ReadAsync(guest, cluster, cancellationToken);
+        var request = new InterfaceRequest(device, new(bridge, vlan, ipAddress, gateway), firewall, connected);
+        return await ApplyAsync(handle, config, DeviceChanges.SetInterface(handle, config, request), run, cancellationToken);
+    }
+
+    [Tool(Tier.Red, Outside = true, TimeoutSeconds = TenMinutes, Plan = nameof(PlanRemoveNetworkInterfaceAsync))]
+    [Description("Removes a network interface from a guest.")]
+    public async Task<DeviceReport> RemoveNetworkInterfaceAsync(
+        [Target(Kind.Guest, Effect = Effect.Interrupts)] GuestRef guest,
+        [Description("e.g. net1"), Length(4, 5)] string device,
+        ToolRun run,
+        ClusterKey? cluster = null,
+        CancellationToken cancellationToken = default
+    )
+    {
+        var (handle, config) = await ReadAsync(guest, cluster, cancellationToken);
+        var change = DeviceChanges.RemoveInterface(handle, config, device);
+        return await ApplyAsync(handle, config, change, run, cancellationToken);
+    }
+
+    private async Task<Plan> PlanAddDiskAsync(
+        GuestRef guest,
+        int sizeGib,
+        StorageId? storage,
+        string? mountPath,
+        bool backup,
+        ClusterKey? cluster,
+        CancellationToken cancellationToken
+    )
+    {
+        var (handle, config) = await ReadAsync(guest, cluster, cancellationToken);
+        return DeviceChanges.AddDisk(handle, config, new(sizeGib, storage, mountPath, backup)).Plan;
+    }
+
+    private async Task<Plan> PlanSetNetworkInterfaceAsync(
+        GuestRef guest,
+        string? device,
+        string? bridge,
+        int? vlan,
+        string? ipAddress,
+        string? gateway,
+        bool? firewall,
+        bool? connected,
+        ClusterKey? cluster,
+        CancellationToken cancellationToken
+    )
+    {
+        var (handle, config) = await ReadAsync(guest, cluster, cancellationToken);
+        var network = new NetworkSettings(bridge, vlan, ipAddress, gateway);
+        var warnings = await network.ValidateAsync(handle.Client, handle.Guest.Node, cancellationToken);
+        var plan = DeviceChanges.SetInterface(handle, config, new(device, network, firewall, connected)).Plan;
+        return plan with { Warnings = [.. plan.Warnings, .. warnings] };
+    }
+
+    private async Task<Plan> PlanRemoveNetworkInterfaceAsync(
+        GuestRef guest,
+        string device,
+        ClusterKey? cluster,
+        CancellationToken cancellationToken
+    )
+    {
+        var (handle, config) = await ReadAsync(guest, cluster, cancellationToken);
+        return DeviceChanges.RemoveInterface(handle, config, device).Plan;
+    }
+
+    private async Task<(GuestHandle Handle, GuestConfig Config)> ReadAsync(
+        GuestRef guest,
+        ClusterKey? cluster,
+        CancellationToken cancellationToken
+    )
+    {
+        var handle = resolver.GetGuest(guest, cluster);
+        await TargetResolver.RequireUnlockedAsync(handle, cancellationToken);
+        return (
+            handle,
+            await handle.Client.GetGuestConfigNowAsync(handle.Guest.Node, handle.Type, handle.Vmid, cancellationToken)
+        );
+    }
+
+    private async Task<DeviceReport> ApplyAsync(
+        GuestHandle handle,
+        GuestConfig config,
+        DeviceChange change,
+        ToolRun run,
+        CancellationToken cancellationToken
+    )
+    {
+        var settings = new Dictionary<string, string>(change.Settings, StringComparer.Ordinal);
+        if (config.Digest is { } digest)
+        {
+            // A concurrent change may have taken the same slot.
+            settings["digest"] = digest;
+        }
+
+        await taskRunner.RunAsync(
+            handle.Cluster,
+            handle.Client,
+            $"Updating {change.Device} of {handle.DisplayName}",
+            token => handle.Client.ConfigureGuestAsync(handle.Guest.Node, handle.Type, handle.Vmid, settings, token),
+            run,
+            cancellationToken
+        );
+        var pending = await PendingChanges.ReadKeysAsync(handle, cancellationToken);
+        return new(change.Device, pending?.Contains(change.Device, StringComparer.Ordinal));
+    }
+}
+
+/// <summary>The device's configuration key, and whether the change waits for the next start (null if unknown).</summary>
+public sealed record DeviceReport(string Device, bool? Pending);

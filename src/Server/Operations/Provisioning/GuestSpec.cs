@@ -1,0 +1,118 @@
+using Jarvis.Safety;
+using GuestType = Jarvis.Proxmox.GuestType;
+
+namespace Jarvis.Server.Operations.Provisioning;
+
+/// <summary>The file that a guest is created from.</summary>
+/// <param name="Volume">Its volume ID.</param>
+/// <param name="Content">Its content type: vztmpl, iso or import.</param>
+/// <param name="Argument">The tool argument that names it.</param>
+internal sealed record GuestSource(VolumeId Volume, string Content, string Argument)
+{
+    public bool IsCloudImage => Content == "import";
+
+    public static GuestSource ForContainer(VolumeId template) => new(template, "vztmpl", "template");
+
+    /// <exception cref="WrongStateException">Both or neither are specified.</exception>
+    public static GuestSource ForVm(VolumeId? iso, VolumeId? image) =>
+        (iso, image) switch
+        {
+            ({ } volume, null) => new(volume, "iso", "iso"),
+            (null, { } volume) => new(volume, "import", "image"),
+            _ => throw new WrongStateException("Specify either an ISO image or a cloud image.", "iso"),
+        };
+}
+
+/// <summary>The CPU, memory and disk of a new guest.</summary>
+internal sealed record GuestSize(int Cores, int MemoryMib, int DiskGib, StorageId? Storage);
+
+/// <summary>A guest to create, and its translation to Proxmox's parameters.</summary>
+internal sealed record GuestSpec(
+    NodeName Node,
+    string Name,
+    GuestSource Source,
+    GuestSize Size,
+    NetworkSettings Network,
+    GuestLogin Login
+)
+{
+    public VmId? NewVmid { get; init; }
+
+    public bool OnBoot { get; init; }
+
+    public bool Start { get; init; }
+
+    public GuestType Type => Source.Content == "vztmpl" ? GuestType.Lxc : GuestType.Qemu;
+
+    public string DiskContent => Type is GuestType.Lxc ? "rootdir" : "images";
+
+    /// <summary>
+    /// The parameters of the create request. A VM's login is not among them: Proxmox hashes <c>cipassword</c> only when
+    /// it changes an existing VM.
+    /// </summary>
+    public Dictionary<string, string> ToSettings(string storage)
+    {
+        Dictionary<string, string> settings = new(StringComparer.Ordinal)
+        {
+            ["cores"] = PlanText.FormatNumber(Size.Cores),
+            ["memory"] = PlanText.FormatNumber(Size.MemoryMib),
+        };
+        if (OnBoot)
+        {
+            settings["onboot"] = "1";
+        }
+
+        if (Type is GuestType.Lxc)
+        {
+            AddContainerSettings(settings, storage);
+        }
+        else
+        {
+            AddVmSettings(settings, storage);
+        }
+
+        return settings;
+    }
+
+    private void AddContainerSettings(Dictionary<string, string> settings, string storage)
+    {
+        settings["hostname"] = Name;
+        settings["ostemplate"] = Source.Volume.Value;
+        settings["rootfs"] = $"{storage}:{PlanText.FormatNumber(Size.DiskGib)}";
+        settings["net0"] = Network.ApplyAddress(Network.ApplyLink("name=eth0"));
+        settings["unprivileged"] = "1";
+        settings["features"] = "nesting=1";
+        if (Login.Keys is { } keys)
+        {
+            settings["ssh-public-keys"] = keys;
+        }
+
+        if (Login.Password is { } password)
+        {
+            settings["password"] = password.Reveal();
+        }
+    }
+
+    private void AddVmSettings(Dictionary<string, string> settings, string storage)
+    {
+        settings["name"] = Name;
+        settings["scsihw"] = "virtio-scsi-single";
+        settings["net0"] = Network.ApplyLink("virtio");
+        settings["ostype"] = "l26";
+        settings["agent"] = "1";
+        if (!Source.IsCloudImage)
+        {
+            settings["scsi0"] = $"{storage}:{PlanText.FormatNumber(Size.DiskGib)}";
+            settings["ide2"] = $"{Source.Volume.Value},media=cdrom";
+            settings["boot"] = "order=scsi0;ide2";
+            return;
+        }
+
+        settings["scsi0"] = $"{storage}:0,import-from={Source.Volume.Value}";
+        settings["ide2"] = $"{storage}:cloudinit";
+        settings["boot"] = "order=scsi0";
+        settings["ipconfig0"] = Network.ApplyAddress("");
+        // Cloud images expect a serial console.
+        settings["serial0"] = "socket";
+    }
+}

@@ -1,0 +1,175 @@
+using System.ComponentModel;
+using System.ComponentModel.DataAnnotations;
+using Jarvis.Proxmox;
+using Jarvis.Safety;
+using NodeStatus = Jarvis.Server.Clusters.State.NodeStatus;
+
+namespace Jarvis.Server.Operations.Provisioning;
+
+/// <summary>Tools that make a node download container templates, ISO images and cloud images to a storage.</summary>
+internal sealed class MediaDownloadTools(
+    TargetResolver resolver,
+    ProxmoxTaskRunner taskRunner,
+    DownloadUrlChecker urlChecker
+)
+{
+    private const int SixHours = 21_600;
+    private const string Undo = "delete the file from the storage";
+
+    [Tool(Tier.Yellow, Outside = true, TimeoutSeconds = SixHours, Plan = nameof(PlanDownloadTemplateAsync))]
+    [Description("Downloads a container template from Proxmox's template index to a storage.")]
+    public async Task<MediaDownloadReport> DownloadTemplateAsync(
+        [Target(Kind.Node, Effect = Effect.Adds)] NodeName node,
+        [Target(Kind.Storage, Effect = Effect.Adds)] StorageId storage,
+        [Description("file name, e.g. debian-13-standard_13.1-2_amd64.tar.zst"), Length(1, 255)] string template,
+        ToolRun run,
+        ClusterKey? cluster = null,
+        CancellationToken cancellationToken = default
+    )
+    {
+        var (liveCluster, client) = resolver.GetCluster(cluster);
+        var report = await taskRunner.RunAsync(
+            liveCluster,
+            client,
+            $"Downloading {template}",
+            async token => await client.DownloadApplianceTemplateAsync(node.Value, storage.Value, template, token),
+            run,
+            cancellationToken
+        );
+        return new($"{storage}:vztmpl/{template}", report);
+    }
+
+    [Tool(Tier.Red, Outside = true, Sends = true, TimeoutSeconds = SixHours, Plan = nameof(PlanDownloadImageAsync))]
+    [Description("Makes a node download an ISO image or a cloud image from a URL to a storage. Never overwrites.")]
+    public async Task<MediaDownloadReport> DownloadImageAsync(
+        [Target(Kind.Node, Effect = Effect.Adds)] NodeName node,
+        [Target(Kind.Storage, Effect = Effect.Adds)] StorageId storage,
+        PublicUrl url,
+        [Description("import for a cloud image")] ImageContent content,
+        ToolRun run,
+        [Description("default: from the URL"), Length(1, 255)] string? fileName = null,
+        [Description("MD5, SHA-1 or SHA-2 in hex digits"), MaxLength(400)] string? checksum = null,
+        ClusterKey? cluster = null,
+        CancellationToken cancellationToken = default
+    )
+    {
+        var (liveCluster, client) = resolver.GetCluster(cluster);
+        var request = CreateRequest(url, content, fileName, checksum);
+        await urlChecker.ValidateAddressesAsync(url, cancellationToken);
+        var report = await taskRunner.RunAsync(
+            liveCluster,
+            client,
+            $"Downloading {request.FileName}",
+            async token => await client.DownloadUrlAsync(node.Value, storage.Value, request, token),
+            run,
+            cancellationToken
+        );
+        return new($"{storage}:{request.Content}/{request.FileName}", report);
+    }
+
+    private async Task<Plan> PlanDownloadTemplateAsync(
+        NodeName node,
+        StorageId storage,
+        string template,
+        ClusterKey? cluster,
+        CancellationToken cancellationToken
+    )
+    {
+        var volume = await RequireNewFileAsync(node, storage, ("vztmpl", template, "template"), cluster, cancellationToken);
+        var index = await resolver.GetCluster(cluster).Client.GetApplianceTemplatesAsync(node.Value, cancellationToken);
+        if (!index.Any(t => t.Template == template))
+        {
+            var family = template.Split('-', '_')[0];
+            var similar = index
+                .Select(t => t.Template)
+                .Where(name => name.StartsWith(family, StringComparison.OrdinalIgnoreCase))
+                .Order(StringComparer.Ordinal)
+                .Take(5);
+            throw new WrongStateException(
+                $"The template index of {node} does not list {template}. Similar: {PlanText.FormatList(similar)}. "
+                    + "To update the index, run pveam update on the node.",
+                "template"
+            );
+        }
+
+        return new()
+        {
+            Summary = $"Download the container template {template} to {storage} on {node}.",
+            Changes = [new(volume, null, "downloaded")],
+            Undo = Undo,
+        };
+    }
+
+    private async Task<Plan> PlanDownloadImageAsync(
+        NodeName node,
+        StorageId storage,
+        PublicUrl url,
+        ImageContent content,
+        string? fileName,
+        string? checksum,
+        ClusterKey? cluster,
+        CancellationToken cancellationToken
+    )
+    {
+        urlChecker.Validate(url);
+        var request = CreateRequest(url, content, fileName, checksum);
+        var volume = await RequireNewFileAsync(
+            node,
+            storage,
+            (request.Content, request.FileName, "file_name"),
+            cluster,
+            cancellationToken
+        );
+        return new()
+        {
+            Summary = $"Download {url} to {storage} on {node} as {request.FileName}.",
+            Changes =
+            [
+                new(volume, null, checksum is null ? "downloaded" : $"downloaded and verified ({request.ChecksumAlgorithm})"),
+            ],
+            Warnings =
+            [
+                $"{node} requests the URL itself and follows its redirects.",
+                .. checksum is null ? (string[])["Without a checksum, the file cannot be verified."] : [],
+            ],
+            Undo = Undo,
+        };
+    }
+
+    private static DownloadRequest CreateRequest(PublicUrl url, ImageContent content, string? fileName, string? checksum) =>
+        new()
+        {
+            Source = url.Value,
+            Content = content is ImageContent.Iso ? "iso" : "import",
+            FileName = ImageFiles.GetFileName(url.Value, fileName, content),
+            Checksum = checksum,
+            ChecksumAlgorithm = checksum is null ? null : ImageFiles.GetChecksumAlgorithm(checksum),
+        };
+
+    /// <summary>Returns the volume ID that the file will have.</summary>
+    /// <exception cref="WrongStateException">The storage cannot take the file, or already has it.</exception>
+    private async Task<string> RequireNewFileAsync(
+        NodeName node,
+        StorageId storage,
+        (string Content, string Name, string Argument) file,
+        ClusterKey? cluster,
+        CancellationToken cancellationToken
+    )
+    {
+        var (liveCluster, client) = resolver.GetCluster(cluster);
+        if (liveCluster.Current.Node(node.Value) is not { Status: NodeStatus.Online })
+        {
+            throw new WrongStateException($"Node {node} is not online.", "node");
+        }
+
+        NodeStorages.GetRequired(liveCluster, node.Value, storage, file.Content);
+        var volume = $"{storage}:{file.Content}/{file.Name}";
+        var existing = await client.GetStorageContentNowAsync(node.Value, storage.Value, file.Content, cancellationToken);
+        return existing.Any(v => v.VolId == volume)
+            ? throw new WrongStateException($"{storage} on {node} already has {file.Name}.", file.Argument)
+            : volume;
+    }
+}
+
+/// <summary>The volume ID of the downloaded file and the result of the task.</summary>
+public sealed record MediaDownloadReport(string Volume, TaskReport Task);

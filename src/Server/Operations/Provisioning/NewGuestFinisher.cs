@@ -1,0 +1,115 @@
+using Jarvis.Proxmox;
+using Jarvis.Safety;
+using GuestType = Jarvis.Proxmox.GuestType;
+using LiveCluster = Jarvis.Server.Clusters.State.LiveCluster;
+
+namespace Jarvis.Server.Operations.Provisioning;
+
+/// <summary>A guest that was just created, and the steps that remain.</summary>
+internal sealed record NewGuest(LiveCluster Cluster, ProxmoxClient Client, string Node, GuestType Type, int Vmid)
+{
+    /// <summary>Returns the settings to change, given the guest's configuration.</summary>
+    public Func<GuestConfig, IReadOnlyDictionary<string, string>>? GetSettings { get; init; }
+
+    /// <summary>The size to which a VM's boot disk grows.</summary>
+    public int? DiskGib { get; init; }
+
+    public bool Start { get; init; }
+
+    public string DisplayName => $"{(Type is GuestType.Qemu ? "VM" : "container")} {PlanText.FormatNumber(Vmid)}";
+}
+
+/// <summary>Configures, resizes and starts a guest after its creation.</summary>
+internal sealed class NewGuestFinisher(ProxmoxTaskRunner taskRunner)
+{
+    /// <exception cref="TaskFailedException">A step failed. The message says that the guest exists.</exception>
+    public async Task FinishAsync(NewGuest guest, ToolRun run, CancellationToken cancellationToken)
+    {
+        try
+        {
+            if (guest.GetSettings is not null || guest.DiskGib is not null)
+            {
+                await ConfigureAsync(guest, run, cancellationToken);
+            }
+
+            if (guest.Start)
+            {
+                await StartAsync(guest, run, cancellationToken);
+            }
+        }
+        catch (Exception e) when (e is TaskFailedException or ProxmoxException)
+        {
+            throw new TaskFailedException($"Created {guest.DisplayName}, but a later step failed. {e.Message}");
+        }
+    }
+
+    /// <summary>Returns the first disk in a VM's boot order, or else its first disk.</summary>
+    public static GuestVolume? FindBootDisk(GuestConfig config)
+    {
+        var disks = GuestVolume
+            .From(config)
+            .Where(v =>
+                v is { IsCdrom: false, IsUnused: false, IsHostPath: false, Slot: not ("efidisk0" or "tpmstate0") }
+            )
+            .ToList();
+        var order = PropertyString.Parse(config.Boot ?? "", "legacy")["order"] ?? config["bootdisk"] ?? "";
+        return order.Split(';').Select(slot => disks.Find(d => d.Slot == slot)).FirstOrDefault(d => d is not null)
+            ?? disks.FirstOrDefault();
+    }
+
+    private async Task ConfigureAsync(NewGuest guest, ToolRun run, CancellationToken cancellationToken)
+    {
+        var (cluster, client, node, type, vmid) = guest;
+        var config = await client.GetGuestConfigNowAsync(node, type, vmid, cancellationToken);
+        if (guest.GetSettings?.Invoke(config) is { Count: > 0 } settings)
+        {
+            await taskRunner.RunAsync(
+                cluster,
+                client,
+                $"Configuring {guest.DisplayName}",
+                token => client.ConfigureGuestAsync(node, type, vmid, settings, token),
+                run,
+                cancellationToken
+            );
+        }
+
+        if (
+            guest.DiskGib is { } size
+            && FindBootDisk(config) is { } disk
+            && (Sizes.ParseGib(disk.Options["size"]) ?? 0) < size
+        )
+        {
+            await taskRunner.RunAsync(
+                cluster,
+                client,
+                $"Resizing {disk.Slot} of {guest.DisplayName}",
+                token => client.GrowDiskToAsync(node, type, vmid, disk.Slot, size, token),
+                run,
+                cancellationToken
+            );
+        }
+    }
+
+    // Proxmox's own start option runs a second task after the creation has reported success, which hides its failure.
+    private Task<TaskReport> StartAsync(NewGuest guest, ToolRun run, CancellationToken cancellationToken)
+    {
+        var (cluster, client, node, type, vmid) = guest;
+        var operation = $"Starting {guest.DisplayName}";
+        return cluster.Current.Guest(vmid) is { Missing: false } view && view.Node == node
+            ? taskRunner.RunAsync(
+                new GuestHandle(cluster, view, client),
+                operation,
+                token => client.StartGuestAsync(node, type, vmid, token),
+                run,
+                cancellationToken
+            )
+            : taskRunner.RunAsync(
+                cluster,
+                client,
+                operation,
+                async token => await client.StartGuestAsync(node, type, vmid, token),
+                run,
+                cancellationToken
+            );
+    }
+}

@@ -1,0 +1,121 @@
+using Jarvis.Proxmox;
+using Jarvis.Safety;
+using Jarvis.Server.Clusters.State;
+using GuestType = Jarvis.Proxmox.GuestType;
+using NodeStatus = Jarvis.Server.Clusters.State.NodeStatus;
+
+namespace Jarvis.Server.Operations.Provisioning;
+
+/// <summary>Validates a guest to create, and describes it.</summary>
+internal static class NewGuestPlanner
+{
+    /// <exception cref="WrongStateException">The guest cannot be created as specified.</exception>
+    public static async Task<Plan> PlanAsync(
+        LiveCluster cluster,
+        ProxmoxClient client,
+        GuestSpec spec,
+        CancellationToken cancellationToken
+    )
+    {
+        var (node, name, source, size, network, login) = spec;
+        if (cluster.Current.Node(node.Value) is not { Status: NodeStatus.Online } nodeView)
+        {
+            throw new WrongStateException($"Node {node} is not online.", "node");
+        }
+
+        GuestIdentityRules.ValidateName(name);
+        GuestIdentityRules.RequireFreeVmid(cluster, spec.NewVmid);
+        login.Validate();
+        var isInstalledManually = source.Content == "iso";
+        if (isInstalledManually)
+        {
+            login.RequireNoCloudInit(network, "Only a cloud image can be given this setting. Set it in the installer.");
+        }
+
+        List<string> warnings = spec.NewVmid is null
+            ? ["The VMID may differ: the next free one is used when the guest is created."]
+            : [];
+        warnings.AddRange(await network.ValidateAsync(client, node.Value, cancellationToken));
+        await RequireSourceAsync(cluster, client, node, source, cancellationToken);
+        var storage = NodeStorages.Select(cluster, node.Value, size.Storage, spec.DiskContent);
+        warnings.AddRange(GetLoginWarnings(spec));
+        warnings.AddRange(NodeStorages.WarnOfLowSpace(storage, size.DiskGib));
+        warnings.AddRange(GetNodeWarnings(nodeView, spec));
+
+        var vmid = spec.NewVmid?.Value ?? await client.GetNextIdAsync(cancellationToken);
+        var label = $"{(spec.Type is GuestType.Lxc ? "Container" : "VM")} {PlanText.FormatNumber(vmid)} ({name})";
+        var link = network.ApplyLink("");
+        return new()
+        {
+            Summary =
+                $"Create {label} on {node} from {source.Volume}: {PlanText.FormatCount(size.Cores, "core")}, "
+                + $"{PlanText.FormatNumber(size.MemoryMib)} MiB of memory, a {PlanText.FormatNumber(size.DiskGib)} GiB "
+                + $"disk on {storage.Name}, bridge {network.Bridge}.{(spec.Start ? " Then start it." : "")}",
+            Changes =
+            [
+                new(label, null, spec.Start ? "running" : "stopped"),
+                new("network", null, NetworkSettings.Describe(isInstalledManually ? link : network.ApplyAddress(link))),
+                .. login.Describe(),
+                .. spec.OnBoot ? (Change[])[new("start at boot", null, "yes")] : [],
+            ],
+            Warnings = warnings,
+            Undo = "remove the guest in Proxmox",
+        };
+    }
+
+    private static IReadOnlyList<string> GetLoginWarnings(GuestSpec spec) =>
+        spec switch
+        {
+            { Login.HasCredentials: true } => [],
+            { Type: GuestType.Lxc } => ["Without a password or SSH key, login is possible only from the node's shell."],
+            { Source.IsCloudImage: true } => ["Without a password or SSH key, nobody can log in to the VM."],
+            _ => [],
+        };
+
+    private static IEnumerable<string> GetNodeWarnings(NodeView node, GuestSpec spec)
+    {
+        if (node.MaxMemory - node.Memory < spec.Size.MemoryMib * (1L << 20))
+        {
+            yield return $"{node.Name} has only {Sizes.FormatGib(node.MaxMemory - node.Memory)} of memory free.";
+        }
+
+        if (spec.Type is GuestType.Qemu && node.MaxCpu is { } cpus && spec.Size.Cores > cpus)
+        {
+            yield return $"{node.Name} has only {PlanText.FormatCount(cpus, "CPU")}, so the VM cannot start there.";
+        }
+    }
+
+    private static async Task RequireSourceAsync(
+        LiveCluster cluster,
+        ProxmoxClient client,
+        NodeName node,
+        GuestSource source,
+        CancellationToken cancellationToken
+    )
+    {
+        var storage = NodeStorages.GetRequired(
+            cluster,
+            node.Value,
+            StorageId.TryParse(source.Volume.Value.Split(':')[0], out var storageId) ? storageId : default,
+            source.Content,
+            source.Argument
+        );
+        var volumes = await client.GetStorageContentNowAsync(node.Value, storage.Name, source.Content, cancellationToken);
+        if (!volumes.Any(v => v.VolId == source.Volume.Value))
+        {
+            throw new WrongStateException(
+                $"{storage.Name} on {node} has no {source.Volume}. "
+                    + $"Available: {PlanText.FormatList(volumes.Take(20).Select(v => v.VolId))}.",
+                source.Argument
+            );
+        }
+
+        if (source.IsCloudImage && !ImageFiles.IsDiskImage(source.Volume.Value))
+        {
+            throw new WrongStateException(
+                $"{source.Volume} is not a qcow2, raw or vmdk image. Import an OVA or OVF appliance in Proxmox.",
+                source.Argument
+            );
+        }
+    }
+}

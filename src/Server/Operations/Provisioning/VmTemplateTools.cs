@@ -1,0 +1,242 @@
+using System.ComponentModel;
+using System.ComponentModel.DataAnnotations;
+using System.Globalization;
+using Jarvis.Safety;
+using GuestConfig = Jarvis.Proxmox.GuestConfig;
+using GuestType = Jarvis.Proxmox.GuestType;
+
+namespace Jarvis.Server.Operations.Provisioning;
+
+/// <summary>The tool that clones a VM template and customizes the clone.</summary>
+internal sealed class VmTemplateTools(TargetResolver resolver, ProxmoxTaskRunner taskRunner, NewGuestFinisher finisher)
+{
+    private const int SixHours = 21_600;
+
+    [Tool(Tier.Red, Outside = true, TimeoutSeconds = SixHours, Plan = nameof(PlanCreateVmFromTemplateAsync))]
+    [Description(
+        "Creates a virtual machine from a VM template, and sets its login and address with cloud-init. "
+            + "Omitted settings stay as in the template."
+    )]
+    public async Task<CreateReport> CreateVmFromTemplateAsync(
+        [Target(Kind.Guest, Effect = Effect.Adds)] GuestRef template,
+        [Length(1, 63)] string name,
+        ToolRun run,
+        [Description("default: the next free VMID")] VmId? newVmid = null,
+        [Description("default: the same node"), Target(Kind.Node, Effect = Effect.Adds)] NodeName? targetNode = null,
+        [Description("copy the disks instead of linking them")] bool full = false,
+        [Description("for the disks; needs full")] StorageId? storage = null,
+        [Range(1, 512)] int? cores = null,
+        [Range(64, 8_388_608)] int? memoryMib = null,
+        [Description("grows the boot disk to this size"), Range(1, 16_384)] int? diskGib = null,
+        [Description("bridge or SDN vnet"), Length(1, 15)] string? bridge = null,
+        [Range(1, 4094)] int? vlan = null,
+        [Description(NetworkSettings.AddressDescription), MaxLength(64)] string? ipAddress = null,
+        [MaxLength(64)] string? gateway = null,
+        [Length(1, 32)] string? user = null,
+        [MaxLength(20)] IReadOnlyList<string>? sshPublicKeys = null,
+        [Description(GuestLogin.PasswordDescription), Length(5, 256)] SecretText? password = null,
+        [Description("start at boot")] bool? onboot = null,
+        [Description("start when created")] bool start = false,
+        ClusterKey? cluster = null,
+        CancellationToken cancellationToken = default
+    )
+    {
+        var handle = resolver.GetGuest(template, cluster);
+        var overrides = new Overrides(
+            cores,
+            memoryMib,
+            onboot,
+            new(bridge, vlan, ipAddress, gateway),
+            new(user, password, sshPublicKeys)
+        );
+        var (vmid, report) = await GuestCloner.CloneAsync(
+            taskRunner,
+            handle,
+            new(name, newVmid, targetNode, full, storage),
+            run,
+            cancellationToken
+        );
+        await finisher.FinishAsync(
+            new(handle.Cluster, handle.Client, targetNode?.Value ?? handle.Guest.Node, GuestType.Qemu, vmid)
+            {
+                GetSettings = config => GetSettings(config, overrides),
+                DiskGib = diskGib,
+                Start = start,
+            },
+            run,
+            cancellationToken
+        );
+        return new(vmid, report);
+    }
+
+    private async Task<Plan> PlanCreateVmFromTemplateAsync(
+        GuestRef template,
+        string name,
+        VmId? newVmid,
+        NodeName? targetNode,
+        bool full,
+        StorageId? storage,
+        int? cores,
+        int? memoryMib,
+        int? diskGib,
+        string? bridge,
+        int? vlan,
+        string? ipAddress,
+        string? gateway,
+        string? user,
+        IReadOnlyList<string>? sshPublicKeys,
+        SecretText? password,
+        bool? onboot,
+        bool start,
+        ClusterKey? cluster,
+        CancellationToken cancellationToken
+    )
+    {
+        var handle = resolver.GetGuest(template, cluster);
+        if (handle is not { Type: GuestType.Qemu, Guest.Template: true })
+        {
+            throw new WrongStateException($"{handle.DisplayName} is not a VM template. Clone it instead.", "template");
+        }
+
+        var network = new NetworkSettings(bridge, vlan, ipAddress, gateway);
+        var login = new GuestLogin(user, password, sshPublicKeys);
+        login.Validate();
+        var plan = await GuestCloner.PlanAsync(handle, new(name, newVmid, targetNode, full, storage), cancellationToken);
+        var warnings = await network.ValidateAsync(
+            handle.Client,
+            targetNode?.Value ?? handle.Guest.Node,
+            cancellationToken
+        );
+        var config = await handle.Client.GetGuestConfigNowAsync(
+            handle.Guest.Node,
+            handle.Type,
+            handle.Vmid,
+            cancellationToken
+        );
+        var overrides = new Overrides(cores, memoryMib, onboot, network, login);
+        RequireApplicable(handle, config, overrides);
+        return plan with
+        {
+            Summary = start ? $"{plan.Summary} Then start it." : plan.Summary,
+            Changes =
+            [
+                plan.Changes[0] with
+                {
+                    After = start ? "running" : "stopped",
+                },
+                .. plan.Changes.Skip(1),
+                .. Describe(config, overrides).Where(change => change.Before != change.After),
+                .. DescribeDisk(config, diskGib),
+                .. login.Describe(),
+            ],
+            Warnings = [.. plan.Warnings, .. warnings],
+        };
+    }
+
+    private static void RequireApplicable(GuestHandle handle, GuestConfig config, Overrides overrides)
+    {
+        if (!HasCloudInit(config))
+        {
+            overrides.Login.RequireNoCloudInit(
+                overrides.Network,
+                $"{handle.DisplayName} has no cloud-init drive, so this setting cannot be applied. "
+                    + "Add the drive to the template in Proxmox."
+            );
+        }
+
+        if (config["net0"] is null && overrides.Network is { Bridge: null } and ({ Vlan: not null } or { IsStatic: true }))
+        {
+            throw new WrongStateException("The template has no network interface net0. Choose a bridge.", "bridge");
+        }
+
+        if (config.BalloonMib > overrides.MemoryMib)
+        {
+            throw new WrongStateException(
+                $"The memory cannot be less than the template's balloon size ({config.BalloonMib} MiB).",
+                "memory_mib"
+            );
+        }
+    }
+
+    private static Dictionary<string, string> GetSettings(GuestConfig config, Overrides overrides)
+    {
+        var settings = overrides.Login.ToCloudInitSettings();
+        if (overrides.Cores is { } cores)
+        {
+            settings["cores"] = PlanText.FormatNumber(cores);
+        }
+
+        if (overrides.MemoryMib is { } memory)
+        {
+            settings["memory"] = PlanText.FormatNumber(memory);
+        }
+
+        if (overrides.OnBoot is { } onBoot)
+        {
+            settings["onboot"] = onBoot ? "1" : "0";
+        }
+
+        if (overrides.Network is not { Bridge: null, Vlan: null })
+        {
+            settings["net0"] = overrides.Network.ApplyLink(config["net0"] ?? "virtio");
+        }
+
+        if (overrides.Network.IpAddress is not null && HasCloudInit(config))
+        {
+            settings["ipconfig0"] = overrides.Network.ApplyAddress(config["ipconfig0"] ?? "");
+        }
+
+        return settings;
+    }
+
+    private static IEnumerable<Change> Describe(GuestConfig config, Overrides overrides)
+    {
+        var settings = GetSettings(config, overrides);
+        if (settings.TryGetValue("cores", out var cores))
+        {
+            yield return new("cores", config["cores"], cores);
+        }
+
+        if (settings.TryGetValue("memory", out var memory))
+        {
+            yield return new("memory (MiB)", config.MemoryMib?.ToString(CultureInfo.InvariantCulture), memory);
+        }
+
+        if (overrides.OnBoot is { } onBoot)
+        {
+            yield return new("start at boot", config.OnBoot ? "yes" : "no", onBoot ? "yes" : "no");
+        }
+
+        if ((settings.GetValueOrDefault("net0") ?? config["net0"]) is { } after)
+        {
+            yield return new(
+                "network",
+                config["net0"] is { } before ? NetworkSettings.Describe(before, config["ipconfig0"]) : null,
+                NetworkSettings.Describe(after, settings.GetValueOrDefault("ipconfig0") ?? config["ipconfig0"])
+            );
+        }
+    }
+
+    private static IReadOnlyList<Change> DescribeDisk(GuestConfig config, int? diskGib)
+    {
+        if (diskGib is not { } requested)
+        {
+            return [];
+        }
+
+        var disk = NewGuestFinisher.FindBootDisk(config)
+            ?? throw new WrongStateException("The template has no disk to grow.", "disk_gib");
+        var size = Sizes.ParseGib(disk.Options["size"]);
+        var before = size is null ? disk.Options["size"] : string.Create(CultureInfo.InvariantCulture, $"{size:0.##} GiB");
+        if (size > requested)
+        {
+            throw new WrongStateException($"The template's disk has {before}, and disks cannot shrink.", "disk_gib");
+        }
+
+        return size >= requested ? [] : [new(disk.Slot, before, $"{PlanText.FormatNumber(requested)} GiB")];
+    }
+
+    private static bool HasCloudInit(GuestConfig config) => GuestVolume.From(config).Any(v => v.IsCloudInit);
+
+    private sealed record Overrides(int? Cores, int? MemoryMib, bool? OnBoot, NetworkSettings Network, GuestLogin Login);
+}
