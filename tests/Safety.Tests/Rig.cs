@@ -60,8 +60,11 @@ internal sealed class Rig : IDisposable
     };
     public const string Keyword = "correct horse";
 
-    public Rig(SafetyOptions? options = null)
+    private readonly object? _tools;
+
+    public Rig(SafetyOptions? options = null, object? tools = null)
     {
+        _tools = tools;
         Options = (options ?? new SafetyOptions()) with { KeywordRounds = 10 };
         Kernel = Open();
     }
@@ -89,7 +92,8 @@ internal sealed class Rig : IDisposable
 
     public static CancellationToken Cancellation => TestContext.Current.CancellationToken;
 
-    public SafetyKernel Open() => new(ToolCatalogue.Of(new RigTools(Cluster)), Cluster.Host, Options, Folder, Time);
+    public SafetyKernel Open() =>
+        new(ToolCatalogue.Of(_tools ?? new RigTools(Cluster)), Cluster.Host, Options, Folder, Time);
 
     public void Reopen()
     {
