@@ -124,7 +124,7 @@ internal static partial class ScriptedModels
             var property in tool
                 .Schema.GetProperty("properties")
                 .EnumerateObject()
-                .Where(p => requiredNames.Contains(p.Name))
+                .Where(p => requiredNames.Contains(p.Name) || p.Name == "iso")
         )
         {
             arguments[property.Name] = property.Name switch
@@ -139,6 +139,8 @@ internal static partial class ScriptedModels
                 "disk" => tool.Name == "wipe_disk" ? "/dev/sda" : "scsi0",
                 "name" => tool.Name is "rollback_snapshot" or "delete_snapshot" ? "before-upgrade" : "mine",
                 "iso" => "local:iso/debian-13.2.0-amd64-netinst.iso",
+                "template" when tool.Name == "create_vm_from_template" => 900,
+                "device" => "net0",
                 "template" => "local:vztmpl/debian-13-standard_13.1-2_amd64.tar.zst",
                 "selector" => new JsonObject { ["node"] = "pve3" },
                 "action" => "stop",
