@@ -201,7 +201,7 @@ internal sealed class AuditTable
             return sql.Query(query, MapRow, new ReadOnlySpan<object?>(values));
         });
 
-    private static T Query<T>(SafetyStore store, Func<SqliteConnection, T> read)
+    public static T Query<T>(SafetyStore store, Func<SqliteConnection, T> read)
     {
         try
         {

@@ -76,6 +76,20 @@ public sealed class AuditTrail
     public IReadOnlyList<AuditRow> Read(long before = long.MaxValue, int limit = 100, AuditFilter? filter = null) =>
         AuditTable.ReadPage(_context.Store, before, Math.Clamp(limit, 1, MaxRows), filter ?? new AuditFilter());
 
+    /// <summary>Returns the matching actions that began below the sequence number <paramref name="before"/>, newest first.</summary>
+    public IReadOnlyList<AuditAction> ReadActions(
+        long before = long.MaxValue,
+        int limit = 100,
+        AuditActionFilter? filter = null
+    ) =>
+        AuditActionReader.ReadPage(
+            _context.Store,
+            before,
+            Math.Clamp(limit, 1, MaxRows),
+            filter ?? new AuditActionFilter(),
+            _context.Clock.Now
+        );
+
     /// <summary>Returns the rows of one call, oldest first.</summary>
     public IReadOnlyList<AuditRow> Of(string auditId) => AuditTable.ReadCall(_context.Store, auditId);
 

@@ -92,6 +92,7 @@ internal static class GateSetup
         app.MapApprovalsApi();
         app.MapKillSwitchApi();
         app.MapAuditApi();
+        app.MapAuditActionsApi();
         app.MapKeywordApi();
         app.MapBreakGlassApi();
         app.MapApiKeysApi();

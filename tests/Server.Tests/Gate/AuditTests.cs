@@ -61,7 +61,7 @@ public sealed class AuditTests
     {
         await using var server = await TestServer.StartAsync();
         var admin = (await server.SignInAsync()).Access;
-        foreach (var path in new[] { "/api/audit", "/api/audit/export" })
+        foreach (var path in new[] { "/api/audit", "/api/audit/export", "/api/audit/actions" })
         {
             using var response = await server.SendAsync(HttpMethod.Get, path + query, admin);
             Assert.Equal(HttpStatusCode.BadRequest, response.StatusCode);

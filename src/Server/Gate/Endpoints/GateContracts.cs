@@ -230,6 +230,7 @@ public sealed record AuditPage(IReadOnlyList<AuditRowView> Items, long? Next);
 [JsonSerializable(typeof(KillSwitchView))]
 [JsonSerializable(typeof(KillSwitchRequest))]
 [JsonSerializable(typeof(AuditPage))]
+[JsonSerializable(typeof(AuditActionPage))]
 [JsonSerializable(typeof(AuditRowView))]
 [JsonSerializable(typeof(AuditExportEnd))]
 [JsonSerializable(typeof(KeywordView))]

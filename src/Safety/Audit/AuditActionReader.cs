@@ -1,0 +1,124 @@
+using System.Globalization;
+using System.Text.Json.Nodes;
+using Microsoft.Data.Sqlite;
+
+namespace Jarvis.Safety;
+
+/// <summary>Reads the audit log as one row per action.</summary>
+internal static class AuditActionReader
+{
+    /// <summary>The approval column has no index, so the search for a request's run or denial is bounded.</summary>
+    private const int MaxRowsUntilDecision = 10_000;
+
+    // A run has another audit ID than its approval request. Once the run exists, it represents the action. The approvals
+    // table has a shorter retention than the audit log, so it only supplements the audit rows.
+    private static readonly string Sql = string.Create(
+        CultureInfo.InvariantCulture,
+        $"""
+        SELECT * FROM (
+            SELECT a.seq, a.id, a.at, a.actor, a.channel, a.tool, a.tier, a.verdict, payload.text AS payload,
+                outcome_payload.text AS outcome, COALESCE(approval.decided_by, json_extract(payload.text, '$.approvedBy'),
+                    substr(decision.actor, instr(decision.actor, ':') + 1)) AS decided_by,
+                COALESCE(json_extract(decision_payload.text, '$.reason'), approval.reason) AS reason,
+                CASE
+                    WHEN a.part = {(int)AuditPart.Intent} THEN CASE
+                        WHEN outcome.seq IS NULL AND a.tier <> {(int)Tier.Green} THEN {(int)AuditActionResult.Running}
+                        WHEN json_extract(outcome_payload.text, '$.outcome') = '{nameof(RunState.Completed)}' THEN {(int)AuditActionResult.Succeeded}
+                        WHEN json_extract(outcome_payload.text, '$.outcome') = '{nameof(RunState.Failed)}' THEN {(int)AuditActionResult.Failed}
+                        ELSE {(int)AuditActionResult.Unknown} END
+                    WHEN a.verdict GLOB 'DENY_*' THEN {(int)AuditActionResult.Refused}
+                    WHEN a.verdict NOT GLOB 'NEEDS_*' THEN {(int)AuditActionResult.Succeeded}
+                    WHEN a.part = {(int)AuditPart.Decision} THEN {(int)AuditActionResult.Refused}
+                    WHEN decision.seq IS NOT NULL OR approval.state = {(int)ApprovalState.Denied} THEN {(int)AuditActionResult.Denied}
+                    WHEN approval.state IN ({(int)ApprovalState.Requested}, {(int)ApprovalState.Approved}) AND approval.expires_at > $11
+                        THEN {(int)AuditActionResult.AwaitingApproval}
+                    ELSE {(int)AuditActionResult.Expired}
+                END AS result
+            FROM audit a
+            LEFT JOIN payloads payload ON payload.seq = a.seq
+            LEFT JOIN audit outcome ON outcome.seq = (
+                SELECT MAX(seq) FROM audit WHERE id = a.id AND part IN ({(int)AuditPart.Outcome}, {(int)AuditPart.Reconciled}))
+            LEFT JOIN payloads outcome_payload ON outcome_payload.seq = outcome.seq
+            LEFT JOIN approvals approval ON approval.id = a.approval AND a.part = {(int)AuditPart.Whole} AND a.verdict GLOB 'NEEDS_*'
+            LEFT JOIN audit decision ON decision.seq = CASE WHEN a.part = {(int)AuditPart.Whole} AND a.verdict GLOB 'NEEDS_*' AND a.approval <> '' THEN (
+                SELECT seq FROM audit
+                WHERE seq > a.seq AND seq <= a.seq + {MaxRowsUntilDecision} AND approval = a.approval
+                    AND (part = {(int)AuditPart.Intent} OR verdict = 'DENIED')
+                ORDER BY seq LIMIT 1) END
+            LEFT JOIN payloads decision_payload ON decision_payload.seq = decision.seq
+            WHERE a.seq < $0
+                AND a.part IN ({(int)AuditPart.Whole}, {(int)AuditPart.Intent}, {(int)AuditPart.Decision})
+                AND a.verdict NOT IN ('APPROVED', 'DENIED', 'EDITED')
+                AND approval.run IS NULL AND decision.part IS NOT {(int)AuditPart.Intent}
+                AND ($10 OR a.tier <> {(int)Tier.Green} OR a.part <> {(int)AuditPart.Intent})
+                AND ($2 IS NULL OR instr(lower(a.actor), lower($2)) > 0) AND ($3 IS NULL OR a.tool = $3) AND ($4 IS NULL OR a.verdict = $4)
+                AND ($5 IS NULL OR a.at >= $5) AND ($6 IS NULL OR a.at < $6) AND ($7 IS NULL OR instr(lower(payload.text), lower($7)) > 0)
+                AND ($8 IS NULL OR a.channel = $8))
+        WHERE $9 IS NULL OR result = $9
+        ORDER BY seq DESC LIMIT $1
+        """
+    );
+
+    /// <summary>Returns the matching actions that began below a sequence number, newest first.</summary>
+    public static List<AuditAction> ReadPage(
+        SafetyStore store,
+        long before,
+        int limit,
+        AuditActionFilter filter,
+        DateTimeOffset now
+    ) =>
+        AuditTable.Query(store, connection =>
+        {
+            using var statements = new StatementCache(connection);
+            return statements.Query(
+                Sql,
+                Map,
+                before,
+                limit,
+                filter.Row.Actor,
+                filter.Row.Tool,
+                filter.Row.Verdict,
+                filter.Row.From?.ToUnixTimeMilliseconds(),
+                filter.Row.Until?.ToUnixTimeMilliseconds(),
+                filter.Row.Text,
+                filter.Channel,
+                (int?)filter.Result,
+                filter.IncludeReads,
+                now.ToUnixTimeMilliseconds()
+            );
+        });
+
+    private static AuditAction Map(SqliteDataReader row)
+    {
+        var payload = JsonNode.Parse(GetText(row, 8) ?? "null");
+        var outcome = JsonNode.Parse(GetText(row, 9) ?? "null");
+        var result = (AuditActionResult)row.GetInt32(12);
+        return new()
+        {
+            Seq = row.GetInt64(0),
+            Id = row.GetString(1),
+            At = DateTimeOffset.FromUnixTimeMilliseconds(row.GetInt64(2)),
+            Actor = row.GetString(3),
+            Channel = row.GetString(4),
+            Tool = row.GetString(5),
+            Tier = (Tier)row.GetInt32(6),
+            Verdict = row.GetString(7),
+            Targets = [.. (payload?["targets"] as JsonArray ?? []).Select(target => $"{target}")],
+            Result = result,
+            Detail = result switch
+            {
+                AuditActionResult.Refused or AuditActionResult.AwaitingApproval => (string?)(
+                    payload?["why"] ?? payload?["reason"]
+                ),
+                AuditActionResult.Denied or AuditActionResult.Expired => GetText(row, 11),
+                _ => (string?)(outcome?["text"] ?? payload?["reason"]),
+            },
+            // While a request is pending, the column holds the user who last edited it.
+            DecidedBy = result is AuditActionResult.AwaitingApproval ? null : GetText(row, 10),
+            Upid = (string?)outcome?["upid"],
+        };
+    }
+
+    private static string? GetText(SqliteDataReader row, int column) =>
+        row.IsDBNull(column) ? null : row.GetString(column);
+}
