@@ -8,6 +8,9 @@ namespace Jarvis.Safety;
 internal sealed class PlanRenderer(OutputPolicy output)
 {
     private const int MaxTextLength = 2000;
+    private const string SnapshotNotice =
+        "A safety snapshot (jarvis-…) is taken first, if the guest's storage supports snapshots. "
+        + "It stays and uses space until you delete it.";
 
     public ShownPlan Render(PreparedToolCall call, Caller caller, Turn turn) =>
         new()
@@ -37,6 +40,7 @@ internal sealed class PlanRenderer(OutputPolicy output)
             [
                 .. call.Consequences.Select(c => Sanitize(c.Text)!),
                 .. (call.Plan?.Warnings ?? []).Select(w => Sanitize(w)!),
+                .. TakesSnapshot(call) ? (string[])[SnapshotNotice] : [],
             ],
             Duration = Sanitize(call.Plan?.Duration),
             Undo = Sanitize(call.Plan?.Undo),
@@ -47,6 +51,9 @@ internal sealed class PlanRenderer(OutputPolicy output)
     /// <summary>Computes the digest that identifies the plan a user has reviewed.</summary>
     public static string ComputeDigest(ShownPlan plan) =>
         PreparedToolCall.Hash(JsonSerializer.Serialize(plan, SafetyJson.Default.ShownPlan))[..32];
+
+    private static bool TakesSnapshot(PreparedToolCall call) =>
+        call.Tool.SnapshotFirst && call.Tier > Tier.Green && call.Plan is not { WithoutSnapshot: true };
 
     private string? Sanitize(string? text) => text is null ? null : Sanitize(text, MaxTextLength);
 
