@@ -10,6 +10,9 @@ namespace Jarvis.Server.Clusters.Polling;
 /// </summary>
 internal static class ChangeEventFactory
 {
+    /// <summary>Proxmox updates uptimes every ten seconds, so a start time that is derived from one can be late.</summary>
+    private static readonly TimeSpan MaxUptimeLag = TimeSpan.FromSeconds(15);
+
     public static IEnumerable<NewEvent> Create(ClusterChange change)
     {
         var (before, after) = (change.Before.View, change.After.View);
@@ -147,13 +150,7 @@ internal static class ChangeEventFactory
         foreach (var guest in change.Delta.Guests ?? [])
         {
             var old = change.Before.Guest(guest.Vmid);
-            foreach (
-                var newEvent in EventsForGuest(
-                    old,
-                    guest,
-                    change.After.Node(guest.Node)?.Status is not NodeStatus.Online
-                )
-            )
+            foreach (var newEvent in EventsForGuest(old, guest, change.After))
             {
                 yield return newEvent with
                 {
@@ -186,13 +183,16 @@ internal static class ChangeEventFactory
         }
     }
 
-    private static IEnumerable<NewEvent> EventsForGuest(GuestView? old, GuestView guest, bool nodeIsUnavailable)
+    private static IEnumerable<NewEvent> EventsForGuest(GuestView? old, GuestView guest, ClusterSnapshot after)
     {
         if (old is null)
         {
             yield return CreateEvent("guest.added", Severity.Info, $"{FormatGuest(guest)} appeared on {guest.Node}.");
             yield break;
         }
+
+        // Proxmox lists a new guest before it reports the guest's name, size and status. Learning them is not a change.
+        var isNew = !HasName(old) || old.Lock is "create";
 
         if (old.Missing != guest.Missing)
         {
@@ -209,6 +209,11 @@ internal static class ChangeEventFactory
             yield return guest.Status switch
             {
                 GuestStatus.Running => CreateEvent("guest.started", Severity.Info, $"{FormatGuest(guest)} is running."),
+                GuestStatus.Stopped when isNew && old.Status is GuestStatus.Unknown => CreateEvent(
+                    "guest.changed",
+                    Severity.Info,
+                    $"{FormatGuest(guest)} is on {guest.Node} and is not running."
+                ),
                 GuestStatus.Stopped => CreateEvent(
                     "guest.stopped",
                     Severity.Warning,
@@ -216,7 +221,7 @@ internal static class ChangeEventFactory
                 ),
                 GuestStatus.Unknown => CreateEvent(
                     "guest.unknown",
-                    nodeIsUnavailable ? Severity.Info : Severity.Warning,
+                    after.Node(guest.Node)?.Status is NodeStatus.Online ? Severity.Warning : Severity.Info,
                     $"The state of {FormatGuest(guest)} is unknown."
                 ),
                 _ => PausedEvent(guest),
@@ -226,7 +231,7 @@ internal static class ChangeEventFactory
         {
             yield return PausedEvent(guest);
         }
-        else if (old.StartedAt is { } previous && guest.StartedAt > previous)
+        else if (old.StartedAt is { } previous && guest.StartedAt > previous && !WasLiveMigrated(old, guest, after))
         {
             yield return CreateEvent("guest.restarted", Severity.Info, $"{FormatGuest(guest)} was restarted.");
         }
@@ -240,7 +245,7 @@ internal static class ChangeEventFactory
             );
         }
 
-        if (old.Name != guest.Name)
+        if (old.Name != guest.Name && !isNew)
         {
             yield return CreateEvent(
                 "guest.renamed",
@@ -269,11 +274,7 @@ internal static class ChangeEventFactory
             );
         }
 
-        if (
-            (old.MaxCpu, old.MaxMemory, old.MaxDisk, old.Pool, old.Template)
-                != (guest.MaxCpu, guest.MaxMemory, guest.MaxDisk, guest.Pool, guest.Template)
-            || !old.Tags.SequenceEqual(guest.Tags)
-        )
+        if (!isNew && !HasSameConfiguration(old, guest))
         {
             yield return CreateEvent(
                 "guest.changed",
@@ -282,6 +283,32 @@ internal static class ChangeEventFactory
             );
         }
     }
+
+    private static bool HasSameConfiguration(GuestView old, GuestView guest) =>
+        (old.MaxCpu, old.MaxMemory, old.MaxDisk, old.Pool, old.Template)
+            == (guest.MaxCpu, guest.MaxMemory, guest.MaxDisk, guest.Pool, guest.Template)
+        && old.Tags.SequenceEqual(guest.Tags);
+
+    /// <summary>Until Proxmox has reported a guest's status once, its VMID stands in for its name.</summary>
+    private static bool HasName(GuestView guest) =>
+        guest.MaxMemory is not null || guest.Name != guest.Vmid.ToString(CultureInfo.InvariantCulture);
+
+    /// <summary>
+    /// A VM's uptime is that of its QEMU process, which a live migration replaces. The new uptime can arrive one poll
+    /// before or after the new node. Containers really restart when they migrate.
+    /// </summary>
+    private static bool WasLiveMigrated(GuestView old, GuestView guest, ClusterSnapshot after) =>
+        guest.Type is GuestType.Vm
+        && (
+            old.Node != guest.Node
+            || old.Lock is "migrate"
+            || guest.Lock is "migrate"
+            || after.View.Tasks.Any(task =>
+                task is { Type: "qmigrate", State: not TaskState.Failed }
+                && task.Target == guest.Vmid.ToString(CultureInfo.InvariantCulture)
+                && !(guest.StartedAt > task.EndedAt + MaxUptimeLag)
+            )
+        );
 
     private static NewEvent PausedEvent(GuestView guest) =>
         CreateEvent(
@@ -388,7 +415,13 @@ internal static class ChangeEventFactory
         };
 
     private static string FormatGuest(GuestView guest) =>
-        $"{guest.Name} ({(guest.Type is GuestType.Vm ? "VM" : "container")} {guest.Vmid})";
+        (guest.Type, HasName(guest)) switch
+        {
+            (GuestType.Vm, true) => $"{guest.Name} (VM {guest.Vmid})",
+            (GuestType.Vm, false) => $"VM {guest.Vmid}",
+            (_, true) => $"{guest.Name} (container {guest.Vmid})",
+            (_, false) => $"Container {guest.Vmid}",
+        };
 
     private static string Pluralize(int count, string noun) => count == 1 ? $"1 {noun}" : $"{count} {noun}s";
 

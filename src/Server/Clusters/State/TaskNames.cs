@@ -9,14 +9,25 @@ internal static class TaskNames
     {
         ["aptupdate"] = "Update of package lists",
         ["download"] = "Download",
+        ["hamigrate"] = "HA migration",
+        ["hashutdown"] = "HA shutdown",
+        ["hastart"] = "HA start",
+        ["hastop"] = "HA stop",
         ["imgcopy"] = "Copy of an image",
+        ["imgdel"] = "Volume removal",
+        ["migrateall"] = "Migration of all guests",
+        ["move_volume"] = "Volume move",
         ["resize"] = "Resize",
+        ["spiceproxy"] = "Console",
+        ["spiceshell"] = "Shell",
         ["srvreload"] = "Reload",
         ["srvrestart"] = "Restart",
         ["srvstart"] = "Start",
         ["srvstop"] = "Stop",
         ["startall"] = "Start of all guests",
         ["stopall"] = "Stop of all guests",
+        ["suspendall"] = "Suspension of all guests",
+        ["unknownimgdel"] = "Volume removal",
         ["vncproxy"] = "Console",
         ["vncshell"] = "Shell",
         ["vzdump"] = "Backup",
@@ -32,6 +43,7 @@ internal static class TaskNames
         // Proxmox names the VM task qmigrate, with one m.
         ["igrate"] = "Migration",
         ["migrate"] = "Migration",
+        ["move"] = "Disk move",
         ["pause"] = "Pause",
         ["reboot"] = "Reboot",
         ["reset"] = "Reset",
@@ -44,6 +56,7 @@ internal static class TaskNames
         ["start"] = "Start",
         ["stop"] = "Stop",
         ["suspend"] = "Suspend",
+        ["template"] = "Template conversion",
     }.ToFrozenDictionary(StringComparer.Ordinal);
 
     /// <summary>

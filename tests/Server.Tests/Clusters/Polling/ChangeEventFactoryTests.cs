@@ -55,6 +55,59 @@ public sealed class ChangeEventFactoryTests
                 .Select(t => t.Type)
         );
 
+    [Theory]
+    [InlineData("qemu", "guest.migrated")]
+    [InlineData("lxc", "guest.restarted guest.migrated")]
+    public void Only_a_container_restarts_when_it_migrates(string type, string expected) =>
+        Assert.Equal(
+            expected.Split(' '),
+            EventsOfLastReading(
+                    Reading(0, Node("pve1"), Node("pve2"), Guest(100) with { Type = type }),
+                    Reading(10, Node("pve1"), Node("pve2"), Guest(100, "pve2", uptime: 3) with { Type = type })
+                )
+                .Select(t => t.Type)
+        );
+
+    [Theory]
+    [InlineData(20, 15, false)]
+    [InlineData(600, 5, true)]
+    public void A_new_uptime_is_a_restart_only_if_it_began_after_the_migration(int seconds, int uptime, bool restarted)
+    {
+        var migrated = Reading(10, Node("pve2"), Guest(100, "pve2")).WithTask("qmigrate", 100, "OK");
+        var later = Reading(seconds, Node("pve2"), Guest(100, "pve2", uptime: uptime)) with { Tasks = migrated.Tasks };
+
+        Assert.Equal(restarted, EventsOfLastReading(migrated, later).Exists(e => e.Type == "guest.restarted"));
+    }
+
+    [Fact]
+    public void A_new_container_is_not_reported_as_renamed_or_stopped()
+    {
+        var container = Guest(109, status: "stopped", uptime: 0) with { Type = "lxc" };
+        var unreported = container with { Status = "unknown", Name = null, MaxCpu = null, MaxMem = null, Tags = null };
+        var (before, listed) = (Reading(0, Node("pve1")), Reading(10, Node("pve1"), unreported));
+
+        Assert.Equal("Container 109 appeared on pve1.", Assert.Single(EventsOfLastReading(before, listed)).Summary);
+        var reported = Assert.Single(EventsOfLastReading(before, listed, Reading(20, Node("pve1"), container)));
+        Assert.Equal(
+            (Severity.Info, "guest-109 (container 109) is on pve1 and is not running."),
+            (reported.Severity, reported.Summary)
+        );
+    }
+
+    [Theory]
+    [InlineData("create", "guest.lock")]
+    [InlineData(null, "guest.renamed")]
+    public void A_new_name_is_a_rename_unless_the_guest_was_being_created(string? lockName, string expected)
+    {
+        var guest = Guest(109, status: "stopped", uptime: 0);
+        var events = EventsOfLastReading(
+            Reading(0, Node("pve1"), guest with { Name = "CT109", Lock = lockName }),
+            Reading(10, Node("pve1"), guest)
+        );
+
+        Assert.Equal(expected, Assert.Single(events).Type);
+    }
+
     [Fact]
     public void Metric_changes_create_no_events() =>
         Assert.Empty(

@@ -11,6 +11,8 @@ public sealed class TaskNamesTests
     [InlineData("vzstart", "103", "Start of 103")]
     [InlineData("qmigrate", "103", "Migration of 103")]
     [InlineData("vzmigrate", "103", "Migration of 103")]
+    [InlineData("hamigrate", "103", "HA migration of 103")]
+    [InlineData("qmmove", "103", "Disk move of 103")]
     [InlineData("srvrestart", "pveproxy", "Restart of pveproxy")]
     [InlineData("aptupdate", "", "Update of package lists")]
     [InlineData("ceph-pool-new", "7", "ceph-pool-new 7")]
