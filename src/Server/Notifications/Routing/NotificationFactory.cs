@@ -83,7 +83,7 @@ internal static class NotificationFactory
                 row,
                 $"event {row.Id}",
                 NotificationKind.Problem,
-                "/"
+                row.Event.Type.StartsWith("home.", StringComparison.Ordinal) ? "/home" : "/feed"
             ),
             _ => null,
         };
@@ -103,8 +103,9 @@ internal static class NotificationFactory
             Known = kind is not NotificationKind.Approval,
         };
 
+    /// <summary>An alert is sent before its incident exists, so the link names the alert and the page finds the incident.</summary>
     private static Notification Create(EventRow row, AlertEventData alert) =>
-        CreateBasic(row, alert.Id, NotificationKind.Problem, "/") with
+        CreateBasic(row, alert.Id, NotificationKind.Problem, $"/incidents?alert={Uri.EscapeDataString(alert.Id)}") with
         {
             Severity = ParseSeverity(alert.Severity),
             Title = alert.Summary,

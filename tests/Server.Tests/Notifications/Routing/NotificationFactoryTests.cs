@@ -39,6 +39,24 @@ public sealed class NotificationFactoryTests
             StringComparison.Ordinal
         );
 
+    [Theory]
+    [InlineData("alert.raised", "/incidents?alert=a1")]
+    [InlineData("home.sensor", "/home")]
+    [InlineData("safety.kill", "/feed")]
+    public void A_problem_links_to_the_page_that_shows_it(string type, string path)
+    {
+        var problem = new NewEvent
+        {
+            Type = type,
+            Severity = Severity.Critical,
+            Source = Source.Monitor,
+            Summary = "A problem.",
+            Data = JsonElement.Parse("""{ "id": "a1", "severity": "critical", "summary": "A problem." }"""),
+        };
+
+        Assert.Equal(path, NotificationFactory.FromEvent(new(1, DateTimeOffset.UnixEpoch, problem))!.Path);
+    }
+
     private static Notification Create(string type, string summary, string state)
     {
         var data = JsonElement.Parse(
