@@ -95,7 +95,7 @@ internal sealed class NodeShellService(
     {
         if (hosts.IsSimulated(cluster.Key))
         {
-            return "The node is simulated and has no packages.";
+            return "The node is simulated, so apt cannot run on it.";
         }
 
         return hosts.Find(cluster.Key, node) is null

@@ -99,7 +99,7 @@ public sealed class DemoShellTests
         // Refused before it starts. The updates page makes this call, and a failed run would add an event each time.
         var updates = await CallAsync(server, inUser, "get_container_updates", new { node, cluster = "demo" });
         Assert.Contains("DENY_STATE", updates, StringComparison.Ordinal);
-        Assert.Contains("is simulated and has no packages", updates, StringComparison.Ordinal);
+        Assert.Contains("is simulated, so apt cannot run on it", updates, StringComparison.Ordinal);
         Assert.Contains(
             "reports no temperatures",
             await CallAsync(server, inUser, "get_node_temperature", new { node, cluster = "demo" }),
