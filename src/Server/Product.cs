@@ -5,6 +5,7 @@ using Jarvis.Server.Assistant.Providers;
 using Jarvis.Server.Assistant.Spending;
 using Jarvis.Server.Auth;
 using Jarvis.Server.Auth.Hubs;
+using Jarvis.Server.Backups;
 using Jarvis.Server.Cameras;
 using Jarvis.Server.Clusters;
 using Jarvis.Server.Clusters.Hubs;
@@ -84,6 +85,7 @@ internal static class Product
         app.MapAssistant();
         app.MapMemory();
         app.MapMonitoring();
+        app.MapBackups();
         app.MapNotifications();
         app.MapHome();
         app.MapCameras();
@@ -114,6 +116,7 @@ internal static class Product
         builder.AddAssistant();
         builder.AddMemory();
         builder.AddMonitoring();
+        builder.AddBackups();
         builder.AddNotifications();
         builder.AddHome();
         builder.AddCameras();

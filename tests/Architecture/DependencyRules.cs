@@ -56,6 +56,7 @@ internal static class DependencyRules
         ["Assistant.Evaluation"] = ["Assistant", "Auth", "Clusters", "Demo", "Platform.Persistence"],
         ["Assistant.Memory"] = ["Platform.Persistence"],
         ["Auth"] = ["Events", "Platform.Persistence"],
+        ["Backups"] = ["Clusters", "Monitoring"],
         ["Cameras"] = ["Events", "Platform.Persistence"],
         ["Clusters"] = ["Demo", "Events", "Hosts", "Platform.Persistence", "Platform.Realtime"],
         ["Demo"] = [],

@@ -54,6 +54,9 @@ internal static class ClusterSetup
             .Services.AddSingleton<ClusterResponseWriter>()
             .AddSingleton<LookupService>()
             .AddSingleton<BackupLister>()
+            .AddSingleton<BackupStatusReader>()
+            .AddSingleton<GuestSystemReader>()
+            .AddSingleton<GuestAddressCache>()
             .AddSingleton<MetricsReader>()
             .AddSingleton<LiveStateReader>()
             .AddSingleton<GuestStopAnalyzer>()
@@ -84,7 +87,7 @@ internal static class ClusterSetup
         {
             foreach (
                 var context in (System.Text.Json.Serialization.JsonSerializerContext[])
-                    [ClusterJson.Default, ClusterRegistryJson.Default, LookupJson.Default]
+                    [ClusterJson.Default, ClusterRegistryJson.Default, LookupJson.Default, GuestDetailJson.Default]
             )
             {
                 o.SerializerOptions.TypeInfoResolverChain.Insert(0, context);
@@ -98,5 +101,7 @@ internal static class ClusterSetup
         app.MapClusterApi();
         app.MapClusterRegistryApi();
         app.MapLookupApi();
+        app.MapGuestDetailApi();
+        app.MapProxmoxLinkApi();
     }
 }

@@ -1,6 +1,7 @@
 using Jarvis.Server.Clusters.State;
 using Jarvis.Server.Events;
 using Jarvis.Server.Monitoring.Alerts;
+using Jarvis.Server.Monitoring.Capacity;
 using Jarvis.Server.Monitoring.Detection;
 using Jarvis.Server.Monitoring.HealthChecks;
 using Jarvis.Server.Monitoring.Incidents;
@@ -32,6 +33,7 @@ internal static class MonitoringSetup
             .AddSingleton<IncidentStore>()
             .AddSingleton<AlertReconciler>()
             .AddSingleton<ThresholdReplayer>()
+            .AddSingleton<StorageOutlookService>()
             .AddSingleton<FirstCheckTracker>()
             .AddSingleton<IHealthSource, HealthSource>()
             .AddSingleton<IGaugeSource, ResourceGaugeSource>()
@@ -50,8 +52,10 @@ internal static class MonitoringSetup
         builder.AddRemediation();
         builder.Services.AddHealthChecks().AddCheck<MonitoringHealthCheck>("monitoring");
         builder.Services.ConfigureHttpJsonOptions(o =>
-            o.SerializerOptions.TypeInfoResolverChain.Insert(0, MonitoringJson.Default)
-        );
+        {
+            o.SerializerOptions.TypeInfoResolverChain.Insert(0, MonitoringJson.Default);
+            o.SerializerOptions.TypeInfoResolverChain.Insert(0, CapacityJson.Default);
+        });
         return builder;
     }
 
@@ -62,5 +66,6 @@ internal static class MonitoringSetup
         app.MapIncidentsApi();
         app.MapMonitorApi();
         app.MapRunbooksApi();
+        app.MapStorageOutlookApi();
     }
 }

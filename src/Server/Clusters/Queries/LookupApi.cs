@@ -235,10 +235,10 @@ internal static class LookupApi
         );
     }
 
-    private static Results<Ok<T>, ProblemHttpResult> ToHttpResult<T>(ApiResult<T> result)
+    internal static Results<Ok<T>, ProblemHttpResult> ToHttpResult<T>(ApiResult<T> result)
         where T : class => result.Value is { } value ? TypedResults.Ok(value) : result.Error!.ToProblem();
 
-    private static GuestView? FindGuest(
+    internal static GuestView? FindGuest(
         LiveClusters clusters,
         string key,
         int vmid,

@@ -55,4 +55,5 @@ public sealed record TaskLog(string Upid, string? Status, string? Exit, IReadOnl
 [JsonSerializable(typeof(BackupList))]
 [JsonSerializable(typeof(VolumePage))]
 [JsonSerializable(typeof(TaskLog))]
+[JsonSerializable(typeof(ProxmoxLink))]
 internal sealed partial class LookupJson : JsonSerializerContext;

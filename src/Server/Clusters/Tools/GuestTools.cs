@@ -1,10 +1,8 @@
 using System.ComponentModel;
-using System.Globalization;
 using System.Net;
 using Jarvis.Safety;
 using Jarvis.Server.Clusters.Queries.Guests;
 using Jarvis.Server.Operations;
-using GuestInterface = Jarvis.Proxmox.Wire.GuestInterface;
 
 namespace Jarvis.Server.Clusters.Tools;
 
@@ -245,26 +243,5 @@ public sealed record GuestStatusReport(
 }
 
 public sealed record FileSystemRow(string MountPoint, string? Type, long? UsedBytes, long? TotalBytes);
-
-/// <summary>An address of an interface inside a guest.</summary>
-internal sealed record GuestAddressRow(IPAddress Address, int? Prefix, string Interface);
-
-/// <summary>Extracts IP addresses from the interfaces that a VM's guest agent or a container's node reports.</summary>
-internal static class GuestAddressParser
-{
-    public static IEnumerable<GuestAddressRow> Parse(IReadOnlyList<GuestInterface> interfaces) =>
-        from i in interfaces
-        from a in i.IpAddresses is { Count: > 0 } listed
-            ? listed.Select(l => (Text: l.Address, l.Prefix))
-            : new[] { i.Inet, i.Inet6 }.Select(Split)
-        where a.Text is not null && IPAddress.TryParse(a.Text, out _)
-        select new GuestAddressRow(IPAddress.Parse(a.Text), a.Prefix, i.Name);
-
-    private static (string? Text, int? Prefix) Split(string? withPrefix) =>
-        withPrefix?.Split('/') is [var address, var prefix]
-        && int.TryParse(prefix, NumberStyles.None, CultureInfo.InvariantCulture, out var length)
-            ? (address, length)
-            : (withPrefix, null);
-}
 
 public sealed record SnapshotRow(string Name, string? Description, DateTimeOffset? At, string? Parent, bool WithMemory);

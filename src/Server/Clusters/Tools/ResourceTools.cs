@@ -3,6 +3,7 @@ using System.ComponentModel.DataAnnotations;
 using System.Net;
 using Jarvis.Safety;
 using Jarvis.Server.Clusters.Queries;
+using Jarvis.Server.Clusters.Queries.Guests;
 using Jarvis.Server.Clusters.State;
 using Jarvis.Server.Operations;
 

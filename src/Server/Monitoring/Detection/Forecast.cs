@@ -19,16 +19,16 @@ public sealed record Forecast(double PerDay, double RSquared, double Days)
     /// <summary>Returns null if there are too few samples or no steady growth.</summary>
     public static Forecast? FromSamples(IReadOnlyList<DateTimeOffset> times, IReadOnlyList<double?> values)
     {
+        if (!HasEnoughSamples(times, values))
+        {
+            return null;
+        }
+
         var points = times
             .Zip(values)
             .Where(p => p.Second is not null)
             .Select(p => (X: (p.First - times[0]).TotalDays, Y: p.Second!.Value))
             .ToList();
-        if (points.Count < MinPoints || points[^1].X - points[0].X < MinDays)
-        {
-            return null;
-        }
-
         var (x, y) = (points.Average(p => p.X), points.Average(p => p.Y));
         var (xx, xy, yy) = (
             points.Sum(p => (p.X - x) * (p.X - x)),
@@ -58,6 +58,13 @@ public sealed record Forecast(double PerDay, double RSquared, double Days)
         return Math.Min(sustained, rates.TakeLast(RecentDays).Average()) < slope * MinSustainedShare
             ? null
             : new(Math.Min(slope, sustained), fit, points[^1].X - points[0].X);
+    }
+
+    /// <summary>Whether there are enough samples, over a long enough time, to show a trend.</summary>
+    internal static bool HasEnoughSamples(IReadOnlyList<DateTimeOffset> times, IReadOnlyList<double?> values)
+    {
+        var sampled = times.Zip(values).Where(p => p.Second is not null).Select(p => p.First).ToList();
+        return sampled.Count >= MinPoints && (sampled[^1] - sampled[0]).TotalDays >= MinDays;
     }
 
     /// <summary>Returns the number of days until the remaining capacity is used up.</summary>

@@ -221,7 +221,9 @@ internal static class ContentApi
         {
             json.WriteStartObject("verification"u8);
             json.WriteString("state"u8, state);
-            json.WriteString("upid"u8, "UPID:pbs:00000A2C:00D3B1F0:00000001:66B0E6A0:verificationjob:main:root@pam:");
+            // The task ID holds the time of the verification. The simulated datastore verifies new backups at once.
+            var startTime = volume.Created.ToUnixTimeSeconds().ToString("X8", CultureInfo.InvariantCulture);
+            json.WriteString("upid"u8, $"UPID:pbs:00000A2C:00D3B1F0:00000001:{startTime}:verificationjob:main:root@pam:");
             json.WriteEndObject();
         }
     }

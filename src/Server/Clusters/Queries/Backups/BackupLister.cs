@@ -1,3 +1,4 @@
+using System.Globalization;
 using Jarvis.Proxmox;
 using Jarvis.Proxmox.Wire;
 using Jarvis.Server.Clusters.Privileges;
@@ -19,6 +20,19 @@ internal sealed record BackupFile(string Storage, StorageVolume Volume)
     public bool WasVerified => Volume.Verification?.State is "ok" or "failed";
 
     public string VolumeId => Volume.VolId;
+
+    public long? SizeBytes => Volume.Size;
+
+    /// <summary>
+    /// The start of the verification that the backup passed, from its Proxmox Backup Server task ID:
+    /// <c>UPID:NODE:PID:PSTART:TASKID:STARTTIME:TYPE:ID:USER:</c>.
+    /// </summary>
+    public DateTimeOffset? VerifiedAt =>
+        Volume.Verification is { State: "ok", Upid: { } upid }
+        && upid.Split(':') is ["UPID", _, _, _, _, var startTime, ..]
+        && uint.TryParse(startTime, NumberStyles.AllowHexSpecifier, CultureInfo.InvariantCulture, out var seconds)
+            ? DateTimeOffset.FromUnixTimeSeconds(seconds)
+            : null;
 
     public DateTimeOffset? CreatedAt =>
         Volume.CTime is { } seconds && seconds is >= 0 and <= TimestampLimits.MaxUnixSeconds
@@ -47,10 +61,22 @@ internal sealed class BackupLister(LookupService lookupService)
     /// <param name="vmid">Limits the list to one guest; null for all guests.</param>
     /// <param name="storage">Limits the list to one storage; null for all storages.</param>
     /// <param name="cancellationToken">Cancels the wait.</param>
-    public async Task<ApiResult<BackupListing>> ReadAsync(
+    public Task<ApiResult<BackupListing>> ReadAsync(
         LiveCluster cluster,
         int? vmid,
         string? storage,
+        CancellationToken cancellationToken
+    ) => ListAsync(cluster, vmid, storage, bypassCache: false, cancellationToken);
+
+    /// <summary>Lists the backups of all guests on all storages, bypassing the caches.</summary>
+    public Task<ApiResult<BackupListing>> ReadAllNowAsync(LiveCluster cluster, CancellationToken cancellationToken) =>
+        ListAsync(cluster, null, null, bypassCache: true, cancellationToken);
+
+    private async Task<ApiResult<BackupListing>> ListAsync(
+        LiveCluster cluster,
+        int? vmid,
+        string? storage,
+        bool bypassCache,
         CancellationToken cancellationToken
     )
     {
@@ -86,11 +112,11 @@ internal sealed class BackupLister(LookupService lookupService)
 
         var result = await lookupService.ListStorageAsync(
             cluster,
-            $"backups {vmid} {storage}",
-            CacheDuration,
+            bypassCache ? "all backups now" : $"backups {vmid} {storage}",
+            bypassCache ? TimeSpan.MinValue : CacheDuration,
             Math.Max(1, readable.Count),
             async client =>
-                await Task.WhenAll(readable.Select(backupStorage => ReadAsync(client, backupStorage, vmid))),
+                await Task.WhenAll(readable.Select(s => ReadAsync(client, s, vmid, bypassCache))),
             cancellationToken
         );
         if (result.Value is not { } listings)
@@ -120,18 +146,16 @@ internal sealed class BackupLister(LookupService lookupService)
     private static async Task<(IReadOnlyList<BackupFile> Items, UnreadableStorage? Unread)> ReadAsync(
         ProxmoxClient client,
         StorageView backupStorage,
-        int? vmid
+        int? vmid,
+        bool bypassCache
     )
     {
         try
         {
-            var rows = await client.GetStorageContentAsync(
-                backupStorage.QueryNode!,
-                backupStorage.Name,
-                "backup",
-                vmid,
-                CancellationToken.None
-            );
+            var (node, name) = (backupStorage.QueryNode!, backupStorage.Name);
+            var rows = bypassCache
+                ? await client.GetStorageContentNowAsync(node, name, "backup", CancellationToken.None)
+                : await client.GetStorageContentAsync(node, name, "backup", vmid, CancellationToken.None);
             return (
                 [.. rows.Select(v => new BackupFile(backupStorage.Name, v) { StorageId = backupStorage.Id })],
                 null

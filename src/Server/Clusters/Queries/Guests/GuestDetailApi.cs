@@ -1,0 +1,157 @@
+using System.Globalization;
+using System.Text.Json;
+using Jarvis.Proxmox.Wire;
+using Jarvis.Server.Clusters.State;
+using Jarvis.Server.Platform.Http;
+using Microsoft.AspNetCore.Http.HttpResults;
+
+namespace Jarvis.Server.Clusters.Queries.Guests;
+
+/// <summary>REST endpoints for guests' addresses, file systems, notes and pending changes.</summary>
+internal static class GuestDetailApi
+{
+    private const int MaxVmids = 200;
+    private const string Mask = "********";
+    private static readonly TimeSpan SystemCacheDuration = TimeSpan.FromSeconds(20);
+    private static readonly TimeSpan ConfigCacheDuration = TimeSpan.FromSeconds(2);
+
+    public static void MapGuestDetailApi(this IEndpointRouteBuilder app)
+    {
+        var api = app.MapGroup("/api/clusters/{key}")
+            .WithTags("Cluster")
+            .RequireAuthorization("viewer")
+            .ProducesProblem(404);
+        api.MapGet("/guest-addresses", GetAddressesAsync)
+            .ProducesProblem(400)
+            .WithSummary("The cached IP addresses of running guests. Repeat the request while some are pending.");
+        api.MapGet("/guests/{vmid:int}/system", GetSystemAsync)
+            .ProducesProblem(409)
+            .WithSummary("A guest's IP addresses and file systems.");
+        api.MapGet("/guests/{vmid:int}/pending", GetPendingAsync)
+            .ProducesProblem(403)
+            .ProducesProblem(409)
+            .ProducesProblem(502)
+            .WithSummary("A guest's notes and settings, with the changes that apply at its next start.");
+    }
+
+    internal static PendingGuestConfig ToPendingConfig(IReadOnlyList<PendingValue> rows)
+    {
+        var notes = rows.FirstOrDefault(row => row.Key == "description");
+        return new(
+            ToText(notes?.Pending ?? notes?.Value)?.Trim() is { Length: > 0 } text ? text : null,
+            [
+                .. rows.Where(row => row.Key is not ("digest" or "description"))
+                    .OrderBy(row => row.Key, StringComparer.Ordinal)
+                    .Select(row => new PendingConfigEntry(
+                        row.Key,
+                        ToMaskedText(row.Key, row.Value),
+                        ToMaskedText(row.Key, row.Pending),
+                        row.Delete > 0
+                    )),
+            ]
+        );
+    }
+
+    private static async Task<Results<Ok<GuestAddressList>, ProblemHttpResult>> GetAddressesAsync(
+        string key,
+        string? vmids,
+        LiveClusters clusters,
+        GuestAddressCache addresses,
+        CancellationToken cancellationToken
+    )
+    {
+        if (ClusterApi.Find(clusters, key, out var problem) is not { } cluster)
+        {
+            return problem!;
+        }
+
+        var selected = vmids is null ? null : ParseVmids(vmids);
+        if (vmids is not null && selected is null)
+        {
+            return ApiError
+                .BadRequest("VMIDS_INVALID", $"vmids must be at most {MaxVmids} guest IDs, separated by commas.")
+                .ToProblem();
+        }
+
+        return TypedResults.Ok(await addresses.GetAsync(cluster, selected, cancellationToken));
+    }
+
+    private static async Task<Results<Ok<GuestSystemInfo>, ProblemHttpResult>> GetSystemAsync(
+        string key,
+        int vmid,
+        LiveClusters clusters,
+        LookupService lookupService,
+        GuestSystemReader reader,
+        CancellationToken cancellationToken
+    )
+    {
+        if (LookupApi.FindGuest(clusters, key, vmid, out var cluster, out var problem) is not { } guest)
+        {
+            return problem!;
+        }
+
+        return LookupApi.ToHttpResult(
+            await lookupService.QueryAsync(
+                cluster!,
+                $"system {vmid} {guest.Status}",
+                SystemCacheDuration,
+                2,
+                client => reader.ReadAsync(client, guest),
+                cancellationToken
+            )
+        );
+    }
+
+    private static async Task<Results<Ok<PendingGuestConfig>, ProblemHttpResult>> GetPendingAsync(
+        string key,
+        int vmid,
+        LiveClusters clusters,
+        LookupService lookupService,
+        CancellationToken cancellationToken
+    )
+    {
+        if (LookupApi.FindGuest(clusters, key, vmid, out var cluster, out var problem) is not { } guest)
+        {
+            return problem!;
+        }
+
+        var type = LookupService.GetApiGuestType(guest);
+        return LookupApi.ToHttpResult(
+            await lookupService.QueryAsync(
+                cluster!,
+                $"pending config {vmid}",
+                ConfigCacheDuration,
+                1,
+                async client =>
+                    ToPendingConfig(await client.GetPendingAsync(guest.Node, type, vmid, CancellationToken.None)),
+                cancellationToken
+            )
+        );
+    }
+
+    /// <summary>Returns null if the list is invalid or too long.</summary>
+    private static HashSet<int>? ParseVmids(string list)
+    {
+        HashSet<int> vmids = [];
+        foreach (var item in list.Split(',', StringSplitOptions.TrimEntries | StringSplitOptions.RemoveEmptyEntries))
+        {
+            if (!int.TryParse(item, NumberStyles.None, CultureInfo.InvariantCulture, out var vmid))
+            {
+                return null;
+            }
+
+            vmids.Add(vmid);
+        }
+
+        return vmids.Count <= MaxVmids ? vmids : null;
+    }
+
+    private static string? ToMaskedText(string key, JsonElement? value)
+    {
+        var text = ToText(value);
+        return text is not null && key.Contains("password", StringComparison.OrdinalIgnoreCase) ? Mask : text;
+    }
+
+    private static string? ToText(JsonElement? value) =>
+        value is { ValueKind: not JsonValueKind.Null } element ? element.ToString() : null;
+}

@@ -1,0 +1,85 @@
+using Jarvis.Proxmox;
+using Jarvis.Server.Clusters.State;
+using GuestStatus = Jarvis.Server.Clusters.State.GuestStatus;
+using GuestType = Jarvis.Server.Clusters.State.GuestType;
+
+namespace Jarvis.Server.Clusters.Queries.Guests;
+
+/// <summary>Reads addresses and file systems from inside a guest. A failure is returned as a reason.</summary>
+internal sealed class GuestSystemReader(TimeProvider clock)
+{
+    private const int MaxItems = 40;
+    private const int TimeoutSeconds = 6;
+
+    public async Task<GuestSystemInfo> ReadAsync(ProxmoxClient client, GuestView guest)
+    {
+        var (addresses, addressesReason) = await ReadAddressesAsync(client, guest);
+        if (guest is { Type: GuestType.Container, Status: GuestStatus.Running })
+        {
+            // Proxmox reports only a container's root file system.
+            return new(addresses, addressesReason, [new("/", null, guest.Disk, guest.MaxDisk)], null);
+        }
+
+        var (fileSystems, fileSystemsReason) = await QueryAsync(
+            guest,
+            async token =>
+                (await client.GetGuestFileSystemsAsync(guest.Node, guest.Vmid, token))
+                    .Where(GuestFileSystems.CanFillUp)
+                    .Select(f => new GuestFileSystemUsage(f.MountPoint, f.Type, f.UsedBytes, f.TotalBytes))
+        );
+        return new(addresses, addressesReason, fileSystems, fileSystemsReason);
+    }
+
+    public Task<(IReadOnlyList<GuestInterfaceAddress> Items, string? Reason)> ReadAddressesAsync(
+        ProxmoxClient client,
+        GuestView guest
+    ) =>
+        QueryAsync(
+            guest,
+            async token =>
+            {
+                var type = LookupService.GetApiGuestType(guest);
+                return GuestAddressParser
+                    .ParseReachable(await client.GetGuestInterfacesAsync(guest.Node, type, guest.Vmid, token))
+                    .Select(row => new GuestInterfaceAddress(row.Interface, row.Address.ToString(), row.Prefix));
+            }
+        );
+
+    private static string Describe(ProxmoxException failure, GuestView guest) =>
+        failure switch
+        {
+            { Kind: ProxmoxFailure.NotSupported } when guest.Type is GuestType.Container =>
+                "This Proxmox VE version does not report the addresses of containers.",
+            { Reason: { } reason } when reason.Contains("guest agent configured", StringComparison.OrdinalIgnoreCase) =>
+                "The QEMU guest agent is not enabled for this VM.",
+            { Reason: { } reason } when reason.Contains("agent is not running", StringComparison.OrdinalIgnoreCase) =>
+                "The QEMU guest agent is not running in this VM.",
+            _ => failure.Message,
+        };
+
+    private async Task<(IReadOnlyList<T> Items, string? Reason)> QueryAsync<T>(
+        GuestView guest,
+        Func<CancellationToken, Task<IEnumerable<T>>> query
+    )
+    {
+        if (guest.Status is not GuestStatus.Running)
+        {
+            var isUnknown = guest.Status is GuestStatus.Unknown;
+            return ([], isUnknown ? "The guest's state is unknown." : "The guest is not running.");
+        }
+
+        using var timeout = new CancellationTokenSource(TimeSpan.FromSeconds(TimeoutSeconds), clock);
+        try
+        {
+            return ([.. (await query(timeout.Token)).Take(MaxItems)], null);
+        }
+        catch (ProxmoxException failure)
+        {
+            return ([], Describe(failure, guest));
+        }
+        catch (OperationCanceledException) when (timeout.IsCancellationRequested)
+        {
+            return ([], $"The guest did not respond within {TimeoutSeconds} s.");
+        }
+    }
+}

@@ -1,0 +1,67 @@
+using System.Globalization;
+using Jarvis.Server.Clusters.Registry;
+using Jarvis.Server.Clusters.State;
+using Jarvis.Server.Platform.Http;
+using Microsoft.AspNetCore.Http.HttpResults;
+
+namespace Jarvis.Server.Clusters.Queries;
+
+/// <summary>An address in Proxmox's own web UI. Null for a simulated cluster, which has none.</summary>
+public sealed record ProxmoxLink(string? Url);
+
+/// <summary>The REST endpoint for links to Proxmox's own web UI.</summary>
+internal static class ProxmoxLinkApi
+{
+    public static void MapProxmoxLinkApi(this IEndpointRouteBuilder app) =>
+        app.MapGet("/api/clusters/{key}/proxmox-link", GetLink)
+            .WithTags("Cluster")
+            .RequireAuthorization("viewer")
+            .ProducesProblem(404)
+            .WithSummary("The address of the cluster, or of a guest, node or storage, in Proxmox's web UI.");
+
+    private static Results<Ok<ProxmoxLink>, ProblemHttpResult> GetLink(
+        string key,
+        string? target,
+        LiveClusters clusters,
+        ClusterClients clients
+    )
+    {
+        if (ClusterApi.Find(clusters, key, out var problem) is not { } cluster)
+        {
+            return problem!;
+        }
+
+        var resourceId = string.IsNullOrEmpty(target) ? "root" : FindResourceId(cluster.Current, target);
+        if (resourceId is null)
+        {
+            return ApiError
+                .NotFound("TARGET_UNKNOWN", $"target must be guest/VMID, node/NAME or storage/ID, and exist in {key}.")
+                .ToProblem();
+        }
+
+        if (cluster.Entry.IsDemo || clients.Find(cluster) is not { } connection)
+        {
+            return TypedResults.Ok(new ProxmoxLink(null));
+        }
+
+        // The node that answers API calls also serves the UI. The fragment selects the view and the resource.
+        var endpoint = connection.Client.Statistics.Endpoints.FirstOrDefault(e => e.InUse)?.Endpoint
+            ?? connection.Options.Endpoints[0];
+        return TypedResults.Ok(
+            new ProxmoxLink($"{endpoint.Scheme}://{endpoint.Authority}/#v1:=server:={Uri.EscapeDataString(resourceId)}")
+        );
+    }
+
+    /// <summary>Returns the target's ID in Proxmox's resource tree.</summary>
+    private static string? FindResourceId(ClusterSnapshot snapshot, string target) =>
+        target.Split('/', 2) switch
+        {
+            ["guest", var id]
+                when int.TryParse(id, NumberStyles.None, CultureInfo.InvariantCulture, out var vmid)
+                    && snapshot.Guest(vmid) is { } guest => $"{(guest.Type is GuestType.Vm ? "qemu" : "lxc")}/{vmid}",
+            ["node", var name] when snapshot.Node(name) is not null => $"node/{name}",
+            ["storage", var id] when snapshot.Storage(id) is { } storage =>
+                $"storage/{storage.Node ?? storage.QueryNode}/{storage.Name}",
+            _ => null,
+        };
+}

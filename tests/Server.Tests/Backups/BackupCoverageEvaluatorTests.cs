@@ -1,0 +1,161 @@
+using Jarvis.Server.Backups;
+using Jarvis.Server.Clusters.Queries.Backups;
+using Jarvis.Server.Clusters.Queries.Checks;
+using Jarvis.Server.Clusters.State;
+using Jarvis.Server.Monitoring.HealthChecks;
+using static Jarvis.Server.Tests.Clusters.Readings;
+
+namespace Jarvis.Server.Tests.Backups;
+
+public sealed class BackupCoverageEvaluatorTests
+{
+    private static readonly ClusterView View = Build(
+        Reading(0, Node("pve1"), Guest(100), Storage("nfs", "pve1", shared: true))
+    );
+
+    [Theory]
+    [InlineData("02:30", 1, BackupCoverageState.Ok)]
+    [InlineData("02:30", 20, BackupCoverageState.Overdue)]
+    [InlineData("yearly", 20, BackupCoverageState.Ok)]
+    [InlineData(null, 3, BackupCoverageState.Ok)]
+    [InlineData(null, 20, BackupCoverageState.Overdue)]
+    public void A_backup_is_overdue_by_its_schedule(string? schedule, int ageDays, BackupCoverageState expected)
+    {
+        var status = CreateStatus(CreateBackup(ageDays)) with { Jobs = schedule is null ? [] : [CreateJob(schedule)] };
+
+        var item = Evaluate(status);
+
+        Assert.Equal(expected, item.State);
+        Assert.Equal(expected is BackupCoverageState.Ok, item.Reason is null);
+        Assert.Equal(Start.AddDays(-ageDays), item.LastBackupAt);
+    }
+
+    [Fact]
+    public void A_damaged_backup_does_not_count_as_a_copy()
+    {
+        var item = Evaluate(CreateStatus(CreateBackup(1, "failed"), CreateBackup(2, "ok")));
+
+        Assert.Equal((BackupCoverageState.Damaged, 1), (item.State, item.Copies));
+        Assert.Equal(Start.AddDays(-2), item.LastBackupAt);
+        Assert.Equal(DateTimeOffset.FromUnixTimeSeconds(0x69A2_0000), item.LastVerifiedAt);
+    }
+
+    [Fact]
+    public void A_guest_without_a_backup_is_ignored_once_its_finding_is_dismissed()
+    {
+        var finding = new Finding
+        {
+            Id = "f1",
+            Kind = "no-backup",
+            Cluster = "lab",
+            Target = "guest/100",
+            Summary = "guest-100 (100) has no backup.",
+            Rank = 2,
+            State = FindingState.New,
+            FoundAt = Start,
+        };
+        var dismissed = finding with { State = FindingState.Dismissed, By = "anna", Reason = "A test VM." };
+
+        Assert.Equal(BackupCoverageState.None, Evaluate(CreateStatus(), finding: finding).State);
+        var item = Evaluate(CreateStatus(), finding: dismissed);
+        Assert.Equal((BackupCoverageState.Ignored, "Ignored by anna: A test VM."), (item.State, item.Reason));
+    }
+
+    [Fact]
+    public void An_unreadable_source_makes_the_state_unknown()
+    {
+        BackupStatus[] statuses =
+        [
+            BackupStatus.Unknown("nfs is unreachable."),
+            CreateStatus() with { Jobs = [CreateJob("02:30") with { Storage = "nfs-hidden" }] },
+            CreateStatus() with
+            {
+                Inventory = new([CreateBackup(1)], View.Storages),
+                UnreadableStorages = [new("nfs", "The request timed out.")],
+            },
+        ];
+
+        Assert.All(statuses, status =>
+        {
+            var item = Evaluate(status);
+            Assert.Equal(BackupCoverageState.Unknown, item.State);
+            Assert.Contains("nfs", item.Reason, StringComparison.Ordinal);
+        });
+    }
+
+    [Theory]
+    [InlineData("no space left", 2, BackupCoverageState.Failed)]
+    [InlineData("no space left", 0, BackupCoverageState.Ok)]
+    [InlineData(null, 2, BackupCoverageState.Ok)]
+    public void A_failed_job_counts_for_the_guests_that_failed_until_their_next_backup(
+        string? error,
+        int backupAgeDays,
+        BackupCoverageState expected
+    )
+    {
+        var log = new BackupLog(new Dictionary<int, string?> { [100] = error, [101] = "timeout" }, true, null);
+        var status = CreateStatus(CreateBackup(backupAgeDays)) with
+        {
+            FailedTaskLogs = new Dictionary<string, BackupLog> { ["job"] = log },
+        };
+
+        var item = Evaluate(status, CreateFailedJobTask("job errors"));
+
+        Assert.Equal(expected, item.State);
+        Assert.Equal(expected is BackupCoverageState.Failed ? "job" : null, item.LastTask);
+    }
+
+    [Fact]
+    public void A_job_that_could_not_activate_its_storage_failed_for_its_guests()
+    {
+        var status = CreateStatus(CreateBackup(2)) with { Jobs = [CreateJob("02:30")] };
+
+        var item = Evaluate(status, CreateFailedJobTask("could not activate storage 'nfs': not online"));
+
+        Assert.Equal(BackupCoverageState.Failed, item.State);
+        Assert.Equal(BackupResult.Failed, item.LastResult);
+    }
+
+    private static GuestBackupCoverage Evaluate(BackupStatus status, TaskView? task = null, Finding? finding = null)
+    {
+        var view = View with { Tasks = task is null ? [] : [task] };
+        var evaluator = new BackupCoverageEvaluator(
+            view,
+            status,
+            new(view, status, []),
+            new(),
+            finding is null ? [] : [finding],
+            Start
+        );
+        return evaluator.Evaluate(view.Guests[0]);
+    }
+
+    private static TaskView CreateFailedJobTask(string error) =>
+        new("job", "pve1", "vzdump", "", "root@pam", Start.AddHours(-9), Start.AddHours(-8), TaskState.Failed, error);
+
+    private static BackupStatus CreateStatus(params BackupFile[] backups) =>
+        new(new(backups, []), [], [], new Dictionary<string, BackupLog>());
+
+    private static ScheduledBackup CreateJob(string schedule) =>
+        new("nightly", schedule, CalendarEvent.Parse(schedule)!, new(null, "100", false, null))
+        {
+            Storage = "nfs",
+            NextRun = Start.AddDays(1),
+        };
+
+    private static BackupFile CreateBackup(int ageDays, string? verification = null) =>
+        new(
+            "nfs",
+            new()
+            {
+                VolId = $"nfs:backup/vm/100/{ageDays}",
+                VmId = 100,
+                CTime = Start.AddDays(-ageDays).ToUnixTimeSeconds(),
+                Verification = new()
+                {
+                    State = verification,
+                    Upid = "UPID:pbs:00000A2C:00D3B1F0:00000001:69A20000:verificationjob:main:root@pam:",
+                },
+            }
+        );
+}
