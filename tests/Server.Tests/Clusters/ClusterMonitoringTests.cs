@@ -319,6 +319,26 @@ public sealed class ClusterMonitoringTests
     }
 
     [Fact]
+    public async Task Clicking_quickly_through_guests_is_not_rate_limited()
+    {
+        await using var rig = await ClusterRig.StartAsync(1);
+        var hubClient = await rig.ConnectAsync();
+
+        for (var i = 0; i < 40; i++)
+        {
+            var vmid = 100 + (i % 7);
+            await InvokeAsync(hubClient, "Subscribe", "lab1", $"guest/{vmid}");
+            foreach (var tab in (string[])["pending", "snapshots", "backups"])
+            {
+                await rig.RequestAsync($"/api/clusters/lab1/guests/{vmid}/{tab}");
+            }
+        }
+
+        await InvokeAsync(hubClient, "Subscribe", "unknown", "cluster");
+        Assert.Equal("CLUSTER_UNKNOWN", (await hubClient.NextAsync(m => m.Kind == "Failed")).Cluster);
+    }
+
+    [Fact]
     public async Task Resync_is_rate_limited()
     {
         await using var rig = await ClusterRig.StartAsync(1);

@@ -12,6 +12,10 @@ internal sealed class ClusterHub(ClusterBroadcaster broadcaster, LiveClusters cl
     : Hub<IClusterClient>,
         IClusterHub
 {
+    // The dashboard subscribes whenever the user opens a node or a guest, so a subscription costs one token.
+    private const int TokenBurst = 60;
+    private const int TokensPerSecond = 6;
+    private const int ResyncTokens = 12;
     private const string ConnectionKey = "screen";
 
     public override async Task OnConnectedAsync()
@@ -24,7 +28,7 @@ internal sealed class ClusterHub(ClusterBroadcaster broadcaster, LiveClusters cl
         }
 
         Context.Items[ConnectionKey] = connection;
-        HubRateLimit.Attach(Context);
+        HubRateLimit.Attach(Context, TokenBurst, TokensPerSecond, tokensPerPeriod: ResyncTokens);
     }
 
     public override Task OnDisconnectedAsync(Exception? exception)
@@ -40,7 +44,7 @@ internal sealed class ClusterHub(ClusterBroadcaster broadcaster, LiveClusters cl
 
     public async Task Subscribe(string? cluster, string scope)
     {
-        if (!await CheckRateLimitAsync())
+        if (!await CheckRateLimitAsync(1, "Too many subscriptions. The limit is 60 at once, then six per second."))
         {
             return;
         }
@@ -67,7 +71,7 @@ internal sealed class ClusterHub(ClusterBroadcaster broadcaster, LiveClusters cl
 
     public async Task Resync()
     {
-        if (await CheckRateLimitAsync())
+        if (await CheckRateLimitAsync(ResyncTokens, HubRateLimit.DefaultMessage))
         {
             Connection?.Refresh();
         }
@@ -76,14 +80,14 @@ internal sealed class ClusterHub(ClusterBroadcaster broadcaster, LiveClusters cl
     private ClusterHubConnection? Connection =>
         Context.Items.TryGetValue(ConnectionKey, out var connection) ? connection as ClusterHubConnection : null;
 
-    private async Task<bool> CheckRateLimitAsync()
+    private async Task<bool> CheckRateLimitAsync(int tokens, string message)
     {
-        if (HubRateLimit.TryAcquire(Context))
+        if (HubRateLimit.TryAcquire(Context, tokens))
         {
             return true;
         }
 
-        await FailAsync("RATE_LIMITED", HubRateLimit.DefaultMessage);
+        await FailAsync("RATE_LIMITED", message);
         return false;
     }
 

@@ -9,20 +9,20 @@ internal static class HubRateLimit
     public const string DefaultMessage = "Too many requests. The limit is five at once, then one every 2 s.";
     private const string ItemKey = "limit";
 
-    public static void Attach(HubCallerContext context, int burst = 5, double perSecond = 0.5) =>
+    public static void Attach(HubCallerContext context, int burst = 5, double perSecond = 0.5, int tokensPerPeriod = 1) =>
         context.Items[ItemKey] = new TokenBucketRateLimiter(
             new()
             {
                 TokenLimit = burst,
-                TokensPerPeriod = 1,
-                ReplenishmentPeriod = TimeSpan.FromSeconds(1 / perSecond),
+                TokensPerPeriod = tokensPerPeriod,
+                ReplenishmentPeriod = TimeSpan.FromSeconds(tokensPerPeriod / perSecond),
                 QueueLimit = 0,
             }
         );
 
-    public static bool TryAcquire(HubCallerContext context)
+    public static bool TryAcquire(HubCallerContext context, int tokens = 1)
     {
-        using var lease = (context.Items[ItemKey] as RateLimiter)?.AttemptAcquire();
+        using var lease = (context.Items[ItemKey] as RateLimiter)?.AttemptAcquire(tokens);
         return lease is { IsAcquired: true };
     }
 
