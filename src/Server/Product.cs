@@ -5,6 +5,7 @@ using Jarvis.Server.Assistant.Providers;
 using Jarvis.Server.Assistant.Spending;
 using Jarvis.Server.Auth;
 using Jarvis.Server.Auth.Hubs;
+using Jarvis.Server.Backups;
 using Jarvis.Server.Cameras;
 using Jarvis.Server.Clusters;
 using Jarvis.Server.Clusters.Hubs;
@@ -86,6 +87,7 @@ internal static class Product
         app.MapAssistant();
         app.MapMemory();
         app.MapMonitoring();
+        app.MapBackups();
         app.MapNotifications();
         app.MapHome();
         app.MapCameras();
@@ -116,6 +118,7 @@ internal static class Product
         builder.AddAssistant();
         builder.AddMemory();
         builder.AddMonitoring();
+        builder.AddBackups();
         builder.AddNotifications();
         builder.AddHome();
         builder.AddCameras();
