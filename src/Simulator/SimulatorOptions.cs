@@ -75,4 +75,12 @@ public sealed record SimulatorOptions
     /// Lets termproxy open a local shell, which runs as the user "nobody" if the simulator runs as root.
     /// </summary>
     public bool Terminal { get; init; }
+
+    /// <summary>
+    /// A VNC server on loopback that serves the graphical console of every guest. Null uses the built-in screen.
+    /// </summary>
+    public IPEndPoint? VncServer { get; init; }
+
+    /// <summary>The eight-character password of <see cref="VncServer"/>, which vncproxy returns.</summary>
+    public string? VncPassword { get; init; }
 }

@@ -47,6 +47,12 @@ internal sealed class TicketService(TimeProvider clock)
 
     public bool VerifyConsole(string ticket, string user, string path)
     {
+        // A vncproxy ticket starts with the eight-character VNC password.
+        if (ticket.Length > 8 && ticket.AsSpan(8).StartsWith(":PVEVNC:", StringComparison.Ordinal))
+        {
+            ticket = ticket[9..];
+        }
+
         var separator = ticket.IndexOf("::", StringComparison.Ordinal);
         return separator > 7
             && ticket.StartsWith("PVEVNC:", StringComparison.Ordinal)

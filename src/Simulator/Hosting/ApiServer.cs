@@ -82,7 +82,7 @@ internal sealed partial class ApiServer : IAsyncDisposable
             ticketService,
             authenticator,
             certificates,
-            new ConsolePorts(options.Terminal),
+            new ConsolePorts(options),
             nodes.Select((n, i) => (n, GetNodeEndpoint(i))).ToDictionary(p => p.n, p => p.Item2, StringComparer.Ordinal)
         );
         var sockets = new ConsoleSocket(app.Services.GetRequiredService<ILogger<ConsoleSocket>>());

@@ -14,6 +14,7 @@ internal static class CommandLine
         + "[--pveum FILE] "
         + "[--user root@pam --password S] [--token 'root@pam!test=UUID'] [--seed N] [--speed X] [--single-endpoint] "
         + "[--data DIR] [--clock-origin ISO] [--terminal] [--pve-version 7|8|9] "
+        + "[--vnc-server 127.0.0.1:5901 --vnc-password S] "
         + "[--replay FILE [--replay-cluster N]]";
 
     private static readonly string[] ScenarioFlags = ["--scenario", "--nodes", "--guests", "--pve-version", "--seed"];
@@ -48,7 +49,7 @@ internal static class CommandLine
                 },
                 "--nodes" => options with { Nodes = ParseInt("--nodes", NextValue(), 1, 250) },
                 "--guests" => options with { Guests = ParseInt("--guests", NextValue(), 0, 50_000) },
-                "--listen" => options with { Listen = ParseAddress(NextValue()) },
+                "--listen" => options with { Listen = ParseAddress("--listen", NextValue()) },
                 "--admin-port" => options with { AdminPort = ParseInt("--admin-port", NextValue(), 0, 65535) },
                 "--user" => options with { User = NextValue() },
                 "--pveum" => options with { PveumCommands = ReadCommands(NextValue()) },
@@ -60,6 +61,8 @@ internal static class CommandLine
                 "--data" => options with { DataFolder = NextValue() },
                 "--single-endpoint" => options with { SingleEndpoint = true },
                 "--terminal" => options with { Terminal = true },
+                "--vnc-server" => options with { VncServer = ParseAddress("--vnc-server", NextValue()) },
+                "--vnc-password" => options with { VncPassword = NextValue() },
                 _ => throw new ArgumentException($"unknown flag '{name}'; usage: {Usage}"),
             };
         }
@@ -91,6 +94,21 @@ internal static class CommandLine
         if ((options.User is null) != (options.Password is null))
         {
             throw new ArgumentException("--user and --password must be used together");
+        }
+
+        if ((options.VncServer is null) != (options.VncPassword is null))
+        {
+            throw new ArgumentException("--vnc-server and --vnc-password must be used together");
+        }
+
+        if (options.VncServer is { } vncServer && !IPAddress.IsLoopback(vncServer.Address))
+        {
+            throw new ArgumentException($"--vnc-server must be a loopback address, not '{vncServer}'");
+        }
+
+        if (options.VncPassword is { Length: not ConsolePorts.VncPasswordLength })
+        {
+            throw new ArgumentException($"--vnc-password must have {ConsolePorts.VncPasswordLength} characters");
         }
 
         return options;
@@ -132,12 +150,12 @@ internal static class CommandLine
                 $"--clock-origin must be a timestamp such as 2026-01-31T12:00:00Z, not '{value}'"
             );
 
-    private static IPEndPoint ParseAddress(string value) =>
+    private static IPEndPoint ParseAddress(string flag, string value) =>
         value.Contains(':', StringComparison.Ordinal)
         && IPEndPoint.TryParse(value, out var address)
         && address.AddressFamily == System.Net.Sockets.AddressFamily.InterNetwork
             ? address
             : throw new ArgumentException(
-                $"--listen must be an IPv4 address and a port, such as 127.0.0.1:8006, not '{value}'"
+                $"{flag} must be an IPv4 address and a port, such as 127.0.0.1:8006, not '{value}'"
             );
 }

@@ -8,7 +8,8 @@ using Jarvis.Simulator.Api;
 namespace Jarvis.Simulator.Hosting;
 
 /// <summary>
-/// The termproxy WebSocket. The client authenticates with its ticket, then sends input, resize and ping frames.
+/// The console WebSocket. After termproxy, the client authenticates with its ticket, then sends input, resize and ping
+/// frames. After vncproxy, the socket carries RFB.
 /// </summary>
 internal sealed partial class ConsoleSocket(ILogger<ConsoleSocket> log)
 {
@@ -24,6 +25,7 @@ internal sealed partial class ConsoleSocket(ILogger<ConsoleSocket> log)
         if (
             error is not null
             || call.Context.Consoles.Claim(call.GetInt("port") ?? 0, path, ticket) is not { } reservation
+            || reservation.VncPassword is not null && !call.Cluster.Read(_ => reservation.Worker.Running)
         )
         {
             await PveResponse
@@ -38,11 +40,17 @@ internal sealed partial class ConsoleSocket(ILogger<ConsoleSocket> log)
         var buffer = ArrayPool<byte>.Shared.Rent(FrameBufferSize);
         try
         {
+            if (reservation.VncPassword is not null)
+            {
+                await new VncSocket(socket, call, reservation).ServeAsync(http.RequestAborted);
+                return;
+            }
+
             using var deadline = CancellationTokenSource.CreateLinkedTokenSource(http.RequestAborted);
             deadline.CancelAfter(AuthTimeout);
             var first = await socket.ReceiveAsync(buffer.AsMemory(), deadline.Token);
             var line = Encoding.UTF8.GetString(buffer, 0, first.Count).TrimEnd('\n');
-            if (!reservation.IsText || line != $"{reservation.User}:{reservation.Ticket}")
+            if (line != $"{reservation.User}:{reservation.Ticket}")
             {
                 await socket.CloseAsync(WebSocketCloseStatus.PolicyViolation, "authentication failure", deadline.Token);
                 return;

@@ -1,6 +1,7 @@
 using System.Net.WebSockets;
 using System.Text;
 using Jarvis.Simulator.Engine.Guests;
+using Jarvis.Simulator.Hosting;
 
 namespace Jarvis.Simulator.Tests.Api;
 
@@ -84,10 +85,54 @@ public sealed class ConsoleTests
         Assert.True(rig.Host.Cluster.Read(c => c.Tasks.All[^1].Running));
 
         using var vncSocket = await OpenGuestConsoleAsync(rig, "vncproxy");
+        Assert.Equal("RFB 003.008\n", await ReadUntilAsync(vncSocket, "\n"));
         Assert.Equal(
             WebSocketMessageType.Close,
             (await vncSocket.ReceiveAsync(new byte[64].AsMemory(), Rig.TestCancellation)).MessageType
         );
+    }
+
+    [Fact]
+    public async Task A_vnc_port_takes_one_connection_with_its_own_ticket_within_ten_seconds()
+    {
+        const string Guest = "pve3/qemu/104";
+        await using var rig = await Rig.StartAsync();
+        var first = (await rig.PostAsync($"/nodes/{Guest}/vncproxy")).Data;
+        var second = (await rig.PostAsync($"/nodes/{Guest}/vncproxy")).Data;
+        var (port, ticket) = (first.GetProperty("port").ToString(), first.GetProperty("ticket").GetString()!);
+        var otherPort = second.GetProperty("port").ToString();
+        Assert.StartsWith($"{first.GetProperty("password").GetString()}:PVEVNC:", ticket, StringComparison.Ordinal);
+
+        await Assert.ThrowsAsync<WebSocketException>(() => OpenAsync(rig, otherPort, ticket, Guest));
+        using var socket = await OpenAsync(rig, port, ticket, Guest);
+        await Assert.ThrowsAsync<WebSocketException>(() => OpenAsync(rig, port, ticket, Guest));
+
+        rig.AdvanceSeconds(11);
+        await Assert.ThrowsAsync<WebSocketException>(() =>
+            OpenAsync(rig, otherPort, second.GetProperty("ticket").GetString()!, Guest)
+        );
+        Assert.Equal((true, false), rig.Host.Cluster.Read(c => (c.Tasks.All[^2].Running, c.Tasks.All[^1].Running)));
+    }
+
+    [Fact]
+    public async Task The_vnc_server_rejects_a_wrong_password()
+    {
+        await using var rig = await Rig.StartAsync();
+        var proxyInfo = (await rig.PostAsync("/nodes/pve3/qemu/104/vncproxy")).Data;
+        var (port, ticket) = (proxyInfo.GetProperty("port").ToString(), proxyInfo.GetProperty("ticket").GetString()!);
+        using var socket = await OpenAsync(rig, port, ticket, "pve3/qemu/104");
+        await SendAsync(socket, "RFB 003.008\n\u0002" + new string('x', 16));
+        Assert.EndsWith("Authentication failed", await ReadUntilAsync(socket, "failed"), StringComparison.Ordinal);
+    }
+
+    [Theory]
+    [InlineData("--vnc-server 127.0.0.1:5901", "must be used together")]
+    [InlineData("--vnc-server 192.0.2.1:5901 --vnc-password 12345678", "must be a loopback address")]
+    [InlineData("--vnc-server 127.0.0.1:5901 --vnc-password short", "must have 8 characters")]
+    public void Invalid_vnc_flags_are_rejected_by_the_parser(string flags, string expected)
+    {
+        var error = Assert.Throws<ArgumentException>(() => CommandLine.Parse(flags.Split(' ')));
+        Assert.Contains(expected, error.Message, StringComparison.Ordinal);
     }
 
     private static async Task<ClientWebSocket> OpenGuestConsoleAsync(Rig rig, string proxy)

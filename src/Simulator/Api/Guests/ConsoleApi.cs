@@ -48,10 +48,18 @@ internal static class ConsoleApi
         var path = ConsoleSocket.ConsolePath(call);
         var ticket = call.Context.Tickets.IssueConsole(call.User, path);
         var isText = call.Endpoint.Path.EndsWith("termproxy", StringComparison.Ordinal);
+        var password = isText || !GeneratesPassword(call) ? null : call.Context.Consoles.CreateVncPassword();
+        if (password is not null && call.Cluster.Release.Major >= 8)
+        {
+            // For clients that still use the first eight characters of the ticket as the password.
+            ticket = $"{password}:{ticket}";
+        }
+
+        var vncPassword = isText ? null : password ?? ticket;
         var port = 0;
         var upid = call.Cluster.Tasks.Launch(call.LiveNode, type, id, call.User, run =>
         {
-            port = call.Context.Consoles.Reserve(path, call.User, ticket, isText, run);
+            port = call.Context.Consoles.Reserve(path, call.User, ticket, vncPassword, run);
             run.After(ConnectTimeout, () =>
             {
                 if (call.Context.Consoles.IsUnclaimed(port, ticket))
@@ -68,14 +76,20 @@ internal static class ConsoleApi
         if (!isText)
         {
             json.WriteString("cert"u8, call.Context.Certificates.Root.ExportCertificatePem());
-            if (call.GetFlag("generate-password"))
+            if (password is not null)
             {
-                json.WriteString("password"u8, Guid.NewGuid().ToString("N")[..8]);
+                json.WriteString("password"u8, password);
             }
         }
 
         json.WriteEndObject();
     }
+
+    /// <summary>Proxmox VE 7 uses the ticket as the VNC password unless the caller asks for a separate one.</summary>
+    private static bool GeneratesPassword(ApiCall call) =>
+        call.Cluster.Release.Major >= 8
+        || call.GetFlag("generate-password")
+        || call.Context.Consoles.VncServer is not null;
 
     private static void RequireShells(ApiCall call)
     {

@@ -4,7 +4,7 @@ using System.Text;
 namespace Jarvis.Simulator.Engine.Guests;
 
 /// <summary>One session on a guest's text console: a shell in which root is already logged in.</summary>
-internal sealed class GuestTty(VirtualCluster cluster, VirtualGuest guest)
+internal sealed class GuestTty(VirtualCluster cluster, VirtualGuest guest, bool isDisplay = false)
 {
     private const int MaxLineLength = 4096;
     private readonly DateTimeOffset? started = guest.StartedAt;
@@ -20,7 +20,9 @@ internal sealed class GuestTty(VirtualCluster cluster, VirtualGuest guest)
 
     private string Prompt => $"root@{guest.Name}:~# ";
 
-    private string Port => guest.Kind == GuestKind.Qemu ? "ttyS0" : "tty1";
+    private bool IsSerial => guest.Kind == GuestKind.Qemu && !isDisplay;
+
+    private string Port => IsSerial ? "ttyS0" : "tty1";
 
     /// <summary>
     /// Returns the error that Proxmox prints instead of a console, or null if the console is available.
@@ -41,7 +43,7 @@ internal sealed class GuestTty(VirtualCluster cluster, VirtualGuest guest)
     }
 
     public string GetBanner() =>
-        (guest.Kind == GuestKind.Qemu ? "starting serial terminal on interface serial0\r\n" : "")
+        (IsSerial ? "starting serial terminal on interface serial0\r\n" : "")
         + $"\r\n{GuestAgentService.GetGuestOs(guest).PrettyName} {guest.Name} {Port}\r\n\r\n{Prompt}";
 
     /// <summary>Returns the console's output for the typed input. Empty while the guest is hung or paused.</summary>
