@@ -21,7 +21,8 @@ const standardTexts = {
 const licenseIds = { 'Microsoft.ML.OnnxRuntime': 'MIT', 'Microsoft.ML.OnnxRuntime.Managed': 'MIT', MQTTnet: 'MIT' }
 
 function readNotices(folder, name, license) {
-  const files = ['', 'notices']
+  // noVNC keeps the MPL text in docs, and bundles pako.
+  const files = ['', 'notices', 'docs', 'vendor/pako']
     .filter((subfolder) => existsSync(join(folder, subfolder)))
     .flatMap((subfolder) =>
       readdirSync(join(folder, subfolder), { withFileTypes: true })

@@ -10,6 +10,7 @@ install_debian_packages() {
   if apt-cache show chromium-headless-shell >/dev/null 2>&1; then needed+=(chromium-headless-shell); fi
   if [[ $level != default ]]; then
     needed+=(fence-agents ansible python3-proxmoxer python3-requests)
+    needed+=(tigervnc-standalone-server tigervnc-tools xterm)
     # RHVoice is in Debian's non-free component. Where that is not enabled, its tests are skipped.
     if apt-cache show librhvoice5 rhvoice-english >/dev/null 2>&1; then needed+=(librhvoice5 rhvoice-english); fi
   fi

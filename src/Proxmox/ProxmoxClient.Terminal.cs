@@ -1,6 +1,7 @@
 using System.Net;
 using System.Net.WebSockets;
 using System.Text;
+using Jarvis.Proxmox.Wire;
 
 namespace Jarvis.Proxmox;
 
@@ -34,37 +35,77 @@ public sealed partial class ProxmoxClient
             cancellationToken
         );
 
-    private async Task<ProxmoxTerminal> OpenTerminalAsync(
+    /// <summary>
+    /// Opens the graphical console of a running guest and authenticates to its VNC server. For a container, Proxmox
+    /// draws the text console.
+    /// </summary>
+    public async Task<ProxmoxVncConnection> OpenGuestVncAsync(
+        string node,
+        GuestType type,
+        int vmid,
+        CancellationToken cancellationToken
+    ) =>
+        await OpenConsoleAsync(
+            GuestPath("/vncproxy", node, type, vmid),
+            new Form().Add("websocket", true),
+            GuestPath("/vncwebsocket", node, type, vmid),
+            ProxmoxVncConnection.AuthenticateAsync,
+            cancellationToken
+        );
+
+    private Task<ProxmoxTerminal> OpenTerminalAsync(
         ApiPath proxy,
         ApiPath socketPath,
+        CancellationToken cancellationToken
+    ) => OpenConsoleAsync(proxy, new Form(), socketPath, LogInToTerminalAsync, cancellationToken);
+
+    private async Task<ProxmoxTerminal> LogInToTerminalAsync(
+        WebSocket socket,
+        TerminalTicket ticket,
+        RequestContext call,
+        CancellationToken cancellationToken
+    )
+    {
+        await socket.SendAsync(
+            Encoding.UTF8.GetBytes($"{ticket.User}:{ticket.Ticket}\n"),
+            WebSocketMessageType.Binary,
+            true,
+            cancellationToken
+        );
+        // The first terminal output may arrive in the same message as the greeting.
+        var greeting = new byte[64];
+        var received = await socket.ReceiveAsync(greeting.AsMemory(), cancellationToken);
+        return greeting.AsSpan(0, received.Count).StartsWith("OK"u8)
+            ? new(socket, call, greeting.AsMemory(2, received.Count - 2))
+            : throw TicketRejected(call, null);
+    }
+
+    private ProxmoxException TicketRejected(RequestContext call, Exception? inner) =>
+        call.CreateException(
+            session.UsesApiToken ? ProxmoxFailure.NotSupported : ProxmoxFailure.Forbidden,
+            "the terminal rejected the ticket and closed the connection",
+            inner
+        );
+
+    private async Task<T> OpenConsoleAsync<T>(
+        ApiPath proxy,
+        Form form,
+        ApiPath socketPath,
+        Func<WebSocket, TerminalTicket, RequestContext, CancellationToken, Task<T>> authenticate,
         CancellationToken cancellationToken
     )
     {
         // The port is opened on the node that handled the request, whichever node the terminal belongs to.
-        var (data, endpoint) = await WriteWithFailoverAsync(HttpMethod.Post, proxy, new Form(), cancellationToken);
+        var (data, endpoint) = await WriteWithFailoverAsync(HttpMethod.Post, proxy, form, cancellationToken);
         var ticket = Deserialize(data, json.TerminalTicket, HttpMethod.Post, proxy);
         var path = socketPath.WithQuery(new Form().Add("port", ticket.Port).Add("vncticket", ticket.Ticket));
+        var call = new RequestContext(HttpMethod.Get, socketPath, endpoint, session.Redact);
         using var timeout = CreateTimeout(options.Timeout, cancellationToken);
         var socket = new ClientWebSocket();
         try
         {
             await ConnectAsync(socket, endpoint, path, timeout, cancellationToken);
-            await socket.SendAsync(
-                Encoding.UTF8.GetBytes($"{ticket.User}:{ticket.Ticket}\n"),
-                WebSocketMessageType.Binary,
-                true,
-                timeout.Token
-            );
-            // The first terminal output may arrive in the same message as the greeting.
-            var greeting = new byte[64];
-            var received = await socket.ReceiveAsync(greeting.AsMemory(), timeout.Token);
-            return greeting.AsSpan(0, received.Count).StartsWith("OK"u8)
-                ? new(
-                    socket,
-                    new(HttpMethod.Get, socketPath, endpoint, session.Redact),
-                    greeting.AsMemory(2, received.Count - 2)
-                )
-                : throw TicketRejected(null);
+            return await authenticate(socket, ticket, call, timeout.Token);
         }
         catch (Exception failure)
         {
@@ -72,21 +113,17 @@ public sealed partial class ProxmoxClient
             socket.Dispose();
             throw failure switch
             {
-                WebSocketException when status is not (0 or 101) => CreateException(
+                WebSocketException when status is not (0 or 101) => call.CreateException(
                     ProxmoxExceptionFactory.GetFailureKind(status),
                     $"the WebSocket upgrade failed with status {status}",
                     failure,
                     status
                 ),
                 WebSocketException { InnerException: HttpRequestException connectionError } =>
-                    ProxmoxExceptionFactory.FromConnectionError(
-                        new RequestContext(HttpMethod.Get, socketPath, endpoint, session.Redact),
-                        connectionError,
-                        endpoint.RejectedFingerprint
-                    ),
-                WebSocketException when status is 101 => TicketRejected(failure),
-                WebSocketException => CreateException(ProxmoxFailure.Unreachable, failure.Message, failure),
-                OperationCanceledException when !cancellationToken.IsCancellationRequested => CreateException(
+                    ProxmoxExceptionFactory.FromConnectionError(call, connectionError, endpoint.RejectedFingerprint),
+                WebSocketException when status is 101 => TicketRejected(call, failure),
+                WebSocketException => call.CreateException(ProxmoxFailure.Unreachable, failure.Message, failure),
+                OperationCanceledException when !cancellationToken.IsCancellationRequested => call.CreateException(
                     ProxmoxFailure.Timeout,
                     "the terminal did not open in time",
                     failure
@@ -94,21 +131,6 @@ public sealed partial class ProxmoxClient
                 _ => failure,
             };
         }
-
-        ProxmoxException TicketRejected(Exception? inner) =>
-            CreateException(
-                session.UsesApiToken ? ProxmoxFailure.NotSupported : ProxmoxFailure.Forbidden,
-                "the terminal rejected the ticket and closed the connection",
-                inner
-            );
-
-        ProxmoxException CreateException(ProxmoxFailure kind, string message, Exception? inner, int? status = null) =>
-            new RequestContext(HttpMethod.Get, socketPath, endpoint, session.Redact).CreateException(
-                kind,
-                message,
-                inner,
-                status
-            );
     }
 
     private async Task ConnectAsync(

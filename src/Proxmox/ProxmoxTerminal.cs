@@ -12,7 +12,7 @@ namespace Jarvis.Proxmox;
 public sealed class ProxmoxTerminal : IDisposable
 {
     // Proxmox accepts WebSocket frames of up to 128 KiB and does not support fragmentation.
-    private const int MaxChunkBytes = 64 * 1024;
+    internal const int MaxChunkBytes = 64 * 1024;
     private readonly WebSocket socket;
     private readonly RequestContext call;
     private readonly SemaphoreSlim sendLock = new(1, 1);
@@ -105,7 +105,7 @@ public sealed class ProxmoxTerminal : IDisposable
                         },
                 };
 
-    private async Task SendAsync(ReadOnlyMemory<byte> frame, CancellationToken cancellationToken)
+    internal async Task SendAsync(ReadOnlyMemory<byte> frame, CancellationToken cancellationToken)
     {
         await sendLock.WaitAsync(cancellationToken);
         try

@@ -16,6 +16,7 @@ using Jarvis.Server.Gate;
 using Jarvis.Server.Home;
 using Jarvis.Server.Hosts;
 using Jarvis.Server.Hosts.Hubs;
+using Jarvis.Server.Hosts.Terminals;
 using Jarvis.Server.Mcp;
 using Jarvis.Server.Monitoring;
 using Jarvis.Server.Notifications;
@@ -93,6 +94,7 @@ internal static class Product
         app.MapEventsHub();
         app.MapChatHub();
         app.MapTerminalHub();
+        app.MapGraphicalConsole();
         app.MapVoiceHub();
         app.MapMcp();
         app.MapSpend();

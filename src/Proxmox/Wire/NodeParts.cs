@@ -174,10 +174,13 @@ public sealed record CertificateInfo
     public IReadOnlyList<string>? San { get; init; }
 }
 
-/// <summary>The response of a termproxy call: the port and ticket for opening the WebSocket.</summary>
+/// <summary>The response of a termproxy or vncproxy call: the port and ticket for the WebSocket.</summary>
 public sealed record TerminalTicket
 {
     public required int Port { get; init; }
+
+    /// <summary>The VNC password. Older releases return none and use the ticket as the password.</summary>
+    public string? Password { get; init; }
 
     public required string Ticket { get; init; }
 

@@ -13,6 +13,7 @@ internal static class TerminalSetup
             .ValidateDataAnnotations()
             .ValidateOnStart();
         builder.Services.AddSingleton<GuestConsoleConnector>().AddSingleton<TerminalConnector>();
+        builder.Services.AddSingleton<GraphicalConsoleService>();
         builder
             .Services.AddSingleton<TerminalSessionRegistry>()
             .AddHostedService(s => s.GetRequiredService<TerminalSessionRegistry>());

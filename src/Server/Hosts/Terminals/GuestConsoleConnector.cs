@@ -12,11 +12,57 @@ internal sealed class ConsoleRefusedException(TerminalRefusal refusal) : Excepti
     public TerminalRefusal Refusal => refusal;
 }
 
+/// <summary>An open graphical console, and a function that works out why Proxmox closed it.</summary>
+internal sealed record GuestScreen(
+    ProxmoxVncConnection Connection,
+    Func<Task<TerminalEvent.Disconnected>> DescribeCloseAsync
+);
+
 /// <summary>Opens guest consoles through the Proxmox API, without SSH.</summary>
 internal sealed class GuestConsoleConnector(LiveClusters clusters, LiveStateReader facts)
 {
     /// <exception cref="ConsoleRefusedException">The console is unavailable.</exception>
-    public async Task<ConsoleConnection> OpenAsync(TerminalTarget target, int columns, int rows)
+    public Task<ConsoleConnection> OpenAsync(TerminalTarget target, int columns, int rows) =>
+        ConnectAsync(target, (client, guest) => OpenTextConsoleAsync(client, guest, columns, rows));
+
+    /// <summary>Opens the guest's graphical console.</summary>
+    /// <exception cref="ConsoleRefusedException">The console is unavailable.</exception>
+    public Task<GuestScreen> OpenScreenAsync(TerminalTarget target) => ConnectAsync(target, OpenVncAsync);
+
+    private static async Task<GuestScreen> OpenVncAsync(ProxmoxClient client, GuestView guest) =>
+        new(
+            await client.OpenGuestVncAsync(
+                guest.Node,
+                LookupService.GetApiGuestType(guest),
+                guest.Vmid,
+                CancellationToken.None
+            ),
+            () => DescribeCloseAsync(client, guest)
+        );
+
+    private static async Task<ConsoleConnection> OpenTextConsoleAsync(
+        ProxmoxClient client,
+        GuestView guest,
+        int columns,
+        int rows
+    )
+    {
+        if (guest.Type is GuestType.Vm && await CheckSerialPortAsync(client, guest) is { } reason)
+        {
+            throw new ConsoleRefusedException(new("NO_SERIAL_PORT", reason));
+        }
+
+        var terminal = await client.OpenGuestTerminalAsync(
+            guest.Node,
+            LookupService.GetApiGuestType(guest),
+            guest.Vmid,
+            CancellationToken.None
+        );
+        await terminal.ResizeAsync(columns, rows, CancellationToken.None);
+        return new(terminal, async () => await DescribeCloseAsync(client, guest));
+    }
+
+    private async Task<T> ConnectAsync<T>(TerminalTarget target, Func<ProxmoxClient, GuestView, Task<T>> open)
     {
         var guest = clusters.Find(target.Cluster)?.Current.Guest(target.Vmid!.Value)
             ?? throw new ConsoleRefusedException(new("TARGET_UNKNOWN", $"{target.Title} no longer exists."));
@@ -28,19 +74,7 @@ internal sealed class GuestConsoleConnector(LiveClusters clusters, LiveStateRead
                 throw new ConsoleRefusedException(new("NOT_RUNNING", $"{guest.Name} is not running. Start it first."));
             }
 
-            if (guest.Type is GuestType.Vm && await CheckSerialPortAsync(client, guest) is { } reason)
-            {
-                throw new ConsoleRefusedException(new("NO_SERIAL_PORT", reason));
-            }
-
-            var terminal = await client.OpenGuestTerminalAsync(
-                guest.Node,
-                LookupService.GetApiGuestType(guest),
-                guest.Vmid,
-                CancellationToken.None
-            );
-            await terminal.ResizeAsync(columns, rows, CancellationToken.None);
-            return new(terminal, () => DescribeCloseAsync(client, guest));
+            return await open(client, guest);
         }
         catch (ProxmoxException e) when (e.Kind is ProxmoxFailure.NotSupported)
         {
@@ -116,7 +150,7 @@ internal sealed class GuestConsoleConnector(LiveClusters clusters, LiveStateRead
     }
 
     /// <summary>Works out why the console closed, because Proxmox gives no reason.</summary>
-    private static async Task<TerminalEvent> DescribeCloseAsync(ProxmoxClient client, GuestView guest)
+    private static async Task<TerminalEvent.Disconnected> DescribeCloseAsync(ProxmoxClient client, GuestView guest)
     {
         try
         {

@@ -61,6 +61,15 @@ internal sealed class TerminalConnector(
         };
     }
 
+    /// <summary>Resolves the target of a graphical console.</summary>
+    public (TerminalTarget? Place, TerminalRefusal? Refusal) ResolveScreen(string clusterKey, int vmid)
+    {
+        var (target, refusal) = Resolve(clusterKey, string.Create(CultureInfo.InvariantCulture, $"console/{vmid}"));
+        return target is not null && clusters.Find(clusterKey)?.Current.Guest(vmid) is { } guest
+            ? (target with { Title = $"{guest.Name} ({vmid})" }, null)
+            : (target, refusal);
+    }
+
     /// <exception cref="SshFailedException">
     /// The shell cannot be opened. The message gives the cause and the next step.
     /// </exception>

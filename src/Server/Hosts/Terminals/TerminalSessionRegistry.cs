@@ -154,7 +154,7 @@ internal sealed class TerminalSessionRegistry(
     /// <summary>
     /// Returns the user's sign-in session if the password was entered recently enough to open a terminal.
     /// </summary>
-    private async Task<(ActiveSession? Session, TerminalRefusal? Refusal)> RequireRecentPasswordAsync(CurrentUser user)
+    public async Task<(ActiveSession? Session, TerminalRefusal? Refusal)> RequireRecentPasswordAsync(CurrentUser user)
     {
         if (await sessionService.FindAsync(user.Session, CancellationToken.None) is not { } session)
         {
@@ -173,7 +173,7 @@ internal sealed class TerminalSessionRegistry(
             );
     }
 
-    private static TerminalRefusal? ToRefusal(Exception e) =>
+    public static TerminalRefusal? ToRefusal(Exception e) =>
         e switch
         {
             SshFailedException ssh => new(
@@ -297,7 +297,8 @@ internal sealed class TerminalSessionRegistry(
         );
     }
 
-    private TerminalRefusal? ReserveSlot(string userName)
+    /// <summary>Counts a terminal or graphical console against the limits. Returns null on success.</summary>
+    public TerminalRefusal? ReserveSlot(string userName)
     {
         lock (_slotOwners)
         {
@@ -348,7 +349,7 @@ internal sealed class TerminalSessionRegistry(
         return true;
     }
 
-    private void ReleaseSlot(string userName)
+    public void ReleaseSlot(string userName)
     {
         lock (_slotOwners)
         {
@@ -356,7 +357,7 @@ internal sealed class TerminalSessionRegistry(
         }
     }
 
-    private static NewEvent CreateEvent(
+    public static NewEvent CreateEvent(
         string type,
         string summary,
         string userName,
@@ -383,6 +384,10 @@ internal sealed class TerminalSessionRegistry(
 internal sealed record TerminalEventData
 {
     public required string From { get; init; }
+
+    /// <summary>True for a graphical console; absent otherwise.</summary>
+    public bool? Graphical { get; init; }
+
     public long? Seconds { get; init; }
     public long? BytesTyped { get; init; }
     public long? BytesSaid { get; init; }
