@@ -69,7 +69,7 @@ public sealed class ProxmoxVncConnection : IDisposable
             throw CreateException(ProxmoxFailure.BadAnswer, "the VNC server does not offer password authentication");
         }
 
-        await WriteAsync(new[] { VncAuthentication }, cancellationToken);
+        await WriteAsync((byte[])[VncAuthentication], cancellationToken);
         var challenge = await ReadExactlyAsync(ChallengeBytes, cancellationToken);
         await WriteAsync(EncryptChallenge(challenge, password), cancellationToken);
         var result = await ReadExactlyAsync(sizeof(uint), cancellationToken);

@@ -41,7 +41,11 @@ internal sealed class VncSocket(WebSocket socket, ApiCall call, ConsolePorts.Res
         }
     }
 
-    private static async Task ForwardAsync(Stream client, IPEndPoint server, CancellationToken cancellationToken)
+    private static async Task ForwardAsync(
+        WebSocketStream client,
+        IPEndPoint server,
+        CancellationToken cancellationToken
+    )
     {
         using var tcp = new TcpClient { NoDelay = true };
         await tcp.ConnectAsync(server, cancellationToken);

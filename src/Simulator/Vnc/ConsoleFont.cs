@@ -27,7 +27,7 @@ internal static class ConsoleFont
         """
     );
 
-    /// <summary>Returns one byte per pixel row, with the leftmost pixel in the high bit. Empty if not printable.</summary>
+    /// <summary>Returns one byte per row, with the leftmost pixel in the high bit. Empty if not printable.</summary>
     public static ReadOnlySpan<byte> GetGlyph(char character) =>
         character is >= ' ' and <= '~' ? Glyphs.AsSpan((character - ' ') * Height, Height) : [];
 }

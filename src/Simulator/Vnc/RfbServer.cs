@@ -80,7 +80,7 @@ internal sealed class RfbServer(Stream stream, VirtualCluster cluster, GuestTty 
             return false;
         }
 
-        await stream.WriteAsync(new byte[] { 1, VncAuthentication }, cancellationToken);
+        await stream.WriteAsync((byte[])[1, VncAuthentication], cancellationToken);
         if (await ReadAsync(1, cancellationToken) is not [VncAuthentication])
         {
             return false;

@@ -91,7 +91,7 @@ internal sealed class VncRelay(WebSocket browser, TimeProvider time) : IDisposab
         var version = "RFB 003.008\n"u8.ToArray();
         await SendAsync(version);
         await ExpectAsync(version);
-        await SendAsync(new byte[] { 1, NoAuthentication });
+        await SendAsync((byte[])[1, NoAuthentication]);
         await ExpectAsync([NoAuthentication]);
         // A SecurityResult of zero means success.
         await SendAsync(new byte[sizeof(uint)]);
@@ -195,7 +195,7 @@ internal sealed class VncRelay(WebSocket browser, TimeProvider time) : IDisposab
         );
 }
 
-/// <summary>A text message to the browser: <c>ready</c> with a title, or <c>closed</c> with a code and message.</summary>
+/// <summary>A text message: <c>ready</c> with a title, or <c>closed</c> with a code and message.</summary>
 internal sealed record VncRelayStatus(string Type, string? Title = null, string? Code = null, string? Message = null);
 
 [JsonSourceGenerationOptions(JsonSerializerDefaults.Web, DefaultIgnoreCondition = JsonIgnoreCondition.WhenWritingNull)]
