@@ -24,12 +24,11 @@ public sealed class ApiDocumentFixture : IAsyncLifetime
     {
         var cancellationToken = TestContext.Current.CancellationToken;
         await using var errors = new StringWriter();
-        await using var app =
-            await Product.BuildAsync(
-                HostingSetup.CreateIsolatedBuilder([new("Data:Folder", _dataFolder.FullName)]),
-                errors,
-                builder => builder.Services.PostConfigure<OpenApiOptions>(DocumentName, RecordSchemaNames)
-            ) ?? throw new InvalidOperationException(errors.ToString());
+        await using var app = await Product.BuildAsync(
+            HostingSetup.CreateIsolatedBuilder([new("Data:Folder", _dataFolder.FullName)]),
+            errors,
+            builder => builder.Services.PostConfigure<OpenApiOptions>(DocumentName, RecordSchemaNames)
+        ) ?? throw new InvalidOperationException(errors.ToString());
 
         // Registers the mapped endpoints, which otherwise happens when the server starts.
         app.UseEndpoints(_ => { });

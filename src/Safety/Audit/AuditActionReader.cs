@@ -23,24 +23,32 @@ internal static class AuditActionReader
                 CASE
                     WHEN a.part = {(int)AuditPart.Intent} THEN CASE
                         WHEN outcome.seq IS NULL AND a.tier <> {(int)Tier.Green} THEN {(int)AuditActionResult.Running}
-                        WHEN json_extract(outcome_payload.text, '$.outcome') = '{nameof(RunState.Completed)}' THEN {(int)AuditActionResult.Succeeded}
-                        WHEN json_extract(outcome_payload.text, '$.outcome') = '{nameof(RunState.Failed)}' THEN {(int)AuditActionResult.Failed}
+                        WHEN json_extract(outcome_payload.text, '$.outcome') = '{nameof(
+            RunState.Completed
+        )}' THEN {(int)AuditActionResult.Succeeded}
+                        WHEN json_extract(outcome_payload.text, '$.outcome') = '{nameof(RunState.Failed)}' THEN {(int)
+            AuditActionResult.Failed}
                         ELSE {(int)AuditActionResult.Unknown} END
                     WHEN a.verdict GLOB 'DENY_*' THEN {(int)AuditActionResult.Refused}
                     WHEN a.verdict NOT GLOB 'NEEDS_*' THEN {(int)AuditActionResult.Succeeded}
                     WHEN a.part = {(int)AuditPart.Decision} THEN {(int)AuditActionResult.Refused}
-                    WHEN decision.seq IS NOT NULL OR approval.state = {(int)ApprovalState.Denied} THEN {(int)AuditActionResult.Denied}
-                    WHEN approval.state IN ({(int)ApprovalState.Requested}, {(int)ApprovalState.Approved}) AND approval.expires_at > $11
+                    WHEN decision.seq IS NOT NULL OR approval.state = {(int)ApprovalState.Denied} THEN {(int)
+            AuditActionResult.Denied}
+                    WHEN approval.state IN ({(int)ApprovalState.Requested}, {(int)
+            ApprovalState.Approved}) AND approval.expires_at > $11
                         THEN {(int)AuditActionResult.AwaitingApproval}
                     ELSE {(int)AuditActionResult.Expired}
                 END AS result
             FROM audit a
             LEFT JOIN payloads payload ON payload.seq = a.seq
             LEFT JOIN audit outcome ON outcome.seq = (
-                SELECT MAX(seq) FROM audit WHERE id = a.id AND part IN ({(int)AuditPart.Outcome}, {(int)AuditPart.Reconciled}))
+                SELECT MAX(seq) FROM audit WHERE id = a.id AND part IN ({(int)AuditPart.Outcome}, {(int)
+            AuditPart.Reconciled}))
             LEFT JOIN payloads outcome_payload ON outcome_payload.seq = outcome.seq
-            LEFT JOIN approvals approval ON approval.id = a.approval AND a.part = {(int)AuditPart.Whole} AND a.verdict GLOB 'NEEDS_*'
-            LEFT JOIN audit decision ON decision.seq = CASE WHEN a.part = {(int)AuditPart.Whole} AND a.verdict GLOB 'NEEDS_*' AND a.approval <> '' THEN (
+            LEFT JOIN approvals approval ON approval.id = a.approval AND a.part = {(int)
+            AuditPart.Whole} AND a.verdict GLOB 'NEEDS_*'
+            LEFT JOIN audit decision ON decision.seq = CASE WHEN a.part = {(int)
+            AuditPart.Whole} AND a.verdict GLOB 'NEEDS_*' AND a.approval <> '' THEN (
                 SELECT seq FROM audit
                 WHERE seq > a.seq AND seq <= a.seq + {MaxRowsUntilDecision} AND approval = a.approval
                     AND (part = {(int)AuditPart.Intent} OR verdict = 'DENIED')
@@ -66,8 +74,7 @@ internal static class AuditActionReader
         int limit,
         AuditActionFilter filter,
         DateTimeOffset now
-    ) =>
-        AuditTable.Query(store, connection =>
+    ) => AuditTable.Query(store, connection =>
         {
             using var statements = new StatementCache(connection);
             return statements.Query(

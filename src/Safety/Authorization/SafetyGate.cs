@@ -99,14 +99,19 @@ internal sealed class SafetyGate(ProtectedTargets protectedTargets)
     // A secret that a model supplies has already been sent to the model's provider.
     private static Verdict? CheckSecret(GateInput call) =>
         call is { SecretArgument: { } name, Caller: Caller.Model or Caller.McpClient }
-            ? new(VerdictCode.DenyArgs, $"A model cannot set {name}. Omit it, or have the user enter it in the dashboard.")
+            ? new(
+                VerdictCode.DenyArgs,
+                $"A model cannot set {name}. Omit it, or have the user enter it in the dashboard."
+            )
             {
                 Argument = name,
             }
             : null;
 
     private static Verdict? CheckTargetState(GateInput call) =>
-        call.StateError is { } reason ? new(VerdictCode.DenyState, reason) { Argument = call.StateErrorArgument } : null;
+        call.StateError is { } reason
+            ? new(VerdictCode.DenyState, reason) { Argument = call.StateErrorArgument }
+            : null;
 
     private static Verdict? CheckBudget(GateInput call)
     {

@@ -112,7 +112,8 @@ internal sealed class BackupCoverageEvaluator(
             return $"Cannot list the backups on {id}: {cause}";
         }
 
-        return jobs.Find(job => job.WillRun && job.Storage is { } name && !_visibleStorages.Contains(name)) is { } hidden
+        return
+            jobs.Find(job => job.WillRun && job.Storage is { } name && !_visibleStorages.Contains(name)) is { } hidden
             ? $"Backup job {hidden.Id} writes to {hidden.Storage}, which is disabled or hidden from the API token."
             : null;
     }

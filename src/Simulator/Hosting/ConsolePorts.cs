@@ -51,5 +51,11 @@ internal sealed class ConsolePorts(SimulatorOptions options)
             ? reservation
             : null;
 
-    internal sealed record Reservation(string Path, string User, string Ticket, string? VncPassword, TaskContext Worker);
+    internal sealed record Reservation(
+        string Path,
+        string User,
+        string Ticket,
+        string? VncPassword,
+        TaskContext Worker
+    );
 }

@@ -67,7 +67,10 @@ public sealed class BackupCoverageEvaluatorTests
         BackupStatus[] statuses =
         [
             BackupStatus.Unknown("nfs is unreachable."),
-            CreateStatus() with { Jobs = [CreateJob("02:30") with { Storage = "nfs-hidden" }] },
+            CreateStatus() with
+            {
+                Jobs = [CreateJob("02:30") with { Storage = "nfs-hidden" }],
+            },
             CreateStatus() with
             {
                 Inventory = new([CreateBackup(1)], View.Storages),

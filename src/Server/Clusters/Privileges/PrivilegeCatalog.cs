@@ -144,9 +144,17 @@ internal static class PrivilegeCatalog
 
     /// <summary>Returns the optional role that grants a privilege, or null.</summary>
     public static OptionalRole? FindOptionalRole(string privilege) =>
-        new[] { Backups, LegacyAgent, Updates, OrphanedDisks, GuestCommands, Consoles, InstallMedia, Downloads }.FirstOrDefault(
-            role => role.Privileges.Contains(privilege, StringComparer.Ordinal)
-        );
+        new[]
+        {
+            Backups,
+            LegacyAgent,
+            Updates,
+            OrphanedDisks,
+            GuestCommands,
+            Consoles,
+            InstallMedia,
+            Downloads,
+        }.FirstOrDefault(role => role.Privileges.Contains(privilege, StringComparer.Ordinal));
 
     /// <summary>Returns the commands that give an existing token the role of "Monitor and manage".</summary>
     public static IReadOnlyList<string> GrantManage(int majorVersion, string tokenId) =>

@@ -22,7 +22,9 @@ internal static class AuditActionsApi
             .AddEndpointFilter(VerdictResults.HandleStoreUnavailableAsync)
             .ProducesProblem(400)
             .ProducesProblem(503)
-            .WithSummary("Lists matching actions with their results, newest first. Set reads to include read-only calls.");
+            .WithSummary(
+                "Lists matching actions with their results, newest first. Set reads to include read-only calls."
+            );
 
     private static Results<Ok<AuditActionPage>, ProblemHttpResult> List(
         SafetyKernel kernel,

@@ -93,7 +93,15 @@ internal static class ActionPrivileges
             new(
                 "download_image",
                 AllocateTemplate,
-                majorVersion >= 9 ? accessNetwork with { Alternative = modify } : modify with { Alternative = accessNetwork }
+                majorVersion >= 9
+                    ? accessNetwork with
+                    {
+                        Alternative = modify,
+                    }
+                    : modify with
+                    {
+                        Alternative = accessNetwork,
+                    }
             ),
             new("delete_install_media", Below("/storage", "Datastore.Allocate")),
             new("evacuate_node", Below("/vms", "VM.Migrate")),

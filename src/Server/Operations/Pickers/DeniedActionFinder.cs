@@ -9,8 +9,11 @@ namespace Jarvis.Server.Operations.Pickers;
 /// <summary>Compares the requirements of tools with the permissions of the API token.</summary>
 internal static class DeniedActionFinder
 {
-    public static DeniedActions Find(IEnumerable<ActionRequirements> actions, Permissions permissions, string tokenId) =>
-        new([.. actions.Select(action => Check(action, permissions, tokenId)).OfType<DeniedAction>()]);
+    public static DeniedActions Find(
+        IEnumerable<ActionRequirements> actions,
+        Permissions permissions,
+        string tokenId
+    ) => new([.. actions.Select(action => Check(action, permissions, tokenId)).OfType<DeniedAction>()]);
 
     private static DeniedAction? Check(ActionRequirements action, Permissions permissions, string tokenId)
     {

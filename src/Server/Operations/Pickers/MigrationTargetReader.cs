@@ -23,7 +23,8 @@ internal static class MigrationTargetReader
             0,
             nodes.Count,
             new ParallelOptions { MaxDegreeOfParallelism = MaxParallelChecks, CancellationToken = cancellationToken },
-            async (index, token) => targets[index] = await CheckAsync(handle, nodes[index], index < MaxCheckedNodes, token)
+            async (index, token) =>
+                targets[index] = await CheckAsync(handle, nodes[index], index < MaxCheckedNodes, token)
         );
         return new([.. targets.OrderByDescending(t => t.Available)]);
     }
@@ -40,7 +41,15 @@ internal static class MigrationTargetReader
             return new(node.Name, false, $"Node {node.Name} is not online.", null, null, null, []);
         }
 
-        var target = new MigrationTarget(node.Name, true, null, node.MaxMemory - node.Memory, node.MaxMemory, node.Cpu, []);
+        var target = new MigrationTarget(
+            node.Name,
+            true,
+            null,
+            node.MaxMemory - node.Memory,
+            node.MaxMemory,
+            node.Cpu,
+            []
+        );
         if (handle.Cluster.Current.Node(handle.Guest.Node) is not { Status: NodeStatus.Online })
         {
             return target with { Available = false, Reason = $"The guest's node {handle.Guest.Node} is not online." };

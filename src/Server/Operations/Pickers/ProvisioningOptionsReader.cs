@@ -15,7 +15,11 @@ internal sealed class ProvisioningOptionsReader(LookupService lookupService, Tim
     private static readonly TimeSpan ReadTimeout = TimeSpan.FromSeconds(8);
     private static readonly string[] MediaTypes = ["vztmpl", "iso", "import"];
 
-    public async Task<ProvisioningOptions> ReadAsync(LiveCluster cluster, string node, CancellationToken cancellationToken)
+    public async Task<ProvisioningOptions> ReadAsync(
+        LiveCluster cluster,
+        string node,
+        CancellationToken cancellationToken
+    )
     {
         var view = cluster.Current.View;
         var storages = view
@@ -78,7 +82,12 @@ internal sealed class ProvisioningOptionsReader(LookupService lookupService, Tim
                     .Guests.Where(g => g is { Template: true, Missing: false, Type: GuestType.Vm })
                     .Select(g => new VmTemplateOption(g.Vmid, g.Name, g.Node)),
             ],
-            [.. problems.Where(p => p.Reason is not null).Select(p => new UnreadOption(p.Source, p.Reason!)).DistinctBy(u => u.Source)]
+            [
+                .. problems
+                    .Where(p => p.Reason is not null)
+                    .Select(p => new UnreadOption(p.Source, p.Reason!))
+                    .DistinctBy(u => u.Source),
+            ]
         );
     }
 
@@ -151,5 +160,10 @@ internal sealed class ProvisioningOptionsReader(LookupService lookupService, Tim
                 .Select(f => new MediaOption(f.Volume.VolId, f.Storage, f.Volume.VolId.Split('/')[^1], f.Volume.Size)),
         ];
 
-    private sealed record Listing(string Storage, string Content, IReadOnlyList<StorageVolume> Volumes, string? Problem);
+    private sealed record Listing(
+        string Storage,
+        string Content,
+        IReadOnlyList<StorageVolume> Volumes,
+        string? Problem
+    );
 }

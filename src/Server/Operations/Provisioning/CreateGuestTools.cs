@@ -107,7 +107,9 @@ internal sealed class CreateGuestTools(TargetResolver resolver, ProxmoxTaskRunne
     {
         var (liveCluster, client) = resolver.GetCluster(cluster);
         var node = spec.Node.Value;
-        var settings = spec.ToSettings(NodeStorages.Select(liveCluster, node, spec.Size.Storage, spec.DiskContent).Name);
+        var settings = spec.ToSettings(
+            NodeStorages.Select(liveCluster, node, spec.Size.Storage, spec.DiskContent).Name
+        );
         var vmid = spec.NewVmid?.Value ?? await client.GetNextIdAsync(cancellationToken);
         var report = await taskRunner.RunAsync(
             liveCluster,

@@ -20,14 +20,25 @@ internal static partial class DeviceChanges
     private const int MaxMountPoints = 256;
 
     // A new disk joins the boot disk's bus, because the guest may have no driver for another.
-    private static readonly (string Prefix, int Count)[] Buses = [("scsi", 31), ("virtio", 16), ("sata", 6), ("ide", 4)];
+    private static readonly (string Prefix, int Count)[] Buses =
+    [
+        ("scsi", 31),
+        ("virtio", 16),
+        ("sata", 6),
+        ("ide", 4),
+    ];
 
     /// <exception cref="WrongStateException">The disk cannot be added.</exception>
     public static DeviceChange AddDisk(GuestHandle handle, GuestConfig config, DiskRequest request)
     {
         var isVm = handle.Type is GuestType.Qemu;
         ValidateMountPath(config, request.MountPath, isVm);
-        var storage = NodeStorages.Select(handle.Cluster, handle.Guest.Node, request.Storage, isVm ? "images" : "rootdir");
+        var storage = NodeStorages.Select(
+            handle.Cluster,
+            handle.Guest.Node,
+            request.Storage,
+            isVm ? "images" : "rootdir"
+        );
         var (prefix, count) = isVm ? SelectBus(config) : ("mp", MaxMountPoints);
         var slot = FindFreeSlot(handle, config, prefix, count);
         var size = PlanText.FormatNumber(request.SizeGib);
@@ -118,7 +129,10 @@ internal static partial class DeviceChanges
                 Warnings = ["Connections through this interface may be interrupted.", .. warnings],
                 Undo = $"change it back to {current}",
                 // This can cut a guest off the network, so the rules for protected guests apply as for a stop.
-                Touches = [new(new(Kind.Guest, PlanText.FormatNumber(handle.Vmid), handle.Cluster.Key), Effect.Interrupts)],
+                Touches =
+                [
+                    new(new(Kind.Guest, PlanText.FormatNumber(handle.Vmid), handle.Cluster.Key), Effect.Interrupts),
+                ],
             }
         );
     }
@@ -195,7 +209,10 @@ internal static partial class DeviceChanges
         }
 
         var used = config.Networks.Values.Select(n => n["name"]).ToHashSet(StringComparer.Ordinal);
-        var name = Enumerable.Range(0, used.Count + 1).Select(i => $"eth{PlanText.FormatNumber(i)}").First(n => !used.Contains(n));
+        var name = Enumerable
+            .Range(0, used.Count + 1)
+            .Select(i => $"eth{PlanText.FormatNumber(i)}")
+            .First(n => !used.Contains(n));
         return $"name={name},ip={NetworkSettings.Dhcp}";
     }
 

@@ -48,7 +48,13 @@ internal sealed class GuestDeviceTools(TargetResolver resolver, ProxmoxTaskRunne
     {
         var (handle, config) = await ReadAsync(guest, cluster, cancellationToken);
         var request = new InterfaceRequest(device, new(bridge, vlan, ipAddress, gateway), firewall, connected);
-        return await ApplyAsync(handle, config, DeviceChanges.SetInterface(handle, config, request), run, cancellationToken);
+        return await ApplyAsync(
+            handle,
+            config,
+            DeviceChanges.SetInterface(handle, config, request),
+            run,
+            cancellationToken
+        );
     }
 
     [Tool(Tier.Red, Outside = true, TimeoutSeconds = TenMinutes, Plan = nameof(PlanRemoveNetworkInterfaceAsync))]

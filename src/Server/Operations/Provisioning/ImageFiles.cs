@@ -28,9 +28,10 @@ internal static partial class ImageFiles
             name = Path.ChangeExtension(name, ".qcow2");
         }
 
-        var (hasExtension, extensions) = content is ImageContent.Import
-            ? (IsDiskImage(name), ".qcow2, .raw or .vmdk")
-            : (Path.GetExtension(name).ToUpperInvariant() is ".ISO" or ".IMG", ".iso or .img");
+        var (hasExtension, extensions) =
+            content is ImageContent.Import
+                ? (IsDiskImage(name), ".qcow2, .raw or .vmdk")
+                : (Path.GetExtension(name).ToUpperInvariant() is ".ISO" or ".IMG", ".iso or .img");
         return hasExtension && FileNamePattern().IsMatch(name) && !name.Contains("..", StringComparison.Ordinal)
             ? name
             : throw new WrongStateException(

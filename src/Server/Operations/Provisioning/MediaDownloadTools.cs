@@ -75,7 +75,13 @@ internal sealed class MediaDownloadTools(
         CancellationToken cancellationToken
     )
     {
-        var volume = await RequireNewFileAsync(node, storage, ("vztmpl", template, "template"), cluster, cancellationToken);
+        var volume = await RequireNewFileAsync(
+            node,
+            storage,
+            ("vztmpl", template, "template"),
+            cluster,
+            cancellationToken
+        );
         var index = await resolver.GetCluster(cluster).Client.GetApplianceTemplatesAsync(node.Value, cancellationToken);
         if (!index.Any(t => t.Template == template))
         {
@@ -125,7 +131,11 @@ internal sealed class MediaDownloadTools(
             Summary = $"Download {url} to {storage} on {node} as {request.FileName}.",
             Changes =
             [
-                new(volume, null, checksum is null ? "downloaded" : $"downloaded and verified ({request.ChecksumAlgorithm})"),
+                new(
+                    volume,
+                    null,
+                    checksum is null ? "downloaded" : $"downloaded and verified ({request.ChecksumAlgorithm})"
+                ),
             ],
             Warnings =
             [
@@ -136,7 +146,12 @@ internal sealed class MediaDownloadTools(
         };
     }
 
-    private static DownloadRequest CreateRequest(PublicUrl url, ImageContent content, string? fileName, string? checksum) =>
+    private static DownloadRequest CreateRequest(
+        PublicUrl url,
+        ImageContent content,
+        string? fileName,
+        string? checksum
+    ) =>
         new()
         {
             Source = url.Value,
@@ -164,7 +179,12 @@ internal sealed class MediaDownloadTools(
 
         NodeStorages.GetRequired(liveCluster, node.Value, storage, file.Content);
         var volume = $"{storage}:{file.Content}/{file.Name}";
-        var existing = await client.GetStorageContentNowAsync(node.Value, storage.Value, file.Content, cancellationToken);
+        var existing = await client.GetStorageContentNowAsync(
+            node.Value,
+            storage.Value,
+            file.Content,
+            cancellationToken
+        );
         return existing.Any(v => v.VolId == volume)
             ? throw new WrongStateException($"{storage} on {node} already has {file.Name}.", file.Argument)
             : volume;

@@ -100,7 +100,12 @@ internal static class NewGuestPlanner
             source.Content,
             source.Argument
         );
-        var volumes = await client.GetStorageContentNowAsync(node.Value, storage.Name, source.Content, cancellationToken);
+        var volumes = await client.GetStorageContentNowAsync(
+            node.Value,
+            storage.Name,
+            source.Content,
+            cancellationToken
+        );
         if (!volumes.Any(v => v.VolId == source.Volume.Value))
         {
             throw new WrongStateException(

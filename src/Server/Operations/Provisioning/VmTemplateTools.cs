@@ -101,7 +101,11 @@ internal sealed class VmTemplateTools(TargetResolver resolver, ProxmoxTaskRunner
         var network = new NetworkSettings(bridge, vlan, ipAddress, gateway);
         var login = new GuestLogin(user, password, sshPublicKeys);
         login.Validate();
-        var plan = await GuestCloner.PlanAsync(handle, new(name, newVmid, targetNode, full, storage), cancellationToken);
+        var plan = await GuestCloner.PlanAsync(
+            handle,
+            new(name, newVmid, targetNode, full, storage),
+            cancellationToken
+        );
         var warnings = await network.ValidateAsync(
             handle.Client,
             targetNode?.Value ?? handle.Guest.Node,
@@ -144,7 +148,10 @@ internal sealed class VmTemplateTools(TargetResolver resolver, ProxmoxTaskRunner
             );
         }
 
-        if (config["net0"] is null && overrides.Network is { Bridge: null } and ({ Vlan: not null } or { IsStatic: true }))
+        if (
+            config["net0"] is null
+            && overrides.Network is { Bridge: null } and ({ Vlan: not null } or { IsStatic: true })
+        )
         {
             throw new WrongStateException("The template has no network interface net0. Choose a bridge.", "bridge");
         }
@@ -227,7 +234,9 @@ internal sealed class VmTemplateTools(TargetResolver resolver, ProxmoxTaskRunner
         var disk = NewGuestFinisher.FindBootDisk(config)
             ?? throw new WrongStateException("The template has no disk to grow.", "disk_gib");
         var size = Sizes.ParseGib(disk.Options["size"]);
-        var before = size is null ? disk.Options["size"] : string.Create(CultureInfo.InvariantCulture, $"{size:0.##} GiB");
+        var before = size is null
+            ? disk.Options["size"]
+            : string.Create(CultureInfo.InvariantCulture, $"{size:0.##} GiB");
         if (size > requested)
         {
             throw new WrongStateException($"The template's disk has {before}, and disks cannot shrink.", "disk_gib");
@@ -238,5 +247,11 @@ internal sealed class VmTemplateTools(TargetResolver resolver, ProxmoxTaskRunner
 
     private static bool HasCloudInit(GuestConfig config) => GuestVolume.From(config).Any(v => v.IsCloudInit);
 
-    private sealed record Overrides(int? Cores, int? MemoryMib, bool? OnBoot, NetworkSettings Network, GuestLogin Login);
+    private sealed record Overrides(
+        int? Cores,
+        int? MemoryMib,
+        bool? OnBoot,
+        NetworkSettings Network,
+        GuestLogin Login
+    );
 }

@@ -9,7 +9,12 @@ internal static class HubRateLimit
     public const string DefaultMessage = "Too many requests. The limit is five at once, then one every 2 s.";
     private const string ItemKey = "limit";
 
-    public static void Attach(HubCallerContext context, int burst = 5, double perSecond = 0.5, int tokensPerPeriod = 1) =>
+    public static void Attach(
+        HubCallerContext context,
+        int burst = 5,
+        double perSecond = 0.5,
+        int tokensPerPeriod = 1
+    ) =>
         context.Items[ItemKey] = new TokenBucketRateLimiter(
             new()
             {

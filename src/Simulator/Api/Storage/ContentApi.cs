@@ -231,7 +231,10 @@ internal static class ContentApi
             json.WriteString("state"u8, state);
             // The task ID holds the time of the verification. The simulated datastore verifies new backups at once.
             var startTime = volume.Created.ToUnixTimeSeconds().ToString("X8", CultureInfo.InvariantCulture);
-            json.WriteString("upid"u8, $"UPID:pbs:00000A2C:00D3B1F0:00000001:{startTime}:verificationjob:main:root@pam:");
+            json.WriteString(
+                "upid"u8,
+                $"UPID:pbs:00000A2C:00D3B1F0:00000001:{startTime}:verificationjob:main:root@pam:"
+            );
             json.WriteEndObject();
         }
     }

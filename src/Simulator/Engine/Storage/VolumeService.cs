@@ -22,7 +22,10 @@ internal sealed class VolumeService(VirtualCluster cluster)
 
         var storage = cluster.GetStorageOn(guest.Node, disk.Storage);
         var name = disk.Volume[(disk.Storage.Length + 1)..];
-        if (disk.Options.Split(',').FirstOrDefault(o => o.StartsWith(ImportOption, StringComparison.Ordinal)) is { } import)
+        if (
+            disk.Options.Split(',').FirstOrDefault(o => o.StartsWith(ImportOption, StringComparison.Ordinal)) is
+            { } import
+        )
         {
             return name == "0"
                 ? Import(guest, disk, storage, import)

@@ -19,8 +19,18 @@ public sealed class GuestDetailTests
         [
             new() { Name = "lo", Inet = "127.0.0.1/8" },
             new() { Name = "docker0", Inet = "172.17.0.1/16" },
-            new() { Name = "eth1", Inet = "169.254.3.4/16", Inet6 = "fd00::5/64" },
-            new() { Name = "eth0", Inet = "10.0.0.5/24", Inet6 = "fe80::1/64" },
+            new()
+            {
+                Name = "eth1",
+                Inet = "169.254.3.4/16",
+                Inet6 = "fd00::5/64",
+            },
+            new()
+            {
+                Name = "eth0",
+                Inet = "10.0.0.5/24",
+                Inet6 = "fe80::1/64",
+            },
         ];
 
         Assert.Equal(
@@ -33,8 +43,18 @@ public sealed class GuestDetailTests
     public void Pending_changes_are_marked_and_passwords_are_masked()
     {
         var config = GuestDetailApi.ToPendingConfig([
-            new() { Key = "memory", Value = JsonElement.Parse("2048"), Pending = JsonElement.Parse("\"4096\"") },
-            new() { Key = "net1", Value = JsonElement.Parse("\"virtio\""), Delete = 1 },
+            new()
+            {
+                Key = "memory",
+                Value = JsonElement.Parse("2048"),
+                Pending = JsonElement.Parse("\"4096\""),
+            },
+            new()
+            {
+                Key = "net1",
+                Value = JsonElement.Parse("\"virtio\""),
+                Delete = 1,
+            },
             new() { Key = "cipassword", Pending = JsonElement.Parse("\"hunter2\"") },
             new() { Key = "description", Value = JsonElement.Parse("\"The web server\\n\"") },
             new() { Key = "digest", Value = JsonElement.Parse("\"abc\"") },
@@ -55,7 +75,10 @@ public sealed class GuestDetailTests
     public async Task The_pages_read_their_details_from_the_cluster()
     {
         await using var rig = await ToolRig.StartAsync();
-        var client = rig.Cluster.Server.Services.GetRequiredService<ClusterClients>().Find(rig.Cluster.Clusters.Only!)!.Client;
+        var client = rig
+            .Cluster.Server.Services.GetRequiredService<ClusterClients>()
+            .Find(rig.Cluster.Clusters.Only!)!
+            .Client;
         var callsBefore = CountAddressCalls();
 
         // The second request is answered from the cache, and the stopped guest is never queried.
@@ -95,6 +118,8 @@ public sealed class GuestDetailTests
         Assert.Equal(("unknown", 3), (nfs.GetProperty("trend").GetString(), nfs.GetProperty("nodes").GetArrayLength()));
 
         long CountAddressCalls() =>
-            client.Statistics.Paths.Where(p => p.Path.EndsWith("interfaces", StringComparison.Ordinal)).Sum(p => p.Calls);
+            client
+                .Statistics.Paths.Where(p => p.Path.EndsWith("interfaces", StringComparison.Ordinal))
+                .Sum(p => p.Calls);
     }
 }

@@ -111,7 +111,11 @@ public sealed class GraphicalConsoleTests
 
         using var oldClient = await TestVncClient.ConnectAsync(rig, "lab1/100");
         await oldClient.SendAsync("RFB 003.003\n"u8.ToArray());
-        Assert.StartsWith("CONSOLE_FAILED: The client must", await oldClient.WaitForEndAsync(), StringComparison.Ordinal);
+        Assert.StartsWith(
+            "CONSOLE_FAILED: The client must",
+            await oldClient.WaitForEndAsync(),
+            StringComparison.Ordinal
+        );
 
         using var plain = await rig.RequestAsync(HttpMethod.Get, "/hubs/console/lab1/100");
         await Problem.AssertAsync(HttpStatusCode.BadRequest, "WEBSOCKET_REQUIRED", plain);

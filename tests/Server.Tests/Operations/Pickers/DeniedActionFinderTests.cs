@@ -31,8 +31,12 @@ public sealed class DeniedActionFinderTests
             ("/storage/nfs", ["Datastore.AllocateSpace"]),
         ];
 
-        Assert.DoesNotContain(Find(ActionPrivileges.ForGuest(100, isVm: true, 9), grants), d => d.Tool == "backup_guest");
-        var denied = Assert.Single(Find(ActionPrivileges.ForGuest(101, isVm: true, 9), grants), d => d.Tool == "backup_guest");
+        Assert.DoesNotContain(Find(ActionPrivileges.ForGuest(100, isVm: true, 9), grants), d =>
+            d.Tool == "backup_guest"
+        );
+        var denied = Assert.Single(Find(ActionPrivileges.ForGuest(101, isVm: true, 9), grants), d =>
+            d.Tool == "backup_guest"
+        );
         Assert.Equal("The API token jarvis@pve!jarvis lacks VM.Backup on /vms/101.", denied.Reason);
     }
 

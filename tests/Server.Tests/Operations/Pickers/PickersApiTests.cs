@@ -32,7 +32,10 @@ public sealed class PickersApiTests
         Assert.All(bound.Targets, t => Assert.Contains("CD drive ide2", t.Reason, StringComparison.Ordinal));
         Assert.Empty((await GetAsync<DeniedActions>(rig, "guests/104/denied-actions")).Actions);
         Assert.Empty((await GetAsync<DeniedActions>(rig, "nodes/pve1/denied-actions")).Actions);
-        using var unknown = await rig.Cluster.RequestAsync(HttpMethod.Get, $"{Cluster}/nodes/pve9/provisioning-options");
+        using var unknown = await rig.Cluster.RequestAsync(
+            HttpMethod.Get,
+            $"{Cluster}/nodes/pve9/provisioning-options"
+        );
         Assert.Equal(HttpStatusCode.NotFound, unknown.StatusCode);
     }
 

@@ -36,7 +36,9 @@ public sealed class ProvisioningRulesTests
         var settings = new NetworkSettings("vmbr1", 0, "dhcp", null);
 
         var value = settings.ApplyAddress(
-            settings.ApplyLink("name=eth0,bridge=vmbr0,gw=10.0.0.1,hwaddr=BC:24:11:00:00:01,ip=10.0.0.2/8,ip6=auto,tag=5")
+            settings.ApplyLink(
+                "name=eth0,bridge=vmbr0,gw=10.0.0.1,hwaddr=BC:24:11:00:00:01,ip=10.0.0.2/8,ip6=auto,tag=5"
+            )
         );
 
         Assert.Equal("name=eth0,bridge=vmbr1,hwaddr=BC:24:11:00:00:01,ip=dhcp,ip6=auto", value);

@@ -115,8 +115,7 @@ internal sealed class BackupLister(LookupService lookupService)
             bypassCache ? "all backups now" : $"backups {vmid} {storage}",
             bypassCache ? TimeSpan.MinValue : CacheDuration,
             Math.Max(1, readable.Count),
-            async client =>
-                await Task.WhenAll(readable.Select(s => ReadAsync(client, s, vmid, bypassCache))),
+            async client => await Task.WhenAll(readable.Select(s => ReadAsync(client, s, vmid, bypassCache))),
             cancellationToken
         );
         if (result.Value is not { } listings)

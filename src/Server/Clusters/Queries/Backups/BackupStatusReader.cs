@@ -108,7 +108,9 @@ internal sealed class BackupStatusReader(
         }
 
         var snapshot = cluster.Current;
-        var unreadable = listing.UnreadableStorages.Where(u => snapshot.Storage(u.Storage) is { Missing: false }).ToList();
+        var unreadable = listing
+            .UnreadableStorages.Where(u => snapshot.Storage(u.Storage) is { Missing: false })
+            .ToList();
         var earlier = previous is { IsCompletedSuccessfully: true } ? await previous : null;
         return new(
             new(listing.Items, [.. unreadable.Select(u => snapshot.Storage(u.Storage)!)]),
@@ -119,7 +121,10 @@ internal sealed class BackupStatusReader(
         );
     }
 
-    private async Task<Dictionary<string, BackupLog>> ReadFailedTaskLogsAsync(LiveCluster cluster, BackupStatus? earlier)
+    private async Task<Dictionary<string, BackupLog>> ReadFailedTaskLogsAsync(
+        LiveCluster cluster,
+        BackupStatus? earlier
+    )
     {
         var snapshot = cluster.Current;
         // Jobs come first: only the log says which of their guests failed.

@@ -122,6 +122,7 @@ internal sealed class GuestAddressCache(GuestSystemReader reader, ClusterClients
 
         /// <summary>A locked guest keeps its entry: a backup or snapshot may have frozen its agent.</summary>
         public bool IsDue(GuestView guest) =>
-            !Entries.TryGetValue(guest.Vmid, out var entry) || (guest.Lock is null && !entry.Age.IsWithin(entry.MaxAge));
+            !Entries.TryGetValue(guest.Vmid, out var entry)
+            || (guest.Lock is null && !entry.Age.IsWithin(entry.MaxAge));
     }
 }

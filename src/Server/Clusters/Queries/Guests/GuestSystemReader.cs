@@ -20,12 +20,10 @@ internal sealed class GuestSystemReader(TimeProvider clock)
             return new(addresses, addressesReason, [new("/", null, guest.Disk, guest.MaxDisk)], null);
         }
 
-        var (fileSystems, fileSystemsReason) = await QueryAsync(
-            guest,
-            async token =>
-                (await client.GetGuestFileSystemsAsync(guest.Node, guest.Vmid, token))
-                    .Where(GuestFileSystems.CanFillUp)
-                    .Select(f => new GuestFileSystemUsage(f.MountPoint, f.Type, f.UsedBytes, f.TotalBytes))
+        var (fileSystems, fileSystemsReason) = await QueryAsync(guest, async token =>
+            (await client.GetGuestFileSystemsAsync(guest.Node, guest.Vmid, token))
+                .Where(GuestFileSystems.CanFillUp)
+                .Select(f => new GuestFileSystemUsage(f.MountPoint, f.Type, f.UsedBytes, f.TotalBytes))
         );
         return new(addresses, addressesReason, fileSystems, fileSystemsReason);
     }
@@ -33,17 +31,13 @@ internal sealed class GuestSystemReader(TimeProvider clock)
     public Task<(IReadOnlyList<GuestInterfaceAddress> Items, string? Reason)> ReadAddressesAsync(
         ProxmoxClient client,
         GuestView guest
-    ) =>
-        QueryAsync(
-            guest,
-            async token =>
-            {
-                var type = LookupService.GetApiGuestType(guest);
-                return GuestAddressParser
-                    .ParseReachable(await client.GetGuestInterfacesAsync(guest.Node, type, guest.Vmid, token))
-                    .Select(row => new GuestInterfaceAddress(row.Interface, row.Address.ToString(), row.Prefix));
-            }
-        );
+    ) => QueryAsync(guest, async token =>
+        {
+            var type = LookupService.GetApiGuestType(guest);
+            return GuestAddressParser
+                .ParseReachable(await client.GetGuestInterfacesAsync(guest.Node, type, guest.Vmid, token))
+                .Select(row => new GuestInterfaceAddress(row.Interface, row.Address.ToString(), row.Prefix));
+        });
 
     private static string Describe(ProxmoxException failure, GuestView guest) =>
         failure switch
