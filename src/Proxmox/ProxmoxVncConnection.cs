@@ -1,5 +1,4 @@
 using System.Buffers.Binary;
-using System.Diagnostics.CodeAnalysis;
 using System.Net.WebSockets;
 using System.Security.Cryptography;
 using System.Text;
@@ -80,7 +79,6 @@ public sealed class ProxmoxVncConnection : IDisposable
     }
 
     /// <summary>The DES key is the first eight bytes of the password, each with its bits reversed.</summary>
-    [SuppressMessage("Security", "CA5351", Justification = "VNC authentication requires DES. It runs inside TLS.")]
     private byte[] EncryptChallenge(byte[] challenge, string password)
     {
         var key = new byte[KeyBytes];

@@ -32,7 +32,7 @@ internal static class ToolsSetup
         builder.Services.AddSingleton<WebSearchClient>().AddSingleton<WebExfiltrationGuard>();
         builder.Services.AddSingleton<GuestMigrator>();
         builder.Services.AddSingleton<NewGuestFinisher>().AddSingleton<DownloadUrlChecker>();
-        builder.Services.AddSingleton<ProvisioningOptionsReader>();
+        builder.Services.AddSingleton<ProvisioningChoicesReader>();
         builder.Services.AddSingleton<CephRebootGuard>().AddSingleton<QDeviceRebootGuard>();
         builder.Services.AddSingleton<NodeShellService>().AddSingleton<PackageUpgrader>();
         builder.Services.AddSingleton<IReadOnlyList<WakeOptions>>(s =>

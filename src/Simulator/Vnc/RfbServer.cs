@@ -1,5 +1,4 @@
 using System.Buffers.Binary;
-using System.Diagnostics.CodeAnalysis;
 using System.Security.Cryptography;
 using System.Text;
 using Jarvis.Simulator.Engine;
@@ -49,7 +48,6 @@ internal sealed class RfbServer(Stream stream, VirtualCluster cluster, GuestTty 
         }
     }
 
-    [SuppressMessage("Security", "CA5351", Justification = "VNC authentication requires DES.")]
     private static byte[] Decrypt(byte[] response, string password)
     {
         using var des = DES.Create();

@@ -15,7 +15,7 @@ public sealed record MigrationTarget(
 );
 
 /// <summary>The choices for a guest on a node. A list that could not be read is incomplete and named in <c>Unread</c>.</summary>
-public sealed record ProvisioningOptions(
+public sealed record ProvisioningChoices(
     int? NextVmid,
     IReadOnlyList<StorageOption> Storages,
     IReadOnlyList<BridgeOption> Bridges,

@@ -91,11 +91,11 @@ internal static class PickersApi
         return await FindDeniedAsync(cluster, actions, lookupService, cancellationToken);
     }
 
-    private static async Task<Results<Ok<ProvisioningOptions>, ProblemHttpResult>> GetProvisioningOptionsAsync(
+    private static async Task<Results<Ok<ProvisioningChoices>, ProblemHttpResult>> GetProvisioningOptionsAsync(
         string key,
         string node,
         LiveClusters clusters,
-        ProvisioningOptionsReader reader,
+        ProvisioningChoicesReader reader,
         CancellationToken cancellationToken
     )
     {

@@ -17,7 +17,7 @@ public sealed class PickersApiTests
             ("ide2", "local:iso/debian-13.2.0-amd64-netinst.iso,media=cdrom")
         );
 
-        var options = await GetAsync<ProvisioningOptions>(rig, "nodes/pve2/provisioning-options");
+        var options = await GetAsync<ProvisioningChoices>(rig, "nodes/pve2/provisioning-options");
         var movable = await GetAsync<MigrationTargets>(rig, "guests/104/migration-targets");
         var bound = await GetAsync<MigrationTargets>(rig, "guests/105/migration-targets");
 

@@ -8,14 +8,14 @@ using StorageVolume = Jarvis.Proxmox.Wire.StorageVolume;
 namespace Jarvis.Server.Operations.Pickers;
 
 /// <summary>Collects the choices for a guest on a node. A list that fails or hangs does not hold up the others.</summary>
-internal sealed class ProvisioningOptionsReader(LookupService lookupService, TimeProvider time)
+internal sealed class ProvisioningChoicesReader(LookupService lookupService, TimeProvider time)
 {
     private const int MaxFilesPerListing = 1_000;
     private static readonly TimeSpan CacheDuration = TimeSpan.FromSeconds(2);
     private static readonly TimeSpan ReadTimeout = TimeSpan.FromSeconds(8);
     private static readonly string[] MediaTypes = ["vztmpl", "iso", "import"];
 
-    public async Task<ProvisioningOptions> ReadAsync(
+    public async Task<ProvisioningChoices> ReadAsync(
         LiveCluster cluster,
         string node,
         CancellationToken cancellationToken
