@@ -197,6 +197,41 @@ export interface components {
             readonly auditId: string;
             readonly run: null | string;
         };
+        /** @description One action in the audit log: a call with its approval and outcome, or a change of a safety setting. */
+        readonly AuditAction: {
+            /**
+             * Format: int64
+             * @description The sequence number of the row that began the action.
+             */
+            readonly seq: number;
+            /** @description The audit ID. */
+            readonly id: string;
+            /** Format: date-time */
+            readonly at: string;
+            readonly actor: string;
+            readonly channel: string;
+            /** @description Empty for a change of a safety setting, which string AuditAction.Verdict then names. */
+            readonly tool: string;
+            readonly tier: components["schemas"]["Tier"];
+            readonly verdict: string;
+            /** @description Empty if the call has no targets, or if its payload was deleted. */
+            readonly targets: readonly string[];
+            readonly result: components["schemas"]["AuditActionResult"];
+            /** @description The error, or the reason for a refusal or denial. */
+            readonly detail: null | string;
+            /** @description The user who approved or denied the request. */
+            readonly decidedBy: null | string;
+            /** @description The ID of the Proxmox task. */
+            readonly upid: null | string;
+        };
+        /** @description A page of actions, newest first. Pass `next` as `before` to get the next page. */
+        readonly AuditActionPage: {
+            readonly items: readonly components["schemas"]["AuditAction"][];
+            /** Format: int64 */
+            readonly next: null | number;
+        };
+        /** @enum {string} */
+        readonly AuditActionResult: "succeeded" | "failed" | "running" | "unknown" | "refused" | "awaitingApproval" | "denied" | "expired";
         /** @description A page of audit rows, newest first. Pass `Next` as `before` to get the next page. */
         readonly AuditPage: {
             readonly items: readonly components["schemas"]["AuditRowView"][];
@@ -293,11 +328,23 @@ export interface components {
             readonly address: null | string;
             readonly key: null | string;
         };
+        /** @description The backup state of every guest, worst first, and the sources that could not be read. */
+        readonly BackupCoverage: {
+            readonly items: readonly components["schemas"]["GuestBackupCoverage"][];
+            readonly unavailable: readonly components["schemas"]["UnavailableBackupSource"][];
+        };
+        /**
+         * @description Ordered from worst to best.
+         * @enum {string}
+         */
+        readonly BackupCoverageState: "none" | "failed" | "damaged" | "overdue" | "unknown" | "ok" | "ignored";
         /** @description The backups that were listed, newest first, and the unreadable storages that may contain more. */
         readonly BackupList: {
             readonly items: readonly components["schemas"]["BackupView"][];
             readonly unread: readonly components["schemas"]["UnreadableStorage"][];
         };
+        /** @enum {string} */
+        readonly BackupResult: "ok" | "failed" | "running";
         /** @description A backup of a guest. */
         readonly BackupView: {
             readonly volume: string;
@@ -322,6 +369,13 @@ export interface components {
             /** Format: date-time */
             readonly until: string;
             readonly yours: boolean;
+        };
+        /** @description A bridge or an SDN vnet. */
+        readonly BridgeOption: {
+            readonly name: string;
+            readonly vnet: boolean;
+            readonly cidr: null | string;
+            readonly comment: null | string;
         };
         /** @description The MQTT broker to which Frigate publishes its events. */
         readonly BrokerRequest: {
@@ -785,6 +839,17 @@ export interface components {
         readonly DemoRequest: {
             readonly scenario: string;
         };
+        /** @description A tool that Proxmox would refuse, with the commands that grant the missing privileges. */
+        readonly DeniedAction: {
+            readonly tool: string;
+            readonly missing: readonly components["schemas"]["MissingPrivilege"][];
+            readonly reason: string;
+            readonly commands: readonly string[];
+        };
+        /** @description The tools that the cluster's API token cannot run on a guest or node. */
+        readonly DeniedActions: {
+            readonly actions: readonly components["schemas"]["DeniedAction"][];
+        };
         /**
          * @description A page of detections, newest first. Pass `Next` as `before` to get the next page; it is null on the last
          *     page.
@@ -810,6 +875,17 @@ export interface components {
             readonly thumbnail: string;
             readonly snapshot: null | string;
             readonly clip: null | string;
+        };
+        /** @description A container template in a node's template index. */
+        readonly DownloadableTemplate: {
+            readonly template: string;
+            readonly package: null | string;
+            readonly version: null | string;
+            readonly section: null | string;
+            readonly description: null | string;
+        };
+        readonly DownloadableTemplates: {
+            readonly templates: readonly components["schemas"]["DownloadableTemplate"][];
         };
         /** @description The new text of a memory. */
         readonly EditMemoryRequest: {
@@ -940,6 +1016,61 @@ export interface components {
             readonly tool: string;
             readonly targets: readonly components["schemas"]["Target"][];
         };
+        /** @description The known addresses of running guests. `Pending` counts the guests that are still to be read. */
+        readonly GuestAddressList: {
+            readonly items: readonly components["schemas"]["GuestAddresses"][];
+            /** Format: int32 */
+            readonly pending: number;
+        };
+        /** @description A guest's IP addresses, most likely LAN address first. `Reason` explains why they are unknown. */
+        readonly GuestAddresses: {
+            /** Format: int32 */
+            readonly vmid: number;
+            readonly addresses: readonly string[];
+            readonly reason: null | string;
+        };
+        /** @description The backup state of one guest. */
+        readonly GuestBackupCoverage: {
+            readonly cluster: string;
+            /** Format: int32 */
+            readonly vmid: number;
+            readonly name: string;
+            readonly node: string;
+            readonly type: components["schemas"]["GuestType"];
+            readonly state: components["schemas"]["BackupCoverageState"];
+            /** @description Explains the state. Null if the state is `ok`. */
+            readonly reason: null | string;
+            /**
+             * Format: date-time
+             * @description The time of the newest backup that has not failed verification.
+             */
+            readonly lastBackupAt: null | string;
+            /**
+             * Format: date-time
+             * @description The start of the latest successful verification. Only Proxmox Backup Server verifies backups.
+             */
+            readonly lastVerifiedAt: null | string;
+            /**
+             * Format: date-time
+             * @description Null if no restore has been tested.
+             */
+            readonly lastRestoreTestAt: null | string;
+            /**
+             * Format: int32
+             * @description The number of backups on readable storages that have not failed verification.
+             */
+            readonly copies: number;
+            /**
+             * Format: int64
+             * @description The size of the last backup.
+             */
+            readonly sizeBytes: null | number;
+            /** @description The storage that holds the last backup. */
+            readonly storage: null | string;
+            readonly lastResult: null | components["schemas"]["BackupResult"];
+            /** @description The task ID (UPID) of a failed or running attempt. */
+            readonly lastTask: null | string;
+        };
         /** @description A guest's configuration with Proxmox's keys, sorted by key. Secrets are masked. */
         readonly GuestConfig: {
             readonly entries: readonly components["schemas"]["ConfigEntry"][];
@@ -949,6 +1080,20 @@ export interface components {
             readonly cluster: string;
             readonly guest: components["schemas"]["GuestResponse"];
             readonly tasks: readonly components["schemas"]["TaskView"][];
+        };
+        readonly GuestFileSystemUsage: {
+            readonly mountPoint: string;
+            readonly type: null | string;
+            /** Format: int64 */
+            readonly usedBytes: null | number;
+            /** Format: int64 */
+            readonly totalBytes: null | number;
+        };
+        readonly GuestInterfaceAddress: {
+            readonly interface: string;
+            readonly address: string;
+            /** Format: int32 */
+            readonly prefix: null | number;
         };
         readonly GuestResponse: {
             /** Format: int32 */
@@ -990,6 +1135,13 @@ export interface components {
             readonly missing: boolean;
         };
         readonly GuestStatus: Hubs.GuestStatus;
+        /** @description Data from inside a guest. Each reason explains why its list is unknown, and is otherwise null. */
+        readonly GuestSystemInfo: {
+            readonly addresses: readonly components["schemas"]["GuestInterfaceAddress"][];
+            readonly addressesReason: null | string;
+            readonly fileSystems: readonly components["schemas"]["GuestFileSystemUsage"][];
+            readonly fileSystemsReason: null | string;
+        };
         readonly GuestType: Hubs.GuestType;
         readonly HealthCheckView: {
             readonly name: string;
@@ -1365,6 +1517,14 @@ export interface components {
             readonly usual: components["schemas"]["AlertThreshold"];
             readonly now: components["schemas"]["AlertThreshold"];
         };
+        /** @description A container template, ISO image or cloud image on a storage. */
+        readonly MediaOption: {
+            readonly volume: string;
+            readonly storage: string;
+            readonly name: string;
+            /** Format: int64 */
+            readonly size: null | number;
+        };
         /** @description A stored memory of one user. */
         readonly MemoryEntry: {
             /**
@@ -1427,6 +1587,27 @@ export interface components {
             readonly series: {
                 readonly [key: string]: readonly (null | number)[];
             };
+        };
+        /** @description A node as a migration target. Memory is in bytes, and the CPU usage is from 0 to 1. */
+        readonly MigrationTarget: {
+            readonly node: string;
+            readonly available: boolean;
+            readonly reason: null | string;
+            /** Format: int64 */
+            readonly freeMemory: null | number;
+            /** Format: int64 */
+            readonly totalMemory: null | number;
+            /** Format: double */
+            readonly cpu: null | number;
+            readonly warnings: readonly string[];
+        };
+        /** @description The other nodes of a guest's cluster: available ones first, then by free memory. */
+        readonly MigrationTargets: {
+            readonly targets: readonly components["schemas"]["MigrationTarget"][];
+        };
+        readonly MissingPrivilege: {
+            readonly privilege: string;
+            readonly path: string;
         };
         /**
          * @description The API through which a model is called.
@@ -1779,12 +1960,27 @@ export interface components {
             readonly current: string;
             readonly next: string;
         };
+        /**
+         * @description A setting. `Value` is in effect now. `Pending` replaces it, or `PendingDelete` removes it, when the
+         *     guest next starts.
+         */
+        readonly PendingConfigEntry: {
+            readonly key: string;
+            readonly value: null | string;
+            readonly pending: null | string;
+            readonly pendingDelete: boolean;
+        };
         /** @description A proposed fix. `ApprovalId` is set once a user has opened the proposal. */
         readonly PendingFix: {
             readonly incidentId: string;
             readonly problem: string;
             readonly action: string;
             readonly approvalId: null | string;
+        };
+        /** @description A guest's notes, and its other settings with Proxmox's keys, sorted by key. Secrets are masked. */
+        readonly PendingGuestConfig: {
+            readonly notes: null | string;
+            readonly entries: readonly components["schemas"]["PendingConfigEntry"][];
         };
         /** @description A resident. If the presence is unknown, the state is null and `Why` gives the reason. */
         readonly PersonView: {
@@ -1950,6 +2146,22 @@ export interface components {
             readonly tool: string;
             readonly arguments: string;
             readonly inWords: string;
+        };
+        /** @description The choices for a guest on a node. A list that could not be read is incomplete and named in `Unread`. */
+        readonly ProvisioningChoices: {
+            /** Format: int32 */
+            readonly nextVmid: null | number;
+            readonly storages: readonly components["schemas"]["StorageOption"][];
+            readonly bridges: readonly components["schemas"]["BridgeOption"][];
+            readonly templates: readonly components["schemas"]["MediaOption"][];
+            readonly isos: readonly components["schemas"]["MediaOption"][];
+            readonly images: readonly components["schemas"]["MediaOption"][];
+            readonly vmTemplates: readonly components["schemas"]["VmTemplateOption"][];
+            readonly unread: readonly components["schemas"]["UnreadOption"][];
+        };
+        /** @description An address in Proxmox's own web UI. Null for a simulated cluster, which has none. */
+        readonly ProxmoxLink: {
+            readonly url: null | string;
         };
         /** @description One run of a runbook for an incident. The audit ID identifies the tool call and its result. */
         readonly RemediationAttempt: {
@@ -2271,6 +2483,35 @@ export interface components {
          * @enum {string}
          */
         readonly SshState: "notSetUp" | "keyUnknown" | "keyChanged" | "ready" | "failed" | "untried";
+        readonly StorageNodeStatus: {
+            readonly node: string;
+            readonly status: components["schemas"]["StorageStatus"];
+        };
+        /** @description A storage that is configured for the node. Sizes are in bytes. */
+        readonly StorageOption: {
+            readonly name: string;
+            readonly type: string;
+            readonly shared: boolean;
+            readonly available: boolean;
+            readonly content: readonly string[];
+            /** Format: int64 */
+            readonly free: null | number;
+            /** Format: int64 */
+            readonly total: null | number;
+        };
+        /** @description A storage's usage forecast and its status on each node. The figures are null unless it is growing. */
+        readonly StorageOutlook: {
+            readonly id: string;
+            readonly trend: components["schemas"]["StorageTrend"];
+            /** Format: double */
+            readonly growthBytesPerDay: null | number;
+            /** Format: double */
+            readonly daysUntilFull: null | number;
+            readonly nodes: readonly components["schemas"]["StorageNodeStatus"][];
+        };
+        readonly StorageOutlookList: {
+            readonly items: readonly components["schemas"]["StorageOutlook"][];
+        };
         readonly StorageResponse: {
             readonly id: string;
             readonly name: string;
@@ -2287,6 +2528,8 @@ export interface components {
             readonly missing: boolean;
         };
         readonly StorageStatus: Hubs.StorageStatus;
+        /** @enum {string} */
+        readonly StorageTrend: "unknown" | "stable" | "growing";
         /** Format: binary */
         readonly Stream: string;
         /** @description A resource that a call can affect. string Target.Cluster is empty for a resource outside any cluster. */
@@ -2440,6 +2683,8 @@ export interface components {
             readonly snapshot: null | string;
             /** @description The reason why the call failed, needs approval or has an unknown outcome. */
             readonly why: null | string;
+            /** @description The argument that caused the refusal of a dry run, in snake_case. */
+            readonly argument: null | string;
             readonly approval: null | components["schemas"]["ApprovalView"];
             readonly progress: null | components["schemas"]["RunProgress"];
             readonly plan: null | components["schemas"]["ShownPlan"];
@@ -2574,6 +2819,12 @@ export interface components {
             /** Format: int64 */
             readonly leftMicros: null | number;
         };
+        /** @description A storage that could not be read. `Storage` is null if the whole cluster could not be read. */
+        readonly UnavailableBackupSource: {
+            readonly cluster: string;
+            readonly storage: null | string;
+            readonly reason: string;
+        };
         /** @description Something that monitoring tried to check and could not. */
         readonly UncheckedItem: {
             /** @description The cluster's key. */
@@ -2600,6 +2851,11 @@ export interface components {
         /** @description Everything whose last check failed. */
         readonly UncheckedPage: {
             readonly items: readonly components["schemas"]["UncheckedItem"][];
+        };
+        /** @description A list that could not be read completely. */
+        readonly UnreadOption: {
+            readonly source: string;
+            readonly reason: string;
         };
         /** @description A storage (`NAME` when shared, else `NODE/NAME`) that could not be read. `Why` is the error. */
         readonly UnreadableStorage: {
@@ -2665,6 +2921,12 @@ export interface components {
             readonly brokenAt: null | number;
             /** @description A description of the problem. */
             readonly why: null | string;
+        };
+        readonly VmTemplateOption: {
+            /** Format: int32 */
+            readonly vmid: number;
+            readonly name: string;
+            readonly node: string;
         };
         /** @description A voice that a device can choose. */
         readonly VoiceChoice: {
@@ -2755,6 +3017,9 @@ export type ApiPathUsage = components['schemas']['ApiPathUsage'];
 export type ApiUsageResponse = components['schemas']['ApiUsageResponse'];
 export type ApprovalState = components['schemas']['ApprovalState'];
 export type ApprovalView = components['schemas']['ApprovalView'];
+export type AuditAction = components['schemas']['AuditAction'];
+export type AuditActionPage = components['schemas']['AuditActionPage'];
+export type AuditActionResult = components['schemas']['AuditActionResult'];
 export type AuditPage = components['schemas']['AuditPage'];
 export type AuditPart = components['schemas']['AuditPart'];
 export type AuditRowView = components['schemas']['AuditRowView'];
@@ -2765,10 +3030,14 @@ export type AutonomyRules = components['schemas']['AutonomyRules'];
 export type AvailableModel = components['schemas']['AvailableModel'];
 export type AvailableModels = components['schemas']['AvailableModels'];
 export type AvailableModelsRequest = components['schemas']['AvailableModelsRequest'];
+export type BackupCoverage = components['schemas']['BackupCoverage'];
+export type BackupCoverageState = components['schemas']['BackupCoverageState'];
 export type BackupList = components['schemas']['BackupList'];
+export type BackupResult = components['schemas']['BackupResult'];
 export type BackupView = components['schemas']['BackupView'];
 export type BreakGlassRequest = components['schemas']['BreakGlassRequest'];
 export type BreakGlassView = components['schemas']['BreakGlassView'];
+export type BridgeOption = components['schemas']['BridgeOption'];
 export type BrokerRequest = components['schemas']['BrokerRequest'];
 export type BrokerView = components['schemas']['BrokerView'];
 export type CallOutcome = components['schemas']['CallOutcome'];
@@ -2818,8 +3087,12 @@ export type DecisionRequest = components['schemas']['DecisionRequest'];
 export type DeliveryState = components['schemas']['DeliveryState'];
 export type DeliveryView = components['schemas']['DeliveryView'];
 export type DemoRequest = components['schemas']['DemoRequest'];
+export type DeniedAction = components['schemas']['DeniedAction'];
+export type DeniedActions = components['schemas']['DeniedActions'];
 export type DetectionPage = components['schemas']['DetectionPage'];
 export type DetectionView = components['schemas']['DetectionView'];
+export type DownloadableTemplate = components['schemas']['DownloadableTemplate'];
+export type DownloadableTemplates = components['schemas']['DownloadableTemplates'];
 export type EditMemoryRequest = components['schemas']['EditMemoryRequest'];
 export type Effect = components['schemas']['Effect'];
 export type EntityPage = components['schemas']['EntityPage'];
@@ -2836,10 +3109,16 @@ export type FindingDecision = components['schemas']['FindingDecision'];
 export type FindingPage = components['schemas']['FindingPage'];
 export type FindingState = components['schemas']['FindingState'];
 export type Grant = components['schemas']['Grant'];
+export type GuestAddressList = components['schemas']['GuestAddressList'];
+export type GuestAddresses = components['schemas']['GuestAddresses'];
+export type GuestBackupCoverage = components['schemas']['GuestBackupCoverage'];
 export type GuestConfig = components['schemas']['GuestConfig'];
 export type GuestDetail = components['schemas']['GuestDetail'];
+export type GuestFileSystemUsage = components['schemas']['GuestFileSystemUsage'];
+export type GuestInterfaceAddress = components['schemas']['GuestInterfaceAddress'];
 export type GuestResponse = components['schemas']['GuestResponse'];
 export type GuestStatus = components['schemas']['GuestStatus'];
+export type GuestSystemInfo = components['schemas']['GuestSystemInfo'];
 export type GuestType = components['schemas']['GuestType'];
 export type HealthCheckView = components['schemas']['HealthCheckView'];
 export type HealthDetails = components['schemas']['HealthDetails'];
@@ -2880,10 +3159,14 @@ export type LockView = components['schemas']['LockView'];
 export type LoginRequest = components['schemas']['LoginRequest'];
 export type MaintenanceWindow = components['schemas']['MaintenanceWindow'];
 export type MeasureSettings = components['schemas']['MeasureSettings'];
+export type MediaOption = components['schemas']['MediaOption'];
 export type MemoryEntry = components['schemas']['MemoryEntry'];
 export type MemoryPage = components['schemas']['MemoryPage'];
 export type MemoryTier = components['schemas']['MemoryTier'];
 export type MetricsResponse = components['schemas']['MetricsResponse'];
+export type MigrationTarget = components['schemas']['MigrationTarget'];
+export type MigrationTargets = components['schemas']['MigrationTargets'];
+export type MissingPrivilege = components['schemas']['MissingPrivilege'];
 export type ModelKind = components['schemas']['ModelKind'];
 export type ModelRequest = components['schemas']['ModelRequest'];
 export type ModelTestResult = components['schemas']['ModelTestResult'];
@@ -2906,7 +3189,9 @@ export type NotificationsView = components['schemas']['NotificationsView'];
 export type NvrRequest = components['schemas']['NvrRequest'];
 export type NvrView = components['schemas']['NvrView'];
 export type PasswordRequest = components['schemas']['PasswordRequest'];
+export type PendingConfigEntry = components['schemas']['PendingConfigEntry'];
 export type PendingFix = components['schemas']['PendingFix'];
+export type PendingGuestConfig = components['schemas']['PendingGuestConfig'];
 export type PersonView = components['schemas']['PersonView'];
 export type PlannedFix = components['schemas']['PlannedFix'];
 export type Policy = components['schemas']['Policy'];
@@ -2920,6 +3205,8 @@ export type ProbeRequest = components['schemas']['ProbeRequest'];
 export type ProbeResponse = components['schemas']['ProbeResponse'];
 export type ProblemDetails = components['schemas']['ProblemDetails'];
 export type ProposedCall = components['schemas']['ProposedCall'];
+export type ProvisioningChoices = components['schemas']['ProvisioningChoices'];
+export type ProxmoxLink = components['schemas']['ProxmoxLink'];
 export type RemediationAttempt = components['schemas']['RemediationAttempt'];
 export type ReplayRequest = components['schemas']['ReplayRequest'];
 export type Resident = components['schemas']['Resident'];
@@ -2949,8 +3236,13 @@ export type SpendLine = components['schemas']['SpendLine'];
 export type SpendView = components['schemas']['SpendView'];
 export type SshHostView = components['schemas']['SshHostView'];
 export type SshState = components['schemas']['SshState'];
+export type StorageNodeStatus = components['schemas']['StorageNodeStatus'];
+export type StorageOption = components['schemas']['StorageOption'];
+export type StorageOutlook = components['schemas']['StorageOutlook'];
+export type StorageOutlookList = components['schemas']['StorageOutlookList'];
 export type StorageResponse = components['schemas']['StorageResponse'];
 export type StorageStatus = components['schemas']['StorageStatus'];
+export type StorageTrend = components['schemas']['StorageTrend'];
 export type Stream = components['schemas']['Stream'];
 export type Target = components['schemas']['Target'];
 export type TargetRule = components['schemas']['TargetRule'];
@@ -2985,13 +3277,16 @@ export type TurnEventToolProgress = components['schemas']['TurnEventToolProgress
 export type TurnEventToolStarted = components['schemas']['TurnEventToolStarted'];
 export type TurnEventUnproven = components['schemas']['TurnEventUnproven'];
 export type TurnEventUsage = components['schemas']['TurnEventUsage'];
+export type UnavailableBackupSource = components['schemas']['UnavailableBackupSource'];
 export type UncheckedItem = components['schemas']['UncheckedItem'];
 export type UncheckedPage = components['schemas']['UncheckedPage'];
+export type UnreadOption = components['schemas']['UnreadOption'];
 export type UnreadableStorage = components['schemas']['UnreadableStorage'];
 export type UpdateUserRequest = components['schemas']['UpdateUserRequest'];
 export type Usage = components['schemas']['Usage'];
 export type UserView = components['schemas']['UserView'];
 export type VerifyResult = components['schemas']['VerifyResult'];
+export type VmTemplateOption = components['schemas']['VmTemplateOption'];
 export type VoiceChoice = components['schemas']['VoiceChoice'];
 export type VoicePart = components['schemas']['VoicePart'];
 export type VoiceView = components['schemas']['VoiceView'];
