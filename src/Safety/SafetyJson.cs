@@ -8,6 +8,7 @@ namespace Jarvis.Safety;
 [JsonSerializable(typeof(JsonObject))]
 [JsonSerializable(typeof(ShownPlan))]
 [JsonSerializable(typeof(Caller))]
+[JsonSerializable(typeof(AccessScope))]
 [JsonSerializable(typeof(List<Target>))]
 [JsonSerializable(typeof(List<TargetRule>))]
 [JsonSerializable(typeof(Policy))]

@@ -151,6 +151,9 @@ internal static class DependencyRules
         ["Renci.SshNet"] = ["Hosts"],
     };
 
+    /// <summary>The library types that every module may use.</summary>
+    public static readonly string[] SharedLibraryTypes = ["Jarvis.Safety.AccessScope", "Jarvis.Safety.AmbientScope"];
+
     /// <summary>The name endings of the stores and their table mappings, which may use EF Core.</summary>
     public static readonly string[] StoreSuffixes = ["Store", "Entity", "EntityConfiguration"];
 

@@ -56,6 +56,7 @@ public sealed partial class DependencyTests
             from dependency in FindUses(rule.Key)
             let source = GetModule(dependency.Source)
             where source is not null && !rule.Value.Contains(source)
+            where !SharedLibraryTypes.Contains(dependency.Target)
             select Describe(dependency)
         );
 

@@ -20,6 +20,9 @@ public abstract record Caller
     /// <summary>The tools that the caller may use, or null for all tools.</summary>
     public IReadOnlyList<string>? Scope { get; init; }
 
+    /// <summary>The clusters, nodes and guests that the caller may access, or null for all.</summary>
+    public AccessScope? Access { get; init; }
+
     /// <summary>The name that identifies the caller in budgets, denials and the audit log.</summary>
     public abstract string Actor { get; }
 

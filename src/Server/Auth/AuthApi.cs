@@ -7,6 +7,7 @@ using Jarvis.Server.Auth.WallDisplays;
 using Jarvis.Server.Platform.Http;
 using Microsoft.AspNetCore.Http.HttpResults;
 using Microsoft.AspNetCore.Mvc;
+using AccessScope = Jarvis.Safety.AccessScope;
 
 namespace Jarvis.Server.Auth;
 
@@ -293,6 +294,9 @@ internal static class AuthApi
                     !session.IsPersisted,
                     session.IsWall
                 )
+                {
+                    Scope = session.Scope,
+                }
             )
             : TypedResults.Unauthorized();
 
@@ -375,6 +379,9 @@ public sealed record SignInResponse(
     bool Wall
 )
 {
+    /// <summary>The part of the infrastructure that the account can access, or null for all of it.</summary>
+    public AccessScope? Scope { get; init; }
+
     internal static SignInResponse For(ActiveSession session, SessionService sessionService) =>
         new(
             sessionService.CreateAccessToken(session),
@@ -383,7 +390,10 @@ public sealed record SignInResponse(
             session.User,
             !session.IsPersisted,
             session.IsWall
-        );
+        )
+        {
+            Scope = session.Scope,
+        };
 }
 
 /// <summary>The account and session of the current request.</summary>
@@ -394,7 +404,11 @@ public sealed record CurrentUserResponse(
     DateTimeOffset ExpiresAt,
     bool Emergency,
     bool Wall
-);
+)
+{
+    /// <summary>The part of the infrastructure that the account can access, or null for all of it.</summary>
+    public AccessScope? Scope { get; init; }
+}
 
 [JsonSourceGenerationOptions(System.Text.Json.JsonSerializerDefaults.Web)]
 [JsonSerializable(typeof(LoginRequest))]

@@ -1,6 +1,7 @@
 using System.Security.Claims;
 using Jarvis.Server.Auth.Accounts;
 using Jarvis.Server.Auth.Sessions;
+using AccessScope = Jarvis.Safety.AccessScope;
 
 namespace Jarvis.Server.Auth;
 
@@ -15,6 +16,10 @@ public sealed record CurrentUser(string Name, Role Role, Guid Session, bool Wall
     internal const string RoleClaim = "role";
     internal const string SessionClaim = "sid";
     internal const string WallClaim = "wall";
+    private const string ScopeClaim = "access_scope";
+
+    /// <summary>The part of the infrastructure that the user can access, or null for all of it.</summary>
+    public AccessScope? Scope { get; init; }
 
     /// <summary>
     /// Reads a principal created by <see cref="SessionAuthenticationHandler"/>. Returns null for any other principal.
@@ -24,6 +29,9 @@ public sealed record CurrentUser(string Name, Role Role, Guid Session, bool Wall
         && Enum.TryParse<Role>(principal.FindFirst(RoleClaim)?.Value, ignoreCase: true, out var role)
         && Guid.TryParse(principal.FindFirst(SessionClaim)?.Value, out var session)
             ? new(name, role, session, principal.HasClaim(c => c.Type == WallClaim))
+            {
+                Scope = AccessScope.FromJson(principal.FindFirst(ScopeClaim)?.Value),
+            }
             : null;
 
     internal ClaimsPrincipal ToPrincipal() =>
@@ -34,6 +42,7 @@ public sealed record CurrentUser(string Name, Role Role, Guid Session, bool Wall
                     new(RoleClaim, Policies.ForRole(Role)),
                     new(SessionClaim, Session.ToString("N")),
                     .. Wall ? (Claim[])[new(WallClaim, "true")] : [],
+                    .. Scope is null ? [] : (Claim[])[new(ScopeClaim, Scope.ToJson())],
                 ],
                 SessionAuthenticationHandler.Scheme,
                 NameClaim,

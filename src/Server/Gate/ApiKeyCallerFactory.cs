@@ -8,10 +8,14 @@ using Role = Jarvis.Server.Auth.Accounts.Role;
 namespace Jarvis.Server.Gate;
 
 /// <summary>The permissions of an API key, stored with it as JSON.</summary>
-public sealed record ApiKeyPermissions(Role Role, Tier Ceiling, IReadOnlyList<Grant> Grants);
+public sealed record ApiKeyPermissions(Role Role, Tier Ceiling, IReadOnlyList<Grant> Grants)
+{
+    /// <summary>The key's own scope, or null if only its owner's scope applies.</summary>
+    public AccessScope? Scope { get; init; }
+}
 
 /// <summary>
-/// Maps API keys to kernel callers. A key never exceeds its owner's current role, and never has the admin role.
+/// Maps API keys to kernel callers. A key never exceeds its owner's current role and scope, and is never an admin.
 /// </summary>
 internal sealed class ApiKeyCallerFactory(ApiKeyService keys, CallerFactory callers)
 {
@@ -25,6 +29,7 @@ internal sealed class ApiKeyCallerFactory(ApiKeyService keys, CallerFactory call
                 Role = role,
                 Limit = permissions.Ceiling,
                 Grants = permissions.Grants,
+                Access = permissions.Scope,
             }
             : null;
 
@@ -44,6 +49,7 @@ internal sealed class ApiKeyCallerFactory(ApiKeyService keys, CallerFactory call
                 Role = role,
                 Limit = permissions.Ceiling,
                 Grants = permissions.Grants,
+                Access = permissions.Scope,
             }
             : null;
 
@@ -61,13 +67,14 @@ internal sealed class ApiKeyCallerFactory(ApiKeyService keys, CallerFactory call
         CancellationToken cancellationToken
     )
     {
-        if (await callers.GetCurrentRoleAsync(key.Owner, cancellationToken) is not { } ownerRole)
+        if (await callers.GetCurrentAccessAsync(key.Owner, cancellationToken) is not var (ownerRole, ownerScope))
         {
             return null;
         }
 
         var permissions = GetPermissions(key);
         var role = permissions.Role == Role.Operator ? Jarvis.Safety.Role.Operator : Jarvis.Safety.Role.Viewer;
-        return (ownerRole < role ? ownerRole : role, permissions);
+        var scope = AccessScope.Intersect(permissions.Scope, ownerScope);
+        return (ownerRole < role ? ownerRole : role, permissions with { Scope = scope });
     }
 }

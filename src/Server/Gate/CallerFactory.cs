@@ -27,30 +27,49 @@ internal sealed class CallerFactory(AccountStore accounts, SessionService sessio
     /// Returns the account's current role, or null if it was deleted. While the database is unavailable, uses the role
     /// of the user's active sessions, including an emergency session: a role change would have ended them.
     /// </summary>
-    public async ValueTask<Jarvis.Safety.Role?> GetCurrentRoleAsync(string user, CancellationToken cancellationToken)
+    public async ValueTask<Jarvis.Safety.Role?> GetCurrentRoleAsync(string user, CancellationToken cancellationToken) =>
+        (await GetCurrentAccessAsync(user, cancellationToken))?.Role;
+
+    /// <summary>Like <see cref="GetCurrentRoleAsync"/>, with the account's current scope.</summary>
+    public async ValueTask<(Jarvis.Safety.Role Role, AccessScope? Scope)?> GetCurrentAccessAsync(
+        string user,
+        CancellationToken cancellationToken
+    )
     {
         try
         {
             return await accounts.FindAccountAsync(user, cancellationToken) is { } account
-                ? ToSafetyRole(account.Role)
+                ? (ToSafetyRole(account.Role), account.Scope)
                 : null;
         }
         catch (DbException)
         {
-            return (await sessionService.ListAsync(cancellationToken))
+            var session = (await sessionService.ListAsync(cancellationToken))
                 .Where(s => s.User == user && !s.IsWall)
-                .Select(s => (Jarvis.Safety.Role?)ToSafetyRole(s.Role))
-                .Max();
+                .MaxBy(s => ToSafetyRole(s.Role));
+            return session is null ? null : (ToSafetyRole(session.Role), session.Scope);
         }
     }
 
     /// <summary>Creates the caller for a model acting in this user's conversation.</summary>
     public static Caller.Model CreateModelCaller(CurrentUser user) =>
-        new() { User = user.Name, Role = ToSafetyRole(user.Role) };
+        new()
+        {
+            User = user.Name,
+            Role = ToSafetyRole(user.Role),
+            Access = user.Scope,
+        };
 
     /// <summary>Creates the model caller for an account name. Returns null if the account was deleted.</summary>
     public async ValueTask<Caller.Model?> CreateModelCallerAsync(string user, CancellationToken cancellationToken) =>
-        await GetCurrentRoleAsync(user, cancellationToken) is { } role ? new() { User = user, Role = role } : null;
+        await GetCurrentAccessAsync(user, cancellationToken) is var (role, scope)
+            ? new()
+            {
+                User = user,
+                Role = role,
+                Access = scope,
+            }
+            : null;
 
     public static Caller.Operator CreateOperator(CurrentUser user, SafetyKernel kernel, bool confirmed = false)
     {
@@ -60,6 +79,7 @@ internal sealed class CallerFactory(AccountStore accounts, SessionService sessio
             User = user.Name,
             Session = session,
             Role = ToSafetyRole(user.Role),
+            Access = user.Scope,
             Confirmed = confirmed,
             BreakGlass = kernel.BreakGlasses.FirstOrDefault(g => g.User == user.Name && g.Session == session),
         };

@@ -1,3 +1,5 @@
+using AccessScope = Jarvis.Safety.AccessScope;
+
 namespace Jarvis.Server.Auth.Accounts;
 
 /// <summary>
@@ -39,6 +41,9 @@ public sealed record Account
     /// <summary>The lowercase name, which is the primary key.</summary>
     public required string Name { get; init; }
     public required Role Role { get; set; }
+
+    /// <summary>The part of the infrastructure that the account can access, or null for all of it.</summary>
+    public AccessScope? Scope { get; set; }
 
     /// <summary>The password hash in ASP.NET Core Identity format, version 3.</summary>
     public required string PasswordHash { get; set; }

@@ -13,6 +13,9 @@ internal sealed class AccountEntity
     public required DateTimeOffset PasswordChangedAt { get; set; }
     public DateTimeOffset? LastSeenAt { get; set; }
 
+    /// <summary>The access scope as JSON, or null for unrestricted access.</summary>
+    public string? Scope { get; set; }
+
     internal sealed class Configuration : IEntityTypeConfiguration<AccountEntity>
     {
         public void Configure(EntityTypeBuilder<AccountEntity> builder)

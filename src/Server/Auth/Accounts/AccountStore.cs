@@ -1,6 +1,7 @@
 using System.Data.Common;
 using Jarvis.Server.Platform.Persistence;
 using Microsoft.EntityFrameworkCore;
+using AccessScope = Jarvis.Safety.AccessScope;
 
 namespace Jarvis.Server.Auth.Accounts;
 
@@ -73,6 +74,15 @@ public sealed class AccountStore(AppDb db, IEnumerable<IPersonalTable> userTable
         Role? role,
         (string Hash, DateTimeOffset At)? password,
         CancellationToken cancellationToken
+    ) => UpdateAsync(name, role, password, scope: null, cancellationToken);
+
+    /// <summary>Like the other overload, and also changes the scope in the same transaction.</summary>
+    public Task<bool> UpdateAsync(
+        string name,
+        Role? role,
+        (string Hash, DateTimeOffset At)? password,
+        ScopeChange? scope,
+        CancellationToken cancellationToken
     ) =>
         db.WriteAsync(
             context =>
@@ -84,6 +94,7 @@ public sealed class AccountStore(AppDb db, IEnumerable<IPersonalTable> userTable
                 }
 
                 row.Role = role ?? row.Role;
+                row.Scope = scope is null ? row.Scope : scope.Value?.ToJson();
                 row.PasswordHash = password?.Hash ?? row.PasswordHash;
                 row.PasswordChangedAt = password?.At ?? row.PasswordChangedAt;
                 context.Save(row);
@@ -180,6 +191,7 @@ public sealed class AccountStore(AppDb db, IEnumerable<IPersonalTable> userTable
         {
             Name = row.Name,
             Role = row.Role,
+            Scope = AccessScope.FromJson(row.Scope),
             PasswordHash = row.PasswordHash,
             CreatedAt = row.CreatedAt,
             PasswordChangedAt = row.PasswordChangedAt,
@@ -191,6 +203,7 @@ public sealed class AccountStore(AppDb db, IEnumerable<IPersonalTable> userTable
         {
             Name = account.Name,
             Role = account.Role,
+            Scope = account.Scope?.ToJson(),
             PasswordHash = account.PasswordHash,
             CreatedAt = account.CreatedAt,
             PasswordChangedAt = account.PasswordChangedAt,

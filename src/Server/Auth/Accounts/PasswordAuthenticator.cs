@@ -207,6 +207,7 @@ public sealed partial class PasswordAuthenticator(
         }
 
         account.Role = Role.Admin;
+        account.Scope = null;
         account.PasswordHash = hasher.HashPassword(account, password);
         account.PasswordChangedAt = now;
         await store.SaveFromFileAsync(account, cancellationToken);

@@ -1,6 +1,7 @@
 using Jarvis.Server.Auth.Sessions;
 using Jarvis.Server.Events;
 using Microsoft.AspNetCore.Identity;
+using AccessScope = Jarvis.Safety.AccessScope;
 
 namespace Jarvis.Server.Auth.Accounts;
 
@@ -32,15 +33,22 @@ public sealed class UserService(
         Role role,
         string password,
         string actor,
+        AccessScope? scope,
         CancellationToken cancellationToken
     )
     {
+        if (role is Role.Admin && scope is not null)
+        {
+            return UserChangeResult.ScopedAdmin;
+        }
+
         if (await store.FindAccountAsync(name, cancellationToken) is not null)
         {
             return UserChangeResult.NameTaken;
         }
 
-        if (!await store.AddAsync(CreateAccount(name, role, password), onlyIfFirst: false, cancellationToken))
+        var account = CreateAccount(name, role, password) with { Scope = scope };
+        if (!await store.AddAsync(account, onlyIfFirst: false, cancellationToken))
         {
             return UserChangeResult.NameTaken;
         }
@@ -49,7 +57,7 @@ public sealed class UserService(
             "user.added",
             Severity.Warning,
             actor,
-            $"{actor} added the account {name} ({Policies.ForRole(role)})"
+            $"{actor} added the account {name} ({Policies.ForRole(role)}{(scope is null ? "" : $"; {scope}")})"
         );
         return UserChangeResult.Success;
     }
@@ -79,11 +87,21 @@ public sealed class UserService(
         return true;
     }
 
-    /// <summary>Changes the role, the password or both, and ends the account's sessions.</summary>
+    /// <summary>Sets the role and the scope, and ends the account's sessions if either has changed.</summary>
+    public Task<UserChangeResult> SetAccessAsync(
+        string name,
+        Role role,
+        AccessScope? scope,
+        string actor,
+        CancellationToken cancellationToken
+    ) => UpdateAsync(name, role, password: null, new ScopeChange(scope), actor, cancellationToken);
+
+    /// <summary>Changes the role, the password or the scope, and ends the account's sessions.</summary>
     public async Task<UserChangeResult> UpdateAsync(
         string name,
         Role? role,
         string? password,
+        ScopeChange? scope,
         string actor,
         CancellationToken cancellationToken
     )
@@ -98,17 +116,43 @@ public sealed class UserService(
             role = null;
         }
 
-        if (role is null && password is null)
+        if (scope?.Value == existing.Scope)
+        {
+            scope = null;
+        }
+
+        if (role is null && password is null && scope is null)
         {
             return UserChangeResult.Success;
+        }
+
+        if ((role ?? existing.Role) is Role.Admin && (scope is null ? existing.Scope : scope.Value) is not null)
+        {
+            return UserChangeResult.ScopedAdmin;
         }
 
         (string, DateTimeOffset)? newPassword = password is null
             ? null
             : (hasher.HashPassword(existing, password), time.GetUtcNow());
-        if (!await store.UpdateAsync(name, role, newPassword, cancellationToken))
+        if (!await store.UpdateAsync(name, role, newPassword, scope, cancellationToken))
         {
             return await GetFailureReasonAsync(name, cancellationToken);
+        }
+
+        if (scope is not null)
+        {
+            var description = scope.Value?.ToString() ?? "unrestricted";
+            events.PostUserEvent(
+                "user.changed",
+                Severity.Warning,
+                actor,
+                $"{actor} changed the scope of {name} ({description})"
+            );
+            if (role is null && password is null)
+            {
+                await sessionService.EndAllForUserAsync(name, "the account's scope was changed");
+                return UserChangeResult.Success;
+            }
         }
 
         events.PostUserEvent(
@@ -212,7 +256,10 @@ public sealed class UserService(
             activeSessions.Length,
             lastSeenAt > account.LastSeenAt || account.LastSeenAt is null ? lastSeenAt : account.LastSeenAt,
             account.Name == currentUser.Name && !currentUser.Wall
-        );
+        )
+        {
+            Scope = account.Scope,
+        };
     }
 }
 
@@ -222,6 +269,7 @@ public enum UserChangeResult
     NotFound,
     NameTaken,
     LastAdmin,
+    ScopedAdmin,
 }
 
 /// <summary>An account as shown to administrators.</summary>
@@ -240,4 +288,8 @@ public sealed record UserView(
     int Sessions,
     DateTimeOffset? SeenAt,
     bool You
-);
+)
+{
+    /// <summary>The part of the infrastructure that the account can access, or null for all of it.</summary>
+    public AccessScope? Scope { get; init; }
+}

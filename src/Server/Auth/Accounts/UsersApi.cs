@@ -1,6 +1,8 @@
 using System.ComponentModel.DataAnnotations;
+using Jarvis.Server.Platform.Http;
 using Microsoft.AspNetCore.Http.HttpResults;
 using Microsoft.AspNetCore.Mvc;
+using AccessScope = Jarvis.Safety.AccessScope;
 
 namespace Jarvis.Server.Auth.Accounts;
 
@@ -31,12 +33,18 @@ internal static class UsersApi
         CancellationToken cancellationToken
     )
     {
+        if (request.Scope?.Validate() is { } error)
+        {
+            return ApiError.BadRequest("SCOPE_INVALID", error).ToProblem();
+        }
+
         if (
             await userService.AddAsync(
                 request.Name,
                 ParseRole(request.Role),
                 request.Password,
                 currentUser.Name,
+                request.Scope,
                 cancellationToken
             )
             is not UserChangeResult.Success
@@ -60,9 +68,15 @@ internal static class UsersApi
         CancellationToken cancellationToken
     )
     {
+        if (request.Scope?.Validate() is { } error)
+        {
+            return ApiError.BadRequest("SCOPE_INVALID", error).ToProblem();
+        }
+
+        var scope = request.HasScope ? new ScopeChange(request.Scope) : null;
         Role? role = request.Role is { } text ? ParseRole(text) : null;
         if (
-            await userService.UpdateAsync(name, role, request.Password, currentUser.Name, cancellationToken)
+            await userService.UpdateAsync(name, role, request.Password, scope, currentUser.Name, cancellationToken)
             is not UserChangeResult.Success
                 and var result
         )
@@ -104,6 +118,9 @@ internal static class UsersApi
                 "At least one administrator is required",
                 $"{name} is the only administrator. Add another administrator first."
             ),
+            UserChangeResult.ScopedAdmin => ApiError
+                .BadRequest("SCOPE_INVALID", "An administrator cannot have a scope. Remove it or choose another role.")
+                .ToProblem(),
             _ => AuthApi.Problem(
                 404,
                 "USER_UNKNOWN",
@@ -133,6 +150,9 @@ public sealed record CreateUserRequest
         )
     ]
     public required string Password { get; init; }
+
+    /// <summary>Limits the account to a part of the infrastructure. Not allowed for administrators.</summary>
+    public AccessScope? Scope { get; init; }
 }
 
 public sealed record UpdateUserRequest
@@ -146,4 +166,14 @@ public sealed record UpdateUserRequest
         ErrorMessage = AdminPasswordFile.LengthMessage
     )]
     public string? Password { get; init; }
+
+    /// <summary>The new scope. Null grants unrestricted access; omit the field to keep the current scope.</summary>
+    public AccessScope? Scope
+    {
+        get;
+        // Not init: the JSON source generator would call it even if the field is absent.
+        set => (field, HasScope) = (value, true);
+    }
+
+    internal bool HasScope { get; private set; }
 }

@@ -1,4 +1,5 @@
 using Jarvis.Server.Auth.Accounts;
+using AccessScope = Jarvis.Safety.AccessScope;
 
 namespace Jarvis.Server.Auth.Sessions;
 
@@ -22,6 +23,9 @@ public sealed class ActiveSession : IDisposable
     public Guid Id => Row.Id;
     public string User => Row.User;
     public Role Role { get; }
+
+    /// <summary>The account's scope, or null for unrestricted access. Changing it ends the session.</summary>
+    public AccessScope? Scope { get; init; }
     public DateTimeOffset ExpiresAt => Row.ExpiresAt;
 
     /// <summary>The time of the last request or refresh.</summary>
@@ -49,7 +53,7 @@ public sealed class ActiveSession : IDisposable
 
     internal StoredSession Row { get; set; }
 
-    internal CurrentUser ToCurrentUser() => new(User, Role, Id, IsWall);
+    internal CurrentUser ToCurrentUser() => new(User, Role, Id, IsWall) { Scope = Scope };
 
     internal void MarkSeen(DateTimeOffset at) => Interlocked.Exchange(ref _lastSeenTicks, at.UtcTicks);
 

@@ -3,6 +3,7 @@ using System.Data.Common;
 using System.Security.Cryptography;
 using Jarvis.Server.Auth.Accounts;
 using Microsoft.Extensions.Options;
+using AccessScope = Jarvis.Safety.AccessScope;
 
 namespace Jarvis.Server.Auth.Sessions;
 
@@ -290,6 +291,8 @@ public sealed partial class SessionService(
                 Address = client.Address,
                 UserAgent = client.UserAgent.Length > 200 ? client.UserAgent[..200] : client.UserAgent,
             };
+            // Read under the lock: a concurrent scope change is either visible here or ends this session afterwards.
+            var scope = persist && wall is null ? await ReadScopeAsync(user, cancellationToken) : null;
             var session = new ActiveSession(
                 row,
                 role,
@@ -297,6 +300,7 @@ public sealed partial class SessionService(
             )
             {
                 IsEmergency = !persist,
+                Scope = scope,
             };
             _active[session.Id] = session;
             return session;
@@ -374,15 +378,39 @@ public sealed partial class SessionService(
             a => a.Role,
             StringComparer.Ordinal
         );
+        var scopes = await ReadScopesAsync(cancellationToken);
         return
         [
-            .. _active.Values.Where(s =>
-                s.IsPersisted
-                    ? !HasRole(rows, s.Id, s.Role)
-                    : !s.IsWall && !s.IsEmergency && !HasRole(roles, s.User, s.Role)
-            ),
+            .. _active.Values.Where(s => !s.IsWall && !s.IsEmergency && scopes.GetValueOrDefault(s.User) != s.Scope)
+                .Union(_active.Values.Where(HasLostRole)),
         ];
+
+        bool HasLostRole(ActiveSession s) =>
+            s.IsPersisted
+                ? !HasRole(rows, s.Id, s.Role)
+                : !s.IsWall && !s.IsEmergency && !HasRole(roles, s.User, s.Role);
     }
+
+    private async Task<AccessScope?> ReadScopeAsync(string user, CancellationToken cancellationToken)
+    {
+        try
+        {
+            return await accountStore.FindAccountAsync(user, cancellationToken) is { } account
+                ? account.Scope
+                : AccessScope.Nothing;
+        }
+        catch (DbException)
+        {
+            return AccessScope.Nothing;
+        }
+    }
+
+    private async Task<Dictionary<string, AccessScope?>> ReadScopesAsync(CancellationToken cancellationToken) =>
+        (await accountStore.ListAccountsAsync(cancellationToken)).ToDictionary(
+            a => a.Name,
+            a => a.Scope,
+            StringComparer.Ordinal
+        );
 
     private static bool HasRole<T>(Dictionary<T, Role> roles, T key, Role role)
         where T : notnull => roles.TryGetValue(key, out var actual) && actual == role;
@@ -417,9 +445,11 @@ public sealed partial class SessionService(
                 return;
             }
 
+            var scopes = await ReadScopesAsync(cancellationToken);
             foreach (var (row, role) in await store.LoadActiveSessionsAsync(time.GetUtcNow(), cancellationToken))
             {
-                _active.TryAdd(row.Id, new(row, role, isPersisted: true));
+                var scope = row.Wall is null ? scopes.GetValueOrDefault(row.User, AccessScope.Nothing) : null;
+                _active.TryAdd(row.Id, new(row, role, isPersisted: true) { Scope = scope });
             }
 
             _loaded = true;

@@ -62,7 +62,10 @@ internal static class ApiKeysApi
             request.Role == "viewer" ? Role.Viewer : Role.Operator,
             request.Ceiling == "green" ? Tier.Green : Tier.Yellow,
             grants
-        );
+        )
+        {
+            Scope = request.Scope,
+        };
         return
             await keys.AddAsync(
                 request.Name,
@@ -117,6 +120,11 @@ internal static class ApiKeysApi
         if (request.Role == "viewer" && (request.Ceiling != "green" || grants.Count > 0))
         {
             return "A viewer key is read-only: its ceiling must be green, and it cannot have grants.";
+        }
+
+        if (request.Scope?.Validate() is { } scopeError)
+        {
+            return scopeError;
         }
 
         if (grants.Count > MaxGrants)
@@ -189,7 +197,10 @@ internal static class ApiKeysApi
             key.CreatedAt,
             key.UsedAt,
             key.ExpiresAt
-        );
+        )
+        {
+            Scope = permissions.Scope,
+        };
     }
 }
 
@@ -204,7 +215,11 @@ public sealed record ApiKeyView(
     DateTimeOffset CreatedAt,
     DateTimeOffset? UsedAt,
     DateTimeOffset? ExpiresAt
-);
+)
+{
+    /// <summary>The part of the infrastructure that the key can access, or null for all that its owner can.</summary>
+    public AccessScope? Scope { get; init; }
+}
 
 /// <summary>A newly created API key with its secret, which is shown only once.</summary>
 public sealed record NewApiKey(ApiKeyView Key, string Secret)
@@ -239,6 +254,9 @@ public sealed record ApiKeyRequest
 
     /// <summary>Tools above its ceiling that the key can run on specific targets.</summary>
     public IReadOnlyList<Grant>? Grants { get; init; }
+
+    /// <summary>The part of the infrastructure that the key can access, or null for all that its owner can.</summary>
+    public AccessScope? Scope { get; init; }
 
     /// <summary>Days until the key expires, or null for no expiry.</summary>
     [Range(1, 3650)]

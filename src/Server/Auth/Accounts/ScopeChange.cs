@@ -1,0 +1,6 @@
+using AccessScope = Jarvis.Safety.AccessScope;
+
+namespace Jarvis.Server.Auth.Accounts;
+
+/// <summary>A new scope for an account. A null <c>Value</c> grants unrestricted access.</summary>
+public sealed record ScopeChange(AccessScope? Value);
