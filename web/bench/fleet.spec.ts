@@ -1,7 +1,7 @@
 import { expect, type Page, test } from '@playwright/test'
-import { live, signIn } from '../tests/support/screen.ts'
+import { liveIndicator, signIn } from '../tests/support/pageHelpers.ts'
 import { Server, Simulator } from '../tests/support/stack.ts'
-import { traced, type Work } from '../tests/support/trace.ts'
+import { traceMainThread, type MainThreadStats } from '../tests/support/trace.ts'
 
 const GUESTS = 5_000
 /** Deltas come every 10 s, so each pass sees at least one. */
@@ -36,7 +36,7 @@ const figure = (what: string, value: string, bound: string) =>
 
 async function seen(page: Page) {
   await signIn(page, server.url)
-  await expect(live(page)).toHaveText('Live', { timeout: 60_000 })
+  await expect(liveIndicator(page)).toHaveText('Live', { timeout: 60_000 })
   await expect(page.getByText(`${GUESTS.toLocaleString('en')} guests`)).toBeVisible()
   await page.waitForTimeout(3_000)
 }
@@ -51,16 +51,16 @@ interface Passes {
 }
 
 async function passes(page: Page, meanwhile: () => Promise<unknown>): Promise<Passes> {
-  const all: Work[] = []
+  const all: MainThreadStats[] = []
   for (let pass = 0; pass < PASSES; pass++) {
-    all.push(await traced(page, meanwhile))
+    all.push(await traceMainThread(page, meanwhile))
   }
   test.info().annotations.push({ type: 'measured', description: JSON.stringify(all) })
-  const sorted = all.map(({ longest }) => longest).sort((a, b) => a - b)
+  const sorted = all.map(({ longestTaskCpuMs: longest }) => longest).sort((a, b) => a - b)
   return {
-    busy: all.reduce((total, { busy }) => total + busy, 0) / PASSES,
+    busy: all.reduce((total, { busyFraction: busy }) => total + busy, 0) / PASSES,
     longest: sorted[(PASSES - 1) / 2] as number,
-    held: Math.min(...all.map(({ held }) => held)),
+    held: Math.min(...all.map(({ longestTaskWallMs: held }) => held)),
   }
 }
 

@@ -1,8 +1,8 @@
 import type { LLMock } from '@copilotkit/aimock'
 import { expect, type Page, test } from '@playwright/test'
-import { press } from '../tests/support/connect.ts'
-import { claude, startModels } from '../tests/support/models.ts'
-import { live, signIn } from '../tests/support/screen.ts'
+import { clickButton } from '../tests/support/connect.ts'
+import { claudeSettings, startMockLlm } from '../tests/support/models.ts'
+import { liveIndicator, signIn } from '../tests/support/pageHelpers.ts'
 import { watchSockets } from '../tests/support/sockets.ts'
 import { Server, Simulator } from '../tests/support/stack.ts'
 import { reportDuration } from './duration.ts'
@@ -14,8 +14,8 @@ let models: LLMock
 let server: Server
 
 test.beforeEach(async () => {
-  ;[lab, models] = await Promise.all([Simulator.start('--scenario', 'three-nodes'), startModels()])
-  server = await Server.start([{ key: 'lab', name: 'Lab', simulator: lab }], claude(models.url))
+  ;[lab, models] = await Promise.all([Simulator.start('--scenario', 'three-nodes'), startMockLlm()])
+  server = await Server.start([{ key: 'lab', name: 'Lab', simulator: lab }], claudeSettings(models.url))
 })
 
 test.afterEach(async () => {
@@ -47,7 +47,7 @@ test('a revoked session is disconnected within a second', async ({ page, browser
   await signIn(page, server.url, '/settings/account')
   await sockets.open()
   const revokedAt = nextDeletion(page)
-  await press(page, /^End the session/)
+  await clickButton(page, /^End the session/)
   const delay = (await sockets.closed()) - (await revokedAt)
   reportDuration('session revoked to sockets closed', Math.max(0, delay), 1_000)
   await other.close()
@@ -56,15 +56,15 @@ test('a revoked session is disconnected within a second', async ({ page, browser
 test('a revoked wall display is disconnected within a second', async ({ page, browser }) => {
   await signIn(page, server.url, '/settings/wall')
   await page.getByLabel('Name', { exact: true }).fill('Hall')
-  await press(page, 'Make a link')
+  await clickButton(page, 'Make a link')
   const link = (await page.locator('.cure pre').textContent()) ?? ''
-  await press(page, 'Done')
+  await clickButton(page, 'Done')
   const display = await browser.newPage()
   const sockets = watchSockets(display)
   await display.goto(link)
   await expect(display.locator('.wall-sentence')).toContainText(/\w+/)
   await sockets.open()
-  await press(page, 'Revoke Hall')
+  await clickButton(page, 'Revoke Hall')
   const revokedAt = nextDeletion(page)
   await page.getByRole('dialog').getByRole('button', { name: 'Revoke' }).click()
   const delay = (await sockets.closed()) - (await revokedAt)
@@ -83,18 +83,18 @@ test('a stopped answer ends in a second tab within two seconds', async ({ page, 
   await other.goto(page.url())
   await expect(other.getByRole('log')).toContainText('and so on')
   const clickedAt = nextClick(page)
-  await press(page, 'Stop')
+  await clickButton(page, 'Stop')
   await other.getByRole('log').getByText('stopped', { exact: true }).waitFor()
   reportDuration('Stop clicked to answer stopped in a second tab', Date.now() - (await clickedAt), 2_000)
 })
 
 test('a node that loses power is shown as offline within the poll interval plus 4 s', async ({ page }) => {
   await signIn(page, server.url)
-  await expect(live(page)).toHaveText('Live')
+  await expect(liveIndicator(page)).toHaveText('Live')
   const node = Object.keys(lab.ready.fingerprints).at(-1) ?? ''
   await expect(page.getByRole('link', { name: `${node}, online` })).toBeVisible()
   const failedAt = performance.now()
-  await lab.fault('node-off', node)
+  await lab.injectFault('node-off', node)
   await page.getByRole('link', { name: `${node}, offline` }).waitFor()
   reportDuration('node powered off to shown as offline', performance.now() - failedAt, POLL_INTERVAL + 4_000)
 })
@@ -103,7 +103,7 @@ test('a crashed guest is reported within 22 s', async ({ page }) => {
   await signIn(page, server.url)
   await expect(page.locator('.guest[data-vmid="102"]')).toHaveAttribute('data-state', 'running')
   const crashedAt = performance.now()
-  await lab.fault('guest-crash', '102')
+  await lab.injectFault('guest-crash', '102')
   await page.locator('[data-sonner-toast]').filter({ hasText: '(102) stopped' }).waitFor()
   // Proxmox refreshes its guest list every 10 s, and the server reads that list every 10 s.
   reportDuration('guest crashed to toast shown', performance.now() - crashedAt, 2 * POLL_INTERVAL + 2_000)

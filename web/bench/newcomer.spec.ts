@@ -1,6 +1,6 @@
 import { test } from '@playwright/test'
 import { Clone } from '../tests/support/clone.ts'
-import { setUpCluster, setUpDemo } from '../tests/support/newcomer.ts'
+import { setUpCluster, setUpDemo } from '../tests/support/firstRun.ts'
 import { Simulator } from '../tests/support/stack.ts'
 import { reportDuration } from './duration.ts'
 

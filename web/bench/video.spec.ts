@@ -1,5 +1,5 @@
 import { expect, test } from '@playwright/test'
-import { signIn } from '../tests/support/screen.ts'
+import { signIn } from '../tests/support/pageHelpers.ts'
 import { Server } from '../tests/support/stack.ts'
 import { reportDuration } from './duration.ts'
 

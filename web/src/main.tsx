@@ -1,14 +1,14 @@
 import './theme/index.css'
-import './ui/ui.css'
+import './components/components.css'
 import './app/app.css'
-import { start } from './hub/session.ts'
-import { followVersion } from './hub/version.ts'
-import { wear } from './stores/look.ts'
+import { initSession } from './features/auth/session.ts'
+import { watchForNewVersion } from './lib/versionLive.ts'
+import { initTheme } from './features/appearance/theme.ts'
 
-wear()
-followVersion()
+initTheme()
+watchForNewVersion()
 // The session is asked for while the screen is still on its way.
-void start()
+void initSession()
 import('./app/mount.tsx').catch(() => {
   const words = document.querySelector('#root [role="status"]')
   if (words) {

@@ -1,18 +1,18 @@
 import { cleanup, render, renderHook, screen } from '@testing-library/react'
 import { createElement } from 'react'
 import { afterEach, expect, it, vi } from 'vitest'
-import { Centre } from '../src/app/Centre.tsx'
+import { MainContent } from '../src/app/MainContent.tsx'
 import { findPage } from '../src/app/pages.ts'
-import { kept } from '../src/pages/feed/kept.ts'
-import { tabs as guestTabs } from '../src/pages/guest/Guest.tsx'
-import { sections } from '../src/pages/settings/sections.ts'
-import { steps } from '../src/pages/setup/steps.ts'
-import { One } from '../src/pages/tools/One.tsx'
-import { useClusterKey } from '../src/stores/clusters.ts'
-import { navigate } from '../src/stores/location.ts'
-import { useRange } from '../src/stores/range.ts'
-import { useSession } from '../src/stores/session.ts'
-import { tool } from './support/calls.ts'
+import { readFiltersFromUrl } from '../src/features/activity/events/feedUrlFilters.ts'
+import { guestTabs as guestTabs } from '../src/features/guests/detail/GuestPage.tsx'
+import { sections } from '../src/features/settings/sections.ts'
+import { steps } from '../src/features/setup/steps.ts'
+import { ToolDetail } from '../src/features/tools/ToolDetail.tsx'
+import { useClusterKey } from '../src/features/clusters/store.ts'
+import { navigate } from '../src/lib/navigation.ts'
+import { useTimeRangeStore } from '../src/features/history/timeRangeStore.ts'
+import { useSessionStore } from '../src/features/auth/store.ts'
+import { buildTool } from './support/toolFixtures.ts'
 
 // Released URLs: they are in bookmarks and in notifications that were already sent. Add rows; never change or remove
 // one. See docs/compatibility.md.
@@ -64,7 +64,7 @@ it.each([
   ['/c/lab', 'lab'],
 ])('%s opens the overview', (url, cluster) => {
   navigate(url)
-  const { container } = render(createElement(Centre))
+  const { container } = render(createElement(MainContent))
   expect(container.querySelector('section.overview')).not.toBeNull()
   expect(renderHook(useClusterKey).result.current).toBe(cluster)
 })
@@ -110,27 +110,27 @@ it.each(['/cameras/seen', '/cameras/faces'])('%s is a view of the cameras page',
 
 it.each(['day', 'week', 'month', 'year', 'hour'])('?range=%s selects the range of the charts', (range) => {
   navigate(`/c/lab/node/pve1?range=${range}`)
-  expect(useRange.getState().range).toBe(range)
+  expect(useTimeRangeStore.getState().range).toBe(range)
 })
 
 it('the feed reads its filters from the query string', () => {
   navigate('/c/lab/feed?severity=error&kind=guest&target=100&from=2026-06-01&to=2026-06-02&everywhere')
-  expect(kept()).toMatchObject({
+  expect(readFiltersFromUrl()).toMatchObject({
     severity: 'error',
     more: { kind: 'guest', target: '100', from: '2026-06-01', to: '2026-06-02', everywhere: true },
   })
 })
 
 it('/tools/start_vm fills in its arguments from the query string', () => {
-  useSession.setState({ role: 'operator' })
+  useSessionStore.setState({ role: 'operator' })
   navigate('/tools/start_vm?cluster=lab&guest=100')
-  render(createElement(One, { tool: tool('start_vm', 'yellow', ['cluster', 'guest']) }))
+  render(createElement(ToolDetail, { tool: buildTool('start_vm', 'yellow', ['cluster', 'guest']) }))
   expect(screen.getAllByRole<HTMLInputElement>('textbox').map(({ value }) => value)).toEqual(['lab', '100'])
 })
 
 it.each([
-  ['/wall', async () => (await import('../src/stores/wall.ts')).useWall],
-  ['/setup', async () => (await import('../src/stores/setupToken.ts')).useSetupToken],
+  ['/wall', async () => (await import('../src/features/wall/store.ts')).useWallStore],
+  ['/setup', async () => (await import('../src/features/setup/setupTokenStore.ts')).useSetupTokenStore],
 ])('%s#token reads the token when the page loads', async (path, loadStore) => {
   navigate(`${path}#throwaway-token`)
   vi.resetModules()

@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect, it } from 'vitest'
-import { accents } from '../src/stores/layout.ts'
+import { ACCENT_COLORS } from '../src/features/appearance/layoutStore.ts'
 
 type Colour = readonly [number, number, number]
 type Tokens = Readonly<Record<string, string>>
@@ -53,7 +53,7 @@ function papers(tokens: Tokens): readonly (readonly [string, Colour])[] {
   ]
 }
 
-const themes = Object.keys(schemes).flatMap((scheme) => accents.map((accent) => [scheme, accent] as const))
+const themes = Object.keys(schemes).flatMap((scheme) => ACCENT_COLORS.map((accent) => [scheme, accent] as const))
 
 it.each(themes)('every ink can be read on every surface: %s, %s', (scheme, accent) => {
   const own = schemes[scheme] ?? {}

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest'
 import { findPage, pages } from '../src/app/pages.ts'
-import { sections } from '../src/pages/settings/sections.ts'
-import { steps } from '../src/pages/setup/steps.ts'
+import { sections } from '../src/features/settings/sections.ts'
+import { steps } from '../src/features/setup/steps.ts'
 import places from './support/places.json'
 
 // What axe and Lighthouse go to; a page, section or step without a row would go unlooked at.

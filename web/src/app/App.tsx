@@ -1,37 +1,37 @@
 import { Suspense, useDeferredValue, useEffect } from 'react'
-import { resume } from '../hub/session.ts'
-import { Entrance, FrontDoor } from '../parts/entrance/Entrance.tsx'
-import { useLocation } from '../stores/location.ts'
-import { useSession } from '../stores/session.ts'
-import { Boundary } from '../ui/Boundary.tsx'
-import { Loading, Notice } from '../ui/Notice.tsx'
-import { Wordmark } from '../ui/Wordmark.tsx'
-import { Login } from './Login.tsx'
-import { type Found, findPage } from './pages.ts'
+import { restoreSession } from '../features/auth/session.ts'
+import { SignedInGuard, FirstRunGuard } from '../features/auth/StartupGuards.tsx'
+import { useLocation } from '../lib/navigation.ts'
+import { useSessionStore } from '../features/auth/store.ts'
+import { ErrorBoundary } from '../components/ErrorBoundary.tsx'
+import { Loading, Notice } from '../components/Notice.tsx'
+import { Wordmark } from '../components/Wordmark.tsx'
+import { LoginPage } from '../features/auth/LoginPage.tsx'
+import { type PageMatch, findPage } from './pages.ts'
 import { Shell } from './Shell.tsx'
-import { fetchParts, useWhole } from './whole.ts'
+import { preloadChunks, usePreloadDone } from './preload.ts'
 
 export function App() {
   return (
-    <Boundary name="The page">
+    <ErrorBoundary name="The page">
       <div className="backdrop" />
       <Screen />
-    </Boundary>
+    </ErrorBoundary>
   )
 }
 
 function Screen() {
-  const status = useSession((session) => session.status)
-  const wall = useSession((session) => session.wall)
+  const status = useSessionStore((session) => session.status)
+  const wall = useSessionStore((session) => session.wall)
   // Another person, or the same one with another rank, begins with a new screen.
-  const whose = useSession(({ user, role }) => `${user} ${role}`)
+  const whose = useSessionStore(({ user, role }) => `${user} ${role}`)
   const path = useLocation((location) => location.path)
   const found = findPage(path)
   const shell = status === 'signedIn' && !wall && !found?.page.alone
   // The checks at the start take about as long as this does.
   useEffect(() => {
     if (shell) {
-      void fetchParts(path)
+      void preloadChunks(path)
     }
   }, [shell, path])
   if (status === 'starting') {
@@ -48,21 +48,21 @@ function Screen() {
   }
   if (shell) {
     return (
-      <Entrance key={whose}>
+      <SignedInGuard key={whose}>
         <Whole />
-      </Entrance>
+      </SignedInGuard>
     )
   }
   return (
-    <FrontDoor>
-      <Login />
-    </FrontDoor>
+    <FirstRunGuard>
+      <LoginPage />
+    </FirstRunGuard>
   )
 }
 
 /** Deferred, so that the whole of the screen is not built in one go: the page answers meanwhile. */
 const Whole = () => {
-  const there = useWhole((whole) => whole.there)
+  const there = usePreloadDone((whole) => whole.there)
   return useDeferredValue(there, false) ? <Shell /> : <Gate words="Fetching the screen…" />
 }
 
@@ -72,12 +72,12 @@ const Wall = () => {
   return found && <Alone found={found} />
 }
 
-const Alone = ({ found: { page, cluster, params } }: { found: Found }) => (
-  <Boundary key={page.path} name="This page">
-    <Suspense fallback={<Loading what="the page" />}>
+const Alone = ({ found: { page, cluster, params } }: { found: PageMatch }) => (
+  <ErrorBoundary key={page.path} name="This page">
+    <Suspense fallback={<Loading subject="the page" />}>
       <page.view cluster={cluster} params={params} />
     </Suspense>
-  </Boundary>
+  </ErrorBoundary>
 )
 
 const Gate = ({ words }: { words: string }) => (
@@ -91,7 +91,7 @@ const Gate = ({ words }: { words: string }) => (
 )
 
 function Unreachable() {
-  const trouble = useSession((session) => session.trouble)
+  const trouble = useSessionStore((session) => session.error)
   return (
     <main className="gate">
       <Wordmark large />
@@ -100,7 +100,7 @@ function Unreachable() {
         tone="bad"
       >
         <p>{trouble ?? 'This page came from it a moment ago; it may be restarting.'}</p>
-        <button type="button" className="btn" onClick={() => void resume()}>
+        <button type="button" className="btn" onClick={() => void restoreSession()}>
           Try again
         </button>
       </Notice>

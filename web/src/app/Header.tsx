@@ -1,18 +1,18 @@
 import { useDeferredValue, useEffect, useMemo, useRef } from 'react'
 import { onResize } from '../lib/canvas.ts'
-import { path as toPath } from '../lib/match.ts'
-import { KillSwitch } from '../parts/acts/KillSwitch.tsx'
-import { useCluster, useClusterKey, useClusters } from '../stores/clusters.ts'
-import { judgeHealth, useServerHealth } from '../stores/health.ts'
-import { useLive } from '../stores/live.ts'
-import { lay } from '../stores/overlay.ts'
-import { Mark } from '../ui/Mark.tsx'
-import { look } from '../ui/states.ts'
-import { Wordmark } from '../ui/Wordmark.tsx'
-import { Clock } from './Clock.tsx'
-import { liveLooks } from './liveLooks.ts'
-import { OwnLoad } from './OwnLoad.tsx'
-import { SpendChip } from './SpendChip.tsx'
+import { buildPath as toPath } from '../lib/urlPath.ts'
+import { KillSwitch } from '../features/approvals/KillSwitch.tsx'
+import { useCluster, useClusterKey, useClusterStore } from '../features/clusters/store.ts'
+import { summarizeHealth, useServerHealth } from '../features/clusters/healthStore.ts'
+import { useLiveStatus } from '../features/clusters/liveStatus.ts'
+import { setOverlay } from './overlayStore.ts'
+import { StatusIcon } from '../components/StatusIcon.tsx'
+import { statusAppearance } from '../components/statusAppearance.ts'
+import { Wordmark } from '../components/Wordmark.tsx'
+import { Clock } from '../components/Clock.tsx'
+import { liveStatusAppearance } from '../features/clusters/liveStatusAppearance.ts'
+import { PollingStats } from '../features/clusters/PollingStats.tsx'
+import { SpendingChip } from '../features/spending/SpendingChip.tsx'
 import { UserMenu } from './UserMenu.tsx'
 
 export function Header() {
@@ -28,8 +28,8 @@ export function Header() {
       <div className="grow" />
       <Quorum />
       <LiveState />
-      <OwnLoad />
-      <SpendChip />
+      <PollingStats />
+      <SpendingChip />
       <KillSwitch />
       <PaletteButton />
       <Clock />
@@ -39,7 +39,7 @@ export function Header() {
 }
 
 const PaletteButton = () => (
-  <button type="button" className="seek" aria-label="Command palette, Ctrl K" onClick={() => lay('palette')}>
+  <button type="button" className="seek" aria-label="Command palette, Ctrl K" onClick={() => setOverlay('palette')}>
     <svg
       className="seek-mark"
       viewBox="0 0 16 16"
@@ -57,7 +57,7 @@ const PaletteButton = () => (
 
 function ClusterSwitch() {
   const current = useClusterKey()
-  const keys = useClusters((state) => Object.keys(state.all).sort().join('\n'))
+  const keys = useClusterStore((state) => Object.keys(state.clusters).sort().join('\n'))
   const list = keys.split('\n')
   const name = useCluster((cluster) => cluster.header.name)
   if (list.length < 2) {
@@ -73,7 +73,7 @@ function ClusterSwitch() {
 }
 
 function ClusterLink({ cluster, current }: { cluster: string; current: boolean }) {
-  const name = useClusters((state) => state.all[cluster]?.header.name ?? cluster)
+  const name = useClusterStore((state) => state.clusters[cluster]?.header.name ?? cluster)
   const link = useRef<HTMLAnchorElement>(null)
   // Where not all fit in, the one on screen must.
   useEffect(() => {
@@ -93,15 +93,15 @@ function ClusterLink({ cluster, current }: { cluster: string; current: boolean }
 
 /** How it is where that is seen, and whether it is seen where it is well or not known. */
 function ClusterMark({ cluster }: { cluster: string }) {
-  const whole = useDeferredValue(useClusters(({ all }) => all[cluster] ?? null))
-  const live = useLive(cluster)
+  const whole = useDeferredValue(useClusterStore(({ clusters: all }) => all[cluster] ?? null))
+  const live = useLiveStatus(cluster)
   const server = useServerHealth(cluster)
-  const { level } = useMemo(() => judgeHealth(whole, live, server), [whole, live, server])
-  const { shape, tone, word } = liveLooks[live]
+  const { level } = useMemo(() => summarizeHealth(whole, live, server), [whole, live, server])
+  const { shape, tone, word } = liveStatusAppearance[live]
   return live === 'live' && (level === 'critical' || level === 'warning') ? (
-    <Mark {...look(level)} label={level} />
+    <StatusIcon {...statusAppearance(level)} label={level} />
   ) : (
-    <Mark shape={shape} tone={tone} label={word} />
+    <StatusIcon shape={shape} tone={tone} label={word} />
   )
 }
 
@@ -114,7 +114,7 @@ function Quorum() {
   if (quorate === null) {
     return (
       <span className="chip chip-unknown">
-        <Mark shape="question" tone="warn" label="Quorum unknown" />
+        <StatusIcon shape="question" tone="warn" label="Quorum unknown" />
         <span aria-hidden="true">Quorum unknown</span>
       </span>
     )
@@ -122,18 +122,18 @@ function Quorum() {
   const words = quorate ? 'Quorum' : 'No quorum'
   return (
     <span className="chip chip-quorum" data-tone={quorate ? 'calm' : 'bad'}>
-      <Mark shape={quorate ? 'disc' : 'cross'} tone={quorate ? 'good' : 'bad'} label={words} />
+      <StatusIcon shape={quorate ? 'disc' : 'cross'} tone={quorate ? 'good' : 'bad'} label={words} />
       <span aria-hidden="true">{words}</span>
     </span>
   )
 }
 
 function LiveState() {
-  const live = useLive()
-  const { shape, tone, word } = liveLooks[live]
+  const live = useLiveStatus()
+  const { shape, tone, word } = liveStatusAppearance[live]
   return (
     <span className="chip chip-live" data-tone={tone} data-testid="live">
-      <Mark shape={shape} tone={tone} />
+      <StatusIcon shape={shape} tone={tone} />
       {word}
     </span>
   )

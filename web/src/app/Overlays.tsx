@@ -1,16 +1,16 @@
 import { type ComponentType, useEffect, useLayoutEffect, useState } from 'react'
-import { lay, type Overlay, useOverlay } from '../stores/overlay.ts'
-import { Boundary } from '../ui/Boundary.tsx'
-import { press } from './keys.ts'
+import { setOverlay, type Overlay, useOverlayStore } from './overlayStore.ts'
+import { ErrorBoundary } from '../components/ErrorBoundary.tsx'
+import { handleShortcut } from './shortcuts.ts'
 
 const loads: Readonly<Record<Overlay, () => Promise<{ readonly default: ComponentType }>>> = {
-  palette: () => import('./palette/Palette.tsx'),
-  keys: () => import('./KeyMap.tsx'),
+  palette: () => import('./palette/CommandPalette.tsx'),
+  keys: () => import('./ShortcutsDialog.tsx'),
 }
 
 /** The overlay itself, fetched when it is first wanted; one that did not come is asked for again the next time. */
 function useOverlayPart(name: Overlay, ahead: boolean): ComponentType | null {
-  const open = useOverlay((overlay) => overlay.open === name)
+  const open = useOverlayStore((overlay) => overlay.open === name)
   const [Part, setPart] = useState<ComponentType | null>(null)
   useEffect(() => {
     if (Part || !(open || ahead)) {
@@ -19,8 +19,8 @@ function useOverlayPart(name: Overlay, ahead: boolean): ComponentType | null {
     loads[name]().then(
       (part) => setPart(() => part.default),
       () => {
-        if (useOverlay.getState().open === name) {
-          lay(null)
+        if (useOverlayStore.getState().open === name) {
+          setOverlay(null)
         }
       },
     )
@@ -35,8 +35,8 @@ export function Overlays() {
   const KeyMap = useOverlayPart('keys', false)
   // Before the page is seen, or the first key is lost.
   useLayoutEffect(() => {
-    document.addEventListener('keydown', press)
-    return () => document.removeEventListener('keydown', press)
+    document.addEventListener('keydown', handleShortcut)
+    return () => document.removeEventListener('keydown', handleShortcut)
   }, [])
   return (
     <>
@@ -48,7 +48,7 @@ export function Overlays() {
 
 const Over = ({ of: Part }: { of: ComponentType | null }) =>
   Part && (
-    <Boundary name="What was opened" fallback={null}>
+    <ErrorBoundary name="What was opened" fallback={null}>
       <Part />
-    </Boundary>
+    </ErrorBoundary>
   )

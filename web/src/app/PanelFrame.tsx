@@ -1,38 +1,38 @@
 import { type KeyboardEvent, Suspense, useState } from 'react'
-import { useEntries } from '../stores/entries.ts'
-import { type Slot, toggle, useLayout } from '../stores/layout.ts'
-import { useLive } from '../stores/live.ts'
-import { Boundary } from '../ui/Boundary.tsx'
-import { Loading, Notice } from '../ui/Notice.tsx'
-import { DRAGGED } from './Column.tsx'
-import { moveAcross, moveBy, PanelMenu } from './PanelMenu.tsx'
-import type { Panel } from './panel.ts'
-import { useTurn } from './turns.ts'
+import { useClusterListStore } from '../features/clusters/clusterListStore.ts'
+import { type PanelSlot, togglePanelCollapsed, useLayoutStore } from '../features/appearance/layoutStore.ts'
+import { useLiveStatus } from '../features/clusters/liveStatus.ts'
+import { ErrorBoundary } from '../components/ErrorBoundary.tsx'
+import { Loading, Notice } from '../components/Notice.tsx'
+import { PANEL_DRAG_TYPE } from './PanelColumn.tsx'
+import { movePanelToSlot, movePanelBy, PanelMenu } from './PanelMenu.tsx'
+import type { PanelDefinition } from './panelDefinition.ts'
+import { useStaggeredMount } from './useStaggeredMount.ts'
 
 const none = () => null
 
 interface Props {
-  readonly panel: Panel
-  readonly slot: Slot
+  readonly panel: PanelDefinition
+  readonly slot: PanelSlot
   /** True when what is being dragged would come to stand above it. */
   readonly target: boolean
 }
 
-const moves: Readonly<Record<string, (panel: Panel, slot: Slot) => void>> = {
-  ArrowUp: (panel) => moveBy(panel, -1),
-  ArrowDown: (panel) => moveBy(panel, 1),
-  ArrowLeft: (panel, slot) => slot === 'right' && moveAcross(panel, 'left'),
-  ArrowRight: (panel, slot) => slot === 'left' && moveAcross(panel, 'right'),
+const moves: Readonly<Record<string, (panel: PanelDefinition, slot: PanelSlot) => void>> = {
+  ArrowUp: (panel) => movePanelBy(panel, -1),
+  ArrowDown: (panel) => movePanelBy(panel, 1),
+  ArrowLeft: (panel, slot) => slot === 'right' && movePanelToSlot(panel, 'left'),
+  ArrowRight: (panel, slot) => slot === 'left' && movePanelToSlot(panel, 'right'),
 }
 
 export function PanelFrame({ panel, slot, target }: Props) {
-  const collapsed = useLayout((layout) => layout.collapsed[panel.id] ?? false)
-  const shown = useLayout((layout) => layout.section === panel.id)
-  const nothing = useEntries(({ list }) => list?.length === 0)
-  const come = useTurn(panel.id, useLive() !== 'connecting')
+  const collapsed = useLayoutStore((layout) => layout.collapsed[panel.id] ?? false)
+  const shown = useLayoutStore((layout) => layout.section === panel.id)
+  const nothing = useClusterListStore(({ list }) => list?.length === 0)
+  const come = useStaggeredMount(panel.id, useLiveStatus() !== 'connecting')
   const [dragged, setDragged] = useState(false)
   const body = `panel-${panel.id}`
-  const loading = <Loading what={panel.title.toLowerCase()} />
+  const loading = <Loading subject={panel.title.toLowerCase()} />
   const press = (event: KeyboardEvent) => {
     const move = event.altKey && event.shiftKey ? moves[event.key] : undefined
     if (!move) {
@@ -55,7 +55,7 @@ export function PanelFrame({ panel, slot, target }: Props) {
         <h2
           draggable
           onDragStart={(event) => {
-            event.dataTransfer.setData(DRAGGED, panel.id)
+            event.dataTransfer.setData(PANEL_DRAG_TYPE, panel.id)
             event.dataTransfer.effectAllowed = 'move'
             setDragged(true)
           }}
@@ -65,7 +65,7 @@ export function PanelFrame({ panel, slot, target }: Props) {
             type="button"
             aria-expanded={!collapsed}
             aria-controls={body}
-            onClick={() => toggle(panel.id)}
+            onClick={() => togglePanelCollapsed(panel.id)}
             onKeyDown={press}
           >
             <svg className="panel-caret" viewBox="0 0 10 10" aria-hidden="true">
@@ -79,18 +79,18 @@ export function PanelFrame({ panel, slot, target }: Props) {
       </div>
       <div className="panel-body" id={body} hidden={collapsed} tabIndex={panel.scrolls ? 0 : undefined}>
         {!collapsed && (
-          <Boundary name={panel.title}>
+          <ErrorBoundary name={panel.title}>
             <Suspense fallback={loading}>
               {nothing ? <Notice title="Nothing is being watched" /> : come ? <panel.view /> : loading}
             </Suspense>
-          </Boundary>
+          </ErrorBoundary>
         )}
       </div>
     </section>
   )
 }
 
-function Count({ of }: { of: Panel }) {
+function Count({ of }: { of: PanelDefinition }) {
   const useCount = of.useCount ?? none
   const count = useCount()
   return count === null ? null : <span className="panel-count">{count.toLocaleString('en')}</span>

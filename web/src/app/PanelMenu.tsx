@@ -1,38 +1,38 @@
 import { flushSync } from 'react-dom'
-import { arranged, place, shift } from '../stores/arrange.ts'
-import { resetLayout, type Slot, useLayout } from '../stores/layout.ts'
-import { speak } from '../stores/spoken.ts'
-import { Popover } from '../ui/Popover.tsx'
-import type { Panel } from './panel.ts'
+import { arrangePanels, movePanel, shiftPanel } from '../features/appearance/panelOrder.ts'
+import { resetLayout, type PanelSlot, useLayoutStore } from '../features/appearance/layoutStore.ts'
+import { announceToScreenReader } from '../lib/announcerStore.ts'
+import { Popover } from '../components/Popover.tsx'
+import type { PanelDefinition } from './panelDefinition.ts'
 import { panels } from './panels.ts'
 
 const sides = { left: 'right', right: 'left' } as const
 
 /** Does it, then has the focus where the panel went and says where that is. */
-function move(panel: Panel, work: () => void): void {
+function move(panel: PanelDefinition, work: () => void): void {
   flushSync(work)
   document.querySelector<HTMLElement>(`.panel-${panel.id} .panel-head button`)?.focus()
-  const columns = arranged(panels, useLayout.getState().columns)
+  const columns = arrangePanels(panels, useLayoutStore.getState().columns)
   for (const [slot, ids] of Object.entries(columns)) {
     const at = ids.indexOf(panel.id)
     if (at >= 0) {
-      speak(`${panel.title}: place ${at + 1} of ${ids.length}, ${slot} column`)
+      announceToScreenReader(`${panel.title}: place ${at + 1} of ${ids.length}, ${slot} column`)
     }
   }
 }
 
-export const moveBy = (panel: Panel, by: -1 | 1): void => move(panel, () => shift(panels, panel.id, by))
+export const movePanelBy = (panel: PanelDefinition, by: -1 | 1): void => move(panel, () => shiftPanel(panels, panel.id, by))
 
-export const moveAcross = (panel: Panel, slot: Slot): void => {
+export const movePanelToSlot = (panel: PanelDefinition, slot: PanelSlot): void => {
   if (slot !== 'centre') {
-    move(panel, () => place(panels, panel.id, slot, null))
+    move(panel, () => movePanel(panels, panel.id, slot, null))
   }
 }
 
-export function PanelMenu({ panel, slot }: { panel: Panel; slot: Slot }) {
-  const ids = arranged(
+export function PanelMenu({ panel, slot }: { panel: PanelDefinition; slot: PanelSlot }) {
+  const ids = arrangePanels(
     panels,
-    useLayout((layout) => layout.columns),
+    useLayoutStore((layout) => layout.columns),
   )[slot]
   const at = ids.indexOf(panel.id)
   const item = (words: string, run: () => void, disabled = false) => (
@@ -55,9 +55,9 @@ export function PanelMenu({ panel, slot }: { panel: Panel; slot: Slot }) {
       }
     >
       <ul>
-        {item('Move up', () => moveBy(panel, -1), at === 0)}
-        {item('Move down', () => moveBy(panel, 1), at === ids.length - 1)}
-        {slot !== 'centre' && item(`To the ${sides[slot]} column`, () => moveAcross(panel, sides[slot]))}
+        {item('Move up', () => movePanelBy(panel, -1), at === 0)}
+        {item('Move down', () => movePanelBy(panel, 1), at === ids.length - 1)}
+        {slot !== 'centre' && item(`To the ${sides[slot]} column`, () => movePanelToSlot(panel, sides[slot]))}
         {item('Put all panels back', resetLayout)}
       </ul>
     </Popover>

@@ -1,30 +1,30 @@
 import { lazy, Suspense, useEffect } from 'react'
-import { useActs } from '../stores/acts.ts'
-import { useClusterKey } from '../stores/clusters.ts'
-import { useLayout } from '../stores/layout.ts'
-import { useLive } from '../stores/live.ts'
-import { navigate, useLocation } from '../stores/location.ts'
-import { useSpoken } from '../stores/spoken.ts'
-import { useTerminals } from '../stores/terminals.ts'
-import { Boundary } from '../ui/Boundary.tsx'
-import { Banner } from './Banner.tsx'
-import { BottomBar } from './BottomBar.tsx'
-import { Centre } from './Centre.tsx'
-import { Column, usePanels, useSection } from './Column.tsx'
+import { useToolRunStore } from '../features/actions/store.ts'
+import { useClusterKey } from '../features/clusters/store.ts'
+import { useLayoutStore } from '../features/appearance/layoutStore.ts'
+import { useLiveStatus } from '../features/clusters/liveStatus.ts'
+import { navigate, useLocation } from '../lib/navigation.ts'
+import { useAnnouncerStore } from '../lib/announcerStore.ts'
+import { useTerminalStore } from '../features/terminal/store.ts'
+import { ErrorBoundary } from '../components/ErrorBoundary.tsx'
+import { StatusBanners } from './StatusBanners.tsx'
+import { BottomNav } from './BottomNav.tsx'
+import { MainContent } from './MainContent.tsx'
+import { PanelColumn, useColumnPanels, useMobileSection } from './PanelColumn.tsx'
 import { Header } from './Header.tsx'
 import { Overlays } from './Overlays.tsx'
 
 const Toasts = lazy(() => import('./Toasts.tsx'))
-const Dock = lazy(() => import('../parts/terminal/Dock.tsx'))
-const Question = lazy(() => import('../parts/acts/Question.tsx'))
+const Dock = lazy(() => import('../features/terminal/TerminalDock.tsx'))
+const Question = lazy(() => import('../features/actions/ActionDialogHost.tsx'))
 
 export function Shell() {
   const path = useLocation((location) => location.path)
   const key = useClusterKey()
-  const live = useLive()
-  const left = usePanels('left')
-  const right = usePanels('right')
-  const chosen = useSection()
+  const live = useLiveStatus()
+  const left = useColumnPanels('left')
+  const right = useColumnPanels('right')
+  const chosen = useMobileSection()
   // Panels of a cluster that is not there would seem to load for ever.
   const nothing = live === 'idle'
   const section = nothing ? 'centre' : chosen
@@ -36,7 +36,7 @@ export function Shell() {
   }, [key, path])
 
   // Whoever goes somewhere wants to see it, on a narrow screen too.
-  useEffect(() => useLocation.subscribe(() => useLayout.setState({ section: 'centre' })), [])
+  useEffect(() => useLocation.subscribe(() => useLayoutStore.setState({ section: 'centre' })), [])
 
   return (
     <div className="shell" data-live={live} data-section={section} data-left={left.length > 0 && !nothing}>
@@ -44,21 +44,21 @@ export function Shell() {
         Skip to the content
       </a>
       <Header />
-      <Banner />
+      <StatusBanners />
       <main className="body">
-        {!nothing && <Column slot="left" label="Inventory" className="column-left" />}
+        {!nothing && <PanelColumn slot="left" label="Inventory" className="column-left" />}
         <div className="middle" data-right={right.length > 0 && !nothing}>
-          <Centre />
-          {!nothing && <Column slot="right" label="Activity" className="column-right" />}
+          <MainContent />
+          {!nothing && <PanelColumn slot="right" label="Activity" className="column-right" />}
         </div>
       </main>
-      <BottomBar nothing={nothing} />
+      <BottomNav nothing={nothing} />
       <Overlays />
-      <Boundary name="Messages" fallback={null}>
+      <ErrorBoundary name="Messages" fallback={null}>
         <Suspense fallback={null}>
           <Toasts />
         </Suspense>
-      </Boundary>
+      </ErrorBoundary>
       <Asked />
       <Terminals />
       <Spoken />
@@ -67,33 +67,33 @@ export function Shell() {
 }
 
 function Asked() {
-  const asked = useActs((acts) => acts.question !== null)
+  const asked = useToolRunStore((acts) => acts.dialog !== null)
   return (
     asked && (
-      <Boundary name="The question" fallback={null}>
+      <ErrorBoundary name="The question" fallback={null}>
         <Suspense fallback={null}>
           <Question />
         </Suspense>
-      </Boundary>
+      </ErrorBoundary>
     )
   )
 }
 
 function Terminals() {
-  const any = useTerminals(({ all }) => all.length > 0)
+  const any = useTerminalStore(({ all }) => all.length > 0)
   return (
     any && (
-      <Boundary name="The terminals" fallback={null}>
+      <ErrorBoundary name="The terminals" fallback={null}>
         <Suspense fallback={null}>
           <Dock />
         </Suspense>
-      </Boundary>
+      </ErrorBoundary>
     )
   )
 }
 
 const Spoken = () => (
   <p className="sr-only" role="status">
-    {useSpoken((state) => state.words)}
+    {useAnnouncerStore((state) => state.message)}
   </p>
 )

@@ -1,16 +1,16 @@
-import { signOut } from '../hub/session.ts'
-import { Looks } from '../parts/looks/Looks.tsx'
-import { ask } from '../stores/acts.ts'
-import { useGate } from '../stores/gate.ts'
-import { canNotify, notify, useNotify } from '../stores/notify.ts'
-import { useMay, useSession } from '../stores/session.ts'
-import { Popover } from '../ui/Popover.tsx'
-import { Switch } from '../ui/Switch.tsx'
+import { signOut } from '../features/auth/session.ts'
+import { AppearanceControls } from '../features/appearance/AppearanceControls.tsx'
+import { setActionDialog } from '../features/actions/store.ts'
+import { useGateStore } from '../features/approvals/store.ts'
+import { canNotify, setBrowserNotificationsEnabled, useBrowserNotificationStore } from '../lib/browserNotifications.ts'
+import { useHasRole, useSessionStore } from '../features/auth/store.ts'
+import { Popover } from '../components/Popover.tsx'
+import { Switch } from '../components/Switch.tsx'
 
 export function UserMenu() {
-  const user = useSession((session) => session.user)
-  const role = useSession((session) => session.role)
-  const admin = useMay('admin')
+  const user = useSessionStore((session) => session.user)
+  const role = useSessionStore((session) => session.role)
+  const admin = useHasRole('admin')
   return (
     <Popover
       label={`Signed in as ${user ?? 'somebody'}; menu`}
@@ -33,7 +33,7 @@ export function UserMenu() {
           </a>
         )}
         {admin && <Glass />}
-        <Looks />
+        <AppearanceControls />
         <Notifications />
         <button type="button" className="btn" onClick={() => void signOut()}>
           Sign out
@@ -44,10 +44,10 @@ export function UserMenu() {
 }
 
 function Glass() {
-  const broken = useGate(({ glasses }) => glasses.some(({ yours }) => yours))
+  const broken = useGateStore(({ breakGlassSessions: glasses }) => glasses.some(({ yours }) => yours))
   return (
     !broken && (
-      <button type="button" className="menu-item" data-away onClick={() => ask({ kind: 'glass' })}>
+      <button type="button" className="menu-item" data-away onClick={() => setActionDialog({ kind: 'glass' })}>
         Break the glass…
       </button>
     )
@@ -55,16 +55,16 @@ function Glass() {
 }
 
 function Notifications() {
-  const { wanted, denied } = useNotify()
+  const { wanted, denied } = useBrowserNotificationStore()
   if (!canNotify()) {
     return null
   }
   return (
     <Switch
       label="Browser notifications"
-      note={denied ? 'The browser does not allow them.' : 'For errors, while this page is hidden.'}
-      on={wanted}
-      onTurn={(on) => void notify(on)}
+      description={denied ? 'The browser does not allow them.' : 'For errors, while this page is hidden.'}
+      checked={wanted}
+      onChange={(on) => void setBrowserNotificationsEnabled(on)}
     />
   )
 }

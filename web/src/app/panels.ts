@@ -1,6 +1,6 @@
-import type { Panel } from './panel.ts'
+import type { PanelDefinition } from './panelDefinition.ts'
 
 /** Every folder under panels/ is a panel; nothing else registers one. */
 export const panels = Object.values(
-  import.meta.glob<Panel>('../panels/*/index.ts', { eager: true, import: 'default' }),
+  import.meta.glob<PanelDefinition>('../panels/*/index.ts', { eager: true, import: 'default' }),
 ).sort((a, b) => a.order - b.order)

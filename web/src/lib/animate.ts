@@ -16,4 +16,4 @@ export function animate(perSecond: number, frame: (seconds: number) => void): ()
   }
 }
 
-export const prefersStillness = (): boolean => matchMedia('(prefers-reduced-motion: reduce)').matches
+export const prefersReducedMotion = (): boolean => matchMedia('(prefers-reduced-motion: reduce)').matches

@@ -1,7 +1,7 @@
 type Context = CanvasRenderingContext2D | OffscreenCanvasRenderingContext2D
 
 /** More than two dots for a pixel cannot be told apart. */
-export const density = (): number => Math.min(globalThis.devicePixelRatio || 1, 2)
+export const getPixelRatio = (): number => Math.min(globalThis.devicePixelRatio || 1, 2)
 
 /** Clears the canvas of `ctx` and fits it to `width` × `height` pixels of `dots` dots each. */
 export function fitContext(ctx: Context, width: number, height: number, dots: number): void {
@@ -16,7 +16,7 @@ export function fitContext(ctx: Context, width: number, height: number, dots: nu
 }
 
 /** Fits a canvas to its box at the screen's density; null when it has no size yet. */
-export function sized(
+export function prepareCanvas(
   canvas: HTMLCanvasElement,
 ): { ctx: CanvasRenderingContext2D; width: number; height: number } | null {
   const { clientWidth: width, clientHeight: height } = canvas
@@ -24,12 +24,12 @@ export function sized(
   if (!ctx || width === 0 || height === 0) {
     return null
   }
-  fitContext(ctx, width, height, density())
+  fitContext(ctx, width, height, getPixelRatio())
   return { ctx, width, height }
 }
 
 /** The value of a token such as `--accent`, so that drawings follow the theme. */
-export const token = (name: string): string =>
+export const getCssVariable = (name: string): string =>
   getComputedStyle(document.documentElement).getPropertyValue(name).trim()
 
 /** Calls back when the element's size changes; returns how to stop. */

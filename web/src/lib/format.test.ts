@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { bytes, count, duration, percent, rate, share, usedOf } from './format.ts'
+import { formatBytes, formatCount, formatDuration, formatPercent, formatByteRate, safeRatio, formatUsage } from './format.ts'
 
 it.each([
   [0, '0 B'],
@@ -9,7 +9,7 @@ it.each([
   [8_000_000_000_000, '7.3 TiB'],
   [null, '—'],
 ])('%s bytes read %s', (value, words) => {
-  expect(bytes(value)).toBe(words)
+  expect(formatBytes(value)).toBe(words)
 })
 
 it.each([
@@ -20,7 +20,7 @@ it.each([
   [1, '100%'],
   [null, '—'],
 ])('a share of %s reads %s', (value, words) => {
-  expect(percent(value)).toBe(words)
+  expect(formatPercent(value)).toBe(words)
 })
 
 it.each([
@@ -31,18 +31,18 @@ it.each([
   [93_600, '1d 2h'],
   [null, '—'],
 ])('%s seconds read %s', (value, words) => {
-  expect(duration(value)).toBe(words)
+  expect(formatDuration(value)).toBe(words)
 })
 
 it('the unknown is never a number', () => {
-  expect(rate(null)).toBe('—')
-  expect(share(null, 10)).toBeNull()
-  expect(share(1, 0)).toBeNull()
-  expect(usedOf(null, 2 ** 30)).toBe('1.0 GiB, use unknown')
-  expect(usedOf(null, null)).toBe('—')
+  expect(formatByteRate(null)).toBe('—')
+  expect(safeRatio(null, 10)).toBeNull()
+  expect(safeRatio(1, 0)).toBeNull()
+  expect(formatUsage(null, 2 ** 30)).toBe('1.0 GiB, use unknown')
+  expect(formatUsage(null, null)).toBe('—')
 })
 
 it('counts in words', () => {
-  expect(count(1, 'node')).toBe('1 node')
-  expect(count(5_000, 'guest')).toBe('5,000 guests')
+  expect(formatCount(1, 'node')).toBe('1 node')
+  expect(formatCount(5_000, 'guest')).toBe('5,000 guests')
 })

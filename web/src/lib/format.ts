@@ -4,7 +4,7 @@ type Maybe = number | null | undefined
 
 const units = ['B', 'KiB', 'MiB', 'GiB', 'TiB', 'PiB']
 
-export function bytes(value: Maybe): string {
+export function formatBytes(value: Maybe): string {
   if (value == null) {
     return UNKNOWN
   }
@@ -17,12 +17,12 @@ export function bytes(value: Maybe): string {
   return `${size >= 100 || unit === 0 ? Math.round(size) : size.toFixed(1)} ${units[unit]}`
 }
 
-export const rate = (value: Maybe): string => (value == null ? UNKNOWN : `${bytes(value)}/s`)
+export const formatByteRate = (value: Maybe): string => (value == null ? UNKNOWN : `${formatBytes(value)}/s`)
 
 /** Of what stands in whole degrees Celsius. */
-export const degrees = (celsius: Maybe): string => (celsius == null ? UNKNOWN : `${celsius} °C`)
+export const formatCelsius = (celsius: Maybe): string => (celsius == null ? UNKNOWN : `${celsius} °C`)
 
-export const percent = (fraction: Maybe): string => {
+export const formatPercent = (fraction: Maybe): string => {
   if (fraction == null) {
     return UNKNOWN
   }
@@ -31,7 +31,7 @@ export const percent = (fraction: Maybe): string => {
 }
 
 /** Millionths of a US dollar; what is less than a cent keeps its first digits. */
-export function usd(micros: number): string {
+export function formatUsd(micros: number): string {
   const dollars = micros / 1_000_000
   if (dollars === 0 || dollars >= 0.01) {
     return `$${dollars.toLocaleString('en', { minimumFractionDigits: 2, maximumFractionDigits: 2 })}`
@@ -39,11 +39,11 @@ export function usd(micros: number): string {
   return dollars < 0.0001 ? '< $0.0001' : `$${dollars.toFixed(4)}`
 }
 
-export const share = (part: Maybe, whole: Maybe): number | null =>
+export const safeRatio = (part: Maybe, whole: Maybe): number | null =>
   part == null || whole == null || whole <= 0 ? null : part / whole
 
 /** The two largest units: "12d 4h", "3h 20m", "42s". */
-export function duration(seconds: Maybe): string {
+export function formatDuration(seconds: Maybe): string {
   if (seconds == null || seconds < 0) {
     return UNKNOWN
   }
@@ -64,18 +64,18 @@ export function duration(seconds: Maybe): string {
     .join(' ')
 }
 
-export const since = (iso: string | null | undefined, now: number): number | null =>
+export const secondsSince = (iso: string | null | undefined, now: number): number | null =>
   iso == null ? null : Math.max(0, (now - Date.parse(iso)) / 1_000)
 
 /** What is used of what there is; either may be unknown. */
-export function usedOf(used: Maybe, total: Maybe): string {
+export function formatUsage(used: Maybe, total: Maybe): string {
   if (total == null) {
-    return bytes(used)
+    return formatBytes(used)
   }
-  return used == null ? `${bytes(total)}, use unknown` : `${bytes(used)} of ${bytes(total)}`
+  return used == null ? `${formatBytes(total)}, use unknown` : `${formatBytes(used)} of ${formatBytes(total)}`
 }
 
-export function milliseconds(value: number): string {
+export function formatMilliseconds(value: number): string {
   if (value < 0.1) {
     return '< 0.1 ms'
   }
@@ -84,25 +84,25 @@ export function milliseconds(value: number): string {
 
 const pad = (value: number) => String(value).padStart(2, '0')
 
-export function clock(at: number | string): string {
+export function formatTime(at: number | string): string {
   const date = new Date(at)
   return `${pad(date.getHours())}:${pad(date.getMinutes())}:${pad(date.getSeconds())}`
 }
 
-export function day(at: number | string): string {
+export function formatDate(at: number | string): string {
   const date = new Date(at)
   return `${date.getFullYear()}-${pad(date.getMonth() + 1)}-${pad(date.getDate())}`
 }
 
 /** The time, with the day before it when that is not today. */
-export const moment = (at: string): string =>
-  day(at) === day(Date.now()) ? clock(at) : `${day(at).slice(5)} ${clock(at).slice(0, 5)}`
+export const formatTimestamp = (at: string): string =>
+  formatDate(at) === formatDate(Date.now()) ? formatTime(at) : `${formatDate(at).slice(5)} ${formatTime(at).slice(0, 5)}`
 
-export const capital = (word: string): string => word.charAt(0).toUpperCase() + word.slice(1)
+export const capitalize = (word: string): string => word.charAt(0).toUpperCase() + word.slice(1)
 
-export const count = (value: number, one: string, many = `${one}s`): string =>
+export const formatCount = (value: number, one: string, many = `${one}s`): string =>
   `${value.toLocaleString('en')} ${value === 1 ? one : many}`
 
 /** How long something took that is over. */
-export const took = (milliseconds: number): string =>
+export const formatElapsed = (milliseconds: number): string =>
   milliseconds < 1_000 ? `${Math.round(milliseconds)} ms` : `${(milliseconds / 1_000).toFixed(1)} s`

@@ -38,7 +38,7 @@ function scoreWord(word: string, title: string, about: string): number | null {
 }
 
 /** How well a query finds something, both in lower case; null when it does not. Each of its words has to be found. */
-export function score(words: readonly string[], title: string, about: string): number | null {
+export function fuzzyScore(words: readonly string[], title: string, about: string): number | null {
   let sum = 0
   for (const word of words) {
     const one = scoreWord(word, title, about)
@@ -51,23 +51,23 @@ export function score(words: readonly string[], title: string, about: string): n
   return sum - title.length / 100
 }
 
-export const wordsOf = (query: string): readonly string[] => query.toLowerCase().split(/\s+/).filter(Boolean)
+export const tokenizeQuery = (query: string): readonly string[] => query.toLowerCase().split(/\s+/).filter(Boolean)
 
 /** The best first and no more than `most`; of equals the one that came first. */
-export function best<T>(
+export function fuzzySearch<T>(
   all: readonly T[],
   query: string,
   most: number,
   texts: (item: T) => readonly [title: string, about: string],
 ): readonly T[] {
-  const words = wordsOf(query)
+  const words = tokenizeQuery(query)
   if (words.length === 0) {
     return all.slice(0, most)
   }
   const found: { readonly item: T; readonly rank: number }[] = []
   for (const item of all) {
     const [title, about] = texts(item)
-    const rank = score(words, title, about)
+    const rank = fuzzyScore(words, title, about)
     if (rank !== null) {
       found.push({ item, rank })
     }

@@ -1,7 +1,7 @@
 type Values = readonly (number | null)[]
 
 /** Where moments are missing between two, one unknown moment is put in, so that no line bridges the gap. */
-export function withGaps(
+export function insertGaps(
   times: readonly number[],
   values: readonly Values[],
   step: number,
@@ -25,7 +25,7 @@ export function withGaps(
 }
 
 /** At most `most` places of a long row, its last among them. */
-export function thinned(length: number, most: number): readonly number[] {
+export function sampleIndices(length: number, most: number): readonly number[] {
   const stride = Math.max(1, Math.ceil(length / most))
   const places: number[] = []
   for (let i = length - 1; i >= 0; i -= stride) {

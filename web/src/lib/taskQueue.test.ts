@@ -1,9 +1,9 @@
 import { expect, it } from 'vitest'
-import { taskQueue } from './taskQueue.ts'
+import { createTaskQueue } from './taskQueue.ts'
 
 it('work waits for a task of its own and keeps its order', async () => {
   const done: string[] = []
-  const enqueue = taskQueue()
+  const enqueue = createTaskQueue()
   await new Promise<void>((end) => {
     enqueue(() => {
       done.push('first')
@@ -17,7 +17,7 @@ it('work waits for a task of its own and keeps its order', async () => {
 })
 
 it('work that fails does not hold up the rest', async () => {
-  const enqueue = taskQueue()
+  const enqueue = createTaskQueue()
   const failed = new Promise((seen) => {
     process.once('uncaughtException', seen)
   })

@@ -1,6 +1,6 @@
 import { type Browser, expect, type Page, test } from '@playwright/test'
-import { press } from '../support/connect.ts'
-import { complaints, live, signIn } from '../support/screen.ts'
+import { clickButton } from '../support/connect.ts'
+import { collectPageErrors, liveIndicator, signIn } from '../support/pageHelpers.ts'
 import { watchSockets } from '../support/sockets.ts'
 import { Server, Simulator } from '../support/stack.ts'
 
@@ -27,7 +27,7 @@ test('a session that is ended from another is signed out and disconnected', asyn
   const other = await elsewhere(browser)
   const sockets = watchSockets(other)
   await signIn(other, server.url)
-  await expect(live(other)).toHaveText('Live')
+  await expect(liveIndicator(other)).toHaveText('Live')
   await signIn(page, server.url, '/settings/account')
   const list = page.getByRole('list', { name: 'Sessions' })
   await expect(list.getByRole('listitem')).toHaveCount(2)
@@ -38,7 +38,7 @@ test('a session that is ended from another is signed out and disconnected', asyn
   await sockets.closed()
   await expect(other.getByText('Your session has ended. Revoked by admin. Sign in again.')).toBeVisible()
   await expect(list.getByRole('listitem')).toHaveCount(1)
-  await expect(live(page)).toHaveText('Live')
+  await expect(liveIndicator(page)).toHaveText('Live')
   await other.reload()
   await expect(other.getByLabel('Password')).toBeVisible()
   await other.context().close()
@@ -52,11 +52,11 @@ test('two tabs that renew at once, and one whose answer is lost, stay signed in'
   const second = await context.newPage()
   await second.goto(server.url)
   for (const tab of [page, second]) {
-    await expect(live(tab)).toHaveText('Live')
+    await expect(liveIndicator(tab)).toHaveText('Live')
   }
   await Promise.all([page.reload(), second.reload()])
   for (const tab of [page, second]) {
-    await expect(live(tab)).toHaveText('Live')
+    await expect(liveIndicator(tab)).toHaveText('Live')
   }
 
   let lost = 0
@@ -75,10 +75,10 @@ test('two tabs that renew at once, and one whose answer is lost, stay signed in'
   await page.reload()
   await expect(page.getByText('The server does not answer')).toBeVisible()
   expect(lost).toBe(1)
-  await expect(live(page)).toHaveText('Live')
+  await expect(liveIndicator(page)).toHaveText('Live')
   await Promise.all([page.reload(), second.reload()])
   for (const tab of [page, second]) {
-    await expect(live(tab)).toHaveText('Live')
+    await expect(liveIndicator(tab)).toHaveText('Live')
   }
 })
 
@@ -87,9 +87,9 @@ test('a viewer sees no part of the administration, and is signed out with the ac
   browser,
 }) => {
   const vera = { user: 'vera', password: 'seven quiet green boats' }
-  const found = complaints(page)
+  const found = collectPageErrors(page)
   await signIn(page, server.url, '/settings/users')
-  await press(page, 'Add an account')
+  await clickButton(page, 'Add an account')
   const dialog = page.getByRole('dialog', { name: 'Add an account' })
   await dialog.getByLabel('Name').fill(vera.user)
   await dialog.getByLabel(/^viewer/).check()
@@ -99,7 +99,7 @@ test('a viewer sees no part of the administration, and is signed out with the ac
 
   const other = await elsewhere(browser)
   await signIn(other, server.url, '/', vera)
-  await expect(live(other)).toHaveText('Live')
+  await expect(liveIndicator(other)).toHaveText('Live')
   await other.goto(`${server.url}/settings`)
   const parts = other.getByRole('navigation', { name: 'Settings' })
   await expect(parts.getByRole('link', { name: 'Account' })).toBeVisible()
@@ -124,7 +124,7 @@ test('a viewer sees no part of the administration, and is signed out with the ac
   })
   expect(refused).toEqual([403, 403, 403, 403])
 
-  await press(page, 'Remove vera')
+  await clickButton(page, 'Remove vera')
   await page.getByRole('dialog').getByRole('button', { name: 'Remove' }).click()
   await expect(other.getByText('Your session has ended.')).toBeVisible()
   await expect(page.getByRole('list', { name: 'Accounts' })).not.toContainText(vera.user)
@@ -135,10 +135,10 @@ test('a viewer sees no part of the administration, and is signed out with the ac
 test('the link of a wall display opens the wall until it is revoked', async ({ page, browser }) => {
   await signIn(page, server.url, '/settings/wall')
   await page.getByLabel('Name', { exact: true }).fill('Hall')
-  await press(page, 'Make a link')
+  await clickButton(page, 'Make a link')
   const link = (await page.locator('.cure pre').textContent()) ?? ''
   expect(link).toContain(`${server.url}/wall#`)
-  await press(page, 'Done')
+  await clickButton(page, 'Done')
 
   const display = await elsewhere(browser)
   await display.goto(link)
@@ -151,7 +151,7 @@ test('the link of a wall display opens the wall until it is revoked', async ({ p
   await display.goto(`${server.url}/wall`)
   await expect(display.locator('.wall-sentence')).toContainText(/\w+/)
 
-  await press(page, 'Revoke Hall')
+  await clickButton(page, 'Revoke Hall')
   await sockets.open()
   const answer = asked(page, 'DELETE', '/api/wall/')
   await page.getByRole('dialog').getByRole('button', { name: 'Revoke' }).click()
@@ -168,7 +168,7 @@ test('a new password signs out everywhere else, and the old one opens nothing', 
   const paul = { user: 'paul', password: 'nine small wooden spoons' }
   const next = 'four tall brick towers'
   await signIn(page, server.url, '/settings/users')
-  await press(page, 'Add an account')
+  await clickButton(page, 'Add an account')
   const dialog = page.getByRole('dialog', { name: 'Add an account' })
   await dialog.getByLabel('Name').fill(paul.user)
   await dialog.getByLabel('Password', { exact: true }).fill(paul.password)
@@ -180,21 +180,21 @@ test('a new password signs out everywhere else, and the old one opens nothing', 
   await signIn(here, server.url, '/settings/account', paul)
   await here.getByLabel('Current password').fill('not this one')
   await here.getByLabel('New password').fill(next)
-  await press(here, 'Change the password')
+  await clickButton(here, 'Change the password')
   await expect(here.getByText('The current password is incorrect.')).toBeVisible()
   await here.getByLabel('Current password').fill(paul.password)
-  await press(here, 'Change the password')
+  await clickButton(here, 'Change the password')
   await expect(here.getByText('You were signed out everywhere else.')).toBeVisible()
   await expect(there.getByText('Your session has ended.')).toBeVisible()
-  await expect(live(here)).toHaveText('Live')
+  await expect(liveIndicator(here)).toHaveText('Live')
 
   await there.getByLabel('User').fill(paul.user)
   await there.getByLabel('Password').fill(paul.password)
-  await press(there, 'Sign in')
+  await clickButton(there, 'Sign in')
   await expect(there.getByRole('alert')).toBeVisible()
   await there.getByLabel('Password').fill(next)
-  await press(there, 'Sign in')
-  await expect(live(there)).toHaveText('Live')
+  await clickButton(there, 'Sign in')
+  await expect(liveIndicator(there)).toHaveText('Live')
   for (const each of [here, there]) {
     await each.context().close()
   }

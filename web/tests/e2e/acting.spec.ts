@@ -1,8 +1,8 @@
 import { expect, type Page, test } from '@playwright/test'
 import { FastClock } from '../support/clock.ts'
-import { ask, resources } from '../support/proxmox.ts'
-import { check, signIn } from '../support/screen.ts'
-import { send } from '../support/send.ts'
+import { proxmoxRequest, getClusterResources } from '../support/proxmox.ts'
+import { checkAccessibility, signIn } from '../support/pageHelpers.ts'
+import { sendApiRequest } from '../support/send.ts'
 import { admin, Server, Simulator } from '../support/stack.ts'
 
 let lab: Simulator
@@ -21,7 +21,7 @@ async function stopStack(): Promise<void> {
 /** As Proxmox itself has it. */
 const statuses = async () =>
   Object.fromEntries(
-    (await resources(lab)).flatMap(({ vmid, status }) => (vmid === undefined ? [] : [[vmid, status]])),
+    (await getClusterResources(lab)).flatMap(({ vmid, status }) => (vmid === undefined ? [] : [[vmid, status]])),
   )
 const dialog = (page: Page) => page.getByRole('dialog')
 const waits = (tool: string, guest: number) =>
@@ -40,7 +40,7 @@ test.describe('on a shared cluster', () => {
     await stop.click()
     await expect(dialog(page)).toContainText('Force stop VM 104 (ci) on pve3.')
     await expect(dialog(page)).toContainText('Unsaved data will be lost.')
-    await check(page, 'the plan of a red call')
+    await checkAccessibility(page, 'the plan of a red call')
     await dialog(page).getByRole('button', { name: 'Cancel' }).click()
     await expect(dialog(page)).toHaveCount(0)
     expect(await statuses()).toEqual(before)
@@ -76,7 +76,7 @@ test.describe('on a shared cluster', () => {
 
     await waits('stop_container', 103)
     await panel.getByRole('button', { name: 'Decide' }).click()
-    await ask(lab, 'PUT', '/nodes/pve2/lxc/103/config', { cores: '3' })
+    await proxmoxRequest(lab, 'PUT', '/nodes/pve2/lxc/103/config', { cores: '3' })
     const [refused] = await Promise.all([
       page.waitForResponse((answer) => answer.url().endsWith('/decide')),
       dialog(page).getByRole('button', { name: 'Approve' }).click(),
@@ -88,7 +88,7 @@ test.describe('on a shared cluster', () => {
 
     await waits('stop_container', 101)
     await panel.getByRole('button', { name: 'Decide' }).click()
-    await check(page, 'a call that waits')
+    await checkAccessibility(page, 'a call that waits')
     await dialog(page).getByRole('button', { name: 'Approve' }).click()
     await expect.poll(statuses).toEqual({ ...before, 101: 'stopped' })
     await expect(panel).toContainText('Nothing waits for you.')
@@ -110,15 +110,15 @@ test.describe('on a shared cluster', () => {
       .first()
       .click()
     await expect(dialog(page).getByRole('button', { name: 'Approve' })).toBeVisible()
-    await send(server, 'PUT', '/api/monitor/killswitch', { active: true })
+    await sendApiRequest(server, 'PUT', '/api/monitor/killswitch', { active: true })
     await expect(dialog(page)).toContainText('The kill switch was turned on, which denies what waits')
     await expect(dialog(page).getByRole('button', { name: 'Approve' })).toHaveCount(0)
     expect(await states()).toEqual(['denied', 'denied'])
     await expect(
-      send(server, 'POST', `/api/approvals/${waiting[1]?.approval.id}/decide`, { decision: 'approve' }),
+      sendApiRequest(server, 'POST', `/api/approvals/${waiting[1]?.approval.id}/decide`, { decision: 'approve' }),
     ).rejects.toThrow(/DENY_/)
     expect(await statuses()).toEqual(before)
-    await send(server, 'PUT', '/api/monitor/killswitch', { active: false })
+    await sendApiRequest(server, 'PUT', '/api/monitor/killswitch', { active: false })
     await page.keyboard.press('Escape')
 
     waiting.splice(0, 2, await waits('stop_vm', 104))
@@ -128,7 +128,7 @@ test.describe('on a shared cluster', () => {
     await page.mouse.down()
     await expect(page.getByText('The kill switch is on.', { exact: true })).toBeVisible()
     await page.mouse.up()
-    await check(page, 'the kill switch on')
+    await checkAccessibility(page, 'the kill switch on')
     await page.keyboard.press('Escape')
     await expect(page.getByRole('region', { name: 'Approvals' })).toContainText('Nothing waits for you.')
     expect(await states()).toEqual(['denied'])
@@ -147,11 +147,11 @@ test.describe('on a shared cluster', () => {
   test('power over a node is had with the right keyword alone', async ({ page }) => {
     const word = 'correct horse'
     const booted = async () => {
-      const { uptime } = await ask<{ uptime: number }>(lab, 'GET', '/nodes/pve2/status')
+      const { uptime } = await proxmoxRequest<{ uptime: number }>(lab, 'GET', '/nodes/pve2/status')
       return uptime
     }
     const before = await statuses()
-    await send(server, 'PUT', '/api/keyword', { password: admin.password, keyword: word })
+    await sendApiRequest(server, 'PUT', '/api/keyword', { password: admin.password, keyword: word })
     await signIn(page, server.url, '/c/lab/node/pve2')
     await page.getByRole('button', { name: 'Restart the node' }).click()
     await expect(dialog(page)).toContainText('2 running guests will be shut down first')
@@ -159,7 +159,7 @@ test.describe('on a shared cluster', () => {
     await dialog(page).getByRole('button', { name: 'Go on to the keyword' }).click()
     const keyword = dialog(page).getByLabel('Approval keyword')
     await keyword.fill('wrong horse')
-    await check(page, 'the keyword of an orange call')
+    await checkAccessibility(page, 'the keyword of an orange call')
     const up = await booted()
     await dialog(page).getByRole('button', { name: 'Approve' }).click()
     await expect(dialog(page).getByRole('alert')).toContainText('keyword')
@@ -171,7 +171,7 @@ test.describe('on a shared cluster', () => {
     await dialog(page).getByRole('button', { name: 'Approve' }).click()
     await expect(dialog(page)).toHaveCount(0)
     await expect(page.getByText('pve2 is down.')).toBeVisible()
-    const nodes = await ask<{ node: string; status: string }[]>(lab, 'GET', '/nodes')
+    const nodes = await proxmoxRequest<{ node: string; status: string }[]>(lab, 'GET', '/nodes')
     expect(nodes.filter(({ status }) => status !== 'online').map(({ node }) => node)).toEqual(['pve2'])
     expect(await page.content()).not.toContain(word)
   })
@@ -202,7 +202,7 @@ test.describe('on the real clock', () => {
           timeout: 180_000,
         })
         await expect(dialog(page).getByRole('button', { name: 'Approve' })).toHaveCount(0)
-        await check(page, 'a call that has expired')
+        await checkAccessibility(page, 'a call that has expired')
         expect(await brief.api<{ state: string }>(`/api/approvals/${approval.id}`)).toMatchObject({
           state: 'expired',
         })
@@ -214,11 +214,11 @@ test.describe('on the real clock', () => {
   }
 
   test('a change is made with the form of its tool, after a snapshot, and taken back', async ({ page }) => {
-    const cores = async () => (await ask<{ cores: number }>(lab, 'GET', '/nodes/pve3/qemu/104/config')).cores
+    const cores = async () => (await proxmoxRequest<{ cores: number }>(lab, 'GET', '/nodes/pve3/qemu/104/config')).cores
     const before = await cores()
     await signIn(page, server.url, '/c/lab/guest/104')
     await page.getByText('More', { exact: true }).click()
-    await check(page, 'what else can be done')
+    await checkAccessibility(page, 'what else can be done')
     await page.getByRole('link', { name: 'Change…' }).click()
     await expect(page.getByLabel('Guest', { exact: true })).toHaveValue('104')
     await page.getByLabel('Cores (optional)').fill(String(before + 1))

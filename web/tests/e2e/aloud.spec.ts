@@ -1,6 +1,6 @@
 import { expect, test } from '@playwright/test'
-import { listenTo } from '../support/loudspeaker.ts'
-import { check, complaints, signIn } from '../support/screen.ts'
+import { recordAudioOutput } from '../support/audioOutput.ts'
+import { checkAccessibility, collectPageErrors, signIn } from '../support/pageHelpers.ts'
 import { Server, Simulator } from '../support/stack.ts'
 
 let lab: Simulator
@@ -20,10 +20,10 @@ test('an alert is read aloud where somebody wants that, in one of the pages that
   page,
   context,
 }) => {
-  const found = complaints(page)
-  const played = await listenTo(page)
+  const found = collectPageErrors(page)
+  const played = await recordAudioOutput(page)
   await signIn(page, server.url, '/settings/voice')
-  await check(page, 'the settings of voice')
+  await checkAccessibility(page, 'the settings of voice')
   await page.getByRole('button', { name: 'Say something' }).click()
   await expect(page.getByRole('button', { name: 'Be quiet' })).toBeVisible()
   await expect.poll(async () => (await played()).seconds).toBeGreaterThan(2)
@@ -32,11 +32,11 @@ test('an alert is read aloud where somebody wants that, in one of the pages that
 
   await page.getByRole('switch', { name: /Read alerts aloud/ }).check()
   const second = await context.newPage()
-  const playedThere = await listenTo(second)
+  const playedThere = await recordAudioOutput(second)
   await second.goto(server.url)
   await second.getByTestId('live').click()
   const before = (await played()).seconds
-  await lab.fault('guest-crash', '102')
+  await lab.injectFault('guest-crash', '102')
   await expect.poll(async () => (await played()).seconds).toBeGreaterThan(before + 1)
   expect((await played()).peak).toBeGreaterThan(0.05)
   expect((await playedThere()).seconds).toBe(0)
@@ -44,7 +44,7 @@ test('an alert is read aloud where somebody wants that, in one of the pages that
 })
 
 test('answers to what is typed are read aloud, each on request or all of them', async ({ page }) => {
-  const played = await listenTo(page)
+  const played = await recordAudioOutput(page)
   await signIn(page, server.url, '/chat')
   const ask = async (words: string) => {
     await page.getByLabel('Message').fill(words)

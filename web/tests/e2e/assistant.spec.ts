@@ -1,13 +1,13 @@
 import type { LLMock } from '@copilotkit/aimock'
 import { expect, type Page, test } from '@playwright/test'
-import { KEY, startModels } from '../support/models.ts'
-import { check, signIn } from '../support/screen.ts'
+import { MOCK_API_KEY, startMockLlm } from '../support/models.ts'
+import { checkAccessibility, signIn } from '../support/pageHelpers.ts'
 import { admin, Server, Simulator } from '../support/stack.ts'
 
 let models: LLMock
 
 test.beforeAll(async () => {
-  models = await startModels()
+  models = await startMockLlm()
   models.onMessage('word OK', { content: 'OK', usage: { input_tokens: 10, output_tokens: 1 } })
   models.onMessage('a tale', {
     content: 'Once upon a time there was a node that never slept.',
@@ -28,13 +28,13 @@ test('a model is added in the settings, answers in the chat, and its cost is on 
     Jarvis__Agent__Claude__KeyVariable: '',
   })
   await signIn(page, server.url, '/settings/models')
-  await check(page, 'no models')
+  await checkAccessibility(page, 'no models')
   await press(page, 'Add Claude')
   await page.getByLabel('API key').fill('sk-wrong')
   await press(page, 'Add it')
   await expect(page.getByRole('alert')).toContainText('Claude rejected the API key')
-  await check(page, 'a refused key')
-  await page.getByLabel('API key').fill(KEY)
+  await checkAccessibility(page, 'a refused key')
+  await page.getByLabel('API key').fill(MOCK_API_KEY)
   await press(page, 'Add it')
   await expect(page.getByRole('list', { name: 'Models' })).toContainText('Claude')
   await press(page, 'Test Claude')
@@ -48,7 +48,7 @@ test('a model is added in the settings, answers in the chat, and its cost is on 
   await expect(today).toBeVisible()
   await today.click()
   await expect(page.getByRole('heading', { name: 'What models cost' })).toBeVisible()
-  await check(page, 'what was spent')
+  await checkAccessibility(page, 'what was spent')
   await page.getByRole('link', { name: 'spin me a tale' }).click()
   await expect(page.getByRole('log')).toContainText('a node that never slept')
   await server.stop()
@@ -66,9 +66,9 @@ test('a newcomer sets up a model of his own on the way, with a cap', async ({ pa
   await page.getByLabel('Name', { exact: true }).fill('Qwen')
   await page.getByLabel('Address', { exact: true }).fill(`${models.url}/v1`)
   await page.getByLabel('Model', { exact: true }).fill('qwen2.5')
-  await page.getByLabel('API key').fill(KEY)
+  await page.getByLabel('API key').fill(MOCK_API_KEY)
   await page.getByLabel(/cost a day/).fill('1.5')
-  await check(page, 'a model of one’s own')
+  await checkAccessibility(page, 'a model of one’s own')
   await press(page, 'Add it')
   await expect(page.getByRole('heading', { name: 'Approval keyword' })).toBeVisible()
   const set = await server.api<{ models: { name: string }[]; caps: { dailyUsd: number } }>('/api/models')

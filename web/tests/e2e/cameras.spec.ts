@@ -1,5 +1,5 @@
 import { expect, type Page, test } from '@playwright/test'
-import { check, complaints, signIn } from '../support/screen.ts'
+import { checkAccessibility, collectPageErrors, signIn } from '../support/pageHelpers.ts'
 import { Server } from '../support/stack.ts'
 
 /** Somebody comes to the door of the simulated house forty seconds after it begins. */
@@ -51,10 +51,10 @@ async function plays(page: Page) {
 test('somebody at the door is shown with a picture, which leads to what the camera sees', async ({
   page,
 }) => {
-  const found = complaints(page)
+  const found = collectPageErrors(page)
   await signIn(page, server.url, '/cameras')
   await drawn(page, '.still-grid')
-  await check(page, 'the cameras')
+  await checkAccessibility(page, 'the cameras')
   const toast = page
     .locator('[data-sonner-toast]')
     .filter({ hasText: 'An unknown person is at the camera Front door.' })
@@ -63,12 +63,12 @@ test('somebody at the door is shown with a picture, which leads to what the came
   await toast.getByText('Show').click()
   await expect(page).toHaveURL(/\/cameras\/front_door$/)
   await drawn(page, '.cameras-live')
-  await check(page, 'one camera')
+  await checkAccessibility(page, 'one camera')
   expect(found).toEqual([])
 })
 
 test('a camera is seen as a video that goes on, and as pictures where there is none', async ({ page }) => {
-  const found = complaints(page)
+  const found = collectPageErrors(page)
   await signIn(page, server.url, '/cameras/front_door')
   const video = page.getByLabel('Front door, live')
   const state = () =>
@@ -79,7 +79,7 @@ test('a camera is seen as a video that goes on, and as pictures where there is n
   await expect.poll(async () => (await state()).videoWidth).toBe(848)
   const { currentTime } = await state()
   await expect.poll(async () => (await state()).currentTime).toBeGreaterThan(currentTime + 3)
-  await check(page, 'a live video')
+  await checkAccessibility(page, 'a live video')
   await page.route('**/api/cameras', async (route) => {
     const answer = await route.fetch()
     const view = await answer.json()
@@ -113,7 +113,7 @@ test('a video that did not come at first takes the place of the pictures when it
 
 test('a browser that takes no stream plays the same video by a playlist', async ({ page }) => {
   await page.addInitScript(() => Object.assign(globalThis, { MediaSource: undefined }))
-  const found = complaints(page)
+  const found = collectPageErrors(page)
   await signIn(page, server.url, '/cameras/front_door')
   const video = page.getByLabel('Front door, live')
   // More than two segments. Chromium's player refuses a playlist of less than ten seconds, and is given it again.
@@ -121,12 +121,12 @@ test('a browser that takes no stream plays the same video by a playlist', async 
     .poll(() => video.evaluate((element) => (element as HTMLVideoElement).currentTime), { timeout: 90_000 })
     .toBeGreaterThan(9)
   expect(await video.getAttribute('src')).toMatch(/^\/api\/cameras\/front_door\/live\.m3u8\?/)
-  await check(page, 'a live video by a playlist')
+  await checkAccessibility(page, 'a live video by a playlist')
   expect(found).toEqual([])
 })
 
 test('what was seen is found by its kind, and faces by their names', async ({ page }) => {
-  const found = complaints(page)
+  const found = collectPageErrors(page)
   await signIn(page, server.url, '/cameras/seen')
   await page.getByLabel('What', { exact: true }).selectOption('person')
   const seen = page.getByRole('list', { name: 'Seen, newest first' })
@@ -140,13 +140,13 @@ test('what was seen is found by its kind, and faces by their names', async ({ pa
   // There is a film once they have gone.
   await seen.getByRole('button').filter({ hasNotText: 'still there' }).first().click()
   await plays(page)
-  await check(page, 'what was seen, whole')
+  await checkAccessibility(page, 'what was seen, whole')
   await page.getByRole('button', { name: 'Close', exact: true }).click()
   await page.getByRole('link', { name: 'Faces' }).click()
   const known = page.getByRole('region', { name: 'Known', exact: true })
   await expect(known.getByText('Anna')).toBeVisible()
   await drawn(page, '.cameras-part')
-  await check(page, 'faces')
+  await checkAccessibility(page, 'faces')
   expect(found).toEqual([])
 })
 
@@ -155,7 +155,7 @@ test('Frigate is connected by an administrator, and a wrong address is told plai
   await expect(page.getByText('What you see are the cameras of the demo.')).toBeVisible()
   await page.getByRole('button', { name: 'Connect Frigate' }).click()
   await page.getByLabel('Address of Frigate').fill('http://127.0.0.1:1')
-  await check(page, 'the form of Frigate')
+  await checkAccessibility(page, 'the form of Frigate')
   await page.getByRole('button', { name: 'Connect', exact: true }).click()
   await expect(page.getByRole('alert')).toContainText('cannot be reached')
   await page.getByRole('dialog').getByRole('button', { name: 'Cancel' }).click()
@@ -199,7 +199,7 @@ test('a picture that was asked for in the chat is the same after a reload', asyn
   }
   const before = await dots()
   expect(before.length).toBeGreaterThan(10_000)
-  await check(page, 'a picture in the chat')
+  await checkAccessibility(page, 'a picture in the chat')
   await page.reload()
   expect(await dots()).toBe(before)
 })

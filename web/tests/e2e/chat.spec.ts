@@ -1,7 +1,7 @@
 import { expect, test } from '@playwright/test'
 import { FastClock } from '../support/clock.ts'
-import { resources } from '../support/proxmox.ts'
-import { check, signIn } from '../support/screen.ts'
+import { getClusterResources } from '../support/proxmox.ts'
+import { checkAccessibility, signIn } from '../support/pageHelpers.ts'
 import { Server, Simulator, withoutEncoder } from '../support/stack.ts'
 
 let lab: Simulator
@@ -23,7 +23,7 @@ test.afterAll(async () => {
 
 const statuses = async () =>
   Object.fromEntries(
-    (await resources(lab)).flatMap(({ vmid, status }) => (vmid === undefined ? [] : [[vmid, status]])),
+    (await getClusterResources(lab)).flatMap(({ vmid, status }) => (vmid === undefined ? [] : [[vmid, status]])),
   )
 
 test('a newcomer asks, has something started, and is shown the plan of what does harm', {
@@ -36,7 +36,7 @@ test('a newcomer asks, has something started, and is shown the plan of what does
   await page.getByRole('button', { name: 'Is everything all right?' }).click()
   await expect(log).toContainText('built-in')
   await expect(log).toContainText('Lab')
-  await check(page, 'a conversation')
+  await checkAccessibility(page, 'a conversation')
 
   await message.fill('can I start vm 105?')
   await message.press('Enter')

@@ -1,8 +1,8 @@
 import { expect, type Page, test } from '@playwright/test'
 import { FastClock } from '../support/clock.ts'
-import { connectCluster, press } from '../support/connect.ts'
-import { ask, resources } from '../support/proxmox.ts'
-import { complaints, live, shownGuests, signIn } from '../support/screen.ts'
+import { connectCluster, clickButton } from '../support/connect.ts'
+import { proxmoxRequest, getClusterResources } from '../support/proxmox.ts'
+import { collectPageErrors, liveIndicator, readGuestList, signIn } from '../support/pageHelpers.ts'
 import { Server, Simulator } from '../support/stack.ts'
 
 test.describe.configure({ mode: 'serial' })
@@ -34,9 +34,9 @@ async function seek(page: Page, words: string) {
 }
 
 async function same(page: Page, simulator: Simulator) {
-  const truth = (await resources(simulator)).filter(({ type }) => type === 'qemu' || type === 'lxc')
+  const truth = (await getClusterResources(simulator)).filter(({ type }) => type === 'qemu' || type === 'lxc')
   await expect(async () => {
-    const shown = [...(await shownGuests(page)).values()]
+    const shown = [...(await readGuestList(page)).values()]
     expect(shown.map(({ vmid, state }) => `${vmid} ${state}`).sort()).toEqual(
       truth.map(({ vmid, template, status }) => `${vmid} ${template === 1 ? 'template' : status}`).sort(),
     )
@@ -49,21 +49,21 @@ async function same(page: Page, simulator: Simulator) {
 test('two clusters of the same names and numbers are added in the settings and never mixed', async ({
   page,
 }) => {
-  const wrong = complaints(page)
+  const wrong = collectPageErrors(page)
   await signIn(page, server.url, '/settings/clusters')
-  await expect(live(page)).toHaveText('Nothing watched')
+  await expect(liveIndicator(page)).toHaveText('Nothing watched')
   await connectCluster(page, east, 'East')
   await connectCluster(page, west, 'West')
   expect(Object.keys(east.ready.fingerprints)).toEqual(Object.keys(west.ready.fingerprints))
 
-  const both = (await resources(west)).filter((row) => row.type === 'qemu' && row.template !== 1)
+  const both = (await getClusterResources(west)).filter((row) => row.type === 'qemu' && row.template !== 1)
   const [renamed] = both
   const crashed = both.find((row) => row !== renamed && row.status === 'running' && !row.hastate)
   if (!renamed || !crashed) {
     throw new Error('the cluster has too few guests')
   }
-  await ask(west, 'PUT', `/nodes/${renamed.node}/qemu/${renamed.vmid}/config`, { name: NAME })
-  await west.fault('guest-crash', String(crashed.vmid))
+  await proxmoxRequest(west, 'PUT', `/nodes/${renamed.node}/qemu/${renamed.vmid}/config`, { name: NAME })
+  await west.injectFault('guest-crash', String(crashed.vmid))
 
   await page.goto(`${server.url}/c/west`)
   await expect(page.getByRole('listbox', { name: 'Guests' })).toContainText(NAME)
@@ -107,28 +107,28 @@ test('a cluster is paused, resumed and removed before the eyes of another screen
   await signIn(page, server.url, '/settings/clusters')
   const others = await browser.newContext()
   const [onWest, onEast] = [await others.newPage(), await others.newPage()]
-  const wrong = [page, onWest, onEast].map(complaints)
+  const wrong = [page, onWest, onEast].map(collectPageErrors)
   await signIn(onWest, server.url, '/c/west')
   await onEast.goto(`${server.url}/c/east`)
-  await expect(live(onWest)).toHaveText('Live')
-  await expect(live(onEast)).toHaveText('Live')
+  await expect(liveIndicator(onWest)).toHaveText('Live')
+  await expect(liveIndicator(onEast)).toHaveText('Live')
 
-  await press(page, 'Pause West')
-  await expect(live(onWest)).toHaveText('Paused')
+  await clickButton(page, 'Pause West')
+  await expect(liveIndicator(onWest)).toHaveText('Paused')
   await expect(onWest.locator('.banner').filter({ hasText: 'Paused' })).toBeVisible()
-  await expect(live(onEast)).toHaveText('Live')
-  await press(page, 'Resume West')
-  await expect(live(onWest)).toHaveText('Live')
+  await expect(liveIndicator(onEast)).toHaveText('Live')
+  await clickButton(page, 'Resume West')
+  await expect(liveIndicator(onWest)).toHaveText('Live')
 
-  await press(page, 'Remove West')
+  await clickButton(page, 'Remove West')
   await page.getByRole('dialog').getByRole('button', { name: 'Remove' }).click()
   await expect(page.getByRole('list', { name: 'Clusters' })).not.toContainText('West')
   await expect(onWest.getByText('No such cluster')).toBeVisible()
-  await expect(live(onEast)).toHaveText('Live')
+  await expect(liveIndicator(onEast)).toHaveText('Live')
   await expect(onEast.getByRole('navigation', { name: 'Clusters' })).toHaveCount(0)
   await onWest.reload()
   await expect(onWest.getByText('No such cluster')).toBeVisible()
-  await expect(live(onWest)).toHaveText('Nothing watched')
+  await expect(liveIndicator(onWest)).toHaveText('Nothing watched')
   await expect(onWest.locator('.loading, .panel')).toHaveCount(0)
   await onWest.getByRole('link', { name: 'To the first cluster' }).click()
   await expect(onWest).toHaveURL(`${server.url}/c/east`)

@@ -1,5 +1,5 @@
 import { expect, type Page, test } from '@playwright/test'
-import { check, complaints, signIn } from '../support/screen.ts'
+import { checkAccessibility, collectPageErrors, signIn } from '../support/pageHelpers.ts'
 import { Server, Simulator } from '../support/stack.ts'
 
 let lab: Simulator
@@ -37,14 +37,14 @@ const size = async (page: Page) => {
 }
 
 test('a virtual machine has its console, which another page takes over and gives back', async ({ page }) => {
-  const found = complaints(page)
+  const found = collectPageErrors(page)
   await signIn(page, server.url, '/c/lab/guest/104')
   await page.getByRole('button', { name: 'Console on ci' }).click()
   await expect(said(page)).toContainText('root@ci:~#')
   await expect(page.getByText('Proxmox keeps the console signed in')).toBeVisible()
   const wide = await size(page)
   expect(wide).not.toBe('24 80')
-  await check(page, 'an open console')
+  await checkAccessibility(page, 'an open console')
 
   // Out of sight after a reload, it keeps the size that it had.
   await page.getByRole('button', { name: 'Hide', exact: true }).click()

@@ -3,8 +3,8 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { expect, test } from '@playwright/test'
 import { FastClock } from '../support/clock.ts'
-import { press } from '../support/connect.ts'
-import { check, live } from '../support/screen.ts'
+import { clickButton } from '../support/connect.ts'
+import { checkAccessibility, liveIndicator } from '../support/pageHelpers.ts'
 import { Server, Simulator } from '../support/stack.ts'
 
 test('with a database that cannot be opened the console lets one in, and the live view says it has no memory', async ({
@@ -22,31 +22,31 @@ test('with a database that cannot be opened the console lets one in, and the liv
   await page.goto(server.url)
   await page.getByLabel('User').fill('admin')
   await page.getByLabel('Password').fill('whatever it was')
-  await press(page, 'Sign in')
+  await clickButton(page, 'Sign in')
   await expect(page.getByRole('alert')).toContainText('one-time code that the server printed on its console')
   const printed = /^\s+(\S+)\n\s+((?:[0-9A-Z]{5}-){4}[0-9A-Z]{5})$/m
-  await expect.poll(() => server.said).toMatch(printed)
-  const [, user = '', code = ''] = printed.exec(server.said) ?? []
+  await expect.poll(() => server.output).toMatch(printed)
+  const [, user = '', code = ''] = printed.exec(server.output) ?? []
 
   const enter = async () => {
     await page.getByLabel('User').fill(user)
     await page.getByLabel('Password').fill(code)
-    await press(page, 'Sign in')
+    await clickButton(page, 'Sign in')
   }
   await enter()
-  await press(page, 'Continue anyway')
-  await expect(live(page)).toHaveText('Live')
+  await clickButton(page, 'Continue anyway')
+  await expect(liveIndicator(page)).toHaveText('Live')
   await expect(page.getByText('No memory.')).toBeVisible()
   await expect(page.locator('.guest[data-state="running"]').first()).toBeVisible()
-  await check(page, 'without a database')
+  await checkAccessibility(page, 'without a database')
 
   const guest = page.locator('.guest[data-state="running"]').first()
   const vmid = (await guest.getAttribute('data-vmid')) ?? ''
-  await lab.fault('guest-crash', vmid)
+  await lab.injectFault('guest-crash', vmid)
   await expect(page.locator(`.guest[data-vmid="${vmid}"]`)).toHaveAttribute('data-state', 'stopped')
 
   await page.getByRole('button', { name: /Signed in as/ }).click()
-  await press(page, 'Sign out')
+  await clickButton(page, 'Sign out')
   await enter()
   await expect(page.getByRole('alert')).toBeVisible()
   await server.stop()

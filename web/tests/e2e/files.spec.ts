@@ -3,8 +3,8 @@ import { mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSyn
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { expect, type Page, test } from '@playwright/test'
-import { check, complaints, loaded, signIn } from '../support/screen.ts'
-import { send } from '../support/send.ts'
+import { checkAccessibility, collectPageErrors, waitForPageLoad, signIn } from '../support/pageHelpers.ts'
+import { sendApiRequest } from '../support/send.ts'
 import { Sshd } from '../support/sshd.ts'
 import { admin, Server, Simulator } from '../support/stack.ts'
 
@@ -19,7 +19,7 @@ test.beforeAll(async () => {
   host = await Sshd.start()
   server = await Server.start([{ key: 'lab', name: 'Lab', simulator: lab }], host.settings('pve1'))
   await host.accept(server, 'lab', 'pve1')
-  await send(server, 'PUT', '/api/keyword', { password: admin.password, keyword: word })
+  await sendApiRequest(server, 'PUT', '/api/keyword', { password: admin.password, keyword: word })
 })
 
 test.afterAll(async () => {
@@ -47,7 +47,7 @@ async function agree(page: Page, plan: string | RegExp): Promise<void> {
 const list = (page: Page) => page.getByRole('list', { name: /What lies in/ })
 
 test('files of a node are found, read, downloaded, uploaded and deleted', async ({ page }) => {
-  const found = complaints(page)
+  const found = collectPageErrors(page)
   const content = randomBytes(5_000_001)
   mkdirSync(join(folder, 'below'))
   writeFileSync(join(folder, 'below', 'deep.txt'), 'deep')
@@ -59,7 +59,7 @@ test('files of a node are found, read, downloaded, uploaded and deleted', async 
   await expect(page.getByRole('link', { name: /^\/tmp/ })).toBeVisible()
   await page.goto(`${server.url}/c/lab/node/pve1/files/${encodeURIComponent(folder)}`)
   await expect(list(page).getByRole('listitem')).toHaveText([/^below\//, /^größe 1.bin/, /^long.log/])
-  await check(page, 'a folder')
+  await checkAccessibility(page, 'a folder')
   await page.getByLabel(/^Find by name/).fill('deep')
   await page.keyboard.press('Enter')
   await expect(list(page).getByRole('listitem')).toHaveText([/^below\/deep.txt/])
@@ -78,7 +78,7 @@ test('files of a node are found, read, downloaded, uploaded and deleted', async 
   await expect(text).toContainText('the first line')
   await page.getByRole('button', { name: 'Read on' }).click()
   await expect(text).toContainText('the last line')
-  await check(page, 'a file')
+  await checkAccessibility(page, 'a file')
   await page.goBack()
 
   await page.getByLabel('Upload a file').setInputFiles({ name: 'new.bin', mimeType: '', buffer: content })
@@ -106,11 +106,11 @@ test('a phone shows the same without being scrolled sideways', async ({ page }) 
   await page.setViewportSize({ width: 390, height: 844 })
   await signIn(page, server.url, `/c/lab/node/pve1/files/${encodeURIComponent(folder)}`)
   await expect(list(page).getByRole('listitem')).toHaveCount(1)
-  await loaded(page)
+  await waitForPageLoad(page)
   const [wide, seen] = await page
     .locator('main')
     .first()
     .evaluate((main) => [main.scrollWidth, main.clientWidth])
   expect(wide).toBeLessThanOrEqual(seen ?? 0)
-  await check(page, 'a folder on a phone')
+  await checkAccessibility(page, 'a folder on a phone')
 })

@@ -1,6 +1,6 @@
 import { expect, type Page, test } from '@playwright/test'
 import type { HomeView } from '../../src/contract/rest.gen.ts'
-import { check, complaints, signIn } from '../support/screen.ts'
+import { checkAccessibility, collectPageErrors, signIn } from '../support/pageHelpers.ts'
 import { Server } from '../support/stack.ts'
 
 let server: Server
@@ -20,10 +20,10 @@ const dialog = (page: Page) => page.getByRole('dialog')
 test('the heating is set, and a door is unlocked once a person has read what that means', async ({
   page,
 }) => {
-  const found = complaints(page)
+  const found = collectPageErrors(page)
   await signIn(page, server.url, '/home')
   await expect(page.getByRole('heading', { name: 'Doors' })).toBeVisible()
-  await check(page, 'the house')
+  await checkAccessibility(page, 'the house')
 
   await page.getByLabel('Temperature of Bedroom').fill('21')
   await page.getByRole('button', { name: 'Set to 21 °C' }).click()
@@ -36,7 +36,7 @@ test('the heating is set, and a door is unlocked once a person has read what tha
     .filter({ hasText: 'Front door' })
   await door.getByRole('button', { name: 'Unlock' }).click()
   await expect(dialog(page)).toContainText('Anyone at the door will be able to enter.')
-  await check(page, 'the plan of a door')
+  await checkAccessibility(page, 'the plan of a door')
   await dialog(page).getByRole('button', { name: 'Cancel' }).click()
   expect(await lockOf('lock.front_door')).toBe('locked')
 
@@ -72,7 +72,7 @@ test('the heating is set, and a door is unlocked once a person has read what tha
 test('what is exposed is chosen in the settings, and a wrong token is refused in words', async ({ page }) => {
   await signIn(page, server.url, '/settings/home')
   await expect(page.getByText('Home Assistant is followed.')).toBeVisible()
-  await check(page, 'the settings of the house')
+  await checkAccessibility(page, 'the settings of the house')
 
   await page.getByRole('button', { name: 'Expose something' }).click()
   await dialog(page).getByLabel('Search').fill('coffee')

@@ -1,9 +1,9 @@
 import { expect, test } from '@playwright/test'
 import type { IncidentPage, MonitorStatus, SettingsPage } from '../../src/contract/rest.gen.ts'
 import { FastClock } from '../support/clock.ts'
-import { ask } from '../support/proxmox.ts'
-import { check, complaints, signIn } from '../support/screen.ts'
-import { send } from '../support/send.ts'
+import { proxmoxRequest } from '../support/proxmox.ts'
+import { checkAccessibility, collectPageErrors, signIn } from '../support/pageHelpers.ts'
+import { sendApiRequest } from '../support/send.ts'
 import { Server, Simulator } from '../support/stack.ts'
 
 interface Lab {
@@ -33,11 +33,11 @@ test.afterEach(async () => {
 test('a guest that crashes is told of, restarted and checked, and its page tells the story', {
   tag: '@journey',
 }, async ({ page }) => {
-  const found = complaints(page)
-  await send(server, 'PUT', '/api/monitor/autonomy', { level: 2 })
+  const found = collectPageErrors(page)
+  await sendApiRequest(server, 'PUT', '/api/monitor/autonomy', { level: 2 })
   await signIn(page, server.url, '/c/lab')
   await expect(page.getByText('No open incidents')).toBeVisible()
-  await lab.fault('guest-crash', '102')
+  await lab.injectFault('guest-crash', '102')
   const toast = page.locator('[data-sonner-toast]').filter({ hasText: /stopped unexpectedly/ })
   await expect(toast).toBeVisible()
   await expect(page.getByRole('region', { name: 'Open incidents' })).toContainText('(102)')
@@ -45,10 +45,10 @@ test('a guest that crashes is told of, restarted and checked, and its page tells
   await expect(page).toHaveURL(/\/c\/lab\/incidents\/\w+/)
   await expect(page.locator('article h1')).toContainText('(102)')
   // Allow the restart only now: the toast disappears as soon as the guest is running again.
-  await send(server, 'PUT', '/api/monitor/autonomy', { level: 3 })
+  await sendApiRequest(server, 'PUT', '/api/monitor/autonomy', { level: 3 })
   await expect(page.locator('.detail-state')).toHaveText('over')
   expect(await stateOf(102)).toBe('running')
-  await check(page, 'an incident that is over')
+  await checkAccessibility(page, 'an incident that is over')
   await page.getByRole('link', { name: 'Incidents' }).first().click()
   await expect(page.getByRole('region', { name: 'Over' })).toContainText('(102)')
   expect(found).toEqual([])
@@ -57,8 +57,8 @@ test('a guest that crashes is told of, restarted and checked, and its page tells
 test('where it may only ask, the cure is planned afresh, approved in the page, and done', async ({
   page,
 }) => {
-  await send(server, 'PUT', '/api/monitor/autonomy', { level: 2 })
-  await lab.fault('guest-crash', '102')
+  await sendApiRequest(server, 'PUT', '/api/monitor/autonomy', { level: 2 })
+  await lab.injectFault('guest-crash', '102')
   await signIn(page, server.url, '/c/lab/incidents')
   await page
     .getByRole('region', { name: 'Open' })
@@ -77,15 +77,15 @@ test.describe('on a phone', () => {
   test('a cure that was proposed in the night is planned as things are in the morning, and approved', async ({
     page,
   }) => {
-    await send(server, 'PUT', '/api/monitor/autonomy', { level: 2 })
-    await lab.fault('guest-crash', '102')
+    await sendApiRequest(server, 'PUT', '/api/monitor/autonomy', { level: 2 })
+    await lab.injectFault('guest-crash', '102')
     const proposed = async () =>
       (await server.api<IncidentPage>('/api/incidents?state=open')).items.find((i) => i.state === 'proposed')
     await expect.poll(proposed).toBeTruthy()
     const night = await proposed()
     expect(night?.proposal?.inWords).toContain('db (102)')
 
-    await ask(lab, 'PUT', '/nodes/pve2/qemu/102/config', { name: 'db-of-the-morning' })
+    await proxmoxRequest(lab, 'PUT', '/nodes/pve2/qemu/102/config', { name: 'db-of-the-morning' })
     await server.kill()
     await server.run()
     await signIn(page, server.url, `/c/lab/incidents/${night?.id}`)
@@ -95,7 +95,7 @@ test.describe('on a phone', () => {
     const dialog = page.getByRole('dialog')
     await expect(dialog).toContainText('db-of-the-morning')
     expect(await stateOf(102)).toBe('stopped')
-    await check(page, 'a cure to decide on, on a phone')
+    await checkAccessibility(page, 'a cure to decide on, on a phone')
     await dialog.getByRole('button', { name: 'Approve' }).tap()
     await expect(page.locator('.detail-state')).toHaveText('over')
     expect(await stateOf(102)).toBe('running')
@@ -106,8 +106,8 @@ test('the cluster as it was before a guest stopped, and what a runbook would do 
   await signIn(page, server.url, '/c/lab')
   await expect(page.getByText('No open incidents')).toBeVisible()
   const before = clock.now().toISOString()
-  await send(server, 'PUT', '/api/monitor/autonomy', { level: 1 })
-  await lab.fault('guest-crash', '102')
+  await sendApiRequest(server, 'PUT', '/api/monitor/autonomy', { level: 1 })
+  await lab.injectFault('guest-crash', '102')
   await expect(page.locator('.panel-incidents')).toContainText(/stopped unexpectedly/)
   // The page shows no time later than the browser's own, and the server's clock is ahead.
   await page.clock.setSystemTime(clock.now())

@@ -1,6 +1,6 @@
 import { expect, type Locator, type Page, test } from '@playwright/test'
-import { resources } from '../support/proxmox.ts'
-import { complaints, live } from '../support/screen.ts'
+import { getClusterResources } from '../support/proxmox.ts'
+import { collectPageErrors, liveIndicator } from '../support/pageHelpers.ts'
 import { admin, Server, Simulator } from '../support/stack.ts'
 
 const MOST_STOPS = 80
@@ -73,15 +73,15 @@ async function seek(page: Page, words: string) {
 }
 
 test('from the sign-in to a chart, the settings and out again without a mouse', async ({ page }) => {
-  const found = complaints(page)
-  const guest = (await resources(lab)).find((row) => row.type === 'qemu' && row.status === 'running')
+  const found = collectPageErrors(page)
+  const guest = (await getClusterResources(lab)).find((row) => row.type === 'qemu' && row.status === 'running')
   await page.goto(server.url)
   await tabTo(page, page.getByLabel('User'))
   await page.keyboard.type(admin.user)
   await tabTo(page, page.getByLabel('Password'))
   await page.keyboard.type(admin.password)
   await page.keyboard.press('Enter')
-  await expect(live(page)).toHaveText('Live')
+  await expect(liveIndicator(page)).toHaveText('Live')
 
   const search = page.getByRole('searchbox', { name: 'Search guests' })
   await expect(search).toBeVisible()

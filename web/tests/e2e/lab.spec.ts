@@ -1,7 +1,7 @@
 import { expect, test } from '@playwright/test'
 import { FastClock } from '../support/clock.ts'
-import { resources } from '../support/proxmox.ts'
-import { check, complaints, live, shownGuests, signIn } from '../support/screen.ts'
+import { getClusterResources } from '../support/proxmox.ts'
+import { checkAccessibility, collectPageErrors, liveIndicator, readGuestList, signIn } from '../support/pageHelpers.ts'
 import { Server, Simulator } from '../support/stack.ts'
 
 const gib = (bytes: number) =>
@@ -26,10 +26,10 @@ test.afterAll(async () => {
 test('the nodes and guests on screen are those of the cluster, with its numbers', {
   tag: '@journey',
 }, async ({ page }) => {
-  const found = complaints(page)
+  const found = collectPageErrors(page)
   await signIn(page, server.url)
-  await expect(live(page)).toHaveText('Live')
-  const truth = await resources(lab)
+  await expect(liveIndicator(page)).toHaveText('Live')
+  const truth = await getClusterResources(lab)
   const nodes = truth.filter((row) => row.type === 'node')
   const guests = truth.filter((row) => row.type === 'qemu' || row.type === 'lxc')
   expect(nodes).toHaveLength(3)
@@ -45,7 +45,7 @@ test('the nodes and guests on screen are those of the cluster, with its numbers'
     await card.getByRole('button').click()
   }
 
-  const shown = await shownGuests(page)
+  const shown = await readGuestList(page)
   expect([...shown.keys()].sort((a, b) => a - b)).toEqual(
     guests.map((guest) => guest.vmid).sort((a, b) => (a ?? 0) - (b ?? 0)),
   )
@@ -69,7 +69,7 @@ test('the nodes and guests on screen are those of the cluster, with its numbers'
 test('search, filter, sort and the keyboard find a guest', { tag: '@journey' }, async ({ page }) => {
   await signIn(page, server.url)
   const list = page.getByRole('listbox', { name: 'Guests' })
-  const first = (await resources(lab)).find((row) => row.type === 'lxc' && row.status === 'running')
+  const first = (await getClusterResources(lab)).find((row) => row.type === 'lxc' && row.status === 'running')
   if (!first?.name) {
     throw new Error('the lab has no running container')
   }
@@ -95,28 +95,28 @@ test('search, filter, sort and the keyboard find a guest', { tag: '@journey' }, 
 
 test('a node that goes off is offline on screen', { tag: '@journey' }, async ({ page }) => {
   await signIn(page, server.url)
-  await expect(live(page)).toHaveText('Live')
+  await expect(liveIndicator(page)).toHaveText('Live')
   const node = Object.keys(lab.ready.fingerprints).at(-1) ?? ''
   await expect(page.getByRole('link', { name: `${node}, online` })).toBeVisible()
-  const fault = await lab.fault('node-off', node)
+  const fault = await lab.injectFault('node-off', node)
   await expect(page.getByRole('link', { name: `${node}, offline` })).toBeVisible()
   await expect(page.getByTestId('health')).toContainText(`${node} is offline`, { ignoreCase: true })
-  await lab.heal(fault)
+  await lab.clearFault(fault)
 })
 
 test('a killed server is told as reconnecting, and the page goes on without a reload', async ({ page }) => {
-  const found = complaints(page)
+  const found = collectPageErrors(page)
   await signIn(page, server.url, '/c/home/feed')
-  await expect(live(page)).toHaveText('Live')
+  await expect(liveIndicator(page)).toHaveText('Live')
   await page.evaluate(() => {
     document.body.dataset.mark = 'same page'
   })
   await server.kill()
-  await expect(live(page)).toHaveText('Reconnecting')
+  await expect(liveIndicator(page)).toHaveText('Reconnecting')
   await expect(page.getByText('Reconnecting to Jarvis.')).toBeVisible()
   await expect(page.getByRole('region', { name: 'Nodes' }).getByRole('listitem')).toHaveCount(3)
   await server.run()
-  await expect(live(page)).toHaveText('Live')
+  await expect(liveIndicator(page)).toHaveText('Live')
   expect(await page.evaluate(() => document.body.dataset.mark)).toBe('same page')
   await expect(page).toHaveURL(/\/c\/home\/feed$/)
   expect(found).toEqual([])
@@ -124,11 +124,11 @@ test('a killed server is told as reconnecting, and the page goes on without a re
 
 test('when Proxmox cannot be read the screen says blind and never that all is well', async ({ page }) => {
   await signIn(page, server.url)
-  const fault = await lab.fault('errors', '*', { status: '500' })
-  await expect(live(page)).toHaveText('Blind', { timeout: 90_000 })
+  const fault = await lab.injectFault('errors', '*', { status: '500' })
+  await expect(liveIndicator(page)).toHaveText('Blind', { timeout: 90_000 })
   await expect(page.getByTestId('health')).not.toContainText('All is well')
-  await check(page, 'blind')
+  await checkAccessibility(page, 'blind')
   await expect(page.getByText(/Blind since \d\d:\d\d/)).toBeVisible()
-  await lab.heal(fault)
-  await expect(live(page)).toHaveText('Live')
+  await lab.clearFault(fault)
+  await expect(liveIndicator(page)).toHaveText('Live')
 })

@@ -1,5 +1,5 @@
 import { expect, test } from '@playwright/test'
-import { live, signIn } from '../support/screen.ts'
+import { liveIndicator, signIn } from '../support/pageHelpers.ts'
 import { Server, Simulator } from '../support/stack.ts'
 
 const GUESTS = 5_000
@@ -27,7 +27,7 @@ test.afterAll(async () => {
 
 test('a list of 5,000 guests renders only the visible rows and scrolls to the last one', async ({ page }) => {
   await signIn(page, server.url)
-  await expect(live(page)).toHaveText('Live')
+  await expect(liveIndicator(page)).toHaveText('Live')
   await expect(page.getByText('5,000 guests')).toBeVisible()
   const list = page.getByRole('listbox', { name: 'Guests' })
 

@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs'
 import { expect, test } from '@playwright/test'
-import { check, signIn } from '../support/screen.ts'
+import { checkAccessibility, signIn } from '../support/pageHelpers.ts'
 import { Server, Simulator } from '../support/stack.ts'
 
 let lab: Simulator
@@ -34,7 +34,7 @@ test('what the chat was told is seen, found, changed, forgotten, had back, expor
   await page.goto(`${server.url}/settings/memory`)
   const list = page.getByRole('list', { name: 'Memories' })
   await expect(list.getByRole('listitem')).toHaveCount(2)
-  await check(page, 'memories')
+  await checkAccessibility(page, 'memories')
   await page.getByLabel('Search', { exact: true }).fill('cellar')
   await expect(list.getByRole('listitem')).toHaveCount(1)
   await page.getByRole('button', { name: 'Edit' }).click()

@@ -1,9 +1,9 @@
 import type { LLMock } from '@copilotkit/aimock'
 import { expect, type Page, test } from '@playwright/test'
 import { FastClock } from '../support/clock.ts'
-import { claude, NOWHERE, qwen, startModels } from '../support/models.ts'
-import { resources } from '../support/proxmox.ts'
-import { check, signIn } from '../support/screen.ts'
+import { claudeSettings, UNREACHABLE_URL, qwenSettings, startMockLlm } from '../support/models.ts'
+import { getClusterResources } from '../support/proxmox.ts'
+import { checkAccessibility, signIn } from '../support/pageHelpers.ts'
 import { Server, Simulator, withoutEncoder } from '../support/stack.ts'
 
 let clock: FastClock
@@ -15,9 +15,9 @@ test.beforeAll(async () => {
   clock = new FastClock()
   ;[lab, models] = await Promise.all([
     Simulator.start('--scenario', 'three-nodes', ...clock.flags),
-    startModels(),
+    startMockLlm(),
   ])
-  server = await start({ ...claude(models.url), ...qwen(models.url) })
+  server = await start({ ...claudeSettings(models.url), ...qwenSettings(models.url) })
 })
 
 test.afterAll(async () => {
@@ -35,7 +35,7 @@ const start = (settings: Record<string, string>) =>
   })
 const statuses = async () =>
   Object.fromEntries(
-    (await resources(lab)).flatMap(({ vmid, status }) => (vmid === undefined ? [] : [[vmid, status]])),
+    (await getClusterResources(lab)).flatMap(({ vmid, status }) => (vmid === undefined ? [] : [[vmid, status]])),
   )
 const log = (page: Page) => page.getByRole('log')
 const ask = async (page: Page, words: string, who?: string) => {
@@ -64,7 +64,7 @@ test('a call of a model is decided in the chat, and what became of it is told', 
   await expect(log(page)).toContainText('It waits for your word.')
   await expect(log(page).getByText('waits for consent')).toBeVisible()
   expect(await statuses()).toEqual(before)
-  await check(page, 'a call that waits in the chat')
+  await checkAccessibility(page, 'a call that waits in the chat')
   await log(page).getByRole('button', { name: 'Decide' }).click()
   await page.getByRole('dialog').getByRole('button', { name: 'Approve' }).click()
   await expect.poll(statuses).toEqual({ ...before, 104: 'stopped' })
@@ -93,7 +93,7 @@ test('a link that the assistant shows is fetched by nobody until a person follow
   await ask(page, 'open the handbook for me', 'Claude')
   await expect(log(page)).toContainText('There it is.')
   const link = log(page).getByRole('link', { name: address })
-  await check(page, 'a link in the chat')
+  await checkAccessibility(page, 'a link in the chat')
   await page.reload()
   await expect(link).toBeVisible()
   expect(fetched).toEqual([])
@@ -151,7 +151,7 @@ test('what was only mused about is offered, and done by the button', async ({ pa
   await ask(page, 'I think the thing numbered 105 feels lonely', 'Claude')
   await expect(page.getByRole('button', { name: 'Yes, do it' })).toBeVisible()
   await expect(log(page)).toContainText('Nothing here shows that this was done')
-  await check(page, 'an offer and a claim')
+  await checkAccessibility(page, 'an offer and a claim')
   expect(await statuses()).toEqual(before)
   await page.getByRole('button', { name: 'Yes, do it' }).click()
   await expect.poll(statuses).toEqual({ ...before, 105: 'running' })
@@ -172,7 +172,7 @@ test('Markdown is drawn and fetches nothing; a conversation is found, named, tak
   await expect(log(page).getByRole('button', { name: 'Copy' })).toBeVisible()
   await expect(log(page)).toContainText('[picture: spy]')
   expect(asked.filter((url) => url.includes('192.0.2.1'))).toEqual([])
-  await check(page, 'Markdown')
+  await checkAccessibility(page, 'Markdown')
 
   const list = page.getByRole('navigation', { name: 'Conversations' })
   await list.getByRole('searchbox').fill('qm list')
@@ -210,7 +210,7 @@ test('without money the one that costs nothing answers, with tools, and says why
       { toolCalls: [{ id: 'call_3', name: 'inspect', arguments: { name: '104' } }] },
     )
     .on({ userMessage: 'hum', hasToolResult: true }, { content: 'It hums along.' })
-  const poor = { ...claude(models.url), ...qwen(models.url), Jarvis__Agent__DailyUsd: '0' }
+  const poor = { ...claudeSettings(models.url), ...qwenSettings(models.url), Jarvis__Agent__DailyUsd: '0' }
   await alone(page, poor, async () => {
     await ask(page, 'does the thing called vm 104 hum nicely?')
     await expect(log(page)).toContainText('It hums along.')
@@ -234,7 +234,7 @@ test('with a model of one’s own and no Claude, tools run and what waits is dec
     .on({ userMessage: 'dust', hasToolResult: true }, { content: 'It waits for your word.' })
     .on({ userMessage: /Server notice, not a user message/ }, { content: 'Dust away.' })
   const before = await statuses()
-  await alone(page, qwen(models.url), async () => {
+  await alone(page, qwenSettings(models.url), async () => {
     await expect(page.getByLabel('Who answers').getByRole('option')).toHaveText([
       'Whoever suits',
       'Qwen (qwen2.5)',
@@ -252,7 +252,7 @@ test('with a model of one’s own and no Claude, tools run and what waits is dec
 })
 
 test('a wrong key is said plainly, and the built-in understanding answers', async ({ page }) => {
-  await alone(page, { ...claude(models.url, 'sk-wrong'), ...qwen(NOWHERE) }, async () => {
+  await alone(page, { ...claudeSettings(models.url, 'sk-wrong'), ...qwenSettings(UNREACHABLE_URL) }, async () => {
     await ask(page, 'does the thing called vm 104 hum nicely?')
     await expect(log(page).getByText('Claude rejected the API key').first()).toBeVisible()
     await expect(log(page).getByText('Qwen cannot be reached').first()).toBeVisible()

@@ -1,7 +1,7 @@
 import { expect, type Page, test } from '@playwright/test'
 import { fullChromium } from '../support/chromium.ts'
 import { type Mail, type Push, Receiver } from '../support/receiver.ts'
-import { check, complaints, signIn } from '../support/screen.ts'
+import { checkAccessibility, collectPageErrors, signIn } from '../support/pageHelpers.ts'
 import { admin, Server, Simulator } from '../support/stack.ts'
 
 test.use({ launchOptions: fullChromium })
@@ -31,10 +31,10 @@ test('a channel is added, tested, and a mail leads past the sign-in to what wait
   page,
   browser,
 }) => {
-  const found = complaints(page)
+  const found = collectPageErrors(page)
   await signIn(page, server.url, '/settings/notifications')
   await expect(page.getByText('Nobody is told yet')).toBeVisible()
-  await check(page, 'no channel yet')
+  await checkAccessibility(page, 'no channel yet')
 
   await press(page, 'Add a channel')
   await field(page, 'Name').fill('Home mail')
@@ -45,7 +45,7 @@ test('a channel is added, tested, and a mail leads past the sign-in to what wait
   await field(page, 'Password, if it wants one').fill('guessed')
   await field(page, 'From').fill('jarvis@example.com')
   await field(page, 'To').fill('you@example.com')
-  await check(page, 'the form of a channel')
+  await checkAccessibility(page, 'the form of a channel')
   await press(page, 'Add it')
   await press(page, 'Test Home mail')
   await expect(page.getByRole('alert')).toContainText('Authentication credentials invalid')
@@ -56,7 +56,7 @@ test('a channel is added, tested, and a mail leads past the sign-in to what wait
   await press(page, 'Test Home mail')
   await expect(page.getByRole('status').filter({ hasText: 'The other side said' })).toBeVisible()
   await expect
-    .poll(() => mail.came.map(({ subject }) => subject))
+    .poll(() => mail.messages.map(({ subject }) => subject))
     .toEqual(['[Jarvis] Test notification for Home mail'])
 
   await field(page, 'Wait for the outcome, in seconds').fill('0')
@@ -65,16 +65,16 @@ test('a channel is added, tested, and a mail leads past the sign-in to what wait
   await press(page, 'Edit Everything')
   await field(page, 'Quiet from').fill('22:00')
   await field(page, 'Quiet until').fill('07:00')
-  await check(page, 'the form of a route')
+  await checkAccessibility(page, 'the form of a route')
   await page.getByRole('dialog').getByRole('button', { name: 'Cancel' }).click()
 
   await server.api('/api/tools/execute', { tool: 'stop_vm', args: { guest: 104 } })
-  await expect.poll(() => mail.came.length).toBe(2)
-  expect(mail.came[1]?.subject).toContain('Approval needed')
-  const link = /https?:\S+\/approvals\/\S+/.exec(mail.came[1]?.text ?? '')?.[0] ?? ''
+  await expect.poll(() => mail.messages.length).toBe(2)
+  expect(mail.messages[1]?.subject).toContain('Approval needed')
+  const link = /https?:\S+\/approvals\/\S+/.exec(mail.messages[1]?.text ?? '')?.[0] ?? ''
   await press(page, 'Look again')
   await expect(page.getByRole('list', { name: 'Messages' }).getByText('Approval needed')).toBeVisible()
-  await check(page, 'what was sent')
+  await checkAccessibility(page, 'what was sent')
 
   const phone = await browser.newPage()
   await phone.goto(link)
@@ -132,9 +132,9 @@ test('a browser is added, and shows what only it can read', async ({ page, conte
   await field(page, 'Name').fill('This laptop')
   await press(page, 'Add it')
   await press(page, 'Test This laptop')
-  await expect.poll(() => service.came.length).toBe(1)
+  await expect.poll(() => service.messages.length).toBe(1)
 
-  const message = service.came[0]?.message
+  const message = service.messages[0]?.message
   await devtools.send('ServiceWorker.deliverPushMessage', {
     origin: server.url,
     registrationId: workers.at(-1) ?? '',

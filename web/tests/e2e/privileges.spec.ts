@@ -2,8 +2,8 @@ import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { expect, test } from '@playwright/test'
-import { press, trust } from '../support/connect.ts'
-import { check, signIn } from '../support/screen.ts'
+import { clickButton, trustCertificate } from '../support/connect.ts'
+import { checkAccessibility, signIn } from '../support/pageHelpers.ts'
 import { Server, Simulator } from '../support/stack.ts'
 
 const manual = readFileSync(join(import.meta.dirname, '../../../docs/privileges.md'), 'utf8')
@@ -31,8 +31,8 @@ test('a cluster is added with the documented monitor-only token, and an action n
   page,
 }) => {
   await signIn(page, server.url, '/settings/clusters')
-  await press(page, 'Connect a cluster')
-  await trust(page, lab)
+  await clickButton(page, 'Connect a cluster')
+  await trustCertificate(page, lab)
   const commands = page.locator('.cure pre')
   await expect(page.getByText(/They are for Proxmox VE 9\.\d/)).toBeVisible()
   await expect(commands).toHaveJSProperty('textContent', documented('monitor 7 8 9'))
@@ -43,18 +43,18 @@ test('a cluster is added with the documented monitor-only token, and an action n
     'textContent',
     `${documented('monitor 7 8 9')}\n${documented('JarvisBackups')}`,
   )
-  await check(page, 'monitor only, with an extra')
+  await checkAccessibility(page, 'monitor only, with an extra')
 
   await page.getByText('Monitor and manage', { exact: true }).click()
   await expect(commands).toHaveJSProperty('textContent', documented('manage 8 9'))
   await page.getByLabel('API token').fill(lab.ready.pveumToken ?? '')
-  await press(page, 'Test it')
+  await clickButton(page, 'Test it')
   await expect(page.getByText(/To manage the cluster, this token also needs .*VM\.PowerMgmt/)).toBeVisible()
 
-  await press(page, 'Back')
+  await clickButton(page, 'Back')
   await page.getByText('Monitor only', { exact: true }).click()
-  await press(page, 'Test it')
-  await press(page, 'Add the cluster')
+  await clickButton(page, 'Test it')
+  await clickButton(page, 'Add the cluster')
   await expect(page.getByRole('list', { name: 'Clusters' })).toContainText('live')
 
   await page.goto(`${server.url}/c/lab/guest/105`)

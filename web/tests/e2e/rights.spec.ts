@@ -1,6 +1,6 @@
 import { expect, test } from '@playwright/test'
-import { powerlessToken } from '../support/proxmox.ts'
-import { check, signIn } from '../support/screen.ts'
+import { createUnprivilegedToken } from '../support/proxmox.ts'
+import { checkAccessibility, signIn } from '../support/pageHelpers.ts'
 import { Server, Simulator } from '../support/stack.ts'
 
 let lab: Simulator
@@ -8,7 +8,7 @@ let server: Server
 
 test.beforeAll(async () => {
   lab = await Simulator.start('--scenario', 'three-nodes')
-  const token = await powerlessToken(lab)
+  const token = await createUnprivilegedToken(lab)
   server = await Server.start([{ key: 'lab', name: 'Lab', simulator: lab, token }])
 })
 
@@ -33,7 +33,7 @@ test('a token without rights is told as such, with its cure, and never as an emp
   ).toBeVisible()
   await expect(page.getByTestId('health')).not.toContainText('All is well')
   await expect(page.getByText(/^No (guests|storage|tasks|nodes)$/)).toHaveCount(0)
-  await check(page, 'without rights')
+  await checkAccessibility(page, 'without rights')
   const cure = page.locator('.panel-guests .cure')
   await expect(cure).toContainText('pveum')
   await cure.getByRole('button', { name: 'Copy' }).click()

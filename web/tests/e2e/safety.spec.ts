@@ -1,7 +1,7 @@
 import { expect, type Page, test } from '@playwright/test'
 import { FastClock } from '../support/clock.ts'
-import { resources } from '../support/proxmox.ts'
-import { check, complaints, signIn } from '../support/screen.ts'
+import { getClusterResources } from '../support/proxmox.ts'
+import { checkAccessibility, collectPageErrors, signIn } from '../support/pageHelpers.ts'
 import { admin, Server, Simulator } from '../support/stack.ts'
 
 let lab: Simulator
@@ -24,16 +24,16 @@ test.afterAll(async () => {
 
 const press = (page: Page, name: string) => page.getByRole('button', { name, exact: true }).click()
 const field = (page: Page, name: string) => page.getByRole('textbox', { name, exact: true })
-const statusOf = async (vmid: number) => (await resources(lab)).find((each) => each.vmid === vmid)?.status
+const statusOf = async (vmid: number) => (await getClusterResources(lab)).find((each) => each.vmid === vmid)?.status
 
 test('the rules are set on screen, hold at once, and are seen and not changed by an operator', async ({
   page,
   browser,
 }) => {
-  const found = complaints(page)
+  const found = collectPageErrors(page)
   await signIn(page, server.url, '/settings/safety')
   await expect(page.getByText(/are refused until there is one/)).toBeVisible()
-  await check(page, 'the rules')
+  await checkAccessibility(page, 'the rules')
   await page.getByLabel('New keyword').fill('swordfish')
   await page.getByLabel('Your own password').fill('not the password')
   await press(page, 'Set the keyword')
@@ -46,7 +46,7 @@ test('the rules are set on screen, hold at once, and are seen and not changed by
   await field(page, 'Number').fill('7')
   await press(page, 'Add')
   await expect(page.getByText('The id of a guest must be a VMID from 100 to 999999999.')).toBeVisible()
-  await check(page, 'a rule that was refused')
+  await checkAccessibility(page, 'a rule that was refused')
   await field(page, 'Number').fill('104')
   await field(page, 'Why (optional)').fill('it builds tonight')
   await press(page, 'Add')
@@ -70,7 +70,7 @@ test('the rules are set on screen, hold at once, and are seen and not changed by
   await expect(other.getByText('It is set.')).toBeVisible()
   await expect(other.getByRole('list', { name: 'Protected' })).toContainText('it builds tonight')
   await expect(other.locator('.settings-section').getByRole('button')).toHaveCount(0)
-  await check(other, 'the rules, for an operator')
+  await checkAccessibility(other, 'the rules, for an operator')
   await context.close()
 
   await press(page, 'Remove guest 104')
@@ -82,7 +82,7 @@ test('the rules are set on screen, hold at once, and are seen and not changed by
 test('a key that is made on screen works for what it was granted, and no longer once it is revoked', {
   tag: '@journey',
 }, async ({ page }) => {
-  const found = complaints(page)
+  const found = collectPageErrors(page)
   await signIn(page, server.url, '/settings/keys')
   await expect(page.getByText('No API keys')).toBeVisible()
   await field(page, 'Name').fill('night')
@@ -91,11 +91,11 @@ test('a key that is made on screen works for what it was granted, and no longer 
   await press(page, 'Add a grant')
   await page.getByLabel('Tool', { exact: true }).selectOption('stop_container')
   await field(page, 'Guests').fill('103')
-  await check(page, 'a new key')
+  await checkAccessibility(page, 'a new key')
   await press(page, 'Make a key')
   const secret = (await page.locator('.cure pre').textContent()) ?? ''
   expect(secret).toMatch(/^jarvis_/)
-  await check(page, 'the secret of a key')
+  await checkAccessibility(page, 'the secret of a key')
   const ask = (guest: number | null) =>
     fetch(`${server.url}/api/tools${guest === null ? '' : '/execute'}`, {
       headers: { authorization: `Bearer ${secret}`, 'content-type': 'application/json' },
@@ -127,7 +127,7 @@ test('a broken glass lets its own session act unasked, is seen by whoever is sig
   page,
   browser,
 }) => {
-  const found = complaints(page)
+  const found = collectPageErrors(page)
   const context = await browser.newContext()
   const other = await context.newPage()
   await signIn(other, server.url, '/c/lab', { user: 'nora', password: admin.password })
@@ -138,7 +138,7 @@ test('a broken glass lets its own session act unasked, is seen by whoever is sig
   await page.getByLabel('Your own password').fill('not the password')
   await press(page, 'Break the glass')
   await expect(page.getByLabel('Your own password')).toHaveAttribute('aria-invalid', 'true')
-  await check(page, 'breaking the glass')
+  await checkAccessibility(page, 'breaking the glass')
   await page.getByLabel('Your own password').fill(admin.password)
   await press(page, 'Break the glass')
   await expect(page.getByText(/Your own RED and ORANGE calls are not asked about/)).toBeVisible()
@@ -147,7 +147,7 @@ test('a broken glass lets its own session act unasked, is seen by whoever is sig
   await expect(other.getByText(/admin’s RED and ORANGE calls are not asked about until/)).toContainText(
     'the database hangs',
   )
-  await check(other, 'a broken glass')
+  await checkAccessibility(other, 'a broken glass')
 
   await page.getByRole('button', { name: 'Stop', exact: true }).click()
   await expect.poll(() => statusOf(102)).toBe('stopped')

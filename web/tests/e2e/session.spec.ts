@@ -1,5 +1,5 @@
 import { expect, test } from '@playwright/test'
-import { complaints, live, signIn } from '../support/screen.ts'
+import { collectPageErrors, liveIndicator, signIn } from '../support/pageHelpers.ts'
 import { admin, Server, Simulator } from '../support/stack.ts'
 
 let lab: Simulator
@@ -23,18 +23,18 @@ test('a wrong password is refused in words and can be tried again', { tag: '@jou
   await expect(page.getByRole('alert')).toContainText(/password/i)
   await page.getByLabel('Password').fill(admin.password)
   await page.getByRole('button', { name: 'Sign in' }).click()
-  await expect(live(page)).toHaveText('Live')
+  await expect(liveIndicator(page)).toHaveText('Live')
 })
 
 test('a reload keeps the session, and no token lies where a script could read it', {
   tag: '@journey',
 }, async ({ page }) => {
-  const found = complaints(page)
+  const found = collectPageErrors(page)
   const sockets: string[] = []
   page.on('websocket', (socket) => sockets.push(socket.url()))
   await signIn(page, server.url)
   await page.reload()
-  await expect(live(page)).toHaveText('Live')
+  await expect(liveIndicator(page)).toHaveText('Live')
   const kept = await page.evaluate(
     () => JSON.stringify({ ...localStorage, ...sessionStorage }) + document.cookie,
   )
@@ -50,14 +50,14 @@ test('a session that ends brings the sign-in, and after it the same page', { tag
   page,
 }) => {
   await signIn(page, server.url, '/c/lab/feed')
-  await expect(live(page)).toHaveText('Live')
+  await expect(liveIndicator(page)).toHaveText('Live')
   const status = await page.evaluate(async () => (await fetch('/api/auth/logout', { method: 'POST' })).status)
   expect(status).toBe(204)
   await expect(page.getByText('Your session has ended.')).toBeVisible()
   await page.getByLabel('User').fill(admin.user)
   await page.getByLabel('Password').fill(admin.password)
   await page.getByRole('button', { name: 'Sign in' }).click()
-  await expect(live(page)).toHaveText('Live')
+  await expect(liveIndicator(page)).toHaveText('Live')
   await expect(page).toHaveURL(/\/c\/lab\/feed$/)
 })
 

@@ -1,6 +1,6 @@
 import { expect, type Page, test } from '@playwright/test'
-import { powerlessToken } from '../support/proxmox.ts'
-import { check, complaints, live } from '../support/screen.ts'
+import { createUnprivilegedToken } from '../support/proxmox.ts'
+import { checkAccessibility, collectPageErrors, liveIndicator } from '../support/pageHelpers.ts'
 import { admin, Server, Simulator } from '../support/stack.ts'
 
 let lab: Simulator
@@ -32,21 +32,21 @@ async function toTheScreen(page: Page) {
   await press(page, /^(Ask me first|Go on$)/)
   await expect(page.getByRole('list', { name: 'Clusters' })).toContainText('live')
   await press(page, 'To the screen')
-  await expect(live(page)).toHaveText('Live')
+  await expect(liveIndicator(page)).toHaveText('Live')
 }
 
 test('a newcomer makes the account, connects a cluster and sees it live', { tag: '@journey' }, async ({
   page,
 }) => {
-  const server = await Server.bare()
-  const found = complaints(page)
+  const server = await Server.startWithoutAccount()
+  const found = collectPageErrors(page)
   await page.goto(`${server.url}/c/lab/feed`)
   await expect(page).toHaveURL(`${server.url}/setup`)
   await expect(page.getByLabel('One-time token')).toBeVisible()
-  await check(page, 'without the link')
+  await checkAccessibility(page, 'without the link')
 
   await page.goto('about:blank')
-  await page.goto(server.link ?? '')
+  await page.goto(server.setupLink ?? '')
   await expect(page.getByText('The one-time link was recognized.')).toBeVisible()
   expect(page.url()).toBe(`${server.url}/setup`)
   await page.getByLabel('Password', { exact: true }).fill(admin.password)
@@ -58,18 +58,18 @@ test('a newcomer makes the account, connects a cluster and sees it live', { tag:
   await toToken(page)
   await expect(page.getByRole('radio', { name: /^Monitor only/ })).toBeChecked()
   await expect(page.locator('.cure')).toContainText('pveum user token add jarvis@pve jarvis')
-  await page.getByLabel('API token').fill(await powerlessToken(lab))
+  await page.getByLabel('API token').fill(await createUnprivilegedToken(lab))
   await press(page, 'Test it')
   await expect(page.getByText(/This token cannot see nodes, guests, storage/)).toBeVisible()
   await expect(page.locator('.cure')).toContainText('pveum acl modify')
-  await check(page, 'a token without rights')
+  await checkAccessibility(page, 'a token without rights')
   await press(page, 'Back')
   await page.getByLabel('API token').fill(lab.ready.token)
   await press(page, 'Test it')
   await expect(page.getByLabel('Name on screen')).toHaveValue('lab')
   await press(page, 'Add the cluster')
   await expect(page.getByRole('heading', { name: 'Assistant' })).toBeVisible()
-  await check(page, 'the assistant')
+  await checkAccessibility(page, 'the assistant')
   await toTheScreen(page)
   await expect(page).toHaveURL(`${server.url}/c/lab`)
   await page.goto(server.url)

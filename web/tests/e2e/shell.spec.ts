@@ -1,7 +1,7 @@
 import { expect, type Page, test } from '@playwright/test'
 import { FastClock } from '../support/clock.ts'
-import { resources } from '../support/proxmox.ts'
-import { check, complaints, live, signIn } from '../support/screen.ts'
+import { getClusterResources } from '../support/proxmox.ts'
+import { checkAccessibility, collectPageErrors, liveIndicator, signIn } from '../support/pageHelpers.ts'
 import { Server, Simulator } from '../support/stack.ts'
 
 let lab: Simulator
@@ -20,7 +20,7 @@ test.afterAll(async () => {
 
 const seen = async (page: Page) => {
   await signIn(page, server.url)
-  await expect(live(page)).toHaveText('Live')
+  await expect(liveIndicator(page)).toHaveText('Live')
   await expect(page.getByTestId('health')).toBeVisible()
 }
 const firstFound = (page: Page) => page.getByRole('listbox', { name: 'Found' }).getByRole('option').first()
@@ -30,19 +30,19 @@ const titles = (page: Page, name: string) =>
   column(page, name).evaluateAll((panels) => panels.map((panel) => panel.getAttribute('aria-label')))
 
 test('a guest is reached by keys alone, and the keys are shown', async ({ page }) => {
-  const found = complaints(page)
+  const found = collectPageErrors(page)
   await seen(page)
-  const guest = (await resources(lab)).find((row) => row.type === 'qemu' && row.template !== 1)
+  const guest = (await getClusterResources(lab)).find((row) => row.type === 'qemu' && row.template !== 1)
   await page.keyboard.press('Control+k')
   await expect(page.getByRole('combobox', { name: 'Go to or do' })).toBeFocused()
   await page.keyboard.type(`${guest?.vmid}`)
   await expect(firstFound(page)).toContainText(guest?.name ?? '')
-  await check(page, 'palette')
+  await checkAccessibility(page, 'palette')
   await page.keyboard.press('Enter')
   await expect(page).toHaveURL(`${server.url}/c/lab/guest/${guest?.vmid}`)
   await page.keyboard.press('?')
   await expect(page.getByRole('dialog', { name: 'Keyboard shortcuts' })).toBeVisible()
-  await check(page, 'keyboard map')
+  await checkAccessibility(page, 'keyboard map')
   await page.keyboard.press('Escape')
   await expect(page.getByRole('dialog')).toHaveCount(0)
   await page.keyboard.press('g')
@@ -82,7 +82,7 @@ test.describe('on a slow line', () => {
 test('panels go where they are put, stay there and come back', async ({ page }) => {
   await seen(page)
   await page.getByRole('button', { name: 'Arrange Guests' }).click()
-  await check(page, 'the menu of a panel')
+  await checkAccessibility(page, 'the menu of a panel')
   await page.getByRole('button', { name: 'To the right column' }).click()
   await expect
     .poll(() => titles(page, 'Activity'))
@@ -112,7 +112,7 @@ test('axe finds nothing in any theme', async ({ page }) => {
       await page.getByRole('button', { name: /Signed in as/ }).click()
       await page.getByRole('radio', { name: scheme, exact: true }).check({ force: true })
       await page.getByRole('radio', { name: accent, exact: true }).check({ force: true })
-      await check(page, `${scheme} ${accent}`)
+      await checkAccessibility(page, `${scheme} ${accent}`)
       await page.keyboard.press('Escape')
     }
   }
@@ -122,7 +122,7 @@ test('what breaks is said at once, and put away when it is over', async ({ page 
   await seen(page)
   const node = lab.ready.fingerprints
   const last = Object.keys(node).at(-1) ?? ''
-  const fault = await lab.fault('node-hang', last)
+  const fault = await lab.injectFault('node-hang', last)
   // The monitor's word on it takes the place of what was said first.
   const toast = page
     .locator('[data-sonner-toast]')
@@ -137,8 +137,8 @@ test('what breaks is said at once, and put away when it is over', async ({ page 
     return [worn, meant]
   })
   expect(worn, 'the toast wears the theme').toBe(meant)
-  await check(page, 'toast')
-  await lab.heal(fault)
+  await checkAccessibility(page, 'toast')
+  await lab.clearFault(fault)
   await expect(toast).toHaveCount(0)
 })
 
@@ -147,14 +147,14 @@ test('a wall display shows the cluster and no controls, and nothing to whom nobo
 }) => {
   await page.goto(`${server.url}/wall`)
   await expect(page.getByText('This display is not let in')).toBeVisible()
-  await check(page, 'a wall that is not let in')
+  await checkAccessibility(page, 'a wall that is not let in')
   await seen(page)
   await page.setViewportSize({ width: 1920, height: 1080 })
   await page.goto(`${server.url}/wall`)
   await expect(page.locator('.wall-sentence')).toContainText(/\w+/)
   await expect(page.getByText('Busiest nodes').or(page.getByText('Fullest storage'))).toBeVisible()
   await expect(page.locator('.wall').locator('button, a, input')).toHaveCount(0)
-  await check(page, 'wall')
+  await checkAccessibility(page, 'wall')
   const small = await page
     .locator('.wall')
     .evaluate((wall) =>
@@ -200,7 +200,7 @@ test('without the server a page says so, and with it again the screen comes back
   await server.kill()
   await page.goto(`${server.url}/c/lab`)
   await expect(page.getByRole('heading', { name: 'Jarvis cannot be reached' })).toBeVisible()
-  await check(page, 'without the server')
+  await checkAccessibility(page, 'without the server')
   await server.run()
-  await expect(live(page)).toHaveText('Live')
+  await expect(liveIndicator(page)).toHaveText('Live')
 })

@@ -1,6 +1,6 @@
 import { existsSync } from 'node:fs'
 import { expect, type Page, test } from '@playwright/test'
-import { check, complaints, signIn } from '../support/screen.ts'
+import { checkAccessibility, collectPageErrors, signIn } from '../support/pageHelpers.ts'
 import { Sshd } from '../support/sshd.ts'
 import { Server, Simulator } from '../support/stack.ts'
 
@@ -34,7 +34,7 @@ const type = async (page: Page, line: string) => {
 test('a terminal on a node runs, is resized, outlives its connection and a reload, and tells how it ended', async ({
   page,
 }) => {
-  const found = complaints(page)
+  const found = collectPageErrors(page)
   const connections: (() => Promise<void>)[] = []
   await page.routeWebSocket(/\/hubs\/terminal/, (socket) => {
     const beyond = socket.connectToServer()
@@ -64,7 +64,7 @@ test('a terminal on a node runs, is resized, outlives its connection and a reloa
     expect(Number(large)).toBeGreaterThan(Number(small) + 10)
   }).toPass()
   await page.getByRole('button', { name: 'Smaller', exact: true }).click()
-  await check(page, 'an open terminal')
+  await checkAccessibility(page, 'an open terminal')
 
   await page.locator('.pane-screen').click()
   await type(page, "clear; echo be''fore; (sleep 1; echo mean''while) &")
@@ -221,5 +221,5 @@ test('a node without SSH says what has to be done', async ({ page }) => {
   const pane = page.getByRole('region', { name: 'Terminal on pve2' })
   await expect(pane).toContainText('SSH is not set up for the node pve2')
   await expect(page.getByRole('link', { name: 'Settings → SSH' })).toBeVisible()
-  await check(page, 'a terminal that did not open')
+  await checkAccessibility(page, 'a terminal that did not open')
 })

@@ -1,7 +1,7 @@
 import { readFile } from 'node:fs/promises'
 import { expect, test } from '@playwright/test'
-import { resources } from '../support/proxmox.ts'
-import { check, complaints, signIn } from '../support/screen.ts'
+import { getClusterResources } from '../support/proxmox.ts'
+import { checkAccessibility, collectPageErrors, signIn } from '../support/pageHelpers.ts'
 import { admin, Server, Simulator } from '../support/stack.ts'
 
 interface Asked {
@@ -25,15 +25,15 @@ test.afterAll(async () => {
 test('a tool is found, tried without effect, and what was asked stands in the audit, which is whole', async ({
   page,
 }) => {
-  const found = complaints(page)
-  const before = await resources(lab)
+  const found = collectPageErrors(page)
+  const before = await getClusterResources(lab)
   await signIn(page, server.url, '/tools')
   await page.getByRole('searchbox', { name: 'Search tools' }).fill('unsaved')
   await page.getByRole('link', { name: 'Stop VM' }).click()
   await page.getByRole('textbox', { name: 'Guest', exact: true }).fill('104')
   await page.getByRole('button', { name: 'Dry run' }).click()
   await expect(page.getByText('Force stop VM 104 (ci) on pve3.')).toBeVisible()
-  await check(page, 'a dry run')
+  await checkAccessibility(page, 'a dry run')
   await page.getByRole('textbox', { name: 'Guest', exact: true }).fill('nobody')
   await page.getByRole('button', { name: 'Dry run' }).click()
   await expect(page.getByRole('alert')).toBeVisible()
@@ -48,7 +48,7 @@ test('a tool is found, tried without effect, and what was asked stands in the au
   })
   await page.goto(`${server.url}/approvals/${approval.id}`)
   await expect(page.getByRole('button', { name: 'Decide' }).first()).toBeVisible()
-  await check(page, 'a call that waits, by its link')
+  await checkAccessibility(page, 'a call that waits, by its link')
   await server.api(`/api/approvals/${approval.id}/decide`, { decision: 'deny', reason: 'not now' })
   await expect(page.getByText(/It was denied by admin.*not now/)).toBeVisible()
 
@@ -58,7 +58,7 @@ test('a tool is found, tried without effect, and what was asked stands in the au
   await expect(page.getByRole('list', { name: /Rows of the audit/ }).getByRole('listitem')).toHaveCount(1)
   await page.getByRole('button', { name: 'Verify the chain' }).click()
   await expect(page.getByText(/are as they were written/)).toBeVisible()
-  await check(page, 'the audit')
+  await checkAccessibility(page, 'the audit')
   const [file] = await Promise.all([
     page.waitForEvent('download'),
     page.getByRole('button', { name: 'Export all that fit' }).click(),
@@ -68,7 +68,7 @@ test('a tool is found, tried without effect, and what was asked stands in the au
   expect(exported.map((line) => JSON.parse(line))).toMatchObject([
     { tool: 'stop_vm', verdict: 'NEEDS_HUMAN' },
   ])
-  expect(await resources(lab)).toHaveLength(before.length)
+  expect(await getClusterResources(lab)).toHaveLength(before.length)
   expect(found).toEqual([])
 })
 

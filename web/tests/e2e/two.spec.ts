@@ -1,7 +1,7 @@
 import { expect, type Page, test } from '@playwright/test'
 import { FastClock } from '../support/clock.ts'
-import { ask, resources } from '../support/proxmox.ts'
-import { live, shownGuests, signIn } from '../support/screen.ts'
+import { proxmoxRequest, getClusterResources } from '../support/proxmox.ts'
+import { liveIndicator, readGuestList, signIn } from '../support/pageHelpers.ts'
 import { Server, Simulator } from '../support/stack.ts'
 
 let east: Simulator
@@ -28,24 +28,24 @@ test.afterAll(async () => {
 })
 
 const states = async (page: Page) =>
-  [...(await shownGuests(page)).values()].map(({ vmid, state }) => `${vmid} ${state}`)
+  [...(await readGuestList(page)).values()].map(({ vmid, state }) => `${vmid} ${state}`)
 const go = (page: Page, name: string) =>
   page.getByRole('navigation', { name: 'Clusters' }).getByRole('link', { name }).click()
 
 test('what one cluster’s guest and storage have is on the pages of that cluster alone', async ({ page }) => {
-  const rows = await resources(west)
+  const rows = await getClusterResources(west)
   const guest = rows.find((row) => row.type === 'qemu' && row.template !== 1 && row.status === 'running')
   const [node] = Object.keys(west.ready.fingerprints)
   if (!guest || !node) {
     throw new Error('the cluster has no running VM')
   }
   const api = `/nodes/${guest.node}/qemu/${guest.vmid}`
-  await ask(west, 'PUT', `${api}/config`, { cores: '7' })
-  await ask(west, 'POST', `${api}/snapshot`, { snapname: 'west-only' })
+  await proxmoxRequest(west, 'PUT', `${api}/config`, { cores: '7' })
+  await proxmoxRequest(west, 'POST', `${api}/snapshot`, { snapname: 'west-only' })
   await expect
-    .poll(() => ask(west, 'GET', `${api}/snapshot`))
+    .poll(() => proxmoxRequest(west, 'GET', `${api}/snapshot`))
     .toContainEqual(expect.objectContaining({ name: 'west-only' }))
-  const offline = await west.fault('storage-offline', 'local', { node })
+  const offline = await west.injectFault('storage-offline', 'local', { node })
   const at = (cluster: string, path: string) => page.goto(`${server.url}/c/${cluster}${path}`)
 
   await signIn(page, server.url, `/c/west/guest/${guest.vmid}/snapshots`)
@@ -72,22 +72,22 @@ test('what one cluster’s guest and storage have is on the pages of that cluste
   await expect(page.locator('.detail-state')).toHaveText('unknown')
   await at('east', `/storage/${node}/local`)
   await expect(page.locator('.detail-state')).toHaveText('available')
-  await west.heal(offline)
+  await west.clearFault(offline)
 })
 
 test('two clusters that share names and ids are never mixed', async ({ page }) => {
   await signIn(page, server.url, '/c/east')
-  await expect(live(page)).toHaveText('Live')
+  await expect(liveIndicator(page)).toHaveText('Live')
   const nodes = Object.keys(east.ready.fingerprints)
   expect(Object.keys(west.ready.fingerprints)).toEqual(nodes)
   const node = nodes.at(-1) ?? ''
-  const guest = (await resources(west)).find(
+  const guest = (await getClusterResources(west)).find(
     (row) => row.type !== 'node' && row.status === 'running' && !row.hastate && row.node !== node && row.vmid,
   )
   const before = await states(page)
 
-  await west.fault('node-off', node)
-  await west.fault('guest-crash', String(guest?.vmid))
+  await west.injectFault('node-off', node)
+  await west.injectFault('guest-crash', String(guest?.vmid))
   await go(page, 'West')
   await expect(page).toHaveURL(/\/c\/west$/)
   await expect(page.getByRole('link', { name: `${node}, offline` })).toBeVisible()

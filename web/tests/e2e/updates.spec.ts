@@ -2,8 +2,8 @@ import { chmodSync, existsSync, mkdtempSync, rmSync, writeFileSync } from 'node:
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { expect, test } from '@playwright/test'
-import { check, complaints, signIn } from '../support/screen.ts'
-import { send } from '../support/send.ts'
+import { checkAccessibility, collectPageErrors, signIn } from '../support/pageHelpers.ts'
+import { sendApiRequest } from '../support/send.ts'
 import { Sshd } from '../support/sshd.ts'
 import { admin, Server, Simulator } from '../support/stack.ts'
 
@@ -37,7 +37,7 @@ test.beforeAll(async () => {
     Jarvis__Ssh__Hosts__0__Path: `${folder}:/usr/sbin:/usr/bin:/sbin:/bin`,
   })
   await host.accept(server, 'lab', 'pve1')
-  await send(server, 'PUT', '/api/keyword', { password: admin.password, keyword: word })
+  await sendApiRequest(server, 'PUT', '/api/keyword', { password: admin.password, keyword: word })
 })
 
 test.afterAll(async () => {
@@ -50,7 +50,7 @@ test.afterAll(async () => {
 test('what can be upgraded is seen for nodes and containers, and upgraded with the keyword', async ({
   page,
 }) => {
-  const found = complaints(page)
+  const found = collectPageErrors(page)
   await signIn(page, server.url, '/c/lab/node/pve1')
   await page.getByRole('link', { name: 'Updates', exact: true }).click()
   await expect(page.getByText(/^\d+ packages/)).toBeVisible()
@@ -59,7 +59,7 @@ test('what can be upgraded is seen for nodes and containers, and upgraded with t
   const container = page.getByRole('list', { name: 'Containers on pve1' }).getByRole('listitem')
   await expect(container).toContainText('1 package')
   await expect(container).toContainText('1 for security')
-  await check(page, 'updates of a node')
+  await checkAccessibility(page, 'updates of a node')
 
   await container.getByRole('button', { name: 'Upgrade' }).click()
   const dialog = page.getByRole('dialog')
@@ -81,5 +81,5 @@ test('all nodes stand on one page, and say what is not known', async ({ page }) 
   await expect(page.getByRole('region', { name: 'pve2' })).toContainText(
     'What its containers could upgrade is not known. SSH is not set up for the node pve2',
   )
-  await check(page, 'updates of all nodes')
+  await checkAccessibility(page, 'updates of all nodes')
 })

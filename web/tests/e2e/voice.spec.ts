@@ -1,10 +1,10 @@
 import { readFileSync, rmSync } from 'node:fs'
 import { dirname, resolve } from 'node:path'
 import { expect, test } from '@playwright/test'
-import { listenTo } from '../support/loudspeaker.ts'
-import { clip, followTurns, models, say, withMicrophone } from '../support/microphone.ts'
-import { ask, resources } from '../support/proxmox.ts'
-import { signIn } from '../support/screen.ts'
+import { recordAudioOutput } from '../support/audioOutput.ts'
+import { microphoneClipPath, trackVoiceTurns, voiceModelSettings, synthesizeMicrophoneInput, withMicrophone } from '../support/microphone.ts'
+import { proxmoxRequest, getClusterResources } from '../support/proxmox.ts'
+import { signIn } from '../support/pageHelpers.ts'
 import { Server, Simulator, withoutEncoder } from '../support/stack.ts'
 
 test.use(withMicrophone)
@@ -33,7 +33,7 @@ let server: Server
 
 async function begin(): Promise<void> {
   lab = await Simulator.start('--scenario', 'three-nodes')
-  server = await Server.start([{ key: 'lab', name: 'Lab', simulator: lab }], { ...models, ...withoutEncoder })
+  server = await Server.start([{ key: 'lab', name: 'Lab', simulator: lab }], { ...voiceModelSettings, ...withoutEncoder })
 }
 
 async function end(): Promise<void> {
@@ -44,7 +44,7 @@ async function end(): Promise<void> {
 test.beforeAll(begin)
 test.afterAll(async () => {
   await end()
-  rmSync(dirname(clip), { recursive: true, force: true })
+  rmSync(dirname(microphoneClipPath), { recursive: true, force: true })
 })
 
 interface Line {
@@ -79,29 +79,29 @@ for (const noisy of process.env.JARVIS_LONG ? [false, true] : [false]) {
     if (noisy) {
       await end().then(begin)
     }
-    const played = await listenTo(page)
-    const next = followTurns(page)
+    const played = await recordAudioOutput(page)
+    const next = trackVoiceTurns(page)
     await signIn(page, server.url, '/chat')
     await page.getByRole('heading', { name: 'Chat' }).waitFor({ state: 'attached' })
     await page.evaluate(() => (document.activeElement as HTMLElement | null)?.blur())
 
     const heard: string[] = []
     for (const [i, [said, expected]] of commands.entries()) {
-      const lasts = say(said, VOICES[(i + (noisy ? 1 : 0)) % VOICES.length], noisy)
+      const lasts = synthesizeMicrophoneInput(said, VOICES[(i + (noisy ? 1 : 0)) % VOICES.length], noisy)
       const before = (await played()).seconds
       const turn = next()
       await page.keyboard.down(' ')
-      await expect.poll(() => turn.sent, { intervals: [50] }).toBeGreaterThan(lasts)
+      await expect.poll(() => turn.sentSeconds, { intervals: [50] }).toBeGreaterThan(lasts)
       // What is understood so far is shown.
       if (expected) {
         await expect(page.getByRole('status').filter({ hasText: /^Listening… \w/ })).toBeVisible()
       }
       await page.keyboard.up(' ')
-      await expect.poll(() => turn.over, { intervals: [50] }).toBe(true)
-      if (turn.heard) {
+      await expect.poll(() => turn.finished, { intervals: [50] }).toBe(true)
+      if (turn.transcript) {
         await expect.poll(async () => (await played()).seconds).toBeGreaterThan(before + 0.3)
       }
-      heard.push(turn.heard)
+      heard.push(turn.transcript)
     }
     expect((await played()).peak).toBeGreaterThan(0.05)
 
@@ -118,13 +118,13 @@ for (const noisy of process.env.JARVIS_LONG ? [false, true] : [false]) {
       }
     }
 
-    const guests = await resources(lab)
+    const guests = await getClusterResources(lab)
     const of = (vmid: number) => guests.find((guest) => guest.vmid === vmid)
     expect([of(105)?.status, of(106)?.status], `misheard: ${wrong.join('\n')}`).toEqual([
       'running',
       'running',
     ])
-    const snapshots = await ask<readonly unknown[]>(lab, 'GET', `/nodes/${of(100)?.node}/qemu/100/snapshot`)
+    const snapshots = await proxmoxRequest<readonly unknown[]>(lab, 'GET', `/nodes/${of(100)?.node}/qemu/100/snapshot`)
     // The present counts as one.
     expect(snapshots.length).toBeGreaterThan(1)
     await expect(page.getByRole('log')).toContainText(/Started spare( \(105\))?\./)
@@ -132,8 +132,8 @@ for (const noisy of process.env.JARVIS_LONG ? [false, true] : [false]) {
 }
 
 test('an open microphone hears its name, and is closed when one leaves the chat', async ({ page }) => {
-  say('hey jarvis is v m one oh four running')
-  const played = await listenTo(page)
+  synthesizeMicrophoneInput('hey jarvis is v m one oh four running')
+  const played = await recordAudioOutput(page)
   await page.addInitScript(() => {
     const tracks: MediaStreamTrack[] = []
     Object.assign(globalThis, { tracks })

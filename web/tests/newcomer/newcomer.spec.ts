@@ -1,7 +1,7 @@
 import { expect, test } from '@playwright/test'
 import { Clone } from '../support/clone.ts'
-import { setUpCluster, setUpDemo } from '../support/newcomer.ts'
-import { complaints } from '../support/screen.ts'
+import { setUpCluster, setUpDemo } from '../support/firstRun.ts'
+import { collectPageErrors } from '../support/pageHelpers.ts'
 import { Simulator } from '../support/stack.ts'
 
 // The first start builds the product. bench/newcomer.spec.ts measures how long that takes.
@@ -12,7 +12,7 @@ let clone: Clone | null = null
 test.afterAll(() => clone?.remove())
 
 test('from a clean clone to the demo on screen', async ({ page }) => {
-  const found = complaints(page)
+  const found = collectPageErrors(page)
   clone = new Clone()
   const jarvis = await setUpDemo(page, clone)
   expect(found).toEqual([])
@@ -20,7 +20,7 @@ test('from a clean clone to the demo on screen', async ({ page }) => {
 })
 
 test('from the one-time link to a real cluster on screen', async ({ page }) => {
-  const found = complaints(page)
+  const found = collectPageErrors(page)
   clone ??= new Clone()
   const lab = await Simulator.start('--scenario', 'three-nodes')
   const jarvis = await setUpCluster(page, clone, lab)

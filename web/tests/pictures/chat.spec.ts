@@ -1,7 +1,7 @@
 import type { LLMock } from '@copilotkit/aimock'
 import { expect, type Page, test } from '@playwright/test'
-import { claude, qwen, startModels } from '../support/models.ts'
-import { live, signIn } from '../support/screen.ts'
+import { claudeSettings, qwenSettings, startMockLlm } from '../support/models.ts'
+import { liveIndicator, signIn } from '../support/pageHelpers.ts'
 import { Server, Simulator } from '../support/stack.ts'
 import { shoot, wear } from './shoot.ts'
 
@@ -30,10 +30,10 @@ More is on [its page](/c/home/guest/114).`
 const tale = Array.from({ length: 90 }, (_, i) => `word${i}`).join(' ')
 
 test.beforeAll(async () => {
-  ;[lab, models] = await Promise.all([Simulator.start('--scenario', 'homelab'), startModels()])
+  ;[lab, models] = await Promise.all([Simulator.start('--scenario', 'homelab'), startMockLlm()])
   server = await Server.start([{ key: 'home', name: 'Home lab', simulator: lab }], {
-    ...claude(models.url),
-    ...qwen(models.url),
+    ...claudeSettings(models.url),
+    ...qwenSettings(models.url),
   })
   models
     .on(
@@ -81,7 +81,7 @@ const ask = async (page: Page, words: string, who = '') => {
 const over = (page: Page) => expect(page.getByRole('button', { name: 'Ask again' })).toBeVisible()
 const begin = async (page: Page) => {
   await signIn(page, server.url, '/chat')
-  await expect(live(page)).toHaveText('Live')
+  await expect(liveIndicator(page)).toHaveText('Live')
 }
 
 test('nothing asked, and plain answers', async ({ page }) => {

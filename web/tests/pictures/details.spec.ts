@@ -1,6 +1,6 @@
 import { expect, type Page, test } from '@playwright/test'
-import { ask, resources } from '../support/proxmox.ts'
-import { live, signIn } from '../support/screen.ts'
+import { proxmoxRequest, getClusterResources } from '../support/proxmox.ts'
+import { liveIndicator, signIn } from '../support/pageHelpers.ts'
 import { Server, Simulator } from '../support/stack.ts'
 import { shoot } from './shoot.ts'
 
@@ -15,7 +15,7 @@ test.beforeAll(async () => {
   lab = await Simulator.start('--scenario', 'homelab')
   server = await Server.start([{ key: 'home', name: 'Home lab', simulator: lab }])
   nodes = Object.keys(lab.ready.fingerprints)
-  guests = (await resources(lab))
+  guests = (await getClusterResources(lab))
     .filter(({ status, vmid, template }) => vmid && !template && status === 'running')
     .map(({ vmid }) => vmid ?? 0)
 })
@@ -30,12 +30,12 @@ const settled = (page: Page) => expect(page.locator('.centre .loading')).toHaveC
 const rest = (page: Page) => page.waitForTimeout(61_000)
 const go = async (page: Page, path: string) => {
   await page.goto(`${server.url}/c/home${path}`)
-  await expect(live(page)).toHaveText('Live')
+  await expect(liveIndicator(page)).toHaveText('Live')
 }
 
 test('each part of a guest', async ({ page }) => {
   await signIn(page, server.url)
-  await expect(live(page)).toHaveText('Live')
+  await expect(liveIndicator(page)).toHaveText('Live')
   const vmid = guests[0]
   for (const tab of ['config', 'snapshots', 'backups', 'tasks']) {
     await go(page, `/guest/${vmid}/${tab}`)
@@ -59,11 +59,11 @@ test('what has no snapshots, no backups and no tasks', async ({ page }) => {
     break
   }
   const saved = new Set<number>()
-  for (const { type, node, storage } of await resources(lab)) {
+  for (const { type, node, storage } of await getClusterResources(lab)) {
     if (type !== 'storage') {
       continue
     }
-    const content = await ask<{ vmid?: number; content: string }[]>(
+    const content = await proxmoxRequest<{ vmid?: number; content: string }[]>(
       lab,
       'GET',
       `/nodes/${node}/storage/${storage}/content`,
@@ -132,13 +132,13 @@ test('awaited, failed and forbidden', async ({ page }) => {
   const [first, second, third] = guests.slice(1)
   const at = async (vmid: number | undefined, kind: string, params: Record<string, string>) => {
     const { node, type } =
-      (await resources(lab)).find((row) => row.vmid === vmid && row.type !== 'storage') ?? {}
-    return lab.fault(kind, '*', { ...params, path: `/nodes/${node}/${type}/${vmid}/` })
+      (await getClusterResources(lab)).find((row) => row.vmid === vmid && row.type !== 'storage') ?? {}
+    return lab.injectFault(kind, '*', { ...params, path: `/nodes/${node}/${type}/${vmid}/` })
   }
   const slow = await at(first, 'slow', { seconds: '20' })
   await go(page, `/guest/${first}/config`)
   await shoot(page, 'guest-config-loading')
-  await lab.heal(slow)
+  await lab.clearFault(slow)
   await at(second, 'errors', { status: '500' })
   await go(page, `/guest/${second}/snapshots`)
   await settled(page)

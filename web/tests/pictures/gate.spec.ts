@@ -1,6 +1,6 @@
 import { expect, type Page, test } from '@playwright/test'
-import { live, signIn } from '../support/screen.ts'
-import { send } from '../support/send.ts'
+import { liveIndicator, signIn } from '../support/pageHelpers.ts'
+import { sendApiRequest } from '../support/send.ts'
 import { admin, Server, Simulator } from '../support/stack.ts'
 import { shoot } from './shoot.ts'
 
@@ -12,7 +12,7 @@ let server: Server
 test.beforeAll(async () => {
   lab = await Simulator.start('--scenario', 'homelab')
   server = await Server.start([{ key: 'home', name: 'Home lab', simulator: lab }])
-  await send(server, 'PUT', '/api/keyword', { password: admin.password, keyword: 'swordfish' })
+  await sendApiRequest(server, 'PUT', '/api/keyword', { password: admin.password, keyword: 'swordfish' })
 })
 
 test.afterAll(async () => {
@@ -24,7 +24,7 @@ const dialog = (page: Page) => page.getByRole('dialog')
 const press = (page: Page, name: string) => page.getByRole('button', { name, exact: true }).click()
 const open = async (page: Page, path: string) => {
   await signIn(page, server.url, path)
-  await expect(live(page)).toHaveText('Live')
+  await expect(liveIndicator(page)).toHaveText('Live')
 }
 
 test('plans of what does harm', async ({ page }) => {
@@ -73,11 +73,11 @@ test('what waits, and what runs', async ({ page }) => {
   await toast.getByRole('button', { name: 'Cancel' }).click()
   await expect(toast).toContainText('cancelled it')
   await shoot(page, 'run-cancelled')
-  await send(server, 'PUT', '/api/monitor/killswitch', { active: true })
+  await sendApiRequest(server, 'PUT', '/api/monitor/killswitch', { active: true })
   await expect(page.getByText('The kill switch is on.', { exact: true })).toBeVisible()
   await press(page, 'Kill switch, on')
   await shoot(page, 'kill-switch-on')
-  await send(server, 'PUT', '/api/monitor/killswitch', { active: false })
+  await sendApiRequest(server, 'PUT', '/api/monitor/killswitch', { active: false })
 })
 
 test('the catalogue and the audit', async ({ page }) => {

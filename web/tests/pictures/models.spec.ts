@@ -1,8 +1,8 @@
 import type { LLMock } from '@copilotkit/aimock'
 import { expect, type Page, test } from '@playwright/test'
-import { KEY, NOWHERE, startModels } from '../support/models.ts'
-import { live, signIn } from '../support/screen.ts'
-import { send } from '../support/send.ts'
+import { MOCK_API_KEY, UNREACHABLE_URL, startMockLlm } from '../support/models.ts'
+import { liveIndicator, signIn } from '../support/pageHelpers.ts'
+import { sendApiRequest } from '../support/send.ts'
 import { Server, Simulator } from '../support/stack.ts'
 import { shoot, wear } from './shoot.ts'
 
@@ -13,7 +13,7 @@ let models: LLMock
 let server: Server
 
 test.beforeAll(async () => {
-  ;[lab, models] = await Promise.all([Simulator.start('--scenario', 'homelab'), startModels()])
+  ;[lab, models] = await Promise.all([Simulator.start('--scenario', 'homelab'), startMockLlm()])
   models.onMessage('word OK', { content: 'OK' }).onMessage('tale', {
     content: 'Once upon a time. '.repeat(40),
     usage: { input_tokens: 60_000, output_tokens: 2_400 },
@@ -22,7 +22,7 @@ test.beforeAll(async () => {
     Jarvis__Agent__Claude__BaseUrl: models.url,
     Jarvis__Agent__Claude__KeyVariable: '',
     Jarvis__Agent__OpenAiCompatible__0__Name: 'Attic',
-    Jarvis__Agent__OpenAiCompatible__0__Endpoint: `${NOWHERE}/v1`,
+    Jarvis__Agent__OpenAiCompatible__0__Endpoint: `${UNREACHABLE_URL}/v1`,
     Jarvis__Agent__OpenAiCompatible__0__Model: 'qwen2.5:14b',
     Jarvis__Agent__Attempts: '1',
   })
@@ -53,7 +53,7 @@ test('models, what they may cost and what they did', async ({ page }) => {
   await press(page, 'Add it')
   await expect(page.getByRole('dialog').getByRole('alert')).toContainText('rejected the API key')
   await shoot(page, 'settings-models-refused')
-  await page.getByLabel('API key').fill(KEY)
+  await page.getByLabel('API key').fill(MOCK_API_KEY)
   await press(page, 'Add it')
   await press(page, 'Test Claude')
   await expect(page.getByText(/It answered in/)).toBeVisible()
@@ -67,17 +67,17 @@ test('models, what they may cost and what they did', async ({ page }) => {
     'why does the tale of plex and its slow disks never come to an end?',
     'another tale',
   ]) {
-    await send(server, 'POST', '/api/chat', { message: words, provider: 'Claude' })
+    await sendApiRequest(server, 'POST', '/api/chat', { message: words, provider: 'Claude' })
   }
   await page.goto(`${server.url}/spend`)
   await expect(page.getByRole('link', { name: 'another tale' })).toBeVisible()
-  await expect(live(page)).toHaveText('Live')
+  await expect(liveIndicator(page)).toHaveText('Live')
   await shoot(page, 'spend')
   await wear(page, 'light')
   await shoot(page, 'spend-light')
   await wear(page, 'dark')
   const { today } = await server.api<{ today: number }>('/api/spend')
-  await send(server, 'PUT', '/api/spend/caps', { dailyUsd: today / 1_000_000 })
+  await sendApiRequest(server, 'PUT', '/api/spend/caps', { dailyUsd: today / 1_000_000 })
   await page.reload()
   await expect(page.getByRole('link', { name: /the cap is reached/ })).toBeVisible()
   await shoot(page, 'spend-over')

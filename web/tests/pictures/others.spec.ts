@@ -1,6 +1,6 @@
 import { expect, test } from '@playwright/test'
-import { powerlessToken } from '../support/proxmox.ts'
-import { live, signIn } from '../support/screen.ts'
+import { createUnprivilegedToken } from '../support/proxmox.ts'
+import { liveIndicator, signIn } from '../support/pageHelpers.ts'
 import { Server, Simulator } from '../support/stack.ts'
 import { shoot } from './shoot.ts'
 
@@ -15,7 +15,7 @@ test('two clusters, one of them in trouble', async ({ page }) => {
     { key: 'home', name: 'Home lab', simulator: east },
     { key: 'office', name: 'Office', simulator: west },
   ])
-  await west.fault('quorum-lost', 'cluster')
+  await west.injectFault('quorum-lost', 'cluster')
   await signIn(page, server.url, '/c/office')
   await page.waitForTimeout(12_000)
   await shoot(page, 'two-clusters')
@@ -26,7 +26,7 @@ test('two clusters, one of them in trouble', async ({ page }) => {
 test('a token without rights', async ({ page }) => {
   const lab = await Simulator.start('--scenario', 'three-nodes')
   const server = await Server.start([
-    { key: 'lab', name: 'Lab', simulator: lab, token: await powerlessToken(lab) },
+    { key: 'lab', name: 'Lab', simulator: lab, token: await createUnprivilegedToken(lab) },
   ])
   await signIn(page, server.url)
   await expect(page.getByText('Cannot see guests', { exact: true }).first()).toBeVisible()
@@ -48,7 +48,7 @@ test('a fleet', async ({ page }) => {
   )
   const server = await Server.start([{ key: 'fleet', name: 'Fleet', simulator: fleet }])
   await signIn(page, server.url)
-  await expect(live(page)).toHaveText('Live', { timeout: 60_000 })
+  await expect(liveIndicator(page)).toHaveText('Live', { timeout: 60_000 })
   await page.waitForTimeout(25_000)
   await shoot(page, 'fleet', 'Guests')
   await server.stop()
@@ -57,7 +57,7 @@ test('a fleet', async ({ page }) => {
 
 test('before anything has arrived', async ({ page }) => {
   const lab = await Simulator.start('--scenario', 'three-nodes')
-  await lab.fault('slow', '*', { seconds: '12' })
+  await lab.injectFault('slow', '*', { seconds: '12' })
   const server = await Server.start([{ key: 'lab', name: 'Lab', simulator: lab }])
   await signIn(page, server.url)
   await shoot(page, 'loading')

@@ -1,5 +1,5 @@
 import { expect, test } from '@playwright/test'
-import { live, signIn } from '../support/screen.ts'
+import { liveIndicator, signIn } from '../support/pageHelpers.ts'
 import { Server, Simulator } from '../support/stack.ts'
 import { shoot } from './shoot.ts'
 
@@ -32,7 +32,7 @@ test('sign-in', async ({ page }) => {
 
 test('a healthy lab', async ({ page }) => {
   await signIn(page, server.url)
-  await expect(live(page)).toHaveText('Live')
+  await expect(liveIndicator(page)).toHaveText('Live')
   await page.waitForTimeout(25_000)
   await shoot(page, 'overview')
   await shoot(page, 'panel-nodes', 'Nodes')
@@ -74,18 +74,18 @@ test('detail pages and the feed', async ({ page }) => {
 test('a node off, then blind, then cut off', async ({ page }) => {
   await signIn(page, server.url)
   const last = nodes.at(-1) ?? ''
-  const fault = await lab.fault('node-off', last)
+  const fault = await lab.injectFault('node-off', last)
   await expect(page.getByTestId('health')).toContainText(/offline/, { timeout: 30_000 })
   await page.waitForTimeout(11_000)
   await shoot(page, 'node-off')
   await page.goto(`${server.url}/c/home/node/${last}`)
   await shoot(page, 'node-off-detail')
-  await lab.heal(fault)
+  await lab.clearFault(fault)
   await page.goto(server.url)
-  await lab.fault('errors', '*', { status: '596' })
-  await expect(live(page)).toHaveText('Blind', { timeout: 90_000 })
+  await lab.injectFault('errors', '*', { status: '596' })
+  await expect(liveIndicator(page)).toHaveText('Blind', { timeout: 90_000 })
   await shoot(page, 'blind')
   await server.kill()
-  await expect(live(page)).toHaveText('Reconnecting')
+  await expect(liveIndicator(page)).toHaveText('Reconnecting')
   await shoot(page, 'reconnecting')
 })

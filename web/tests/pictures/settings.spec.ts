@@ -1,6 +1,6 @@
 import { expect, type Page, test } from '@playwright/test'
-import { live, signIn } from '../support/screen.ts'
-import { send } from '../support/send.ts'
+import { liveIndicator, signIn } from '../support/pageHelpers.ts'
+import { sendApiRequest } from '../support/send.ts'
 import { admin, Server, Simulator } from '../support/stack.ts'
 import { shoot } from './shoot.ts'
 
@@ -15,15 +15,15 @@ test.beforeAll(async () => {
   other = await Simulator.start('--scenario', 'three-nodes')
   server = await Server.start([{ key: 'home', name: 'Home lab', simulator: lab }])
   const [address, [fingerprint]] = [other.ready.endpoints[0], Object.values(other.ready.fingerprints)]
-  await send(server, 'POST', '/api/clusters', {
+  await sendApiRequest(server, 'POST', '/api/clusters', {
     key: 'office',
     name: 'Office',
     address,
     fingerprint,
     token: other.ready.token,
   })
-  await send(server, 'POST', '/api/users', { name: 'nora', role: 'operator', password: 'a long pass phrase' })
-  await send(server, 'POST', '/api/users', { name: 'hall', role: 'viewer', password: 'a long pass phrase' })
+  await sendApiRequest(server, 'POST', '/api/users', { name: 'nora', role: 'operator', password: 'a long pass phrase' })
+  await sendApiRequest(server, 'POST', '/api/users', { name: 'hall', role: 'viewer', password: 'a long pass phrase' })
 })
 
 test.afterAll(async () => {
@@ -34,7 +34,7 @@ test.afterAll(async () => {
 const press = (page: Page, name: string | RegExp) => page.getByRole('button', { name }).click()
 const open = async (page: Page, section: string) => {
   await signIn(page, server.url, `/settings/${section}`)
-  await expect(live(page)).toHaveText('Live')
+  await expect(liveIndicator(page)).toHaveText('Live')
 }
 
 test('clusters', async ({ page }) => {
@@ -64,7 +64,7 @@ test('clusters', async ({ page }) => {
   await page.goto(`${server.url}/c/office`)
   await expect(page.getByText('Paused.', { exact: true })).toBeVisible()
   await shoot(page, 'paused')
-  await send(server, 'PATCH', '/api/clusters/office', { paused: false })
+  await sendApiRequest(server, 'PATCH', '/api/clusters/office', { paused: false })
 })
 
 test('accounts', async ({ page }) => {
@@ -119,7 +119,7 @@ test('memory', async ({ page }) => {
     'The nas stands in the cellar.',
     'I prefer short answers.',
   ]) {
-    await send(server, 'POST', '/api/tools/execute', { tool: 'remember', args: { text } })
+    await sendApiRequest(server, 'POST', '/api/tools/execute', { tool: 'remember', args: { text } })
   }
   await page.reload()
   await expect(page.getByRole('list', { name: 'Memories' })).toContainText('Hamburg')
@@ -203,6 +203,6 @@ test('a viewer', async ({ page }) => {
   await page.goto(`${server.url}/settings`)
   await shoot(page, 'viewer-settings')
   await page.goto(`${server.url}/c/home`)
-  await expect(live(page)).toHaveText('Live')
+  await expect(liveIndicator(page)).toHaveText('Live')
   await shoot(page, 'viewer-overview')
 })

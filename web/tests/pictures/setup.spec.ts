@@ -1,5 +1,5 @@
 import { expect, type Page, test } from '@playwright/test'
-import { powerlessToken } from '../support/proxmox.ts'
+import { createUnprivilegedToken } from '../support/proxmox.ts'
 import { admin, Server, Simulator } from '../support/stack.ts'
 import { shoot } from './shoot.ts'
 
@@ -9,7 +9,7 @@ const press = (page: Page, name: string | RegExp) => page.getByRole('button', { 
 
 test('the set-up, with its wrong turns', async ({ page }) => {
   const lab = await Simulator.start('--scenario', 'three-nodes')
-  const server = await Server.bare()
+  const server = await Server.startWithoutAccount()
   await page.goto(server.url)
   await expect(page.getByLabel('One-time token')).toBeVisible()
   await shoot(page, 'setup-without-link')
@@ -20,7 +20,7 @@ test('the set-up, with its wrong turns', async ({ page }) => {
   await shoot(page, 'setup-link-refused')
 
   await page.goto('about:blank')
-  await page.goto(server.link ?? '')
+  await page.goto(server.setupLink ?? '')
   await page.getByLabel('Password', { exact: true }).fill(admin.password)
   await shoot(page, 'setup-admin')
   await press(page, 'Make the account')
@@ -47,7 +47,7 @@ test('the set-up, with its wrong turns', async ({ page }) => {
   await press(page, 'Test it')
   await expect(page.getByRole('alert')).toBeVisible()
   await shoot(page, 'setup-token-refused')
-  await page.getByLabel('API token').fill(await powerlessToken(lab))
+  await page.getByLabel('API token').fill(await createUnprivilegedToken(lab))
   await press(page, 'Test it')
   await expect(page.getByText(/This token cannot see nodes/)).toBeVisible()
   await shoot(page, 'setup-rights-missing')

@@ -1,5 +1,5 @@
 import { expect, type Page, test } from '@playwright/test'
-import { live, signIn } from '../support/screen.ts'
+import { liveIndicator, signIn } from '../support/pageHelpers.ts'
 import { Server, Simulator } from '../support/stack.ts'
 import { shoot } from './shoot.ts'
 
@@ -25,7 +25,7 @@ test.afterAll(async () => {
 
 const seen = async (page: Page) => {
   await signIn(page, server.url)
-  await expect(live(page)).toHaveText('Live')
+  await expect(liveIndicator(page)).toHaveText('Live')
 }
 const look = async (page: Page, ...choices: string[]) => {
   await page.getByRole('button', { name: /Signed in as/ }).click()
@@ -70,15 +70,15 @@ test('a wall display, calm and in trouble', async ({ page }) => {
   await page.goto(`${server.url}/wall`)
   await page.waitForTimeout(2_000)
   await shoot(page, 'wall')
-  await west.fault('node-off', Object.keys(west.ready.fingerprints).at(-1) ?? '')
+  await west.injectFault('node-off', Object.keys(west.ready.fingerprints).at(-1) ?? '')
   await expect(page.locator('.wall-sentence')).toContainText('offline', { timeout: 120_000 })
   await shoot(page, 'wall-node-off')
 })
 
 test('trouble said as it happens', async ({ page }) => {
   await signIn(page, server.url, '/c/office')
-  await expect(live(page)).toHaveText('Live')
-  await west.fault('node-off', Object.keys(west.ready.fingerprints)[1] ?? '')
+  await expect(liveIndicator(page)).toHaveText('Live')
+  await west.injectFault('node-off', Object.keys(west.ready.fingerprints)[1] ?? '')
   await expect(page.locator('[data-sonner-toast]').first()).toBeVisible({ timeout: 60_000 })
   await shoot(page, 'toasts')
 })

@@ -1,6 +1,6 @@
 import { expect, type Page, test } from '@playwright/test'
-import { ask } from '../support/proxmox.ts'
-import { live, signIn } from '../support/screen.ts'
+import { proxmoxRequest } from '../support/proxmox.ts'
+import { liveIndicator, signIn } from '../support/pageHelpers.ts'
 import { admin, Server, Simulator } from '../support/stack.ts'
 import { shoot } from './shoot.ts'
 
@@ -36,15 +36,15 @@ test('the checks before the screen, in trouble; then without memory', async ({ p
   const lab = await Simulator.start('--scenario', 'three-nodes')
   const server = await Server.start([{ key: 'lab', name: 'Lab', simulator: lab }])
   // Before the start, so that nothing was ever read.
-  await lab.fault('errors', '*', { status: '596' })
-  await server.spoil()
+  await lab.injectFault('errors', '*', { status: '596' })
+  await server.corruptDatabase()
   await enter(page, server)
   await expect(page.getByRole('button', { name: 'Continue anyway' })).toBeVisible()
   await expect(page.locator('.boot-checks [data-state="running"]')).toHaveCount(0, { timeout: 60_000 })
   await shoot(page, 'boot-trouble')
   await page.getByRole('button', { name: 'Continue anyway' }).click()
   await expect(page.getByText('No memory.', { exact: true })).toBeVisible()
-  await expect(live(page)).toHaveText('Blind', { timeout: 90_000 })
+  await expect(liveIndicator(page)).toHaveText('Blind', { timeout: 90_000 })
   await shoot(page, 'emergency-blind')
   await page.goto(`${server.url}/c/lab/feed`)
   await page.waitForTimeout(1_500)
@@ -56,9 +56,9 @@ test('the checks before the screen, in trouble; then without memory', async ({ p
 test('without memory, the cluster well', async ({ page }) => {
   const lab = await Simulator.start('--scenario', 'three-nodes')
   const server = await Server.start([{ key: 'lab', name: 'Lab', simulator: lab }])
-  await server.spoil()
+  await server.corruptDatabase()
   await signIn(page, server.url)
-  await expect(live(page)).toHaveText('Live')
+  await expect(liveIndicator(page)).toHaveText('Live')
   await shoot(page, 'emergency')
   await server.stop()
   await lab.stop()
@@ -88,9 +88,9 @@ test('silence on the line', async ({ page }) => {
     beyond.onMessage((message) => (silent && message.length > 40 ? undefined : socket.send(message)))
   })
   await signIn(page, server.url)
-  await expect(live(page)).toHaveText('Live')
+  await expect(liveIndicator(page)).toHaveText('Live')
   silent = true
-  await expect(live(page)).toHaveText('Stale', { timeout: 90_000 })
+  await expect(liveIndicator(page)).toHaveText('Stale', { timeout: 90_000 })
   await shoot(page, 'stale')
   await server.stop()
   await lab.stop()
@@ -109,20 +109,20 @@ test('storage full, a failed backup, a guest that crashed', async ({ page }) => 
   const lab = await Simulator.start('--scenario', 'homelab')
   const server = await Server.start([{ key: 'home', name: 'Home lab', simulator: lab }])
   await signIn(page, server.url)
-  await expect(live(page)).toHaveText('Live')
+  await expect(liveIndicator(page)).toHaveText('Live')
   const { guests, storages } = await server.api<{
     guests: { vmid: number; node: string; status: string; haState: string | null }[]
     storages: { name: string; node: string | null; shared: boolean; content: string[] }[]
   }>('/api/cluster')
   const running = guests.filter(({ status, haState }) => status === 'running' && !haState)
-  await lab.fault('guest-crash', String(running[0]?.vmid))
-  await lab.fault('guest-crash', String(running[1]?.vmid))
+  await lab.injectFault('guest-crash', String(running[0]?.vmid))
+  await lab.injectFault('guest-crash', String(running[1]?.vmid))
   const storage = storages.find(({ shared }) => shared) ?? storages[0]
-  await lab.fault('storage-offline', storage?.name ?? '')
+  await lab.injectFault('storage-offline', storage?.name ?? '')
   const saved = running[2]
   const target = storages.find(({ name, content }) => content.includes('backup') && name !== storage?.name)
-  await lab.fault('backup-fail', String(saved?.vmid))
-  await ask(lab, 'POST', `/nodes/${saved?.node}/vzdump`, {
+  await lab.injectFault('backup-fail', String(saved?.vmid))
+  await proxmoxRequest(lab, 'POST', `/nodes/${saved?.node}/vzdump`, {
     vmid: String(saved?.vmid),
     storage: target?.name ?? '',
     mode: 'snapshot',

@@ -20,7 +20,7 @@ function environment(): NodeJS.ProcessEnv {
 /** What a newcomer has after `git clone`: the committed state alone, in a folder that goes at the end. */
 export class Clone {
   private readonly folder = mkdtempSync(join(tmpdir(), 'jarvis-newcomer-'))
-  private readonly running = new Set<Started>()
+  private readonly running = new Set<RunningApp>()
 
   constructor() {
     process.once('exit', () => this.remove())
@@ -30,7 +30,7 @@ export class Clone {
   private readonly at = (name: string) => join(this.folder, name)
 
   /** `./run.sh` until it says where the product is ready. */
-  async run(data: string, ...args: string[]): Promise<Started> {
+  async run(data: string, ...args: string[]): Promise<RunningApp> {
     const port = await freePort()
     const child = spawn('./run.sh', ['--port', String(port), '--data', this.at(data), ...args], {
       cwd: this.at('jarvis'),
@@ -38,9 +38,9 @@ export class Clone {
       stdio: ['ignore', 'pipe', 'pipe'],
       detached: true,
     })
-    const started = new Started(child)
+    const started = new RunningApp(child)
     this.running.add(started)
-    await started.says(/Jarvis is ready at (\S+)/)
+    await started.waitForOutput(/Jarvis is ready at (\S+)/)
     return started
   }
 
@@ -54,7 +54,7 @@ export class Clone {
 }
 
 /** The product as its start script runs it. */
-export class Started {
+export class RunningApp {
   private readonly child: ChildProcess
   private readonly gone: Promise<unknown>
   private text = ''
@@ -74,7 +74,7 @@ export class Started {
   }
 
   /** What is in the brackets of the pattern, as soon as it was printed. */
-  async says(pattern: RegExp): Promise<string> {
+  async waitForOutput(pattern: RegExp): Promise<string> {
     const late = AbortSignal.timeout(START)
     for (;;) {
       const found = pattern.exec(this.text)?.[1]

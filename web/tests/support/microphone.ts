@@ -8,7 +8,7 @@ import type { Page } from '@playwright/test'
 import { fullChromium } from './chromium.ts'
 
 /** What the microphone of a browser hears each time that it is opened, once. */
-export const clip = join(mkdtempSync(join(tmpdir(), 'jarvis-voice-')), 'said.wav')
+export const microphoneClipPath = join(mkdtempSync(join(tmpdir(), 'jarvis-voice-')), 'said.wav')
 
 export const withMicrophone = {
   permissions: ['microphone'],
@@ -18,13 +18,13 @@ export const withMicrophone = {
       ...fullChromium.args,
       '--use-fake-ui-for-media-stream',
       '--use-fake-device-for-media-stream',
-      `--use-file-for-fake-audio-capture=${clip}%noloop`,
+      `--use-file-for-fake-audio-capture=${microphoneClipPath}%noloop`,
     ],
   },
 }
 
 /** Where the server finds what tells speech from noise. */
-export const models = {
+export const voiceModelSettings = {
   Jarvis__Voice__ModelFolder: resolve(
     import.meta.dirname,
     '../../../models/node_modules/@ricky0123/vad-web/dist',
@@ -37,13 +37,13 @@ const PAUSE = 1.5
 
 /** Has somebody say this: a voice of flite, or one of espeak-ng, which are called by their language. Gives the seconds
  * after which all was said. */
-export function say(text: string, voice = 'slt', noisy = false): number {
+export function synthesizeMicrophoneInput(text: string, voice = 'slt', noisy = false): number {
   if (voice.includes('-')) {
-    execFileSync('espeak-ng', ['-v', voice, '-w', clip, '--', text])
+    execFileSync('espeak-ng', ['-v', voice, '-w', microphoneClipPath, '--', text])
   } else {
-    execFileSync('flite', ['-voice', voice, '-t', text, '-o', clip])
+    execFileSync('flite', ['-voice', voice, '-t', text, '-o', microphoneClipPath])
   }
-  const file = readFileSync(clip)
+  const file = readFileSync(microphoneClipPath)
   const second = 2 * file.readUInt32LE(24)
   const pause = Buffer.alloc(PAUSE * second)
   const wav = Buffer.concat([file.subarray(0, HEADER), pause, file.subarray(HEADER), pause])
@@ -52,7 +52,7 @@ export function say(text: string, voice = 'slt', noisy = false): number {
   if (noisy) {
     addFan(wav)
   }
-  writeFileSync(clip, wav)
+  writeFileSync(microphoneClipPath, wav)
   return PAUSE + (file.length - HEADER) / second
 }
 
@@ -72,11 +72,11 @@ function addFan(wav: Buffer): void {
 }
 
 /** What became of something that was said. */
-export interface Turn {
+export interface VoiceTurn {
   /** Seconds of sound that the server got. */
-  sent: number
-  heard: string
-  over: boolean
+  sentSeconds: number
+  transcript: string
+  finished: boolean
 }
 
 const silent: ILogger = { log: () => {} }
@@ -92,19 +92,19 @@ function callsIn(payload: string | Buffer): readonly InvocationMessage[] {
 }
 
 /** Follows what the page and the server tell each other of what is said; each call begins anew. */
-export function followTurns(page: Page): () => Turn {
-  let turn: Turn = { sent: 0, heard: '', over: false }
+export function trackVoiceTurns(page: Page): () => VoiceTurn {
+  let turn: VoiceTurn = { sentSeconds: 0, transcript: '', finished: false }
   const follow = ({ payload }: { payload: string | Buffer }) => {
     for (const { target, arguments: told } of callsIn(payload)) {
       if (target === 'Audio') {
-        turn.sent += (told[0] as Uint8Array).length / 32_000
+        turn.sentSeconds += (told[0] as Uint8Array).length / 32_000
       }
       if (target === 'Transcript') {
-        turn.heard = told[0] as string
+        turn.transcript = told[0] as string
       }
       // How an earlier call ended may be said in between.
-      if ((target === 'SpeechEnd' && turn.heard) || target === 'Failed') {
-        turn.over = true
+      if ((target === 'SpeechEnd' && turn.transcript) || target === 'Failed') {
+        turn.finished = true
       }
     }
   }
@@ -114,7 +114,7 @@ export function followTurns(page: Page): () => Turn {
     }
   })
   return () => {
-    turn = { sent: 0, heard: '', over: false }
+    turn = { sentSeconds: 0, transcript: '', finished: false }
     return turn
   }
 }

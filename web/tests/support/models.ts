@@ -1,27 +1,27 @@
 import { LLMock } from '@copilotkit/aimock'
 
-export const KEY = 'sk-e2e-not-a-secret'
+export const MOCK_API_KEY = 'sk-e2e-not-a-secret'
 /** Nobody listens there. */
-export const NOWHERE = 'http://127.0.0.1:9'
+export const UNREACHABLE_URL = 'http://127.0.0.1:9'
 
 /** Both vendors' APIs on loopback, by somebody else than our own fake. */
-export async function startModels(): Promise<LLMock> {
-  const models = new LLMock({ port: 0, auth: { apiKeys: [KEY] } })
+export async function startMockLlm(): Promise<LLMock> {
+  const models = new LLMock({ port: 0, auth: { apiKeys: [MOCK_API_KEY] } })
   await models.start()
   return models
 }
 
-export const claude = (url: string, key = KEY): Record<string, string> => ({
+export const claudeSettings = (url: string, key = MOCK_API_KEY): Record<string, string> => ({
   Jarvis__Agent__Claude__BaseUrl: url,
   Jarvis__Agent__Claude__KeyVariable: 'JARVIS_E2E_KEY',
   JARVIS_E2E_KEY: key,
   Jarvis__Agent__Attempts: '1',
 })
 
-export const qwen = (url: string): Record<string, string> => ({
+export const qwenSettings = (url: string): Record<string, string> => ({
   Jarvis__Agent__OpenAiCompatible__0__Name: 'Qwen',
   Jarvis__Agent__OpenAiCompatible__0__Endpoint: `${url}/v1`,
   Jarvis__Agent__OpenAiCompatible__0__Model: 'qwen2.5',
   Jarvis__Agent__OpenAiCompatible__0__KeyVariable: 'JARVIS_E2E_QWEN',
-  JARVIS_E2E_QWEN: KEY,
+  JARVIS_E2E_QWEN: MOCK_API_KEY,
 })

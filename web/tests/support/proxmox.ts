@@ -16,7 +16,7 @@ export interface Resource {
 }
 
 /** Asks the simulated Proxmox VE by plain HTTPS, so that nothing of ours stands between. */
-export function ask<T>(
+export function proxmoxRequest<T>(
   simulator: Simulator,
   method: 'GET' | 'POST' | 'PUT',
   path: string,
@@ -60,19 +60,19 @@ export function ask<T>(
   })
 }
 
-export const resources = (simulator: Simulator): Promise<readonly Resource[]> =>
-  ask(simulator, 'GET', '/cluster/resources')
+export const getClusterResources = (simulator: Simulator): Promise<readonly Resource[]> =>
+  proxmoxRequest(simulator, 'GET', '/cluster/resources')
 
 /** A token with privilege separation and no rights of its own. */
-export async function powerlessToken(simulator: Simulator): Promise<string> {
-  const made = await ask<{ value: string }>(simulator, 'POST', '/access/users/root@pam/token/powerless', {
+export async function createUnprivilegedToken(simulator: Simulator): Promise<string> {
+  const made = await proxmoxRequest<{ value: string }>(simulator, 'POST', '/access/users/root@pam/token/powerless', {
     privsep: '1',
   })
   return `root@pam!powerless=${made.value}`
 }
 
 /** Does what a line of `pveum acl modify` says, as the shell of a node would. */
-export async function grant(simulator: Simulator, line: string): Promise<void> {
+export async function applyAclCommand(simulator: Simulator, line: string): Promise<void> {
   const words = /^pveum acl modify (\S+) --roles (\S+)(?: --users (\S+))? --tokens '([^']+)'$/.exec(
     line.trim(),
   )
@@ -80,5 +80,5 @@ export async function grant(simulator: Simulator, line: string): Promise<void> {
     throw new Error(`Not a line of pveum acl modify: ${line}`)
   }
   const [, path = '', roles = '', users, tokens = ''] = words
-  await ask(simulator, 'PUT', '/access/acl', { path, roles, tokens, ...(users && { users }) })
+  await proxmoxRequest(simulator, 'PUT', '/access/acl', { path, roles, tokens, ...(users && { users }) })
 }

@@ -21,7 +21,7 @@ interface Ready {
 
 /** A program of others that receives messages, as a process of its own, and what it was given. */
 export class Receiver<T> {
-  readonly came: T[] = []
+  readonly messages: T[] = []
   ready: Ready = { port: 0 }
   private readonly child: ChildProcess
 
@@ -42,7 +42,7 @@ export class Receiver<T> {
       createInterface({ input: stdout }).on('line', (line) => {
         const said = JSON.parse(line)
         if (receiver.ready.port > 0) {
-          receiver.came.push(said)
+          receiver.messages.push(said)
         } else {
           receiver.ready = said
           ready(receiver)

@@ -138,7 +138,7 @@ export class Simulator {
     return new Simulator(child, { ...(await within(Promise.race([first, died]), 'the simulator')), token })
   }
 
-  async fault(kind: string, target: string, params: Record<string, string> = {}): Promise<string> {
+  async injectFault(kind: string, target: string, params: Record<string, string> = {}): Promise<string> {
     const answer = await fetch(`${this.ready.admin}/faults`, {
       method: 'POST',
       headers: { 'content-type': 'application/json' },
@@ -150,7 +150,7 @@ export class Simulator {
     return String(((await answer.json()) as { id: string | number }).id)
   }
 
-  async heal(id: string): Promise<void> {
+  async clearFault(id: string): Promise<void> {
     await fetch(`${this.ready.admin}/faults/${id}`, { method: 'DELETE' })
   }
 
@@ -162,7 +162,7 @@ export class Simulator {
   stop = (): Promise<void> => end(this.child)
 }
 
-export interface Watched {
+export interface ClusterConfig {
   readonly key: string
   readonly name: string
   readonly simulator: Simulator
@@ -175,9 +175,9 @@ export class Server {
   private accessToken: string | null = null
 
   /** The one-time link that a server without accounts prints. */
-  link: string | null = null
+  setupLink: string | null = null
   /** What it printed on its console so far. */
-  said = ''
+  output = ''
   readonly url: string
   private readonly folder: string
   private readonly environment: Readonly<Record<string, string>>
@@ -189,12 +189,12 @@ export class Server {
   }
 
   /** Without an account, as a newcomer finds it. */
-  static bare(): Promise<Server> {
+  static startWithoutAccount(): Promise<Server> {
     return Server.start([], {}, false)
   }
 
   static async start(
-    watched: readonly Watched[],
+    watched: readonly ClusterConfig[],
     settings: Readonly<Record<string, string>> = {},
     account = true,
   ): Promise<Server> {
@@ -239,8 +239,8 @@ export class Server {
       if (process.env.JARVIS_E2E_LOG) {
         process.stdout.write(`${line}\n`)
       }
-      this.said += `${line}\n`
-      this.link = /https?:\/\/\S+\/setup#\S+/.exec(line)?.[0] ?? this.link
+      this.output += `${line}\n`
+      this.setupLink = /https?:\/\/\S+\/setup#\S+/.exec(line)?.[0] ?? this.setupLink
     })
     await within(this.answers(child), 'the server')
   }
@@ -267,7 +267,7 @@ export class Server {
   }
 
   /** Makes the database unusable, as a broken disk would, and starts again. */
-  async spoil(): Promise<void> {
+  async corruptDatabase(): Promise<void> {
     await this.kill()
     for (const rest of ['-wal', '-shm']) {
       rmSync(join(this.folder, `data/jarvis.db${rest}`), { force: true })

@@ -12,21 +12,21 @@ interface Entry {
 }
 
 /** What the page's main thread did, in milliseconds. */
-export interface Work {
+export interface MainThreadStats {
   /** Share of the time in which it was at work. */
-  readonly busy: number
+  readonly busyFraction: number
   /** Its longest task by the processor time it took, which other work on the machine does not lengthen. */
-  readonly longest: number
+  readonly longestTaskCpuMs: number
   /** The same by the clock on the wall. */
-  readonly held: number
+  readonly longestTaskWallMs: number
   /** Tasks of 50 ms or more by the clock. */
-  readonly long: number
+  readonly longTaskCount: number
 }
 
 const CATEGORIES = ['disabled-by-default-devtools.timeline', '__metadata']
 
 /** Reads Chromium's own trace of what happens meanwhile. */
-export async function traced(page: Page, meanwhile: () => Promise<unknown>): Promise<Work> {
+export async function traceMainThread(page: Page, meanwhile: () => Promise<unknown>): Promise<MainThreadStats> {
   const browser = page.context().browser() as Browser
   await browser.startTracing(page, { categories: CATEGORIES })
   const began = performance.now()
@@ -43,10 +43,10 @@ export async function traced(page: Page, meanwhile: () => Promise<unknown>): Pro
     throw new Error('the trace has no task of a main thread')
   }
   return {
-    busy: sum(tasks) / time,
-    longest: Math.max(...tasks.map(({ worked }) => worked)),
-    held: Math.max(...tasks.map(({ held }) => held)),
-    long: tasks.filter(({ held }) => held >= 50).length,
+    busyFraction: sum(tasks) / time,
+    longestTaskCpuMs: Math.max(...tasks.map(({ worked }) => worked)),
+    longestTaskWallMs: Math.max(...tasks.map(({ held }) => held)),
+    longTaskCount: tasks.filter(({ held }) => held >= 50).length,
   }
 }
 

@@ -1,16 +1,16 @@
-import { act } from '../../hub/act.ts'
-import { match, path as toPath } from '../../lib/match.ts'
-import { storagePath } from '../../lib/places.ts'
-import { offersOf } from '../../parts/acts/offers.ts'
-import { useLocation } from '../../stores/location.ts'
-import type { Cluster } from '../../stores/merge.ts'
-import { mayAs, type Role } from '../../stores/session.ts'
-import { toTerminal } from '../../stores/terminals.ts'
-import { type Command, commands } from '../commands.ts'
-import type { Page, Place } from '../page.ts'
+import { runTool } from '../../features/actions/runTool.ts'
+import { matchPath, buildPath as toPath } from '../../lib/urlPath.ts'
+import { storagePath } from '../../lib/paths.ts'
+import { getGuestPowerActions } from '../../features/actions/resourceActions.ts'
+import { useLocation } from '../../lib/navigation.ts'
+import type { Cluster } from '../../features/clusters/clusterState.ts'
+import { hasRole, type Role } from '../../features/auth/store.ts'
+import { focusOrOpenTerminal } from '../../features/terminal/store.ts'
+import { type PaletteCommand, getPaletteCommands } from './commands.ts'
+import type { PageDefinition, PageLink } from '../../lib/pageDefinition.ts'
 import { pages } from '../pages.ts'
 
-export interface Entry {
+export interface PaletteEntry {
   readonly id: string
   readonly kind: 'node' | 'guest' | 'storage' | 'cluster' | 'page' | 'command'
   readonly title: string
@@ -23,12 +23,12 @@ export interface Entry {
   readonly go: string | (() => void)
 }
 
-type Given = Omit<Entry, 'id' | 'words' | 'lower' | 'state'> & {
+type Given = Omit<PaletteEntry, 'id' | 'words' | 'lower' | 'state'> & {
   readonly words?: string
   readonly state?: string
 }
 
-const entry = ({ words = '', state, ...given }: Given): Entry => ({
+const entry = ({ words = '', state, ...given }: Given): PaletteEntry => ({
   ...given,
   id: `${given.kind} ${given.title} ${given.about}`,
   words: `${given.about} ${words}`.toLowerCase(),
@@ -39,10 +39,10 @@ const entry = ({ words = '', state, ...given }: Given): Entry => ({
 const stateOf = ({ missing, status }: { missing: boolean; status: string }) => (missing ? 'missing' : status)
 
 /** The name of the cluster stands behind everything of it, because names are its own. */
-function targets(cluster: Cluster): Entry[] {
+function targets(cluster: Cluster): PaletteEntry[] {
   const name = cluster.header.name
   const go = (...parts: (string | number)[]) => toPath('c', cluster.key, ...parts)
-  const found: Entry[] = []
+  const found: PaletteEntry[] = []
   for (const node of cluster.nodes.values()) {
     found.push(
       entry({
@@ -81,15 +81,15 @@ function targets(cluster: Cluster): Entry[] {
 }
 
 /** Where a page can be gone to by its name alone; those that stand alone only if they say how they are found. */
-function placesOf(page: Page): readonly Place[] {
+function placesOf(page: PageDefinition): readonly PageLink[] {
   if (page.alone && !page.palette) {
     return []
   }
-  const own = page.path.includes('/:') ? [] : [page as Place]
+  const own = page.path.includes('/:') ? [] : [page as PageLink]
   return [...own, ...(page.places ?? [])]
 }
 
-function toPlace(page: Page, place: Place, clusters: readonly Cluster[]): Entry[] {
+function toPlace(page: PageDefinition, place: PageLink, clusters: readonly Cluster[]): PaletteEntry[] {
   const { title, path } = place
   const all = {
     kind: 'page',
@@ -102,35 +102,35 @@ function toPlace(page: Page, place: Place, clusters: readonly Cluster[]): Entry[
   return clusters.map(({ key, header }) => entry({ ...all, about: header.name, go: toPath('c', key) + path }))
 }
 
-const overview = ({ key, header }: Cluster): Entry =>
+const overview = ({ key, header }: Cluster): PaletteEntry =>
   entry({ kind: 'cluster', title: header.name, about: 'overview', words: 'cluster', go: toPath('c', key) })
 
-const places = (clusters: readonly Cluster[], role: Role | null): Entry[] =>
+const places = (clusters: readonly Cluster[], role: Role | null): PaletteEntry[] =>
   pages
-    .filter((page) => mayAs(role, page.role))
+    .filter((page) => hasRole(role, page.role))
     .flatMap((page) =>
       placesOf(page)
-        .filter((place) => mayAs(role, place.role))
+        .filter((place) => hasRole(role, place.role))
         .flatMap((place) => toPlace(page, place, clusters)),
     )
 
-const orders = ({ title, about, words, run }: Command): Entry =>
+const orders = ({ title, about, words, run }: PaletteCommand): PaletteEntry =>
   entry({ kind: 'command', title, about, words, go: run })
 
 /** What can be done to the guest on screen. */
-function acts(clusters: readonly Cluster[]): Entry[] {
-  const at = match('/c/:cluster/guest/:vmid/:tab?', useLocation.getState().path)
+function acts(clusters: readonly Cluster[]): PaletteEntry[] {
+  const at = matchPath('/c/:cluster/guest/:vmid/:tab?', useLocation.getState().path)
   const cluster = clusters.find(({ key }) => key === at?.cluster)
   const guest = cluster?.guests.get(Number(at?.vmid))
   if (!cluster || !guest) {
     return []
   }
-  return offersOf(cluster.key, guest).map((offer) =>
-    entry({ kind: 'command', title: offer.title, about: cluster.header.name, go: () => void act(offer) }),
+  return getGuestPowerActions(cluster.key, guest).map((offer) =>
+    entry({ kind: 'command', title: offer.title, about: cluster.header.name, go: () => void runTool(offer) }),
   )
 }
 
-const terminals = ({ key, header, nodes }: Cluster): Entry[] =>
+const terminals = ({ key, header, nodes }: Cluster): PaletteEntry[] =>
   [...nodes.values()]
     .filter(({ missing, status }) => !missing && status === 'online')
     .map(({ name }) =>
@@ -139,14 +139,14 @@ const terminals = ({ key, header, nodes }: Cluster): Entry[] =>
         title: `Terminal on ${name}`,
         about: header.name,
         words: 'ssh shell console',
-        go: () => toTerminal(key, `node/${name}`, name),
+        go: () => focusOrOpenTerminal(key, `node/${name}`, name),
       }),
     )
 
 /** Of more guests they would make the palette slow; each guest's page has its own. */
 const MOST_CONSOLES = 500
 
-const consoles = ({ key, header, guests }: Cluster): Entry[] =>
+const consoles = ({ key, header, guests }: Cluster): PaletteEntry[] =>
   [...(guests.size > MOST_CONSOLES ? [] : guests.values())]
     .filter(({ missing, status }) => !missing && status === 'running')
     .map(({ vmid, name }) =>
@@ -155,18 +155,18 @@ const consoles = ({ key, header, guests }: Cluster): Entry[] =>
         title: `Console of ${name}`,
         about: `${vmid} · ${header.name}`,
         words: 'terminal shell serial',
-        go: () => toTerminal(key, `console/${vmid}`, name),
+        go: () => focusOrOpenTerminal(key, `console/${vmid}`, name),
       }),
     )
 
 /** Everything there is to go to or to do, for somebody of this role. */
-export function entriesOf(clusters: readonly Cluster[], role: Role | null): readonly Entry[] {
+export function buildPaletteEntries(clusters: readonly Cluster[], role: Role | null): readonly PaletteEntry[] {
   return [
     ...clusters.map(overview),
     ...places(clusters, role),
-    ...(mayAs(role, 'operator') ? [...acts(clusters), ...clusters.flatMap(terminals)] : []),
-    ...commands().map(orders),
+    ...(hasRole(role, 'operator') ? [...acts(clusters), ...clusters.flatMap(terminals)] : []),
+    ...getPaletteCommands().map(orders),
     ...clusters.flatMap(targets),
-    ...(mayAs(role, 'operator') ? clusters.flatMap(consoles) : []),
+    ...(hasRole(role, 'operator') ? clusters.flatMap(consoles) : []),
   ]
 }

@@ -1,0 +1,24 @@
+import { create } from 'zustand'
+
+export interface TaskProgressState {
+  readonly percent: number | null
+  readonly line: string
+}
+
+const KEPT = 200
+
+export const useTaskProgressStore = create<{ readonly all: ReadonlyMap<string, TaskProgressState> }>(() => ({ all: new Map() }))
+
+export const taskProgressKey = (cluster: string, upid: string): string => `${cluster} ${upid}`
+
+export function setTaskProgress(cluster: string, upid: string, progress: TaskProgressState): void {
+  const key = taskProgressKey(cluster, upid)
+  const next = new Map(useTaskProgressStore.getState().all)
+  next.delete(key)
+  next.set(key, progress)
+  const oldest = next.keys().next().value
+  if (next.size > KEPT && oldest !== undefined) {
+    next.delete(oldest)
+  }
+  useTaskProgressStore.setState({ all: next })
+}

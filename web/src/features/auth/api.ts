@@ -1,0 +1,37 @@
+import type { NewWallToken, Role, SessionView, UserView, WallTokenView } from '../../contract/rest.gen.ts'
+import { buildPath } from '../../lib/urlPath.ts'
+import { requestVoid, request } from '../../lib/request.ts'
+
+export const getSessions = (all: boolean): Promise<readonly SessionView[]> =>
+  request('/api/auth/sessions', { query: { all: all ? true : null } })
+
+export const revokeSession = (id: string): Promise<void> =>
+  requestVoid(buildPath('api', 'auth', 'sessions', id), { method: 'DELETE' })
+
+export const revokeOtherSessions = (): Promise<void> => requestVoid('/api/auth/sessions', { method: 'DELETE' })
+
+export const changePassword = (current: string, next: string): Promise<void> =>
+  requestVoid('/api/auth/password', { method: 'POST', body: { current, next } })
+
+/** Gives the own password once more, for what asks for a fresh one. */
+export const confirmPassword = (password: string): Promise<void> =>
+  requestVoid('/api/auth/confirm', { method: 'POST', body: { password } })
+
+export const getUsers = (): Promise<readonly UserView[]> => request('/api/users')
+
+export const createUser = (name: string, role: Role, password: string): Promise<UserView> =>
+  request('/api/users', { method: 'POST', body: { name, role, password } })
+
+export const updateUser = (name: string, change: { role?: Role; password?: string }): Promise<UserView> =>
+  request(buildPath('api', 'users', name), { method: 'PATCH', body: change })
+
+export const deleteUser = (name: string): Promise<void> =>
+  requestVoid(buildPath('api', 'users', name), { method: 'DELETE' })
+
+export const getWallTokens = (): Promise<readonly WallTokenView[]> => request('/api/wall')
+
+export const createWallToken = (name: string, days: number | null): Promise<NewWallToken> =>
+  request('/api/wall', { method: 'POST', body: days === null ? { name } : { name, days } })
+
+export const deleteWallToken = (id: string): Promise<void> =>
+  requestVoid(buildPath('api', 'wall', id), { method: 'DELETE' })

@@ -1,0 +1,62 @@
+import { afterEach, beforeEach, expect, it, vi } from 'vitest'
+import { mockFetch } from '../../../tests/support/mockFetch.ts'
+import { buildClusterView } from '../../../tests/support/clusterFixtures.ts'
+import { useBootStore } from './bootStore.ts'
+import { setCluster, useClusterStore } from '../clusters/store.ts'
+import { useConnectionStore } from '../../lib/connectionStore.ts'
+import { clusterFromView } from '../clusters/clusterState.ts'
+import { runBootChecks, shouldRunBootChecks } from './bootChecks.ts'
+
+const check = (name: string, status: string) => ({ name, status, description: null, milliseconds: 1.5 })
+const report = (...checks: object[]) => ({
+  'GET /api/health': { status: 200, body: { status: 'healthy', checkedAt: '2026-01-31T12:00:00Z', checks } },
+})
+const stateOf = (name: string) => useBootStore.getState().checks.find((each) => each.name === name)?.state
+
+let ended: AbortController
+
+beforeEach(() => {
+  vi.useFakeTimers()
+  sessionStorage.clear()
+  useClusterStore.setState({ clusters: {} })
+  useConnectionStore.setState({ status: 'connecting', error: null })
+  ended = new AbortController()
+})
+afterEach(() => {
+  ended.abort()
+  vi.useRealTimers()
+  vi.unstubAllGlobals()
+})
+
+it('ends by itself when all is well, once a session', async () => {
+  mockFetch(report(check('accounts', 'healthy')))
+  const booting = runBootChecks(ended.signal)
+  await vi.waitFor(() => expect(stateOf('Accounts')).toBe('good'))
+  expect(stateOf('Live connection')).toBe('running')
+  useConnectionStore.setState({ status: 'connected' })
+  setCluster(clusterFromView(buildClusterView('lab', []), 1))
+  await vi.advanceTimersByTimeAsync(1_000)
+  await booting
+  expect(stateOf('Lab')).toBe('good')
+  expect(useBootStore.getState().finished).toBe(true)
+  expect(shouldRunBootChecks()).toBe(false)
+})
+
+it('trouble stays in sight', async () => {
+  useConnectionStore.setState({ status: 'connected' })
+  mockFetch(report(check('accounts', 'healthy'), check('events', 'unhealthy')))
+  const booting = runBootChecks(ended.signal)
+  await vi.advanceTimersByTimeAsync(10_000)
+  await booting
+  expect(stateOf('Events')).toBe('bad')
+  expect(useBootStore.getState().finished).toBe(false)
+})
+
+it('a connection that does not come is told of', async () => {
+  mockFetch(report())
+  const booting = runBootChecks(ended.signal)
+  await vi.advanceTimersByTimeAsync(10_000)
+  await booting
+  expect(stateOf('Live connection')).toBe('bad')
+  expect(useBootStore.getState().finished).toBe(false)
+})

@@ -1,0 +1,136 @@
+import { act, cleanup, fireEvent, render, screen, waitFor } from '@testing-library/react'
+import { afterEach, expect, it, vi } from 'vitest'
+import type { CameraView } from '../../contract/rest.gen.ts'
+import { CameraSnapshot } from '../../components/CameraSnapshot.tsx'
+import { LiveView } from './LiveView.tsx'
+
+afterEach(() => {
+  cleanup()
+  vi.useRealTimers()
+  vi.unstubAllGlobals()
+  vi.restoreAllMocks()
+})
+
+const camera = (live: string): CameraView => ({
+  name: 'front_door',
+  title: 'Front door',
+  enabled: true,
+  online: true,
+  entrance: true,
+  still: '',
+  live,
+  video: null,
+  playlist: null,
+})
+const source = (alt: string) => screen.getByAltText(alt).getAttribute('src')
+
+it('live pictures go on while their address is renewed, and take the new one when the old is refused', () => {
+  const { rerender } = render(<LiveView camera={camera('/live?until=1')} />)
+  rerender(<LiveView camera={camera('/live?until=2')} />)
+  expect(source('Front door, live')).toBe('/live?until=1')
+
+  fireEvent.error(screen.getByAltText('Front door, live'))
+  expect(source('Front door, live')).toBe('/live?until=2')
+  expect(screen.queryByRole('status')).toBeNull()
+
+  fireEvent.error(screen.getByAltText('Front door, live'))
+  expect(screen.getByRole('status').textContent).toContain('No pictures come from Front door.')
+  rerender(<LiveView camera={camera('/live?until=3')} />)
+  expect(source('Front door, live')).toBe('/live?until=3')
+  expect(screen.queryByRole('status')).toBeNull()
+})
+
+it('a picture stays while its address is renewed, and takes the new one when the old is refused', () => {
+  const { rerender } = render(<CameraSnapshot src="/still?until=1" alt="Anna" />)
+  rerender(<CameraSnapshot src="/still?until=2" alt="Anna" />)
+  expect(source('Anna')).toBe('/still?until=1')
+  fireEvent.error(screen.getByAltText('Anna'))
+  expect(source('Anna')).toBe('/still?until=2')
+  rerender(<CameraSnapshot src="/still?until=3" alt="Anna" refreshKey={7} />)
+  expect(source('Anna')).toBe('/still?until=3&at=7')
+})
+
+it.each([
+  ['no video comes from this camera', new Response(null, { status: 502 }), true],
+  [
+    'this browser cannot play the video of this camera',
+    new Response('', { headers: { 'content-type': 'video/mp4; codecs="hvc1.1.6.L153.B0"' } }),
+    false,
+  ],
+])('where a video cannot be had there are pictures, and why: %s', async (why, answer, plays) => {
+  vi.stubGlobal('MediaSource', { isTypeSupported: () => plays })
+  vi.stubGlobal('fetch', async () => answer)
+  render(<LiveView camera={{ ...camera('/live'), video: '/live.mp4' }} />)
+  expect(screen.getByLabelText('Front door, live').tagName).toBe('VIDEO')
+  await screen.findByText(`Single pictures: ${why}.`)
+  await waitFor(() => expect(source('Front door, live')).toBe('/live'))
+})
+
+it('pictures go on while a video is asked for again, until it plays', async () => {
+  vi.useFakeTimers()
+  vi.stubGlobal('MediaSource', { isTypeSupported: () => true })
+  const asked = vi.fn(async () => new Response(null, { status: 502 }))
+  vi.stubGlobal('fetch', asked)
+  render(<LiveView camera={{ ...camera('/live'), video: '/live.mp4' }} />)
+  await act(() => vi.advanceTimersByTimeAsync(0))
+  const pictures = screen.getByAltText('Front door, live')
+
+  await act(() => vi.advanceTimersByTimeAsync(60_000))
+  expect(asked).toHaveBeenCalledTimes(2)
+  expect(screen.getByAltText('Front door, live')).toBe(pictures)
+
+  vi.stubGlobal('fetch', () => new Promise(() => {}))
+  await act(() => vi.advanceTimersByTimeAsync(60_000))
+  expect(screen.getByAltText('Front door, live')).toBe(pictures)
+  fireEvent.playing(screen.getByLabelText('Front door, live', { selector: 'video' }))
+  expect(screen.queryByAltText('Front door, live')).toBeNull()
+})
+
+it('a browser that takes no stream plays a playlist, by addresses that are renewed in time', async () => {
+  vi.useFakeTimers()
+  vi.stubGlobal('MediaSource', undefined)
+  vi.spyOn(HTMLMediaElement.prototype, 'canPlayType').mockReturnValue('maybe')
+  vi.stubGlobal('fetch', async () => new Response(''))
+  const view = (until: number) => (
+    <LiveView camera={{ ...camera('/live'), video: '/live.mp4', playlist: `/live.m3u8?until=${until}` }} />
+  )
+  const { rerender } = render(view(1))
+  await act(() => vi.advanceTimersByTimeAsync(0))
+  const video = screen.getByLabelText('Front door, live')
+  Object.defineProperties(video, {
+    paused: { value: false },
+    currentTime: { get: () => Date.now() / 1_000 },
+  })
+  rerender(view(2))
+  await act(() => vi.advanceTimersByTimeAsync(140_000))
+  expect(video.getAttribute('src')).toBe('/live.m3u8?until=1')
+  await act(() => vi.advanceTimersByTimeAsync(30_000))
+  expect(video.getAttribute('src')).toBe('/live.m3u8?until=2')
+
+  vi.stubGlobal('fetch', async () => new Response(null, { status: 502 }))
+  Object.defineProperty(video, 'error', { value: {} })
+  fireEvent.error(video)
+  await act(() => vi.advanceTimersByTimeAsync(60_000))
+  expect(screen.getByText('Single pictures: no video comes from this camera.')).toBeTruthy()
+})
+
+it('a video is not fetched for a page that nobody sees', async () => {
+  const asked: AbortSignal[] = []
+  vi.stubGlobal('MediaSource', { isTypeSupported: () => true })
+  vi.stubGlobal('fetch', (_: string, { signal }: { readonly signal: AbortSignal }) => {
+    asked.push(signal)
+    return new Promise(() => {})
+  })
+  const hidden = vi.spyOn(document, 'hidden', 'get')
+  const turn = (away: boolean) => {
+    hidden.mockReturnValue(away)
+    act(() => {
+      document.dispatchEvent(new Event('visibilitychange'))
+    })
+  }
+  render(<LiveView camera={{ ...camera('/live'), video: '/live.mp4' }} />)
+  turn(true)
+  expect(asked.map(({ aborted }) => aborted)).toEqual([true])
+  turn(false)
+  expect(asked.map(({ aborted }) => aborted)).toEqual([true, false])
+})

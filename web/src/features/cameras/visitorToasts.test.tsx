@@ -1,0 +1,57 @@
+import { act, cleanup, render, screen, waitFor } from '@testing-library/react'
+import { Toaster } from 'sonner'
+import { afterEach, beforeEach, expect, it, vi } from 'vitest'
+import { mockFetch } from '../../../tests/support/mockFetch.ts'
+import type { EventView } from '../../contract/hubs.gen.ts'
+import { addEvents, useEventStore } from '../activity/events/store.ts'
+import { subscribeVisitorToasts } from './visitorToasts.tsx'
+
+const thumbnail = '/api/cameras/events/1.5-a/thumbnail.jpg'
+const visitor = { camera: 'front_door', title: 'Front door', known: false, thumbnail }
+let id = 0
+const event = (type: string, summary: string, data: unknown, at = Date.now()): EventView => ({
+  id: ++id,
+  at: new Date(at).toISOString(),
+  type,
+  severity: 'warning',
+  source: 'monitor',
+  actor: null,
+  cluster: null,
+  node: null,
+  target: 'camera/front_door',
+  summary,
+  data,
+  correlation: '1.5-a',
+})
+
+let end = () => {}
+beforeEach(() => {
+  useEventStore.setState({ feeds: {}, lastId: 0, latestEvents: [] })
+  mockFetch({ [`GET ${thumbnail}`]: { status: 200, body: 'a picture' } })
+  URL.createObjectURL = () => 'blob:picture'
+  URL.revokeObjectURL = () => {}
+  render(<Toaster />)
+  end = subscribeVisitorToasts()
+})
+afterEach(() => {
+  end()
+  cleanup()
+  vi.unstubAllGlobals()
+})
+
+it('somebody at the door is shown with a picture, and named when the face is recognised later', async () => {
+  act(() => addEvents([event('camera.person', 'An unknown person is at the camera Front door.', visitor)]))
+  expect(await screen.findByText('An unknown person is at the camera Front door.')).toBeTruthy()
+  await waitFor(() =>
+    expect(document.querySelector('.toast-picture')?.getAttribute('src')).toBe('blob:picture'),
+  )
+
+  act(() => addEvents([event('camera.face', 'Anna was recognised.', { name: 'Anna' })]))
+  expect(await screen.findByText('It is Anna, at the camera Front door.')).toBeTruthy()
+  expect(screen.queryByText('An unknown person is at the camera Front door.')).toBeNull()
+})
+
+it('who came while nobody was connected is history', () => {
+  act(() => addEvents([event('camera.person', 'Somebody came long ago.', visitor, Date.now() - 600_000)]))
+  expect(screen.queryByText('Somebody came long ago.')).toBeNull()
+})

@@ -1,0 +1,20 @@
+import type { ChatConversation, ChatProvider, ChatSession } from '../../contract/rest.gen.ts'
+import { buildPath } from '../../lib/urlPath.ts'
+import { requestVoid, request, requestText } from '../../lib/request.ts'
+
+const at = (id: string) => buildPath('api', 'chat', 'sessions', id)
+
+export const getConversations = (search: string): Promise<readonly ChatSession[]> =>
+  request('/api/chat/sessions', { query: { search: search === '' ? null : search } })
+
+export const getConversation = (id: string): Promise<ChatConversation> => request(at(id))
+
+export const deleteConversation = (id: string): Promise<void> => requestVoid(at(id), { method: 'DELETE' })
+
+export const renameConversation = (id: string, title: string): Promise<void> =>
+  requestVoid(at(id), { method: 'PATCH', body: { title } })
+
+export const exportConversation = (id: string): Promise<string> =>
+  requestText(`${at(id)}/export`, { query: { format: 'markdown' } })
+
+export const getChatProviders = (): Promise<readonly ChatProvider[]> => request('/api/chat/providers')

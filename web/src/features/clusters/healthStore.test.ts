@@ -1,0 +1,109 @@
+import { describe, expect, it } from 'vitest'
+import { healthDetails, healthProblem } from '../../../tests/support/health.ts'
+import { buildGuest, clusterHeader, buildClusterView } from '../../../tests/support/clusterFixtures.ts'
+import type { ClusterView, TaskView } from '../../contract/hubs.gen.ts'
+import { summarizeHealth } from './healthStore.ts'
+import { clusterFromView } from './clusterState.ts'
+
+const whole = (change: Partial<ClusterView> = {}, guests = [buildGuest(1), buildGuest(2, { status: 'stopped' })]) =>
+  clusterFromView(buildClusterView('a', guests, change), 1)
+
+describe('the health sentence', () => {
+  it("shows the server's level and summary", () => {
+    expect(summarizeHealth(whole(), 'live', healthDetails())).toMatchObject({
+      level: 'good',
+      sentence: 'All is well: 2 nodes online, 1 guest running.',
+    })
+  })
+
+  it('links the worst problem to its incident and counts problems that are not listed', () => {
+    const problems = [
+      healthProblem({ incidentId: 'i1' }),
+      healthProblem({ level: 'warning', target: 'guest/1', detail: 'Disk 93 % full.' }),
+    ]
+    const server = healthDetails({ level: 'critical', problemCount: 814 }, { problems })
+    expect(summarizeHealth(whole(), 'live', server)).toMatchObject({
+      level: 'critical',
+      headline: { text: 'Node pve2 is offline', href: '/c/a/incidents/i1' },
+      findings: [{ level: 'critical' }, { level: 'warning', text: 'Disk 93 % full.', href: '/c/a/guest/1' }],
+      unlistedCount: 812,
+    })
+  })
+
+  it.each(['connecting', 'waiting', 'stale', 'blind', 'reconnecting'] as const)(
+    'is never good while %s',
+    (live) => {
+      const health = summarizeHealth(whole(), live, healthDetails())
+      expect(health.level).toBe('unknown')
+      expect(health.summary).not.toMatch(/well/)
+    },
+  )
+
+  it.each([
+    null,
+    'failed',
+    healthDetails({ level: 'checking' }),
+    healthDetails({ level: 'unknown' }),
+  ] as const)('is not good unless the server says so (%#)', (server) =>
+    expect(summarizeHealth(whole(), 'live', server).level).toBe('unknown'),
+  )
+
+  it('speaks of a last known state only where there is one', () => {
+    expect(summarizeHealth(whole(), 'blind', null).summary).toContain('last known state')
+    const never = whole({ nodes: [], header: { ...clusterHeader, observedAt: null } }, [])
+    expect(summarizeHealth(never, 'blind', null).summary).toBe(
+      'Proxmox cannot be read, and nothing is known of it yet.',
+    )
+  })
+
+  it('lists skipped checks without making them a fault', () => {
+    expect(summarizeHealth(whole(), 'live', healthDetails({ uncheckedCount: 2 }))).toMatchObject({
+      level: 'good',
+      headline: null,
+      findings: [{ level: 'notice', text: '2 items could not be checked' }],
+    })
+  })
+
+  const failed = (startedAt: string, change: Partial<TaskView> = {}): TaskView => ({
+    upid: `${startedAt} ${change.type} ${change.node}`,
+    node: 'hermes',
+    type: 'vzdump',
+    target: '',
+    user: 'root@pam',
+    startedAt,
+    endedAt: startedAt,
+    state: 'failed',
+    exitStatus: 'job errors',
+    ...change,
+  })
+
+  it('tells repeated failures of a day as one, with the latest time, and forgets older ones', () => {
+    const tasks = [
+      failed('2026-01-31T03:15:00Z'),
+      failed('2026-01-31T02:00:00Z'),
+      failed('2026-01-29T03:00:00Z'),
+    ]
+    const { findings } = summarizeHealth(whole({ tasks }), 'live', healthDetails())
+    expect(findings[0]?.level).toBe('notice')
+    expect(findings).toHaveLength(1)
+    expect(findings[0]?.text).toMatch(/^Backups on hermes failed 2 times, last at \d\d:15$/)
+  })
+
+  it('keeps failures of another type or node apart, below what is worse, the most frequent first', () => {
+    const tasks = [
+      failed('2026-01-31T01:00:00Z', { type: 'qmstart' }),
+      failed('2026-01-31T02:00:00Z', { node: 'zeus' }),
+      failed('2026-01-31T03:00:00Z'),
+      failed('2026-01-31T04:00:00Z'),
+    ]
+    const problems = [healthProblem({ title: 'Node zeus is offline' })]
+    const server = healthDetails({ level: 'critical', problemCount: 1 }, { problems })
+    const { findings } = summarizeHealth(whole({ tasks }), 'live', server)
+    expect(findings.map((finding) => finding.text.replace(/\d\d:/, ''))).toEqual([
+      'Node zeus is offline',
+      'Backups on hermes failed 2 times, last at 00',
+      'Backup on zeus failed at 00',
+      '“Start” on hermes failed at 00',
+    ])
+  })
+})

@@ -1,0 +1,21 @@
+import type { MemoryEntry, MemoryPage, MemoryTier } from '../../../contract/rest.gen.ts'
+import { buildPath } from '../../../lib/urlPath.ts'
+import { requestVoid, request, requestText } from '../../../lib/request.ts'
+
+const at = (id: number, ...rest: readonly string[]) => buildPath('api', 'memory', String(id), ...rest)
+
+export const getMemories = (tier: MemoryTier | null, search: string): Promise<MemoryPage> =>
+  request('/api/memory', { query: { tier, search: search === '' ? null : search } })
+
+export const acceptMemory = (id: number): Promise<void> => requestVoid(at(id, 'accept'), { method: 'POST' })
+
+export const updateMemory = (id: number, words: string): Promise<MemoryEntry> =>
+  request(at(id), { method: 'PATCH', body: { text: words } })
+
+export const deleteMemory = (id: number): Promise<void> => requestVoid(at(id), { method: 'DELETE' })
+
+export const restoreMemory = (id: number): Promise<void> => requestVoid(at(id, 'restore'), { method: 'POST' })
+
+export const deleteAllMemories = (): Promise<void> => requestVoid('/api/memory', { method: 'DELETE' })
+
+export const exportMemories = (): Promise<string> => requestText('/api/memory/export', {})

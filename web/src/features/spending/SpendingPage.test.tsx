@@ -1,0 +1,63 @@
+import { cleanup, render, screen, within } from '@testing-library/react'
+import { afterEach, beforeEach, expect, it, vi } from 'vitest'
+import { mockFetch, problemResponse } from '../../../tests/support/mockFetch.ts'
+import { forgetAnswers } from '../../hooks/answers.ts'
+import Spend from './SpendingPage.tsx'
+
+const today = new Date().toISOString().slice(0, 10)
+const line = (session: string, micros: number, day = today) => ({
+  day,
+  session,
+  provider: 'Claude',
+  model: 'sonnet',
+  calls: 1,
+  micros,
+  input: 100,
+  cacheRead: 0,
+  cacheWrite: 0,
+  output: 10,
+})
+const view = (...lines: unknown[]) => ({
+  today: 2_100_000,
+  thisMonth: 2_600_000,
+  dailyCap: 2_000_000,
+  monthlyCap: 30_000_000,
+  left: 0,
+  priced: true,
+  lines,
+})
+const show = () => render(<Spend />)
+
+beforeEach(() => forgetAnswers())
+afterEach(() => {
+  cleanup()
+  vi.unstubAllGlobals()
+})
+
+it('what was spent stands by day, by model and by conversation, those of others as one', async () => {
+  mockFetch({
+    'GET /api/spend': {
+      status: 200,
+      body: view(line('mine', 1_500_000), line('theirs', 400_000), line('gone', 200_000), line('', 50)),
+    },
+    'GET /api/chat/sessions': { status: 200, body: [{ id: 'mine', title: 'Why is plex slow?', at: '' }] },
+  })
+  show()
+  const link = await screen.findByRole('link', { name: 'Why is plex slow?' })
+  expect(link.getAttribute('href')).toBe('/chat/mine')
+  expect(within(screen.getByRole('figure', { name: 'Per day' })).getAllByRole('listitem')).toHaveLength(30)
+  const rows = screen.getAllByRole('row').map((row) => row.textContent)
+  expect(rows).toContain('Claude sonnet440040$2.10')
+  expect(rows).toContain('Of other people, or deleted220020$0.60')
+  expect(screen.getByText(/only what costs nothing answers/)).toBeTruthy()
+})
+
+it('nothing spent and not known are told apart', async () => {
+  mockFetch({
+    'GET /api/spend': [problemResponse(503, 'X', 'The database is out of reach.'), { status: 200, body: view() }],
+  })
+  show()
+  expect(await screen.findByText('The database is out of reach.')).toBeTruthy()
+  screen.getByRole('button', { name: 'Try again' }).click()
+  expect(await screen.findByText('Nothing was spent')).toBeTruthy()
+})

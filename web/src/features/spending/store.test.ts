@@ -1,0 +1,15 @@
+import { expect, it } from 'vitest'
+import { getSpendLevel } from './store.ts'
+
+const caps = { dailyCap: 100, monthlyCap: 1_000 }
+
+it.each([
+  [0, 0, 'calm'],
+  [79, 79, 'calm'],
+  [80, 80, 'near'],
+  [10, 800, 'near'],
+  [100, 100, 'over'],
+  [0, 1_000, 'over'],
+] as const)('%s today and %s this month is %s', (today, thisMonth, level) => {
+  expect(getSpendLevel({ ...caps, today, thisMonth })).toBe(level)
+})

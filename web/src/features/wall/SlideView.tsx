@@ -1,0 +1,20 @@
+import type { Slide } from './slides.ts'
+import { UsageBar } from '../../components/UsageBar.tsx'
+import { StatusIcon } from '../../components/StatusIcon.tsx'
+import { statusAppearance } from '../../components/statusAppearance.ts'
+
+export const SlideView = ({ slide: { title, rows } }: { slide: Slide }) => (
+  <section className="wall-slide" aria-label={title}>
+    <h2>{title}</h2>
+    <ul>
+      {rows.map((row) => (
+        <li key={row.id}>
+          <StatusIcon {...statusAppearance(row.state)} label={row.state} />
+          <span className="wall-title">{row.title}</span>
+          {row.value && <span className="wall-value">{row.value}</span>}
+          {row.usage && <UsageBar label={`${row.title}, ${row.usage.of}`} fraction={row.usage.fraction} />}
+        </li>
+      ))}
+    </ul>
+  </section>
+)

@@ -1,0 +1,13 @@
+import type { SignInResponse } from '../../contract/rest.gen.ts'
+import { storeAccessToken } from '../../lib/tokens.ts'
+import { sendRequest } from '../../lib/http.ts'
+
+/** Exchanges the token of a wall display's link for a session that can only look. */
+export const signInWithWallToken = async (token: string): Promise<SignInResponse> =>
+  storeAccessToken(
+    await sendRequest('/api/auth/wall', {
+      method: 'POST',
+      headers: { 'content-type': 'application/json' },
+      body: JSON.stringify({ token }),
+    }),
+  )

@@ -1,0 +1,20 @@
+import { buildPath } from './urlPath.ts'
+
+/** A shared storage has no node of its own; no node can be called so. */
+export const SHARED_STORAGE_NODE = '-'
+
+export const storagePath = (
+  cluster: string,
+  { node, name }: { readonly node: string | null; readonly name: string },
+): string => buildPath('c', cluster, 'storage', node ?? SHARED_STORAGE_NODE, name)
+
+export const nodePath = (cluster: string, node: string): string => buildPath('c', cluster, 'node', node)
+
+export const guestPath = (cluster: string, vmid: number): string => buildPath('c', cluster, 'guest', vmid)
+
+/** A folder or file of a node; without one, where to begin. */
+export const filesPath = (cluster: string, node: string, at?: string): string =>
+  at === undefined ? buildPath('c', cluster, 'node', node, 'files') : buildPath('c', cluster, 'node', node, 'files', at)
+
+/** What can be upgraded on a node. */
+export const updatesPath = (cluster: string, node: string): string => buildPath('c', cluster, 'updates', node)

@@ -1,2 +1,0 @@
-/** A time of day as the server writes it; null for an empty field. */
-export const timeOf = (text: string): string | null => (text === '' ? null : `${text.slice(0, 5)}:00`)
