@@ -18,3 +18,24 @@ export const filesPath = (cluster: string, node: string, at?: string): string =>
 
 /** What can be upgraded on a node. */
 export const updatesPath = (cluster: string, node: string): string => buildPath('c', cluster, 'updates', node)
+
+/** The pages that exist both for one cluster and for all clusters. */
+export type ScopedPage =
+  | 'overview'
+  | 'guests'
+  | 'nodes'
+  | 'storage'
+  | 'backups'
+  | 'updates'
+  | 'incidents'
+  | 'activity'
+  | 'tasks'
+  | 'automation'
+
+/** The path of a page for one cluster, or for all clusters when `cluster` is empty. */
+export function scopedPath(cluster: string, page: ScopedPage): string {
+  if (cluster === '') {
+    return buildPath(page)
+  }
+  return page === 'overview' ? buildPath('c', cluster) : buildPath('c', cluster, page)
+}
