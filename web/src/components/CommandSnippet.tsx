@@ -1,26 +1,25 @@
 import { useState } from 'react'
 
-/** Lines to paste on a node, with a button that copies them. */
-export function CommandSnippet({ lines }: { lines: readonly string[] }) {
-  const [copied, setCopied] = useState<'no' | 'yes' | 'refused'>('no')
-  if (lines.length === 0) {
+/** Shell commands with a copy button. */
+export function CommandSnippet({ commands }: { readonly commands: readonly string[] }) {
+  const [result, setResult] = useState<{ readonly text: string; readonly label: string } | null>(null)
+  if (commands.length === 0) {
     return null
   }
+  const text = commands.join('\n')
   const copy = async () => {
     try {
-      await navigator.clipboard.writeText(lines.join('\n'))
-      setCopied('yes')
+      await navigator.clipboard.writeText(text)
+      setResult({ text, label: 'Copied' })
     } catch {
-      setCopied('refused')
+      setResult({ text, label: 'Cannot copy: select the text instead' })
     }
   }
   return (
-    <div className="cure">
-      <pre>{lines.join('\n')}</pre>
-      <button type="button" className="btn" onClick={() => void copy()}>
-        {copied === 'no' && 'Copy'}
-        {copied === 'yes' && 'Copied'}
-        {copied === 'refused' && 'Select the lines to copy them'}
+    <div className="command-snippet">
+      <pre>{text}</pre>
+      <button type="button" className="btn btn-small" onClick={() => void copy()}>
+        {result?.text === text ? result.label : 'Copy'}
       </button>
     </div>
   )

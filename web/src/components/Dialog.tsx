@@ -1,83 +1,44 @@
-import { type ReactNode, useEffect, useLayoutEffect, useRef, useState } from 'react'
+import { Dialog as BaseDialog } from '@base-ui/react/dialog'
+import { type ReactNode, useEffect, useRef, useState } from 'react'
 import './dialog.css'
 
 interface Props {
   readonly label: string
-  readonly className?: string
-  /** The page beneath is covered but not made inert, which would have thousands of elements styled anew. For what has one field. */
-  readonly light?: boolean
+  readonly className?: string | undefined
+  /** Traps focus without locking the page's scrolling, which avoids a layout of the whole page. */
+  readonly light?: boolean | undefined
   readonly onClose: () => void
   readonly children: ReactNode
 }
 
-/** Over everything else, with the focus kept inside; Escape and a press beside it close it. */
+/** A modal dialog that is open while it is mounted. Escape or a click outside calls `onClose`. */
 export function Dialog({ label, className = '', light = false, onClose, children }: Props) {
-  const box = useRef<HTMLDialogElement>(null)
-  // As it is before a field in here takes the focus.
-  const [before] = useState(() => document.activeElement)
-  // What lies over another dialog must be as modal as that.
-  const [covers] = useState(() => light && document.querySelector('dialog[open]') === null)
-  // At once: a key that is pressed while it is there and not yet open would be taken for the page's.
-  useLayoutEffect(() => {
-    const element = box.current
-    if (element && !element.open) {
-      covers ? element.show() : element.showModal()
-    }
-  }, [covers])
-  useEffect(() => {
-    const element = box.current
-    return () => {
-      element?.close()
-      if (before instanceof HTMLElement && before.isConnected) {
-        before.focus()
+  const popup = useRef<HTMLDivElement>(null)
+  // Read during the first render, before an `autoFocus` field takes the focus.
+  const [opener] = useState(() => document.activeElement)
+  useEffect(
+    () => () => {
+      if (opener instanceof HTMLElement && opener.isConnected && document.activeElement === document.body) {
+        opener.focus({ preventScroll: true })
       }
-    }
-  }, [before])
-  const dialog = (
-    <dialog
-      ref={box}
-      className={`dialog ${className}`}
-      aria-label={label}
-      aria-modal={covers || undefined}
-      onKeyDown={(event) => {
-        if (!covers) {
-          return
-        }
-        if (event.key === 'Escape') {
-          onClose()
-        }
-        if (event.key === 'Escape' || event.key === 'Tab') {
-          event.preventDefault()
-        }
-      }}
-      onMouseDown={(event) => {
-        // The focus stays in the field.
-        if (covers && !(event.target instanceof HTMLInputElement)) {
-          event.preventDefault()
-        }
-      }}
-      onCancel={(event) => {
-        event.preventDefault()
-        onClose()
-      }}
-      onPointerDown={(event) => {
-        if (event.target === box.current && !covers) {
-          onClose()
-        }
-      }}
-    >
-      {children}
-    </dialog>
+    },
+    [opener],
   )
-  if (!covers) {
-    return dialog
-  }
   return (
-    <div
-      className="dialog-cover"
-      onPointerDown={(event) => event.target === event.currentTarget && onClose()}
-    >
-      {dialog}
-    </div>
+    <BaseDialog.Root open modal={light ? 'trap-focus' : true} onOpenChange={(open) => open || onClose()}>
+      <BaseDialog.Portal>
+        <BaseDialog.Backdrop className="dialog-backdrop" forceRender />
+        <BaseDialog.Popup
+          ref={popup}
+          className={`dialog ${className}`}
+          aria-label={label}
+          aria-modal
+          initialFocus={() => !popup.current?.contains(document.activeElement)}
+          finalFocus={false}
+        >
+          {children}
+        </BaseDialog.Popup>
+      </BaseDialog.Portal>
+    </BaseDialog.Root>
   )
 }

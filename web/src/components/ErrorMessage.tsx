@@ -1,30 +1,29 @@
+import { CircleAlert } from 'lucide-react'
 import { useEffect, useRef } from 'react'
+import { describeError } from '../lib/errors.ts'
 import { CommandSnippet } from './CommandSnippet.tsx'
-import { StatusIcon } from './StatusIcon.tsx'
 
-interface Props {
-  readonly error: { readonly words: string; readonly cure: readonly string[] } | null
-}
-
-/** Why what was asked for did not happen, in the server's words. */
-export function ErrorMessage({ error: refusal }: Props) {
+/** Shows an error and the commands that fix it. Renders nothing without an error. */
+export function ErrorMessage({ error }: { readonly error: unknown }) {
   const element = useRef<HTMLDivElement>(null)
-  const words = refusal?.words
+  const description = error ? describeError(error) : null
+  const message = description?.message
   useEffect(() => {
     // In a long dialog, the error appears below the visible part.
-    if (words && element.current?.closest('dialog, [role=dialog]')) {
+    if (message && element.current?.closest('[role=dialog]')) {
       element.current.scrollIntoView({ block: 'nearest' })
     }
-  }, [words])
-  if (!refusal) {
+  }, [message])
+  if (!description) {
     return null
   }
   return (
-    <div ref={element} className="refused" role="alert">
+    <div ref={element} className="error-message" role="alert">
       <p>
-        <StatusIcon shape="cross" tone="bad" /> {refusal.words}
+        <CircleAlert size={15} />
+        {description.message}
       </p>
-      <CommandSnippet lines={refusal.cure} />
+      <CommandSnippet commands={description.commands} />
     </div>
   )
 }

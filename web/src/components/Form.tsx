@@ -1,50 +1,69 @@
-import type { ComponentProps, ReactNode } from 'react'
+import { type ReactNode, useRef } from 'react'
 import { ErrorMessage } from './ErrorMessage.tsx'
 
 interface Props {
-  /** The words on the button that sends it, and those while that is under way. */
   readonly submitLabel: string
   readonly busyLabel?: string | undefined
-  readonly busy?: boolean
-  /** False while there is nothing to send yet. */
-  readonly canSubmit?: boolean
-  readonly error?: ComponentProps<typeof ErrorMessage>['error']
-  readonly wide?: boolean
+  readonly busy?: boolean | undefined
+  readonly canSubmit?: boolean | undefined
+  readonly danger?: boolean | undefined
+  readonly error?: unknown
+  readonly wide?: boolean | undefined
+  /** While a returned promise is pending, further submits are ignored. */
   readonly onSubmit: () => unknown
-  /** One step of several has a way back, a dialog a way out. */
   readonly onBack?: (() => void) | null | undefined
-  readonly onCancel?: () => void
-  /** Another way on, beside it. */
+  readonly onCancel?: (() => void) | undefined
   readonly extraActions?: ReactNode
-  readonly children: ReactNode
+  readonly children?: ReactNode
 }
 
-/** What is filled in and sent, why it was refused, and the ways on and back. */
-export const Form = ({ submitLabel: action, busyLabel: doing = action, busy = false, canSubmit: ready = true, ...props }: Props) => (
-  <form
-    className={props.wide ? 'form form-wide' : 'form'}
-    onSubmit={(event) => {
-      event.preventDefault()
-      void props.onSubmit()
-    }}
-  >
-    {props.children}
-    <ErrorMessage error={props.error ?? null} />
-    <div className={props.onCancel ? 'ask-buttons' : 'form-buttons'}>
-      {props.onCancel && (
-        <button type="button" className="btn" onClick={props.onCancel}>
-          Cancel
+/** A form with its error message and buttons. */
+export function Form({ submitLabel, busyLabel = submitLabel, busy = false, canSubmit = true, ...props }: Props) {
+  const submitting = useRef(false)
+  const submit = async () => {
+    if (busy || !canSubmit || submitting.current) {
+      return
+    }
+    const result = props.onSubmit()
+    if (result instanceof Promise) {
+      submitting.current = true
+      await result.finally(() => {
+        submitting.current = false
+      })
+    }
+  }
+  return (
+    <form
+      className={props.wide ? 'form form-wide' : 'form'}
+      onSubmit={(event) => {
+        event.preventDefault()
+        // React events cross portals: a dialog's form must not submit the form that opened the dialog.
+        event.stopPropagation()
+        void submit()
+      }}
+    >
+      {props.children}
+      <ErrorMessage error={props.error} />
+      <div className={props.onCancel ? 'dialog-actions' : 'form-buttons'}>
+        {props.onCancel && (
+          <button type="button" className="btn" onClick={props.onCancel}>
+            Cancel
+          </button>
+        )}
+        <button
+          type="submit"
+          className={props.danger ? 'btn btn-danger' : 'btn btn-strong'}
+          disabled={busy || !canSubmit}
+        >
+          {busy ? busyLabel : submitLabel}
         </button>
-      )}
-      <button type="submit" className="btn btn-strong" disabled={busy || !ready}>
-        {busy ? doing : action}
-      </button>
-      {props.extraActions}
-      {props.onBack && (
-        <button type="button" className="btn btn-bare" disabled={busy} onClick={props.onBack}>
-          Back
-        </button>
-      )}
-    </div>
-  </form>
-)
+        {props.extraActions}
+        {props.onBack && (
+          <button type="button" className="btn btn-bare" disabled={busy} onClick={props.onBack}>
+            Back
+          </button>
+        )}
+      </div>
+    </form>
+  )
+}

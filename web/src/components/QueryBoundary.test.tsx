@@ -1,34 +1,41 @@
-import { cleanup, fireEvent, render, screen } from '@testing-library/react'
-import { afterEach, expect, it, vi } from 'vitest'
+import { useQuery } from '@tanstack/react-query'
+import { act, fireEvent, screen } from '@testing-library/react'
+import { expect, it, vi } from 'vitest'
+import { renderWithProviders } from '../../tests/support/render.tsx'
+import { ApiError } from '../lib/http.ts'
 import { QueryBoundary } from './QueryBoundary.tsx'
 
-afterEach(cleanup)
+function Backups({ load }: { readonly load: () => Promise<string[]> }) {
+  const query = useQuery({ queryKey: ['backups'], queryFn: load })
+  return (
+    <QueryBoundary subject="backups" query={query}>
+      {(backups) => <p>{backups.length} backups</p>}
+    </QueryBoundary>
+  )
+}
 
-const asked = { value: null, refusal: null, busy: false, reload: () => {} }
-const told = (change: object) => (
-  <QueryBoundary subject="backups" query={{ ...asked, ...change } as Parameters<typeof QueryBoundary<string[]>>[0]['query']}>
-    {(list: string[]) => <p>{list.length} backups</p>}
-  </QueryBoundary>
-)
-
-it('a refusal is never an empty list', () => {
-  const cure = ['pveum acl modify / --roles PVEAuditor --tokens jarvis@pve!screen']
-  render(told({ refusal: { code: 'PROXMOX_FORBIDDEN', words: 'VM.Audit is missing.', cure } }))
-  expect(screen.getByText('Cannot see backups')).toBeTruthy()
-  expect(screen.getByText(cure[0] ?? '')).toBeTruthy()
+it('shows a missing privilege with its fix, not an empty list', async () => {
+  const command = 'pveum acl modify / --roles PVEAuditor --tokens jarvis@pve!dashboard'
+  const error = new ApiError(403, { code: 'PROXMOX_FORBIDDEN', detail: 'VM.Audit is missing.', cure: [command] })
+  renderWithProviders(<Backups load={() => Promise.reject(error)} />)
+  expect(await screen.findByText('No permission to view backups')).toBeTruthy()
+  expect(screen.getByText(command)).toBeTruthy()
   expect(screen.queryByText('0 backups')).toBeNull()
 })
 
-it('a failed request can be retried', () => {
-  const reload = vi.fn()
-  render(told({ refusal: { code: 'PROXMOX_FAILED', words: 'The node timed out.', cure: [] }, reload }))
-  expect(screen.getByText('The node timed out.')).toBeTruthy()
-  fireEvent.click(screen.getByRole('button', { name: 'Try again' }))
-  expect(reload).toHaveBeenCalledOnce()
+it('retries a failed request', async () => {
+  const load = vi.fn().mockRejectedValueOnce(new Error('The node timed out.')).mockResolvedValue(['a', 'b'])
+  renderWithProviders(<Backups load={load} />)
+  expect(await screen.findByText('The node timed out.')).toBeTruthy()
+  fireEvent.click(screen.getByRole('button', { name: 'Retry' }))
+  expect(await screen.findByText('2 backups')).toBeTruthy()
 })
 
-it('what was known stays when a reload fails, and says that it is old', () => {
-  render(told({ value: ['a'], refusal: { code: '', words: 'The server cannot be reached', cure: [] } }))
-  expect(screen.getByText('1 backups')).toBeTruthy()
-  expect(screen.getByRole('status').textContent).toContain('known before')
+it('keeps cached data when a refetch fails, and says so', async () => {
+  const load = vi.fn().mockResolvedValueOnce(['a', 'b']).mockRejectedValue(new Error('The node timed out.'))
+  const { queryClient } = renderWithProviders(<Backups load={load} />)
+  await screen.findByText('2 backups')
+  await act(() => queryClient.invalidateQueries())
+  expect((await screen.findByRole('status')).textContent).toContain('Showing cached data')
+  expect(screen.getByText('2 backups')).toBeTruthy()
 })

@@ -1,60 +1,51 @@
+import type { UseQueryResult } from '@tanstack/react-query'
 import type { ReactNode } from 'react'
+import { describeError } from '../lib/errors.ts'
 import { CommandSnippet } from './CommandSnippet.tsx'
 import { Loading, Notice } from './Notice.tsx'
 
-interface Asked<T> {
-  readonly value: T | null
-  readonly refusal: { readonly code: string; readonly words: string; readonly cure: readonly string[] } | null
-  readonly busy: boolean
-  readonly reload: () => void
-}
-
 interface Props<T> {
+  /** What is loaded, as it reads in "Cannot load backups". */
   readonly subject: string
-  readonly query: Asked<T>
-  /** How many lines its skeleton has. */
-  readonly lines?: number
-  readonly children: (value: T) => ReactNode
+  readonly query: UseQueryResult<T, unknown>
+  /** The number of lines in the loading skeleton. */
+  readonly lines?: number | undefined
+  readonly children: (data: T) => ReactNode
 }
 
-const titleOf = (code: string, what: string) => {
-  if (code === 'PROXMOX_FORBIDDEN') {
-    return `Cannot see ${what}`
-  }
-  return `Could not read ${what}`
-}
-
-/** What was asked of the server: while it is awaited, when it was refused, and when it is there. */
-export function QueryBoundary<T>({ subject: what, query: asked, lines = 4, children }: Props<T>) {
-  const { value, refusal, busy, reload } = asked
-  if (value === null && !refusal) {
-    return <Loading subject={what} lines={lines} />
-  }
-  const again = (
-    <button type="button" className="btn" disabled={busy} onClick={reload}>
-      {busy ? 'Asking…' : 'Try again'}
+/** Renders a query's loading state, error or data. Cached data stays visible when a refetch fails. */
+export function QueryBoundary<T>({ subject, query, lines = 4, children }: Props<T>) {
+  const { data, isFetching, refetch } = query
+  const error = query.error ? describeError(query.error) : null
+  const retryButton = (
+    <button type="button" className="btn btn-small" disabled={isFetching} onClick={() => void refetch()}>
+      {isFetching ? 'Retrying…' : 'Retry'}
     </button>
   )
-  if (value === null && refusal) {
+  if (data !== undefined) {
     return (
-      <Notice
-        title={titleOf(refusal.code, what)}
-        tone={refusal.code === 'PROXMOX_FORBIDDEN' ? 'warn' : 'bad'}
-      >
-        <p>{refusal.words}</p>
-        <CommandSnippet lines={refusal.cure} />
-        {again}
-      </Notice>
+      <>
+        {error && (
+          <p className="stale-notice" role="status">
+            Showing cached data. {error.message} {retryButton}
+          </p>
+        )}
+        {children(data)}
+      </>
     )
   }
+  if (!error) {
+    return <Loading subject={subject} lines={lines} />
+  }
+  const forbidden = error.code === 'PROXMOX_FORBIDDEN'
   return (
-    <>
-      {value !== null && children(value)}
-      {refusal && (
-        <p className="told-old" role="status">
-          This is what was known before: {refusal.words} {again}
-        </p>
-      )}
-    </>
+    <Notice
+      title={forbidden ? `No permission to view ${subject}` : `Cannot load ${subject}`}
+      tone={forbidden ? 'warn' : 'bad'}
+    >
+      <p>{error.message}</p>
+      <CommandSnippet commands={error.commands} />
+      {retryButton}
+    </Notice>
   )
 }

@@ -1,33 +1,50 @@
-import { useId } from 'react'
+import { FieldFrame, type FieldFrameProps } from './FieldFrame.tsx'
 
-interface Props {
-  readonly label: string
+export interface SelectOption {
   readonly value: string
-  /** Each value with its words. */
-  readonly options: readonly (readonly [string, string])[]
-  readonly required?: boolean
+  readonly label: string
+  readonly disabled?: boolean | undefined
+}
+
+type OptionInput = SelectOption | readonly [value: string, label: string]
+
+interface Props extends FieldFrameProps {
+  readonly value: string
+  readonly options: readonly OptionInput[]
+  /** Shown while the value is empty. */
+  readonly placeholder?: string | undefined
+  readonly required?: boolean | undefined
+  readonly disabled?: boolean | undefined
   readonly onChange: (value: string) => void
 }
 
-/** One of several, by its name. */
-export function Select({ label, value, options, required = false, onChange }: Props) {
-  const id = useId()
+const toOption = (input: OptionInput): SelectOption =>
+  'value' in input ? input : { value: input[0], label: input[1] }
+
+export function Select({ value, options, placeholder, required, disabled, onChange, ...frame }: Props) {
   return (
-    <div className="entry">
-      <label htmlFor={id}>{label}</label>
-      <select
-        id={id}
-        className="field"
-        value={value}
-        required={required}
-        onChange={(event) => onChange(event.target.value)}
-      >
-        {options.map(([each, words]) => (
-          <option key={each} value={each}>
-            {words}
-          </option>
-        ))}
-      </select>
-    </div>
+    <FieldFrame {...frame}>
+      {(control) => (
+        <select
+          {...control}
+          className="field"
+          value={value}
+          required={required}
+          disabled={disabled}
+          onChange={(event) => onChange(event.target.value)}
+        >
+          {placeholder && (
+            <option value="" disabled>
+              {placeholder}
+            </option>
+          )}
+          {options.map(toOption).map((option) => (
+            <option key={option.value} value={option.value} disabled={option.disabled}>
+              {option.label}
+            </option>
+          ))}
+        </select>
+      )}
+    </FieldFrame>
   )
 }

@@ -1,39 +1,68 @@
+import { X } from 'lucide-react'
 import type { ReactNode } from 'react'
 import { Dialog } from './Dialog.tsx'
+import { ErrorMessage } from './ErrorMessage.tsx'
 
 interface Props {
   readonly title: string
+  readonly wide?: boolean | undefined
   readonly onClose: () => void
   readonly children: ReactNode
 }
 
-/** A dialog with its title in sight. */
-export const TitledDialog = ({ title, onClose, children }: Props) => (
-  <Dialog label={title} className="ask" onClose={onClose}>
-    <div className="ask-body">
-      <h2>{title}</h2>
-      {children}
-    </div>
-  </Dialog>
-)
+/** A dialog with a heading and a close button. */
+export function TitledDialog({ title, wide = false, onClose, children }: Props) {
+  return (
+    <Dialog label={title} className={wide ? 'dialog-wide' : ''} onClose={onClose}>
+      <h2 className="dialog-title">{title}</h2>
+      <div className="dialog-body">{children}</div>
+      {/* Last in tab order, so the content gets the initial focus. */}
+      <button type="button" className="btn btn-bare btn-icon dialog-close" aria-label="Close dialog" onClick={onClose}>
+        <X size={16} />
+      </button>
+    </Dialog>
+  )
+}
 
-interface ConfirmProps extends Props {
-  readonly action: string
-  readonly busy: boolean
+interface ConfirmDialogProps extends Props {
+  readonly confirmLabel: string
+  readonly busyLabel?: string | undefined
+  readonly busy?: boolean | undefined
+  readonly danger?: boolean | undefined
+  readonly error?: unknown
   readonly onConfirm: () => void
 }
 
-/** Says what will happen before it does; the safe answer has the focus. */
-export const ConfirmDialog = ({ action, busy, onConfirm, children, ...ask }: ConfirmProps) => (
-  <TitledDialog {...ask}>
-    <div className="ask-words">{children}</div>
-    <div className="ask-buttons">
-      <button type="button" className="btn" onClick={ask.onClose}>
-        Cancel
-      </button>
-      <button type="button" className="btn btn-danger" disabled={busy} onClick={onConfirm}>
-        {busy ? 'Working…' : action}
-      </button>
-    </div>
-  </TitledDialog>
-)
+/** Asks for confirmation. Cancel comes first, so Enter does not confirm by accident. */
+export function ConfirmDialog({
+  confirmLabel,
+  busyLabel = 'Working…',
+  busy = false,
+  danger = true,
+  error,
+  onConfirm,
+  children,
+  ...dialog
+}: ConfirmDialogProps) {
+  return (
+    <TitledDialog {...dialog}>
+      <div className="stack">
+        {children}
+        <ErrorMessage error={error} />
+        <div className="dialog-actions">
+          <button type="button" className="btn" onClick={dialog.onClose}>
+            Cancel
+          </button>
+          <button
+            type="button"
+            className={danger ? 'btn btn-danger' : 'btn btn-strong'}
+            disabled={busy}
+            onClick={onConfirm}
+          >
+            {busy ? busyLabel : confirmLabel}
+          </button>
+        </div>
+      </div>
+    </TitledDialog>
+  )
+}

@@ -1,44 +1,51 @@
 import { formatPercent } from '../lib/format.ts'
 
-const toneOf = (fraction: number | null, warn: number, bad: number) => {
-  if (fraction === null) {
-    return 'unknown'
-  }
-  if (fraction >= bad) {
-    return 'bad'
-  }
-  return fraction >= warn ? 'warn' : 'calm'
-}
-
 interface Props {
   readonly label: string
-  readonly fraction: number | null
-  readonly warningThreshold?: number
-  readonly criticalThreshold?: number
+  /** From 0 to 1. A missing value is shown as unknown. */
+  readonly fraction: number | null | undefined
+  /** Replaces the percentage. */
+  readonly text?: string | undefined
+  readonly warningThreshold?: number | undefined
+  readonly criticalThreshold?: number | undefined
+  /** Puts the label and the figure above the bar. */
+  readonly showLabel?: boolean | undefined
 }
 
-export function UsageBar({ label, fraction, warningThreshold: warn = 0.8, criticalThreshold: bad = 0.92 }: Props) {
+function getTone(fraction: number, warningThreshold: number, criticalThreshold: number) {
+  if (fraction >= criticalThreshold) {
+    return 'bad'
+  }
+  return fraction >= warningThreshold ? 'warn' : 'ok'
+}
+
+export function UsageBar({
+  label,
+  fraction,
+  text,
+  warningThreshold = 0.8,
+  criticalThreshold = 0.92,
+  showLabel = false,
+}: Props) {
+  const known = fraction != null && Number.isFinite(fraction)
+  const figure = known ? (text ?? formatPercent(fraction)) : 'Unknown'
   return (
-    <div
-      className="bar"
+    <span
+      className={showLabel ? 'usage usage-labelled' : 'usage'}
       role="img"
-      aria-label={`${label}: ${fraction === null ? 'unknown' : formatPercent(fraction)}`}
-      data-tone={toneOf(fraction, warn, bad)}
+      aria-label={`${label}: ${figure}`}
+      data-tone={known ? getTone(fraction, warningThreshold, criticalThreshold) : 'unknown'}
     >
-      {fraction !== null && (
-        <div className="bar-fill" style={{ transform: `scaleX(${Math.min(1, Math.max(0, fraction))})` }} />
-      )}
-    </div>
+      {showLabel && <span className="usage-label cut">{label}</span>}
+      <span className="usage-track">
+        {known && <span style={{ transform: `scaleX(${Math.min(1, Math.max(0, fraction))})` }} />}
+      </span>
+      <span className="usage-figure">{figure}</span>
+    </span>
   )
 }
 
-/** A bar with its name and its value in words. */
-export function Gauge({ label, value, ...bar }: Props & { readonly value: string }) {
-  return (
-    <div className="gauge">
-      <span className="gauge-label">{label}</span>
-      <span className="gauge-value">{bar.fraction === null && value === '—' ? 'unknown' : value}</span>
-      <UsageBar label={label} {...bar} />
-    </div>
-  )
+/** A usage bar with its label and value above it. */
+export function Gauge({ value, ...bar }: Omit<Props, 'text' | 'showLabel'> & { readonly value: string }) {
+  return <UsageBar {...bar} text={value} showLabel />
 }

@@ -1,34 +1,28 @@
+import { createBrowserHistory } from '@tanstack/react-router'
 import { create } from 'zustand'
 
-export const useLocation = create<{ readonly path: string }>(() => ({ path: location.pathname }))
+/** The history that the router uses. */
+export const browserHistory = createBrowserHistory()
 
-addEventListener('popstate', () => useLocation.setState({ path: location.pathname }))
+/** The current path, for stores and other code outside the router. */
+export const usePathname = create<{ readonly path: string }>(() => ({
+  path: browserHistory.location.pathname,
+}))
 
-/** Where to lies within the app; it may carry a query or a fragment, which are no part of `path`. */
+browserHistory.subscribe(({ location }) => usePathname.setState({ path: location.pathname }))
+
+/** Navigates from outside a component. `to` can include a query string and a fragment. */
 export function navigate(to: string, replace = false): void {
-  const target = new URL(to, location.href)
-  if (target.href !== location.href) {
-    history[replace ? 'replaceState' : 'pushState'](null, '', target)
+  const target = new URL(to, new URL(browserHistory.location.href, window.location.origin))
+  const href = target.pathname + target.search + target.hash
+  if (href === browserHistory.location.href) {
+    return
   }
-  useLocation.setState({ path: target.pathname })
+  if (replace) {
+    browserHistory.replace(href)
+  } else {
+    browserHistory.push(href)
+  }
+  // The history updates `window.location` in a microtask, but callers read it immediately.
+  browserHistory.flush()
 }
-
-/** Links within the app are plain anchors; this keeps them from loading the page anew. */
-document.addEventListener('click', (event) => {
-  if (event.defaultPrevented || event.button !== 0) {
-    return
-  }
-  if (event.metaKey || event.ctrlKey || event.shiftKey || event.altKey) {
-    return
-  }
-  const link = event.target instanceof Element ? event.target.closest('a') : null
-  const path = link?.getAttribute('href')
-  if (!link || link.target || link.hasAttribute('download') || !path?.startsWith('/')) {
-    return
-  }
-  if (path.startsWith('/docs')) {
-    return
-  }
-  event.preventDefault()
-  navigate(path)
-})
