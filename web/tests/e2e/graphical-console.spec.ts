@@ -28,7 +28,8 @@ test.afterAll(async () => {
 
 const canvas = (page: Page) => page.getByRole('application').locator('canvas')
 const canvasWidth = async (page: Page) => (await canvas(page).boundingBox())?.width ?? 0
-const expectConnected = (page: Page) => expect(page.getByRole('main').getByRole('status')).toHaveText('Connected')
+const expectConnected = (page: Page) =>
+  expect(page.getByRole('main').getByRole('status')).toHaveText('Connected')
 
 /** Counts the opaque pixels of one color on the first rows of the guest's screen, where typed text appears. */
 const countPixels = (page: Page, color: 'black' | 'white') =>

@@ -53,7 +53,9 @@ export class VncServer {
 
   private async launch(): Promise<void> {
     const passwordFile = join(this.folder, 'password')
-    writeFileSync(passwordFile, execFileSync('tigervncpasswd', ['-f'], { input: `${PASSWORD}\n` }), { mode: 0o600 })
+    writeFileSync(passwordFile, execFileSync('tigervncpasswd', ['-f'], { input: `${PASSWORD}\n` }), {
+      mode: 0o600,
+    })
 
     // With -displayfd, the X server picks a free display and prints its number once it accepts clients.
     const display = ['-displayfd', '1', '-geometry', '800x600', '-depth', '24', '-nolisten', 'tcp']

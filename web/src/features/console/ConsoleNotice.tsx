@@ -34,7 +34,11 @@ export function ConsoleNotice({ state, onReconnect }: Props) {
 
 function PasswordForm({ onConfirmed }: { readonly onConfirmed: () => void }) {
   const [password, setPassword] = useState('')
-  const confirmation = useMutation({ mutationFn: () => confirmPassword(password), onSuccess: onConfirmed, gcTime: 0 })
+  const confirmation = useMutation({
+    mutationFn: () => confirmPassword(password),
+    onSuccess: onConfirmed,
+    gcTime: 0,
+  })
   return (
     <Form
       submitLabel="Open console"

@@ -11,23 +11,34 @@ interface Handlers {
   onEnd(end: ConsoleEnd): void
 }
 
-type StatusMessage = { readonly type: 'ready'; readonly title: string } | ({ readonly type: 'closed' } & ConsoleEnd)
+type StatusMessage =
+  | { readonly type: 'ready'; readonly title: string }
+  | ({ readonly type: 'closed' } & ConsoleEnd)
 
 const CONNECT_TIMEOUT_MS = 60_000
 
 const unreachable: ConsoleEnd = {
   code: 'SERVER_UNREACHABLE',
-  message: 'Cannot connect to the Jarvis server. Check the network, and that any reverse proxy forwards WebSockets.',
+  message:
+    'Cannot connect to the Jarvis server. Check the network, and that any reverse proxy forwards WebSockets.',
 }
 const lost: ConsoleEnd = { code: 'CONNECTION_LOST', message: 'Lost the connection to the Jarvis server.' }
-const timedOut: ConsoleEnd = { code: 'CONNECT_TIMEOUT', message: 'The console did not open within 60 seconds.' }
+const timedOut: ConsoleEnd = {
+  code: 'CONNECT_TIMEOUT',
+  message: 'The console did not open within 60 seconds.',
+}
 const viewerFailed: ConsoleEnd = {
   code: 'VIEWER_FAILED',
   message: 'The guest sent screen data that this viewer cannot display.',
 }
 
 /** Shows a guest's screen in `container`. Returns a function that disconnects without calling `onEnd`. */
-export function connectConsole(container: HTMLElement, cluster: string, vmid: string, handlers: Handlers): () => void {
+export function connectConsole(
+  container: HTMLElement,
+  cluster: string,
+  vmid: string,
+  handlers: Handlers,
+): () => void {
   const scheme = location.protocol === 'https:' ? 'wss' : 'ws'
   const path = `/hubs/console/${encodeURIComponent(cluster)}/${encodeURIComponent(vmid)}`
   const socket = new WebSocket(`${scheme}://${location.host}${path}`)

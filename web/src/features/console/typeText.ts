@@ -21,7 +21,11 @@ export function validatePaste(text: string): string | null {
 }
 
 /** Types text that passed `validatePaste`, one key at a time, until it ends or `signal` aborts. */
-export async function typeText(viewer: Pick<RFB, 'sendKey'>, text: string, signal: AbortSignal): Promise<void> {
+export async function typeText(
+  viewer: Pick<RFB, 'sendKey'>,
+  text: string,
+  signal: AbortSignal,
+): Promise<void> {
   for (const character of text.replace(/\r\n?/g, '\n')) {
     if (signal.aborted) {
       return

@@ -13,7 +13,12 @@ const RETRY_DELAYS_MS = [1_000, 2_000, 4_000, 8_000, 15_000]
 const INTERRUPTIONS = new Set(['CONNECTION_LOST', 'CONSOLE_LOST', 'STOPPING'])
 
 /** Refusals that are expected while Jarvis or Proxmox is recovering from an interruption. */
-const TEMPORARY_REFUSALS = new Set(['SERVER_UNREACHABLE', 'CONNECT_TIMEOUT', 'CONSOLE_FAILED', 'TARGET_UNKNOWN'])
+const TEMPORARY_REFUSALS = new Set([
+  'SERVER_UNREACHABLE',
+  'CONNECT_TIMEOUT',
+  'CONSOLE_FAILED',
+  'TARGET_UNKNOWN',
+])
 
 /** Keeps a guest's screen in `container`, and reconnects after an interruption. */
 export function useConsole(container: HTMLElement | null, cluster: string, vmid: string) {
