@@ -17,14 +17,14 @@ test.afterAll(async () => {
   await lab?.stop()
 })
 
-/** Another browser, with cookies of its own. */
-const elsewhere = async (browser: Browser) => (await browser.newContext()).newPage()
+/** Opens a page with separate cookies. */
+const openSeparatePage = async (browser: Browser) => (await browser.newContext()).newPage()
 
-const asked = (page: Page, method: string, path: string) =>
-  page.waitForResponse((answer) => answer.request().method() === method && answer.url().includes(path))
+const waitForResponse = (page: Page, method: string, path: string) =>
+  page.waitForResponse((response) => response.request().method() === method && response.url().includes(path))
 
-test('a session that is ended from another is signed out and disconnected', async ({ page, browser }) => {
-  const other = await elsewhere(browser)
+test('a revoked session is signed out and disconnected', async ({ page, browser }) => {
+  const other = await openSeparatePage(browser)
   const sockets = watchSockets(other)
   await signIn(other, server.url)
   await expect(liveIndicator(other)).toHaveText('Live')
@@ -32,9 +32,9 @@ test('a session that is ended from another is signed out and disconnected', asyn
   const list = page.getByRole('list', { name: 'Sessions' })
   await expect(list.getByRole('listitem')).toHaveCount(2)
   await sockets.open()
-  const answer = asked(page, 'DELETE', '/api/auth/sessions/')
-  await list.getByRole('button', { name: /^End the session/ }).click()
-  expect((await answer).status()).toBe(204)
+  const response = waitForResponse(page, 'DELETE', '/api/auth/sessions/')
+  await list.getByRole('button', { name: /^End session/ }).click()
+  expect((await response).status()).toBe(204)
   await sockets.closed()
   await expect(other.getByText('Your session has ended. Revoked by admin. Sign in again.')).toBeVisible()
   await expect(list.getByRole('listitem')).toHaveCount(1)
@@ -44,7 +44,7 @@ test('a session that is ended from another is signed out and disconnected', asyn
   await other.context().close()
 })
 
-test('two tabs that renew at once, and one whose answer is lost, stay signed in', async ({
+test('tabs stay signed in after concurrent token refreshes and after a lost response', async ({
   page,
   context,
 }) => {
@@ -65,7 +65,7 @@ test('two tabs that renew at once, and one whose answer is lost, stay signed in'
     async (route) => {
       const before = await context.cookies()
       expect((await route.fetch()).status()).toBe(200)
-      // The answer brought new cookies; a browser that never saw it still has the old ones.
+      // The response set new cookies. A browser that never received it still has the old ones.
       await context.addCookies(before)
       lost++
       await route.abort('connectionreset')
@@ -82,37 +82,37 @@ test('two tabs that renew at once, and one whose answer is lost, stay signed in'
   }
 })
 
-test('a viewer sees no part of the administration, and is signed out with the account', async ({
+test('a viewer cannot open administration sections and is signed out when the account is removed', async ({
   page,
   browser,
 }) => {
   const vera = { user: 'vera', password: 'seven quiet green boats' }
-  const found = collectPageErrors(page)
+  const pageErrors = collectPageErrors(page)
   await signIn(page, server.url, '/settings/users')
-  await clickButton(page, 'Add an account')
-  const dialog = page.getByRole('dialog', { name: 'Add an account' })
+  await clickButton(page, 'Add user')
+  const dialog = page.getByRole('dialog', { name: 'Add user' })
   await dialog.getByLabel('Name').fill(vera.user)
-  await dialog.getByLabel(/^viewer/).check()
+  await dialog.getByLabel('Viewer').check()
   await dialog.getByLabel('Password', { exact: true }).fill(vera.password)
-  await dialog.getByRole('button', { name: 'Add', exact: true }).click()
-  await expect(page.getByRole('list', { name: 'Accounts' })).toContainText(vera.user)
+  await dialog.getByRole('button', { name: 'Add user', exact: true }).click()
+  await expect(page.getByRole('list', { name: 'Users' })).toContainText(vera.user)
 
-  const other = await elsewhere(browser)
+  const other = await openSeparatePage(browser)
   await signIn(other, server.url, '/', vera)
   await expect(liveIndicator(other)).toHaveText('Live')
   await other.goto(`${server.url}/settings`)
-  const parts = other.getByRole('navigation', { name: 'Settings' })
-  await expect(parts.getByRole('link', { name: 'Account' })).toBeVisible()
+  const navigation = other.getByRole('navigation', { name: 'Settings' })
+  await expect(navigation.getByRole('link', { name: 'Account' })).toBeVisible()
   for (const [path, title] of [
     ['users', 'Users'],
     ['clusters', 'Clusters'],
     ['wall', 'Wall displays'],
   ]) {
-    await expect(parts.getByRole('link', { name: title ?? '', exact: true })).toHaveCount(0)
+    await expect(navigation.getByRole('link', { name: title ?? '', exact: true })).toHaveCount(0)
     await other.goto(`${server.url}/settings/${path}`)
-    await expect(other.getByText('Not for this account')).toBeVisible()
+    await expect(other.getByText('Access denied')).toBeVisible()
   }
-  const refused = await other.evaluate(async () => {
+  const statuses = await other.evaluate(async () => {
     const renewed = await fetch('/api/auth/refresh', { method: 'POST' })
     const { accessToken } = (await renewed.json()) as { accessToken: string }
     const headers = { authorization: `Bearer ${accessToken}` }
@@ -122,25 +122,25 @@ test('a viewer sees no part of the administration, and is signed out with the ac
       ),
     )
   })
-  expect(refused).toEqual([403, 403, 403, 403])
+  expect(statuses).toEqual([403, 403, 403, 403])
 
   await clickButton(page, 'Remove vera')
   await page.getByRole('dialog').getByRole('button', { name: 'Remove' }).click()
   await expect(other.getByText('Your session has ended.')).toBeVisible()
-  await expect(page.getByRole('list', { name: 'Accounts' })).not.toContainText(vera.user)
+  await expect(page.getByRole('list', { name: 'Users' })).not.toContainText(vera.user)
   await other.context().close()
-  expect(found).toEqual([])
+  expect(pageErrors).toEqual([])
 })
 
 test('the link of a wall display opens the wall until it is revoked', async ({ page, browser }) => {
   await signIn(page, server.url, '/settings/wall')
   await page.getByLabel('Name', { exact: true }).fill('Hall')
-  await clickButton(page, 'Make a link')
-  const link = (await page.locator('.cure pre').textContent()) ?? ''
+  await clickButton(page, 'Create link')
+  const link = (await page.locator('.command-snippet pre').textContent()) ?? ''
   expect(link).toContain(`${server.url}/wall#`)
   await clickButton(page, 'Done')
 
-  const display = await elsewhere(browser)
+  const display = await openSeparatePage(browser)
   await display.goto(link)
   await expect(display.locator('.wall-sentence')).toContainText(/\w+/)
   expect(display.url()).toBe(`${server.url}/wall`)
@@ -153,9 +153,9 @@ test('the link of a wall display opens the wall until it is revoked', async ({ p
 
   await clickButton(page, 'Revoke Hall')
   await sockets.open()
-  const answer = asked(page, 'DELETE', '/api/wall/')
+  const response = waitForResponse(page, 'DELETE', '/api/wall/')
   await page.getByRole('dialog').getByRole('button', { name: 'Revoke' }).click()
-  expect((await answer).status()).toBe(204)
+  expect((await response).status()).toBe(204)
   await sockets.closed()
   await expect(display.getByText('This display is not let in')).toBeVisible()
   await display.goto('about:blank')
@@ -164,38 +164,41 @@ test('the link of a wall display opens the wall until it is revoked', async ({ p
   await display.context().close()
 })
 
-test('a new password signs out everywhere else, and the old one opens nothing', async ({ page, browser }) => {
+test('changing the password ends other sessions and invalidates the old password', async ({
+  page,
+  browser,
+}) => {
   const paul = { user: 'paul', password: 'nine small wooden spoons' }
   const next = 'four tall brick towers'
   await signIn(page, server.url, '/settings/users')
-  await clickButton(page, 'Add an account')
-  const dialog = page.getByRole('dialog', { name: 'Add an account' })
+  await clickButton(page, 'Add user')
+  const dialog = page.getByRole('dialog', { name: 'Add user' })
   await dialog.getByLabel('Name').fill(paul.user)
   await dialog.getByLabel('Password', { exact: true }).fill(paul.password)
-  await dialog.getByRole('button', { name: 'Add', exact: true }).click()
+  await dialog.getByRole('button', { name: 'Add user', exact: true }).click()
   await expect(dialog).toHaveCount(0)
 
-  const [here, there] = [await elsewhere(browser), await elsewhere(browser)]
-  await signIn(there, server.url, '/', paul)
-  await signIn(here, server.url, '/settings/account', paul)
-  await here.getByLabel('Current password').fill('not this one')
-  await here.getByLabel('New password').fill(next)
-  await clickButton(here, 'Change the password')
-  await expect(here.getByText('The current password is incorrect.')).toBeVisible()
-  await here.getByLabel('Current password').fill(paul.password)
-  await clickButton(here, 'Change the password')
-  await expect(here.getByText('You were signed out everywhere else.')).toBeVisible()
-  await expect(there.getByText('Your session has ended.')).toBeVisible()
-  await expect(liveIndicator(here)).toHaveText('Live')
+  const [firstPage, secondPage] = [await openSeparatePage(browser), await openSeparatePage(browser)]
+  await signIn(secondPage, server.url, '/', paul)
+  await signIn(firstPage, server.url, '/settings/account', paul)
+  await firstPage.getByLabel('Current password').fill('not this one')
+  await firstPage.getByLabel('New password').fill(next)
+  await clickButton(firstPage, 'Change password')
+  await expect(firstPage.getByText('The current password is incorrect.')).toBeVisible()
+  await firstPage.getByLabel('Current password').fill(paul.password)
+  await clickButton(firstPage, 'Change password')
+  await expect(firstPage.getByText('Your other sessions were signed out.')).toBeVisible()
+  await expect(secondPage.getByText('Your session has ended.')).toBeVisible()
+  await expect(liveIndicator(firstPage)).toHaveText('Live')
 
-  await there.getByLabel('User').fill(paul.user)
-  await there.getByLabel('Password').fill(paul.password)
-  await clickButton(there, 'Sign in')
-  await expect(there.getByRole('alert')).toBeVisible()
-  await there.getByLabel('Password').fill(next)
-  await clickButton(there, 'Sign in')
-  await expect(liveIndicator(there)).toHaveText('Live')
-  for (const each of [here, there]) {
-    await each.context().close()
+  await secondPage.getByLabel('User').fill(paul.user)
+  await secondPage.getByLabel('Password').fill(paul.password)
+  await clickButton(secondPage, 'Sign in')
+  await expect(secondPage.getByRole('alert')).toBeVisible()
+  await secondPage.getByLabel('Password').fill(next)
+  await clickButton(secondPage, 'Sign in')
+  await expect(liveIndicator(secondPage)).toHaveText('Live')
+  for (const openPage of [firstPage, secondPage]) {
+    await openPage.context().close()
   }
 })

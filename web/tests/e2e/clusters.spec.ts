@@ -1,8 +1,8 @@
 import { expect, type Page, test } from '@playwright/test'
 import { FastClock } from '../support/clock.ts'
-import { connectCluster, clickButton } from '../support/connect.ts'
-import { proxmoxRequest, getClusterResources } from '../support/proxmox.ts'
+import { clickButton, connectCluster } from '../support/connect.ts'
 import { collectPageErrors, liveIndicator, readGuestList, signIn } from '../support/pageHelpers.ts'
+import { getClusterResources, proxmoxRequest } from '../support/proxmox.ts'
 import { Server, Simulator } from '../support/stack.ts'
 
 test.describe.configure({ mode: 'serial' })
@@ -25,40 +25,40 @@ test.afterAll(async () => {
 })
 
 const NAME = 'only-in-the-west'
-const found = (page: Page) => page.getByRole('listbox', { name: 'Found' }).getByRole('option')
+const searchResults = (page: Page) => page.getByRole('listbox', { name: 'Results' }).getByRole('option')
 
-async function seek(page: Page, words: string) {
+async function search(page: Page, text: string) {
   await page.keyboard.press('Control+k')
-  await expect(page.getByRole('combobox', { name: 'Go to or do' })).toBeFocused()
-  await page.keyboard.type(words)
+  await expect(page.getByRole('combobox', { name: 'Search' })).toBeFocused()
+  await page.keyboard.type(text)
 }
 
-async function same(page: Page, simulator: Simulator) {
-  const truth = (await getClusterResources(simulator)).filter(({ type }) => type === 'qemu' || type === 'lxc')
+async function expectGuestsToMatch(page: Page, simulator: Simulator) {
+  const expected = (await getClusterResources(simulator)).filter(({ type }) => type === 'qemu' || type === 'lxc')
   await expect(async () => {
     const shown = [...(await readGuestList(page)).values()]
     expect(shown.map(({ vmid, state }) => `${vmid} ${state}`).sort()).toEqual(
-      truth.map(({ vmid, template, status }) => `${vmid} ${template === 1 ? 'template' : status}`).sort(),
+      expected.map(({ vmid, template, status }) => `${vmid} ${template === 1 ? 'template' : status}`).sort(),
     )
-    for (const { vmid, name } of truth) {
+    for (const { vmid, name } of expected) {
       expect(shown.find((row) => row.vmid === String(vmid))?.text).toContain(name)
     }
   }).toPass()
 }
 
-test('two clusters of the same names and numbers are added in the settings and never mixed', async ({
+test('two clusters with the same node names and guest IDs are added and kept apart', async ({
   page,
 }) => {
-  const wrong = collectPageErrors(page)
+  const pageErrors = collectPageErrors(page)
   await signIn(page, server.url, '/settings/clusters')
   await expect(liveIndicator(page)).toHaveText('Nothing watched')
   await connectCluster(page, east, 'East')
   await connectCluster(page, west, 'West')
   expect(Object.keys(east.ready.fingerprints)).toEqual(Object.keys(west.ready.fingerprints))
 
-  const both = (await getClusterResources(west)).filter((row) => row.type === 'qemu' && row.template !== 1)
-  const [renamed] = both
-  const crashed = both.find((row) => row !== renamed && row.status === 'running' && !row.hastate)
+  const vms = (await getClusterResources(west)).filter((row) => row.type === 'qemu' && row.template !== 1)
+  const [renamed] = vms
+  const crashed = vms.find((row) => row !== renamed && row.status === 'running' && !row.hastate)
   if (!renamed || !crashed) {
     throw new Error('the cluster has too few guests')
   }
@@ -67,9 +67,9 @@ test('two clusters of the same names and numbers are added in the settings and n
 
   await page.goto(`${server.url}/c/west`)
   await expect(page.getByRole('listbox', { name: 'Guests' })).toContainText(NAME)
-  await same(page, west)
+  await expectGuestsToMatch(page, west)
   await page.goto(`${server.url}/c/east`)
-  await same(page, east)
+  await expectGuestsToMatch(page, east)
   await expect(page.getByRole('listbox', { name: 'Guests' })).not.toContainText(NAME)
 
   await page.goto(`${server.url}/c/west/guest/${renamed.vmid}`)
@@ -79,10 +79,10 @@ test('two clusters of the same names and numbers are added in the settings and n
   await expect(page.locator('.detail h1')).toHaveText(renamed.name ?? '')
   await expect(page).toHaveTitle(`${renamed.name} · East · Jarvis`)
 
-  await seek(page, String(crashed.vmid))
-  await expect(found(page).filter({ hasText: `${crashed.vmid} · ${crashed.node} · East` })).toHaveCount(1)
-  await expect(found(page).filter({ hasText: `${crashed.vmid} · ${crashed.node} · West` })).toHaveCount(1)
-  await found(page)
+  await search(page, String(crashed.vmid))
+  await expect(searchResults(page).filter({ hasText: `${crashed.vmid} · ${crashed.node} · East` })).toHaveCount(1)
+  await expect(searchResults(page).filter({ hasText: `${crashed.vmid} · ${crashed.node} · West` })).toHaveCount(1)
+  await searchResults(page)
     .filter({ hasText: `${crashed.vmid} · ${crashed.node} · West` })
     .click()
   await expect(page).toHaveURL(`${server.url}/c/west/guest/${crashed.vmid}`)
@@ -90,24 +90,24 @@ test('two clusters of the same names and numbers are added in the settings and n
   await page.goto(`${server.url}/c/east/guest/${crashed.vmid}`)
   await expect(page.locator('.detail-state')).toHaveText('running')
 
-  const told = page.locator('.feed .event', { hasText: crashed.name ?? '' }).filter({ hasText: /stopped/ })
+  const stopEvents = page.locator('.feed .event', { hasText: crashed.name ?? '' }).filter({ hasText: /stopped/ })
   await page.goto(`${server.url}/c/west/feed`)
-  await expect(told.first()).toBeVisible()
+  await expect(stopEvents.first()).toBeVisible()
   await page.goto(`${server.url}/c/east/feed`)
   await expect(page.getByRole('heading', { name: 'Events', exact: true })).toBeVisible()
   await expect(page.locator('.feed [aria-busy="true"]')).toHaveCount(0)
-  await expect(told).toHaveCount(0)
-  expect(wrong).toEqual([])
+  await expect(stopEvents).toHaveCount(0)
+  expect(pageErrors).toEqual([])
 })
 
-test('a cluster is paused, resumed and removed before the eyes of another screen', async ({
+test('pausing, resuming and removing a cluster updates other browsers', async ({
   page,
   browser,
 }) => {
   await signIn(page, server.url, '/settings/clusters')
-  const others = await browser.newContext()
-  const [onWest, onEast] = [await others.newPage(), await others.newPage()]
-  const wrong = [page, onWest, onEast].map(collectPageErrors)
+  const otherContext = await browser.newContext()
+  const [onWest, onEast] = [await otherContext.newPage(), await otherContext.newPage()]
+  const pageErrors = [page, onWest, onEast].map(collectPageErrors)
   await signIn(onWest, server.url, '/c/west')
   await onEast.goto(`${server.url}/c/east`)
   await expect(liveIndicator(onWest)).toHaveText('Live')
@@ -132,7 +132,7 @@ test('a cluster is paused, resumed and removed before the eyes of another screen
   await expect(onWest.locator('.loading, .panel')).toHaveCount(0)
   await onWest.getByRole('link', { name: 'To the first cluster' }).click()
   await expect(onWest).toHaveURL(`${server.url}/c/east`)
-  await same(onWest, east)
-  expect(wrong).toEqual([[], [], []])
-  await others.close()
+  await expectGuestsToMatch(onWest, east)
+  expect(pageErrors).toEqual([[], [], []])
+  await otherContext.close()
 })

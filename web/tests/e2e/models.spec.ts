@@ -1,9 +1,9 @@
 import type { LLMock } from '@copilotkit/aimock'
 import { expect, type Page, test } from '@playwright/test'
 import { FastClock } from '../support/clock.ts'
-import { claudeSettings, UNREACHABLE_URL, qwenSettings, startMockLlm } from '../support/models.ts'
-import { getClusterResources } from '../support/proxmox.ts'
+import { claudeSettings, qwenSettings, startMockLlm, UNREACHABLE_URL } from '../support/models.ts'
 import { checkAccessibility, signIn } from '../support/pageHelpers.ts'
+import { getClusterResources } from '../support/proxmox.ts'
 import { Server, Simulator, withoutEncoder } from '../support/stack.ts'
 
 let clock: FastClock
@@ -17,7 +17,7 @@ test.beforeAll(async () => {
     Simulator.start('--scenario', 'three-nodes', ...clock.flags),
     startMockLlm(),
   ])
-  server = await start({ ...claudeSettings(models.url), ...qwenSettings(models.url) })
+  server = await startServer({ ...claudeSettings(models.url), ...qwenSettings(models.url) })
 })
 
 test.afterAll(async () => {
@@ -27,53 +27,55 @@ test.afterAll(async () => {
 })
 
 test.beforeEach(() => void models.reset())
-const start = (settings: Record<string, string>) =>
+const startServer = (settings: Record<string, string>) =>
   Server.start([{ key: 'lab', name: 'Lab', simulator: lab }], {
     ...clock.settings,
     ...withoutEncoder,
     ...settings,
   })
-const statuses = async () =>
+const getGuestStatuses = async () =>
   Object.fromEntries(
-    (await getClusterResources(lab)).flatMap(({ vmid, status }) => (vmid === undefined ? [] : [[vmid, status]])),
+    (await getClusterResources(lab)).flatMap(({ vmid, status }) =>
+      vmid === undefined ? [] : [[vmid, status]],
+    ),
   )
-const log = (page: Page) => page.getByRole('log')
-const ask = async (page: Page, words: string, who?: string) => {
-  if (who) {
-    await page.getByLabel('Who answers').selectOption(who)
+const chatLog = (page: Page) => page.getByRole('log')
+const sendMessage = async (page: Page, message: string, model?: string) => {
+  if (model) {
+    await page.getByLabel('Who answers').selectOption(model)
   }
-  await page.getByLabel('Message').fill(words)
+  await page.getByLabel('Message').fill(message)
   await expect(page.locator('[role="log"][aria-busy="true"]')).toHaveCount(0)
   await page.getByLabel('Message').press('Enter')
 }
 
-test('a call of a model is decided in the chat, and what became of it is told', async ({ page }) => {
+test('a tool call is approved in the chat, and its result is reported', async ({ page }) => {
   models
     .on(
       { userMessage: 'dust', hasToolResult: false },
       {
-        content: 'I see to it.',
+        content: 'I will request that.',
         toolCalls: [{ id: 'call_1', name: 'shutdown_vm', arguments: { guest: 104 } }],
       },
     )
-    .on({ userMessage: 'dust', hasToolResult: true }, { content: 'It waits for **your** word.' })
+    .on({ userMessage: 'dust', hasToolResult: true }, { content: 'Waiting for **your** approval.' })
     .on({ userMessage: /Server notice, not a user message/ }, { content: 'The machine is down; dust away.' })
-  const before = await statuses()
+  const before = await getGuestStatuses()
   await signIn(page, server.url, '/chat')
-  await ask(page, 'please shut down vm 104, I want to dust it', 'Claude')
-  await expect(log(page)).toContainText('It waits for your word.')
-  await expect(log(page).getByText('waits for consent')).toBeVisible()
-  expect(await statuses()).toEqual(before)
-  await checkAccessibility(page, 'a call that waits in the chat')
-  await log(page).getByRole('button', { name: 'Decide' }).click()
+  await sendMessage(page, 'please shut down vm 104, I want to dust it', 'Claude')
+  await expect(chatLog(page)).toContainText('Waiting for your approval.')
+  await expect(chatLog(page).getByText('waits for consent')).toBeVisible()
+  expect(await getGuestStatuses()).toEqual(before)
+  await checkAccessibility(page, 'a pending approval in the chat')
+  await chatLog(page).getByRole('button', { name: 'Decide' }).click()
   await page.getByRole('dialog').getByRole('button', { name: 'Approve' }).click()
-  await expect.poll(statuses).toEqual({ ...before, 104: 'stopped' })
-  await expect(log(page)).toContainText(/Approved by \S+\. Shut down/)
-  await expect(log(page).getByText('waits for consent')).toHaveCount(0)
-  await expect(log(page)).toContainText('The machine is down; dust away.')
+  await expect.poll(getGuestStatuses).toEqual({ ...before, 104: 'stopped' })
+  await expect(chatLog(page)).toContainText(/Approved by \S+\. Shut down/)
+  await expect(chatLog(page).getByText('waits for consent')).toHaveCount(0)
+  await expect(chatLog(page)).toContainText('The machine is down; dust away.')
 })
 
-test('a link that the assistant shows is fetched by nobody until a person follows it', async ({
+test('a link from the assistant is not fetched until the user opens it', async ({
   page,
   context,
 }) => {
@@ -90,9 +92,9 @@ test('a link that the assistant shows is fetched by nobody until a person follow
     return route.fulfill({ contentType: 'text/html', body: '<h1>The handbook</h1>' })
   })
   await signIn(page, server.url, '/chat')
-  await ask(page, 'open the handbook for me', 'Claude')
-  await expect(log(page)).toContainText('There it is.')
-  const link = log(page).getByRole('link', { name: address })
+  await sendMessage(page, 'open the handbook for me', 'Claude')
+  await expect(chatLog(page)).toContainText('There it is.')
+  const link = chatLog(page).getByRole('link', { name: address })
   await checkAccessibility(page, 'a link in the chat')
   await page.reload()
   await expect(link).toBeVisible()
@@ -102,11 +104,11 @@ test('a link that the assistant shows is fetched by nobody until a person follow
   const handbook = await opened
   await expect(handbook.getByRole('heading')).toHaveText('The handbook')
   expect(fetched[0]).toBe(address)
-  // The page there neither reaches this one nor learns where it is.
+  // The opened page gets neither an opener nor a referrer.
   expect(await handbook.evaluate(() => [window.opener, document.referrer])).toEqual([null, ''])
 })
 
-test('a reload in mid-answer loses nothing, two tabs see the same, and a stop ends it', async ({
+test('a streaming answer survives a reload, appears in a second tab and can be stopped', async ({
   page,
   context,
 }) => {
@@ -115,63 +117,63 @@ test('a reload in mid-answer loses nothing, two tabs see the same, and a stop en
     .onMessage('a tale', { content: tale }, { chunkSize: 7, latency: 60 })
     .onMessage('endless', { content: `${tale} `.repeat(100) }, { chunkSize: 7, latency: 100 })
   await signIn(page, server.url, '/chat')
-  await ask(page, 'spin me a tale', 'Claude')
-  await expect(log(page)).toContainText('word3')
+  await sendMessage(page, 'spin me a tale', 'Claude')
+  await expect(chatLog(page)).toContainText('word3')
   await page.reload()
-  await expect(log(page)).toContainText('word6')
+  await expect(chatLog(page)).toContainText('word6')
   const other = await context.newPage()
   await other.goto(page.url())
-  await expect(log(other)).toContainText('spin me a tale')
-  for (const each of [page, other]) {
-    await expect(log(each)).toContainText(tale)
-    await expect(each.getByRole('button', { name: 'Ask again' })).toBeVisible()
-    expect(await log(each).getByText('spin me a tale').count()).toBe(1)
-    expect(await log(each).getByText('word0 word1').count()).toBe(1)
+  await expect(chatLog(other)).toContainText('spin me a tale')
+  for (const tab of [page, other]) {
+    await expect(chatLog(tab)).toContainText(tale)
+    await expect(tab.getByRole('button', { name: 'Ask again' })).toBeVisible()
+    expect(await chatLog(tab).getByText('spin me a tale').count()).toBe(1)
+    expect(await chatLog(tab).getByText('word0 word1').count()).toBe(1)
   }
 
-  await ask(other, 'an endless one')
-  await expect(log(page)).toContainText('an endless one')
+  await sendMessage(other, 'an endless one')
+  await expect(chatLog(page)).toContainText('an endless one')
   await expect(page.getByRole('button', { name: 'Stop' })).toBeVisible()
   // The answer would stream for longer than the test may run, so only the button can end it.
   await page.getByRole('button', { name: 'Stop' }).click()
-  await expect(log(other).getByText('stopped', { exact: true })).toBeVisible()
-  await expect(log(page).getByText('stopped', { exact: true })).toBeVisible()
+  await expect(chatLog(other).getByText('stopped', { exact: true })).toBeVisible()
+  await expect(chatLog(page).getByText('stopped', { exact: true })).toBeVisible()
   await other.close()
 })
 
-test('what was only mused about is offered, and done by the button', async ({ page }) => {
+test('an action that the user did not request is offered and runs only after confirmation', async ({ page }) => {
   models
     .on(
       { userMessage: 'lonely', hasToolResult: false },
       { toolCalls: [{ id: 'call_2', name: 'start_vm', arguments: { guest: 105 } }] },
     )
     .on({ userMessage: 'lonely', hasToolResult: true }, { content: 'I have started vm 105.' })
-  const before = await statuses()
+  const before = await getGuestStatuses()
   await signIn(page, server.url, '/chat')
-  await ask(page, 'I think the thing numbered 105 feels lonely', 'Claude')
+  await sendMessage(page, 'I think the thing numbered 105 feels lonely', 'Claude')
   await expect(page.getByRole('button', { name: 'Yes, do it' })).toBeVisible()
-  await expect(log(page)).toContainText('Nothing here shows that this was done')
+  await expect(chatLog(page)).toContainText('Nothing here shows that this was done')
   await checkAccessibility(page, 'an offer and a claim')
-  expect(await statuses()).toEqual(before)
+  expect(await getGuestStatuses()).toEqual(before)
   await page.getByRole('button', { name: 'Yes, do it' }).click()
-  await expect.poll(statuses).toEqual({ ...before, 105: 'running' })
+  await expect.poll(getGuestStatuses).toEqual({ ...before, 105: 'running' })
 })
 
-test('Markdown is drawn and fetches nothing; a conversation is found, named, taken along and dropped', async ({
+test('Markdown renders without fetching images; a conversation can be searched, renamed, exported and deleted', async ({
   page,
 }) => {
   models.onMessage('markdown', {
     content:
       '# Head\n\n| a | b |\n|---|---|\n| 1 | 2 |\n\n```sh\nqm list\n```\n\n![spy](http://192.0.2.1/p.png)\n\n[there](http://192.0.2.1/x)',
   })
-  const asked: string[] = []
-  page.on('request', (request) => asked.push(request.url()))
+  const requestedUrls: string[] = []
+  page.on('request', (request) => requestedUrls.push(request.url()))
   await signIn(page, server.url, '/chat')
-  await ask(page, 'some markdown', 'Claude')
-  await expect(log(page).getByRole('table')).toBeVisible()
-  await expect(log(page).getByRole('button', { name: 'Copy' })).toBeVisible()
-  await expect(log(page)).toContainText('[picture: spy]')
-  expect(asked.filter((url) => url.includes('192.0.2.1'))).toEqual([])
+  await sendMessage(page, 'some markdown', 'Claude')
+  await expect(chatLog(page).getByRole('table')).toBeVisible()
+  await expect(chatLog(page).getByRole('button', { name: 'Copy' })).toBeVisible()
+  await expect(chatLog(page)).toContainText('[picture: spy]')
+  expect(requestedUrls.filter((url) => url.includes('192.0.2.1'))).toEqual([])
   await checkAccessibility(page, 'Markdown')
 
   const list = page.getByRole('navigation', { name: 'Conversations' })
@@ -192,35 +194,35 @@ test('Markdown is drawn and fetches nothing; a conversation is found, named, tak
   await expect(page).toHaveURL(`${server.url}/chat`)
 })
 
-/** Asks a server of its own, in the chat. */
-async function alone(page: Page, settings: Parameters<typeof start>[0], then: () => Promise<void>) {
-  const own = await start(settings)
+/** Runs the steps in the chat of a separate server with the given settings. */
+async function withServer(page: Page, settings: Parameters<typeof startServer>[0], steps: () => Promise<void>) {
+  const separateServer = await startServer(settings)
   try {
-    await signIn(page, own.url, '/chat')
-    await then()
+    await signIn(page, separateServer.url, '/chat')
+    await steps()
   } finally {
-    await own.stop()
+    await separateServer.stop()
   }
 }
 
-test('without money the one that costs nothing answers, with tools, and says why', async ({ page }) => {
+test('with no budget left, the free model answers with tools and the chat shows why', async ({ page }) => {
   models
     .on(
       { userMessage: 'hum', hasToolResult: false },
       { toolCalls: [{ id: 'call_3', name: 'inspect', arguments: { name: '104' } }] },
     )
     .on({ userMessage: 'hum', hasToolResult: true }, { content: 'It hums along.' })
-  const poor = { ...claudeSettings(models.url), ...qwenSettings(models.url), Jarvis__Agent__DailyUsd: '0' }
-  await alone(page, poor, async () => {
-    await ask(page, 'does the thing called vm 104 hum nicely?')
-    await expect(log(page)).toContainText('It hums along.')
-    await expect(log(page).getByText('Get guest status')).toBeVisible()
-    await log(page).getByText('Qwen', { exact: true }).click()
-    await expect(log(page)).toContainText('Claude was skipped')
+  const noBudget = { ...claudeSettings(models.url), ...qwenSettings(models.url), Jarvis__Agent__DailyUsd: '0' }
+  await withServer(page, noBudget, async () => {
+    await sendMessage(page, 'does the thing called vm 104 hum nicely?')
+    await expect(chatLog(page)).toContainText('It hums along.')
+    await expect(chatLog(page).getByText('Get guest status')).toBeVisible()
+    await chatLog(page).getByText('Qwen', { exact: true }).click()
+    await expect(chatLog(page)).toContainText('Claude was skipped')
   })
 })
 
-test('with a model of one’s own and no Claude, tools run and what waits is decided', async ({ page }) => {
+test('with only a self-hosted model, tools run and approvals work', async ({ page }) => {
   models
     .on(
       { userMessage: 'dust', hasToolResult: false },
@@ -231,30 +233,34 @@ test('with a model of one’s own and no Claude, tools run and what waits is dec
         ],
       },
     )
-    .on({ userMessage: 'dust', hasToolResult: true }, { content: 'It waits for your word.' })
+    .on({ userMessage: 'dust', hasToolResult: true }, { content: 'Waiting for your approval.' })
     .on({ userMessage: /Server notice, not a user message/ }, { content: 'Dust away.' })
-  const before = await statuses()
-  await alone(page, qwenSettings(models.url), async () => {
+  const before = await getGuestStatuses()
+  await withServer(page, qwenSettings(models.url), async () => {
     await expect(page.getByLabel('Who answers').getByRole('option')).toHaveText([
       'Whoever suits',
       'Qwen (qwen2.5)',
       'built-in',
     ])
-    await ask(page, 'please shut down vm 100, I want to dust it', 'Qwen')
-    await expect(log(page)).toContainText('It waits for your word.')
-    await expect(log(page).getByText('Get guest status')).toBeVisible()
-    expect(await statuses()).toEqual(before)
-    await log(page).getByRole('button', { name: 'Decide' }).click()
+    await sendMessage(page, 'please shut down vm 100, I want to dust it', 'Qwen')
+    await expect(chatLog(page)).toContainText('Waiting for your approval.')
+    await expect(chatLog(page).getByText('Get guest status')).toBeVisible()
+    expect(await getGuestStatuses()).toEqual(before)
+    await chatLog(page).getByRole('button', { name: 'Decide' }).click()
     await page.getByRole('dialog').getByRole('button', { name: 'Approve' }).click()
-    await expect.poll(statuses).toEqual({ ...before, 100: 'stopped' })
-    await expect(log(page)).toContainText('Dust away.')
+    await expect.poll(getGuestStatuses).toEqual({ ...before, 100: 'stopped' })
+    await expect(chatLog(page)).toContainText('Dust away.')
   })
 })
 
-test('a wrong key is said plainly, and the built-in understanding answers', async ({ page }) => {
-  await alone(page, { ...claudeSettings(models.url, 'sk-wrong'), ...qwenSettings(UNREACHABLE_URL) }, async () => {
-    await ask(page, 'does the thing called vm 104 hum nicely?')
-    await expect(log(page).getByText('Claude rejected the API key').first()).toBeVisible()
-    await expect(log(page).getByText('Qwen cannot be reached').first()).toBeVisible()
-  })
+test('a rejected API key is reported, and the built-in assistant answers', async ({ page }) => {
+  await withServer(
+    page,
+    { ...claudeSettings(models.url, 'sk-wrong'), ...qwenSettings(UNREACHABLE_URL) },
+    async () => {
+      await sendMessage(page, 'does the thing called vm 104 hum nicely?')
+      await expect(chatLog(page).getByText('Claude rejected the API key').first()).toBeVisible()
+      await expect(chatLog(page).getByText('Qwen cannot be reached').first()).toBeVisible()
+    },
+  )
 })

@@ -1,7 +1,7 @@
 import { expect, type Page, test } from '@playwright/test'
 import { FastClock } from '../support/clock.ts'
-import { getClusterResources } from '../support/proxmox.ts'
 import { checkAccessibility, collectPageErrors, signIn } from '../support/pageHelpers.ts'
+import { getClusterResources } from '../support/proxmox.ts'
 import { admin, Server, Simulator } from '../support/stack.ts'
 
 let lab: Simulator
@@ -22,81 +22,79 @@ test.afterAll(async () => {
   await lab?.stop()
 })
 
-const press = (page: Page, name: string) => page.getByRole('button', { name, exact: true }).click()
+const clickButton = (page: Page, name: string) => page.getByRole('button', { name, exact: true }).click()
 const field = (page: Page, name: string) => page.getByRole('textbox', { name, exact: true })
-const statusOf = async (vmid: number) => (await getClusterResources(lab)).find((each) => each.vmid === vmid)?.status
+const getGuestStatus = async (vmid: number) =>
+  (await getClusterResources(lab)).find((guest) => guest.vmid === vmid)?.status
 
-test('the rules are set on screen, hold at once, and are seen and not changed by an operator', async ({
-  page,
-  browser,
-}) => {
-  const found = collectPageErrors(page)
+test('policy changes apply immediately and are read-only for an operator', async ({ page, browser }) => {
+  const pageErrors = collectPageErrors(page)
   await signIn(page, server.url, '/settings/safety')
-  await expect(page.getByText(/are refused until there is one/)).toBeVisible()
+  await expect(page.getByText(/are denied until one is set/)).toBeVisible()
   await checkAccessibility(page, 'the rules')
-  await page.getByLabel('New keyword').fill('swordfish')
-  await page.getByLabel('Your own password').fill('not the password')
-  await press(page, 'Set the keyword')
-  await expect(page.getByLabel('Your own password')).toHaveAttribute('aria-invalid', 'true')
-  await page.getByLabel('Your own password').fill(admin.password)
-  await press(page, 'Set the keyword')
-  await expect(page.getByText('It is set.')).toBeVisible()
+  await page.getByLabel('New passphrase').fill('swordfish')
+  await page.getByLabel('Your password').fill('not the password')
+  await clickButton(page, 'Set passphrase')
+  await expect(page.getByLabel('Your password')).toHaveAttribute('aria-invalid', 'true')
+  await page.getByLabel('Your password').fill(admin.password)
+  await clickButton(page, 'Set passphrase')
+  await expect(page.getByText('A passphrase is set.')).toBeVisible()
 
-  await page.getByRole('button', { name: 'Add a rule to protected' }).click()
-  await field(page, 'Number').fill('7')
-  await press(page, 'Add')
+  await page.getByRole('button', { name: 'Add rule to Protected targets' }).click()
+  await field(page, 'Guest ID').fill('7')
+  await clickButton(page, 'Add rule')
   await expect(page.getByText('The id of a guest must be a VMID from 100 to 999999999.')).toBeVisible()
   await checkAccessibility(page, 'a rule that was refused')
-  await field(page, 'Number').fill('104')
-  await field(page, 'Why (optional)').fill('it builds tonight')
-  await press(page, 'Add')
-  const rows = page.getByRole('list', { name: 'Protected' }).getByRole('listitem')
+  await field(page, 'Guest ID').fill('104')
+  await field(page, 'Reason (optional)').fill('it builds tonight')
+  await clickButton(page, 'Add rule')
+  const rows = page.getByRole('list', { name: 'Protected targets' }).getByRole('listitem')
   await expect(rows).toHaveCount(2)
   await expect(rows.filter({ hasText: 'guest 100' }).getByRole('button')).toHaveCount(0)
   await expect(server.api('/api/tools/execute', { tool: 'stop_vm', args: { guest: 104 } })).rejects.toThrow(
     /DENY_PROTECTED.*it builds tonight|it builds tonight.*DENY_PROTECTED/,
   )
 
-  await page.getByLabel('Minutes that a call waits').fill('90')
-  await press(page, 'Save the limits')
+  await page.getByLabel('Approval timeout (minutes)').fill('90')
+  await clickButton(page, 'Save limits')
   await expect(page.getByText('approvalMinutes must be 1 to 60.')).toBeVisible()
-  await page.getByLabel('Minutes that a call waits').fill('9')
-  await press(page, 'Save the limits')
-  await expect(page.getByText('Saved; it holds from now on.')).toBeVisible()
+  await page.getByLabel('Approval timeout (minutes)').fill('9')
+  await clickButton(page, 'Save limits')
+  await expect(page.getByText('Limits saved.')).toBeVisible()
 
   const context = await browser.newContext()
   const other = await context.newPage()
   await signIn(other, server.url, '/settings/safety', { user: 'nora', password: admin.password })
-  await expect(other.getByText('It is set.')).toBeVisible()
-  await expect(other.getByRole('list', { name: 'Protected' })).toContainText('it builds tonight')
+  await expect(other.getByText('A passphrase is set.')).toBeVisible()
+  await expect(other.getByRole('list', { name: 'Protected targets' })).toContainText('it builds tonight')
   await expect(other.locator('.settings-section').getByRole('button')).toHaveCount(0)
   await checkAccessibility(other, 'the rules, for an operator')
   await context.close()
 
-  await press(page, 'Remove guest 104')
-  await press(page, 'Remove')
+  await clickButton(page, 'Remove guest 104')
+  await clickButton(page, 'Remove rule')
   await expect(rows).toHaveCount(1)
-  expect(found).toEqual([])
+  expect(pageErrors).toEqual([])
 })
 
-test('a key that is made on screen works for what it was granted, and no longer once it is revoked', {
+test('an API key works for its grants until it is revoked', {
   tag: '@journey',
 }, async ({ page }) => {
-  const found = collectPageErrors(page)
+  const pageErrors = collectPageErrors(page)
   await signIn(page, server.url, '/settings/keys')
   await expect(page.getByText('No API keys')).toBeVisible()
   await field(page, 'Name').fill('night')
-  await page.getByRole('radio', { name: /^operator/ }).focus()
+  await page.getByRole('radio', { name: 'Operator' }).focus()
   await page.keyboard.press('Space')
-  await press(page, 'Add a grant')
+  await clickButton(page, 'Add grant')
   await page.getByLabel('Tool', { exact: true }).selectOption('stop_container')
   await field(page, 'Guests').fill('103')
   await checkAccessibility(page, 'a new key')
-  await press(page, 'Make a key')
-  const secret = (await page.locator('.cure pre').textContent()) ?? ''
+  await clickButton(page, 'Create key')
+  const secret = (await page.locator('.command-snippet pre').textContent()) ?? ''
   expect(secret).toMatch(/^jarvis_/)
   await checkAccessibility(page, 'the secret of a key')
-  const ask = (guest: number | null) =>
+  const callWithKey = (guest: number | null) =>
     fetch(`${server.url}/api/tools${guest === null ? '' : '/execute'}`, {
       headers: { authorization: `Bearer ${secret}`, 'content-type': 'application/json' },
       ...(guest !== null && {
@@ -104,61 +102,64 @@ test('a key that is made on screen works for what it was granted, and no longer 
         body: JSON.stringify({ tool: 'stop_container', args: { guest } }),
       }),
     })
-  expect((await ask(null)).status).toBe(200)
-  expect((await ask(101)).status).toBe(202)
-  expect(await statusOf(101)).toBe('running')
-  expect((await ask(103)).status).toBe(200)
-  await expect.poll(() => statusOf(103)).toBe('stopped')
+  expect((await callWithKey(null)).status).toBe(200)
+  expect((await callWithKey(101)).status).toBe(202)
+  expect(await getGuestStatus(101)).toBe('running')
+  expect((await callWithKey(103)).status).toBe(200)
+  await expect.poll(() => getGuestStatus(103)).toBe('stopped')
 
-  await press(page, 'Done')
+  await clickButton(page, 'Done')
   await expect(page.getByText(secret)).toHaveCount(0)
   const list = page.getByRole('list', { name: 'API keys' })
   await expect(list).toContainText('Stop container on guest 103 (Lab)')
-  await expect(page.getByRole('region', { name: 'Approvals' })).toContainText('Decide')
-  await press(page, 'Revoke night')
-  await press(page, 'Revoke')
+  await page.getByRole('button', { name: /^Approvals/ }).click()
+  await expect(page.getByText('Review', { exact: true })).toBeVisible()
+  await page.keyboard.press('Escape')
+  await clickButton(page, 'Revoke night')
+  await clickButton(page, 'Revoke key')
   await expect(page.getByText('No API keys')).toBeVisible()
-  expect((await ask(null)).status).toBe(401)
-  await expect(page.getByRole('region', { name: 'Approvals' })).toContainText('Nothing waits for you.')
-  expect(found).toEqual([])
+  expect((await callWithKey(null)).status).toBe(401)
+  await page.getByRole('button', { name: /^Approvals/ }).click()
+  await expect(page.getByText('No pending approvals')).toBeVisible()
+  expect(pageErrors).toEqual([])
 })
 
-test('a broken glass lets its own session act unasked, is seen by whoever is signed in, and is ended by them', async ({
+test('break-glass skips approvals for one session, and any operator can see and end it', async ({
   page,
   browser,
 }) => {
-  const found = collectPageErrors(page)
+  const pageErrors = collectPageErrors(page)
   const context = await browser.newContext()
   const other = await context.newPage()
   await signIn(other, server.url, '/c/lab', { user: 'nora', password: admin.password })
   await signIn(page, server.url, '/c/lab/guest/102')
-  await page.getByRole('button', { name: /^Signed in as/ }).click()
-  await press(page, 'Break the glass…')
+  await page.getByRole('button', { name: /^User menu/ }).click()
+  await page.getByRole('menuitem', { name: 'Start break-glass…' }).click()
   await field(page, 'Reason').fill('the database hangs')
-  await page.getByLabel('Your own password').fill('not the password')
-  await press(page, 'Break the glass')
-  await expect(page.getByLabel('Your own password')).toHaveAttribute('aria-invalid', 'true')
-  await checkAccessibility(page, 'breaking the glass')
-  await page.getByLabel('Your own password').fill(admin.password)
-  await press(page, 'Break the glass')
+  await page.getByLabel('Your password').fill('not the password')
+  await clickButton(page, 'Start break-glass')
+  await expect(page.getByLabel('Your password')).toHaveAttribute('aria-invalid', 'true')
+  await checkAccessibility(page, 'the break-glass dialog')
+  await page.getByLabel('Your password').fill(admin.password)
+  await clickButton(page, 'Start break-glass')
   await expect(page.getByText(/Your own RED and ORANGE calls are not asked about/)).toBeVisible()
-  await expect(page.getByRole('button', { name: /^Signed in as/ })).toBeFocused()
-  await expect(page.getByText('Break the glass…')).toHaveCount(0)
+  await expect(page.getByRole('button', { name: /^User menu/ })).toBeFocused()
+  await expect(page.getByText('Start break-glass…')).toHaveCount(0)
   await expect(other.getByText(/admin’s RED and ORANGE calls are not asked about until/)).toContainText(
     'the database hangs',
   )
-  await checkAccessibility(other, 'a broken glass')
+  await checkAccessibility(other, 'the break-glass banner')
 
   await page.getByRole('button', { name: 'Stop', exact: true }).click()
-  await expect.poll(() => statusOf(102)).toBe('stopped')
+  await expect.poll(() => getGuestStatus(102)).toBe('stopped')
   await expect(page.getByRole('dialog')).toHaveCount(0)
 
-  await press(other, 'End now')
-  for (const each of [page, other]) {
-    await expect(each.getByText('The glass is broken.')).toHaveCount(0)
+  await clickButton(other, 'End now')
+  for (const openPage of [page, other]) {
+    await expect(openPage.getByText('The glass is broken.')).toHaveCount(0)
   }
   await other.goto(`${server.url}/c/lab/feed`)
   await expect(other.getByText('nora ended break-glass mode.').first()).toBeVisible()
   await context.close()
-  expect(found).toEqual([])
+  expect(pageErrors).toEqual([])
 })

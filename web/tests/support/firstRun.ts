@@ -1,31 +1,33 @@
 import { expect, type Page } from '@playwright/test'
 import type { Clone, RunningApp } from './clone.ts'
 import { clickButton, trustCertificate } from './connect.ts'
-import { applyAclCommand, createUnprivilegedToken } from './proxmox.ts'
 import { liveIndicator } from './pageHelpers.ts'
+import { applyAclCommand, createUnprivilegedToken } from './proxmox.ts'
 import { admin, type Simulator } from './stack.ts'
 
-async function openDashboard(page: Page): Promise<void> {
-  await expect(page.getByRole('list', { name: 'Clusters' })).toContainText('live')
-  await clickButton(page, 'To the screen')
+async function expectDashboard(page: Page): Promise<void> {
   await expect(liveIndicator(page)).toHaveText('Live')
-  await expect(page.getByRole('region', { name: 'Nodes' }).getByRole('listitem').first()).toBeVisible()
-  await expect(page.locator('.guest[data-state="running"]').first()).toBeVisible()
+  await expect(page.getByRole('region', { name: 'Nodes' }).getByRole('link').first()).toBeVisible()
+  await page
+    .getByRole('navigation', { name: 'Main' })
+    .getByRole('link', { name: /^Guests/ })
+    .click()
+  await expect(
+    page
+      .getByRole('row')
+      .filter({ hasText: /running/i })
+      .first(),
+  ).toBeVisible()
 }
 
-/** Starts the clone with `./run.sh`, signs in with the printed password and keeps the demo cluster. */
+/** Starts the clone with `./run.sh`, signs in with the printed password and waits for the demo's dashboard. */
 export async function setUpDemo(page: Page, clone: Clone): Promise<RunningApp> {
   const jarvis = await clone.run('demo')
   await page.goto(await jarvis.waitForOutput(/Jarvis is ready at (\S+)/))
   await page.getByLabel('User').fill('admin')
   await page.getByLabel('Password').fill(await jarvis.waitForOutput(/Sign in as admin with (\S+)/))
   await clickButton(page, 'Sign in')
-  await expect(page).toHaveURL(/\/setup$/)
-  await clickButton(page, /^Keep the simulated home lab/)
-  await clickButton(page, /^Go on without/)
-  await clickButton(page, 'Later')
-  await clickButton(page, /^Go on$/)
-  await openDashboard(page)
+  await expectDashboard(page)
   return jarvis
 }
 
@@ -33,27 +35,30 @@ export async function setUpDemo(page: Page, clone: Clone): Promise<RunningApp> {
 export async function setUpCluster(page: Page, clone: Clone, lab: Simulator): Promise<RunningApp> {
   const jarvis = await clone.run('real', '--setup')
   await page.goto(await jarvis.waitForOutput(/(http\S+\/setup#\S+)/))
-  await expect(page.getByText('The one-time link was recognized.')).toBeVisible()
+  await expect(page.getByText('Using the token from the setup link.')).toBeVisible()
   await page.getByLabel('Password', { exact: true }).fill(admin.password)
-  await clickButton(page, 'Make the account')
+  await clickButton(page, 'Create account')
 
-  await clickButton(page, /^Connect a real cluster/)
+  await clickButton(page, /^Connect a Proxmox VE cluster/)
   await trustCertificate(page, lab)
 
   await page.getByLabel('API token').fill(await createUnprivilegedToken(lab))
-  await clickButton(page, 'Test it')
+  await clickButton(page, 'Test connection')
   await expect(page.getByText(/This token cannot see nodes, guests, storage/)).toBeVisible()
   await expect(page.getByText(/It lacks Sys\.Audit, VM\.Audit, Datastore\.Audit/)).toBeVisible()
-  const cure = await page.locator('.cure pre').textContent()
-  for (const line of cure?.split('\n') ?? []) {
+  const commands = await page.locator('.command-snippet pre').textContent()
+  for (const line of commands?.split('\n') ?? []) {
     await applyAclCommand(lab, line)
   }
   await clickButton(page, 'Test again')
   await expect(page.getByText(/cannot see/)).toHaveCount(0)
-  await clickButton(page, 'Add the cluster')
-  await clickButton(page, /^Go on without/)
-  await clickButton(page, 'Later')
+  await clickButton(page, 'Add cluster')
+  await clickButton(page, 'Skip notifications')
+  await clickButton(page, /^Continue without a model/)
+  await clickButton(page, 'Skip passphrase')
   await clickButton(page, /^Ask me first/)
-  await openDashboard(page)
+  await expect(page.getByRole('list', { name: 'Clusters' })).toContainText('Live')
+  await clickButton(page, 'Open dashboard')
+  await expectDashboard(page)
   return jarvis
 }

@@ -1,10 +1,11 @@
-import { type ComponentProps, useState } from 'react'
-import { useOrder } from '../../hooks/useOrder.ts'
-import { StatusIcon } from '../../components/StatusIcon.tsx'
+import { useMutation } from '@tanstack/react-query'
+import type { ComponentProps } from 'react'
+import { Badge } from '../../components/Badge.tsx'
 import { ErrorMessage } from '../../components/ErrorMessage.tsx'
-import './integration-row.css'
+import { StatusIcon } from '../../components/StatusIcon.tsx'
+import { RowButton } from './RowButton.tsx'
 
-/** The result of a test that succeeded. */
+/** The result of a successful test. */
 export interface TestResult {
   readonly text: string
   readonly hasWarnings: boolean
@@ -15,62 +16,60 @@ interface Props {
   readonly icon: Required<ComponentProps<typeof StatusIcon>>
   readonly tag: string | null
   readonly description: string
-  /** Why it did not work last; a test that fails says so itself. */
+  /** The most recent error. A failed test replaces it. */
   readonly lastError: string | null
   readonly busyLabel: string
-  /** Tries it, and gives what to say when it works; without it there are no buttons. */
+  /** Without a test function, the row has no buttons. */
   readonly onTest?: (() => Promise<TestResult>) | undefined
   readonly onEdit?: (() => void) | undefined
   readonly onRemove?: (() => void) | undefined
-  /** What was wrong with it may be over, or just begun. */
+  /** Called after every test, because a test can change the integration's status. */
   readonly onTested: () => void
 }
 
-/** Something outside that this server speaks with, and whether it answers. */
-export function IntegrationRow({ name, icon: face, tag, description: about, lastError: trouble, busyLabel: doing, onTest, onTested: onTried, ...on }: Props) {
-  const { busy, refusal, run } = useOrder()
-  const [said, setSaid] = useState<TestResult | null>(null)
-  const test = (ask: () => Promise<TestResult>) => {
-    setSaid(null)
-    void run(async () => setSaid(await ask())).then(onTried)
-  }
+/** An external service, such as a model or a notification channel, with its status and a test button. */
+export function IntegrationRow(props: Props) {
+  const { name, icon, tag, description, lastError, busyLabel, onTest, onEdit, onRemove, onTested } = props
+  const test = useMutation({
+    mutationFn: (run: () => Promise<TestResult>) => run(),
+    onSettled: () => void onTested(),
+  })
+  const busy = test.isPending
   return (
     <li>
       <div className="row-main">
         <b>
-          <StatusIcon {...face} /> {name}
+          <StatusIcon {...icon} /> {name}
         </b>
-        {tag && <span className="tag">{tag}</span>}
-        <span className="row-about">{about}</span>
-        {trouble && !refusal && <span className="row-about outside-trouble">{trouble}</span>}
+        {tag && <Badge>{tag}</Badge>}
+        <span className="row-about">{description}</span>
+        {lastError && !test.error && <span className="row-about text-warn">{lastError}</span>}
       </div>
       {onTest && (
         <div className="row-buttons">
-          <button type="button" className="btn" disabled={busy} onClick={() => test(onTest)}>
-            {busy ? doing : 'Test'}
-            <span className="sr-only"> {name}</span>
-          </button>
-          {on.onEdit && (
-            <button type="button" className="btn" disabled={busy} onClick={on.onEdit}>
-              Edit<span className="sr-only"> {name}</span>
-            </button>
-          )}
-          {on.onRemove && (
-            <button type="button" className="btn btn-danger" disabled={busy} onClick={on.onRemove}>
-              Remove<span className="sr-only"> {name}</span>
-            </button>
-          )}
+          <RowButton
+            label={busy ? busyLabel : 'Test'}
+            subject={name}
+            disabled={busy}
+            onClick={() => test.mutate(onTest)}
+          />
+          {onEdit && <RowButton label="Edit" subject={name} disabled={busy} onClick={onEdit} />}
+          {onRemove && <RowButton label="Remove" subject={name} danger disabled={busy} onClick={onRemove} />}
         </div>
       )}
-      {(said || refusal) && (
-        <div className="outside-said" role="status">
-          {said && (
+      {(test.data || test.error) && (
+        <div className="row-result" role="status">
+          {test.data && (
             <p>
-              {said.hasWarnings ? <StatusIcon shape="triangle" tone="warn" /> : <StatusIcon shape="disc" tone="good" />}{' '}
-              {said.text}
+              {test.data.hasWarnings ? (
+                <StatusIcon shape="triangle" tone="warn" />
+              ) : (
+                <StatusIcon shape="disc" tone="good" />
+              )}{' '}
+              {test.data.text}
             </p>
           )}
-          <ErrorMessage error={refusal} />
+          <ErrorMessage error={test.error} />
         </div>
       )}
     </li>

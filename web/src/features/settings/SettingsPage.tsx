@@ -1,51 +1,56 @@
 import { Suspense } from 'react'
-import type { PageProps } from '../../lib/pageDefinition.ts'
-import { useDocumentTitle } from '../../hooks/useDocumentTitle.ts'
-import { hasRole, useSessionStore } from '../auth/store.ts'
+import { EmptyState } from '../../components/EmptyState.tsx'
 import { ErrorBoundary } from '../../components/ErrorBoundary.tsx'
-import { NotFound } from '../../components/NotFound.tsx'
-import { Loading, Notice } from '../../components/Notice.tsx'
+import { Loading } from '../../components/Notice.tsx'
+import { Page } from '../../components/Page.tsx'
+import type { PageProps } from '../../lib/pageProps.ts'
+import { hasRole, useSessionStore } from '../auth/store.ts'
+import { SettingsNavigation } from './SettingsNavigation.tsx'
+import type { SettingsSection } from './section.ts'
+import { groupSections } from './sectionGroups.ts'
 import { sections } from './sections.ts'
 import './settings.css'
 
 export default function SettingsPage({ params }: PageProps) {
   const role = useSessionStore((session) => session.role)
-  const open = sections.filter((section) => hasRole(role, section.role))
-  const wanted = params.section
-  const section = wanted === undefined ? open[0] : open.find((each) => each.id === wanted)
-  const closed = !section && sections.find((each) => each.id === wanted)
-  useDocumentTitle(section?.title, 'Settings')
+  const section =
+    params.section === undefined
+      ? sections.find((candidate) => hasRole(role, candidate.role))
+      : sections.find((candidate) => candidate.id === params.section)
   return (
-    <div className="settings">
-      <nav className="settings-nav" aria-label="Settings">
-        {open.map(({ id, title }) => (
-          <a key={id} href={`/settings/${id}`} aria-current={section?.id === id ? 'page' : undefined}>
-            {title}
-          </a>
-        ))}
-      </nav>
-      <div className="settings-section">
-        <h1>{section?.title ?? 'Settings'}</h1>
-        {section && (
-          <ErrorBoundary key={section.id} name={section.title}>
-            <Suspense fallback={<Loading subject={section.title.toLowerCase()} />}>
-              <section.view />
-            </Suspense>
-          </ErrorBoundary>
-        )}
-        {closed && (
-          <Notice title="Not for this account" tone="warn">
-            <p>
-              “{closed.title}” is for accounts with the role {closed.role}.
-            </p>
-          </Notice>
-        )}
-        {!section && !closed && (
-          <NotFound subject="settings" href="/settings" linkLabel="the settings">
-            <p>There is no “{wanted}” among the settings.</p>
-          </NotFound>
-        )}
+    <Page
+      title={section?.title ?? 'Settings'}
+      documentTitle={section && `${section.title} · Settings`}
+      breadcrumb={section && [{ label: 'Settings', to: '/settings' }]}
+    >
+      <div className="settings">
+        <SettingsNavigation
+          groups={groupSections(sections, role)}
+          currentPath={section ? `/settings/${section.id}` : null}
+        />
+        <div className="settings-section">
+          {section ? (
+            <SectionContent section={section} allowed={hasRole(role, section.role)} />
+          ) : (
+            <EmptyState title="Section not found">
+              There is no settings section “{params.section}”.
+            </EmptyState>
+          )}
+        </div>
       </div>
-    </div>
+    </Page>
+  )
+}
+
+function SectionContent({ section, allowed }: { section: SettingsSection; allowed: boolean }) {
+  if (!allowed) {
+    return <EmptyState title="Access denied">This section requires the {section.role} role.</EmptyState>
+  }
+  return (
+    <ErrorBoundary key={section.id} name={section.title}>
+      <Suspense fallback={<Loading subject={section.title} />}>
+        <section.view />
+      </Suspense>
+    </ErrorBoundary>
   )
 }

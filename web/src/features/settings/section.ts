@@ -1,12 +1,13 @@
 import type { ComponentType, LazyExoticComponent } from 'react'
-import type { Role } from '../auth/store.ts'
+import type { Role } from '../../contract/rest.gen.ts'
 
 export interface SettingsSection {
-  /** Its last part of the address, `/settings/:id`. */
+  /** The last segment of `/settings/:id`. */
   readonly id: string
   readonly title: string
+  /** The position within the section's group. */
   readonly order: number
-  /** Hidden from lower roles. */
+  /** The minimum role. The section is hidden from lower roles. */
   readonly role?: Role
   readonly view: LazyExoticComponent<ComponentType>
 }

@@ -1,6 +1,6 @@
 import type { SettingsSection } from './section.ts'
 
-/** Every folder under sections/ is a section; nothing else registers one. */
+/** Each sub-folder registers its section in its index.ts. */
 export const sections = Object.values(
-  import.meta.glob<SettingsSection>('./sections/*/index.ts', { eager: true, import: 'default' }),
+  import.meta.glob<SettingsSection>('./*/index.ts', { eager: true, import: 'default' }),
 ).sort((a, b) => a.order - b.order)

@@ -1,13 +1,12 @@
 interface Props {
   readonly title: string
-  readonly words: string
-  readonly onChoose: () => void
+  readonly description: string
+  readonly disabled?: boolean
+  readonly onClick: () => void
 }
 
-/** One way on of several. */
-export const OptionButton = ({ title, words, onChoose }: Props) => (
-  <button type="button" className="way" onClick={onChoose}>
-    <b>{title}</b>
-    <span>{words}</span>
+export const OptionButton = ({ title, description, disabled = false, onClick }: Props) => (
+  <button type="button" className="setup-option" disabled={disabled} onClick={onClick}>
+    <b>{title}</b> <span>{description}</span>
   </button>
 )

@@ -1,130 +1,134 @@
+import { useMutation, useQuery } from '@tanstack/react-query'
+import { Link } from '@tanstack/react-router'
 import { Suspense } from 'react'
-import { finishSetup, getSetupState } from './api.ts'
-import type { PageProps } from '../../lib/pageDefinition.ts'
+import { ErrorBoundary } from '../../components/ErrorBoundary.tsx'
+import { ErrorMessage } from '../../components/ErrorMessage.tsx'
+import { Loading } from '../../components/Notice.tsx'
+import { QueryBoundary } from '../../components/QueryBoundary.tsx'
+import { Wordmark } from '../../components/Wordmark.tsx'
 import type { SetupState } from '../../contract/rest.gen.ts'
-import { useAnswer } from '../../hooks/useAnswer.ts'
-import { useOrder } from '../../hooks/useOrder.ts'
 import { useDocumentTitle } from '../../hooks/useDocumentTitle.ts'
 import { navigate } from '../../lib/navigation.ts'
+import type { PageProps } from '../../lib/pageProps.ts'
 import { useSessionStore } from '../auth/store.ts'
-import { ErrorBoundary } from '../../components/ErrorBoundary.tsx'
-import { Loading, Notice } from '../../components/Notice.tsx'
-import { ErrorMessage } from '../../components/ErrorMessage.tsx'
-import { Wordmark } from '../../components/Wordmark.tsx'
+import { finishSetup, getSetupState } from './api.ts'
 import { SetupComplete } from './SetupComplete.tsx'
 import { steps } from './steps.ts'
 import './setup.css'
 
-const END = 'done'
-const go = (step: string) => navigate(`/setup/${step}`)
+const COMPLETE_ID = 'done'
+
+const openStep = (index: number) => navigate(`/setup/${steps[index]?.id ?? COMPLETE_ID}`)
 
 export default function SetupPage({ params }: PageProps) {
-  useDocumentTitle('Set-up')
+  useDocumentTitle('Setup')
   const user = useSessionStore((session) => session.user)
   const role = useSessionStore((session) => session.role)
-  const asked = useAnswer(`setup ${user ?? ''}`, getSetupState)
+  const query = useQuery({ queryKey: ['setup', user], queryFn: getSetupState })
   return (
     <main className="setup">
       <Wordmark />
-      <section className="setup-sheet panel">
-        {!asked.value && !asked.refusal && <Loading subject="the set-up" lines={6} />}
-        {!asked.value && asked.refusal && (
-          <Notice title="The set-up cannot be read" tone="bad">
-            <p>{asked.refusal.words}</p>
-            <button type="button" className="btn" onClick={asked.reload}>
-              Try again
-            </button>
-          </Notice>
-        )}
-        {asked.value && (asked.value.needsAdmin || role === 'admin') && (
-          <Steps state={asked.value} wanted={params.step} onChanged={asked.reload} />
-        )}
-        {asked.value && !asked.value.needsAdmin && role !== 'admin' && <Closed signedIn={user !== null} />}
-      </section>
+      <div className="setup-sheet card">
+        <QueryBoundary subject="the setup wizard" query={query} lines={6}>
+          {(state) =>
+            state.needsAdmin || role === 'admin' ? (
+              <Wizard state={state} stepId={params.step} onChanged={() => void query.refetch()} />
+            ) : (
+              <AlreadySetUp signedIn={user !== null} />
+            )
+          }
+        </QueryBoundary>
+      </div>
     </main>
   )
 }
 
-const Closed = ({ signedIn }: { signedIn: boolean }) => (
-  <Notice title="Already set up">
+const AlreadySetUp = ({ signedIn }: { signedIn: boolean }) => (
+  <>
+    <h1 className="setup-title">Already set up</h1>
     <p>
       {signedIn
-        ? 'Only an administrator can go through it again.'
-        : 'There is an account already. Sign in; an administrator finds the rest there.'}
+        ? 'Only administrators can run the setup wizard.'
+        : 'An account already exists. Sign in to continue.'}
     </p>
-    <a className="btn" href="/">
-      {signedIn ? 'To the screen' : 'To the sign-in'}
-    </a>
-  </Notice>
+    <div className="inline">
+      <Link className="btn" to="/">
+        {signedIn ? 'Open dashboard' : 'Sign in'}
+      </Link>
+    </div>
+  </>
 )
 
-interface StepsProps {
+/** Returns the index of the step to show; `steps.length` is the summary. */
+function findStepIndex(state: SetupState, stepId: string | undefined): number {
+  if (state.needsAdmin) {
+    return 0
+  }
+  if (stepId === COMPLETE_ID) {
+    return steps.length
+  }
+  const requested = steps.findIndex((step) => step.id === stepId)
+  if (requested >= 0) {
+    return requested
+  }
+  // Resume at the first unfinished required step, or else at the last required one.
+  const required = state.steps.filter((step) => step.required)
+  const resumeAt = required.find((step) => !step.done) ?? required.at(-1)
+  return Math.max(
+    0,
+    steps.findIndex((step) => step.id === resumeAt?.id),
+  )
+}
+
+interface WizardProps {
   readonly state: SetupState
-  readonly wanted: string | undefined
+  readonly stepId: string | undefined
   readonly onChanged: () => void
 }
 
-function Steps({ state, wanted, onChanged }: StepsProps) {
-  const skipping = useOrder()
-  const isDone = (id: string) =>
-    !state.needsAdmin && (state.steps.find((step) => step.id === id)?.done ?? true)
-  const isNeeded = (id: string) => state.steps.find((step) => step.id === id)?.required ?? false
-  const first = steps.findIndex((step) => isNeeded(step.id) && !isDone(step.id))
-  // What is all done and still offered ends at the last choice that is needed, such as keeping the demo.
-  const resumed =
-    first < 0
-      ? Math.max(
-          0,
-          steps.findLastIndex((step) => isNeeded(step.id)),
-        )
-      : first
-  const named = wanted === END ? steps.length : steps.findIndex((step) => step.id === wanted)
-  // Nothing can be done before there is an account.
-  const at = state.needsAdmin ? 0 : named < 0 ? resumed : named
-  const step = steps[at]
-  const back = at > 0 ? () => go(steps[at - 1]?.id ?? '') : null
-  const skip = () =>
-    skipping.run(async () => {
-      await finishSetup()
-      navigate('/')
-    })
+function Wizard({ state, stepId, onChanged }: WizardProps) {
+  const skip = useMutation({ mutationFn: () => finishSetup(), onSuccess: () => navigate('/') })
+  const index = findStepIndex(state, stepId)
+  const step = steps[index]
+  const isDone = (id: string) => state.steps.some((progress) => progress.id === id && progress.done)
+  const goBack = () => openStep(index - 1)
+  const goNext = () => {
+    onChanged()
+    openStep(index + 1)
+  }
   return (
     <>
-      <ol className="setup-steps" aria-label="Set-up">
-        {steps.map((each, i) => (
+      <ol className="setup-steps" aria-label="Setup steps">
+        {steps.map(({ id, title }, position) => (
           <li
-            key={each.id}
-            aria-current={i === at ? 'step' : undefined}
-            data-done={i < at || isDone(each.id)}
+            key={id}
+            aria-current={position === index ? 'step' : undefined}
+            data-done={position < index || isDone(id)}
           >
-            {each.title}
+            {title}
           </li>
         ))}
       </ol>
-      <h1 className="setup-title">{step?.title ?? 'All set'}</h1>
-      <ErrorBoundary key={step?.id ?? END} name="This step">
+      <h1 className="setup-title">{step?.title ?? 'Setup complete'}</h1>
+      <ErrorBoundary key={step?.id ?? COMPLETE_ID} name="This step">
         <Suspense fallback={<Loading subject="the step" />}>
-          {step ? (
-            <step.view
-              onDone={() => {
-                onChanged()
-                go(steps[at + 1]?.id ?? END)
-              }}
-              onBack={back}
-            />
-          ) : (
-            <SetupComplete onBack={() => go(steps.at(-1)?.id ?? '')} />
-          )}
+          {step && <step.view onDone={goNext} onBack={index > 0 ? goBack : null} />}
+          {!step && <SetupComplete onBack={goBack} />}
         </Suspense>
       </ErrorBoundary>
-      {!state.needsAdmin && state.offered && step && (
+      {!state.needsAdmin && step && (
         <p className="setup-skip">
-          <button type="button" className="btn btn-bare" disabled={skipping.busy} onClick={() => void skip()}>
-            Skip the set-up
+          <button
+            type="button"
+            className="btn btn-bare"
+            disabled={skip.isPending}
+            onClick={() => (state.offered ? skip.mutate() : navigate('/'))}
+          >
+            {state.offered ? 'Skip setup' : 'Close wizard'}
           </button>
         </p>
       )}
-      <ErrorMessage error={skipping.refusal} />
+      <ErrorMessage error={skip.error} />
     </>
   )
 }

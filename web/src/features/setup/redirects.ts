@@ -1,24 +1,29 @@
+import { navigate } from '../../lib/navigation.ts'
+import { getClusters, isDemo } from '../clusters/api.ts'
 import { getSetupState } from './api.ts'
-import { navigate, useLocation } from '../../lib/navigation.ts'
 
-const FRONT_DOOR = '/'
+export const isAtRootPath = (): boolean => location.pathname === '/'
 
-/** Brings whoever has to be led through the set-up there; a server that cannot say so hinders nobody. */
-async function lead(due: 'needsAdmin' | 'offered', from: (path: string) => boolean): Promise<void> {
-  try {
-    const state = await getSetupState()
-    if (state[due] && from(useLocation.getState().path)) {
-      navigate('/setup', true)
-    }
-  } catch {
-    // The screen and the sign-in say for themselves what is wrong.
+/** Whether the demo is the only cluster. The demo needs no setup, so it opens the dashboard instead of the wizard. */
+export async function isOnlyDemoRunning(): Promise<boolean> {
+  const clusters = await getClusters().catch(() => [])
+  return clusters.length > 0 && clusters.every((cluster) => isDemo(cluster) && !cluster.paused)
+}
+
+// The dashboard and the sign-in page report an unavailable server themselves.
+const tryGetSetupState = () => getSetupState().catch(() => null)
+
+/** Redirects from any page while no account exists. */
+export async function redirectToSetupIfNoAdmin(): Promise<void> {
+  if ((await tryGetSetupState())?.needsAdmin) {
+    navigate('/setup', true)
   }
 }
 
-/** While nobody has an account there is nothing else to do, wherever one came in. */
-export const redirectToSetupIfNoAdmin = (): Promise<void> => lead('needsAdmin', () => true)
-
-export const isAtRootPath = (): boolean => useLocation.getState().path === FRONT_DOOR
-
-/** An administrator is offered the set-up at the front door alone: a deep link is never led astray. */
-export const redirectToSetupIfOffered = (): Promise<void> => lead('offered', (path) => path === FRONT_DOOR)
+/** Offers the wizard to an administrator at the root path only, so that deep links keep working. */
+export async function redirectToSetupIfOffered(): Promise<void> {
+  const state = await tryGetSetupState()
+  if (state?.offered && !(await isOnlyDemoRunning()) && isAtRootPath()) {
+    navigate('/setup', true)
+  }
+}

@@ -1,25 +1,27 @@
-import { create } from 'zustand'
+import { createStore } from '../../lib/createStore.ts'
 
-const KEPT = 'jarvis-setup'
+const STORAGE_KEY = 'jarvis-setup'
 
-/** Takes the one-time token out of the address before anything else can see it; a reload of the tab still knows it. */
-function take(): string {
-  const given = location.pathname.startsWith('/setup') ? location.hash.slice(1) : ''
-  if (!given) {
-    return sessionStorage.getItem(KEPT) ?? ''
+/** Moves the one-time token from the URL to session storage, where it survives a reload. */
+function readToken(): string {
+  const token = location.pathname.startsWith('/setup') ? location.hash.slice(1) : ''
+  if (!token) {
+    return sessionStorage.getItem(STORAGE_KEY) ?? ''
   }
   history.replaceState(null, '', location.pathname + location.search)
-  sessionStorage.setItem(KEPT, given)
-  return given
+  sessionStorage.setItem(STORAGE_KEY, token)
+  return token
 }
 
-/** The token of the link that was opened; empty without one. */
-export const useSetupTokenStore = create<{ readonly token: string }>(() => ({ token: take() }))
+/** The token of the setup link, or an empty string. */
+export const useSetupTokenStore = createStore<{ readonly token: string }>('setupToken', () => ({
+  token: readToken(),
+}))
 
-// A link that is pasted where the page is open already loads nothing anew.
-addEventListener('hashchange', () => useSetupTokenStore.setState({ token: take() }))
+// Pasting the link into a tab that already shows the page changes only the fragment.
+addEventListener('hashchange', () => useSetupTokenStore.setState({ token: readToken() }))
 
 export function clearSetupToken(): void {
-  sessionStorage.removeItem(KEPT)
+  sessionStorage.removeItem(STORAGE_KEY)
   useSetupTokenStore.setState({ token: '' })
 }

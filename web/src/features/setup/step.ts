@@ -1,7 +1,7 @@
 import type { ComponentType, LazyExoticComponent } from 'react'
 
 export interface SetupStep {
-  /** The server's name of it, by which `GET /api/setup` says whether it is done. */
+  /** The URL segment. `GET /api/setup` reports progress by this ID for the steps that the server tracks. */
   readonly id: string
   readonly order: number
   readonly title: string
@@ -9,9 +9,9 @@ export interface SetupStep {
 }
 
 export interface StepProps {
-  /** On to the next step; what this one did is asked of the server anew. */
+  /** Reloads the wizard's state and opens the next step. */
   readonly onDone: () => void
-  /** Null where there is nothing to go back to. */
+  /** Null in the first step. */
   readonly onBack: (() => void) | null
 }
 

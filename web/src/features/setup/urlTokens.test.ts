@@ -1,6 +1,6 @@
 import { afterEach, beforeEach, expect, it } from 'vitest'
-import { clearSetupToken, useSetupTokenStore } from './setupTokenStore.ts'
 import { useWallStore } from '../wall/store.ts'
+import { clearSetupToken, useSetupTokenStore } from './setupTokenStore.ts'
 
 const paste = (address: string) => {
   history.replaceState(null, '', address)
@@ -13,19 +13,19 @@ beforeEach(() => {
 })
 afterEach(() => history.replaceState(null, '', '/'))
 
-it('a one-time link pasted into the open page is taken, and out of the address', () => {
+it('reads a setup link pasted into the open page and removes its token from the URL', () => {
   paste('/setup#one-time')
   expect(useSetupTokenStore.getState().token).toBe('one-time')
   expect(location.hash).toBe('')
 })
 
-it('a display’s link pasted into the open page is taken, and out of the address', () => {
+it('reads a wall link pasted into the open page and removes its token from the URL', () => {
   paste('/wall#of-the-hall')
-  expect(useWallStore.getState()).toEqual({ token: 'of-the-hall', refusal: null })
+  expect(useWallStore.getState()).toEqual({ token: 'of-the-hall', error: null })
   expect(location.hash).toBe('')
 })
 
-it('a fragment elsewhere is no token', () => {
+it('ignores a fragment on other pages', () => {
   paste('/c/lab#centre')
   expect(useSetupTokenStore.getState().token).toBe('')
   expect(useWallStore.getState().token).toBeNull()

@@ -1,21 +1,22 @@
+import { useQuery } from '@tanstack/react-query'
 import { useShallow } from 'zustand/react/shallow'
-import { getServerHealth } from '../../activity/events/api.ts'
-import { useAnswer } from '../../../hooks/useAnswer.ts'
-import { formatBytes, capitalize, formatTime, formatMilliseconds } from '../../../lib/format.ts'
-import { useClusterStore } from '../../clusters/store.ts'
 import { DescriptionList } from '../../../components/DescriptionList.tsx'
+import { EmptyState } from '../../../components/EmptyState.tsx'
+import { Panel } from '../../../components/Panel.tsx'
+import { QueryBoundary } from '../../../components/QueryBoundary.tsx'
 import { StatusIcon } from '../../../components/StatusIcon.tsx'
 import { statusAppearance } from '../../../components/statusAppearance.ts'
-import { QueryBoundary } from '../../../components/QueryBoundary.tsx'
+import { capitalize, formatBytes, formatMilliseconds, formatTime } from '../../../lib/format.ts'
+import { getServerHealth } from '../../activity/events/api.ts'
+import { useClusterStore } from '../../clusters/store.ts'
 
 export default function AboutSettings() {
-  const asked = useAnswer('health', getServerHealth)
-  const keys = useClusterStore(useShallow(({ clusters: all }) => Object.keys(all).sort()))
+  const health = useQuery({ queryKey: ['serverHealthReport'], queryFn: () => getServerHealth() })
+  const clusterKeys = useClusterStore(useShallow(({ clusters }) => Object.keys(clusters).sort()))
   return (
     <>
-      <section className="settings-block" aria-labelledby="health-title">
-        <h2 id="health-title">Health</h2>
-        <QueryBoundary subject="checks" query={asked}>
+      <Panel title="Server health">
+        <QueryBoundary subject="health checks" query={health}>
           {(report) => (
             <>
               <ul className="rows" aria-label="Checks">
@@ -23,7 +24,8 @@ export default function AboutSettings() {
                   <li key={check.name}>
                     <div className="row-main">
                       <b>
-                        <StatusIcon {...statusAppearance(check.status)} label={check.status} /> {capitalize(check.name)}
+                        <StatusIcon {...statusAppearance(check.status)} label={check.status} />{' '}
+                        {capitalize(check.name)}
                       </b>
                       <span className="row-about">{check.description ?? check.status}</span>
                     </div>
@@ -31,54 +33,52 @@ export default function AboutSettings() {
                   </li>
                 ))}
               </ul>
-              <div className="form-buttons">
-                <button type="button" className="btn" disabled={asked.busy} onClick={asked.reload}>
-                  {asked.busy ? 'Checking…' : 'Check again'}
+              <div className="inline">
+                <button
+                  type="button"
+                  className="btn"
+                  disabled={health.isFetching}
+                  onClick={() => void health.refetch()}
+                >
+                  {health.isFetching ? 'Checking…' : 'Run checks'}
                 </button>
-                <span className="dim">checked at {formatTime(report.checkedAt)}</span>
+                <span className="dim">Last checked at {formatTime(report.checkedAt)}</span>
               </div>
             </>
           )}
         </QueryBoundary>
-      </section>
-      <section className="settings-block" aria-labelledby="load-title">
-        <h2 id="load-title">Own load</h2>
-        <p>What watching asks of Proxmox, over the last minute.</p>
-        {keys.map((key) => (
-          <OwnLoad key={key} cluster={key} />
-        ))}
-        {keys.length === 0 && <p className="dim">Nothing is being watched.</p>}
-      </section>
-      <section className="settings-block" aria-labelledby="program-title">
-        <h2 id="program-title">Program</h2>
-        <DescriptionList
-          rows={[
-            ['Version', String(import.meta.env.VITE_VERSION)],
-            [
-              'Interface for scripts',
-              <a key="docs" className="detail-link" href="/docs">
-                reference
-              </a>,
-            ],
-          ]}
-        />
-      </section>
+      </Panel>
+      <Panel title="Proxmox API usage">
+        <p className="dim">Polling requests during the last minute.</p>
+        <div className="panel-grid">
+          {clusterKeys.map((key) => (
+            <ApiUsage key={key} cluster={key} />
+          ))}
+        </div>
+        {clusterKeys.length === 0 && <EmptyState title="No clusters" />}
+      </Panel>
+      <Panel title="Version">
+        <p>Jarvis {String(import.meta.env.VITE_VERSION)}</p>
+      </Panel>
     </>
   )
 }
 
-function OwnLoad({ cluster }: { cluster: string }) {
-  const header = useClusterStore(({ clusters: all }) => all[cluster]?.header ?? null)
-  const load = header?.observer
+function ApiUsage({ cluster }: { cluster: string }) {
+  const header = useClusterStore(({ clusters }) => clusters[cluster]?.header ?? null)
+  const usage = header?.observer
   return (
-    <div className="settings-load">
+    <div className="settings-facts">
       <h3>{header?.name ?? cluster}</h3>
       <DescriptionList
         rows={[
-          ['Calls', load ? `${Math.round(load.callsPerMinute)} / min` : null],
-          ['Received', load ? `${formatBytes(load.bytesPerMinute)} / min` : null],
-          ['Answer time', load?.answerMilliseconds == null ? null : formatMilliseconds(load.answerMilliseconds)],
-          ['Cadence', header ? `${header.cadenceSeconds} s` : null],
+          ['Requests', usage ? `${Math.round(usage.callsPerMinute)}/min` : null],
+          ['Received', usage ? `${formatBytes(usage.bytesPerMinute)}/min` : null],
+          [
+            'Response time',
+            usage?.answerMilliseconds == null ? null : formatMilliseconds(usage.answerMilliseconds),
+          ],
+          ['Polling interval', header ? `${header.cadenceSeconds} s` : null],
           ['Proxmox VE', header?.version ?? null],
         ]}
       />

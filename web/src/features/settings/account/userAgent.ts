@@ -17,12 +17,12 @@ const systems: readonly (readonly [RegExp, string])[] = [
   [/Linux/, 'Linux'],
 ]
 
-/** What people call the program that a user-agent line names. */
+/** Returns the browser and operating system of a User-Agent header, such as "Firefox on Linux". */
 export function formatUserAgent(agent: string): string {
   const browser = browsers.find(([pattern]) => pattern.test(agent))?.[1]
   const system = systems.find(([pattern]) => pattern.test(agent))?.[1]
   if (browser && system) {
     return `${browser} on ${system}`
   }
-  return browser ?? system ?? (agent.slice(0, 60) || 'Unknown program')
+  return browser ?? system ?? (agent.slice(0, 60) || 'Unknown client')
 }

@@ -1,78 +1,50 @@
+import { Link } from '@tanstack/react-router'
+import { Badge } from '../../../components/Badge.tsx'
+import { StatusIcon } from '../../../components/StatusIcon.tsx'
 import type { ClusterListing } from '../../../contract/rest.gen.ts'
-import { buildPath } from '../../../lib/urlPath.ts'
-import { useClusterStore } from '../../clusters/store.ts'
-import { type LiveStatus, useLiveStatus } from '../../clusters/liveStatus.ts'
-import { formatResourceCounts } from '../../clusters/formatResourceCounts.ts'
-import { StatusIcon, type StatusShape, type StatusTone } from '../../../components/StatusIcon.tsx'
+import { scopedPath } from '../../../lib/paths.ts'
+import { useLiveStatus } from '../../clusters/liveStatus.ts'
+import { clusterStatusDisplay, useResourceCounts } from '../../setup/connect/clusterStatus.ts'
+import { RowButton } from '../RowButton.tsx'
 
 interface Props {
   readonly cluster: ClusterListing
   readonly busy: boolean
-  readonly onPause: () => void
+  readonly onTogglePause: () => void
   readonly onEdit: () => void
   readonly onRemove: () => void
 }
 
-const origins = {
-  configuration: 'from the configuration',
-  added: 'added here',
-  demo: 'simulated',
+const originLabels = {
+  configuration: 'Defined in the configuration',
+  added: 'Added in the dashboard',
+  demo: 'Simulated',
 } as const
 
-const looks: Readonly<Record<LiveStatus, readonly [StatusShape, StatusTone]>> = {
-  connecting: ['spin', 'info'],
-  waiting: ['spin', 'info'],
-  idle: ['ring', 'off'],
-  paused: ['bars', 'info'],
-  live: ['disc', 'good'],
-  stale: ['triangle', 'warn'],
-  blind: ['cross', 'bad'],
-  reconnecting: ['spin', 'warn'],
-}
-
-export function ClusterRow({ cluster, busy, onPause, onEdit, onRemove }: Props) {
-  const live = useLiveStatus(cluster.key)
-  const seen = useClusterStore(({ clusters: all }) => {
-    const whole = all[cluster.key]
-    return whole && whole.header.observedAt !== null ? formatResourceCounts(whole) : null
-  })
-  const [shape, tone] = looks[live]
-  const configured = cluster.origin === 'configuration'
+export function ClusterRow({ cluster, busy, onTogglePause, onEdit, onRemove }: Props) {
+  const liveStatus = useLiveStatus(cluster.key)
+  const counts = useResourceCounts(cluster.key)
+  const { label, shape, tone } = clusterStatusDisplay[cluster.paused ? 'paused' : liveStatus]
+  const button = { subject: cluster.name, disabled: busy }
   return (
     <li>
       <div className="row-main">
         <b>
-          {cluster.paused ? (
-            <StatusIcon shape="bars" tone="info" label="paused" />
-          ) : (
-            <StatusIcon shape={shape} tone={tone} label={live} />
-          )}{' '}
-          <a className="detail-link" href={buildPath('c', cluster.key)}>
+          <StatusIcon shape={shape} tone={tone} />{' '}
+          <Link className="link" to={scopedPath(cluster.key, 'overview')}>
             {cluster.name}
-          </a>
+          </Link>
         </b>
-        <span className="tag">{cluster.key}</span>
+        <Badge>{cluster.key}</Badge>
         <span className="row-about">
-          {cluster.paused ? 'paused' : live} · {origins[cluster.origin]}
-          {seen && ` · ${seen}`}
+          {[label, originLabels[cluster.origin], counts].filter(Boolean).join(' · ')}
         </span>
       </div>
       <div className="row-buttons">
-        <button type="button" className="btn" disabled={busy} onClick={onPause}>
-          {cluster.paused ? 'Resume' : 'Pause'}
-          <span className="sr-only"> {cluster.name}</span>
-        </button>
-        {!configured && (
-          <>
-            {cluster.origin !== 'demo' && (
-              <button type="button" className="btn" disabled={busy} onClick={onEdit}>
-                Edit<span className="sr-only"> {cluster.name}</span>
-              </button>
-            )}
-            <button type="button" className="btn btn-danger" disabled={busy} onClick={onRemove}>
-              Remove<span className="sr-only"> {cluster.name}</span>
-            </button>
-          </>
+        <RowButton {...button} label={cluster.paused ? 'Resume' : 'Pause'} onClick={onTogglePause} />
+        {cluster.origin === 'added' && <RowButton {...button} label="Edit" onClick={onEdit} />}
+        {cluster.origin !== 'configuration' && (
+          <RowButton {...button} label="Remove" danger onClick={onRemove} />
         )}
       </div>
     </li>

@@ -1,103 +1,103 @@
-import { updateCluster, getClusters, canStartDemo, deleteCluster } from '../../clusters/api.ts'
+import { useMutation, useQuery } from '@tanstack/react-query'
+import { EmptyState } from '../../../components/EmptyState.tsx'
+import { ErrorMessage } from '../../../components/ErrorMessage.tsx'
+import { Panel } from '../../../components/Panel.tsx'
+import { QueryBoundary } from '../../../components/QueryBoundary.tsx'
 import type { ClusterListing } from '../../../contract/rest.gen.ts'
-import { useAnswer } from '../../../hooks/useAnswer.ts'
-import { useOrder } from '../../../hooks/useOrder.ts'
+import { useDraft } from '../../auth/useDraft.ts'
+import { canStartDemo, deleteCluster, getClusters, updateCluster } from '../../clusters/api.ts'
 import { ConnectCluster } from '../../setup/connect/ConnectCluster.tsx'
 import { DemoClusterForm } from '../../setup/connect/DemoClusterForm.tsx'
-import { useDraft } from '../../auth/useDraft.ts'
-import { ConfirmDialog } from '../../../components/TitledDialog.tsx'
-import { Notice } from '../../../components/Notice.tsx'
-import { ErrorMessage } from '../../../components/ErrorMessage.tsx'
-import { QueryBoundary } from '../../../components/QueryBoundary.tsx'
+import { RemoveDialog } from '../RemoveDialog.tsx'
 import { ClusterRow } from './ClusterRow.tsx'
 import { EditCluster } from './EditCluster.tsx'
 
-type Asking =
-  | { readonly what: 'connect' | 'demo' }
-  | { readonly what: 'edit' | 'remove'; readonly cluster: ClusterListing }
-  | null
+type Editor =
+  | { readonly kind: 'connect' | 'demo' }
+  | { readonly kind: 'edit' | 'remove'; readonly cluster: ClusterListing }
 
 export default function ClusterSettings() {
-  const asked = useAnswer('clusters', getClusters)
-  const [asking, setAsking] = useDraft<Asking>('clusters', null)
-  const { busy, refusal, run, clear } = useOrder()
-  const close = () => {
-    clear()
-    setAsking(null)
-  }
-  const done = () => {
+  const clusters = useQuery({ queryKey: ['clusters'], queryFn: getClusters })
+  const [editor, setEditor] = useDraft<Editor | null>('clusters', null)
+  const togglePause = useMutation({
+    mutationFn: (cluster: ClusterListing) => updateCluster(cluster.key, { paused: !cluster.paused }),
+    onSettled: () => clusters.refetch(),
+  })
+  const close = () => setEditor(null)
+  const closeAndRefresh = () => {
     close()
-    asked.reload()
+    void clusters.refetch()
   }
-  if (asking?.what === 'connect') {
+  if (editor?.kind === 'connect') {
     return (
-      <section className="settings-block">
-        <ConnectCluster onAdded={done} onBack={close} />
-      </section>
+      <Panel title="Connect cluster">
+        <ConnectCluster onAdded={closeAndRefresh} onBack={close} />
+      </Panel>
     )
   }
-  if (asking?.what === 'demo') {
+  if (editor?.kind === 'demo') {
     return (
-      <section className="settings-block">
-        <DemoClusterForm onAdded={done} onBack={close} />
-      </section>
+      <Panel title="Demo cluster">
+        <DemoClusterForm onAdded={closeAndRefresh} onBack={close} />
+      </Panel>
     )
   }
-  const pause = (cluster: ClusterListing) =>
-    void run(async () => void (await updateCluster(cluster.key, { paused: !cluster.paused }))).then(
-      asked.reload,
-    )
   return (
-    <section className="settings-block">
-      <QueryBoundary subject="clusters" query={asked}>
+    <Panel
+      title="Connected clusters"
+      actions={
+        <div className="inline">
+          {clusters.data && canStartDemo(clusters.data) && (
+            <button type="button" className="btn" onClick={() => setEditor({ kind: 'demo' })}>
+              Start demo
+            </button>
+          )}
+          <button type="button" className="btn btn-strong" onClick={() => setEditor({ kind: 'connect' })}>
+            Connect cluster
+          </button>
+        </div>
+      }
+    >
+      <QueryBoundary subject="clusters" query={clusters}>
         {(list) =>
           list.length === 0 ? (
-            <Notice title="Nothing is being watched">
-              <p>Connect a cluster, or start a simulated one.</p>
-            </Notice>
+            <EmptyState title="No clusters">
+              Connect a Proxmox VE cluster, or start a simulated one.
+            </EmptyState>
           ) : (
             <ul className="rows" aria-label="Clusters">
               {list.map((cluster) => (
                 <ClusterRow
                   key={cluster.key}
                   cluster={cluster}
-                  busy={busy}
-                  onPause={() => pause(cluster)}
-                  onEdit={() => setAsking({ what: 'edit', cluster })}
-                  onRemove={() => setAsking({ what: 'remove', cluster })}
+                  busy={togglePause.isPending}
+                  onTogglePause={() => togglePause.mutate(cluster)}
+                  onEdit={() => setEditor({ kind: 'edit', cluster })}
+                  onRemove={() => setEditor({ kind: 'remove', cluster })}
                 />
               ))}
             </ul>
           )
         }
       </QueryBoundary>
-      {asking === null && <ErrorMessage error={refusal} />}
-      <div className="form-buttons">
-        <button type="button" className="btn btn-strong" onClick={() => setAsking({ what: 'connect' })}>
-          Connect a cluster
-        </button>
-        {asked.value && canStartDemo(asked.value) && (
-          <button type="button" className="btn" onClick={() => setAsking({ what: 'demo' })}>
-            Start a demo
-          </button>
-        )}
-      </div>
-      {asking?.what === 'edit' && <EditCluster cluster={asking.cluster} onClose={close} onDone={done} />}
-      {asking?.what === 'remove' && (
-        <ConfirmDialog
-          title={`Remove ${asking.cluster.name}?`}
-          action="Remove"
-          busy={busy}
+      <ErrorMessage error={togglePause.error} />
+      {editor?.kind === 'edit' && (
+        <EditCluster cluster={editor.cluster} onClose={close} onDone={closeAndRefresh} />
+      )}
+      {editor?.kind === 'remove' && (
+        <RemoveDialog
+          title={`Remove ${editor.cluster.name}?`}
+          confirmLabel="Remove cluster"
+          remove={() => deleteCluster(editor.cluster.key)}
+          onDone={closeAndRefresh}
           onClose={close}
-          onConfirm={() => void run(() => deleteCluster(asking.cluster.key)).then((ok) => ok && done())}
         >
           <p>
-            Jarvis stops watching it and forgets its token. Nothing changes on the cluster itself, and what
-            happened stays in the record.
+            Jarvis stops monitoring the cluster and deletes its stored token and metric history. Events are
+            kept, and nothing changes in Proxmox VE.
           </p>
-          <ErrorMessage error={refusal} />
-        </ConfirmDialog>
+        </RemoveDialog>
       )}
-    </section>
+    </Panel>
   )
 }

@@ -1,14 +1,15 @@
+import { useMutation, useQuery, useQueryClient } from '@tanstack/react-query'
 import { useState } from 'react'
-import { updateCluster, getClusterSettings } from '../../clusters/api.ts'
-import type { ClusterListing, ClusterSettings } from '../../../contract/rest.gen.ts'
-import { useAnswer } from '../../../hooks/useAnswer.ts'
-import { useOrder } from '../../../hooks/useOrder.ts'
-import { extractToken } from '../../setup/connect/connectionDraft.ts'
-import { TitledDialog } from '../../../components/TitledDialog.tsx'
+import { Checkbox } from '../../../components/Checkbox.tsx'
 import { DescriptionList } from '../../../components/DescriptionList.tsx'
 import { Field } from '../../../components/Field.tsx'
 import { Form } from '../../../components/Form.tsx'
 import { QueryBoundary } from '../../../components/QueryBoundary.tsx'
+import { TitledDialog } from '../../../components/TitledDialog.tsx'
+import type { ClusterListing, ClusterSettings } from '../../../contract/rest.gen.ts'
+import { describeError } from '../../../lib/errors.ts'
+import { getClusterSettings, updateCluster } from '../../clusters/api.ts'
+import { extractToken } from '../../setup/connect/connectionDraft.ts'
 
 interface Props {
   readonly cluster: ClusterListing
@@ -16,50 +17,55 @@ interface Props {
   readonly onDone: () => void
 }
 
-export function EditCluster({ cluster, ...props }: Props) {
-  const asked = useAnswer(`cluster ${cluster.key}`, () => getClusterSettings(cluster.key))
+export function EditCluster({ cluster, onClose, onDone }: Props) {
+  const query = useQuery({
+    queryKey: ['clusterSettings', cluster.key],
+    queryFn: () => getClusterSettings(cluster.key),
+  })
   return (
-    <TitledDialog title={cluster.name} onClose={props.onClose}>
-      <QueryBoundary subject="settings" query={asked}>
-        {(settings) => (
-          <Edit
-            settings={settings}
-            onClose={props.onClose}
-            onDone={() => {
-              asked.reload()
-              props.onDone()
-            }}
-          />
-        )}
+    <TitledDialog title={`Edit ${cluster.name}`} onClose={onClose}>
+      <QueryBoundary subject="cluster settings" query={query}>
+        {(settings) => <ClusterForm settings={settings} onClose={onClose} onDone={onDone} />}
       </QueryBoundary>
     </TitledDialog>
   )
 }
 
-function Edit({ settings, onClose, onDone }: Omit<Props, 'cluster'> & { settings: ClusterSettings }) {
-  const { busy, refusal, run } = useOrder()
+function ClusterForm({ settings, onClose, onDone }: Omit<Props, 'cluster'> & { settings: ClusterSettings }) {
+  const queryClient = useQueryClient()
   const [name, setName] = useState<string | null>(null)
   const [token, setToken] = useState('')
   const [address, setAddress] = useState('')
   const [fingerprint, setFingerprint] = useState('')
-  const [same, setSame] = useState(false)
-  const submit = () => {
-    const change = {
-      ...(name === null || name.trim() === settings.name ? {} : { name: name.trim() }),
-      ...(token ? { token: extractToken(token, settings.tokenId) } : {}),
-      ...(address.trim() ? { address: address.trim() } : {}),
-      ...(fingerprint.trim() ? { fingerprint: fingerprint.trim() } : {}),
-      ...(same ? { sameCluster: true } : {}),
-    }
-    void run(async () => void (await updateCluster(settings.key, change))).then((ok) => ok && onDone())
-  }
+  const [sameCluster, setSameCluster] = useState(false)
+  const save = useMutation({
+    mutationFn: () =>
+      updateCluster(settings.key, {
+        ...(name === null || name.trim() === settings.name ? {} : { name: name.trim() }),
+        ...(token ? { token: extractToken(token, settings.tokenId) } : {}),
+        ...(address.trim() ? { address: address.trim() } : {}),
+        ...(fingerprint.trim() ? { fingerprint: fingerprint.trim() } : {}),
+        ...(sameCluster ? { sameCluster } : {}),
+      }),
+    onSuccess: () => {
+      void queryClient.invalidateQueries({ queryKey: ['clusterSettings', settings.key] })
+      onDone()
+    },
+  })
   return (
-    <Form submitLabel="Save" busyLabel="Saving…" busy={busy} error={refusal} onSubmit={submit} onCancel={onClose}>
+    <Form
+      submitLabel="Save"
+      busyLabel="Saving…"
+      busy={save.isPending}
+      error={save.error}
+      onSubmit={() => save.mutate()}
+      onCancel={onClose}
+    >
       <DescriptionList
         rows={[
           ['Endpoints', settings.endpoints.join(', ')],
-          ['Token', settings.tokenId ?? null],
-          ['Read every', `${settings.cadenceSeconds} s`],
+          ['Token ID', settings.tokenId ?? null],
+          ['Polling interval', `${settings.cadenceSeconds} s`],
         ]}
       />
       <Field
@@ -74,8 +80,8 @@ function Edit({ settings, onClose, onDone }: Omit<Props, 'cluster'> & { settings
         type="password"
         value={token}
         onChange={(event) => setToken(event.target.value)}
-        className="mono-field"
-        hint="Empty keeps the one that is there."
+        className="mono"
+        hint="Leave empty to keep the current token."
         placeholder="USER@REALM!NAME=SECRET"
         autoComplete="off"
         spellCheck={false}
@@ -84,7 +90,7 @@ function Edit({ settings, onClose, onDone }: Omit<Props, 'cluster'> & { settings
         label="New address"
         value={address}
         onChange={(event) => setAddress(event.target.value)}
-        hint="Only when its nodes have moved; empty keeps those above."
+        hint="Needed only if the nodes' addresses have changed."
         autoComplete="off"
         autoCapitalize="none"
         spellCheck={false}
@@ -93,20 +99,22 @@ function Edit({ settings, onClose, onDone }: Omit<Props, 'cluster'> & { settings
         label="New fingerprint"
         value={fingerprint}
         onChange={(event) => setFingerprint(event.target.value)}
-        className="mono-field"
+        className="mono"
         hint={
           <>
-            Only when its certificate was replaced; as <code>pvenode cert info</code> prints it.
+            Needed only if the certificate was replaced. Run <code>pvenode cert info</code> on the node to see
+            it.
           </>
         }
         autoComplete="off"
         spellCheck={false}
       />
-      {(same || refusal?.code === 'CLUSTER_OTHER') && (
-        <label className="tick">
-          <input type="checkbox" checked={same} onChange={(event) => setSame(event.target.checked)} />
-          <span>It is the same cluster with new certificates.</span>
-        </label>
+      {(sameCluster || describeError(save.error).code === 'CLUSTER_OTHER') && (
+        <Checkbox
+          label="This is the same cluster with new certificates"
+          checked={sameCluster}
+          onChange={setSameCluster}
+        />
       )}
     </Form>
   )

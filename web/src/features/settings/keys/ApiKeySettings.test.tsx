@@ -1,11 +1,11 @@
-import { cleanup, fireEvent, render, screen, waitFor } from '@testing-library/react'
+import { cleanup, fireEvent, screen, waitFor } from '@testing-library/react'
 import { afterEach, beforeEach, expect, it, vi } from 'vitest'
+import { buildClusterView, buildGuest } from '../../../../tests/support/clusterFixtures.ts'
 import { mockFetch, problemResponse } from '../../../../tests/support/mockFetch.ts'
+import { renderWithProviders } from '../../../../tests/support/render.tsx'
 import { buildTool } from '../../../../tests/support/toolFixtures.ts'
-import { buildGuest, buildClusterView } from '../../../../tests/support/clusterFixtures.ts'
-import { forgetAnswers } from '../../../hooks/answers.ts'
-import { setCluster, useClusterStore } from '../../clusters/store.ts'
 import { clusterFromView } from '../../clusters/clusterState.ts'
+import { setCluster, useClusterStore } from '../../clusters/store.ts'
 import ApiKeySettings from './ApiKeySettings.tsx'
 
 const key = {
@@ -19,12 +19,11 @@ const key = {
   usedAt: null,
   expiresAt: null,
 }
-const press = (name: string) => fireEvent.click(screen.getByRole('button', { name }))
-const type = (label: string, value: string) =>
+const clickButton = (name: string) => fireEvent.click(screen.getByRole('button', { name }))
+const fill = (label: string, value: string) =>
   fireEvent.change(screen.getByLabelText(label), { target: { value } })
 
 beforeEach(() => {
-  forgetAnswers()
   setCluster(clusterFromView(buildClusterView('lab', [buildGuest(100)]), 1))
 })
 afterEach(() => {
@@ -33,8 +32,8 @@ afterEach(() => {
   useClusterStore.setState({ clusters: {} })
 })
 
-it('a key is made with a grant, its secret is shown until it is put away, and it is revoked', async () => {
-  const asked = mockFetch({
+it('creates a key with a grant, shows its secret once and revokes it', async () => {
+  const requests = mockFetch({
     'GET /api/keys': [
       { status: 200, body: [] },
       { status: 200, body: [key] },
@@ -47,23 +46,23 @@ it('a key is made with a grant, its secret is shown until it is put away, and it
     ],
     'DELETE /api/keys/k1': { status: 204 },
   })
-  render(<ApiKeySettings />)
+  renderWithProviders(<ApiKeySettings />)
   await screen.findByText('No API keys')
-  type('Name', 'night')
-  fireEvent.click(screen.getByRole('radio', { name: /operator/ }))
-  type('Acts alone up to', 'yellow')
+  fill('Name', 'night')
+  fireEvent.click(screen.getByRole('radio', { name: 'Operator' }))
+  fill('Ceiling', 'yellow')
   await waitFor(() =>
-    expect(screen.getByRole('button', { name: 'Add a grant' })).toHaveProperty('disabled', false),
+    expect(screen.getByRole('button', { name: 'Add grant' })).toHaveProperty('disabled', false),
   )
-  press('Add a grant')
-  type('Tool', 'stop_vm')
-  type('Guests', '100')
-  type('Good for', '')
-  press('Make a key')
+  clickButton('Add grant')
+  fill('Tool', 'stop_vm')
+  fill('Guests', '100')
+  fill('Expires', '')
+  clickButton('Create key')
   await waitFor(() => expect(screen.getByLabelText('Name').getAttribute('aria-invalid')).toBe('true'))
-  press('Make a key')
+  clickButton('Create key')
   expect(await screen.findByText('jarvis_very-secret')).toBeTruthy()
-  expect(asked.filter(({ method }) => method === 'POST').at(-1)?.body).toEqual({
+  expect(requests.filter(({ method }) => method === 'POST').at(-1)?.body).toEqual({
     name: 'night',
     role: 'operator',
     ceiling: 'yellow',
@@ -73,11 +72,11 @@ it('a key is made with a grant, its secret is shown until it is put away, and it
   expect((await screen.findByRole('list', { name: 'API keys' })).textContent).toContain(
     'Stop VM on guest 100',
   )
-  press('Done')
+  clickButton('Done')
   expect(screen.queryByText('jarvis_very-secret')).toBeNull()
   expect(screen.getByLabelText('Name')).toHaveProperty('value', '')
-  press('Revoke night')
-  press('Revoke')
+  clickButton('Revoke night')
+  clickButton('Revoke key')
   await screen.findByText('No API keys')
-  expect(asked.some(({ method }) => method === 'DELETE')).toBe(true)
+  expect(requests.some(({ method }) => method === 'DELETE')).toBe(true)
 })

@@ -1,118 +1,116 @@
+import { useQuery } from '@tanstack/react-query'
 import { useState } from 'react'
-import { getApiKeys, deleteApiKey } from '../safety/api.ts'
-import type { ApiKeyView, NewApiKey } from '../../../contract/rest.gen.ts'
-import { useAnswer } from '../../../hooks/useAnswer.ts'
-import { useOrder } from '../../../hooks/useOrder.ts'
-import { useClockStore } from '../../../lib/clockStore.ts'
-import { useClusterStore } from '../../clusters/store.ts'
-import { ConfirmDialog } from '../../../components/TitledDialog.tsx'
+import { Badge } from '../../../components/Badge.tsx'
 import { CommandSnippet } from '../../../components/CommandSnippet.tsx'
-import { Notice } from '../../../components/Notice.tsx'
-import { ErrorMessage } from '../../../components/ErrorMessage.tsx'
+import { EmptyState } from '../../../components/EmptyState.tsx'
+import { Panel } from '../../../components/Panel.tsx'
 import { QueryBoundary } from '../../../components/QueryBoundary.tsx'
+import type { ApiKeyView, NewApiKey } from '../../../contract/rest.gen.ts'
+import { useClockStore } from '../../../lib/clockStore.ts'
+import { capitalize } from '../../../lib/format.ts'
+import { TierBadge } from '../../actions/TierBadge.tsx'
+import { useClusterStore } from '../../clusters/store.ts'
+import { RemoveDialog } from '../RemoveDialog.tsx'
+import { RowButton } from '../RowButton.tsx'
+import { deleteApiKey, getApiKeys } from '../safety/api.ts'
 import { describeApiKey, formatGrant } from './apiKeyDraft.ts'
 import { CreateApiKeyForm } from './CreateApiKeyForm.tsx'
 
 export default function ApiKeySettings() {
-  const asked = useAnswer('keys', getApiKeys)
-  const [fresh, setFresh] = useState<NewApiKey | null>(null)
-  const [leaving, setLeaving] = useState<ApiKeyView | null>(null)
-  const { busy, refusal, run, clear } = useOrder()
+  const keys = useQuery({ queryKey: ['apiKeys'], queryFn: getApiKeys })
+  const [createdKey, setCreatedKey] = useState<NewApiKey | null>(null)
+  const [keyToRevoke, setKeyToRevoke] = useState<ApiKeyView | null>(null)
   return (
     <>
-      <section className="settings-block">
-        <p>
-          A key is for a script, a home automation or an MCP client. It acts for whoever made it, never has
-          more rights than they have, and approves nothing. It opens <code className="mono">/api/tools</code>{' '}
-          and <code className="mono">/mcp</code>.
+      <Panel title="Existing keys">
+        <p className="dim">
+          API keys give scripts, home automation and MCP clients access to <code>/api/tools</code> and{' '}
+          <code>/mcp</code>. A key acts for its creator, never has more permissions than that user, and cannot
+          approve requests.
         </p>
-        <QueryBoundary subject="API keys" query={asked}>
+        <QueryBoundary subject="API keys" query={keys}>
           {(list) =>
             list.length === 0 ? (
-              <Notice title="No API keys" />
+              <EmptyState title="No API keys" />
             ) : (
               <ul className="rows" aria-label="API keys">
                 {list.map((key) => (
-                  <Row key={key.id} of={key} onRevoke={() => setLeaving(key)} />
+                  <ApiKeyRow key={key.id} apiKey={key} onRevoke={() => setKeyToRevoke(key)} />
                 ))}
               </ul>
             )
           }
         </QueryBoundary>
-      </section>
-      <section className="settings-block" aria-labelledby="new-key">
-        <h2 id="new-key">A new one</h2>
-        {fresh ? (
-          <Secret of={fresh} onDone={() => setFresh(null)} />
+      </Panel>
+      <Panel title="New key">
+        {createdKey ? (
+          <CreatedKey createdKey={createdKey} onDone={() => setCreatedKey(null)} />
         ) : (
           <CreateApiKeyForm
-            onMade={(made) => {
-              setFresh(made)
-              asked.reload()
+            onCreated={(key) => {
+              setCreatedKey(key)
+              void keys.refetch()
             }}
           />
         )}
-      </section>
-      {leaving && (
-        <ConfirmDialog
-          title={`Revoke ${leaving.name}?`}
-          action="Revoke"
-          busy={busy}
-          onClose={() => {
-            clear()
-            setLeaving(null)
+      </Panel>
+      {keyToRevoke && (
+        <RemoveDialog
+          title={`Revoke ${keyToRevoke.name}?`}
+          confirmLabel="Revoke key"
+          remove={() => deleteApiKey(keyToRevoke.id)}
+          onClose={() => setKeyToRevoke(null)}
+          onDone={() => {
+            setKeyToRevoke(null)
+            void keys.refetch()
           }}
-          onConfirm={() =>
-            void run(() => deleteApiKey(leaving.id)).then((ok) => {
-              if (!ok) {
-                return
-              }
-              setLeaving(null)
-              asked.reload()
-            })
-          }
         >
-          <p>Whatever uses it is refused at once, and what it has asked for is withdrawn.</p>
-          <ErrorMessage error={refusal} />
-        </ConfirmDialog>
+          <p>The key stops working immediately, and its pending approval requests are withdrawn.</p>
+        </RemoveDialog>
       )}
     </>
   )
 }
 
-function Row({ of, onRevoke }: { of: ApiKeyView; onRevoke: () => void }) {
-  const all = useClusterStore((clusters) => clusters.clusters)
-  const minute = useClockStore(({ now }) => now - (now % 60_000))
+function ApiKeyRow({ apiKey, onRevoke }: { apiKey: ApiKeyView; onRevoke: () => void }) {
+  const clusters = useClusterStore((state) => state.clusters)
+  const currentMinute = useClockStore(({ now }) => now - (now % 60_000))
   return (
     <li>
       <div className="row-main">
-        <b>{of.name}</b>
-        <span className="tag">{of.role}</span>
-        <span className="tag">up to {of.ceiling.toUpperCase()}</span>
-        <span className="row-about">{describeApiKey(of, minute)}</span>
-        {of.grants.map((grant) => (
+        <b>{apiKey.name}</b>
+        <Badge>{capitalize(apiKey.role)}</Badge>
+        <span className="dim">
+          Ceiling: <TierBadge tier={apiKey.ceiling} />
+        </span>
+        <span className="row-about">{describeApiKey(apiKey, currentMinute)}</span>
+        {apiKey.grants.map((grant) => (
           <span key={JSON.stringify(grant)} className="row-about">
-            {formatGrant(grant, (key) => all[key]?.header.name ?? key)}
+            Grant: {formatGrant(grant, (key) => clusters[key]?.header.name ?? key)}
           </span>
         ))}
       </div>
-      <button type="button" className="btn btn-danger" onClick={onRevoke}>
-        Revoke<span className="sr-only"> {of.name}</span>
-      </button>
+      <RowButton label="Revoke" subject={apiKey.name} danger onClick={onRevoke} />
     </li>
   )
 }
 
-const Secret = ({ of: { key, secret }, onDone }: { of: NewApiKey; onDone: () => void }) => (
+const CreatedKey = ({
+  createdKey: { key, secret },
+  onDone,
+}: {
+  createdKey: NewApiKey
+  onDone: () => void
+}) => (
   <div className="form form-wide" role="status">
     <p>
-      This is the key <b>{key.name}</b>. It is shown this once; the server keeps only its hash.
+      Created <b>{key.name}</b>. Copy the key now: the server stores only its hash and cannot show it again.
     </p>
-    <CommandSnippet lines={[secret]} />
+    <CommandSnippet commands={[secret]} />
     <p className="entry-hint">
-      It is sent as the header <code className="mono">Authorization: Bearer {secret.slice(0, 10)}…</code>
+      Send it in the header <code>Authorization: Bearer {secret.slice(0, 10)}…</code>
     </p>
-    <div className="form-buttons">
+    <div className="inline">
       <button type="button" className="btn" onClick={onDone}>
         Done
       </button>

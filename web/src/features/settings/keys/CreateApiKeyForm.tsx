@@ -1,127 +1,137 @@
-import { getTools } from '../../actions/api.ts'
-import { createApiKey } from '../safety/api.ts'
-import type { NewApiKey } from '../../../contract/rest.gen.ts'
-import { useAnswer } from '../../../hooks/useAnswer.ts'
-import { useOrder } from '../../../hooks/useOrder.ts'
-import { useClusterStore } from '../../clusters/store.ts'
-import { useDraft } from '../../auth/useDraft.ts'
+import { useMutation, useQuery } from '@tanstack/react-query'
+import { ErrorMessage } from '../../../components/ErrorMessage.tsx'
 import { Field } from '../../../components/Field.tsx'
 import { Form } from '../../../components/Form.tsx'
+import { OptionList } from '../../../components/OptionList.tsx'
 import { Select } from '../../../components/Select.tsx'
-import { emptyApiKeyDraft, type MaxTier, filterGrantableTools, type ApiKeyDraft, type ApiKeyRole, toApiKeyRequest, withGrant } from './apiKeyDraft.ts'
+import type { NewApiKey } from '../../../contract/rest.gen.ts'
+import { messageForCode } from '../../../lib/messageForCode.ts'
+import { getTools } from '../../actions/api.ts'
+import { useDraft } from '../../auth/useDraft.ts'
+import { useClusterStore } from '../../clusters/store.ts'
+import { createApiKey } from '../safety/api.ts'
+import {
+  type ApiKeyDraft,
+  emptyApiKeyDraft,
+  filterGrantableTools,
+  type MaxTier,
+  toApiKeyRequest,
+  withGrant,
+} from './apiKeyDraft.ts'
 import { GrantFields } from './GrantFields.tsx'
 import './api-key-settings.css'
 
-const roles: readonly { readonly role: ApiKeyRole; readonly words: string }[] = [
-  { role: 'viewer', words: 'Reads, and nothing else.' },
-  { role: 'operator', words: 'Also acts: alone up to its ceiling; what is above waits for a person.' },
-]
-const ceilings = [
-  ['green', 'GREEN: it reads'],
-  ['yellow', 'YELLOW: it starts, snapshots and backs up'],
+const roleOptions = [
+  { value: 'viewer', label: 'Viewer', detail: 'Read-only access.' },
+  {
+    value: 'operator',
+    label: 'Operator',
+    detail: 'Can also run actions. Actions above the ceiling need approval.',
+  },
 ] as const
-const lifetimes = [
-  ['7', '7 days'],
-  ['30', '30 days'],
-  ['90', '90 days'],
-  ['365', 'a year'],
-  ['', 'until it is revoked'],
+const ceilingOptions = [
+  ['green', 'Read-only (GREEN)'],
+  ['yellow', 'Start, snapshot and back up (YELLOW)'],
+] as const
+const expiryOptions = [
+  ['7', 'In 7 days'],
+  ['30', 'In 30 days'],
+  ['90', 'In 90 days'],
+  ['365', 'In 1 year'],
+  ['', 'Never'],
 ] as const
 
-export function CreateApiKeyForm({ onMade }: { onMade: (made: NewApiKey) => void }) {
-  const { busy, refusal, run } = useOrder()
+export function CreateApiKeyForm({ onCreated }: { onCreated: (key: NewApiKey) => void }) {
   const [draft, setDraft] = useDraft<ApiKeyDraft>('key', emptyApiKeyDraft)
-  const taken = refusal?.code === 'KEY_TAKEN'
-  const acts = draft.role === 'operator'
-  const send = () =>
-    run(async () => {
-      const made = await createApiKey(toApiKeyRequest(draft))
+  const create = useMutation({
+    mutationFn: () => createApiKey(toApiKeyRequest(draft)),
+    onSuccess: (key) => {
       setDraft(emptyApiKeyDraft)
-      onMade(made)
-    })
+      onCreated(key)
+    },
+  })
+  const nameError = messageForCode(create.error, 'KEY_TAKEN')
+  const isOperator = draft.role === 'operator'
   return (
-    <Form submitLabel="Make a key" busyLabel="Making it…" busy={busy} error={taken ? null : refusal} onSubmit={send}>
+    <Form
+      submitLabel="Create key"
+      busyLabel="Creating…"
+      busy={create.isPending}
+      error={nameError ? null : create.error}
+      onSubmit={() => create.mutate()}
+    >
       <Field
         label="Name"
         value={draft.name}
         onChange={(event) => setDraft({ ...draft, name: event.target.value })}
         pattern="[a-z0-9][a-z0-9._\-]{0,39}"
-        title="1 to 40 lower-case letters, digits, dots, underscores and hyphens, beginning with a letter or digit"
-        hint="What will use it. Lower-case letters, digits, dot, underscore and hyphen."
+        title="1 to 40 lowercase letters, digits, dots, underscores and hyphens, starting with a letter or digit"
+        hint="Lowercase letters, digits, dots, underscores and hyphens."
         placeholder="home-automation"
-        error={taken ? refusal.words : null}
+        error={nameError}
         autoComplete="off"
         autoCapitalize="none"
         spellCheck={false}
         required
       />
-      <fieldset className="pick">
-        <legend>Role</legend>
-        {roles.map(({ role, words }) => (
-          <label key={role}>
-            <input
-              type="radio"
-              name="key-role"
-              checked={draft.role === role}
-              onChange={() => setDraft({ ...draft, role })}
-            />
-            <b>{role}</b>
-            <span>{words}</span>
-          </label>
-        ))}
-      </fieldset>
-      {acts && (
+      <OptionList
+        label="Role"
+        value={draft.role}
+        options={roleOptions}
+        onChange={(role) => setDraft({ ...draft, role })}
+      />
+      {isOperator && (
         <Select
-          label="Acts alone up to"
+          label="Ceiling"
+          hint="The highest tier that runs without approval."
           value={draft.ceiling}
-          options={ceilings}
+          options={ceilingOptions}
           onChange={(ceiling) => setDraft({ ...draft, ceiling: ceiling as MaxTier })}
         />
       )}
       <Select
-        label="Good for"
+        label="Expires"
         value={draft.days}
-        options={lifetimes}
+        options={expiryOptions}
         onChange={(days) => setDraft({ ...draft, days })}
       />
-      {acts && <Grants draft={draft} onDraft={setDraft} />}
+      {isOperator && <GrantList draft={draft} onChange={setDraft} />}
     </Form>
   )
 }
 
-/** What it needs no person for though it is above its ceiling: a tool, on these targets alone. */
-function Grants({ draft, onDraft }: { draft: ApiKeyDraft; onDraft: (draft: ApiKeyDraft) => void }) {
-  const { value } = useAnswer('tools', getTools)
-  const all = useClusterStore((clusters) => clusters.clusters)
-  const clusters = Object.values(all).map(({ key, header }) => [key, header.name] as const)
+function GrantList({ draft, onChange }: { draft: ApiKeyDraft; onChange: (draft: ApiKeyDraft) => void }) {
+  const tools = useQuery({ queryKey: ['tools'], queryFn: () => getTools() })
+  const clusters = useClusterStore((state) => state.clusters)
+  const clusterOptions = Object.values(clusters).map(({ key, header }) => [key, header.name] as const)
   const { grants } = draft
   return (
     <fieldset className="grants">
       <legend>Grants</legend>
       <p className="entry-hint">
-        What it may do above its ceiling without a person: one tool, on the targets that you name and on no
-        others.
+        A grant lets the key run one tool above its ceiling without approval, on the listed targets only.
       </p>
       {grants.map((grant) => (
         <GrantFields
           key={grant.id}
           grant={grant}
-          tools={filterGrantableTools(value ?? [])}
-          clusters={clusters}
-          onChange={(next) =>
-            onDraft({ ...draft, grants: grants.map((each) => (each.id === next.id ? next : each)) })
+          tools={filterGrantableTools(tools.data ?? [])}
+          clusters={clusterOptions}
+          onChange={(changed) =>
+            onChange({ ...draft, grants: grants.map((other) => (other.id === changed.id ? changed : other)) })
           }
-          onRemove={() => onDraft({ ...draft, grants: grants.filter(({ id }) => id !== grant.id) })}
+          onRemove={() => onChange({ ...draft, grants: grants.filter(({ id }) => id !== grant.id) })}
         />
       ))}
-      <div className="form-buttons">
+      <ErrorMessage error={tools.error} />
+      <div className="inline">
         <button
           type="button"
           className="btn"
-          disabled={value === null || clusters.length === 0}
-          onClick={() => onDraft(withGrant(draft, '', clusters[0]?.[0] ?? ''))}
+          disabled={!tools.data || clusterOptions.length === 0}
+          onClick={() => onChange(withGrant(draft, '', clusterOptions[0]?.[0] ?? ''))}
         >
-          Add a grant
+          Add grant
         </button>
       </div>
     </fieldset>

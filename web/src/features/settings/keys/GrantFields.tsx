@@ -1,7 +1,8 @@
-import type { ToolView } from '../../../contract/rest.gen.ts'
-import { formatToolName } from '../../tools/formatTool.ts'
 import { Field } from '../../../components/Field.tsx'
 import { Select } from '../../../components/Select.tsx'
+import type { ToolView } from '../../../contract/rest.gen.ts'
+import { tierMeanings } from '../../actions/TierBadge.tsx'
+import { formatToolName } from '../../tools/formatTool.ts'
 import type { GrantDraft } from './apiKeyDraft.ts'
 
 interface Props {
@@ -12,23 +13,23 @@ interface Props {
   readonly onRemove: () => void
 }
 
-/** One tool and the guests and nodes that it may be used on. */
+/** One grant: a tool and the guests and nodes that it may run on. */
 export function GrantFields({ grant, tools, clusters, onChange, onRemove }: Props) {
   return (
     <div className="grant">
-      <div className="entry-pair">
+      <div className="field-row">
         <Select
           label="Tool"
           value={grant.tool}
-          options={[
-            ['', 'Choose'],
-            ...tools.map(({ name, tier }) => [name, `${formatToolName(name)} (${tier.toUpperCase()})`] as const),
-          ]}
+          placeholder="Select a tool"
+          options={tools.map(
+            ({ name, tier }) => [name, `${formatToolName(name)} (${tierMeanings[tier]})`] as const,
+          )}
           required
           onChange={(tool) => onChange({ ...grant, tool })}
         />
         <Select
-          label="On"
+          label="Cluster"
           value={grant.cluster}
           options={clusters}
           required
@@ -38,7 +39,7 @@ export function GrantFields({ grant, tools, clusters, onChange, onRemove }: Prop
           label="Guests"
           value={grant.guests}
           onChange={(event) => onChange({ ...grant, guests: event.target.value })}
-          hint="Their numbers, with commas between."
+          hint="Guest IDs, comma-separated."
           placeholder="101, 102"
           autoComplete="off"
         />
@@ -46,14 +47,14 @@ export function GrantFields({ grant, tools, clusters, onChange, onRemove }: Prop
           label="Nodes"
           value={grant.nodes}
           onChange={(event) => onChange({ ...grant, nodes: event.target.value })}
-          hint="Only where the tool names one, as for a move."
+          hint="Only for tools that take a node, such as migration."
           autoComplete="off"
           autoCapitalize="none"
           spellCheck={false}
         />
       </div>
       <button type="button" className="btn" onClick={onRemove}>
-        Remove this grant
+        Remove grant
       </button>
     </div>
   )

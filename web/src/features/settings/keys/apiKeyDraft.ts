@@ -1,13 +1,14 @@
 import type { ApiKeyRequest, ApiKeyView, Grant, Target, ToolView } from '../../../contract/rest.gen.ts'
-import { formatDate, formatTimestamp } from '../../../lib/format.ts'
+import { formatTimestamp } from '../../../lib/format.ts'
 import { formatToolName } from '../../tools/formatTool.ts'
+import { formatTokenLifetime } from '../tokenLifetime.ts'
 
 export type ApiKeyRole = 'viewer' | 'operator'
 export type MaxTier = 'green' | 'yellow'
 
-/** A grant as it is filled in; several numbers or names with commas between. */
+/** A grant's form values. Guests and nodes are comma-separated lists. */
 export interface GrantDraft {
-  /** Tells one row from another. */
+  /** Identifies the row in the form. */
   readonly id: number
   readonly tool: string
   readonly cluster: string
@@ -19,29 +20,35 @@ export interface ApiKeyDraft {
   readonly name: string
   readonly role: ApiKeyRole
   readonly ceiling: MaxTier
-  /** Empty for ever. */
+  /** Days until the key expires. Empty for no expiry. */
   readonly days: string
   readonly grants: readonly GrantDraft[]
 }
 
-export const emptyApiKeyDraft: ApiKeyDraft = { name: '', role: 'viewer', ceiling: 'green', days: '90', grants: [] }
-
-const listed = (text: string): readonly string[] => [...new Set(text.split(/[\s,]+/).filter(Boolean))]
-
-function targetsOf({ cluster, guests, nodes }: GrantDraft): readonly Target[] {
-  const of = (kind: Target['kind'], ids: string) => listed(ids).map((id) => ({ cluster, kind, id }))
-  return [...of('guest', guests), ...of('node', nodes)]
+export const emptyApiKeyDraft: ApiKeyDraft = {
+  name: '',
+  role: 'viewer',
+  ceiling: 'green',
+  days: '90',
+  grants: [],
 }
 
-/** What is sent: a viewer's key reads, so it has neither ceiling nor grants of its own. */
+const splitList = (text: string): readonly string[] => [...new Set(text.split(/[\s,]+/).filter(Boolean))]
+
+function getTargets({ cluster, guests, nodes }: GrantDraft): readonly Target[] {
+  const toTargets = (kind: Target['kind'], ids: string) => splitList(ids).map((id) => ({ cluster, kind, id }))
+  return [...toTargets('guest', guests), ...toTargets('node', nodes)]
+}
+
+/** A viewer key is read-only, so the form's ceiling and grants are ignored for it. */
 export function toApiKeyRequest({ name, role, ceiling, days, grants }: ApiKeyDraft): ApiKeyRequest {
-  const acts = role === 'operator'
+  const isOperator = role === 'operator'
   return {
     name: name.trim(),
     role,
-    ceiling: acts ? ceiling : 'green',
+    ceiling: isOperator ? ceiling : 'green',
     days: days === '' ? null : Number(days),
-    grants: acts ? grants.map((grant) => ({ tool: grant.tool, targets: targetsOf(grant) })) : [],
+    grants: isOperator ? grants.map((grant) => ({ tool: grant.tool, targets: getTargets(grant) })) : [],
   }
 }
 
@@ -53,26 +60,18 @@ export const withGrant = (draft: ApiKeyDraft, tool: string, cluster: string): Ap
   ],
 })
 
-/** What the server lets be granted: reading needs no grant, and power over a host never has one. */
+/** Read-only tools need no grant, and tools that control a host cannot be granted. */
 export const filterGrantableTools = (tools: readonly ToolView[]): readonly ToolView[] =>
   tools.filter(({ tier }) => tier === 'yellow' || tier === 'red')
 
 /** "Stop VM on guest 101, guest 102 (Lab)" */
-export function formatGrant({ tool, targets }: Grant, nameOf: (cluster: string) => string): string {
-  const of = (cluster: string) =>
+export function formatGrant({ tool, targets }: Grant, getClusterName: (cluster: string) => string): string {
+  const formatTargets = (cluster: string) =>
     targets.filter((target) => target.cluster === cluster).map(({ kind, id }) => `${kind} ${id}`)
   const clusters = [...new Set(targets.map(({ cluster }) => cluster))]
-  const parts = clusters.map((cluster) => `${of(cluster).join(', ')} (${nameOf(cluster)})`)
+  const parts = clusters.map((cluster) => `${formatTargets(cluster).join(', ')} (${getClusterName(cluster)})`)
   return `${formatToolName(tool)} on ${parts.join('; ')}`
 }
 
-export const describeApiKey = ({ owner, createdAt, usedAt, expiresAt }: ApiKeyView, now: number): string =>
-  [
-    `made by ${owner} ${formatTimestamp(createdAt)}`,
-    usedAt === null ? 'never used' : `used ${formatTimestamp(usedAt)}`,
-    expiresAt === null
-      ? 'does not expire'
-      : Date.parse(expiresAt) > now
-        ? `until ${formatDate(expiresAt)}`
-        : `expired ${formatDate(expiresAt)}`,
-  ].join(' · ')
+export const describeApiKey = (key: ApiKeyView, now: number): string =>
+  `Created by ${key.owner}, ${formatTimestamp(key.createdAt)} · ${formatTokenLifetime(key, now)}`

@@ -1,7 +1,7 @@
-import { getAvailableModels } from './api.ts'
-import type { AvailableModel } from '../../../contract/rest.gen.ts'
-import { useOrder } from '../../../hooks/useOrder.ts'
+import { useMutation } from '@tanstack/react-query'
 import { ErrorMessage } from '../../../components/ErrorMessage.tsx'
+import type { AvailableModel } from '../../../contract/rest.gen.ts'
+import { getAvailableModels } from './api.ts'
 import type { ModelFormValues } from './modelFormValues.ts'
 
 interface Props {
@@ -9,26 +9,26 @@ interface Props {
   readonly onListed: (models: readonly AvailableModel[]) => void
 }
 
-/** Asks the provider which models it offers, with the address and key in the form. */
+/** Requests the provider's model list, with the address and key in the form. */
 export function ListModelsButton({ draft, onListed }: Props) {
-  const { busy, refusal, run } = useOrder()
-  const list = async () => {
-    const key = draft.key.trim()
-    const { models } = await getAvailableModels({
-      kind: draft.kind,
-      ...(draft.kind === 'claude' ? {} : { name: draft.name.trim(), address: draft.address.trim() }),
-      ...(key === '' ? {} : { key }),
-    })
-    onListed(models)
-  }
+  const key = draft.key.trim()
+  const list = useMutation({
+    mutationFn: () =>
+      getAvailableModels({
+        kind: draft.kind,
+        ...(draft.kind === 'claude' ? {} : { name: draft.name.trim(), address: draft.address.trim() }),
+        ...(key === '' ? {} : { key }),
+      }),
+    onSuccess: ({ models }) => onListed(models),
+  })
   return (
     <>
-      <div className="form-buttons">
-        <button type="button" className="btn" disabled={busy} onClick={() => void run(list)}>
-          {busy ? 'Listing models…' : 'List models'}
+      <div className="inline">
+        <button type="button" className="btn" disabled={list.isPending} onClick={() => list.mutate()}>
+          {list.isPending ? 'Listing models…' : 'List models'}
         </button>
       </div>
-      <ErrorMessage error={refusal} />
+      <ErrorMessage error={list.error} />
     </>
   )
 }

@@ -1,106 +1,115 @@
+import { useMutation } from '@tanstack/react-query'
 import { type ReactNode, useState } from 'react'
-import { addModel, updateModel } from './api.ts'
-import type { AvailableModel, KnownModel, ModelKind, ModelView } from '../../../contract/rest.gen.ts'
-import { useOrder } from '../../../hooks/useOrder.ts'
+import { Checkbox } from '../../../components/Checkbox.tsx'
 import { Field } from '../../../components/Field.tsx'
 import { Form } from '../../../components/Form.tsx'
 import { Select } from '../../../components/Select.tsx'
-import { type ModelFormValues, createModelFormValues, fromAvailableModel, toModelRequest } from './modelFormValues.ts'
-import { ModelLimitFields } from './ModelLimitFields.tsx'
+import type { AvailableModel, KnownModel, ModelKind, ModelView } from '../../../contract/rest.gen.ts'
+import { describeError } from '../../../lib/errors.ts'
+import { addModel, updateModel } from './api.ts'
 import { ListModelsButton } from './ListModelsButton.tsx'
+import { ModelLimitFields } from './ModelLimitFields.tsx'
+import {
+  createModelFormValues,
+  fromAvailableModel,
+  type ModelFormValues,
+  toModelRequest,
+} from './modelFormValues.ts'
 
 interface Props {
   readonly kind: ModelKind
   readonly known: readonly KnownModel[]
-  /** The one that is changed; null adds one. */
-  readonly before?: ModelView | null
-  /** Done before it is kept; what fails there keeps nothing. */
+  /** The model to edit, or null to add a model. */
+  readonly existing?: ModelView | null
+  /** Runs first. If it fails, the model is not saved. */
   readonly prepare?: () => Promise<unknown>
   readonly onDone: () => void
   readonly onBack?: () => void
   readonly onCancel?: () => void
-  /** More to be asked in the same step. */
+  /** Additional fields. */
   readonly children?: ReactNode
 }
 
 const OTHER = 'other'
 
 /** Adds or changes a model. The server tests the model before saving it. */
-export function ModelForm({ kind, known, before = null, children, prepare, onDone, ...ways }: Props) {
-  const { busy, refusal, run } = useOrder()
-  const [draft, setDraft] = useState(() => createModelFormValues(kind, before, known[0]?.id ?? ''))
+export function ModelForm({ kind, known, existing = null, children, prepare, onDone, ...navigation }: Props) {
+  const [draft, setDraft] = useState(() => createModelFormValues(kind, existing, known[0]?.id ?? ''))
   const [listed, setListed] = useState<readonly AvailableModel[] | null>(null)
-  const set = (change: Partial<ModelFormValues>) => setDraft((now) => ({ ...now, ...change }))
+  const update = (change: Partial<ModelFormValues>) => setDraft((current) => ({ ...current, ...change }))
   const offered = listed ?? known.map((model) => ({ ...model, contextTokens: null, retiresAt: null }))
   const isKnown = offered.some(({ id, inputPerMillion }) => id === draft.model && inputPerMillion !== null)
-  const send = () =>
-    run(async () => {
+  const save = useMutation({
+    mutationFn: async () => {
       const model = toModelRequest(draft, isKnown)
       await prepare?.()
-      await (before ? updateModel(before.name, model) : addModel(model))
-    }).then((ok) => ok && onDone())
-  const parts = { draft, set, before, listed, setListed, offered, isKnown }
+      await (existing ? updateModel(existing.name, model) : addModel(model))
+    },
+    onSuccess: onDone,
+  })
+  const fieldProps = { draft, update, existing, listed, setListed, offered, isKnown }
   return (
     <Form
-      submitLabel={before ? 'Save' : 'Add it'}
+      submitLabel={existing ? 'Save' : 'Add model'}
       busyLabel="Testing the model…"
-      busy={busy}
-      error={refusal}
-      onSubmit={send}
-      {...ways}
+      busy={save.isPending}
+      error={save.error}
+      onSubmit={() => save.mutate()}
+      {...navigation}
     >
-      {kind === 'claude' ? <ClaudeFields {...parts} /> : <EndpointFields {...parts} />}
-      <ModelLimitFields draft={draft} set={set} />
-      <label className="tick">
-        <input
-          type="checkbox"
-          checked={draft.hide}
-          onChange={(event) => set({ hide: event.target.checked })}
-        />
-        <span>Tell it no names and addresses: it gets aliases, and the answer has the names again.</span>
-      </label>
+      {kind === 'claude' ? <ClaudeFields {...fieldProps} /> : <EndpointFields {...fieldProps} />}
+      <ModelLimitFields draft={draft} update={update} />
+      <Checkbox
+        label="Hide names and addresses"
+        hint="The model receives aliases. Jarvis restores the real names in its answers."
+        checked={draft.hide}
+        onChange={(hide) => update({ hide })}
+      />
       {children}
-      {(draft.untried || refusal?.code === 'MODEL_SILENT') && (
-        <label className="tick">
-          <input
-            type="checkbox"
-            checked={draft.untried}
-            onChange={(event) => set({ untried: event.target.checked })}
-          />
-          <span>Keep it though it does not answer now.</span>
-        </label>
+      {(draft.untried || describeError(save.error).code === 'MODEL_SILENT') && (
+        <Checkbox
+          label="Save even though the test failed"
+          checked={draft.untried}
+          onChange={(untried) => update({ untried })}
+        />
       )}
     </Form>
   )
 }
 
-interface Fields {
+interface FieldGroupProps {
   readonly draft: ModelFormValues
-  readonly before: ModelView | null
-  /** What the provider listed; null until it is asked. */
+  readonly existing: ModelView | null
+  /** The provider's models, or null until they are requested. */
   readonly listed: readonly AvailableModel[] | null
   readonly setListed: (models: readonly AvailableModel[]) => void
-  /** The listed models, or before that the current Claude models. */
+  /** The listed models, or by default the current Claude models. */
   readonly offered: readonly AvailableModel[]
   readonly isKnown: boolean
-  readonly set: (change: Partial<ModelFormValues>) => void
+  readonly update: (change: Partial<ModelFormValues>) => void
 }
 
-const KeyField = ({ draft, before, set, needed }: Fields & { readonly needed: boolean }) => (
+const KeyField = ({
+  draft,
+  existing,
+  update,
+  required,
+}: FieldGroupProps & { readonly required: boolean }) => (
   <Field
-    label={needed ? 'API key' : 'API key, if it wants one'}
+    label={required ? 'API key' : 'API key (optional)'}
     type="password"
     value={draft.key}
-    onChange={(event) => set({ key: event.target.value })}
-    className="mono-field"
+    onChange={(event) => update({ key: event.target.value })}
+    className="mono"
     hint={
-      before?.hasKey
-        ? 'Empty keeps the one that is there.'
-        : needed && 'Made in the Anthropic Console, under API keys. It stays on this server.'
+      existing?.hasKey
+        ? 'Leave empty to keep the current key.'
+        : required &&
+          'Create a key in the Anthropic Console under API keys. It is stored on the Jarvis server.'
     }
     autoComplete="off"
     spellCheck={false}
-    required={needed && !before?.hasKey}
+    required={required && !existing?.hasKey}
   />
 )
 
@@ -114,132 +123,131 @@ function optionLabel({ id, inputPerMillion, outputPerMillion, retiresAt }: Avail
   return notes.length === 0 ? id : `${id} (${notes.join('; ')})`
 }
 
-const ModelSelect = ({ label, draft, offered, set }: Fields & { readonly label: string }) => (
+const ModelSelect = ({ label, draft, offered, update }: FieldGroupProps & { readonly label: string }) => (
   <Select
     label={label}
     value={offered.some(({ id }) => id === draft.model) ? draft.model : OTHER}
-    options={[...offered.map((model) => [model.id, optionLabel(model)] as const), [OTHER, 'Another one…']]}
+    options={[...offered.map((model) => [model.id, optionLabel(model)] as const), [OTHER, 'Other…']]}
     onChange={(id) => {
       const chosen = offered.find((model) => model.id === id)
-      set(chosen ? fromAvailableModel(draft, chosen) : { model: '', input: '', output: '' })
+      update(chosen ? fromAvailableModel(draft, chosen) : { model: '', input: '', output: '' })
     }}
   />
 )
 
-function ClaudeFields(props: Fields) {
-  const { draft, isKnown, set, setListed } = props
+function ClaudeFields(props: FieldGroupProps) {
+  const { draft, isKnown, update, setListed } = props
   // A typed id can pass through a listed one, such as an alias on the way to its dated version.
   const [typedId, setTypedId] = useState<string | null>(null)
   return (
     <>
-      <KeyField {...props} needed />
+      <KeyField {...props} required />
       <ListModelsButton draft={draft} onListed={setListed} />
       <ModelSelect {...props} label="Model" />
       {(!isKnown || typedId === draft.model) && (
         <Field
-          label="Its id"
+          label="Model ID"
           value={draft.model}
           onChange={(event) => {
             setTypedId(event.target.value)
-            set({ model: event.target.value })
+            update({ model: event.target.value })
           }}
-          className="mono-field"
+          className="mono"
           autoComplete="off"
           spellCheck={false}
           required
         />
       )}
-      {!isKnown && <Prices {...props} />}
-      {isKnown && <p className="entry-hint">Prices are for a million tokens, about 700,000 words.</p>}
+      {!isKnown && <PriceFields {...props} />}
+      {isKnown && <p className="entry-hint">Prices are per million tokens, about 700,000 words.</p>}
     </>
   )
 }
 
-function EndpointFields(props: Fields) {
-  const { draft, before, listed, set, setListed } = props
+function EndpointFields(props: FieldGroupProps) {
+  const { draft, existing, listed, update, setListed } = props
   return (
     <>
       <Field
         label="Name"
         value={draft.name}
-        onChange={(event) => set({ name: event.target.value })}
+        onChange={(event) => update({ name: event.target.value })}
         placeholder="Qwen"
         maxLength={32}
-        disabled={before !== null}
+        disabled={existing !== null}
         required
       />
       <Field
         label="Address"
         value={draft.address}
-        onChange={(event) => set({ address: event.target.value })}
-        className="mono-field"
+        onChange={(event) => update({ address: event.target.value })}
+        className="mono"
         placeholder="http://localhost:11434/v1"
-        hint="Of its OpenAI-compatible API. Ollama listens on port 11434, llama.cpp on 8080, vLLM on 8000."
+        hint="The base URL of the OpenAI-compatible API. Ollama listens on port 11434, llama.cpp on 8080, vLLM on 8000."
         inputMode="url"
         autoComplete="off"
         autoCapitalize="none"
         spellCheck={false}
         required
       />
-      <KeyField {...props} needed={false} />
+      <KeyField {...props} required={false} />
       <ListModelsButton draft={draft} onListed={setListed} />
       {listed?.length === 0 && <p className="entry-hint">The server lists no models.</p>}
       {listed !== null && listed.length > 0 && <ModelSelect {...props} label="Available models" />}
       <Field
         label="Model"
         value={draft.model}
-        onChange={(event) => set({ model: event.target.value })}
-        className="mono-field"
+        onChange={(event) => update({ model: event.target.value })}
+        className="mono"
         placeholder="qwen2.5:7b"
-        hint="As its server lists it."
+        hint="The model ID on that server."
         autoComplete="off"
         autoCapitalize="none"
         spellCheck={false}
         required
       />
       <Field
-        label="Context, in tokens"
+        label="Context window (tokens)"
         type="number"
         min={1_024}
         max={2_000_000}
         value={draft.context}
-        onChange={(event) => set({ context: event.target.value })}
-        hint="How much it reads at once, as its server is set up."
+        onChange={(event) => update({ context: event.target.value })}
+        hint="The context size that the model server is configured for."
         required
       />
-      <label className="tick">
-        <input
-          type="checkbox"
-          checked={draft.tools}
-          onChange={(event) => set({ tools: event.target.checked })}
-        />
-        <span>It can call tools. Without, it only talks.</span>
-      </label>
-      <label className="tick">
-        <input
-          type="checkbox"
-          checked={draft.free}
-          onChange={(event) => set({ free: event.target.checked })}
-        />
-        <span>It costs nothing: it runs on a machine of your own.</span>
-      </label>
-      {!draft.free && <Prices {...props} />}
+      <Checkbox
+        label="Supports tool calling"
+        hint="Without tool calling, the model can only chat."
+        checked={draft.tools}
+        onChange={(tools) => update({ tools })}
+      />
+      <Checkbox
+        label="Free to use (self-hosted)"
+        checked={draft.free}
+        onChange={(free) => update({ free })}
+      />
+      {!draft.free && <PriceFields {...props} />}
     </>
   )
 }
 
-const Prices = ({ draft, set }: Fields) => (
-  <div className="entry-pair">
-    {(['input', 'output'] as const).map((which) => (
+const PriceFields = ({ draft, update }: FieldGroupProps) => (
+  <div className="field-row">
+    {(['input', 'output'] as const).map((direction) => (
       <Field
-        key={which}
-        label={which === 'input' ? 'USD per million in' : 'USD per million out'}
+        key={direction}
+        label={
+          direction === 'input'
+            ? 'Input price (USD per million tokens)'
+            : 'Output price (USD per million tokens)'
+        }
         type="number"
         min={0}
         max={10_000}
         step="any"
-        value={draft[which]}
-        onChange={(event) => set({ [which]: event.target.value })}
+        value={draft[direction]}
+        onChange={(event) => update({ [direction]: event.target.value })}
         required={draft.dailyTokens === '' || draft.input !== '' || draft.output !== ''}
       />
     ))}

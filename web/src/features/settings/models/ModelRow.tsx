@@ -1,61 +1,61 @@
-import { testModel } from './api.ts'
 import type { ModelView } from '../../../contract/rest.gen.ts'
 import { formatMilliseconds } from '../../../lib/format.ts'
 import { IntegrationRow } from '../IntegrationRow.tsx'
+import { testModel } from './api.ts'
 
 interface Props {
   readonly model: ModelView
   readonly onEdit: () => void
   readonly onRemove: () => void
-  readonly onTried: () => void
+  readonly onTested: () => void
 }
 
-const price = ({ inputPerMillion, outputPerMillion }: ModelView) => {
+const formatPrice = ({ inputPerMillion, outputPerMillion }: ModelView) => {
   if (inputPerMillion === null) {
-    return 'price unknown'
+    return 'Price unknown'
   }
   return inputPerMillion === 0 && outputPerMillion === 0
-    ? 'costs nothing'
-    : `$${inputPerMillion} in, $${outputPerMillion} out for a million tokens`
+    ? 'Free'
+    : `$${inputPerMillion} input, $${outputPerMillion} output per million tokens`
 }
 
-const limits = ({ thinking, dailyTokens, contextTokens, reportedContextTokens }: ModelView) => [
-  ...(thinking === 'off' ? ['thinking off'] : []),
-  ...(dailyTokens ? [`at most ${dailyTokens.toLocaleString('en')} tokens a day`] : []),
+const formatLimits = ({ thinking, dailyTokens, contextTokens, reportedContextTokens }: ModelView) => [
+  ...(thinking === 'off' ? ['Thinking off'] : []),
+  ...(dailyTokens ? [`Limited to ${dailyTokens.toLocaleString('en')} tokens per day`] : []),
   ...(reportedContextTokens && contextTokens && reportedContextTokens < contextTokens
-    ? [`the server limits the context to ${reportedContextTokens.toLocaleString('en')} tokens`]
+    ? [`The server limits the context to ${reportedContextTokens.toLocaleString('en')} tokens`]
     : []),
 ]
 
 async function runTest(name: string) {
   const result = await testModel(name)
   return {
-    text: [`It answered in ${formatMilliseconds(result.milliseconds)}.`, ...result.warnings].join(' '),
+    text: [`Responded in ${formatMilliseconds(result.milliseconds)}.`, ...result.warnings].join(' '),
     hasWarnings: result.warnings.length > 0,
   }
 }
 
-export const ModelRow = ({ model, onEdit, onRemove, onTried }: Props) => (
+export const ModelRow = ({ model, onEdit, onRemove, onTested }: Props) => (
   <IntegrationRow
     name={model.name}
     icon={
       model.trouble
-        ? { shape: 'triangle', tone: 'warn', label: 'cannot be asked' }
-        : { shape: 'disc', tone: 'good', label: 'ready' }
+        ? { shape: 'triangle', tone: 'warn', label: 'Unavailable' }
+        : { shape: 'disc', tone: 'good', label: 'Ready' }
     }
     tag={model.model}
     description={[
-      price(model),
-      ...limits(model),
-      model.configured ? 'from the configuration' : 'added here',
-      ...(model.callsTools ? [] : ['only talks']),
-      ...(model.hideNames ? ['is told no names'] : []),
+      formatPrice(model),
+      ...formatLimits(model),
+      model.configured ? 'Defined in the configuration' : 'Added in the dashboard',
+      ...(model.callsTools ? [] : ['No tool calling']),
+      ...(model.hideNames ? ['Names hidden'] : []),
     ].join(' · ')}
     lastError={model.trouble}
-    busyLabel="Asking…"
+    busyLabel="Testing…"
     onTest={() => runTest(model.name)}
     onEdit={model.configured ? undefined : onEdit}
     onRemove={model.configured ? undefined : onRemove}
-    onTested={onTried}
+    onTested={onTested}
   />
 )

@@ -1,7 +1,7 @@
-import { cleanup, fireEvent, render, screen } from '@testing-library/react'
+import { cleanup, fireEvent, screen } from '@testing-library/react'
 import { afterEach, beforeEach, expect, it, vi } from 'vitest'
 import { mockFetch, problemResponse } from '../../../../tests/support/mockFetch.ts'
-import { forgetAnswers } from '../../../hooks/answers.ts'
+import { renderWithProviders } from '../../../../tests/support/render.tsx'
 import ModelSettings from './ModelSettings.tsx'
 
 const qwen = {
@@ -32,34 +32,37 @@ const view = (...models: unknown[]) => ({
   caps: { dailyUsd: 2, monthlyUsd: 30, dailyFixed: true, monthlyFixed: false },
   known: [{ id: 'claude-sonnet-5-5', inputPerMillion: 2, outputPerMillion: 10 }],
 })
-const press = (name: string | RegExp) => fireEvent.click(screen.getByRole('button', { name }))
-const type = (label: string | RegExp, value: string) =>
+const clickButton = (name: string | RegExp) => fireEvent.click(screen.getByRole('button', { name }))
+const fill = (label: string | RegExp, value: string) =>
   fireEvent.change(screen.getByLabelText(label), { target: { value } })
 
 beforeEach(() => {
   sessionStorage.clear()
-  forgetAnswers()
 })
 afterEach(() => {
   cleanup()
   vi.unstubAllGlobals()
 })
 
-it('what the configuration has can be tried and not changed, and a test says what is wrong', async () => {
+it('a configured model can be tested but not edited, and a failed test shows its error', async () => {
   mockFetch({
     'GET /api/models': { status: 200, body: view(qwen) },
-    'POST /api/models/Qwen/test': problemResponse(422, 'MODEL_SILENT', 'Qwen cannot be reached at 127.0.0.1:1.'),
+    'POST /api/models/Qwen/test': problemResponse(
+      422,
+      'MODEL_SILENT',
+      'Qwen cannot be reached at 127.0.0.1:1.',
+    ),
   })
-  render(<ModelSettings />)
+  renderWithProviders(<ModelSettings />)
   fireEvent.click(await screen.findByRole('button', { name: 'Test Qwen' }))
   expect((await screen.findByRole('alert')).textContent).toContain('cannot be reached')
   expect(screen.queryByRole('button', { name: 'Edit Qwen' })).toBeNull()
-  expect(screen.getByLabelText<HTMLInputElement>('A day, in USD').disabled).toBe(true)
-  expect(screen.getByLabelText<HTMLInputElement>('A month, in USD').disabled).toBe(false)
+  expect(screen.getByLabelText<HTMLInputElement>('Daily cap (USD)').disabled).toBe(true)
+  expect(screen.getByLabelText<HTMLInputElement>('Monthly cap (USD)').disabled).toBe(false)
 })
 
-it('a key that is refused is told, and the model kept only when that is wanted', async () => {
-  const asked = mockFetch({
+it('reports a rejected key and saves the model only after confirmation', async () => {
+  const requests = mockFetch({
     'GET /api/models': [
       { status: 200, body: view() },
       { status: 200, body: view(claude) },
@@ -69,37 +72,37 @@ it('a key that is refused is told, and the model kept only when that is wanted',
       { status: 200, body: view(claude) },
     ],
   })
-  render(<ModelSettings />)
+  renderWithProviders(<ModelSettings />)
   fireEvent.click(await screen.findByRole('button', { name: 'Add Claude' }))
-  type('API key', ' sk-ant-1 ')
-  press('Add it')
+  fill('API key', ' sk-ant-1 ')
+  clickButton('Add model')
   expect((await screen.findByRole('alert')).textContent).toContain('refused the key')
   expect(screen.getByLabelText<HTMLInputElement>('API key').value).toBe(' sk-ant-1 ')
-  fireEvent.click(screen.getByRole('checkbox', { name: /Keep it though/ }))
-  press('Add it')
+  fireEvent.click(screen.getByRole('checkbox', { name: /Save even though/ }))
+  clickButton('Add model')
   expect(await screen.findByRole('button', { name: 'Edit Claude' })).toBeTruthy()
-  const sent = asked.filter(({ method }) => method === 'POST').map(({ body }) => body)
+  const sent = requests.filter(({ method }) => method === 'POST').map(({ body }) => body)
   const model = { kind: 'claude', model: 'claude-sonnet-5-5', key: 'sk-ant-1' }
   expect(sent).toEqual([model, { ...model, untried: true }])
 })
 
-it('a model of one’s own is sent with what it reads and costs', async () => {
-  const asked = mockFetch({
+it('sends the context window and prices of an OpenAI-compatible model', async () => {
+  const requests = mockFetch({
     'GET /api/models': { status: 200, body: view() },
     'POST /api/models': { status: 200, body: view(qwen) },
   })
-  render(<ModelSettings />)
-  fireEvent.click(await screen.findByRole('button', { name: 'Add a model of your own' }))
-  type('Name', 'Hosted')
-  type('Address', 'https://llm.example/v1')
-  type('Model', 'big')
-  type('Context, in tokens', '32768')
-  fireEvent.click(screen.getByRole('checkbox', { name: /costs nothing/ }))
-  type('USD per million in', '0.5')
-  type('USD per million out', '1.5')
-  press('Add it')
+  renderWithProviders(<ModelSettings />)
+  fireEvent.click(await screen.findByRole('button', { name: 'Add OpenAI-compatible model' }))
+  fill('Name', 'Hosted')
+  fill('Address', 'https://llm.example/v1')
+  fill('Model', 'big')
+  fill('Context window (tokens)', '32768')
+  fireEvent.click(screen.getByRole('checkbox', { name: /Free to use/ }))
+  fill('Input price (USD per million tokens)', '0.5')
+  fill('Output price (USD per million tokens)', '1.5')
+  clickButton('Add model')
   await vi.waitFor(() => expect(screen.queryByLabelText('Address')).toBeNull())
-  expect(asked.find(({ method }) => method === 'POST')?.body).toEqual({
+  expect(requests.find(({ method }) => method === 'POST')?.body).toEqual({
     kind: 'openAi',
     name: 'Hosted',
     address: 'https://llm.example/v1',
@@ -116,43 +119,43 @@ const unreported = { contextTokens: null, inputPerMillion: null, outputPerMillio
 
 it('choosing a listed model fills in its context and prices', async () => {
   const big = { ...unreported, id: 'big', contextTokens: 65_536, inputPerMillion: 1, outputPerMillion: 4 }
-  const asked = mockFetch({
+  const requests = mockFetch({
     'GET /api/models': { status: 200, body: view() },
     'POST /api/models/available': { status: 200, body: { models: [big] } },
     'POST /api/models': { status: 200, body: view(qwen) },
   })
-  render(<ModelSettings />)
-  fireEvent.click(await screen.findByRole('button', { name: 'Add a model of your own' }))
-  type('Name', 'Hosted')
-  type('Address', 'https://llm.example/v1')
-  press('List models')
+  renderWithProviders(<ModelSettings />)
+  fireEvent.click(await screen.findByRole('button', { name: 'Add OpenAI-compatible model' }))
+  fill('Name', 'Hosted')
+  fill('Address', 'https://llm.example/v1')
+  clickButton('List models')
   fireEvent.change(await screen.findByLabelText('Available models'), { target: { value: 'big' } })
   fireEvent.click(screen.getByRole('checkbox', { name: /Allow thinking/ }))
-  press('Add it')
+  clickButton('Add model')
   await vi.waitFor(() => expect(screen.queryByLabelText('Address')).toBeNull())
-  expect(asked.filter(({ method }) => method === 'POST').map(({ body }) => body)).toMatchObject([
+  expect(requests.filter(({ method }) => method === 'POST').map(({ body }) => body)).toMatchObject([
     { kind: 'openAi', address: 'https://llm.example/v1' },
     { model: 'big', contextTokens: 65_536, inputPerMillion: 1, outputPerMillion: 4, thinking: 'off' },
   ])
 })
 
 it('a Claude model without a known price is saved with a token cap instead', async () => {
-  const asked = mockFetch({
+  const requests = mockFetch({
     'GET /api/models': { status: 200, body: view() },
     'POST /api/models/available': { status: 200, body: { models: [{ ...unreported, id: 'claude-9' }] } },
     'POST /api/models': { status: 200, body: view(claude) },
   })
-  render(<ModelSettings />)
+  renderWithProviders(<ModelSettings />)
   fireEvent.click(await screen.findByRole('button', { name: 'Add Claude' }))
-  type('API key', 'sk-ant-1')
-  press('List models')
+  fill('API key', 'sk-ant-1')
+  clickButton('List models')
   await screen.findByRole('option', { name: 'claude-9' })
-  type('Model', 'claude-9')
-  expect(screen.getByLabelText<HTMLInputElement>('USD per million in').required).toBe(true)
-  type('Daily token cap', '500000')
-  press('Add it')
+  fill('Model', 'claude-9')
+  expect(screen.getByLabelText<HTMLInputElement>('Input price (USD per million tokens)').required).toBe(true)
+  fill('Daily token cap', '500000')
+  clickButton('Add model')
   await vi.waitFor(() => expect(screen.queryByLabelText('API key')).toBeNull())
-  expect(asked.filter(({ method }) => method === 'POST')[1]?.body).toEqual({
+  expect(requests.filter(({ method }) => method === 'POST')[1]?.body).toEqual({
     kind: 'claude',
     model: 'claude-9',
     key: 'sk-ant-1',

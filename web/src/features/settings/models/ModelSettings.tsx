@@ -1,116 +1,112 @@
-import { getModels, deleteModel } from './api.ts'
-import type { ModelKind, ModelView } from '../../../contract/rest.gen.ts'
-import { useAnswer } from '../../../hooks/useAnswer.ts'
-import { useOrder } from '../../../hooks/useOrder.ts'
-import { ModelForm } from './ModelForm.tsx'
-import { useDraft } from '../../auth/useDraft.ts'
-import { TitledDialog, ConfirmDialog } from '../../../components/TitledDialog.tsx'
-import { StatusIcon } from '../../../components/StatusIcon.tsx'
-import { ErrorMessage } from '../../../components/ErrorMessage.tsx'
+import { useQuery } from '@tanstack/react-query'
+import { Panel } from '../../../components/Panel.tsx'
 import { QueryBoundary } from '../../../components/QueryBoundary.tsx'
-import { SpendingCapsForm } from './SpendingCapsForm.tsx'
+import { StatusIcon } from '../../../components/StatusIcon.tsx'
+import { TitledDialog } from '../../../components/TitledDialog.tsx'
+import type { ModelKind, ModelView } from '../../../contract/rest.gen.ts'
+import { useDraft } from '../../auth/useDraft.ts'
+import { RemoveDialog } from '../RemoveDialog.tsx'
+import { deleteModel, getModels } from './api.ts'
+import { ModelForm } from './ModelForm.tsx'
 import { ModelRow } from './ModelRow.tsx'
+import { SpendingCapsForm } from './SpendingCapsForm.tsx'
 
-type Asking =
-  | { readonly what: 'add'; readonly kind: ModelKind }
-  | { readonly what: 'edit'; readonly model: ModelView }
-  | { readonly what: 'remove'; readonly model: ModelView }
-  | null
+type ModelDialog =
+  | { readonly action: 'add'; readonly kind: ModelKind }
+  | { readonly action: 'edit' | 'remove'; readonly model: ModelView }
+
+const addLabels = { claude: 'Add Claude', openAi: 'Add OpenAI-compatible model' } as const
 
 export default function ModelSettings() {
-  const asked = useAnswer('models', getModels)
-  const [asking, setAsking] = useDraft<Asking>('models', null)
-  const { busy, refusal, run, clear } = useOrder()
-  const close = () => {
-    clear()
-    setAsking(null)
-  }
-  const done = () => {
+  const query = useQuery({ queryKey: ['models'], queryFn: getModels })
+  const [dialog, setDialog] = useDraft<ModelDialog | null>('models', null)
+  const refresh = () => void query.refetch()
+  const close = () => setDialog(null)
+  const closeAndRefresh = () => {
     close()
-    asked.reload()
+    refresh()
   }
   return (
-    <QueryBoundary subject="the models" query={asked}>
-      {({ models: all, caps, known }) => (
+    <QueryBoundary subject="models" query={query}>
+      {({ models, caps, known }) => (
         <>
-          <section className="settings-block">
-            <p>
-              Who answers in the chat, in this order. What is about the cluster goes to one that can call
-              tools, conversation to one that costs nothing.
+          <Panel title="Language models">
+            <p className="dim">
+              The assistant tries models in this order. It prefers a model with tool calling for cluster
+              questions, and a free model for small talk.
             </p>
             <ul className="rows" aria-label="Models">
-              {all.map((model) => (
+              {models.map((model) => (
                 <ModelRow
                   key={model.name}
                   model={model}
-                  onEdit={() => setAsking({ what: 'edit', model })}
-                  onRemove={() => setAsking({ what: 'remove', model })}
-                  onTried={asked.reload}
+                  onEdit={() => setDialog({ action: 'edit', model })}
+                  onRemove={() => setDialog({ action: 'remove', model })}
+                  onTested={refresh}
                 />
               ))}
               <li>
                 <div className="row-main">
                   <b>
-                    <StatusIcon shape="disc" tone="good" label="ready" /> Built-in understanding
+                    <StatusIcon shape="disc" tone="good" label="Ready" /> Built-in assistant
                   </b>
                   <span className="row-about">
-                    costs nothing · always there · answers plain questions and requests without a model
+                    Free · Always available · Handles common requests without a model
                   </span>
                 </div>
               </li>
             </ul>
-            <div className="form-buttons">
-              {all.every(({ kind }) => kind !== 'claude') && (
+            <div className="inline">
+              {models.every(({ kind }) => kind !== 'claude') && (
                 <button
                   type="button"
                   className="btn btn-strong"
-                  onClick={() => setAsking({ what: 'add', kind: 'claude' })}
+                  onClick={() => setDialog({ action: 'add', kind: 'claude' })}
                 >
-                  Add Claude
+                  {addLabels.claude}
                 </button>
               )}
               <button
                 type="button"
                 className="btn"
-                onClick={() => setAsking({ what: 'add', kind: 'openAi' })}
+                onClick={() => setDialog({ action: 'add', kind: 'openAi' })}
               >
-                Add a model of your own
+                {addLabels.openAi}
               </button>
             </div>
-          </section>
-          <section className="settings-block">
-            <h2>What they may cost</h2>
-            <SpendingCapsForm key={`${caps.dailyUsd} ${caps.monthlyUsd}`} caps={caps} onDone={asked.reload} />
-          </section>
-          {(asking?.what === 'add' || asking?.what === 'edit') && (
-            <TitledDialog title={asking.what === 'edit' ? asking.model.name : titles[asking.kind]} onClose={close}>
+          </Panel>
+          <Panel title="Spending caps" link={{ label: 'View spending', to: '/spend' }}>
+            <SpendingCapsForm key={`${caps.dailyUsd} ${caps.monthlyUsd}`} caps={caps} onDone={refresh} />
+          </Panel>
+          {dialog?.action === 'add' && (
+            <TitledDialog title={addLabels[dialog.kind]} onClose={close}>
+              <ModelForm kind={dialog.kind} known={known} onDone={closeAndRefresh} onCancel={close} />
+            </TitledDialog>
+          )}
+          {dialog?.action === 'edit' && (
+            <TitledDialog title={`Edit ${dialog.model.name}`} onClose={close}>
               <ModelForm
-                kind={asking.what === 'edit' ? asking.model.kind : asking.kind}
+                kind={dialog.model.kind}
                 known={known}
-                before={asking.what === 'edit' ? asking.model : null}
-                onDone={done}
+                existing={dialog.model}
+                onDone={closeAndRefresh}
                 onCancel={close}
               />
             </TitledDialog>
           )}
-          {asking?.what === 'remove' && (
-            <ConfirmDialog
-              title={`Remove ${asking.model.name}?`}
-              action="Remove"
-              busy={busy}
+          {dialog?.action === 'remove' && (
+            <RemoveDialog
+              title={`Remove ${dialog.model.name}?`}
+              confirmLabel="Remove model"
+              remove={() => deleteModel(dialog.model.name)}
+              onDone={closeAndRefresh}
               onClose={close}
-              onConfirm={() =>
-                void run(async () => void (await deleteModel(asking.model.name))).then((ok) => ok && done())
-              }
             >
-              <p>It is asked no longer, and its key is deleted here. What it has cost stays in the ledger.</p>
-              <ErrorMessage error={refusal} />
-            </ConfirmDialog>
+              <p>The model and its stored API key will be deleted. Its spending history is kept.</p>
+            </RemoveDialog>
           )}
         </>
       )}
     </QueryBoundary>
   )
 }
-
-const titles = { claude: 'Add Claude', openAi: 'Add a model of your own' } as const

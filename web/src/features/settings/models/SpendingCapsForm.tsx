@@ -1,57 +1,56 @@
+import { useMutation } from '@tanstack/react-query'
 import { useState } from 'react'
-import { updateSpendingCaps } from './api.ts'
-import type { CapsView } from '../../../contract/rest.gen.ts'
-import { useOrder } from '../../../hooks/useOrder.ts'
 import { Field } from '../../../components/Field.tsx'
 import { Form } from '../../../components/Form.tsx'
+import type { CapsView } from '../../../contract/rest.gen.ts'
+import { updateSpendingCaps } from './api.ts'
 
 interface Props {
   readonly caps: CapsView
   readonly onDone: () => void
 }
 
-const FIXED = 'Set in the configuration, and changed there.'
-
-/** What models may cost; before each call it is made sure that the call keeps within. */
+/** The daily and monthly spending caps, which the server checks before each model request. */
 export function SpendingCapsForm({ caps, onDone }: Props) {
-  const { busy, refusal, run } = useOrder()
   const [daily, setDaily] = useState(String(caps.dailyUsd))
   const [monthly, setMonthly] = useState(String(caps.monthlyUsd))
-  const changed = {
+  const changes = {
     ...(caps.dailyFixed || Number(daily) === caps.dailyUsd ? {} : { dailyUsd: Number(daily) }),
     ...(caps.monthlyFixed || Number(monthly) === caps.monthlyUsd ? {} : { monthlyUsd: Number(monthly) }),
   }
+  const save = useMutation({ mutationFn: () => updateSpendingCaps(changes), onSuccess: onDone })
   const fields = [
-    ['A day, in USD', daily, setDaily, caps.dailyFixed, 10_000],
-    ['A month, in USD', monthly, setMonthly, caps.monthlyFixed, 100_000],
-  ] as const
+    { label: 'Daily cap (USD)', value: daily, setValue: setDaily, fixed: caps.dailyFixed, max: 10_000 },
+    {
+      label: 'Monthly cap (USD)',
+      value: monthly,
+      setValue: setMonthly,
+      fixed: caps.monthlyFixed,
+      max: 100_000,
+    },
+  ]
   return (
     <Form
-      submitLabel="Save the caps"
+      submitLabel="Save caps"
       busyLabel="Saving…"
-      busy={busy}
-      canSubmit={Object.keys(changed).length > 0}
-      error={refusal}
-      onSubmit={() => run(async () => void (await updateSpendingCaps(changed))).then((ok) => ok && onDone())}
-      extraActions={
-        <a className="btn btn-bare" href="/spend">
-          What was spent
-        </a>
-      }
+      busy={save.isPending}
+      canSubmit={Object.keys(changes).length > 0}
+      error={save.error}
+      onSubmit={() => save.mutate()}
     >
-      <div className="entry-pair">
-        {fields.map(([label, value, set, fixed, most]) => (
+      <div className="field-row">
+        {fields.map(({ label, value, setValue, fixed, max }) => (
           <Field
             key={label}
             label={label}
             type="number"
             min={0}
-            max={most}
+            max={max}
             step="any"
             value={value}
-            onChange={(event) => set(event.target.value)}
+            onChange={(event) => setValue(event.target.value)}
             disabled={fixed}
-            hint={fixed ? FIXED : undefined}
+            hint={fixed ? 'Set in the server configuration.' : undefined}
             required
           />
         ))}

@@ -1,7 +1,7 @@
-import type { ModelDraft } from './api.ts'
 import type { AvailableModel, ModelKind, ModelView } from '../../../contract/rest.gen.ts'
+import type { ModelDraft } from './api.ts'
 
-/** What a form holds, as it is typed. */
+/** The model form's raw input values. */
 export interface ModelFormValues {
   readonly kind: ModelKind
   readonly name: string
@@ -17,47 +17,54 @@ export interface ModelFormValues {
   readonly free: boolean
   readonly input: string
   readonly output: string
-  /** To be kept though it does not answer now. */
+  /** Saves the model even if its test fails. */
   readonly untried: boolean
 }
 
-const text = (value: number | null | undefined) => (value == null ? '' : String(value))
+const toInput = (value: number | null | undefined) => (value == null ? '' : String(value))
 
-export const createModelFormValues = (kind: ModelKind, before: ModelView | null, usual: string): ModelFormValues => ({
+export const createModelFormValues = (
+  kind: ModelKind,
+  existing: ModelView | null,
+  defaultModel: string,
+): ModelFormValues => ({
   kind,
-  name: before?.name ?? '',
-  address: before?.address ?? '',
-  model: before?.model ?? (kind === 'claude' ? usual : ''),
+  name: existing?.name ?? '',
+  address: existing?.address ?? '',
+  model: existing?.model ?? (kind === 'claude' ? defaultModel : ''),
   key: '',
-  context: text(before?.contextTokens ?? (kind === 'claude' ? null : 8_192)),
-  tools: before?.callsTools ?? true,
-  hide: before?.hideNames ?? false,
-  thinks: before?.thinking !== 'off',
-  outputLimit: text(before?.maxOutputTokens),
-  dailyTokens: text(before?.dailyTokens),
-  free: !before?.inputPerMillion && !before?.outputPerMillion && !before?.dailyTokens,
-  input: text(before?.inputPerMillion),
-  output: text(before?.outputPerMillion),
+  context: toInput(existing?.contextTokens ?? (kind === 'claude' ? null : 8_192)),
+  tools: existing?.callsTools ?? true,
+  hide: existing?.hideNames ?? false,
+  thinks: existing?.thinking !== 'off',
+  outputLimit: toInput(existing?.maxOutputTokens),
+  dailyTokens: toInput(existing?.dailyTokens),
+  free: !existing?.inputPerMillion && !existing?.outputPerMillion && !existing?.dailyTokens,
+  input: toInput(existing?.inputPerMillion),
+  output: toInput(existing?.outputPerMillion),
   untried: false,
 })
 
 /** The fields that change when a listed model is chosen. A price entered for another model is cleared. */
-export const fromAvailableModel = (draft: ModelFormValues, model: AvailableModel): Partial<ModelFormValues> => {
+export const fromAvailableModel = (
+  draft: ModelFormValues,
+  model: AvailableModel,
+): Partial<ModelFormValues> => {
   const priced = model.inputPerMillion !== null && model.outputPerMillion !== null
   return {
     model: model.id,
-    input: priced ? text(model.inputPerMillion) : '',
-    output: priced ? text(model.outputPerMillion) : '',
+    input: priced ? toInput(model.inputPerMillion) : '',
+    output: priced ? toInput(model.outputPerMillion) : '',
     free: priced ? !model.inputPerMillion && !model.outputPerMillion : draft.free,
-    ...(model.contextTokens === null ? {} : { context: text(model.contextTokens), outputLimit: '' }),
+    ...(model.contextTokens === null ? {} : { context: toInput(model.contextTokens), outputLimit: '' }),
   }
 }
 
-/** What is sent; `known` says that the price need not be given. */
-export function toModelRequest(draft: ModelFormValues, known: boolean): ModelDraft {
+/** Builds the request. With `hasKnownPrice`, the server supplies the price of a Claude model. */
+export function toModelRequest(draft: ModelFormValues, hasKnownPrice: boolean): ModelDraft {
   const claude = draft.kind === 'claude'
   const paid = claude || !draft.free
-  const priced = paid && !(claude && known) && draft.input !== '' && draft.output !== ''
+  const priced = paid && !(claude && hasKnownPrice) && draft.input !== '' && draft.output !== ''
   const context = Number(draft.context)
   return {
     kind: draft.kind,
@@ -70,7 +77,7 @@ export function toModelRequest(draft: ModelFormValues, known: boolean): ModelDra
           address: draft.address.trim(),
           callsTools: draft.tools,
           contextTokens: context,
-          // A quarter of what it reads is enough for an answer and leaves room for the question.
+          // A quarter of the context window is enough for the response and leaves room for the prompt.
           maxOutputTokens: Math.min(4_096, Math.max(64, Math.floor(context / 4))),
         }),
     ...(priced ? { inputPerMillion: Number(draft.input), outputPerMillion: Number(draft.output) } : {}),

@@ -1,12 +1,23 @@
-import { updatePolicy } from './api.ts'
-import { useOrder } from '../../../hooks/useOrder.ts'
-import { useClusterStore } from '../../clusters/store.ts'
-import { useDraft } from '../../auth/useDraft.ts'
-import { TitledDialog } from '../../../components/TitledDialog.tsx'
+import { useMutation } from '@tanstack/react-query'
 import { Field } from '../../../components/Field.tsx'
 import { Form } from '../../../components/Form.tsx'
 import { Select } from '../../../components/Select.tsx'
-import { withRule, type MatchField, emptyRuleDraft, type TargetKind, targetKinds, type RuleListName, toTargetRule, getMatchFields } from './targetRules.ts'
+import { TitledDialog } from '../../../components/TitledDialog.tsx'
+import { capitalize } from '../../../lib/format.ts'
+import { messageForCode } from '../../../lib/messageForCode.ts'
+import { useDraft } from '../../auth/useDraft.ts'
+import { useClusterStore } from '../../clusters/store.ts'
+import { updatePolicy } from './api.ts'
+import {
+  emptyRuleDraft,
+  getMatchFields,
+  type MatchField,
+  type RuleListName,
+  type TargetKind,
+  targetKinds,
+  toTargetRule,
+  withRule,
+} from './targetRules.ts'
 
 interface Props {
   readonly list: RuleListName
@@ -15,52 +26,54 @@ interface Props {
   readonly onDone: () => void
 }
 
-const labels: Readonly<Record<MatchField, string>> = { id: 'Number', name: 'Name', tag: 'Tag', pool: 'Pool' }
+const fieldLabels: Readonly<Record<MatchField, string>> = {
+  id: 'Guest ID',
+  name: 'Name',
+  tag: 'Tag',
+  pool: 'Pool',
+}
 
-/** A new rule: what kind of thing, which of them, and why. */
 export function AddRuleDialog({ list, title, onClose, onDone }: Props) {
-  const { busy, refusal, run } = useOrder()
   const [draft, setDraft] = useDraft(`rule ${list}`, emptyRuleDraft)
-  const all = useClusterStore((clusters) => clusters.clusters)
-  const ways = getMatchFields(draft.kind)
-  const by = ways.includes(draft.by) ? draft.by : 'name'
-  const wrong = refusal?.code === 'DENY_ARGS'
-  const send = () =>
-    run(async () => {
-      await updatePolicy(withRule(list, toTargetRule(draft)))
-      onDone()
-    })
+  const clusters = useClusterStore((state) => state.clusters)
+  const add = useMutation({
+    mutationFn: () => updatePolicy(withRule(list, toTargetRule(draft))),
+    onSuccess: onDone,
+  })
+  const matchFields = getMatchFields(draft.kind)
+  const matchField = matchFields.includes(draft.by) ? draft.by : 'name'
+  const valueError = messageForCode(add.error, 'DENY_ARGS')
   return (
-    <TitledDialog title={`${title}: a new rule`} onClose={onClose}>
+    <TitledDialog title={`Add rule: ${title}`} onClose={onClose}>
       <Form
-        submitLabel="Add"
+        submitLabel="Add rule"
         busyLabel="Adding…"
-        busy={busy}
-        error={wrong ? null : refusal}
-        onSubmit={send}
+        busy={add.isPending}
+        error={valueError ? null : add.error}
+        onSubmit={() => add.mutate()}
         onCancel={onClose}
       >
-        <div className="entry-pair">
+        <div className="field-row">
           <Select
-            label="What"
+            label="Target type"
             value={draft.kind}
-            options={targetKinds.map((kind) => [kind, kind])}
+            options={targetKinds.map((kind) => [kind, capitalize(kind)] as const)}
             onChange={(kind) => setDraft({ ...draft, kind: kind as TargetKind })}
           />
           <Select
-            label="By"
-            value={by}
-            options={ways.map((way) => [way, labels[way].toLowerCase()])}
-            onChange={(way) => setDraft({ ...draft, by: way as MatchField })}
+            label="Match by"
+            value={matchField}
+            options={matchFields.map((field) => [field, fieldLabels[field]] as const)}
+            onChange={(field) => setDraft({ ...draft, by: field as MatchField })}
           />
         </div>
         <Field
-          label={labels[by]}
+          label={fieldLabels[matchField]}
           value={draft.value}
           onChange={(event) => setDraft({ ...draft, value: event.target.value })}
-          hint={by === 'id' ? 'Of the guest: 100 to 999999999.' : 'Exactly as Proxmox has it.'}
-          error={wrong ? refusal.words : null}
-          inputMode={by === 'id' ? 'numeric' : undefined}
+          hint={matchField === 'id' ? '100 to 999999999.' : 'Must match the value in Proxmox exactly.'}
+          error={valueError}
+          inputMode={matchField === 'id' ? 'numeric' : undefined}
           maxLength={100}
           autoComplete="off"
           autoCapitalize="none"
@@ -68,21 +81,21 @@ export function AddRuleDialog({ list, title, onClose, onDone }: Props) {
           required
         />
         <Select
-          label="On"
+          label="Cluster"
           value={draft.cluster}
           options={[
-            ['', 'every cluster'],
-            ...Object.values(all).map(({ key, header }) => [key, header.name] as const),
+            ['', 'All clusters'],
+            ...Object.values(clusters).map(({ key, header }) => [key, header.name] as const),
           ]}
           onChange={(cluster) => setDraft({ ...draft, cluster })}
         />
         {list === 'protected' && (
           <Field
-            label="Why (optional)"
+            label="Reason (optional)"
             value={draft.why}
             onChange={(event) => setDraft({ ...draft, why: event.target.value })}
-            hint="Said to whoever is refused."
-            placeholder="it is the router of the house"
+            hint="Shown when an action is denied."
+            placeholder="it is the network router"
             maxLength={100}
             autoComplete="off"
           />

@@ -1,59 +1,58 @@
+import { useMutation, useQueryClient } from '@tanstack/react-query'
 import { useState } from 'react'
-import { updatePolicy } from './api.ts'
-import type { Policy } from '../../../contract/rest.gen.ts'
-import { useOrder } from '../../../hooks/useOrder.ts'
-import { useHasRole } from '../../auth/store.ts'
 import { DescriptionList } from '../../../components/DescriptionList.tsx'
 import { Field } from '../../../components/Field.tsx'
 import { Form } from '../../../components/Form.tsx'
 import { StatusIcon } from '../../../components/StatusIcon.tsx'
-import { withLimits, findLimitInMessage, policyLimits, type LimitInputs } from './policyLimits.ts'
+import type { Policy } from '../../../contract/rest.gen.ts'
+import { describeError } from '../../../lib/errors.ts'
+import { useHasRole } from '../../auth/store.ts'
+import { updatePolicy } from './api.ts'
+import { findLimitInMessage, type LimitInputs, policyLimits, withLimits } from './policyLimits.ts'
 
-/** How much programs may do, and how long a call waits for a person. */
-export function PolicyLimitsForm({ now, onChanged }: { now: Policy; onChanged: () => void }) {
-  const admin = useHasRole('admin')
-  if (!admin) {
-    return (
-      <div className="settings-load">
-        <DescriptionList rows={policyLimits.map(({ limit, label }) => [label, String(now[limit])])} />
-      </div>
-    )
+/** The rate limits and the approval timeout. They are read-only for operators. */
+export function PolicyLimitsForm({ policy }: { policy: Policy }) {
+  const isAdmin = useHasRole('admin')
+  if (isAdmin) {
+    return <EditableLimits policy={policy} />
   }
-  return <Change now={now} onChanged={onChanged} />
+  return (
+    <div className="settings-facts">
+      <DescriptionList rows={policyLimits.map(({ limit, label }) => [label, String(policy[limit])])} />
+    </div>
+  )
 }
 
-function Change({ now, onChanged }: { now: Policy; onChanged: () => void }) {
-  const { busy, refusal, run } = useOrder()
-  const [typed, setTyped] = useState<LimitInputs>({})
-  const [saved, setSaved] = useState(false)
-  const wrong = refusal ? findLimitInMessage(refusal.words) : null
-  const send = () =>
-    run(async () => {
-      await updatePolicy(withLimits(typed))
-      setTyped({})
-      setSaved(true)
-      onChanged()
-    })
+function EditableLimits({ policy }: { policy: Policy }) {
+  const queryClient = useQueryClient()
+  const [inputs, setInputs] = useState<LimitInputs>({})
+  const save = useMutation({
+    mutationFn: () => updatePolicy(withLimits(inputs)),
+    onSuccess: async () => {
+      await queryClient.invalidateQueries({ queryKey: ['policy'] })
+      setInputs({})
+    },
+  })
+  const errorMessage = save.error ? describeError(save.error).message : ''
+  const invalidLimit = findLimitInMessage(errorMessage)
+  const hasChanges = Object.keys(inputs).length > 0
   return (
     <Form
-      submitLabel="Save the limits"
+      submitLabel="Save limits"
       busyLabel="Saving…"
-      busy={busy}
-      canSubmit={Object.keys(typed).length > 0}
-      error={wrong === null ? refusal : null}
-      onSubmit={send}
+      busy={save.isPending}
+      canSubmit={hasChanges}
+      error={invalidLimit === null ? save.error : null}
+      onSubmit={() => save.mutate()}
     >
       {policyLimits.map(({ limit, label, hint }) => (
         <Field
           key={limit}
           label={label}
-          value={typed[limit] ?? String(now[limit])}
-          onChange={(event) => {
-            setSaved(false)
-            setTyped({ ...typed, [limit]: event.target.value })
-          }}
+          value={inputs[limit] ?? String(policy[limit])}
+          onChange={(event) => setInputs({ ...inputs, [limit]: event.target.value })}
           hint={hint}
-          error={wrong === limit ? (refusal?.words ?? null) : null}
+          error={invalidLimit === limit ? errorMessage : null}
           inputMode="numeric"
           pattern="[0-9]{1,6}"
           title="A whole number"
@@ -61,9 +60,9 @@ function Change({ now, onChanged }: { now: Policy; onChanged: () => void }) {
           required
         />
       ))}
-      {saved && (
+      {save.isSuccess && !hasChanges && (
         <p role="status">
-          <StatusIcon shape="disc" tone="good" /> Saved; it holds from now on.
+          <StatusIcon shape="disc" tone="good" /> Limits saved.
         </p>
       )}
     </Form>

@@ -1,44 +1,44 @@
-import { getPolicy } from './api.ts'
-import { useAnswer } from '../../../hooks/useAnswer.ts'
-import { formatTimestamp } from '../../../lib/format.ts'
+import { useQuery } from '@tanstack/react-query'
+import { Panel } from '../../../components/Panel.tsx'
 import { QueryBoundary } from '../../../components/QueryBoundary.tsx'
-import { ApprovalKeyword } from './ApprovalKeyword.tsx'
+import { formatTimestamp } from '../../../lib/format.ts'
+import { ApprovalPassphrase } from './ApprovalPassphrase.tsx'
+import { getPolicy } from './api.ts'
 import { PolicyLimitsForm } from './PolicyLimitsForm.tsx'
 import { TargetRuleList } from './TargetRuleList.tsx'
 
-/** The rules of the gate: administrators change them, operators see them. */
+/** The safety gate's policy. Administrators can edit it, and operators can view it. */
 export default function SafetySettings() {
-  const asked = useAnswer('policy', getPolicy)
+  const query = useQuery({ queryKey: ['policy'], queryFn: getPolicy })
+  const refresh = () => void query.refetch()
   return (
     <>
-      <section className="settings-block" aria-labelledby="keyword-title">
-        <h2 id="keyword-title">Approval keyword</h2>
-        <ApprovalKeyword />
-      </section>
-      <QueryBoundary subject="the rules" query={asked} lines={6}>
+      <Panel title="Approval passphrase">
+        <ApprovalPassphrase />
+      </Panel>
+      <QueryBoundary subject="the safety policy" query={query} lines={6}>
         {(view) => (
           <>
             <TargetRuleList
               list="protected"
-              title="Protected"
-              about="What stands here can be looked at and started, and never stopped, changed or removed: by nobody, with no approval. So it is with guests that have the tag jarvis-protected."
+              title="Protected targets"
+              description="Protected targets can be viewed and started, but never stopped, changed or deleted, even with approval. Guests with the tag jarvis-protected are also protected."
               view={view}
-              onChanged={asked.reload}
+              onChanged={refresh}
             />
             <TargetRuleList
               list="twoPersons"
-              title="Two persons"
-              about="Whoever asks for something to be done to these may not approve it: another person must."
+              title="Two-person approval"
+              description="An action on these targets must be approved by a user other than the requester."
               view={view}
-              onChanged={asked.reload}
+              onChanged={refresh}
             />
-            <section className="settings-block" aria-labelledby="limits-title">
-              <h2 id="limits-title">Limits</h2>
-              <PolicyLimitsForm now={view.policy} onChanged={asked.reload} />
-            </section>
+            <Panel title="Limits">
+              <PolicyLimitsForm policy={view.policy} />
+            </Panel>
             <p className="dim">
               {view.by === null || view.at === null
-                ? 'Nobody has changed these rules yet; they are those of the configuration.'
+                ? 'The policy is unchanged from the server configuration.'
                 : `Last changed by ${view.by}, ${formatTimestamp(view.at)}.`}
             </p>
           </>

@@ -1,112 +1,96 @@
 import { useState } from 'react'
-import { updatePolicy } from './api.ts'
+import { Badge } from '../../../components/Badge.tsx'
+import { Panel } from '../../../components/Panel.tsx'
 import type { PolicyView, TargetRule } from '../../../contract/rest.gen.ts'
-import { useOrder } from '../../../hooks/useOrder.ts'
-import { useClusterStore } from '../../clusters/store.ts'
 import { useHasRole } from '../../auth/store.ts'
-import { ConfirmDialog } from '../../../components/TitledDialog.tsx'
-import { ErrorMessage } from '../../../components/ErrorMessage.tsx'
+import { useClusterStore } from '../../clusters/store.ts'
+import { RemoveDialog } from '../RemoveDialog.tsx'
+import { RowButton } from '../RowButton.tsx'
 import { AddRuleDialog } from './AddRuleDialog.tsx'
-import { getReadOnlyRules, getRuleKey, type RuleListName, withoutRule, formatRule } from './targetRules.ts'
+import { updatePolicy } from './api.ts'
+import { formatRule, getReadOnlyRules, getRuleKey, type RuleListName, withoutRule } from './targetRules.ts'
 
 interface Props {
   readonly list: RuleListName
   readonly title: string
-  readonly about: string
+  readonly description: string
   readonly view: PolicyView
   readonly onChanged: () => void
 }
 
-/** Targets by rule: those that were set here can go again, those of the configuration cannot. */
-export function TargetRuleList({ list, title, about, view, onChanged }: Props) {
-  const admin = useHasRole('admin')
-  const { busy, refusal, run, clear } = useOrder()
+/** One rule list of the policy. Rules from the server configuration cannot be removed. */
+export function TargetRuleList({ list, title, description, view, onChanged }: Props) {
+  const isAdmin = useHasRole('admin')
   const [adding, setAdding] = useState(false)
-  const [leaving, setLeaving] = useState<TargetRule | null>(null)
-  const all = useClusterStore((clusters) => clusters.clusters)
-  const say = (rule: TargetRule) => formatRule(rule, (key) => all[key]?.header.name ?? key)
-  const why = (rule: TargetRule) => (list === 'protected' ? rule.why : null)
-  const fixed = getReadOnlyRules(view, list)
-  const set = view.policy[list]
+  const [ruleToRemove, setRuleToRemove] = useState<TargetRule | null>(null)
+  const clusters = useClusterStore((state) => state.clusters)
+  const formatTargets = (rule: TargetRule) => formatRule(rule, (key) => clusters[key]?.header.name ?? key)
+  const readOnlyRules = getReadOnlyRules(view, list)
+  const editableRules = view.policy[list]
   const close = () => {
-    clear()
-    setLeaving(null)
+    setAdding(false)
+    setRuleToRemove(null)
   }
-  const remove = (rule: TargetRule) =>
-    void run(async () => void (await updatePolicy(withoutRule(list, rule)))).then((ok) => {
-      if (!ok) {
-        return
-      }
-      setLeaving(null)
-      onChanged()
-    })
+  const closeAndRefresh = () => {
+    close()
+    onChanged()
+  }
   return (
-    <section className="settings-block" aria-labelledby={`${list}-title`}>
-      <h2 id={`${list}-title`}>{title}</h2>
-      <p>{about}</p>
-      {fixed.length + set.length > 0 && (
+    <Panel
+      title={title}
+      actions={
+        isAdmin && <RowButton label="Add rule" subject={`to ${title}`} onClick={() => setAdding(true)} />
+      }
+    >
+      <p className="dim">{description}</p>
+      {readOnlyRules.length + editableRules.length === 0 ? (
+        <p>No rules</p>
+      ) : (
         <ul className="rows" aria-label={title}>
-          {fixed.map(([rule, from]) => (
-            <li key={`fixed ${getRuleKey(rule)}`}>
-              <Row words={say(rule)} tag={from} why={from === 'configuration' ? null : why(rule)} />
+          {readOnlyRules.map(([rule, source]) => (
+            <li key={`${source} ${getRuleKey(rule)}`}>
+              <div className="row-main">
+                <b>{formatTargets(rule)}</b>
+                <Badge>{source}</Badge>
+                {source === 'Runs Jarvis' && <span className="row-about">{rule.why}</span>}
+              </div>
             </li>
           ))}
-          {set.map((rule) => (
+          {editableRules.map((rule) => (
             <li key={getRuleKey(rule)}>
-              <Row words={say(rule)} tag={null} why={why(rule)} />
-              {admin && (
-                <button type="button" className="btn btn-danger" onClick={() => setLeaving(rule)}>
-                  Remove<span className="sr-only"> {say(rule)}</span>
-                </button>
+              <div className="row-main">
+                <b>{formatTargets(rule)}</b>
+                {list === 'protected' && <span className="row-about">{rule.why}</span>}
+              </div>
+              {isAdmin && (
+                <RowButton
+                  label="Remove"
+                  subject={formatTargets(rule)}
+                  danger
+                  onClick={() => setRuleToRemove(rule)}
+                />
               )}
             </li>
           ))}
         </ul>
       )}
-      {fixed.length + set.length === 0 && <p className="dim">Nothing is listed.</p>}
-      {admin && (
-        <div className="form-buttons">
-          <button type="button" className="btn" onClick={() => setAdding(true)}>
-            Add a rule<span className="sr-only"> to {title.toLowerCase()}</span>
-          </button>
-        </div>
-      )}
-      {adding && (
-        <AddRuleDialog
-          list={list}
-          title={title}
-          onClose={() => setAdding(false)}
-          onDone={() => {
-            setAdding(false)
-            onChanged()
-          }}
-        />
-      )}
-      {leaving && (
-        <ConfirmDialog
+      {adding && <AddRuleDialog list={list} title={title} onClose={close} onDone={closeAndRefresh} />}
+      {ruleToRemove && (
+        <RemoveDialog
           title="Remove this rule?"
-          action="Remove"
-          busy={busy}
+          confirmLabel="Remove rule"
+          remove={() => updatePolicy(withoutRule(list, ruleToRemove))}
+          onDone={closeAndRefresh}
           onClose={close}
-          onConfirm={() => remove(leaving)}
         >
           <p>
             {list === 'protected'
-              ? `From then on ${say(leaving)} can be stopped, changed and removed like any other.`
-              : `From then on one person is enough for ${say(leaving)}.`}{' '}
-            What waits to be approved now has to be asked for again.
+              ? `This rule will no longer protect ${formatTargets(ruleToRemove)}.`
+              : `This rule will no longer require a second user for ${formatTargets(ruleToRemove)}.`}{' '}
+            Pending approvals must be requested again.
           </p>
-          <ErrorMessage error={refusal} />
-        </ConfirmDialog>
+        </RemoveDialog>
       )}
-    </section>
+    </Panel>
   )
 }
-
-const Row = ({ words, tag, why }: { words: string; tag: string | null; why: string | null }) => (
-  <div className="row-main">
-    <b>{words}</b>
-    {tag !== null && <span className="tag">{tag}</span>}
-    {why !== null && <span className="row-about">{why}</span>}
-  </div>
-)

@@ -2,45 +2,45 @@ import type { Policy } from '../../../contract/rest.gen.ts'
 
 export type PolicyLimit = 'writesPerHour' | 'writesPerIncident' | 'requestsPerMinute' | 'approvalMinutes'
 
-interface About {
+interface LimitField {
   readonly limit: PolicyLimit
   readonly label: string
   readonly hint: string
 }
 
-export const policyLimits: readonly About[] = [
+export const policyLimits: readonly LimitField[] = [
   {
     limit: 'writesPerHour',
-    label: 'Changes in an hour',
-    hint: 'By one model, key or MCP client on one cluster: 1 to 10,000. What a person does is not counted.',
+    label: 'Changes per hour',
+    hint: 'Per model, API key or MCP client and cluster: 1 to 10,000. Actions by users are not counted.',
   },
   {
     limit: 'writesPerIncident',
-    label: 'Changes by runbooks in an hour',
-    hint: 'For one incident, all runbooks together: 1 to 100.',
+    label: 'Runbook changes per hour',
+    hint: 'Per incident, across all runbooks: 1 to 100.',
   },
   {
     limit: 'requestsPerMinute',
-    label: 'Questions in a minute',
-    hint: 'How often one caller may ask for an approval: 1 to 1,000.',
+    label: 'Approval requests per minute',
+    hint: 'Per caller: 1 to 1,000.',
   },
   {
     limit: 'approvalMinutes',
-    label: 'Minutes that a call waits',
-    hint: 'For a person to approve it: 1 to 60.',
+    label: 'Approval timeout (minutes)',
+    hint: 'Time until a pending approval expires: 1 to 60.',
   },
 ]
 
-/** Which limit the server's words are about: "writesPerHour must be 1 to 10000." */
-export const findLimitInMessage = (words: string): PolicyLimit | null =>
-  policyLimits.find(({ limit }) => words.startsWith(`${limit} `))?.limit ?? null
+/** Finds the limit that a server error refers to, as in "writesPerHour must be 1 to 10000." */
+export const findLimitInMessage = (message: string): PolicyLimit | null =>
+  policyLimits.find(({ limit }) => message.startsWith(`${limit} `))?.limit ?? null
 
 export type LimitInputs = Readonly<Partial<Record<PolicyLimit, string>>>
 
-/** What was typed in the place of what holds. */
+/** Returns a policy update that applies the edited limits. */
 export const withLimits =
-  (typed: LimitInputs) =>
-  (now: Policy): Policy => ({
-    ...now,
-    ...Object.fromEntries(Object.entries(typed).map(([limit, text]) => [limit, Number(text)])),
+  (inputs: LimitInputs) =>
+  (policy: Policy): Policy => ({
+    ...policy,
+    ...Object.fromEntries(Object.entries(inputs).map(([limit, text]) => [limit, Number(text)])),
   })

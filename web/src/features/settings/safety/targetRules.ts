@@ -2,7 +2,7 @@ import type { Policy, PolicyView, TargetRule } from '../../../contract/rest.gen.
 
 export type TargetKind = 'guest' | 'node' | 'storage'
 export type MatchField = 'id' | 'name' | 'tag' | 'pool'
-/** Which list of the policy. */
+/** The policy's rule lists. */
 export type RuleListName = 'protected' | 'twoPersons'
 
 export const targetKinds: readonly TargetKind[] = ['guest', 'node', 'storage']
@@ -10,12 +10,12 @@ export const targetKinds: readonly TargetKind[] = ['guest', 'node', 'storage']
 export const getMatchFields = (kind: TargetKind): readonly MatchField[] =>
   kind === 'guest' ? ['id', 'name', 'tag', 'pool'] : ['name']
 
-/** A rule as it is filled in. */
+/** A rule's form values. */
 export interface RuleDraft {
   readonly kind: TargetKind
   readonly by: MatchField
   readonly value: string
-  /** Empty for any. */
+  /** Empty for all clusters. */
   readonly cluster: string
   readonly why: string
 }
@@ -23,56 +23,59 @@ export interface RuleDraft {
 export const emptyRuleDraft: RuleDraft = { kind: 'guest', by: 'id', value: '', cluster: '', why: '' }
 
 export function toTargetRule({ kind, by, value, cluster, why }: RuleDraft): TargetRule {
-  const way = getMatchFields(kind).includes(by) ? by : 'name'
-  const given = (which: MatchField) => (which === way ? value.trim() : null)
+  const matchField = getMatchFields(kind).includes(by) ? by : 'name'
+  const valueFor = (field: MatchField) => (field === matchField ? value.trim() : null)
   return {
     kind,
     cluster: cluster || null,
-    id: given('id'),
-    name: given('name'),
-    tag: given('tag'),
-    pool: given('pool'),
+    id: valueFor('id'),
+    name: valueFor('name'),
+    tag: valueFor('tag'),
+    pool: valueFor('pool'),
     why: why.trim() || 'it is listed in the settings',
   }
 }
 
-/** Which targets it means, as one would say it: "guests with the tag backup, on lab". */
-export function formatRule(rule: TargetRule, nameOf: (cluster: string) => string): string {
+/** Describes a rule's targets, such as "guests with tag backup on lab". */
+export function formatRule(rule: TargetRule, getClusterName: (cluster: string) => string): string {
   const { kind, id, name, tag, pool, cluster } = rule
-  const one = id !== null || name !== null
+  const isSingle = id !== null || name !== null
   const parts = [
-    one ? kind : `${kind}s`,
+    isSingle ? kind : `${kind}s`,
     id,
-    name !== null && (id === null ? name : `called ${name}`),
-    tag !== null && `with the tag ${tag}`,
-    pool !== null && `in the pool ${pool}`,
+    name !== null && (id === null ? name : `(${name})`),
+    tag !== null && `with tag ${tag}`,
+    pool !== null && `in pool ${pool}`,
   ].filter(Boolean)
-  return `${parts.join(' ')}${cluster === null ? '' : `, on ${nameOf(cluster)}`}`
+  return `${parts.join(' ')}${cluster === null ? '' : ` on ${getClusterName(cluster)}`}`
 }
 
-/** One rule as text, by which two are the same. */
+/** Two rules with the same key match the same targets. */
 export const getRuleKey = ({ kind, cluster, id, name, tag, pool }: TargetRule): string =>
   JSON.stringify([kind, cluster, id, name, tag, pool])
 
 export const withRule =
   (list: RuleListName, rule: TargetRule) =>
-  (now: Policy): Policy => ({
-    ...now,
-    [list]: [...now[list].filter((each) => getRuleKey(each) !== getRuleKey(rule)), rule],
+  (policy: Policy): Policy => ({
+    ...policy,
+    [list]: [...policy[list].filter((other) => getRuleKey(other) !== getRuleKey(rule)), rule],
   })
 
 export const withoutRule =
   (list: RuleListName, rule: TargetRule) =>
-  (now: Policy): Policy => ({ ...now, [list]: now[list].filter((each) => getRuleKey(each) !== getRuleKey(rule)) })
+  (policy: Policy): Policy => ({
+    ...policy,
+    [list]: policy[list].filter((other) => getRuleKey(other) !== getRuleKey(rule)),
+  })
 
-/** Those that nothing on this page changes, and why not. */
+/** The rules that cannot be edited in the dashboard, each with its source. */
 export const getReadOnlyRules = (
   { configuredProtected, configuredTwoPersons, own }: PolicyView,
   list: RuleListName,
-): readonly (readonly [TargetRule, string])[] => {
+): readonly (readonly [TargetRule, 'Runs Jarvis' | 'Configuration'])[] => {
   const configured = list === 'protected' ? configuredProtected : configuredTwoPersons
   return [
-    ...(list === 'protected' ? own.map((rule) => [rule, 'Jarvis itself'] as const) : []),
-    ...configured.map((rule) => [rule, 'configuration'] as const),
+    ...(list === 'protected' ? own.map((rule) => [rule, 'Runs Jarvis'] as const) : []),
+    ...configured.map((rule) => [rule, 'Configuration'] as const),
   ]
 }

@@ -1,119 +1,131 @@
+import { useMutation } from '@tanstack/react-query'
 import { useState } from 'react'
-import { acceptHostKey, testSshHost } from './api.ts'
-import type { HostKey, SshHostView } from '../../../contract/rest.gen.ts'
-import { useOrder } from '../../../hooks/useOrder.ts'
-import { formatTimestamp } from '../../../lib/format.ts'
-import { ConfirmDialog } from '../../../components/TitledDialog.tsx'
+import { Badge, type BadgeTone } from '../../../components/Badge.tsx'
 import { CommandSnippet } from '../../../components/CommandSnippet.tsx'
-import { StatusIcon } from '../../../components/StatusIcon.tsx'
 import { ErrorMessage } from '../../../components/ErrorMessage.tsx'
+import { StatusIcon } from '../../../components/StatusIcon.tsx'
+import { ConfirmDialog } from '../../../components/TitledDialog.tsx'
+import type { HostKey, SshHostView } from '../../../contract/rest.gen.ts'
+import { formatTimestamp } from '../../../lib/format.ts'
+import { RowButton } from '../RowButton.tsx'
+import { acceptHostKey, testSshHost } from './api.ts'
 
-const words: Record<SshHostView['state'], string> = {
-  notSetUp: 'not set up',
-  keyUnknown: 'key to compare',
-  keyChanged: 'another key',
-  ready: 'ready',
-  failed: 'does not answer',
-  untried: 'not tried yet',
+const stateBadges: Record<SshHostView['state'], { readonly label: string; readonly tone: BadgeTone }> = {
+  notSetUp: { label: 'Not configured', tone: 'neutral' },
+  keyUnknown: { label: 'Host key not verified', tone: 'warn' },
+  keyChanged: { label: 'Host key changed', tone: 'bad' },
+  ready: { label: 'Ready', tone: 'ok' },
+  failed: { label: 'Connection failed', tone: 'bad' },
+  untried: { label: 'Not tested', tone: 'neutral' },
 }
 
 interface Props {
-  readonly of: SshHostView
+  readonly host: SshHostView
   readonly onChange: () => void
 }
 
-/** A node: how it stands, the key that it shows, and the line that sets it up. */
-export function SshHostRow({ of, onChange }: Props) {
-  const { busy, refusal, run, clear } = useOrder()
-  const [comparing, setComparing] = useState<HostKey | null>(null)
-  const isSetUp = of.state !== 'notSetUp'
+/** A node's SSH status, host key and setup command. */
+export function SshHostRow({ host, onChange }: Props) {
+  const [keyToVerify, setKeyToVerify] = useState<HostKey | null>(null)
+  const test = useMutation({ mutationFn: () => testSshHost(host), onSettled: onChange })
+  const badge = stateBadges[host.state]
   return (
     <li>
       <div className="row-main">
-        <b>{of.node}</b>
-        <span className="tag">{words[of.state]}</span>
-        <span className="row-about">{aboutOf(of)}</span>
-        {of.state === 'failed' && <span className="row-about">{of.trouble}</span>}
-        {of.user === 'root' && of.setUpLine && (
+        <b>{host.node}</b>
+        <Badge tone={badge.tone}>{badge.label}</Badge>
+        <span className="row-about">{describeHost(host)}</span>
+        {host.state === 'failed' && <span className="row-about text-warn">{host.trouble}</span>}
+        {host.user === 'root' && host.setUpLine && (
           <span className="row-about">
-            <StatusIcon shape="triangle" tone="warn" /> It is used as root, and nothing there holds the tools back.
-            The account jarvis may do what they need and no more.
+            <StatusIcon shape="triangle" tone="warn" /> Jarvis connects as root, so the node does not restrict
+            its commands. The setup command creates the user jarvis with only the permissions that it needs.
           </span>
         )}
-        {of.offered && (
+        {host.offered && (
           <span className="row-about">
-            It shows the key <code className="mono">{of.offered.fingerprint}</code>
+            Host key: <code className="mono">{host.offered.fingerprint}</code>
           </span>
         )}
-        {!comparing && <ErrorMessage error={refusal} />}
-        {of.setUpLine && (
+        <ErrorMessage error={test.error} />
+        {host.setUpLine && (
           <details>
-            <summary>Line that sets {of.node} up</summary>
-            <p className="dim">Paste it into a root shell there. It ends with the keys to compare.</p>
-            <CommandSnippet lines={[of.setUpLine]} />
+            <summary>Setup command for {host.node}</summary>
+            <p className="dim">Run it as root on the node. It prints the host key fingerprints at the end.</p>
+            <CommandSnippet commands={[host.setUpLine]} />
           </details>
         )}
       </div>
-      {isSetUp && (
+      {host.state !== 'notSetUp' && (
         <div className="row-buttons">
-          {of.offered && (
-            <button type="button" className="btn" onClick={() => setComparing(of.offered ?? null)}>
-              Compare key<span className="sr-only"> of {of.node}</span>
-            </button>
+          {host.offered && (
+            <RowButton
+              label="Verify host key"
+              subject={`of ${host.node}`}
+              onClick={() => setKeyToVerify(host.offered ?? null)}
+            />
           )}
-          <button
-            type="button"
-            className="btn"
-            disabled={busy}
-            onClick={() => void run(async () => void (await testSshHost(of))).then(onChange)}
-          >
-            {busy ? 'Connecting…' : 'Test'}
-            <span className="sr-only"> {of.node}</span>
-          </button>
+          <RowButton
+            label={test.isPending ? 'Connecting…' : 'Test'}
+            subject={host.node}
+            disabled={test.isPending}
+            onClick={() => test.mutate()}
+          />
         </div>
       )}
-      {comparing && (
-        <ConfirmDialog
-          title={`Is this the key of ${of.node}?`}
-          action="Accept it"
-          busy={busy}
-          onClose={() => {
-            clear()
-            setComparing(null)
-          }}
-          onConfirm={() =>
-            void run(async () => void (await acceptHostKey(of, comparing.fingerprint))).then((ok) => {
-              if (ok) {
-                setComparing(null)
-              }
-              onChange()
-            })
-          }
-        >
-          {of.accepted && (
-            <p>
-              Until now it was <code className="mono">{of.accepted.fingerprint}</code>. Unless {of.node} was
-              installed anew, somebody else may be answering.
-            </p>
-          )}
-          <p>
-            <code className="mono">{comparing.fingerprint}</code> ({comparing.kind})
-          </p>
-          <p>
-            The line that sets the node up prints its keys; one of them must be this one, letter by letter.
-          </p>
-          <ErrorMessage error={refusal} />
-        </ConfirmDialog>
+      {keyToVerify && (
+        <HostKeyDialog
+          host={host}
+          hostKey={keyToVerify}
+          onChange={onChange}
+          onClose={() => setKeyToVerify(null)}
+        />
       )}
     </li>
   )
 }
 
-const aboutOf = ({ cluster, user, address, port, acceptedBy, acceptedAt }: SshHostView) =>
-  [
+function HostKeyDialog({
+  host,
+  hostKey,
+  onChange,
+  onClose,
+}: Props & { hostKey: HostKey; onClose: () => void }) {
+  const accept = useMutation({
+    mutationFn: () => acceptHostKey(host, hostKey.fingerprint),
+    onSuccess: onClose,
+    onSettled: onChange,
+  })
+  return (
+    <ConfirmDialog
+      title={`Accept the host key of ${host.node}?`}
+      confirmLabel="Accept key"
+      busy={accept.isPending}
+      error={accept.error}
+      onClose={onClose}
+      onConfirm={() => accept.mutate()}
+    >
+      {host.accepted && (
+        <p>
+          The previous key was <code className="mono">{host.accepted.fingerprint}</code>. Unless {host.node}{' '}
+          was reinstalled, another machine may be impersonating it.
+        </p>
+      )}
+      <p>
+        <code className="mono">{hostKey.fingerprint}</code> ({hostKey.kind})
+      </p>
+      <p>This fingerprint must exactly match one that the setup command printed on the node.</p>
+    </ConfirmDialog>
+  )
+}
+
+function describeHost({ cluster, user, address, port, acceptedBy, acceptedAt }: SshHostView): string {
+  const portSuffix = port === 22 ? '' : `:${port}`
+  return [
     cluster,
-    user && `${user}@${address}${port === 22 ? '' : `:${port}`}`,
-    acceptedBy && acceptedAt && `key accepted by ${acceptedBy}, ${formatTimestamp(acceptedAt)}`,
+    user && `${user}@${address}${portSuffix}`,
+    acceptedBy && acceptedAt && `Key accepted by ${acceptedBy}, ${formatTimestamp(acceptedAt)}`,
   ]
     .filter(Boolean)
     .join(' · ')
+}

@@ -1,11 +1,11 @@
-import { cleanup, fireEvent, render, screen } from '@testing-library/react'
-import { afterEach, beforeEach, expect, it, vi } from 'vitest'
+import { cleanup, fireEvent, screen } from '@testing-library/react'
+import { afterEach, expect, it, vi } from 'vitest'
 import { mockFetch, problemResponse } from '../../../../tests/support/mockFetch.ts'
-import { forgetAnswers } from '../../../hooks/answers.ts'
+import { renderWithProviders } from '../../../../tests/support/render.tsx'
 import SshSettings from './SshSettings.tsx'
 
 const key = { kind: 'ssh-ed25519', fingerprint: 'SHA256:shown' }
-const bare = {
+const untested = {
   cluster: 'lab',
   node: 'pve1',
   state: 'untried',
@@ -20,7 +20,7 @@ const bare = {
   setUpLine: 'useradd jarvis',
 }
 const other = {
-  ...bare,
+  ...untested,
   node: 'pve2',
   state: 'notSetUp',
   address: null,
@@ -28,26 +28,25 @@ const other = {
   user: null,
   setUpLine: null,
 }
-const unknown = { ...bare, state: 'keyUnknown', offered: key }
+const unknown = { ...untested, state: 'keyUnknown', offered: key }
 const ready = {
-  ...bare,
+  ...untested,
   state: 'ready',
   accepted: key,
   acceptedBy: 'ada',
   acceptedAt: '2026-01-02T10:00:00Z',
 }
-const press = (name: string) => fireEvent.click(screen.getByRole('button', { name }))
+const clickButton = (name: string) => fireEvent.click(screen.getByRole('button', { name }))
 
-beforeEach(forgetAnswers)
 afterEach(() => {
   cleanup()
   vi.unstubAllGlobals()
 })
 
-it('a node is tested, its key compared and accepted, and one that is not set up says how that is done', async () => {
-  const asked = mockFetch({
+it('tests a node, accepts its host key and explains how to configure SSH', async () => {
+  const requests = mockFetch({
     'GET /api/ssh/hosts': [
-      { status: 200, body: [bare, other] },
+      { status: 200, body: [untested, other] },
       { status: 200, body: [unknown, other] },
       { status: 200, body: [unknown, other] },
       { status: 200, body: [ready, other] },
@@ -58,28 +57,30 @@ it('a node is tested, its key compared and accepted, and one that is not set up 
       { status: 200, body: ready },
     ],
   })
-  render(<SshSettings />)
-  expect(await screen.findByText('not set up')).toBeTruthy()
+  renderWithProviders(<SshSettings />)
+  expect(await screen.findByText('Not configured')).toBeTruthy()
   expect(screen.getByText('Ssh:Hosts:0:KeyFile')).toBeTruthy()
   expect(screen.getByText('useradd jarvis')).toBeTruthy()
-  press('Test pve1')
-  await screen.findByText('key to compare')
-  press('Compare key of pve1')
-  press('Accept it')
+  clickButton('Test pve1')
+  await screen.findByText('Host key not verified')
+  clickButton('Verify host key of pve1')
+  clickButton('Accept key')
   expect(await screen.findByText('pve1 does not show that key now.')).toBeTruthy()
-  press('Accept it')
-  await screen.findByText('ready')
-  expect(asked.filter(({ url }) => url.endsWith('accept')).map(({ body }) => body)).toEqual([
+  clickButton('Accept key')
+  await screen.findByText('Ready')
+  expect(requests.filter(({ url }) => url.endsWith('accept')).map(({ body }) => body)).toEqual([
     { fingerprint: 'SHA256:shown' },
     { fingerprint: 'SHA256:shown' },
   ])
   expect(screen.queryByRole('dialog')).toBeNull()
 })
 
-it('who uses a node as root is told what that means', async () => {
-  mockFetch({ 'GET /api/ssh/hosts': [{ status: 200, body: [ready, { ...ready, node: 'pve2', user: 'root' }] }] })
-  render(<SshSettings />)
-  expect((await screen.findByText(/nothing there holds the tools back/)).closest('li')?.textContent).toMatch(
+it('warns when Jarvis connects as root', async () => {
+  mockFetch({
+    'GET /api/ssh/hosts': [{ status: 200, body: [ready, { ...ready, node: 'pve2', user: 'root' }] }],
+  })
+  renderWithProviders(<SshSettings />)
+  expect((await screen.findByText(/does not restrict its commands/)).closest('li')?.textContent).toMatch(
     /^pve2/,
   )
 })

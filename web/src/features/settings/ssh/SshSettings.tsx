@@ -1,36 +1,41 @@
-import { getSshHosts } from './api.ts'
-import { useAnswer } from '../../../hooks/useAnswer.ts'
-import { Notice } from '../../../components/Notice.tsx'
+import { useQuery } from '@tanstack/react-query'
+import { EmptyState } from '../../../components/EmptyState.tsx'
+import { Panel } from '../../../components/Panel.tsx'
 import { QueryBoundary } from '../../../components/QueryBoundary.tsx'
+import { getSshHosts } from './api.ts'
 import { SshHostRow } from './SshHostRow.tsx'
 
 export default function SshSettings() {
-  const asked = useAnswer('ssh', getSshHosts)
+  const query = useQuery({ queryKey: ['sshHosts'], queryFn: getSshHosts })
   return (
-    <section className="settings-block">
-      <p>
-        Services, packages, temperatures and commands of a node are reached by SSH. All else works without it.
+    <Panel title="SSH access">
+      <p className="dim">
+        Jarvis uses SSH for a node's services, packages, temperatures and commands. Other features work
+        without it.
       </p>
-      <QueryBoundary subject="the nodes" query={asked}>
+      <QueryBoundary subject="SSH hosts" query={query}>
         {(hosts) => (
           <>
-            {hosts.length === 0 && <Notice title="No node is known yet" />}
+            {hosts.length === 0 && <EmptyState title="No nodes" />}
             {hosts.some(({ state }) => state === 'notSetUp') && (
-              <p className="dim">
-                A node is set up in the configuration of the server: make a key with{' '}
-                <code className="mono">ssh-keygen -t ed25519</code>, name its file in{' '}
-                <code className="mono">Ssh:Hosts:0:KeyFile</code>, and start the server again. This page then
-                has a line for each node.
+              <p>
+                To configure SSH, create a key with <code className="mono">ssh-keygen -t ed25519</code>, set{' '}
+                <code className="mono">Ssh:Hosts:0:KeyFile</code> to its path, and restart Jarvis. This page
+                then shows a setup command for each node.
               </p>
             )}
             <ul className="rows" aria-label="Nodes">
               {hosts.map((host) => (
-                <SshHostRow key={`${host.cluster}/${host.node}`} of={host} onChange={asked.reload} />
+                <SshHostRow
+                  key={`${host.cluster}/${host.node}`}
+                  host={host}
+                  onChange={() => void query.refetch()}
+                />
               ))}
             </ul>
           </>
         )}
       </QueryBoundary>
-    </section>
+    </Panel>
   )
 }

@@ -1,16 +1,21 @@
 import type { SshHostView } from '../../../contract/rest.gen.ts'
-import { buildPath } from '../../../lib/urlPath.ts'
 import { request } from '../../../lib/request.ts'
+import { buildPath } from '../../../lib/urlPath.ts'
 
-/** A host that does not answer is given up after ten seconds, twice. */
-const PATIENCE = 40_000
+/** Covers two connection attempts of ten seconds each. */
+const CONNECT_TIMEOUT_MS = 40_000
 
-const at = ({ cluster, node }: SshHostView, verb: string) => buildPath('api', 'ssh', 'hosts', cluster, node, verb)
+const hostActionPath = ({ cluster, node }: SshHostView, action: string) =>
+  buildPath('api', 'ssh', 'hosts', cluster, node, action)
 
 export const getSshHosts = (): Promise<readonly SshHostView[]> => request('/api/ssh/hosts')
 
 export const testSshHost = (host: SshHostView): Promise<SshHostView> =>
-  request(at(host, 'test'), { method: 'POST', timeoutMs: PATIENCE })
+  request(hostActionPath(host, 'test'), { method: 'POST', timeoutMs: CONNECT_TIMEOUT_MS })
 
 export const acceptHostKey = (host: SshHostView, fingerprint: string): Promise<SshHostView> =>
-  request(at(host, 'accept'), { method: 'POST', body: { fingerprint }, timeoutMs: PATIENCE })
+  request(hostActionPath(host, 'accept'), {
+    method: 'POST',
+    body: { fingerprint },
+    timeoutMs: CONNECT_TIMEOUT_MS,
+  })

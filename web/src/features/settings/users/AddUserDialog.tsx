@@ -1,30 +1,30 @@
+import { useMutation } from '@tanstack/react-query'
 import { useState } from 'react'
-import { createUser } from '../../auth/api.ts'
-import type { Role } from '../../../contract/rest.gen.ts'
-import { useOrder } from '../../../hooks/useOrder.ts'
-import { useDraft } from '../../auth/useDraft.ts'
-import { TitledDialog } from '../../../components/TitledDialog.tsx'
 import { Field } from '../../../components/Field.tsx'
 import { Form } from '../../../components/Form.tsx'
 import { NewPasswordField } from '../../../components/NewPasswordField.tsx'
+import { OptionList } from '../../../components/OptionList.tsx'
+import { TitledDialog } from '../../../components/TitledDialog.tsx'
+import type { Role } from '../../../contract/rest.gen.ts'
+import { messageForCode } from '../../../lib/messageForCode.ts'
+import { createUser } from '../../auth/api.ts'
+import { useDraft } from '../../auth/useDraft.ts'
 import { roleOptions } from './roles.ts'
 
 export function AddUserDialog({ onClose, onDone }: { onClose: () => void; onDone: () => void }) {
-  const { busy, refusal, run } = useOrder()
   const [name, setName] = useDraft('account name', '')
   const [role, setRole] = useDraft<Role>('account role', 'viewer')
   const [password, setPassword] = useState('')
-  const submit = () => {
-    void run(async () => void (await createUser(name, role, password))).then((ok) => ok && onDone())
-  }
+  const create = useMutation({ mutationFn: () => createUser(name, role, password), onSuccess: onDone })
+  const nameError = messageForCode(create.error, 'USER_EXISTS')
   return (
-    <TitledDialog title="Add an account" onClose={onClose}>
+    <TitledDialog title="Add user" onClose={onClose}>
       <Form
-        submitLabel="Add"
+        submitLabel="Add user"
         busyLabel="Adding…"
-        busy={busy}
-        error={refusal?.code === 'USER_EXISTS' ? null : refusal}
-        onSubmit={submit}
+        busy={create.isPending}
+        error={nameError ? null : create.error}
+        onSubmit={() => create.mutate()}
         onCancel={onClose}
       >
         <Field
@@ -32,29 +32,15 @@ export function AddUserDialog({ onClose, onDone }: { onClose: () => void; onDone
           value={name}
           onChange={(event) => setName(event.target.value)}
           pattern="[a-z0-9._\-]{1,64}"
-          title="Lower-case letters, digits, dot, underscore and hyphen"
-          hint="Lower-case letters, digits, dot, underscore and hyphen."
-          error={refusal?.code === 'USER_EXISTS' ? refusal.words : null}
+          title="Lowercase letters, digits, dots, underscores and hyphens"
+          hint="Lowercase letters, digits, dots, underscores and hyphens."
+          error={nameError}
           autoComplete="off"
           autoCapitalize="none"
           spellCheck={false}
           required
         />
-        <fieldset className="pick">
-          <legend>Role</legend>
-          {roleOptions.map((each) => (
-            <label key={each.role}>
-              <input
-                type="radio"
-                name="role"
-                checked={role === each.role}
-                onChange={() => setRole(each.role)}
-              />
-              <b>{each.role}</b>
-              <span>{each.words}</span>
-            </label>
-          ))}
-        </fieldset>
+        <OptionList label="Role" value={role} options={roleOptions} onChange={setRole} />
         <NewPasswordField user={name} value={password} onChange={setPassword} />
       </Form>
     </TitledDialog>

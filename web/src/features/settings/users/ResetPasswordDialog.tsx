@@ -1,9 +1,9 @@
+import { useMutation } from '@tanstack/react-query'
 import { useState } from 'react'
-import { updateUser } from '../../auth/api.ts'
-import { useOrder } from '../../../hooks/useOrder.ts'
-import { TitledDialog } from '../../../components/TitledDialog.tsx'
 import { Form } from '../../../components/Form.tsx'
 import { NewPasswordField } from '../../../components/NewPasswordField.tsx'
+import { TitledDialog } from '../../../components/TitledDialog.tsx'
+import { updateUser } from '../../auth/api.ts'
 
 interface Props {
   readonly user: string
@@ -12,22 +12,19 @@ interface Props {
 }
 
 export function ResetPasswordDialog({ user, onClose, onDone }: Props) {
-  const { busy, refusal, run } = useOrder()
   const [password, setPassword] = useState('')
-  const submit = () => {
-    void run(async () => void (await updateUser(user, { password }))).then((ok) => ok && onDone())
-  }
+  const reset = useMutation({ mutationFn: () => updateUser(user, { password }), onSuccess: onDone })
   return (
-    <TitledDialog title={`New password for ${user}`} onClose={onClose}>
+    <TitledDialog title={`Reset password of ${user}`} onClose={onClose}>
       <Form
-        submitLabel="Set the password"
-        busyLabel="Setting…"
-        busy={busy}
-        error={refusal}
-        onSubmit={submit}
+        submitLabel="Reset password"
+        busyLabel="Saving…"
+        busy={reset.isPending}
+        error={reset.error}
+        onSubmit={() => reset.mutate()}
         onCancel={onClose}
       >
-        <p>All sessions of {user} end at once.</p>
+        <p>All sessions of {user} will end immediately.</p>
         <NewPasswordField user={user} value={password} onChange={setPassword} />
       </Form>
     </TitledDialog>

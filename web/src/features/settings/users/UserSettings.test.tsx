@@ -1,7 +1,7 @@
-import { cleanup, fireEvent, render, screen, within } from '@testing-library/react'
-import { afterEach, beforeEach, expect, it, vi } from 'vitest'
+import { cleanup, fireEvent, screen, within } from '@testing-library/react'
+import { afterEach, expect, it, vi } from 'vitest'
 import { mockFetch, problemResponse } from '../../../../tests/support/mockFetch.ts'
-import { forgetAnswers } from '../../../hooks/answers.ts'
+import { renderWithProviders } from '../../../../tests/support/render.tsx'
 import UserSettings from './UserSettings.tsx'
 
 const session = (id: string, user: string, change = {}) => ({
@@ -15,38 +15,37 @@ const session = (id: string, user: string, change = {}) => ({
   wall: false,
   ...change,
 })
-const all = [
+const sessions = [
   session('1', 'ada', { current: true }),
   session('2', 'bob'),
   session('3', 'hall', { wall: true }),
 ]
 
-beforeEach(() => forgetAnswers())
 afterEach(() => {
   cleanup()
   vi.unstubAllGlobals()
 })
 
-it('shows where everybody is signed in and ends each session but the own', async () => {
-  const asked = mockFetch({
+it('lists all sessions and can end each except the current one', async () => {
+  const requests = mockFetch({
     'GET /api/users': { status: 200, body: [] },
     'GET /api/auth/sessions?all=true': [
-      { status: 200, body: all },
-      { status: 200, body: all.filter(({ user }) => user !== 'bob') },
+      { status: 200, body: sessions },
+      { status: 200, body: sessions.filter(({ user }) => user !== 'bob') },
     ],
     'DELETE /api/auth/sessions/2': [
       problemResponse(404, 'SESSION_UNKNOWN', 'It has ended already.'),
       { status: 204 },
     ],
   })
-  render(<UserSettings />)
+  renderWithProviders(<UserSettings />)
   const list = await screen.findByRole('list', { name: 'Sessions' })
   const rows = within(list).getAllByRole('listitem')
   expect(rows.map((row) => row.querySelector('b')?.textContent)).toEqual(['ada', 'bob', 'hall'])
   expect(rows.map((row) => within(row).queryByRole('button') !== null)).toEqual([false, true, true])
   expect(rows[2]?.textContent).toContain('Wall display')
-  fireEvent.click(within(list).getByRole('button', { name: 'End the session of bob from 10.0.0.2' }))
+  fireEvent.click(within(list).getByRole('button', { name: 'End session of bob from 10.0.0.2' }))
   expect((await screen.findByRole('alert')).textContent).toContain('It has ended already')
   await vi.waitFor(() => expect(screen.queryByText('bob')).toBeNull())
-  expect(asked.filter(({ method }) => method === 'DELETE')).toHaveLength(1)
+  expect(requests.filter(({ method }) => method === 'DELETE')).toHaveLength(1)
 })

@@ -1,145 +1,129 @@
-import { updateUser, revokeSession, deleteUser, getSessions, getUsers } from '../../auth/api.ts'
-import type { Role, UserView } from '../../../contract/rest.gen.ts'
-import { useAnswer } from '../../../hooks/useAnswer.ts'
-import { useOrder } from '../../../hooks/useOrder.ts'
-import { formatCount, formatTimestamp } from '../../../lib/format.ts'
-import { SessionList } from '../account/SessionList.tsx'
-import { useDraft } from '../../auth/useDraft.ts'
-import { ConfirmDialog } from '../../../components/TitledDialog.tsx'
+import { useMutation, useQuery, useQueryClient } from '@tanstack/react-query'
+import { Badge } from '../../../components/Badge.tsx'
 import { ErrorMessage } from '../../../components/ErrorMessage.tsx'
+import { Panel } from '../../../components/Panel.tsx'
 import { QueryBoundary } from '../../../components/QueryBoundary.tsx'
+import { Select } from '../../../components/Select.tsx'
+import type { Role, UserView } from '../../../contract/rest.gen.ts'
+import { formatCount, formatTimestamp } from '../../../lib/format.ts'
+import { deleteUser, getUsers, updateUser } from '../../auth/api.ts'
+import { useDraft } from '../../auth/useDraft.ts'
+import { SessionPanel } from '../account/SessionPanel.tsx'
+import { RemoveDialog } from '../RemoveDialog.tsx'
+import { RowButton } from '../RowButton.tsx'
 import { AddUserDialog } from './AddUserDialog.tsx'
 import { ResetPasswordDialog } from './ResetPasswordDialog.tsx'
 import { roleOptions } from './roles.ts'
 
-type Asking = { readonly what: 'add' } | { readonly what: 'reset' | 'remove'; readonly user: UserView } | null
+type UserDialog = { readonly kind: 'add' } | { readonly kind: 'reset' | 'remove'; readonly user: UserView }
 
 export default function UserSettings() {
+  const queryClient = useQueryClient()
+  const users = useQuery({ queryKey: ['users'], queryFn: getUsers })
+  const [dialog, setDialog] = useDraft<UserDialog | null>('users', null)
+  const refresh = () => {
+    void users.refetch()
+    void queryClient.invalidateQueries({ queryKey: ['sessions'] })
+  }
+  const changeRole = useMutation({
+    mutationFn: ({ name, role }: { name: string; role: Role }) => updateUser(name, { role }),
+    onSettled: refresh,
+  })
+  const close = () => setDialog(null)
+  const closeAndRefresh = () => {
+    close()
+    refresh()
+  }
   return (
     <>
-      <Accounts />
-      <Everybody />
+      <Panel
+        title="Accounts"
+        actions={
+          <button type="button" className="btn btn-strong" onClick={() => setDialog({ kind: 'add' })}>
+            Add user
+          </button>
+        }
+      >
+        <QueryBoundary subject="users" query={users}>
+          {(list) => (
+            <ul className="rows" aria-label="Users">
+              {list.map((user) => (
+                <UserRow
+                  key={user.name}
+                  user={user}
+                  busy={changeRole.isPending}
+                  onOpenDialog={setDialog}
+                  onRoleChange={(role) => changeRole.mutate({ name: user.name, role })}
+                />
+              ))}
+            </ul>
+          )}
+        </QueryBoundary>
+        <ErrorMessage error={changeRole.error} />
+      </Panel>
+      <SessionPanel allUsers />
+      {dialog?.kind === 'add' && <AddUserDialog onClose={close} onDone={closeAndRefresh} />}
+      {dialog?.kind === 'reset' && (
+        <ResetPasswordDialog user={dialog.user.name} onClose={close} onDone={closeAndRefresh} />
+      )}
+      {dialog?.kind === 'remove' && (
+        <RemoveDialog
+          title={`Remove ${dialog.user.name}?`}
+          confirmLabel="Remove user"
+          remove={() => deleteUser(dialog.user.name)}
+          onDone={closeAndRefresh}
+          onClose={close}
+        >
+          <p>
+            The account will be deleted
+            {dialog.user.sessions > 0 && `, and its ${formatCount(dialog.user.sessions, 'session')} will end`}
+            . Its audit entries are kept.
+          </p>
+        </RemoveDialog>
+      )}
     </>
   )
 }
 
-/** Where everybody is signed in, wall displays included. */
-function Everybody() {
-  const asked = useAnswer('sessions of all', () => getSessions(true))
-  const { busy, refusal, run } = useOrder()
-  return (
-    <section className="settings-block" aria-labelledby="everybody-title">
-      <h2 id="everybody-title">Who is signed in</h2>
-      <QueryBoundary subject="sessions" query={asked}>
-        {(list) => (
-          <SessionList
-            list={list}
-            busy={busy}
-            named
-            onEnd={(id) => void run(() => revokeSession(id)).then(asked.reload)}
-          />
-        )}
-      </QueryBoundary>
-      <ErrorMessage error={refusal} />
-    </section>
-  )
-}
-
-function Accounts() {
-  const asked = useAnswer('users', getUsers)
-  const [asking, setAsking] = useDraft<Asking>('users', null)
-  const { busy, refusal, run, clear } = useOrder()
-  const close = () => {
-    clear()
-    setAsking(null)
-  }
-  const done = () => {
-    close()
-    asked.reload()
-  }
-  const changeRole = (user: UserView, role: Role) =>
-    void run(async () => void (await updateUser(user.name, { role }))).then(asked.reload)
-  return (
-    <section className="settings-block">
-      <QueryBoundary subject="accounts" query={asked}>
-        {(list) => (
-          <ul className="rows" aria-label="Accounts">
-            {list.map((user) => (
-              <Row key={user.name} user={user} busy={busy} onAsk={setAsking} onRole={changeRole} />
-            ))}
-          </ul>
-        )}
-      </QueryBoundary>
-      {asking === null && <ErrorMessage error={refusal} />}
-      <div className="form-buttons">
-        <button type="button" className="btn btn-strong" onClick={() => setAsking({ what: 'add' })}>
-          Add an account
-        </button>
-      </div>
-      {asking?.what === 'add' && <AddUserDialog onClose={close} onDone={done} />}
-      {asking?.what === 'reset' && <ResetPasswordDialog user={asking.user.name} onClose={close} onDone={done} />}
-      {asking?.what === 'remove' && (
-        <ConfirmDialog
-          title={`Remove ${asking.user.name}?`}
-          action="Remove"
-          busy={busy}
-          onClose={close}
-          onConfirm={() => void run(() => deleteUser(asking.user.name)).then((ok) => ok && done())}
-        >
-          <p>
-            The account goes
-            {asking.user.sessions > 0 && `, and its ${formatCount(asking.user.sessions, 'session')} with it`}. What
-            it did stays in the record.
-          </p>
-          <ErrorMessage error={refusal} />
-        </ConfirmDialog>
-      )}
-    </section>
-  )
-}
-
-interface RowProps {
+interface UserRowProps {
   readonly user: UserView
   readonly busy: boolean
-  readonly onAsk: (asking: Asking) => void
-  readonly onRole: (user: UserView, role: Role) => void
+  readonly onOpenDialog: (dialog: UserDialog) => void
+  readonly onRoleChange: (role: Role) => void
 }
 
-const Row = ({ user, busy, onAsk, onRole }: RowProps) => (
+const UserRow = ({ user, busy, onOpenDialog, onRoleChange }: UserRowProps) => (
   <li>
     <div className="row-main">
       <b>{user.name}</b>
-      {user.you && <span className="tag tag-strong">you</span>}
+      {user.you && <Badge tone="accent">You</Badge>}
       <span className="row-about">
-        {user.seenAt === null ? 'never seen' : `seen ${formatTimestamp(user.seenAt)}`} ·{' '}
-        {formatCount(user.sessions, 'session')} · password set {formatTimestamp(user.passwordAt)}
+        {user.seenAt === null ? 'Never signed in' : `Last active ${formatTimestamp(user.seenAt)}`} ·{' '}
+        {formatCount(user.sessions, 'session')} · Password set {formatTimestamp(user.passwordAt)}
       </span>
     </div>
     <div className="row-buttons">
-      <select
-        className="field row-choice"
-        aria-label={`Role of ${user.name}`}
+      <Select
+        label={`Role of ${user.name}`}
+        hideLabel
         value={user.role}
+        options={roleOptions}
         disabled={busy || user.you}
-        onChange={(event) => onRole(user, event.target.value as Role)}
-      >
-        {roleOptions.map(({ role }) => (
-          <option key={role} value={role}>
-            {role}
-          </option>
-        ))}
-      </select>
-      <button type="button" className="btn" disabled={busy} onClick={() => onAsk({ what: 'reset', user })}>
-        Reset password<span className="sr-only"> of {user.name}</span>
-      </button>
-      <button
-        type="button"
-        className="btn btn-danger"
+        onChange={(role) => onRoleChange(role as Role)}
+      />
+      <RowButton
+        label="Reset password"
+        subject={`of ${user.name}`}
+        disabled={busy}
+        onClick={() => onOpenDialog({ kind: 'reset', user })}
+      />
+      <RowButton
+        label="Remove"
+        subject={user.name}
+        danger
         disabled={busy || user.you}
-        onClick={() => onAsk({ what: 'remove', user })}
-      >
-        Remove<span className="sr-only"> {user.name}</span>
-      </button>
+        onClick={() => onOpenDialog({ kind: 'remove', user })}
+      />
     </div>
   </li>
 )

@@ -1,8 +1,16 @@
 import type { Role } from '../../../contract/rest.gen.ts'
 
-export const roleOptions: readonly { readonly role: Role; readonly words: string }[] = [
-  { role: 'device', words: 'A microphone in a room: speaks with the assistant, and sees nothing.' },
-  { role: 'viewer', words: 'May look at everything and change nothing.' },
-  { role: 'operator', words: 'May also act: start, stop and look after guests.' },
-  { role: 'admin', words: 'May also change settings, accounts and clusters.' },
+export const roleOptions: readonly {
+  readonly value: Role
+  readonly label: string
+  readonly detail: string
+}[] = [
+  {
+    value: 'device',
+    label: 'Device',
+    detail: 'A voice device. Can talk to the assistant but cannot open the dashboard.',
+  },
+  { value: 'viewer', label: 'Viewer', detail: 'Read-only access.' },
+  { value: 'operator', label: 'Operator', detail: 'Can also start, stop and manage guests.' },
+  { value: 'admin', label: 'Admin', detail: 'Can also change settings, users and clusters.' },
 ]

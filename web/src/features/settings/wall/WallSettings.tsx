@@ -1,146 +1,129 @@
+import { useMutation, useQuery } from '@tanstack/react-query'
 import { useState } from 'react'
-import { createWallToken, deleteWallToken, getWallTokens } from '../../auth/api.ts'
-import type { NewWallToken, WallTokenView } from '../../../contract/rest.gen.ts'
-import { useAnswer } from '../../../hooks/useAnswer.ts'
-import { useOrder } from '../../../hooks/useOrder.ts'
-import { formatDate, formatTimestamp } from '../../../lib/format.ts'
-import { useDraft } from '../../auth/useDraft.ts'
-import { ConfirmDialog } from '../../../components/TitledDialog.tsx'
 import { CommandSnippet } from '../../../components/CommandSnippet.tsx'
+import { EmptyState } from '../../../components/EmptyState.tsx'
 import { Field } from '../../../components/Field.tsx'
 import { Form } from '../../../components/Form.tsx'
-import { Notice } from '../../../components/Notice.tsx'
-import { ErrorMessage } from '../../../components/ErrorMessage.tsx'
+import { Panel } from '../../../components/Panel.tsx'
 import { QueryBoundary } from '../../../components/QueryBoundary.tsx'
+import { Select } from '../../../components/Select.tsx'
+import type { NewWallToken, WallTokenView } from '../../../contract/rest.gen.ts'
+import { formatTimestamp } from '../../../lib/format.ts'
+import { createWallToken, deleteWallToken, getWallTokens } from '../../auth/api.ts'
+import { useDraft } from '../../auth/useDraft.ts'
+import { RemoveDialog } from '../RemoveDialog.tsx'
+import { RowButton } from '../RowButton.tsx'
+import { formatTokenLifetime } from '../tokenLifetime.ts'
 
-const lifetimes = [
-  { days: null, words: 'until it is revoked' },
-  { days: 30, words: '30 days' },
-  { days: 365, words: 'a year' },
+const expiryOptions = [
+  ['', 'Never'],
+  ['30', 'In 30 days'],
+  ['365', 'In 1 year'],
 ] as const
 
-const aboutOf = ({ createdAt, usedAt, expiresAt }: WallTokenView) =>
-  [
-    `made ${formatTimestamp(createdAt)}`,
-    usedAt === null ? 'never used' : `used ${formatTimestamp(usedAt)}`,
-    expiresAt === null ? 'does not expire' : `until ${formatDate(expiresAt)}`,
-  ].join(' · ')
-
 export default function WallSettings() {
-  const asked = useAnswer('wall', getWallTokens)
-  const [fresh, setFresh] = useState<NewWallToken | null>(null)
-  const [leaving, setLeaving] = useState<WallTokenView | null>(null)
-  const { busy, refusal, run, clear } = useOrder()
+  const tokens = useQuery({ queryKey: ['wallTokens'], queryFn: getWallTokens })
+  const [createdToken, setCreatedToken] = useState<NewWallToken | null>(null)
+  const [tokenToRevoke, setTokenToRevoke] = useState<WallTokenView | null>(null)
   return (
     <>
-      <section className="settings-block">
-        <p>
-          A wall display shows everything and can change nothing. It opens a link that signs it in by itself,
-          until you revoke it here.
+      <Panel title="Displays">
+        <p className="dim">
+          A wall display has read-only access. Its link signs it in until you revoke the link.
         </p>
-        <QueryBoundary subject="wall displays" query={asked}>
+        <QueryBoundary subject="wall displays" query={tokens}>
           {(list) =>
             list.length === 0 ? (
-              <Notice title="No wall displays" />
+              <EmptyState title="No wall displays" />
             ) : (
               <ul className="rows" aria-label="Wall displays">
                 {list.map((token) => (
                   <li key={token.id}>
                     <div className="row-main">
                       <b>{token.name}</b>
-                      <span className="row-about">{aboutOf(token)}</span>
+                      <span className="row-about">
+                        Created {formatTimestamp(token.createdAt)} ·{' '}
+                        {formatTokenLifetime(token, tokens.dataUpdatedAt)}
+                      </span>
                     </div>
-                    <button type="button" className="btn btn-danger" onClick={() => setLeaving(token)}>
-                      Revoke<span className="sr-only"> {token.name}</span>
-                    </button>
+                    <RowButton
+                      label="Revoke"
+                      subject={token.name}
+                      danger
+                      onClick={() => setTokenToRevoke(token)}
+                    />
                   </li>
                 ))}
               </ul>
             )
           }
         </QueryBoundary>
-      </section>
-      <section className="settings-block" aria-labelledby="new-wall">
-        <h2 id="new-wall">A new one</h2>
-        {fresh ? (
+      </Panel>
+      <Panel title="New display">
+        {createdToken ? (
           <div className="form form-wide" role="status">
             <p>
-              Open this link on <b>{fresh.name}</b>. It is shown this once, and whoever has it can look at
-              everything.
+              Open this link on <b>{createdToken.name}</b>. It is shown only once. Anyone who has the link can
+              view all clusters.
             </p>
-            <CommandSnippet lines={[`${location.origin}/wall#${fresh.token}`]} />
-            <div className="form-buttons">
-              <button type="button" className="btn" onClick={() => setFresh(null)}>
+            <CommandSnippet commands={[`${location.origin}/wall#${createdToken.token}`]} />
+            <div className="inline">
+              <button type="button" className="btn" onClick={() => setCreatedToken(null)}>
                 Done
               </button>
             </div>
           </div>
         ) : (
-          <NewWall
-            onMade={(made) => {
-              setFresh(made)
-              asked.reload()
+          <CreateWallTokenForm
+            onCreated={(token) => {
+              setCreatedToken(token)
+              void tokens.refetch()
             }}
           />
         )}
-      </section>
-      {leaving && (
-        <ConfirmDialog
-          title={`Revoke ${leaving.name}?`}
-          action="Revoke"
-          busy={busy}
-          onClose={() => {
-            clear()
-            setLeaving(null)
+      </Panel>
+      {tokenToRevoke && (
+        <RemoveDialog
+          title={`Revoke ${tokenToRevoke.name}?`}
+          confirmLabel="Revoke link"
+          remove={() => deleteWallToken(tokenToRevoke.id)}
+          onClose={() => setTokenToRevoke(null)}
+          onDone={() => {
+            setTokenToRevoke(null)
+            void tokens.refetch()
           }}
-          onConfirm={() =>
-            void run(() => deleteWallToken(leaving.id)).then((ok) => {
-              if (!ok) {
-                return
-              }
-              setLeaving(null)
-              asked.reload()
-            })
-          }
         >
-          <p>Its screen goes dark within a second, and its link opens nothing any more.</p>
-          <ErrorMessage error={refusal} />
-        </ConfirmDialog>
+          <p>The display will be signed out immediately, and its link will stop working.</p>
+        </RemoveDialog>
       )}
     </>
   )
 }
 
-function NewWall({ onMade }: { onMade: (made: NewWallToken) => void }) {
-  const { busy, refusal, run } = useOrder()
+function CreateWallTokenForm({ onCreated }: { onCreated: (token: NewWallToken) => void }) {
   const [name, setName] = useDraft('wall name', '')
-  const [life, setLife] = useDraft('wall life', 0)
+  const [days, setDays] = useDraft('wall expiry', '')
+  const create = useMutation({
+    mutationFn: () => createWallToken(name.trim(), days === '' ? null : Number(days)),
+    onSuccess: onCreated,
+  })
   return (
     <Form
-      submitLabel="Make a link"
-      busyLabel="Making it…"
-      busy={busy}
-      error={refusal}
-      onSubmit={() => run(async () => onMade(await createWallToken(name.trim(), lifetimes[life]?.days ?? null)))}
+      submitLabel="Create link"
+      busyLabel="Creating…"
+      busy={create.isPending}
+      error={create.error}
+      onSubmit={() => create.mutate()}
     >
       <Field
         label="Name"
         value={name}
         onChange={(event) => setName(event.target.value)}
-        placeholder="Screen in the hall"
+        placeholder="Hallway display"
         maxLength={64}
         required
       />
-      <label className="entry">
-        <span className="dim">Good for</span>
-        <select className="field" value={life} onChange={(event) => setLife(Number(event.target.value))}>
-          {lifetimes.map(({ words }, i) => (
-            <option key={words} value={i}>
-              {words}
-            </option>
-          ))}
-        </select>
-      </label>
+      <Select label="Expires" value={days} options={expiryOptions} onChange={setDays} />
     </Form>
   )
 }

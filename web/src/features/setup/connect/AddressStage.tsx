@@ -1,32 +1,38 @@
-import { probeCluster } from '../../clusters/api.ts'
-import { useOrder } from '../../../hooks/useOrder.ts'
+import { useMutation } from '@tanstack/react-query'
 import { Field } from '../../../components/Field.tsx'
 import { Form } from '../../../components/Form.tsx'
+import { probeCluster } from '../../clusters/api.ts'
 import type { StageProps } from './connectionDraft.ts'
 
 export function AddressStage({ draft, change, onNext, onBack }: StageProps) {
-  const { busy, refusal, run } = useOrder()
-  async function submit() {
-    await run(async () => {
-      const probe = await probeCluster(draft.address.trim())
-      const same = probe.fingerprint === draft.probe?.fingerprint
-      change({ probe, compared: same && draft.compared, test: null })
+  const connect = useMutation({
+    mutationFn: () => probeCluster(draft.address.trim()),
+    onSuccess: (probe) => {
+      const sameCertificate = probe.fingerprint === draft.probe?.fingerprint
+      change({ probe, compared: sameCertificate && draft.compared, test: null })
       onNext()
-    })
-  }
+    },
+  })
   return (
-    <Form submitLabel="Find it" busyLabel="Knocking…" busy={busy} error={refusal} onSubmit={submit} onBack={onBack}>
+    <Form
+      submitLabel="Connect"
+      busyLabel="Connecting…"
+      busy={connect.isPending}
+      error={connect.error}
+      onSubmit={() => connect.mutate()}
+      onBack={onBack}
+    >
       <Field
-        label="Address of any node"
+        label="Node address"
         value={draft.address}
         onChange={(event) => change({ address: event.target.value })}
         placeholder="192.168.1.10"
-        hint="A name or an IP address; the port is 8006 unless you say otherwise. The other nodes are found from this one."
+        hint="The host name or IP address of any node. The default port is 8006. Jarvis discovers the other nodes."
         autoCapitalize="none"
         autoComplete="off"
         spellCheck={false}
         inputMode="url"
-        readOnly={busy}
+        readOnly={connect.isPending}
         required
       />
     </Form>

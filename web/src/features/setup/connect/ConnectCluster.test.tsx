@@ -1,6 +1,7 @@
-import { act, cleanup, fireEvent, render, screen } from '@testing-library/react'
+import { act, cleanup, fireEvent, screen } from '@testing-library/react'
 import { afterEach, expect, it, vi } from 'vitest'
 import { mockFetch, problemResponse } from '../../../../tests/support/mockFetch.ts'
+import { renderWithProviders } from '../../../../tests/support/render.tsx'
 import { useSessionStore } from '../../auth/store.ts'
 import { ConnectCluster } from './ConnectCluster.tsx'
 
@@ -38,7 +39,7 @@ const probe = {
   version: '8.4.1',
   tokenSetup,
 }
-const blindTest = {
+const unprivilegedResult = {
   name: '10.0.0.1',
   version: '9.1.6',
   tokenId: 'jarvis@pve!jarvis',
@@ -53,8 +54,8 @@ const blindTest = {
   cure: ["pveum acl modify / --roles PVEAuditor --tokens 'jarvis@pve!jarvis'"],
   access: { level: 'monitor', missingToManage: ['VM.PowerMgmt'], manageCommands: ['pveum grant manage'] },
 }
-const seeingTest = {
-  ...blindTest,
+const privilegedResult = {
+  ...unprivilegedResult,
   name: 'Home Lab',
   guests: 8,
   storages: 3,
@@ -65,17 +66,17 @@ const seeingTest = {
 }
 const listing = { key: 'home-lab', name: 'Home Lab', origin: 'added', paused: false }
 
-const type = (label: string, value: string) =>
+const fill = (label: string, value: string) =>
   fireEvent.change(screen.getByLabelText(label), { target: { value } })
-const press = (name: string) => fireEvent.click(screen.getByRole('button', { name }))
+const clickButton = (name: string) => fireEvent.click(screen.getByRole('button', { name }))
 const disabled = (name: string) => screen.getByRole('button', { name }).hasAttribute('disabled')
 
-async function toToken() {
-  type('Address of any node', '10.0.0.1')
-  press('Find it')
+async function goToTokenStage() {
+  fill('Node address', '10.0.0.1')
+  clickButton('Connect')
   await screen.findByTestId('fingerprint')
   fireEvent.click(screen.getByRole('checkbox'))
-  press('Trust it')
+  clickButton('Trust certificate')
 }
 
 afterEach(() => {
@@ -83,35 +84,35 @@ afterEach(() => {
   vi.unstubAllGlobals()
 })
 
-it('a certificate is not trusted before somebody says that it was compared', async () => {
+it('does not trust a certificate until the user verifies it', async () => {
   mockFetch({ 'POST /api/clusters/probe': { status: 200, body: probe } })
-  render(<ConnectCluster onAdded={() => {}} />)
-  type('Address of any node', '10.0.0.1')
-  press('Find it')
+  renderWithProviders(<ConnectCluster onAdded={() => {}} />)
+  fill('Node address', '10.0.0.1')
+  clickButton('Connect')
   const shown = await screen.findByTestId('fingerprint')
   expect(shown.textContent?.replaceAll(':', '')).toBe(fingerprint.replaceAll(':', ''))
-  expect(disabled('Trust it')).toBe(true)
+  expect(disabled('Trust certificate')).toBe(true)
   fireEvent.click(screen.getByRole('checkbox'))
-  expect(disabled('Trust it')).toBe(false)
+  expect(disabled('Trust certificate')).toBe(false)
 })
 
-it('another certificate has to be compared anew', async () => {
+it('requires a new verification when the certificate changes', async () => {
   mockFetch({
     'POST /api/clusters/probe': [
       { status: 200, body: probe },
       { status: 200, body: { ...probe, fingerprint: fingerprint.replace('10', 'FF') } },
     ],
   })
-  render(<ConnectCluster onAdded={() => {}} />)
-  await toToken()
-  press('Back')
-  press('Back')
-  press('Find it')
+  renderWithProviders(<ConnectCluster onAdded={() => {}} />)
+  await goToTokenStage()
+  clickButton('Back')
+  clickButton('Back')
+  clickButton('Connect')
   await screen.findByTestId('fingerprint')
-  expect(disabled('Trust it')).toBe(true)
+  expect(disabled('Trust certificate')).toBe(true)
 })
 
-it('what was typed outlives a refusal and a step back', async () => {
+it('keeps the input after an error and after going back', async () => {
   mockFetch({
     'POST /api/clusters/probe': [
       problemResponse(422, 'UNREACHABLE', 'Nothing answers there; check the address.'),
@@ -119,35 +120,35 @@ it('what was typed outlives a refusal and a step back', async () => {
     ],
     'POST /api/clusters/test': problemResponse(422, 'TOKEN_REFUSED', 'Proxmox does not know this token.'),
   })
-  render(<ConnectCluster onAdded={() => {}} />)
-  type('Address of any node', '10.0.0.1')
-  press('Find it')
+  renderWithProviders(<ConnectCluster onAdded={() => {}} />)
+  fill('Node address', '10.0.0.1')
+  clickButton('Connect')
   expect((await screen.findByRole('alert')).textContent).toContain('Nothing answers there')
-  await toToken()
-  type('API token', token)
-  press('Test it')
+  await goToTokenStage()
+  fill('API token', token)
+  clickButton('Test connection')
   expect((await screen.findByRole('alert')).textContent).toContain('does not know this token')
-  press('Back')
-  press('Trust it')
+  clickButton('Back')
+  clickButton('Trust certificate')
   expect(screen.getByLabelText<HTMLInputElement>('API token').value).toBe(token)
 })
 
-it('half a token is not sent', async () => {
-  const asked = mockFetch({ 'POST /api/clusters/probe': { status: 200, body: probe } })
-  render(<ConnectCluster onAdded={() => {}} />)
-  await toToken()
-  type('API token', 'jarvis@pve!jarvis')
-  press('Test it')
+it('does not send an incomplete token', async () => {
+  const requests = mockFetch({ 'POST /api/clusters/probe': { status: 200, body: probe } })
+  renderWithProviders(<ConnectCluster onAdded={() => {}} />)
+  await goToTokenStage()
+  fill('API token', 'jarvis@pve!jarvis')
+  clickButton('Test connection')
   expect(await screen.findByText(/USER@REALM!NAME=SECRET/)).toBeTruthy()
-  expect(asked).toHaveLength(1)
+  expect(requests).toHaveLength(1)
 })
 
-it('missing rights are named with their cure, tested again, and the cluster is added', async () => {
-  const asked = mockFetch({
+it('shows missing privileges with their commands, tests again and adds the cluster', async () => {
+  const requests = mockFetch({
     'POST /api/clusters/probe': { status: 200, body: probe },
     'POST /api/clusters/test': [
-      { status: 200, body: blindTest },
-      { status: 200, body: seeingTest },
+      { status: 200, body: unprivilegedResult },
+      { status: 200, body: privilegedResult },
     ],
     'POST /api/clusters': [
       problemResponse(409, 'CLUSTER_EXISTS', 'There is a cluster home-lab already.'),
@@ -155,93 +156,95 @@ it('missing rights are named with their cure, tested again, and the cluster is a
     ],
   })
   const added = vi.fn()
-  render(<ConnectCluster onAdded={added} />)
-  await toToken()
-  type('API token', token)
-  press('Test it')
+  renderWithProviders(<ConnectCluster onAdded={added} />)
+  await goToTokenStage()
+  fill('API token', token)
+  clickButton('Test connection')
   expect(await screen.findByText(/cannot see guests, storage/)).toBeTruthy()
   expect(screen.getByText(/VM\.Audit/)).toBeTruthy()
-  expect(screen.getByText(blindTest.cure[0] ?? '')).toBeTruthy()
-  press('Test again')
+  expect(screen.getByText(unprivilegedResult.cure[0] ?? '')).toBeTruthy()
+  clickButton('Test again')
   expect(await screen.findByText('8 guests')).toBeTruthy()
-  expect(screen.getByLabelText<HTMLInputElement>('Key in addresses').value).toBe('home-lab')
-  press('Add the cluster')
+  expect(screen.getByLabelText<HTMLInputElement>('Cluster ID (used in URLs)').value).toBe('home-lab')
+  clickButton('Add cluster')
   expect((await screen.findByRole('alert')).textContent).toContain('already')
-  type('Name on screen', 'Attic')
-  expect(screen.getByLabelText<HTMLInputElement>('Key in addresses').value).toBe('attic')
-  press('Add the cluster')
+  fill('Display name', 'Attic')
+  expect(screen.getByLabelText<HTMLInputElement>('Cluster ID (used in URLs)').value).toBe('attic')
+  clickButton('Add cluster')
   await vi.waitFor(() => expect(added).toHaveBeenCalledWith(listing))
-  expect(asked.at(-1)?.body).toEqual({ key: 'attic', name: 'Attic', address, fingerprint, token })
+  expect(requests.at(-1)?.body).toEqual({ key: 'attic', name: 'Attic', address, fingerprint, token })
 })
 
-it('a token that sees only some is told what it lacks, with the cure and another test', async () => {
-  const partial = { ...seeingTest, missing: ['VM.Audit on /vms/107'], cure: blindTest.cure }
+it('reports the missing privileges of a token with partial access', async () => {
+  const partial = { ...privilegedResult, missing: ['VM.Audit on /vms/107'], cure: unprivilegedResult.cure }
   mockFetch({
     'POST /api/clusters/probe': { status: 200, body: probe },
     'POST /api/clusters/test': [
       { status: 200, body: partial },
-      { status: 200, body: seeingTest },
+      { status: 200, body: privilegedResult },
     ],
   })
-  render(<ConnectCluster onAdded={() => {}} />)
-  await toToken()
-  type('API token', token)
-  press('Test it')
-  expect(await screen.findByText(/does not see everything.*VM\.Audit on \/vms\/107/)).toBeTruthy()
-  expect(screen.getByText(blindTest.cure[0] ?? '')).toBeTruthy()
-  expect(screen.getByRole('button', { name: 'Add it as it is' })).toBeTruthy()
-  press('Test again')
-  expect(await screen.findByRole('button', { name: 'Add the cluster' })).toBeTruthy()
-  expect(screen.queryByText(/does not see everything/)).toBeNull()
+  renderWithProviders(<ConnectCluster onAdded={() => {}} />)
+  await goToTokenStage()
+  fill('API token', token)
+  clickButton('Test connection')
+  expect(await screen.findByText(/cannot see all resources.*VM\.Audit on \/vms\/107/)).toBeTruthy()
+  expect(screen.getByText(unprivilegedResult.cure[0] ?? '')).toBeTruthy()
+  expect(screen.getByRole('button', { name: 'Add cluster anyway' })).toBeTruthy()
+  clickButton('Test again')
+  expect(await screen.findByRole('button', { name: 'Add cluster' })).toBeTruthy()
+  expect(screen.queryByText(/cannot see all resources/)).toBeNull()
 })
 
-it('while a token is tested nothing of it can be changed, nor the stage left', async () => {
+it('locks the form while the token is tested', async () => {
   let done: (reply: Response) => void = () => {}
   mockFetch({ 'POST /api/clusters/probe': { status: 200, body: probe } })
-  render(<ConnectCluster onAdded={() => {}} />)
-  await toToken()
-  type('API token', token)
+  renderWithProviders(<ConnectCluster onAdded={() => {}} />)
+  await goToTokenStage()
+  fill('API token', token)
   vi.stubGlobal('fetch', () => new Promise<Response>((resolve) => (done = resolve)))
-  press('Test it')
+  clickButton('Test connection')
   await vi.waitFor(() => expect(disabled('Back')).toBe(true))
   expect(screen.getByLabelText<HTMLInputElement>('API token').readOnly).toBe(true)
-  done(Response.json(seeingTest))
+  done(Response.json(privilegedResult))
   expect(await screen.findByText('8 guests')).toBeTruthy()
 })
 
-it('what was typed when the session ended is there again for the same person, and for nobody else', async () => {
+it('restores the input after an expired session, for the same user only', async () => {
   mockFetch({})
-  const as = (user: string) => useSessionStore.setState({ status: 'signedIn', user, expired: false })
-  const typed = () => screen.getByLabelText<HTMLInputElement>('Address of any node').value
-  as('ada')
-  render(<ConnectCluster onAdded={() => {}} />)
-  type('Address of any node', '10.0.0.1')
+  const signInAs = (user: string) => useSessionStore.setState({ status: 'signedIn', user, expired: false })
+  const typed = () => screen.getByLabelText<HTMLInputElement>('Node address').value
+  signInAs('ada')
+  renderWithProviders(<ConnectCluster onAdded={() => {}} />)
+  fill('Node address', '10.0.0.1')
   act(() => useSessionStore.setState({ status: 'signedOut', user: null, expired: true }))
   cleanup()
-  as('bob')
-  render(<ConnectCluster onAdded={() => {}} />)
+  signInAs('bob')
+  renderWithProviders(<ConnectCluster onAdded={() => {}} />)
   expect(typed()).toBe('')
   cleanup()
-  as('ada')
-  render(<ConnectCluster onAdded={() => {}} />)
+  signInAs('ada')
+  renderWithProviders(<ConnectCluster onAdded={() => {}} />)
   expect(typed()).toBe('10.0.0.1')
   cleanup()
-  render(<ConnectCluster onAdded={() => {}} />)
+  renderWithProviders(<ConnectCluster onAdded={() => {}} />)
   expect(typed()).toBe('')
 })
 
-const commandBlocks = () => [...document.querySelectorAll('.cure pre')].map((block) => block.textContent)
+const commandBlocks = () =>
+  [...document.querySelectorAll('.command-snippet pre')].map((block) => block.textContent)
 const choose = (name: RegExp | string) => fireEvent.click(screen.getByRole('radio', { name }))
 
 it('shows one block of commands for the detected version, the access level and its chosen extras', async () => {
   mockFetch({ 'POST /api/clusters/probe': { status: 200, body: probe } })
-  render(<ConnectCluster onAdded={() => {}} />)
-  await toToken()
+  renderWithProviders(<ConnectCluster onAdded={() => {}} />)
+  await goToTokenStage()
   expect(screen.getByText(/Proxmox VE 8\.4\.1/)).toBeTruthy()
   expect(screen.queryByRole('group', { name: 'Proxmox VE version' })).toBeNull()
   expect(commandBlocks()).toEqual(['pveum monitor 8'])
 
-  fireEvent.click(screen.getByLabelText(/Extra for monitor.*Risk: It can write/))
+  fireEvent.click(screen.getByLabelText('Extra for monitor'))
+  expect(screen.getByText('Risk: It can write.')).toBeTruthy()
   expect(commandBlocks()).toEqual(['pveum monitor 8\npveum extra'])
   expect(screen.getByText(/no longer read-only/)).toBeTruthy()
 
@@ -253,8 +256,8 @@ it('shows one block of commands for the detected version, the access level and i
 it('asks for the version instead of guessing when it was not detected', async () => {
   const hidden = { ...probe, version: null, tokenSetup: { ...tokenSetup, majorVersion: null } }
   mockFetch({ 'POST /api/clusters/probe': { status: 200, body: hidden } })
-  render(<ConnectCluster onAdded={() => {}} />)
-  await toToken()
+  renderWithProviders(<ConnectCluster onAdded={() => {}} />)
+  await goToTokenStage()
   expect(commandBlocks()).toEqual([])
   choose(/^Monitor and manage/)
   choose('7')
@@ -264,19 +267,19 @@ it('asks for the version instead of guessing when it was not detected', async ()
 it('reports missing write privileges only when managing was chosen', async () => {
   mockFetch({
     'POST /api/clusters/probe': { status: 200, body: probe },
-    'POST /api/clusters/test': { status: 200, body: seeingTest },
+    'POST /api/clusters/test': { status: 200, body: privilegedResult },
   })
-  render(<ConnectCluster onAdded={() => {}} />)
-  await toToken()
-  type('API token', token)
-  press('Test it')
-  expect(await screen.findByRole('button', { name: 'Add the cluster' })).toBeTruthy()
+  renderWithProviders(<ConnectCluster onAdded={() => {}} />)
+  await goToTokenStage()
+  fill('API token', token)
+  clickButton('Test connection')
+  expect(await screen.findByRole('button', { name: 'Add cluster' })).toBeTruthy()
   expect(screen.getByText('Monitor only')).toBeTruthy()
   expect(screen.queryByRole('status')).toBeNull()
 
-  press('Back')
+  clickButton('Back')
   choose(/^Monitor and manage/)
-  press('Test it')
+  clickButton('Test connection')
   expect((await screen.findByRole('status')).textContent).toContain('also needs VM.PowerMgmt')
   expect(commandBlocks()).toEqual(['pveum grant manage'])
   expect(screen.getByRole('button', { name: 'Test again' })).toBeTruthy()

@@ -1,22 +1,22 @@
-import type { ConnectionTestResponse } from '../../../contract/rest.gen.ts'
-import { formatCount } from '../../../lib/format.ts'
 import { CommandSnippet } from '../../../components/CommandSnippet.tsx'
 import { DescriptionList } from '../../../components/DescriptionList.tsx'
 import { StatusIcon } from '../../../components/StatusIcon.tsx'
+import type { ConnectionTestResponse } from '../../../contract/rest.gen.ts'
+import { formatCount } from '../../../lib/format.ts'
 import { hasMissingPrivileges } from './connectionDraft.ts'
 
-const unseen = (test: ConnectionTestResponse): string[] =>
+const getHiddenResources = (test: ConnectionTestResponse): string[] =>
   [
     test.canSeeNodes ? '' : 'nodes',
     test.canSeeGuests ? '' : 'guests',
     test.canSeeStorage ? '' : 'storage',
   ].filter(Boolean)
 
-const quorum = ({ quorate, nodes }: ConnectionTestResponse) => {
+const describeQuorum = ({ quorate, nodes }: ConnectionTestResponse) => {
   if (quorate === null) {
-    return nodes.length > 1 ? 'not told' : 'a single node, or not told'
+    return nodes.length > 1 ? 'Unknown' : 'Single node or unknown'
   }
-  return quorate ? 'yes' : 'no'
+  return quorate ? 'Yes' : 'No'
 }
 
 const accessLevels: Readonly<Record<string, string>> = {
@@ -28,15 +28,15 @@ const accessLevels: Readonly<Record<string, string>> = {
 const describeAccess = (test: ConnectionTestResponse) =>
   hasMissingPrivileges(test) ? 'Incomplete' : (accessLevels[test.access.level] ?? test.access.level)
 
-/** What a token was found to be able to see, and how to let it see the rest. */
+/** The resources that a token can see, and the commands that grant its missing privileges. */
 export function ConnectionTestResult({ test }: { test: ConnectionTestResponse }) {
-  const dark = unseen(test)
+  const hiddenResources = getHiddenResources(test)
   return (
-    <div className="tested">
-      <p className="tested-head">
-        <StatusIcon shape="disc" tone="good" /> <b>{test.name}</b> answers: Proxmox VE {test.version}
+    <div className="connection-test">
+      <p className="connection-test-summary">
+        <StatusIcon shape="disc" tone="good" /> Connected to <b>{test.name}</b> (Proxmox VE {test.version})
       </p>
-      <ul className="tested-nodes" aria-label="Nodes">
+      <ul className="connection-test-nodes" aria-label="Nodes">
         {test.nodes.map((node) => (
           <li key={node.name}>
             <StatusIcon
@@ -44,7 +44,7 @@ export function ConnectionTestResult({ test }: { test: ConnectionTestResponse })
               tone={node.online ? 'good' : 'bad'}
               label={node.online ? 'online' : 'offline'}
             />
-            {node.name} <span className="mono dim">{node.address ?? 'address unknown'}</span>
+            {node.name} <span className="mono dim">{node.address ?? 'Unknown address'}</span>
           </li>
         ))}
       </ul>
@@ -52,32 +52,32 @@ export function ConnectionTestResult({ test }: { test: ConnectionTestResponse })
         rows={[
           ['Token', test.tokenId],
           ['Access', describeAccess(test)],
-          ['Quorum', quorum(test)],
+          ['Quorum', describeQuorum(test)],
           [
             'Guests',
             test.canSeeGuests && test.guests !== null
               ? formatCount(test.guests, 'guest')
-              : 'not visible to this token',
+              : 'Not visible to this token',
           ],
           [
             'Storage',
             test.canSeeStorage && test.storages !== null
               ? formatCount(test.storages, 'storage')
-              : 'not visible to this token',
+              : 'Not visible to this token',
           ],
         ]}
       />
       {hasMissingPrivileges(test) && (
-        <div className="tested-dark" role="status">
+        <div className="connection-test-warning" role="status">
           <p>
             <StatusIcon shape="triangle" tone="warn" />{' '}
-            {dark.length > 0
-              ? `This token cannot see ${dark.join(', ')}.`
-              : 'This token does not see everything.'}
+            {hiddenResources.length > 0
+              ? `This token cannot see ${hiddenResources.join(', ')}.`
+              : 'This token cannot see all resources.'}
             {test.missing.length > 0 && ` It lacks ${test.missing.join(', ')}.`}
-            {test.cure.length > 0 && ' Paste this on a node, as root:'}
+            {test.cure.length > 0 && ' Run this as root on a node:'}
           </p>
-          <CommandSnippet lines={test.cure} />
+          <CommandSnippet commands={test.cure} />
         </div>
       )}
     </div>

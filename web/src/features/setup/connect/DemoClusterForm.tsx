@@ -1,18 +1,19 @@
+import { useMutation } from '@tanstack/react-query'
 import { useState } from 'react'
-import { startDemo } from '../../clusters/api.ts'
-import type { ClusterListing } from '../../../contract/rest.gen.ts'
-import { useOrder } from '../../../hooks/useOrder.ts'
 import { Form } from '../../../components/Form.tsx'
+import { OptionList } from '../../../components/OptionList.tsx'
+import type { ClusterListing } from '../../../contract/rest.gen.ts'
+import { startDemo } from '../../clusters/api.ts'
 
 const scenarios = [
-  [
-    'homelab',
-    'A home lab',
-    'Three nodes and about 25 guests with a month of history, and two small problems to find.',
-  ],
-  ['three-nodes', 'Three plain nodes', 'A small cluster where nothing is wrong.'],
-  ['fleet', 'A fleet', 'Many nodes and many guests, to see what a large site looks like.'],
-] as const
+  {
+    value: 'homelab',
+    label: 'Home lab',
+    detail: 'Three nodes, about 25 guests, a month of history and two minor problems.',
+  },
+  { value: 'three-nodes', label: 'Three nodes', detail: 'A small, healthy cluster.' },
+  { value: 'fleet', label: 'Fleet', detail: 'A large cluster with many nodes and guests.' },
+]
 
 interface Props {
   readonly onAdded: (listing: ClusterListing) => void
@@ -20,36 +21,22 @@ interface Props {
 }
 
 export function DemoClusterForm({ onAdded, onBack }: Props) {
-  const [scenario, setScenario] = useState<string>('homelab')
-  const { busy, refusal, run } = useOrder()
-  const submit = () => {
-    void run(async () => onAdded(await startDemo(scenario)))
-  }
+  const [scenario, setScenario] = useState('homelab')
+  const start = useMutation({
+    mutationFn: () => startDemo(scenario),
+    onSuccess: (listing) => onAdded(listing),
+  })
   return (
     <Form
-      submitLabel="Start the demo"
+      submitLabel="Start demo"
       busyLabel="Starting…"
-      busy={busy}
-      error={refusal}
-      onSubmit={submit}
+      busy={start.isPending}
+      error={start.error}
+      onSubmit={() => start.mutate()}
       onBack={onBack}
     >
-      <fieldset className="pick">
-        <legend>A simulated cluster that behaves like a real one; it can be removed at any time.</legend>
-        {scenarios.map(([id, title, words]) => (
-          <label key={id}>
-            <input
-              type="radio"
-              name="scenario"
-              value={id}
-              checked={scenario === id}
-              onChange={() => setScenario(id)}
-            />
-            <b>{title}</b>
-            <span>{words}</span>
-          </label>
-        ))}
-      </fieldset>
+      <p>The demo is a simulated cluster. You can remove it at any time.</p>
+      <OptionList label="Scenario" value={scenario} options={scenarios} onChange={setScenario} />
     </Form>
   )
 }

@@ -1,12 +1,13 @@
-import { formatDate } from '../../../lib/format.ts'
+import { Checkbox } from '../../../components/Checkbox.tsx'
 import { DescriptionList } from '../../../components/DescriptionList.tsx'
 import { Form } from '../../../components/Form.tsx'
 import { StatusIcon } from '../../../components/StatusIcon.tsx'
+import { formatDate } from '../../../lib/format.ts'
 import { isCertificateTrusted, type StageProps } from './connectionDraft.ts'
 
-/** Two lines of sixteen bytes, as the node's own page breaks them. */
-const halves = (print: string) => {
-  const bytes = print.split(':')
+/** Splits the fingerprint into two lines of 16 bytes, as the Proxmox VE web UI does. */
+const splitFingerprint = (fingerprint: string) => {
+  const bytes = fingerprint.split(':')
   return [bytes.slice(0, 16).join(':'), bytes.slice(16).join(':')].filter(Boolean)
 }
 
@@ -16,15 +17,21 @@ export function FingerprintStage({ draft, change, onNext, onBack }: StageProps) 
     return null
   }
   return (
-    <Form wide submitLabel="Trust it" canSubmit={isCertificateTrusted(draft)} onSubmit={onNext} onBack={onBack}>
-      <figure className="print">
+    <Form
+      wide
+      submitLabel="Trust certificate"
+      canSubmit={isCertificateTrusted(draft)}
+      onSubmit={onNext}
+      onBack={onBack}
+    >
+      <figure className="fingerprint">
         <figcaption>SHA-256 fingerprint of {probe.address}</figcaption>
         <p data-testid="fingerprint">
-          {halves(probe.fingerprint).map((half) => (
-            <span key={half}>
-              {half.slice(0, 24)}
+          {splitFingerprint(probe.fingerprint).map((line) => (
+            <span key={line}>
+              {line.slice(0, 24)}
               <wbr />
-              {half.slice(24)}
+              {line.slice(24)}
             </span>
           ))}
         </p>
@@ -33,30 +40,27 @@ export function FingerprintStage({ draft, change, onNext, onBack }: StageProps) 
         rows={[
           ['Issued to', probe.subject],
           ['Issued by', probe.issuer],
-          ['Names', probe.names.join(', ') || 'none'],
+          ['Names', probe.names.join(', ') || 'None'],
           ['Valid', `${formatDate(probe.notBefore)} to ${formatDate(probe.notAfter)}`],
         ]}
       />
       {probe.publiclyTrusted ? (
         <p className="entry-hint">
-          <StatusIcon shape="disc" tone="good" /> A public authority vouches for this certificate, so there is
-          nothing to compare.
+          <StatusIcon shape="disc" tone="good" /> This certificate is signed by a trusted authority. No
+          comparison is needed.
         </p>
       ) : (
         <>
           <p>
-            No public authority vouches for it, which is usual for Proxmox VE. Compare it with what the node
-            itself says, reached another way: <code>pvenode cert info</code> in its shell, or its web page
-            under <b>Node › System › Certificates</b>.
+            This certificate is not signed by a trusted authority, which is normal for Proxmox VE. Compare the
+            fingerprint with the output of <code>pvenode cert info</code> on the node, or with the Proxmox web
+            UI under <b>Node › System › Certificates</b>.
           </p>
-          <label className="tick">
-            <input
-              type="checkbox"
-              checked={draft.compared}
-              onChange={(event) => change({ compared: event.target.checked })}
-            />
-            <span>I compared it, and every pair is the same.</span>
-          </label>
+          <Checkbox
+            label="I verified that the fingerprint matches"
+            checked={draft.compared}
+            onChange={(compared) => change({ compared })}
+          />
         </>
       )}
     </Form>

@@ -1,8 +1,10 @@
-import type { TokenExtra } from '../../../contract/rest.gen.ts'
-import { SegmentedControl } from '../../../components/SegmentedControl.tsx'
+import { Checkbox } from '../../../components/Checkbox.tsx'
 import { CommandSnippet } from '../../../components/CommandSnippet.tsx'
+import { OptionList } from '../../../components/OptionList.tsx'
+import { SegmentedControl } from '../../../components/SegmentedControl.tsx'
 import { StatusIcon } from '../../../components/StatusIcon.tsx'
-import type { UpdateDraft, ConnectionDraft } from './connectionDraft.ts'
+import type { TokenExtra } from '../../../contract/rest.gen.ts'
+import type { ConnectionDraft, UpdateDraft } from './connectionDraft.ts'
 
 interface Props {
   readonly draft: ConnectionDraft
@@ -10,24 +12,21 @@ interface Props {
   readonly disabled: boolean
 }
 
-function Extras({ all, draft, change, disabled }: Props & { readonly all: readonly TokenExtra[] }) {
+function Extras({ options, draft, change, disabled }: Props & { readonly options: readonly TokenExtra[] }) {
   const toggle = (id: string, checked: boolean) =>
     change({ extras: checked ? [...draft.extras, id] : draft.extras.filter((other) => other !== id) })
   return (
     <details className="token-extras">
       <summary>Optional extras</summary>
-      {all.map(({ id, title, risk }) => (
-        <label key={id} className="tick">
-          <input
-            type="checkbox"
-            checked={draft.extras.includes(id)}
-            disabled={disabled}
-            onChange={(event) => toggle(id, event.target.checked)}
-          />
-          <span>
-            {title} <small>Risk: {risk}</small>
-          </span>
-        </label>
+      {options.map(({ id, title, risk }) => (
+        <Checkbox
+          key={id}
+          label={title}
+          hint={`Risk: ${risk}`}
+          checked={draft.extras.includes(id)}
+          disabled={disabled}
+          onChange={(checked) => toggle(id, checked)}
+        />
       ))}
     </details>
   )
@@ -41,26 +40,25 @@ export function TokenCommands({ draft, change, disabled }: Props) {
   const { version, tokenSetup } = draft.probe
   const { profiles } = tokenSetup
   const majorVersion = tokenSetup.majorVersion ?? draft.majorVersion
-  const levels = profiles.filter((each) => each.majorVersion === profiles[0]?.majorVersion)
-  const profile = profiles.find((each) => each.majorVersion === majorVersion && each.access === draft.access)
+  const levels = profiles.filter((candidate) => candidate.majorVersion === profiles[0]?.majorVersion)
+  const profile = profiles.find(
+    (candidate) => candidate.majorVersion === majorVersion && candidate.access === draft.access,
+  )
   const extras = profile?.extras.filter(({ id }) => draft.extras.includes(id)) ?? []
   const commands = [profile, ...extras].flatMap((part) => part?.commands ?? [])
   return (
     <>
-      <fieldset className="pick" disabled={disabled}>
-        <legend>What may Jarvis do in this cluster?</legend>
-        {levels.map(({ access, title, description }) => (
-          <label key={access}>
-            <input
-              type="radio"
-              name="access"
-              checked={draft.access === access}
-              onChange={() => change({ access })}
-            />
-            <b>{title}</b>
-            <span>{description}</span>
-          </label>
-        ))}
+      <fieldset className="token-access" disabled={disabled}>
+        <OptionList
+          label="Access level"
+          value={draft.access}
+          options={levels.map(({ access, title, description }) => ({
+            value: access,
+            label: title,
+            detail: description,
+          }))}
+          onChange={(access) => change({ access })}
+        />
       </fieldset>
       {tokenSetup.majorVersion === null && (
         <>
@@ -70,7 +68,7 @@ export function TokenCommands({ draft, change, disabled }: Props) {
           </p>
           <SegmentedControl
             label="Proxmox VE version"
-            options={[...new Set(profiles.map((each) => String(each.majorVersion)))]}
+            options={[...new Set(profiles.map((candidate) => String(candidate.majorVersion)))]}
             value={String(majorVersion)}
             onChange={(choice) => change({ majorVersion: Number(choice) })}
           />
@@ -78,14 +76,14 @@ export function TokenCommands({ draft, change, disabled }: Props) {
       )}
       {profile && (
         <>
-          <Extras all={profile.extras} draft={draft} change={change} disabled={disabled} />
+          <Extras options={profile.extras} draft={draft} change={change} disabled={disabled} />
           {draft.access === 'monitor' && extras.length > 0 && (
             <p>
               <StatusIcon shape="triangle" tone="warn" /> With these extras, the token is no longer read-only.
             </p>
           )}
           <p>Run these commands as root on the node. They are for Proxmox VE {version ?? majorVersion}.</p>
-          <CommandSnippet key={commands.join()} lines={commands} />
+          <CommandSnippet commands={commands} />
         </>
       )}
     </>

@@ -1,35 +1,46 @@
+import { useMutation } from '@tanstack/react-query'
 import { useState } from 'react'
-import { testClusterConnection } from '../../clusters/api.ts'
-import { useOrder } from '../../../hooks/useOrder.ts'
 import { Field } from '../../../components/Field.tsx'
 import { Form } from '../../../components/Form.tsx'
-import { toConnectionRequest, isCertificateTrusted, extractToken, type StageProps, applyTestResult, isCompleteToken } from './connectionDraft.ts'
+import { testClusterConnection } from '../../clusters/api.ts'
+import {
+  applyTestResult,
+  extractToken,
+  isCertificateTrusted,
+  isCompleteToken,
+  type StageProps,
+  toConnectionRequest,
+} from './connectionDraft.ts'
 import { TokenCommands } from './TokenCommands.tsx'
 
 export function TokenStage({ draft, change, onNext, onBack }: StageProps) {
-  const { busy, refusal, run } = useOrder()
-  const [half, setHalf] = useState(false)
-  async function submit() {
+  const test = useMutation({
+    mutationFn: (token: string) => testClusterConnection(toConnectionRequest({ ...draft, token })),
+    onSuccess: (result) => {
+      change(applyTestResult(draft, result))
+      onNext()
+    },
+  })
+  const busy = test.isPending
+  const [incomplete, setIncomplete] = useState(false)
+  function submit() {
     const token = extractToken(draft.token, draft.probe?.tokenSetup.tokenId)
     change({ token })
     if (!isCompleteToken(token)) {
-      return setHalf(true)
+      return setIncomplete(true)
     }
     if (!isCertificateTrusted(draft)) {
       return onBack?.()
     }
-    await run(async () => {
-      change(applyTestResult(draft, await testClusterConnection(toConnectionRequest({ ...draft, token }))))
-      onNext()
-    })
+    test.mutate(token)
   }
   return (
     <Form
       wide
-      submitLabel="Test it"
+      submitLabel="Test connection"
       busyLabel="Testing…"
       busy={busy}
-      error={refusal}
+      error={test.error}
       onSubmit={submit}
       onBack={onBack}
     >
@@ -39,7 +50,7 @@ export function TokenStage({ draft, change, onNext, onBack }: StageProps) {
         type="password"
         value={draft.token}
         onChange={(event) => {
-          setHalf(false)
+          setIncomplete(false)
           change({ token: event.target.value })
         }}
         onPaste={(event) => {
@@ -47,13 +58,13 @@ export function TokenStage({ draft, change, onNext, onBack }: StageProps) {
           if (busy) {
             return
           }
-          setHalf(false)
+          setIncomplete(false)
           change({ token: extractToken(event.clipboardData.getData('text')) })
         }}
         placeholder={`${draft.probe?.tokenSetup.tokenId}=xxxxxxxx-xxxx-xxxx-xxxx-xxxxxxxxxxxx`}
-        className="mono-field"
+        className="mono"
         hint="The second command prints the secret once. You can paste the whole table."
-        error={half ? 'A token reads USER@REALM!NAME=SECRET, and the secret is a UUID.' : null}
+        error={incomplete ? 'Enter the token as USER@REALM!NAME=SECRET, where the secret is a UUID.' : null}
         autoComplete="off"
         spellCheck={false}
         readOnly={busy}

@@ -1,6 +1,13 @@
 import { expect, it } from 'vitest'
 import type { ConnectionTestResponse } from '../../../contract/rest.gen.ts'
-import { toConnectionRequest, emptyConnectionDraft, toClusterKey, extractToken, applyTestResult, isCompleteToken } from './connectionDraft.ts'
+import {
+  applyTestResult,
+  emptyConnectionDraft,
+  extractToken,
+  isCompleteToken,
+  toClusterKey,
+  toConnectionRequest,
+} from './connectionDraft.ts'
 
 const token = 'jarvis@pve!screen=0a1b2c3d-1111-2222-3333-0123456789ab'
 
@@ -31,34 +38,37 @@ it('text with two tokens is not reduced to one of them', () => {
   expect(isCompleteToken(extractToken(pasted))).toBe(false)
 })
 
-it('half a token is not taken for one', () => {
+it('rejects an incomplete token', () => {
   expect(isCompleteToken(token)).toBe(true)
   expect(isCompleteToken('0a1b2c3d-1111-2222-3333-0123456789ab')).toBe(false)
   expect(isCompleteToken('jarvis@pve!screen')).toBe(false)
 })
 
-it('a key is made of the name', () => {
+it('derives the key from the name', () => {
   expect(toClusterKey('Büro  Nord (2)')).toBe('buro-nord-2')
   expect(toClusterKey('!!')).toBe('')
 })
 
-it('a key is one that the server takes, however long the name is', () => {
-  const legal = /^[a-z0-9](?:[a-z0-9-]{0,30}[a-z0-9])?$/
+it('derives a valid key from a name of any length', () => {
+  const validKey = /^[a-z0-9](?:[a-z0-9-]{0,30}[a-z0-9])?$/
   for (let length = 1; length < 80; length++) {
-    expect(toClusterKey('a b c '.repeat(20).slice(0, length))).toMatch(legal)
+    expect(toClusterKey('a b c '.repeat(20).slice(0, length))).toMatch(validKey)
   }
 })
 
-it('a proposed name and key follow the test, typed ones stay', () => {
+it('a test result replaces a suggested name and key, but not entered ones', () => {
   const found = (name: string) => ({ name }) as ConnectionTestResponse
   const first = { ...emptyConnectionDraft, ...applyTestResult(emptyConnectionDraft, found('Home Lab')) }
   expect(first).toMatchObject({ name: 'Home Lab', key: 'home-lab' })
-  expect({ ...first, ...applyTestResult(first, found('Attic')) }).toMatchObject({ name: 'Attic', key: 'attic' })
+  expect({ ...first, ...applyTestResult(first, found('Attic')) }).toMatchObject({
+    name: 'Attic',
+    key: 'attic',
+  })
   const typed = { ...first, name: 'Mine', key: 'mine' }
   expect({ ...typed, ...applyTestResult(typed, found('Attic')) }).toMatchObject({ name: 'Mine', key: 'mine' })
 })
 
-it('only a certificate that nobody vouches for is pinned', () => {
+it('pins only a certificate that is not publicly trusted', () => {
   const probe = {
     address: 'https://10.0.0.1:8006',
     fingerprint: 'AA:BB',
@@ -76,7 +86,9 @@ it('only a certificate that nobody vouches for is pinned', () => {
     token,
     fingerprint: 'AA:BB',
   })
-  expect(toConnectionRequest({ ...emptyConnectionDraft, token, probe: { ...probe, publiclyTrusted: true } })).toEqual({
+  expect(
+    toConnectionRequest({ ...emptyConnectionDraft, token, probe: { ...probe, publiclyTrusted: true } }),
+  ).toEqual({
     address: probe.address,
     token,
   })

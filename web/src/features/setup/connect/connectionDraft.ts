@@ -1,10 +1,10 @@
 import type { ConnectionTestResponse, ProbeResponse } from '../../../contract/rest.gen.ts'
 
-/** What has been typed and learned so far; it outlives every refusal and every step back. */
+/** The input and results of all stages. They are kept after an error and when going back. */
 export interface ConnectionDraft {
   readonly address: string
   readonly probe: ProbeResponse | null
-  /** The person has compared the fingerprint with the node's own words. */
+  /** The user confirmed that the fingerprint matches the node's. */
   readonly compared: boolean
   /** The access level to create a token for: `monitor` or `manage`. */
   readonly access: string
@@ -40,23 +40,26 @@ export interface StageProps {
   readonly onBack: (() => void) | null
 }
 
-/** What a test found; a name that was only proposed follows it, one that was typed stays. */
-export function applyTestResult(draft: ConnectionDraft, test: ConnectionTestResponse): Partial<ConnectionDraft> {
+/** Stores a test result. It replaces a suggested name, but not one that the user entered. */
+export function applyTestResult(
+  draft: ConnectionDraft,
+  test: ConnectionTestResponse,
+): Partial<ConnectionDraft> {
   if (draft.name !== '' && draft.name !== draft.test?.name) {
     return { test }
   }
   return { test, name: test.name, key: toClusterKey(test.name) }
 }
 
-/** Seeing some of a kind is not seeing all of it: what is missing is told by name. */
+/** A token can see some resources of a type and still lack privileges on others, which `missing` lists. */
 export const hasMissingPrivileges = (test: ConnectionTestResponse): boolean =>
   test.missing.length > 0 || !test.canSeeNodes || !test.canSeeGuests || !test.canSeeStorage
 
-/** No token is sent to a certificate that nobody vouches for, neither the public nor the person. */
+/** The token is sent only if the certificate is publicly trusted or the user verified its fingerprint. */
 export const isCertificateTrusted = ({ probe, compared }: ConnectionDraft): boolean =>
   probe !== null && (probe.publiclyTrusted || compared)
 
-/** A certificate that everybody trusts needs no pin. */
+/** A publicly trusted certificate is not pinned. */
 export const toConnectionRequest = ({ address, probe, token }: ConnectionDraft) => ({
   address: probe?.address ?? address.trim(),
   token,
@@ -81,11 +84,11 @@ export function extractToken(pasted: string, knownId?: string | null): string {
   return id && ids.length <= 1 && secrets.length === 1 ? `${id}=${secrets[0]}` : pasted.trim()
 }
 
-const whole = new RegExp(`^${tokenId.source}=${secret.source}$`, 'i')
+const completeToken = new RegExp(`^${tokenId.source}=${secret.source}$`, 'i')
 
-export const isCompleteToken = (token: string): boolean => whole.test(token)
+export const isCompleteToken = (token: string): boolean => completeToken.test(token)
 
-/** A key for the address bar, made of the name. */
+/** Derives a URL-safe cluster key from a name. */
 export const toClusterKey = (name: string): string =>
   name
     .toLowerCase()

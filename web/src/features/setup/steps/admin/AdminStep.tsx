@@ -1,79 +1,98 @@
+import { useMutation } from '@tanstack/react-query'
+import { Link } from '@tanstack/react-router'
 import { useEffect, useState } from 'react'
-import { signUp } from '../../../auth/session.ts'
-import { useOrder } from '../../../../hooks/useOrder.ts'
-import { useSessionStore } from '../../../auth/store.ts'
-import { clearSetupToken, useSetupTokenStore } from '../../setupTokenStore.ts'
 import { Field } from '../../../../components/Field.tsx'
 import { Form } from '../../../../components/Form.tsx'
-import { StatusIcon } from '../../../../components/StatusIcon.tsx'
 import { NewPasswordField } from '../../../../components/NewPasswordField.tsx'
-import { ErrorMessage } from '../../../../components/ErrorMessage.tsx'
+import { StatusIcon } from '../../../../components/StatusIcon.tsx'
+import { describeError } from '../../../../lib/errors.ts'
+import { messageForCode } from '../../../../lib/messageForCode.ts'
+import { navigate } from '../../../../lib/navigation.ts'
+import { signUp } from '../../../auth/session.ts'
+import { useSessionStore } from '../../../auth/store.ts'
+import { isOnlyDemoRunning } from '../../redirects.ts'
+import { StepButtons } from '../../StepButtons.tsx'
+import { clearSetupToken, useSetupTokenStore } from '../../setupTokenStore.ts'
 import type { StepProps } from '../../step.ts'
 
-/** The token in what was pasted, be it the whole link. */
-const tokenIn = (pasted: string) => pasted.trim().replace(/^.*#/, '')
+/** Accepts the token alone or the whole setup link. */
+const extractSetupToken = (pasted: string) => pasted.trim().replace(/^.*#/, '')
 
 export default function AdminStep({ onDone }: StepProps) {
-  const known = useSessionStore((session) => session.user)
-  if (known !== null) {
-    return (
-      <div className="form">
-        <p>
-          <StatusIcon shape="disc" tone="good" /> You are signed in as <b>{known}</b>, an administrator.
-        </p>
-        <div className="form-buttons">
-          <button type="button" className="btn btn-strong" onClick={onDone}>
-            Next
-          </button>
-        </div>
-      </div>
-    )
+  const user = useSessionStore((session) => session.user)
+  if (user === null) {
+    return <CreateAdminForm onDone={onDone} />
   }
-  return <NewAdmin onDone={onDone} />
+  return (
+    <div className="stack">
+      <p>
+        <StatusIcon shape="disc" tone="good" /> You are signed in as <b>{user}</b> with the administrator
+        role.
+      </p>
+      <StepButtons onBack={null}>
+        <button type="button" className="btn btn-strong" onClick={onDone}>
+          Next
+        </button>
+      </StepButtons>
+    </div>
+  )
 }
 
-function NewAdmin({ onDone }: { onDone: () => void }) {
-  const { busy, refusal, run, clear } = useOrder()
+function CreateAdminForm({ onDone }: { onDone: () => void }) {
   const [user, setUser] = useState('admin')
   const [password, setPassword] = useState('')
-  const [pasted, setPasted] = useState('')
-  const token = useSetupTokenStore((state) => state.token)
-  const linked = token !== ''
-  // What was said of the link before says nothing of a new one.
-  // biome-ignore lint/correctness/useExhaustiveDependencies: the link alone is the reason
-  useEffect(() => {
-    if (linked) {
-      clear()
-    }
-  }, [token])
-
-  async function submit() {
-    await run(async () => {
-      await signUp(linked ? token : tokenIn(pasted), user, password)
+  const [pastedToken, setPastedToken] = useState('')
+  const linkToken = useSetupTokenStore((state) => state.token)
+  const { mutate, reset, isPending, error } = useMutation({
+    mutationFn: () => signUp(linkToken || extractSetupToken(pastedToken), user, password),
+    onSuccess: async () => {
       clearSetupToken()
-      onDone()
-    })
-  }
-  const tokenRefused = refusal?.code === 'SETUP_TOKEN'
+      if (await isOnlyDemoRunning()) {
+        navigate('/', true)
+      } else {
+        onDone()
+      }
+    },
+  })
+  // An error about the previous link does not apply to a newly opened one.
+  useEffect(() => {
+    if (linkToken) {
+      reset()
+    }
+  }, [linkToken, reset])
+  const tokenError = messageForCode(error, 'SETUP_TOKEN')
 
   return (
-    <Form submitLabel="Make the account" busyLabel="Making it…" busy={busy} onSubmit={submit}>
-      <p>This account may do everything. More can be made later, with less power.</p>
-      {linked && !tokenRefused ? (
+    <Form
+      submitLabel="Create account"
+      busyLabel="Creating…"
+      busy={isPending}
+      error={tokenError ? null : error}
+      onSubmit={() => mutate()}
+      extraActions={
+        describeError(error).code === 'SETUP_DONE' && (
+          <Link className="btn" to="/">
+            Sign in
+          </Link>
+        )
+      }
+    >
+      <p>Create the administrator account. You can add users with fewer permissions later.</p>
+      {linkToken && !tokenError ? (
         <p className="entry-hint">
-          <StatusIcon shape="disc" tone="good" /> The one-time link was recognized.
+          <StatusIcon shape="disc" tone="good" /> Using the token from the setup link.
         </p>
       ) : (
         <Field
           label="One-time token"
-          value={pasted}
+          value={pastedToken}
           onChange={(event) => {
             clearSetupToken()
-            setPasted(event.target.value)
+            setPastedToken(event.target.value)
           }}
-          className="mono-field"
-          hint="The server printed a link when it started, to its console or its log. Open that link, or paste it here."
-          error={tokenRefused ? refusal.words : null}
+          className="mono"
+          hint="The server printed a setup link to its console or log when it started. Open that link, or paste it here."
+          error={tokenError}
           autoComplete="off"
           spellCheck={false}
           required
@@ -84,19 +103,13 @@ function NewAdmin({ onDone }: { onDone: () => void }) {
         value={user}
         onChange={(event) => setUser(event.target.value)}
         pattern="[a-z0-9._\-]{1,64}"
-        title="Lower-case letters, digits, dot, underscore and hyphen"
+        title="Lowercase letters, digits, dots, underscores and hyphens"
         autoComplete="username"
         autoCapitalize="none"
         spellCheck={false}
         required
       />
       <NewPasswordField user={user} value={password} onChange={setPassword} />
-      {!tokenRefused && <ErrorMessage error={refusal} />}
-      {refusal?.code === 'SETUP_DONE' && (
-        <a className="btn" href="/">
-          To the sign-in
-        </a>
-      )}
     </Form>
   )
 }

@@ -4,6 +4,6 @@ import { defineStep } from '../../step.ts'
 export default defineStep({
   id: 'admin',
   order: 0,
-  title: 'Your account',
+  title: 'Account',
   view: lazy(() => import('./AdminStep.tsx')),
 })

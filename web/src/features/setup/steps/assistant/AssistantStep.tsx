@@ -1,106 +1,100 @@
+import { useQuery } from '@tanstack/react-query'
 import { useState } from 'react'
-import { getModels, updateSpendingCaps } from '../../../settings/models/api.ts'
-import type { ModelKind, ModelsView } from '../../../../contract/rest.gen.ts'
-import { useAnswer } from '../../../../hooks/useAnswer.ts'
-import { ModelForm } from '../../../settings/models/ModelForm.tsx'
-import { useDraft } from '../../../auth/useDraft.ts'
 import { Field } from '../../../../components/Field.tsx'
 import { QueryBoundary } from '../../../../components/QueryBoundary.tsx'
-import type { StepProps } from '../../step.ts'
+import type { ModelKind, ModelsView } from '../../../../contract/rest.gen.ts'
+import { useDraft } from '../../../auth/useDraft.ts'
+import { getModels, updateSpendingCaps } from '../../../settings/models/api.ts'
+import { ModelForm } from '../../../settings/models/ModelForm.tsx'
 import { OptionButton } from '../../OptionButton.tsx'
+import { StepButtons } from '../../StepButtons.tsx'
+import type { StepProps } from '../../step.ts'
 
-/** A language model, for who wants one; everything else works without. */
+/** Optionally adds a language model. */
 export default function AssistantStep({ onDone, onBack }: StepProps) {
-  const asked = useAnswer('models', getModels)
+  const query = useQuery({ queryKey: ['models'], queryFn: getModels })
   const [kind, setKind] = useDraft<ModelKind | null>('setup assistant', null)
-  const done = () => {
+  const onAdded = () => {
     setKind(null)
-    asked.reload()
+    void query.refetch()
     onDone()
   }
   return (
-    <QueryBoundary subject="the models" query={asked} lines={5}>
+    <QueryBoundary subject="models" query={query} lines={5}>
       {(view) =>
         kind === null ? (
-          <Ways view={view} onChoose={setKind} onDone={onDone} onBack={onBack} />
+          <ProviderOptions view={view} onSelect={setKind} onDone={onDone} onBack={onBack} />
         ) : (
-          <Chosen view={view} kind={kind} onDone={done} onBack={() => setKind(null)} />
+          <AddModelForm view={view} kind={kind} onDone={onAdded} onBack={() => setKind(null)} />
         )
       }
     </QueryBoundary>
   )
 }
 
-interface WaysProps extends StepProps {
+interface ProviderOptionsProps extends StepProps {
   readonly view: ModelsView
-  readonly onChoose: (kind: ModelKind) => void
+  readonly onSelect: (kind: ModelKind) => void
 }
 
-const Ways = ({ view, onChoose, onDone, onBack }: WaysProps) => (
-  <div className="ways">
+const ProviderOptions = ({ view: { models }, onSelect, onDone, onBack }: ProviderOptionsProps) => (
+  <div className="stack">
     <p>
-      You can ask Jarvis about everything here, and tell it what to do: plain questions and requests are
-      understood without any key or model. A language model is for what needs more, such as finding out why
-      something is slow.
+      The assistant handles common questions and requests without a language model. Add a model for open-ended
+      tasks, such as finding out why a guest is slow.
     </p>
     <OptionButton
       title={
-        view.models.length > 0 ? `Keep ${view.models.map(({ name }) => name).join(', ')}` : 'Go on without'
+        models.length > 0 ? `Keep ${models.map(({ name }) => name).join(', ')}` : 'Continue without a model'
       }
-      words="Models can be added in the settings at any time."
-      onChoose={onDone}
+      description="You can add models later under Settings → Models."
+      onClick={onDone}
     />
-    {view.models.every(({ kind }) => kind !== 'claude') && (
+    {models.every(({ kind }) => kind !== 'claude') && (
       <OptionButton
         title="Use Claude"
-        words="With an API key of Anthropic. Costs cents a day; you set the most that it may be."
-        onChoose={() => onChoose('claude')}
+        description="Requires an Anthropic API key. Typically a few cents a day; you set the limit."
+        onClick={() => onSelect('claude')}
       />
     )}
     <OptionButton
-      title="Use a model of your own"
-      words="Ollama, llama.cpp, vLLM or any other with an OpenAI-compatible address."
-      onChoose={() => onChoose('openAi')}
+      title="Use an OpenAI-compatible model"
+      description="Ollama, llama.cpp, vLLM or any other server with an OpenAI-compatible API."
+      onClick={() => onSelect('openAi')}
     />
-    <div className="form-buttons">
-      {onBack && (
-        <button type="button" className="btn btn-bare" onClick={onBack}>
-          Back
-        </button>
-      )}
-    </div>
+    <StepButtons onBack={onBack} />
   </div>
 )
 
-interface ChosenProps {
+interface AddModelFormProps {
   readonly view: ModelsView
   readonly kind: ModelKind
   readonly onDone: () => void
   readonly onBack: () => void
 }
 
-function Chosen({ view: { known, caps }, kind, onDone, onBack }: ChosenProps) {
-  const [daily, setDaily] = useState(String(caps.dailyUsd))
-  const cap = async () => {
-    if (!caps.dailyFixed && Number(daily) !== caps.dailyUsd) {
-      await updateSpendingCaps({ dailyUsd: Number(daily) })
+function AddModelForm({ view: { known, caps }, kind, onDone, onBack }: AddModelFormProps) {
+  const [dailyCap, setDailyCap] = useState(String(caps.dailyUsd))
+  const saveDailyCap = async () => {
+    if (!caps.dailyFixed && Number(dailyCap) !== caps.dailyUsd) {
+      await updateSpendingCaps({ dailyUsd: Number(dailyCap) })
     }
   }
   return (
-    <ModelForm kind={kind} known={known} prepare={cap} onDone={onDone} onBack={onBack}>
+    <ModelForm kind={kind} known={known} prepare={saveDailyCap} onDone={onDone} onBack={onBack}>
       <Field
-        label="The most that models may cost a day, in USD"
+        label="Daily cap (USD)"
         type="number"
         min={0}
         max={10_000}
         step="any"
-        value={daily}
-        onChange={(event) => setDaily(event.target.value)}
+        value={dailyCap}
+        onChange={(event) => setDailyCap(event.target.value)}
         disabled={caps.dailyFixed}
         hint={
           caps.dailyFixed
-            ? 'Set in the configuration, and changed there.'
-            : 'When it is reached, what costs nothing answers until the next day.'
+            ? 'Set in the server configuration.'
+            : 'After the cap is reached, only free models answer until the next day.'
         }
         required
       />

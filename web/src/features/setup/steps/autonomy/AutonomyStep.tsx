@@ -1,74 +1,72 @@
-import { getMonitorStatus, updateAutonomy } from '../../../incidents/api.ts'
-import { useAnswer } from '../../../../hooks/useAnswer.ts'
-import { useOrder } from '../../../../hooks/useOrder.ts'
+import { useMutation, useQuery } from '@tanstack/react-query'
 import { ErrorMessage } from '../../../../components/ErrorMessage.tsx'
 import { QueryBoundary } from '../../../../components/QueryBoundary.tsx'
-import type { StepProps } from '../../step.ts'
+import { getMonitorStatus, updateAutonomy } from '../../../incidents/api.ts'
 import { OptionButton } from '../../OptionButton.tsx'
+import { StepButtons } from '../../StepButtons.tsx'
+import type { StepProps } from '../../step.ts'
 
-const ways = [
+const levels = [
   {
     level: 2,
     title: 'Ask me first',
-    words: 'Jarvis says what went wrong and what would mend it. One click does it, and nothing without you.',
+    description: 'Jarvis reports the problem and proposes a fix, which runs when you approve it.',
   },
   {
     level: 3,
-    title: 'Mend it, then tell me',
-    words:
-      'Starts guests again that crashed, wakes nodes that lost their power, repeats backups that failed. What interrupts or deletes something still waits for you.',
+    title: 'Fix automatically and notify me',
+    description:
+      'Jarvis restarts crashed guests, wakes nodes after a power loss and retries failed backups. Disruptive actions still need approval.',
   },
-  {
-    level: 1,
-    title: 'Only tell me',
-    words: 'Nothing is done or proposed.',
-  },
+  { level: 1, title: 'Notify me only', description: 'Jarvis neither proposes nor applies fixes.' },
 ]
 
-/** How much is done without a person; the demo's own level stays as it is. */
+/** Sets the autonomy level of every cluster except the demo. */
 export default function AutonomyStep({ onDone, onBack }: StepProps) {
-  const asked = useAnswer('monitor status', getMonitorStatus)
-  const setting = useOrder()
-  const choose = (level: number, clusters: readonly string[]) =>
-    setting.run(async () => {
-      for (const cluster of clusters) {
+  const query = useQuery({ queryKey: ['monitorStatus'], queryFn: () => getMonitorStatus() })
+  const realClusters = query.data?.clusters.filter(({ demo }) => !demo) ?? []
+  const hasRealClusters = realClusters.length > 0
+  const save = useMutation({
+    mutationFn: async (level: number) => {
+      for (const { cluster } of realClusters) {
         await updateAutonomy({ level, cluster })
       }
-      asked.reload()
+    },
+    onSuccess: () => {
+      void query.refetch()
       onDone()
-    })
+    },
+  })
   return (
-    <QueryBoundary subject="the clusters" query={asked} lines={3}>
-      {({ clusters }) => {
-        const real = clusters.filter(({ demo }) => !demo).map(({ cluster }) => cluster)
-        return (
-          <div className="ways">
-            <p>
-              {real.length > 0
-                ? 'When a guest crashes or a node goes off, what shall Jarvis do? It can be changed at any time, also for single guests.'
-                : 'In the simulated home lab Jarvis mends by itself what it can. For a real cluster it asks first, until you say otherwise.'}
-            </p>
-            {clusters.some(({ mayAct }) => mayAct === false) && (
-              <p className="dim">With a monitor-only API token, Jarvis only sends alerts at any level.</p>
-            )}
-            {real.length > 0 &&
-              ways.map(({ level, title, words }) => (
-                <OptionButton key={level} title={title} words={words} onChoose={() => void choose(level, real)} />
-              ))}
-            <ErrorMessage error={setting.refusal} />
-            <div className="form-buttons">
-              {onBack && (
-                <button type="button" className="btn btn-bare" onClick={onBack}>
-                  Back
-                </button>
-              )}
-              <button type="button" className="btn" onClick={onDone}>
-                {real.length > 0 ? 'Keep it so' : 'Go on'}
-              </button>
-            </div>
-          </div>
-        )
-      }}
+    <QueryBoundary subject="the monitoring status" query={query} lines={3}>
+      {({ clusters }) => (
+        <div className="stack">
+          <p>
+            {hasRealClusters
+              ? 'What should Jarvis do when a guest crashes or a node goes offline? You can change this later, also per guest.'
+              : 'In the demo, Jarvis fixes problems automatically. For a real cluster, it asks first by default.'}
+          </p>
+          {clusters.some(({ mayAct }) => mayAct === false) && (
+            <p className="dim">With a monitor-only API token, Jarvis only sends alerts at any level.</p>
+          )}
+          {hasRealClusters &&
+            levels.map(({ level, title, description }) => (
+              <OptionButton
+                key={level}
+                title={title}
+                description={description}
+                disabled={save.isPending}
+                onClick={() => save.mutate(level)}
+              />
+            ))}
+          <ErrorMessage error={save.error} />
+          <StepButtons onBack={onBack}>
+            <button type="button" className="btn" onClick={onDone}>
+              {hasRealClusters ? 'Keep current' : 'Next'}
+            </button>
+          </StepButtons>
+        </div>
+      )}
     </QueryBoundary>
   )
 }

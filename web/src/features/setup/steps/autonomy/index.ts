@@ -4,6 +4,6 @@ import { defineStep } from '../../step.ts'
 export default defineStep({
   id: 'autonomy',
   order: 30,
-  title: 'When something goes wrong',
+  title: 'Automatic fixes',
   view: lazy(() => import('./AutonomyStep.tsx')),
 })

@@ -1,72 +1,70 @@
-import { getClusters, isDemo, canStartDemo } from '../../../clusters/api.ts'
+import { useQuery } from '@tanstack/react-query'
+import { QueryBoundary } from '../../../../components/QueryBoundary.tsx'
 import type { ClusterListing } from '../../../../contract/rest.gen.ts'
-import { useAnswer } from '../../../../hooks/useAnswer.ts'
+import { navigate } from '../../../../lib/navigation.ts'
+import { scopedPath } from '../../../../lib/paths.ts'
+import { useDraft } from '../../../auth/useDraft.ts'
+import { canStartDemo, getClusters, isDemo } from '../../../clusters/api.ts'
+import { selectCluster } from '../../../clusters/store.ts'
 import { ConnectCluster } from '../../connect/ConnectCluster.tsx'
 import { DemoClusterForm } from '../../connect/DemoClusterForm.tsx'
-import { selectCluster } from '../../../clusters/store.ts'
-import { useDraft } from '../../../auth/useDraft.ts'
-import { Loading } from '../../../../components/Notice.tsx'
-import { ErrorMessage } from '../../../../components/ErrorMessage.tsx'
-import type { StepProps } from '../../step.ts'
 import { OptionButton } from '../../OptionButton.tsx'
-
-type Chosen = 'choose' | 'connect' | 'demo'
+import { StepButtons } from '../../StepButtons.tsx'
+import type { StepProps } from '../../step.ts'
 
 export default function ClusterStep({ onDone, onBack }: StepProps) {
-  const { value: listings, refusal, reload } = useAnswer('clusters', getClusters)
-  const [way, setWay] = useDraft<Chosen>('setup cluster', 'choose')
-  const choose = () => setWay('choose')
-  const added = ({ key }: ClusterListing) => {
-    selectCluster(key)
-    reload()
-    onDone()
+  const query = useQuery({ queryKey: ['clusters'], queryFn: getClusters })
+  const [form, setForm] = useDraft<'connect' | 'demo' | null>('setup cluster', null)
+  const closeForm = () => setForm(null)
+  const realClusters = query.data?.filter((listing) => !isDemo(listing)) ?? []
+  const hasRealClusters = realClusters.length > 0
+  const onAdded = (listing: ClusterListing) => {
+    selectCluster(listing.key)
+    void query.refetch()
+    if (isDemo(listing) && !hasRealClusters) {
+      navigate(scopedPath(listing.key, 'overview'))
+    } else {
+      onDone()
+    }
   }
 
-  if (way === 'connect') {
-    return <ConnectCluster onAdded={added} onBack={choose} />
+  if (form === 'connect') {
+    return <ConnectCluster onAdded={onAdded} onBack={closeForm} />
   }
-  if (way === 'demo') {
-    return <DemoClusterForm onAdded={added} onBack={choose} />
+  if (form === 'demo') {
+    return <DemoClusterForm onAdded={onAdded} onBack={closeForm} />
   }
-  if (!listings) {
-    return refusal ? <ErrorMessage error={refusal} /> : <Loading subject="the clusters" />
-  }
-  const real = listings.filter((listing) => !isDemo(listing))
+  const keepDescription = 'You can add clusters later under Settings → Clusters.'
   return (
-    <div className="ways">
-      <p>
-        {listings.length > 0 &&
-          real.length === 0 &&
-          'A simulated home lab is running, so that there is something to look at.'}
-        {real.length > 0 && `Jarvis is watching ${real.map((listing) => listing.name).join(', ')}.`}
-        {listings.length === 0 && 'What shall Jarvis watch?'}
-      </p>
-      {listings.length > 0 && (
-        <OptionButton
-          title={real.length > 0 ? 'Keep it so' : 'Keep the simulated home lab'}
-          words="Nothing changes; clusters can be added in the settings at any time."
-          onChoose={onDone}
-        />
+    <QueryBoundary subject="clusters" query={query}>
+      {(listings) => (
+        <div className="stack">
+          {listings.length === 0 && <p>Choose a cluster to monitor.</p>}
+          {listings.length > 0 && (
+            <>
+              <p>Jarvis is monitoring {listings.map(({ name }) => name).join(', ')}.</p>
+              <OptionButton
+                title={hasRealClusters ? 'Keep current' : 'Keep the demo'}
+                description={keepDescription}
+                onClick={onDone}
+              />
+            </>
+          )}
+          <OptionButton
+            title={hasRealClusters ? 'Connect another cluster' : 'Connect a Proxmox VE cluster'}
+            description="You need a node's address and root access to create an API token. Takes about two minutes."
+            onClick={() => setForm('connect')}
+          />
+          {canStartDemo(listings) && (
+            <OptionButton
+              title="Start a demo"
+              description="A simulated cluster with realistic guests, load and a few problems."
+              onClick={() => setForm('demo')}
+            />
+          )}
+          <StepButtons onBack={onBack} />
+        </div>
       )}
-      <OptionButton
-        title={real.length > 0 ? 'Connect another cluster' : 'Connect a real cluster'}
-        words="By its address and an API token that may look but not touch. Takes about two minutes."
-        onChoose={() => setWay('connect')}
-      />
-      {canStartDemo(listings) && (
-        <OptionButton
-          title="Start a demo"
-          words="A simulated cluster with believable guests, load and small problems."
-          onChoose={() => setWay('demo')}
-        />
-      )}
-      <div className="form-buttons">
-        {onBack && (
-          <button type="button" className="btn btn-bare" onClick={onBack}>
-            Back
-          </button>
-        )}
-      </div>
-    </div>
+    </QueryBoundary>
   )
 }

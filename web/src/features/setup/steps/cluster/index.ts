@@ -4,6 +4,6 @@ import { defineStep } from '../../step.ts'
 export default defineStep({
   id: 'cluster',
   order: 10,
-  title: 'A cluster',
+  title: 'Cluster',
   view: lazy(() => import('./ClusterStep.tsx')),
 })

@@ -1,34 +1,38 @@
-import { getKeywordStatus } from '../../../settings/safety/api.ts'
-import { useAnswer } from '../../../../hooks/useAnswer.ts'
-import { KeywordForm } from '../../../settings/safety/KeywordForm.tsx'
-import { StatusIcon } from '../../../../components/StatusIcon.tsx'
+import { useQuery } from '@tanstack/react-query'
 import { QueryBoundary } from '../../../../components/QueryBoundary.tsx'
+import { StatusIcon } from '../../../../components/StatusIcon.tsx'
+import { getKeywordStatus } from '../../../settings/safety/api.ts'
+import { PassphraseForm } from '../../../settings/safety/PassphraseForm.tsx'
 import type { StepProps } from '../../step.ts'
 
-/** The word for ORANGE calls; without one they are refused, and it can be set at any time. */
+/** Optionally sets the approval passphrase. */
 export default function KeywordStep({ onDone, onBack }: StepProps) {
-  const asked = useAnswer('keyword', getKeywordStatus)
-  const done = () => {
-    asked.reload()
-    onDone()
-  }
+  const query = useQuery({ queryKey: ['keyword'], queryFn: getKeywordStatus })
   return (
-    <QueryBoundary subject="the keyword" query={asked} lines={3}>
-      {({ set }) => (
-        <div className="ways">
-          <p>
-            {set && <StatusIcon shape="disc" tone="good" />}{' '}
-            {set
-              ? 'There is one. Another can be set here, or later in the settings, under Safety.'
-              : 'A word that a person types for one call that gives power over a host, such as a free command. Until there is one such calls are refused; everything else works without.'}
-          </p>
-          <KeywordForm
-            action={set ? 'Set another one' : 'Set the keyword'}
-            onSet={done}
+    <QueryBoundary subject="the passphrase status" query={query} lines={3}>
+      {(status) => (
+        <div className="stack">
+          {status.set ? (
+            <p>
+              <StatusIcon shape="disc" tone="good" /> A passphrase is set. You can change it here or under
+              Settings → Safety.
+            </p>
+          ) : (
+            <p>
+              A passphrase is required to run shell commands on a node. Such actions are denied until one is
+              set. Other actions are not affected.
+            </p>
+          )}
+          <PassphraseForm
+            isSet={status.set}
+            onSaved={() => {
+              void query.refetch()
+              onDone()
+            }}
             onBack={onBack}
-            other={
+            extraActions={
               <button type="button" className="btn" onClick={onDone}>
-                {set ? 'Keep it so' : 'Later'}
+                {status.set ? 'Keep current' : 'Skip passphrase'}
               </button>
             }
           />

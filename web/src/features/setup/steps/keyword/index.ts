@@ -4,6 +4,6 @@ import { defineStep } from '../../step.ts'
 export default defineStep({
   id: 'keyword',
   order: 20,
-  title: 'Approval keyword',
+  title: 'Approval passphrase',
   view: lazy(() => import('./KeywordStep.tsx')),
 })
