@@ -7,15 +7,15 @@ import { defineConfig } from 'vitest/config'
 
 const server = process.env.JARVIS_SERVER ?? 'http://127.0.0.1:5080'
 
-// The page names the version of the product it was built with.
+// The About page shows the product version.
 const product = readFileSync(join(import.meta.dirname, '../Directory.Build.props'), 'utf8')
 process.env.VITE_VERSION = /<Version>([^<]+)</.exec(product)?.[1] ?? 'unknown'
 
-/** The server hands out compressed files as they lie here. */
-function compressed(): Plugin {
+/** Writes the precompressed files that the server sends. */
+function precompress(): Plugin {
   let folder = ''
   return {
-    name: 'compressed',
+    name: 'precompress',
     apply: 'build',
     configResolved: (config) => {
       folder = join(config.root, config.build.outDir)
@@ -33,11 +33,11 @@ function compressed(): Plugin {
   }
 }
 
-/** Tells the service worker which files never change under their names. */
-function named(): Plugin {
+/** Writes the list of hashed assets into the service worker. */
+function listServiceWorkerAssets(): Plugin {
   let worker = ''
   return {
-    name: 'named',
+    name: 'list-service-worker-assets',
     apply: 'build',
     configResolved: (config) => {
       worker = join(config.root, config.build.outDir, 'sw.js')
@@ -53,41 +53,36 @@ function named(): Plugin {
   }
 }
 
-/** What every visit needs, in few files: each is a way there and back, and none waits for what another names. */
+/** The first load consists of these chunks, each with its static imports. `app` includes the overview. */
 const groups = [
-  {
-    name: 'first',
-    priority: 4,
-    test: /\/src\/(?:(?:stores|lib|api)\/|hub\/(?:session|version)\.ts$|(?:theme|ui|app|panels|parts\/boot)\/.*\.css$)/,
-  },
-  { name: 'app', priority: 3, test: /\/src\/app\/mount\.tsx$/ },
-  { name: 'hub', priority: 2, test: /\/src\/hub\/follow\.ts$/ },
-  { name: 'screen', priority: 1, test: /\/src\/panels\/\w+\/[A-Z]\w+\.tsx$/ },
+  { name: 'startup', priority: 3, test: /\/src\/app\/startup\.ts$/ },
+  { name: 'app', priority: 2, test: /\/src\/app\/mount\.tsx$/ },
+  { name: 'hubs', priority: 1, test: /\/src\/app\/subscriptions\.ts$/ },
 ]
 
 /**
- * Has the page fetch them at once, not only when the first of them has come and asks for the others. `look.js` does so,
- * in a task of its own: named in the head they would lengthen the one in which the page comes.
+ * Preloads the chunks in parallel with the entry script. `look.js` adds the links in a task of its own,
+ * because links in the head would lengthen the task that parses the page.
  */
-const ahead: Plugin = {
-  name: 'ahead',
+const preloadChunks: Plugin = {
+  name: 'preload-chunks',
   apply: 'build',
   transformIndexHtml: {
     order: 'post',
     handler: (html, { bundle = {} }) => {
-      const files = ['app', 'hub', 'screen'].map((name) => {
+      const files = ['app', 'hubs'].map((name) => {
         const chunk = Object.values(bundle).find((file) => file.type === 'chunk' && file.name === name)
         if (!chunk) {
-          throw new Error(`no chunk is called ${name}`)
+          throw new Error(`The build has no chunk listServiceWorkerAssets ${name}`)
         }
         return `/${chunk.fileName}`
       })
-      return html.replace('src="/look.js"', `$& data-ahead="${files.join(' ')}"`)
+      return html.replace('src="/look.js"', `$& data-preload="${files.join(' ')}"`)
     },
   },
 }
 
-/** Its own style sheet is imported instead; the page's policy would refuse what it writes into the head. */
+/** Removes Sonner’s inline styles, which the content security policy blocks. Toasts.tsx imports them as a file. */
 const withoutStyleElements: Plugin = {
   name: 'without-style-elements',
   transform: (code, id) =>
@@ -98,8 +93,9 @@ const withoutStyleElements: Plugin = {
 const nodeTests = ['tests/bundle.test.ts', 'src/lib/taskQueue.test.ts']
 
 export default defineConfig({
-  plugins: [react(), named(), compressed(), ahead, withoutStyleElements],
+  plugins: [react(), listServiceWorkerAssets(), precompress(), preloadChunks, withoutStyleElements],
   build: {
+    // noVNC uses top-level await, which needs ES2022 or later.
     target: 'es2023',
     modulePreload: { polyfill: false },
     assetsInlineLimit: 0,

@@ -1,4 +1,4 @@
-// Hands over what a microphone hears: 20 ms at a time, as 16-bit samples, and how loud it was.
+// Posts the microphone input in frames of 20 ms, as 16-bit samples.
 class Microphone extends AudioWorkletProcessor {
   samples = new Int16Array(320)
   filled = 0

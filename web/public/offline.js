@@ -1,7 +1,7 @@
-// The address is still that of the page which was wanted, so loading it anew leads there.
+// The URL is still that of the requested page, so a reload opens it.
 setInterval(() => {
   fetch('/api/health/live', { cache: 'no-store' }).then(
-    (answer) => answer.ok && location.reload(),
+    (response) => response.ok && location.reload(),
     () => {},
   )
 }, 5_000)

@@ -1,7 +1,6 @@
-// Keeps what never changes under its name, and a page for when the server cannot be reached. Nothing of the API, of
-// the hubs or of the page itself is ever kept: what is on screen is always the server's.
+// Caches hashed assets and the offline page. API responses, hub traffic and index.html are never cached.
 const OFFLINE = ['/offline.html', '/offline.css', '/offline.js', '/icon.svg']
-const ASSETS = [] // filled in by the build
+const ASSETS = [] // Filled in by the build.
 const CACHE = 'jarvis-1'
 
 self.addEventListener('install', (event) => {
@@ -13,30 +12,30 @@ self.addEventListener('install', (event) => {
   )
 })
 
-/** What this version does not name any more is thrown away. */
-async function tidy() {
+/** Deletes the entries that this build does not use. */
+async function pruneCache() {
   const cache = await caches.open(CACHE)
-  const kept = new Set([...OFFLINE, ...ASSETS])
+  const currentPaths = new Set([...OFFLINE, ...ASSETS])
   for (const request of await cache.keys())
-    if (!kept.has(new URL(request.url).pathname)) await cache.delete(request)
+    if (!currentPaths.has(new URL(request.url).pathname)) await cache.delete(request)
   for (const name of await caches.keys()) if (name !== CACHE) await caches.delete(name)
 }
 
 self.addEventListener('activate', (event) => {
-  event.waitUntil(tidy().then(() => self.clients.claim()))
+  event.waitUntil(pruneCache().then(() => self.clients.claim()))
 })
 
-async function asset(request) {
+async function fetchAsset(request) {
   const cache = await caches.open(CACHE)
-  const known = await cache.match(request, { ignoreVary: true })
-  if (known) return known
-  const answer = await fetch(request)
-  // Without room for it the page works as well.
-  if (answer.ok && answer.type === 'basic') await cache.put(request, answer.clone()).catch(() => {})
-  return answer
+  const cached = await cache.match(request, { ignoreVary: true })
+  if (cached) return cached
+  const response = await fetch(request)
+  // The page still works if the cache is full.
+  if (response.ok && response.type === 'basic') await cache.put(request, response.clone()).catch(() => {})
+  return response
 }
 
-async function page(request) {
+async function fetchPage(request) {
   try {
     return await fetch(request)
   } catch {
@@ -48,21 +47,21 @@ self.addEventListener('fetch', (event) => {
   const { request } = event
   const url = new URL(request.url)
   if (request.method !== 'GET' || url.origin !== self.location.origin) return
-  if (request.mode === 'navigate') event.respondWith(page(request))
-  else if (ASSETS.includes(url.pathname)) event.respondWith(asset(request))
+  if (request.mode === 'navigate') event.respondWith(fetchPage(request))
+  else if (ASSETS.includes(url.pathname)) event.respondWith(fetchAsset(request))
   else if (OFFLINE.includes(url.pathname))
     event.respondWith(fetch(request).catch(async () => (await caches.match(url.pathname)) ?? Response.error()))
 })
 
-/** A notification leads to what it is about, in a page that is open if there is one. */
-async function lead(href) {
-  const [open] = await self.clients.matchAll({ type: 'window' })
-  if (!open) return self.clients.openWindow(href)
-  await open.focus()
-  open.postMessage({ go: href })
+/** Opens the target of a notification, in an open window if there is one. */
+async function openTarget(href) {
+  const [client] = await self.clients.matchAll({ type: 'window' })
+  if (!client) return self.clients.openWindow(href)
+  await client.focus()
+  client.postMessage({ go: href })
 }
 
-/** What the server writes to this browser while no page need be open; the next of the same thing takes its place. */
+/** Shows a push message. It replaces an earlier notification with the same tag. */
 self.addEventListener('push', (event) => {
   const { title = 'Jarvis', body, href = '/', tag = 'jarvis', quiet = false } = event.data?.json() ?? {}
   const options = { body, tag, renotify: !quiet, icon: '/icon-192.png', data: { href } }
@@ -71,5 +70,5 @@ self.addEventListener('push', (event) => {
 
 self.addEventListener('notificationclick', (event) => {
   event.notification.close()
-  event.waitUntil(lead(event.notification.data?.href ?? '/'))
+  event.waitUntil(openTarget(event.notification.data?.href ?? '/'))
 })

@@ -1,93 +1,78 @@
 import { readdirSync, readFileSync } from 'node:fs'
 import { dirname, join } from 'node:path/posix'
 import { expect, it } from 'vitest'
-import { pages } from '../src/app/pages.ts'
-import { panels } from '../src/app/panels.ts'
+import { pages } from '../src/app/routing/pages.ts'
 
-const sources = import.meta.glob<string>('../src/**/*.{ts,tsx}', {
-  query: '?raw',
-  eager: true,
-  import: 'default',
-})
+const SOURCE_ROOT = join(import.meta.dirname, '../src')
 
-// folder => the folders it may import from, besides itself
-const mayUse: Record<string, string[]> = {
-  'main.tsx': ['app', 'hub', 'stores/look.ts', 'theme', 'ui'],
-  app: ['panels', 'pages', 'parts', 'stores', 'hub', 'ui', 'lib'],
-  panels: ['app/panel.ts', 'stores', 'hub', 'contract', 'ui', 'lib'],
-  pages: ['app/page.ts', 'parts', 'stores', 'hub', 'api', 'contract', 'ui', 'lib'],
-  parts: ['stores', 'hub', 'api', 'contract', 'ui', 'lib'],
-  hub: ['api', 'stores', 'contract', 'lib'],
-  api: ['contract', 'lib'],
-  stores: ['contract', 'lib'],
-  contract: [],
-  ui: ['lib'],
-  lib: [],
+/** Reads from disk, because Vitest replaces style sheets with empty modules. */
+function readSources(pattern: RegExp): (readonly [file: string, text: string])[] {
+  return readdirSync(SOURCE_ROOT, { recursive: true, encoding: 'utf8' })
+    .filter((file) => pattern.test(file) && !/\.gen\.ts$|\.test\.tsx?$/.test(file))
+    .map((file) => [file, readFileSync(join(SOURCE_ROOT, file), 'utf8')])
 }
 
-const area = (path: string) => /^\.\.\/src\/((?:panels|pages)\/[^/]+|[^/]+)/.exec(path)?.[1] ?? ''
-const folder = (path: string) => area(path).split('/')[0] ?? ''
-const own = Object.entries(sources).filter(([file]) => !/\.gen\.ts$|\.test\.tsx?$/.test(file))
+const sources = readSources(/\.tsx?$/)
 
-it('imports follow the map', () => {
-  const broken = own.flatMap(([file, text]) =>
-    [...text.matchAll(/(?:from|import)\s*\(?\s*'(\.[^']+)'/g)]
-      .map((found) => join(dirname(file), found[1] ?? ''))
-      .filter((target) => area(target) !== area(file))
-      .filter((target) => !mayUse[folder(file)]?.some((allowed) => target.startsWith(`../src/${allowed}`)))
-      .map((target) => `${file} -> ${target}`),
-  )
-  expect(broken).toEqual([])
+/** The folders that each folder may import besides itself. Biome's `noImportCycles` rule forbids cycles. */
+const ALLOWED_IMPORTS: Readonly<Record<string, readonly string[]>> = {
+  'main.tsx': ['app'],
+  app: ['features', 'components', 'hooks', 'lib', 'contract', 'theme'],
+  features: ['components', 'hooks', 'lib', 'contract'],
+  components: ['hooks', 'lib', 'contract'],
+  hooks: ['lib'],
+  lib: ['contract'],
+  contract: [],
+}
+
+const getFolder = (file: string) => file.split('/')[0] ?? ''
+
+const findFiles = (pattern: RegExp, allowedFiles?: RegExp) =>
+  sources.filter(([file, text]) => pattern.test(text) && !allowedFiles?.test(file)).map(([file]) => file)
+
+it('imports only from lower layers', () => {
+  expect(sources.length).toBeGreaterThan(100)
+  const violations = sources.flatMap(([file, text]) => {
+    const allowed = [getFolder(file), ...(ALLOWED_IMPORTS[getFolder(file)] ?? [])]
+    return [...text.matchAll(/(?:from|import)\s*\(?\s*'(\.[^']+)'/g)]
+      .map(([, specifier = '']) => join(dirname(file), specifier))
+      .filter((target) => !allowed.includes(getFolder(target)))
+      .map((target) => `${file} -> ${target}`)
+  })
+  expect(violations).toEqual([])
 })
 
-it('panels and pages are found, each once', () => {
-  expect(panels.length).toBeGreaterThan(5)
-  expect(new Set(panels.map((panel) => panel.id)).size).toBe(panels.length)
-  expect(new Set(pages.map((page) => page.path)).size).toBe(pages.length)
+it('gives each page a unique ID and unique paths', () => {
+  const paths = pages.flatMap((page) => page.paths)
+  expect(new Set(pages.map(({ id }) => id)).size).toBe(pages.length)
+  expect(new Set(paths).size).toBe(paths.length)
 })
 
 it.each([
-  ['fetches only in api', /\bfetch\(/, ['api']],
-  ['opens sockets only in hub', /HubConnectionBuilder|new WebSocket/, ['hub']],
-  ['keeps timers out of components', /\b(?:setInterval|setTimeout|requestAnimationFrame)\(/, ['hub', 'lib']],
-  ['needs nothing that iPhones lack before iOS 17.4', /AbortSignal\.any|checkVisibility|withResolvers/, []],
-  ['sets no HTML', /dangerouslySetInnerHTML|innerHTML/, []],
-] as const)('the page %s', (_, pattern, allowed) => {
-  const found = own.filter(
-    ([file, text]) => pattern.test(text) && !allowed.some((each) => each === folder(file)),
-  )
-  expect(found.map(([file]) => file)).toEqual([])
+  ['calls fetch only in the HTTP client', /\bfetch\(/, /^lib\/http\.ts$/],
+  ['opens sockets only in the hub client and the console', /HubConnectionBuilder|new WebSocket/, /^lib\/realtime\.ts$|^features\/console\//],
+  ['keeps timers out of components', /\b(?:setInterval|setTimeout|requestAnimationFrame)\(/, /\.ts$/],
+  ['uses no API that iOS lacks before 17.4', /AbortSignal\.any|checkVisibility|withResolvers/, undefined],
+  ['never sets raw HTML', /dangerouslySetInnerHTML|innerHTML/, undefined],
+  ['defines colors only in the theme', /['"`]#[0-9a-f]{3,8}['"`]|\brgba?\(/i, undefined],
+  ['declares API types only in the contract', /interface \w*(?:View|Delta)\b/, /^contract\//],
+])('the web app %s', (_, pattern, allowedFiles) => {
+  expect(findFiles(pattern, allowedFiles)).toEqual([])
 })
 
-it('colours are named in the theme alone', () => {
-  const found = own.filter(([, text]) => /['"`]#[0-9a-f]{3,8}['"`]|\brgba?\(/i.test(text))
-  expect(found.map(([file]) => file)).toEqual([])
-})
-
-it('wire types come from the contract', () => {
-  const found = own.filter(
-    ([file, text]) => folder(file) !== 'contract' && /interface \w*(?:View|Delta)\b/.test(text),
-  )
-  expect(found.map(([file]) => file)).toEqual([])
-})
-
-it('a class is what one sheet says it is, for all sheets lie in one page', () => {
-  // read as files: vitest hands every style sheet over empty
-  const folder = join(import.meta.dirname, '../src')
-  const sheets = readdirSync(folder, { recursive: true, encoding: 'utf8' }).filter((file) =>
-    file.endsWith('.css'),
-  )
+it('defines each CSS class in one style sheet, because all sheets are global', () => {
+  const sheets = readSources(/\.css$/)
   expect(sheets.length).toBeGreaterThan(20)
-  const told = new Map<string, string>()
-  const twice: string[] = []
-  for (const file of sheets) {
-    for (const [, name = ''] of readFileSync(join(folder, file), 'utf8').matchAll(/^\.([\w-]+) \{/gm)) {
-      const before = told.get(name)
-      if (before !== undefined && before !== file) {
-        twice.push(`.${name}: ${before} and ${file}`)
+  const definedIn = new Map<string, string>()
+  const duplicates: string[] = []
+  for (const [file, text] of sheets) {
+    for (const [, name = ''] of text.matchAll(/^\.([\w-]+) \{/gm)) {
+      const previous = definedIn.get(name)
+      if (previous !== undefined && previous !== file) {
+        duplicates.push(`.${name}: ${previous} and ${file}`)
       }
-      told.set(name, file)
+      definedIn.set(name, file)
     }
   }
-  expect(twice).toEqual([])
+  expect(duplicates).toEqual([])
 })

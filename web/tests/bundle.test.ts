@@ -24,7 +24,7 @@ const content = (name: string): string => {
   return file.type === 'chunk' ? file.code : String(file.source)
 }
 
-/** The page, what it names, and what that imports before anything can run. */
+/** index.html, the files that it references and their static imports. */
 function firstLoad(): Set<string> {
   const found = new Set(['index.html'])
   for (const [, name] of content('index.html').matchAll(/\/(assets\/[^"\s]+)/g)) {
@@ -33,15 +33,15 @@ function firstLoad(): Set<string> {
   for (const name of found) {
     const file = files.get(name)
     if (file?.type === 'chunk') {
-      for (const each of [...file.imports, ...(file.viteMetadata?.importedCss ?? [])]) {
-        found.add(each)
+      for (const dependency of [...file.imports, ...(file.viteMetadata?.importedCss ?? [])]) {
+        found.add(dependency)
       }
     }
   }
   return found
 }
 
-it('the first load is small, fonts not counted', () => {
+it('keeps the first load within its limit, without fonts', () => {
   const bytes = [...firstLoad()].reduce((sum, name) => sum + gzipSync(content(name)).length, 0)
   expect(bytes).toBeGreaterThan(100_000)
   expect(bytes).toBeLessThanOrEqual(MAX_FIRST_LOAD_BYTES)
@@ -52,41 +52,38 @@ const modulesOf = (name: string): readonly string[] => {
   return file?.type === 'chunk' ? file.moduleIds : []
 }
 
-it('the page itself names all that the screen waits for, in few files', () => {
+it('includes the overview and the hub clients in the first load, in few files', () => {
   const names = [...firstLoad()]
   const modules = names.flatMap(modulesOf).join('\n')
-  const panels = Object.keys(import.meta.glob('../src/panels/*/index.ts'))
-  expect(panels.length).toBeGreaterThan(5)
-  for (const panel of panels) {
-    expect(modules).toMatch(new RegExp(`/src/${panel.slice(7, -8)}[A-Z]\\w+\\.tsx$`, 'm'))
-  }
-  expect(modules).toMatch(/\/src\/hub\/cluster\.ts$/m)
+  expect(modules).toMatch(/\/src\/features\/overview\/OverviewPage\.tsx$/m)
+  expect(modules).toMatch(/\/src\/features\/clusters\/live\.ts$/m)
+  expect(modules).not.toMatch(/node_modules\/(?:@novnc|@xterm|uplot|react-markdown|@tanstack\/table-core)\//)
   expect(names.length).toBeLessThan(10)
 })
 
-it('the session is asked for before the rest of the page has come', () => {
+it('requests the session before React and SignalR have loaded', () => {
   const entry = /<script type="module"[^>]* src="\/([^"]+)"/.exec(content('index.html'))?.[1] ?? ''
   const needed = new Set([entry])
   for (const name of needed) {
     const file = files.get(name)
     if (file?.type === 'chunk') {
-      for (const each of file.imports) {
-        needed.add(each)
+      for (const dependency of file.imports) {
+        needed.add(dependency)
       }
     }
   }
   const modules = [...needed].flatMap(modulesOf).join('\n')
-  expect(modules).toMatch(/\/src\/hub\/session\.ts$/m)
+  expect(modules).toMatch(/\/src\/features\/auth\/session\.ts$/m)
   expect(modules).not.toMatch(/react-dom|signalr|msgpack/)
 })
 
-it('the page holds no inline script, style or handler', () => {
+it('has no inline script, style or event handler in index.html', () => {
   const html = content('index.html')
   expect(html).not.toMatch(/<script(?![^>]*\ssrc=)/)
   expect(html).not.toMatch(/<style|\sstyle=|\son\w+=/)
 })
 
-it('no script writes style elements, which the policy of the page refuses', () => {
+it('injects no style elements, which the content security policy blocks', () => {
   for (const name of files.keys()) {
     if (name.endsWith('.js')) {
       expect(content(name), name).not.toMatch(/data-sonner-toaster\]\[dir=ltr/)
@@ -94,7 +91,7 @@ it('no script writes style elements, which the policy of the page refuses', () =
   }
 })
 
-it('nothing is loaded from elsewhere', () => {
+it('loads nothing from another origin', () => {
   expect(content('index.html')).not.toMatch(/(?:src|href)="(?:https?:)?\/\//)
   for (const name of files.keys()) {
     if (name.endsWith('.css')) {
@@ -103,7 +100,7 @@ it('nothing is loaded from elsewhere', () => {
   }
 })
 
-it('every font is woff2', () => {
+it('ships fonts only as WOFF2', () => {
   const fonts = [...files.keys()].filter((name) => /\.(?:woff2?|ttf|otf|eot)$/.test(name))
   expect(fonts.length).toBeGreaterThan(2)
   expect(fonts.filter((name) => !name.endsWith('.woff2'))).toEqual([])

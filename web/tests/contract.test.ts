@@ -5,9 +5,9 @@ import calls from './contract/calls.golden.json'
 
 const silent: ILogger = { log: () => {} }
 
-/** The bytes are the server's own, written by its tests; the expectation is its JSON. */
+/** The server’s tests write these bytes and the expected arguments. */
 it.each(calls.map((call) => [call.protocol, call.target, call] as const))(
-  'the npm client reads %s %s as the server means it',
+  'decodes the %s message %s',
   (_protocol, target, call) => {
     const bytes = Uint8Array.from(atob(call.wire), (c) => c.charCodeAt(0))
     const messages =
@@ -21,7 +21,7 @@ it.each(calls.map((call) => [call.protocol, call.target, call] as const))(
   },
 )
 
-it('every method that the screen listens to is among them', () => {
+it('covers every method that the dashboard handles', () => {
   expect(calls.map((call) => call.target)).toEqual(
     expect.arrayContaining(['Snapshot', 'Delta', 'Heartbeat', 'TaskProgress', 'Happened', 'Failed']),
   )

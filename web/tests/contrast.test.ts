@@ -3,7 +3,7 @@ import { join } from 'node:path'
 import { expect, it } from 'vitest'
 import { ACCENT_COLORS } from '../src/features/appearance/layoutStore.ts'
 
-type Colour = readonly [number, number, number]
+type Color = readonly [number, number, number]
 type Tokens = Readonly<Record<string, string>>
 
 const read = (name: string) => readFileSync(join(import.meta.dirname, '../src/theme', name), 'utf8')
@@ -18,57 +18,57 @@ const accentTokens = Object.fromEntries(
   ),
 )
 
-function colour(tokens: Tokens, name: string): Colour {
+function parseColor(tokens: Tokens, name: string): Color {
   const value = tokens[name] ?? ''
   const hex = /^#([0-9a-f]{2})([0-9a-f]{2})([0-9a-f]{2})$/.exec(value)
   if (!hex) {
-    throw new Error(`--${name} is “${value}”, no #rrggbb`)
+    throw new Error(`--${name} is “${value}”, not #rrggbb`)
   }
-  return [1, 2, 3].map((i) => Number.parseInt(hex[i] ?? '', 16)) as unknown as Colour
+  return [1, 2, 3].map((i) => Number.parseInt(hex[i] ?? '', 16)) as unknown as Color
 }
 
-const mix = (over: Colour, under: Colour, part: number): Colour =>
-  over.map((value, i) => value * part + (under[i] ?? 0) * (1 - part)) as unknown as Colour
+const mix = (over: Color, under: Color, part: number): Color =>
+  over.map((value, i) => value * part + (under[i] ?? 0) * (1 - part)) as unknown as Color
 
 const linear = (value: number) => (value <= 10.31 ? value / 3294.6 : ((value / 255 + 0.055) / 1.055) ** 2.4)
-const luminance = ([r, g, b]: Colour) => 0.2126 * linear(r) + 0.7152 * linear(g) + 0.0722 * linear(b)
+const luminance = ([r, g, b]: Color) => 0.2126 * linear(r) + 0.7152 * linear(g) + 0.0722 * linear(b)
 
-function contrast(a: Colour, b: Colour): number {
+function contrast(a: Color, b: Color): number {
   const [light = 0, dim = 0] = [luminance(a), luminance(b)].sort((x, y) => y - x)
   return (light + 0.05) / (dim + 0.05)
 }
 
-const inks = ['text', 'soft', 'dim', 'red', 'orange', 'green', 'cyan', 'accent']
-const grounds = ['ground', 'surface', 'raised', 'lifted']
+const TEXT_TOKENS = ['text', 'soft', 'dim', 'red', 'orange', 'green', 'cyan', 'amber', 'accent']
+const BACKGROUND_TOKENS = ['ground', 'surface', 'raised', 'lifted']
 
-/** Each surface as it is, washed with the accent as chosen things are, and tinted as banners are. */
-function papers(tokens: Tokens): readonly (readonly [string, Colour])[] {
-  const [accent, ground] = [colour(tokens, 'accent'), colour(tokens, 'ground')]
-  const bare = grounds.map((name) => [name, colour(tokens, name)] as const)
+/** Each background as it is, with the accent tint of selected items, and with the tint of banners. */
+function getBackgrounds(tokens: Tokens): readonly (readonly [string, Color])[] {
+  const [accent, ground] = [parseColor(tokens, 'accent'), parseColor(tokens, 'ground')]
+  const plain = BACKGROUND_TOKENS.map((name) => [name, parseColor(tokens, name)] as const)
   return [
-    ...bare,
-    ...bare.map(([name, under]) => [`${name} washed`, mix(accent, under, 0.08)] as const),
-    ['banner of a warning', mix(colour(tokens, 'orange'), ground, 0.1)],
-    ['banner of a fault', mix(colour(tokens, 'red'), ground, 0.12)],
+    ...plain,
+    ...plain.map(([name, under]) => [`${name} washed`, mix(accent, under, 0.08)] as const),
+    ['warning banner', mix(parseColor(tokens, 'amber'), ground, 0.1)],
+    ['error banner', mix(parseColor(tokens, 'red'), ground, 0.12)],
   ]
 }
 
 const themes = Object.keys(schemes).flatMap((scheme) => ACCENT_COLORS.map((accent) => [scheme, accent] as const))
 
-it.each(themes)('every ink can be read on every surface: %s, %s', (scheme, accent) => {
-  const own = schemes[scheme] ?? {}
-  const tokens = { ...own, accent: own[accentTokens[accent] ?? ''] ?? '' }
-  const faint = papers(tokens).flatMap(([paper, under]) =>
-    inks
-      .map((ink) => [ink, contrast(colour(tokens, ink), under)] as const)
+it.each(themes)('every text color has enough contrast on every background: %s, %s', (scheme, accent) => {
+  const schemeTokens = schemes[scheme] ?? {}
+  const tokens = { ...schemeTokens, accent: schemeTokens[accentTokens[accent] ?? ''] ?? '' }
+  const failures = getBackgrounds(tokens).flatMap(([background, under]) =>
+    TEXT_TOKENS
+      .map((token) => [token, contrast(parseColor(tokens, token), under)] as const)
       .filter(([, ratio]) => ratio < 4.5)
-      .map(([ink, ratio]) => `${ink} on ${paper}: ${ratio.toFixed(2)}`),
+      .map(([token, ratio]) => `${token} on ${background}: ${ratio.toFixed(2)}`),
   )
-  expect(faint).toEqual([])
+  expect(failures).toEqual([])
 })
 
-it.each(themes)('what stands on the accent can be read: %s, %s', (scheme, accent) => {
+it.each(themes)('text on the accent color has enough contrast: %s, %s', (scheme, accent) => {
   const tokens = schemes[scheme] ?? {}
-  const ratio = contrast(colour(tokens, 'on-accent'), colour(tokens, accentTokens[accent] ?? ''))
+  const ratio = contrast(parseColor(tokens, 'on-accent'), parseColor(tokens, accentTokens[accent] ?? ''))
   expect(ratio).toBeGreaterThanOrEqual(4.5)
 })

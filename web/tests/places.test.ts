@@ -1,18 +1,19 @@
 import { expect, it } from 'vitest'
-import { findPage, pages } from '../src/app/pages.ts'
+import { pages } from '../src/app/routing/pages.ts'
 import { sections } from '../src/features/settings/sections.ts'
 import { steps } from '../src/features/setup/steps.ts'
 import places from './support/places.json'
+import { matchRoute } from './support/routes.ts'
 
-// What axe and Lighthouse go to; a page, section or step without a row would go unlooked at.
+// axe and Lighthouse visit these paths, so a page without a row would never be checked.
 const paths = places.map(({ path }) => path.replaceAll(/[{}]/g, ''))
 
-it('every page has a row among the places that are measured', () => {
-  const found = new Set(paths.map((path) => findPage(path)?.page.path))
-  expect(pages.map(({ path }) => path).filter((path) => !found.has(path))).toEqual([])
+it('lists every page', () => {
+  const listed = new Set(paths.map((path) => matchRoute(path).pageId))
+  expect(pages.map(({ id }) => id).filter((id) => !listed.has(id))).toEqual([])
 })
 
-it('every section of the settings and every step of the set-up has a row', () => {
-  const wanted = [...sections.map(({ id }) => `/settings/${id}`), ...steps.map(({ id }) => `/setup/${id}`)]
-  expect(wanted.filter((path) => !paths.includes(path))).toEqual([])
+it('lists every settings section and setup step', () => {
+  const expected = [...sections.map(({ id }) => `/settings/${id}`), ...steps.map(({ id }) => `/setup/${id}`)]
+  expect(expected.filter((path) => !paths.includes(path))).toEqual([])
 })

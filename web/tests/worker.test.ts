@@ -11,20 +11,20 @@ const source = readFileSync(join(folder, 'sw.js'), 'utf8').replace(
 )
 
 const origin = 'https://jarvis.example'
-const kept = new Map<string, Response>()
+const cached = new Map<string, Response>()
 const network = vi.fn<(request: Request | string) => Promise<Response>>()
 const listeners = new Map<string, (event: unknown) => void>()
 
 const pathOf = (request: Request | string) =>
   new URL(typeof request === 'string' ? request : request.url, origin).pathname
 const cache = {
-  match: async (request: Request | string) => kept.get(pathOf(request)),
-  put: async (request: Request, answer: Response) => void kept.set(pathOf(request), answer),
-  keys: async () => [...kept.keys()].map((path) => new Request(origin + path)),
-  delete: async (request: Request) => kept.delete(pathOf(request)),
+  match: async (request: Request | string) => cached.get(pathOf(request)),
+  put: async (request: Request, response: Response) => void cached.set(pathOf(request), response),
+  keys: async () => [...cached.keys()].map((path) => new Request(origin + path)),
+  delete: async (request: Request) => cached.delete(pathOf(request)),
   addAll: async (requests: readonly Request[]) => {
     for (const request of requests) {
-      kept.set(pathOf(request), new Response('offline'))
+      cached.set(pathOf(request), new Response('offline'))
     }
   },
 }
@@ -37,27 +37,27 @@ const clients = {
 
 const showNotification = vi.fn()
 
-/** A request as the worker sees it; undefined when it leaves it to the browser. */
-async function ask(
+/** Dispatches a fetch event. Returns undefined if the worker leaves the request to the browser. */
+async function dispatchFetch(
   path: string,
   init: { mode?: string; method?: string } = {},
 ): Promise<Response | undefined> {
-  let answer: Promise<Response> | undefined
+  let response: Promise<Response> | undefined
   listeners.get('fetch')?.({
     request: { url: origin + path, method: 'GET', mode: 'cors', ...init },
-    respondWith: (given: Promise<Response>) => {
-      answer = given
+    respondWith: (result: Promise<Response>) => {
+      response = result
     },
   })
-  return answer
+  return response
 }
 
 beforeEach(() => {
-  kept.clear()
+  cached.clear()
   network.mockReset()
-  const answered = new Response('from the server')
-  Object.defineProperty(answered, 'type', { value: 'basic' })
-  network.mockResolvedValue(answered)
+  const serverResponse = new Response('from the server')
+  Object.defineProperty(serverResponse, 'type', { value: 'basic' })
+  network.mockResolvedValue(serverResponse)
   runInNewContext(source, {
     self: {
       location: new URL(origin),
@@ -79,31 +79,31 @@ beforeEach(() => {
 })
 
 it.each(['/api/clusters', '/api/auth/refresh', '/hubs/cluster', '/metrics', '/openapi/v1.json'])(
-  '%s is left to the browser and never kept',
+  'never intercepts or caches %s',
   async (path) => {
-    expect(await ask(path)).toBeUndefined()
-    expect(await ask(path, { method: 'POST' })).toBeUndefined()
-    expect(kept.size).toBe(0)
+    expect(await dispatchFetch(path)).toBeUndefined()
+    expect(await dispatchFetch(path, { method: 'POST' })).toBeUndefined()
+    expect(cached.size).toBe(0)
   },
 )
 
-it('a file that never changes is asked for once', async () => {
-  expect(await (await ask('/assets/now-12345678.js'))?.text()).toBe('from the server')
-  expect(await ask('/assets/now-12345678.js')).toBeDefined()
+it('fetches a hashed asset only once', async () => {
+  expect(await (await dispatchFetch('/assets/now-12345678.js'))?.text()).toBe('from the server')
+  expect(await dispatchFetch('/assets/now-12345678.js')).toBeDefined()
   expect(network).toHaveBeenCalledTimes(1)
 })
 
-it('the page itself always comes from the server, and without it a page says so', async () => {
-  await (await ask('/c/home', { mode: 'navigate' }))?.text()
-  expect(kept.size).toBe(0)
-  kept.set('/offline.html', new Response('cannot be reached'))
+it('never caches the page, and shows the offline page without a server', async () => {
+  await (await dispatchFetch('/c/home', { mode: 'navigate' }))?.text()
+  expect(cached.size).toBe(0)
+  cached.set('/offline.html', new Response('cannot be reached'))
   network.mockRejectedValue(new TypeError('Failed to fetch'))
-  expect(await (await ask('/c/home', { mode: 'navigate' }))?.text()).toBe('cannot be reached')
+  expect(await (await dispatchFetch('/c/home', { mode: 'navigate' }))?.text()).toBe('cannot be reached')
 })
 
-it('a new version throws away what it does not name', async () => {
-  kept.set('/assets/old-12345678.js', new Response(''))
-  kept.set('/assets/now-12345678.js', new Response(''))
+it('deletes the assets of earlier builds', async () => {
+  cached.set('/assets/old-12345678.js', new Response(''))
+  cached.set('/assets/now-12345678.js', new Response(''))
   let done: Promise<unknown> | undefined
   listeners.get('activate')?.({
     waitUntil: (work: Promise<unknown>) => {
@@ -111,14 +111,14 @@ it('a new version throws away what it does not name', async () => {
     },
   })
   await done
-  expect([...kept.keys()]).toEqual(['/assets/now-12345678.js'])
+  expect([...cached.keys()]).toEqual(['/assets/now-12345678.js'])
 })
 
-it('what the server writes is shown, and the next of the same thing takes its place', async () => {
-  const message = { title: 'Over: web', body: 'It runs.', href: '/incidents/i1', tag: 'a1', quiet: true }
+it('shows a push message with its tag', async () => {
+  const message = { title: 'Resolved: web', body: 'Running', href: '/incidents/i1', tag: 'a1', quiet: true }
   listeners.get('push')?.({ data: { json: () => message }, waitUntil: () => {} })
-  expect(showNotification).toHaveBeenCalledExactlyOnceWith('Over: web', {
-    body: 'It runs.',
+  expect(showNotification).toHaveBeenCalledExactlyOnceWith('Resolved: web', {
+    body: 'Running',
     tag: 'a1',
     renotify: false,
     icon: '/icon-192.png',
@@ -126,8 +126,8 @@ it('what the server writes is shown, and the next of the same thing takes its pl
   })
 })
 
-it('a pressed notification leads to what it is about, in the page that is open or in a new one', async () => {
-  const press = async () => {
+it('opens the target of a notification in an open window or a new one', async () => {
+  const clickNotification = async () => {
     let done: Promise<unknown> | undefined
     listeners.get('notificationclick')?.({
       notification: { close: () => {}, data: { href: '/c/home/guest/101' } },
@@ -139,14 +139,14 @@ it('a pressed notification leads to what it is about, in the page that is open o
   }
   const open = { focus: vi.fn(), postMessage: vi.fn() }
   clients.matchAll.mockResolvedValueOnce([open]).mockResolvedValueOnce([])
-  await press()
+  await clickNotification()
   expect(open.focus).toHaveBeenCalledTimes(1)
   expect(open.postMessage).toHaveBeenCalledWith({ go: '/c/home/guest/101' })
-  await press()
+  await clickNotification()
   expect(clients.openWindow).toHaveBeenCalledExactlyOnceWith('/c/home/guest/101')
 })
 
-it('the page without a server holds no inline script or style', () => {
+it('has no inline script or style in the offline page', () => {
   const html = readFileSync(join(folder, 'offline.html'), 'utf8')
   expect(html).toContain('Jarvis cannot be reached')
   expect(html).not.toMatch(/<script(?![^>]*\ssrc=)|<style|\sstyle=|\son\w+=/)

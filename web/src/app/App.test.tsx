@@ -1,18 +1,18 @@
+import { createMemoryHistory } from '@tanstack/react-router'
 import { cleanup, render } from '@testing-library/react'
 import { afterEach, expect, it } from 'vitest'
-import page from '../../index.html?raw'
-import { useSessionStore } from '../features/auth/store.ts'
+import indexHtml from '../../index.html?raw'
 import { App } from './App.tsx'
+import { createAppRouter } from './routing/router.tsx'
 
 afterEach(cleanup)
 
-/** Without the spaces between elements, which nobody sees. */
-const bare = (html: string) => html.replace(/>\s+</g, '><').trim()
-
-it('begins with what the page already shows while its scripts are on their way', () => {
-  useSessionStore.setState({ status: 'starting' })
-  const { container } = render(<App />)
-  const there = new DOMParser().parseFromString(bare(page), 'text/html').querySelector('#root main')
-  expect(there).not.toBeNull()
-  expect(container.querySelector('main')?.isEqualNode(there)).toBe(true)
+it('starts with the same splash screen as index.html', async () => {
+  const router = createAppRouter(createMemoryHistory())
+  await router.load()
+  const { container } = render(<App router={router} />)
+  const html = indexHtml.replace(/>\s+</g, '><')
+  const staticSplash = new DOMParser().parseFromString(html, 'text/html').querySelector('#root main')
+  expect(staticSplash).not.toBeNull()
+  expect(container.querySelector('main')?.isEqualNode(staticSplash)).toBe(true)
 })

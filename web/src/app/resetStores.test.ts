@@ -1,17 +1,40 @@
-import { expect, it } from 'vitest'
-import { setAnswer, useAnswers } from '../hooks/answers.ts'
-import { metricsKey, updateMetricHistory, useMetricsStore } from '../features/history/metricsStore.ts'
+import { QueryObserver } from '@tanstack/react-query'
+import { beforeEach, expect, it, vi } from 'vitest'
 import { setTaskProgress, useTaskProgressStore } from '../features/activity/tasks/progressStore.ts'
-import { clearClusterData } from './resetStores.ts'
+import { queryClient } from '../lib/queryClient.ts'
+import { clearClusterData, resetStores } from './resetStores.ts'
 
-it('a cluster that left takes with it what stood under its key, and nothing of another', () => {
-  for (const key of ['lab', 'lab2']) {
-    setAnswer(`config ${key} 101`, () => ({ value: key, refusal: null, busy: false, askedAt: 1 }))
-    updateMetricHistory(metricsKey(key, 'guest/101', 'hour'), () => ({ metrics: null, error: 'no', requestedAt: 1 }))
-    setTaskProgress(key, 'UPID:1', { percent: 10, line: '' })
+const getQueryKeys = () => queryClient.getQueryCache().getAll().map(({ queryKey }) => queryKey.join(' '))
+
+beforeEach(resetStores)
+
+it('clears the data of a removed cluster and keeps that of other clusters', () => {
+  for (const cluster of ['lab', 'lab2']) {
+    queryClient.setQueryData(['config', cluster, 101], cluster)
+    queryClient.setQueryData(['metrics', cluster, 'guest/101', 'hour'], cluster)
+    setTaskProgress(cluster, 'UPID:1', { percent: 10, line: '' })
   }
   clearClusterData('lab')
-  expect(Object.keys(useAnswers.getState().all)).toEqual(['config lab2 101'])
-  expect(Object.keys(useMetricsStore.getState().histories)).toEqual(['lab2 guest/101 hour'])
+  expect(getQueryKeys()).toEqual(['config lab2 101', 'metrics lab2 guest/101 hour'])
   expect([...useTaskProgressStore.getState().all.keys()]).toEqual(['lab2 UPID:1'])
+})
+
+it('reloads a visible query when its cluster is replaced', async () => {
+  queryClient.setQueryData(['config', 'lab'], 'old cluster')
+  const observer = new QueryObserver(queryClient, { queryKey: ['config', 'lab'], queryFn: async () => 'new cluster' })
+  const unsubscribe = observer.subscribe(() => {})
+  clearClusterData('lab')
+  expect(observer.getCurrentResult().data).toBeUndefined()
+  await vi.waitFor(() => expect(observer.getCurrentResult().data).toBe('new cluster'))
+  unsubscribe()
+})
+
+it('does not give a response that was in flight to the next user', async () => {
+  let respond = (_value: string) => {}
+  const queryFn = () => new Promise<string>((resolve) => { respond = resolve })
+  const pending = queryClient.prefetchQuery({ queryKey: ['sessions'], queryFn })
+  resetStores()
+  respond('sessions of the previous user')
+  await pending
+  expect(getQueryKeys()).toEqual([])
 })

@@ -8,15 +8,15 @@ import { subscribeToSpending } from '../features/spending/live.ts'
 import { subscribeToTerminals } from '../features/terminal/live.ts'
 import { subscribeToVoice } from '../features/voice/live.ts'
 
-/** Everything that the server tells by itself, for as long as the session lasts. */
-export function startSubscriptions(signal: AbortSignal, ready: (refused: boolean) => Promise<boolean>): void {
-  void subscribeToClusters(signal, ready)
-  void subscribeToEvents(signal, ready)
+/** Starts all live updates. They stop when the session’s signal aborts. */
+export function startSubscriptions(signal: AbortSignal, ensureSession: (unauthorized: boolean) => Promise<boolean>): void {
+  void subscribeToClusters(signal, ensureSession)
+  void subscribeToEvents(signal, ensureSession)
   void subscribeToGate(signal)
   void subscribeToHealth(signal)
   void subscribeToSpending(signal)
-  void subscribeToChat(signal, ready)
-  subscribeToTerminals(signal, ready)
-  subscribeToVoice(signal, ready)
+  void subscribeToChat(signal, ensureSession)
+  subscribeToTerminals(signal, ensureSession)
+  subscribeToVoice(signal, ensureSession)
   void resumeToolRuns()
 }

@@ -1,27 +1,26 @@
 import { useState } from 'react'
 
 interface Props {
-  /** Signed, so that it has a query already. */
+  /** A signed URL, which already has a query string. */
   readonly src: string
   readonly alt: string
-  /** Another number fetches it anew. */
+  /** A new value reloads the image. */
   readonly refreshKey?: number
 }
 
-/** A picture of a camera, in the shape that they have. An address that is renewed means the same picture: it is taken
- * when that is to be fetched anew, or was refused, as one is that is minutes old. */
-export function CameraSnapshot({ src, alt, refreshKey: at }: Props) {
-  const [shown, setShown] = useState({ src, at, refused: false })
-  if (shown.at !== at || (shown.refused && shown.src !== src)) {
-    setShown({ src, at, refused: false })
+/** A camera image. A renewed signature does not reload it, unless `refreshKey` changes or the old URL failed. */
+export function CameraSnapshot({ src, alt, refreshKey }: Props) {
+  const [image, setImage] = useState({ src, refreshKey, failed: false })
+  if (image.refreshKey !== refreshKey || (image.failed && image.src !== src)) {
+    setImage({ src, refreshKey, failed: false })
   }
   return (
-    // Never put off until it is scrolled to: its address would be too old by then.
+    // Not lazy-loaded: the signature could expire before the image scrolls into view.
     <img
       className="still"
-      src={shown.at === undefined ? shown.src : `${shown.src}&at=${shown.at}`}
+      src={image.refreshKey === undefined ? image.src : `${image.src}&at=${image.refreshKey}`}
       alt={alt}
-      onError={() => setShown((old) => ({ ...old, refused: true }))}
+      onError={() => setImage((current) => ({ ...current, failed: true }))}
     />
   )
 }

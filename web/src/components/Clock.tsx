@@ -3,11 +3,11 @@ import { useClockStore } from '../lib/clockStore.ts'
 
 export function Clock() {
   const seconds = useClockStore((state) => Math.floor(state.now / 1_000))
-  const at = seconds * 1_000
+  const now = seconds * 1_000
   return (
-    <time className="clock" dateTime={new Date(at).toISOString()}>
-      <span>{formatTime(at)}</span>
-      <span className="clock-day">{formatDate(at)}</span>
+    <time className="clock" dateTime={new Date(now).toISOString()}>
+      <span>{formatTime(now)}</span>
+      <span className="clock-day">{formatDate(now)}</span>
     </time>
   )
 }

@@ -1,26 +1,26 @@
+import { describeError } from '../lib/errors.ts'
 import { Field } from './Field.tsx'
 
 interface Props {
   readonly value: string
   readonly onChange: (value: string) => void
-  readonly error: { readonly code: string; readonly words: string } | null
+  /** The form's error. It is shown here only if it concerns the password. */
+  readonly error: unknown
 }
 
-const codes = ['PASSWORD_WRONG', 'EMERGENCY_CODE']
+const PASSWORD_ERROR_CODES = ['PASSWORD_WRONG', 'EMERGENCY_CODE']
 
-/** Whether it is the password that was refused, which stands at its field. */
-export const isPasswordError = (refusal: { readonly code: string } | null): boolean =>
-  refusal !== null && codes.includes(refusal.code)
+export const isPasswordError = (error: unknown): boolean => PASSWORD_ERROR_CODES.includes(describeError(error).code)
 
-/** The own password once more, before what nobody may do who merely found the screen open. */
-export const CurrentPasswordField = ({ value, onChange, error: refusal }: Props) => (
+/** Asks for the user's password again before a sensitive change. */
+export const CurrentPasswordField = ({ value, onChange, error }: Props) => (
   <Field
-    label="Your own password"
+    label="Your password"
     type="password"
     autoComplete="current-password"
     value={value}
     onChange={(event) => onChange(event.target.value)}
-    error={isPasswordError(refusal) ? (refusal?.words ?? null) : null}
+    error={isPasswordError(error) ? describeError(error).message : null}
     required
   />
 )

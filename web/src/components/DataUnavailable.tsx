@@ -8,25 +8,25 @@ interface Props {
   readonly fixCommands: readonly string[]
 }
 
-/** Stands where a list would be whenever an empty list could not be believed. */
-export function DataUnavailable({ subject: what, availability: sight, missingPrivileges: missing, fixCommands: cure }: Props) {
-  if (sight === 'loading' || sight === 'waiting') {
-    return <Loading subject={what} />
+/** Replaces a list whose emptiness would be misleading, because the data is missing or hidden. */
+export function DataUnavailable({ subject, availability, missingPrivileges, fixCommands }: Props) {
+  if (availability === 'loading' || availability === 'waiting') {
+    return <Loading subject={subject} />
   }
-  if (sight === 'blind') {
+  if (availability === 'blind') {
     return (
-      <Notice title={`Blind: no ${what} read`} tone="bad">
-        <p>Proxmox has not answered yet.</p>
+      <Notice title={`Cannot load ${subject}`} tone="bad">
+        <p>The cluster is unreachable.</p>
       </Notice>
     )
   }
   return (
-    <Notice title={`Cannot see ${what}`} tone="warn">
+    <Notice title={`No permission to view ${subject}`} tone="warn">
       <p>
-        The token has no right to read them, so this is not an empty list.
-        {missing.length > 0 && ` Missing: ${missing.join(', ')}.`}
+        The API token lacks the required privileges.
+        {missingPrivileges.length > 0 && ` Missing: ${missingPrivileges.join(', ')}.`}
       </p>
-      <CommandSnippet lines={cure} />
+      <CommandSnippet commands={fixCommands} />
     </Notice>
   )
 }

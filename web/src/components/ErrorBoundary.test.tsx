@@ -6,11 +6,11 @@ import { DataUnavailable } from './DataUnavailable.tsx'
 
 const state = { broken: false }
 
-function Fragile() {
+function Throwing() {
   if (state.broken) {
     throw new Error('no such column')
   }
-  return <p>mended</p>
+  return <p>recovered</p>
 }
 
 afterEach(() => {
@@ -18,13 +18,13 @@ afterEach(() => {
   vi.restoreAllMocks()
 })
 
-it('one broken panel leaves its neighbours standing and can be tried again', () => {
+it('isolates an error and lets the user retry', () => {
   vi.spyOn(console, 'error').mockImplementation(() => {})
   state.broken = true
   render(
     <>
       <ErrorBoundary name="Nodes">
-        <Fragile />
+        <Throwing />
       </ErrorBoundary>
       <ErrorBoundary name="Guests">
         <p>still here</p>
@@ -34,41 +34,41 @@ it('one broken panel leaves its neighbours standing and can be tried again', () 
   expect(screen.getByText('no such column')).toBeTruthy()
   expect(screen.getByText('still here')).toBeTruthy()
   state.broken = false
-  fireEvent.click(screen.getByText('Try again'))
-  expect(screen.getByText('mended')).toBeTruthy()
+  fireEvent.click(screen.getByText('Retry'))
+  expect(screen.getByText('recovered')).toBeTruthy()
 })
 
-it('a part that is gone leaves the page standing, silently or with a way to load the page anew', async () => {
+it('hides a chunk that failed to load, or offers a reload', async () => {
   vi.spyOn(console, 'error').mockImplementation(() => {})
-  const Gone = lazy(() =>
+  const MissingChunk = lazy(() =>
     Promise.reject(new TypeError('Failed to fetch dynamically imported module: /assets/a.js')),
   )
   render(
     <>
       <ErrorBoundary name="Messages" fallback={null}>
         <Suspense>
-          <Gone />
+          <MissingChunk />
         </Suspense>
       </ErrorBoundary>
       <ErrorBoundary name="Guests">
         <Suspense>
-          <Gone />
+          <MissingChunk />
         </Suspense>
       </ErrorBoundary>
       <p>still here</p>
     </>,
   )
   expect(await screen.findByText('Guests could not be loaded')).toBeTruthy()
-  expect(screen.getByRole('button', { name: 'Reload the page' })).toBeTruthy()
+  expect(screen.getByRole('button', { name: 'Reload page' })).toBeTruthy()
   expect(screen.queryByText(/Messages/)).toBeNull()
   expect(screen.getByText('still here')).toBeTruthy()
 })
 
-it('a token without rights is told what is missing and how to cure it', () => {
-  const cure = ['pveum acl modify / --tokens jarvis@pve!screen --roles PVEAuditor']
-  render(<DataUnavailable subject="guests" availability="hidden" missingPrivileges={['VM.Audit']} fixCommands={cure} />)
-  expect(screen.getByText('Cannot see guests')).toBeTruthy()
+it('lists the missing privileges and the commands that grant them', () => {
+  const commands = ['pveum acl modify / --tokens jarvis@pve!screen --roles PVEAuditor']
+  render(<DataUnavailable subject="guests" availability="hidden" missingPrivileges={['VM.Audit']} fixCommands={commands} />)
+  expect(screen.getByText('No permission to view guests')).toBeTruthy()
   expect(screen.getByText(/VM\.Audit/)).toBeTruthy()
-  expect(screen.getByText(cure[0] ?? '')).toBeTruthy()
+  expect(screen.getByText(commands[0] ?? '')).toBeTruthy()
   expect(screen.getByRole('button', { name: 'Copy' })).toBeTruthy()
 })

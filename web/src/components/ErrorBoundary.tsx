@@ -4,44 +4,52 @@ import { Notice } from './Notice.tsx'
 
 interface Props {
   readonly name: string
-  /** Stands in its place when it broke; without it a notice says so. */
+  /** Replaces the default error notice. */
   readonly fallback?: ReactNode
+  /** A new value clears the error. */
+  readonly resetKey?: string
   readonly children: ReactNode
 }
 
-/** One broken panel never blanks the page. */
-export class ErrorBoundary extends Component<Props, { readonly broken: Error | null }> {
-  override state: { readonly broken: Error | null } = { broken: null }
+/** Keeps a rendering error from blanking the whole page. */
+export class ErrorBoundary extends Component<Props, { readonly error: Error | null }> {
+  override state: { readonly error: Error | null } = { error: null }
 
-  static getDerivedStateFromError(broken: unknown) {
-    return { broken: broken instanceof Error ? broken : new Error(String(broken)) }
+  static getDerivedStateFromError(error: unknown) {
+    return { error: error instanceof Error ? error : new Error(String(error)) }
+  }
+
+  override componentDidUpdate(previous: Props) {
+    if (this.state.error && previous.resetKey !== this.props.resetKey) {
+      this.setState({ error: null })
+    }
   }
 
   override render() {
-    const { broken } = this.state
+    const { error } = this.state
     const { name, fallback, children } = this.props
-    if (!broken) {
+    if (!error) {
       return children
     }
     if (fallback !== undefined) {
       return fallback
     }
-    // React keeps the refusal of a lazy part for good, so only a new page can ask for it again.
-    if (isChunkLoadError(broken)) {
+    // React caches a failed lazy import, so only a reload can retry it.
+    if (isChunkLoadError(error)) {
       return (
         <Notice title={`${name} could not be loaded`} tone="warn">
-          <p>Jarvis may have been updated, or the connection broke off.</p>
+          <p>Jarvis may have been updated, or the connection was interrupted.</p>
           <button type="button" className="btn" onClick={() => location.reload()}>
-            Reload the page
+            Reload page
           </button>
         </Notice>
       )
     }
     return (
-      <Notice title={`${name} broke`} tone="bad">
-        <p>{broken.message}</p>
-        <button type="button" className="btn" onClick={() => this.setState({ broken: null })}>
-          Try again
+      <Notice title={`${name} failed to render`} tone="bad">
+        <p>{error.message}</p>
+        <button type="button" className="btn" onClick={() => this.setState({ error: null })}>
+          Retry
         </button>
       </Notice>
     )

@@ -8,20 +8,20 @@ interface Props {
   readonly severity: string
   readonly summary: string
   readonly subject: string
-  /** Shown above when the row before is of another day. */
+  /** Shows the date above the row, for the first event of a day. */
   readonly showDate?: boolean
 }
 
-export const EventRow = memo(function EventRow({ timestamp: at, severity, summary, subject: about, showDate: newDay = false }: Props) {
+export const EventRow = memo(function EventRow({ timestamp, severity, summary, subject, showDate = false }: Props) {
   return (
     <li className="event" data-severity={severity}>
-      {newDay && <p className="event-day">{formatDate(at)}</p>}
-      <time dateTime={at} title={at}>
-        {formatTime(at)}
+      {showDate && <p className="event-day">{formatDate(timestamp)}</p>}
+      <time dateTime={timestamp} title={timestamp}>
+        {formatTime(timestamp)}
       </time>
       <StatusIcon {...statusAppearance(severity)} label={severity} />
       <span className="event-summary">{summary}</span>
-      <span className="event-about">{about}</span>
+      <span className="event-subject">{subject}</span>
     </li>
   )
 })

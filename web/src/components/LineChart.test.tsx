@@ -5,7 +5,7 @@ import { LineChart } from './LineChart.tsx'
 
 afterEach(cleanup)
 
-it('what has stopped has no value now, however well known it was before', () => {
+it('shows no current value for a series that has ended', () => {
   render(
     <LineChart
       label="CPU and memory"

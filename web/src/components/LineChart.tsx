@@ -8,43 +8,43 @@ export interface ChartSeries {
 
 interface Props {
   readonly label: string
-  /** Seconds since 1970, as many as there are values. */
+  /** Unix time in seconds, one for each value. */
   readonly times: readonly number[]
   readonly series: readonly ChartSeries[]
   readonly format: (value: number | null) => string
-  /** The top of the scale; without it the largest value is. */
+  /** The top of the scale. Default: the largest value. */
   readonly yMax?: number
 }
 
-const W = 400
-const H = 100
+const WIDTH = 400
+const HEIGHT = 100
 
-/** Unknown moments are gaps, never zeros. */
-function trace(times: readonly number[], values: readonly (number | null)[], top: number): string {
+/** Null values are drawn as gaps, not as zeros. */
+function buildLinePath(times: readonly number[], values: readonly (number | null)[], yMax: number): string {
   const first = times[0] ?? 0
   const span = Math.max(1, (times.at(-1) ?? 1) - first)
-  let pen = false
+  let drawing = false
   return values
     .map((value, i) => {
       const time = times[i]
       if (value === null || time === undefined) {
-        pen = false
+        drawing = false
         return ''
       }
-      const command = pen ? 'L' : 'M'
-      pen = true
-      const x = ((time - first) / span) * W
-      const y = H - Math.min(1, Math.max(0, value / top)) * (H - 2) - 1
+      const command = drawing ? 'L' : 'M'
+      drawing = true
+      const x = ((time - first) / span) * WIDTH
+      const y = HEIGHT - Math.min(1, Math.max(0, value / yMax)) * (HEIGHT - 2) - 1
       return `${command}${x.toFixed(1)} ${y.toFixed(1)}`
     })
     .join('')
 }
 
-const largest = (lines: readonly ChartSeries[]) =>
-  lines.reduce((most, line) => line.values.reduce<number>((max, value) => Math.max(max, value ?? 0), most), 0)
+const getMaxValue = (lines: readonly ChartSeries[]) =>
+  lines.reduce((overallMax, line) => line.values.reduce<number>((max, value) => Math.max(max, value ?? 0), overallMax), 0)
 
-/** The curve begins where knowledge does. */
-function begun(times: readonly number[], lines: readonly ChartSeries[]) {
+/** Removes the samples before the first known value. */
+function trimLeadingGap(times: readonly number[], lines: readonly ChartSeries[]) {
   const first = times.findIndex((_, i) => lines.some((line) => (line.values[i] ?? null) !== null))
   if (first <= 0) {
     return { times, lines }
@@ -55,9 +55,9 @@ function begun(times: readonly number[], lines: readonly ChartSeries[]) {
   }
 }
 
-export function LineChart({ label, format, yMax: top, ...given }: Props) {
-  const { times, lines } = begun(given.times, given.series)
-  const scale = top ?? Math.max(largest(lines) * 1.15, Number.MIN_VALUE)
+export function LineChart({ label, format, yMax, ...props }: Props) {
+  const { times, lines } = trimLeadingGap(props.times, props.series)
+  const scale = yMax ?? Math.max(getMaxValue(lines) * 1.15, Number.MIN_VALUE)
   return (
     <figure className="chart" aria-label={label}>
       <figcaption>
@@ -70,15 +70,15 @@ export function LineChart({ label, format, yMax: top, ...given }: Props) {
         ))}
       </figcaption>
       <div className="chart-field">
-        <svg viewBox={`0 0 ${W} ${H}`} preserveAspectRatio="none" aria-hidden="true">
-          {[0.25, 0.5, 0.75].map((at) => (
-            <path key={at} className="chart-grid" d={`M0 ${H * at}H${W}`} />
+        <svg viewBox={`0 0 ${WIDTH} ${HEIGHT}`} preserveAspectRatio="none" aria-hidden="true">
+          {[0.25, 0.5, 0.75].map((fraction) => (
+            <path key={fraction} className="chart-grid" d={`M0 ${HEIGHT * fraction}HEIGHT${WIDTH}`} />
           ))}
           {lines.map((line) => (
             <path
               key={line.name}
               className={`chart-line tone-${line.tone}`}
-              d={trace(times, line.values, scale)}
+              d={buildLinePath(times, line.values, scale)}
             />
           ))}
         </svg>
@@ -86,7 +86,7 @@ export function LineChart({ label, format, yMax: top, ...given }: Props) {
       </div>
       <div className="chart-times">
         <span>{times[0] === undefined ? '' : formatTime(times[0] * 1_000).slice(0, 5)}</span>
-        <span>{times.length < 2 ? 'gathering' : formatTime((times.at(-1) ?? 0) * 1_000).slice(0, 5)}</span>
+        <span>{times.length < 2 ? 'Collecting data…' : formatTime((times.at(-1) ?? 0) * 1_000).slice(0, 5)}</span>
       </div>
     </figure>
   )

@@ -9,17 +9,17 @@ interface Props {
   readonly onChange: (value: string) => void
 }
 
-const tones = ['bad', 'bad', 'warn', 'good', 'good'] as const
+const SCORE_TONES = ['bad', 'bad', 'warn', 'good', 'good'] as const
 
-/** A password that is being chosen: how strong it is, and a way to see what was typed. */
+/** A field for a new password, with a strength meter and an option to reveal it. */
 export function NewPasswordField({ label = 'Password', user = '', value, onChange }: Props) {
-  const [shown, setShown] = useState(false)
-  const { score, label: words } = getPasswordStrength(value, user)
+  const [revealed, setRevealed] = useState(false)
+  const { score, label: strengthLabel } = getPasswordStrength(value, user)
   return (
     <div className="new-password">
       <Field
         label={label}
-        type={shown ? 'text' : 'password'}
+        type={revealed ? 'text' : 'password'}
         autoComplete="new-password"
         minLength={MIN_PASSWORD_LENGTH}
         maxLength={MAX_PASSWORD_LENGTH}
@@ -29,21 +29,21 @@ export function NewPasswordField({ label = 'Password', user = '', value, onChang
         onChange={(event) => onChange(event.target.value)}
         hint={
           value === '' ? (
-            `At least ${MIN_PASSWORD_LENGTH} characters; a few words in a row are easy to keep and hard to guess.`
+            `At least ${MIN_PASSWORD_LENGTH} characters. Several random strengthLabel make a strong password.`
           ) : (
-            <span className={`strength tone-${tones[score]}`} data-score={score}>
+            <span className={`strength tone-${SCORE_TONES[score]}`} data-score={score}>
               <i />
               <i />
               <i />
               <i />
-              <span>{words}</span>
+              <span>{strengthLabel}</span>
             </span>
           )
         }
       />
       <label className="tick">
-        <input type="checkbox" checked={shown} onChange={(event) => setShown(event.target.checked)} />
-        <span>Show it</span>
+        <input type="checkbox" checked={revealed} onChange={(event) => setRevealed(event.target.checked)} />
+        <span>Show password</span>
       </label>
     </div>
   )

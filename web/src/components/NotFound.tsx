@@ -1,19 +1,21 @@
+import { Link } from '@tanstack/react-router'
 import type { ReactNode } from 'react'
+import { capitalize } from '../lib/format.ts'
 import { Notice } from './Notice.tsx'
 
 interface Props {
   readonly subject: string
   readonly href: string
+  /** Completes "Go to …". */
   readonly linkLabel?: string
   readonly children?: ReactNode
 }
 
-/** An address that leads to nothing, and a way on. */
-export const NotFound = ({ subject: what, href, linkLabel: to = 'the overview', children }: Props) => (
-  <Notice title={`No such ${what}`} tone="warn">
+export const NotFound = ({ subject, href, linkLabel = 'the overview', children }: Props) => (
+  <Notice title={`${capitalize(subject)} not found`} tone="warn">
     {children}
-    <a className="btn" href={href}>
-      To {to}
-    </a>
+    <Link className="btn" to={href} activeOptions={{ exact: true }}>
+      Go to {linkLabel}
+    </Link>
   </Notice>
 )

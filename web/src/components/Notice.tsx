@@ -15,10 +15,10 @@ export function Notice({ title, tone = 'calm', children }: Props) {
   )
 }
 
-export function Loading({ subject: what, lines = 5 }: { subject: string; lines?: number }) {
+export function Loading({ subject, lines = 5 }: { subject: string; lines?: number }) {
   return (
     <div className="loading" role="status">
-      <span className="sr-only">Loading {what}</span>
+      <span className="sr-only">Loading {subject}</span>
       {Array.from({ length: lines }, (_, line) => line).map((line) => (
         <i key={line} />
       ))}

@@ -5,24 +5,24 @@ interface Props<T extends string> {
   readonly label: string
   readonly options: readonly T[]
   readonly value: T
-  /** Shows each as a disc of the accent of that name. */
+  /** Shows each option as a swatch of the accent color with that name. */
   readonly swatches?: boolean
-  readonly onChange: (choice: T) => void
+  readonly onChange: (option: T) => void
 }
 
-/** One of a few, side by side. */
-export function SegmentedControl<T extends string>({ label: name, options: all, value: chosen, swatches = false, onChange: onChoose }: Props<T>) {
-  const group = useId()
+/** A radio group that is shown as a row of buttons. */
+export function SegmentedControl<T extends string>({ label, options, value, swatches = false, onChange }: Props<T>) {
+  const groupName = useId()
   return (
-    <fieldset className="choices">
-      <legend>{name}</legend>
+    <fieldset className="segmented">
+      <legend>{label}</legend>
       <div>
-        {all.map((choice) => (
-          <label key={choice} title={swatches ? choice : undefined}>
-            <input type="radio" name={group} checked={chosen === choice} onChange={() => onChoose(choice)} />
+        {options.map((option) => (
+          <label key={option} title={swatches ? option : undefined}>
+            <input type="radio" name={groupName} checked={value === option} onChange={() => onChange(option)} />
             <span>
-              {swatches && <i className="swatch" data-accent={choice} />}
-              <span className={swatches ? 'sr-only' : undefined}>{choice}</span>
+              {swatches && <i className="swatch" data-accent={option} />}
+              <span className={swatches ? 'sr-only' : undefined}>{option}</span>
             </span>
           </label>
         ))}

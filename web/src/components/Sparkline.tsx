@@ -1,4 +1,4 @@
-/** A small line over a fixed 0–1 range; gaps stay gaps. */
+/** A small line chart with a fixed range of 0 to 1. Null values are drawn as gaps. */
 export function Sparkline({
   values,
   slots,
@@ -10,24 +10,24 @@ export function Sparkline({
 }) {
   const width = 100
   const height = 24
-  const first = Math.max(0, slots - values.length)
-  let pen = false
+  const firstSlot = Math.max(0, slots - values.length)
+  let drawing = false
   const line = values
     .map((value, i) => {
       if (value === null) {
-        pen = false
+        drawing = false
         return ''
       }
-      const x = ((first + i) / (slots - 1)) * width
+      const x = ((firstSlot + i) / (slots - 1)) * width
       const y = height - 1 - Math.min(1, Math.max(0, value)) * (height - 2)
-      const command = pen ? 'L' : 'M'
-      pen = true
+      const command = drawing ? 'L' : 'M'
+      drawing = true
       return `${command}${x.toFixed(1)} ${y.toFixed(1)}`
     })
     .join('')
   return (
     <svg
-      className="spark"
+      className="sparkline"
       viewBox={`0 0 ${width} ${height}`}
       preserveAspectRatio="none"
       role="img"

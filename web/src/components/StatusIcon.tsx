@@ -1,7 +1,7 @@
 export type StatusShape = 'disc' | 'ring' | 'square' | 'bars' | 'cross' | 'triangle' | 'moon' | 'question' | 'spin'
 export type StatusTone = 'good' | 'info' | 'warn' | 'bad' | 'off' | 'accent'
 
-const paths: Record<StatusShape, { d: string; filled: boolean }> = {
+const SHAPES: Record<StatusShape, { d: string; filled: boolean }> = {
   disc: { d: 'M5 1a4 4 0 1 0 0 8a4 4 0 1 0 0-8Z', filled: true },
   ring: { d: 'M5 1.5a3.5 3.5 0 1 0 0 7a3.5 3.5 0 1 0 0-7Z', filled: false },
   square: { d: 'M1.8 1.8h6.4v6.4h-6.4Z', filled: false },
@@ -13,10 +13,10 @@ const paths: Record<StatusShape, { d: string; filled: boolean }> = {
   spin: { d: 'M8.6 5a3.6 3.6 0 1 1-3.6-3.6', filled: false },
 }
 
-/** A state as a shape, because colour alone does not reach everybody; the word stands beside it or in `label`. */
+/** Shows a status by shape as well as color. Pass `label` unless the status is written next to the icon. */
 export function StatusIcon({ shape, tone, label }: { shape: StatusShape; tone: StatusTone; label?: string }) {
-  const { d, filled } = paths[shape]
-  const shared = {
+  const { d, filled } = SHAPES[shape]
+  const svgProps = {
     className: `mark tone-${tone}`,
     viewBox: '0 0 10 10',
     fill: filled ? 'currentColor' : 'none',
@@ -25,11 +25,11 @@ export function StatusIcon({ shape, tone, label }: { shape: StatusShape; tone: S
     strokeLinecap: 'round' as const,
   }
   return label ? (
-    <svg {...shared} role="img" aria-label={label}>
+    <svg {...svgProps} role="img" aria-label={label}>
       <path d={d} />
     </svg>
   ) : (
-    <svg {...shared} aria-hidden="true">
+    <svg {...svgProps} aria-hidden="true">
       <path d={d} />
     </svg>
   )

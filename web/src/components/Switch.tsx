@@ -5,23 +5,23 @@ interface Props {
   readonly description?: string | undefined
   readonly checked: boolean
   readonly disabled?: boolean
-  readonly onChange: (on: boolean) => void
+  readonly onChange: (checked: boolean) => void
 }
 
-export const Switch = ({ label, description: note, checked: on, disabled = false, onChange: onTurn }: Props) => (
+export const Switch = ({ label, description, checked, disabled = false, onChange }: Props) => (
   <label className="toggle">
     <input
       type="checkbox"
       role="switch"
-      checked={on}
-      aria-checked={on}
+      checked={checked}
+      aria-checked={checked}
       disabled={disabled}
-      onChange={(event) => onTurn(event.target.checked)}
+      onChange={(event) => onChange(event.target.checked)}
     />
     <i />
     <span>
       {label}
-      {note && <span className="toggle-note">{note}</span>}
+      {description && <span className="toggle-note">{description}</span>}
     </span>
   </label>
 )

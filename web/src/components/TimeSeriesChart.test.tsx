@@ -3,12 +3,12 @@ import { afterEach, expect, it, vi } from 'vitest'
 import { formatPercent } from '../lib/format.ts'
 import { TimeSeriesChart } from './TimeSeriesChart.tsx'
 
-// Canvas is the browser's; what is said about the curve is ours.
+// The DOM emulation has no canvas, so these tests cover only the accessible output.
 vi.mock('./uplotChart.ts', () => ({
-  plot: (_host: unknown, { onCursor }: { onCursor: (index: number | null) => void }) => ({
-    point: onCursor,
-    show: () => {},
-    end: () => {},
+  createChart: (_host: unknown, { onCursor }: { onCursor: (index: number | null) => void }) => ({
+    setCursor: onCursor,
+    setData: () => {},
+    destroy: () => {},
   }),
 }))
 
@@ -16,7 +16,7 @@ afterEach(cleanup)
 
 const at = (minute: number) => Date.parse('2026-01-31T12:00:00Z') / 1_000 + minute * 60
 
-const drawn = (
+const chart = (
   <TimeSeriesChart
     label="CPU"
     times={[at(0), at(1), at(9)]}
@@ -28,19 +28,19 @@ const drawn = (
     themeKey="dark"
   />
 )
-const said = () => screen.getByRole('slider').getAttribute('aria-valuetext') ?? ''
+const getValueText = () => screen.getByRole('slider').getAttribute('aria-valuetext') ?? ''
 
-it('arrow keys walk along the curve, and a gap is said to be unknown', () => {
-  render(drawn)
-  expect(said()).toContain('CPU 75%')
+it('moves the cursor with the arrow keys and reports a gap as unknown', () => {
+  render(chart)
+  expect(getValueText()).toContain('CPU 75%')
   fireEvent.keyDown(screen.getByRole('slider'), { key: 'ArrowLeft' })
-  expect(said()).toContain('CPU unknown')
+  expect(getValueText()).toContain('CPU unknown')
   fireEvent.keyDown(screen.getByRole('slider'), { key: 'Home' })
-  expect(said()).toContain('CPU 25%')
+  expect(getValueText()).toContain('CPU 25%')
 })
 
-it('the curve can be read as a table', () => {
-  const { container } = render(drawn)
+it('offers the data as a table', () => {
+  const { container } = render(chart)
   const details = container.querySelector('details')
   if (details) {
     details.open = true
@@ -50,7 +50,7 @@ it('the curve can be read as a table', () => {
   expect(rows).toEqual(['25%', '50%', '—', '75%'])
 })
 
-it('a value from before the end of the curve is told with its own time', () => {
+it('shows the time of a value that is older than the end of the range', () => {
   const { container } = render(
     <TimeSeriesChart
       label="CPU"
@@ -63,13 +63,13 @@ it('a value from before the end of the curve is told with its own time', () => {
       themeKey="dark"
     />,
   )
-  expect(said()).toContain('CPU 37%')
+  expect(getValueText()).toContain('CPU 37%')
   expect(container.querySelector('.plot-at')?.textContent).not.toBe('latest')
   cleanup()
-  expect(render(drawn).container.querySelector('.plot-at')?.textContent).toBe('latest')
+  expect(render(chart).container.querySelector('.plot-at')?.textContent).toBe('latest')
 })
 
-it('the last value of a curve that stopped is not the latest', () => {
+it('does not call the last value of an ended series the latest', () => {
   const { container } = render(
     <TimeSeriesChart
       label="Network"
@@ -85,6 +85,6 @@ it('the last value of a curve that stopped is not the latest', () => {
       themeKey="dark"
     />,
   )
-  expect(said()).toContain('In 30%, Out unknown')
+  expect(getValueText()).toContain('In 30%, Out unknown')
   expect(container.querySelector('.plot-at')?.textContent).toMatch(/\d\d:\d\d$/)
 })

@@ -7,28 +7,28 @@ import './time-series-chart.css'
 
 interface Props {
   readonly label: string
-  /** Seconds since 1970, as many as there are values. */
+  /** Unix time in seconds, one for each value. */
   readonly times: readonly number[]
-  /** Seconds from one moment to the next. */
+  /** Seconds between samples. */
   readonly step: number
-  /** The moment that the curve would reach if nothing had stopped, in seconds since 1970. */
+  /** The end of the requested range, as Unix time in seconds. */
   readonly endTime: number
   readonly series: readonly TimeSeries[]
   readonly format: (value: number | null) => string
   readonly yMax?: number
   readonly syncKey: string
-  /** Another word draws anew, in the colours of now. */
+  /** A new value redraws the chart in the current theme. */
   readonly themeKey: string
 }
 
-const moment = (seconds: number | undefined) =>
+const formatSampleTime = (seconds: number | undefined) =>
   seconds === undefined ? '' : `${formatDate(seconds * 1_000)} ${formatTime(seconds * 1_000).slice(0, 5)}`
 
-/** The record's last slots may not be filled yet, and it is read once a minute. */
-const LATE_STEPS = 2
-const LATE = 60
+/** The last samples may not be recorded yet, and the data is refreshed once a minute. */
+const MAX_LAG_STEPS = 2
+const MAX_LAG_SECONDS = 60
 
-const strides: Readonly<Record<string, number>> = {
+const KEY_STEPS: Readonly<Record<string, number>> = {
   ArrowLeft: -1,
   ArrowRight: 1,
   PageUp: -20,
@@ -37,54 +37,54 @@ const strides: Readonly<Record<string, number>> = {
   End: Number.POSITIVE_INFINITY,
 }
 
-/** Curves with a crosshair that mouse and arrow keys move; the same as a table for whoever cannot see them. */
-export function TimeSeriesChart({ label, format, yMax: top, syncKey: group, themeKey: look, step, endTime: until, ...given }: Props) {
+/** A chart with a crosshair that follows the mouse or the arrow keys, and a table as its text alternative. */
+export function TimeSeriesChart({ label, format, yMax, syncKey, themeKey, step, endTime, ...props }: Props) {
   const id = useId()
   const host = useRef<HTMLDivElement>(null)
-  const drawn = useRef<ChartHandle>(null)
-  const [at, setAt] = useState<number | null>(null)
+  const chart = useRef<ChartHandle>(null)
+  const [cursorIndex, setCursorIndex] = useState<number | null>(null)
   const { times, lines } = useMemo(() => {
-    const whole = insertGaps(
-      given.times,
-      given.series.map((line) => line.values),
+    const withGaps = insertGaps(
+      props.times,
+      props.series.map((line) => line.values),
       step,
     )
     return {
-      times: whole.times,
-      lines: given.series.map((line, i) => ({ ...line, values: whole.values[i] ?? [] })),
+      times: withGaps.times,
+      lines: props.series.map((line, i) => ({ ...line, values: withGaps.values[i] ?? [] })),
     }
-  }, [given.times, given.series, step])
+  }, [props.times, props.series, step])
   const names = lines.map(({ name, tone }) => `${name} ${tone}`).join()
 
-  // biome-ignore lint/correctness/useExhaustiveDependencies: new values are shown below without drawing anew
+  // biome-ignore lint/correctness/useExhaustiveDependencies: the next effect updates the data in place
   useEffect(() => {
     if (!host.current) {
       return
     }
-    const made = createChart(host.current, { times, series: lines, format, yMax: top, syncKey: group, onCursor: setAt })
-    drawn.current = made
+    const created = createChart(host.current, { times, series: lines, format, yMax, syncKey, onCursor: setCursorIndex })
+    chart.current = created
     return () => {
-      drawn.current = null
-      made.destroy()
+      chart.current = null
+      created.destroy()
     }
-  }, [names, format, top, group, look])
-  useEffect(() => drawn.current?.setData(times, lines), [times, lines])
+  }, [names, format, yMax, syncKey, themeKey])
+  useEffect(() => chart.current?.setData(times, lines), [times, lines])
 
-  // The newest moment of which anything is known; what is old is shown with its own time.
-  const known = Math.max(...lines.map((line) => line.values.findLastIndex((each) => each !== null)))
-  const newest = known < 0 ? times.length - 1 : known
-  const place = at ?? newest
-  const value = (line: TimeSeries) => line.values[place] ?? null
-  const isLatest = at === null && until - (times[newest] ?? 0) <= LATE_STEPS * step + LATE
-  const said = lines.map((line) => `${line.name} ${value(line) === null ? 'unknown' : format(value(line))}`)
+  // The newest sample with a value. If it is old, its time is shown instead of "latest".
+  const lastKnownIndex = Math.max(...lines.map((line) => line.values.findLastIndex((sample) => sample !== null)))
+  const newestIndex = lastKnownIndex < 0 ? times.length - 1 : lastKnownIndex
+  const index = cursorIndex ?? newestIndex
+  const value = (line: TimeSeries) => line.values[index] ?? null
+  const isLatest = cursorIndex === null && endTime - (times[newestIndex] ?? 0) <= MAX_LAG_STEPS * step + MAX_LAG_SECONDS
+  const descriptions = lines.map((line) => `${line.name} ${value(line) === null ? 'unknown' : format(value(line))}`)
 
-  function move(event: KeyboardEvent) {
-    const stride = strides[event.key]
-    if (stride === undefined) {
+  function moveCursor(event: KeyboardEvent) {
+    const offset = KEY_STEPS[event.key]
+    if (offset === undefined) {
       return
     }
     event.preventDefault()
-    drawn.current?.setCursor(Math.min(times.length - 1, Math.max(0, place + stride)))
+    chart.current?.setCursor(Math.min(times.length - 1, Math.max(0, index + offset)))
   }
 
   return (
@@ -100,7 +100,7 @@ export function TimeSeriesChart({ label, format, yMax: top, syncKey: group, them
             </span>
           ))}
         </span>
-        <span className="plot-at mono">{isLatest ? 'latest' : moment(times[place])}</span>
+        <span className="plot-at mono">{isLatest ? 'latest' : formatSampleTime(times[index])}</span>
       </figcaption>
       <div
         ref={host}
@@ -110,10 +110,10 @@ export function TimeSeriesChart({ label, format, yMax: top, syncKey: group, them
         aria-labelledby={id}
         aria-valuemin={0}
         aria-valuemax={Math.max(0, times.length - 1)}
-        aria-valuenow={Math.max(0, place)}
-        aria-valuetext={`${moment(times[place])}: ${said.join(', ')}`}
-        onKeyDown={move}
-        onBlur={() => drawn.current?.setCursor(null)}
+        aria-valuenow={Math.max(0, index)}
+        aria-valuetext={`${formatSampleTime(times[index])}: ${descriptions.join(', ')}`}
+        onKeyDown={moveCursor}
+        onBlur={() => chart.current?.setCursor(null)}
       />
       <TimeSeriesTable label={label} times={times} series={lines} format={format} />
     </figure>

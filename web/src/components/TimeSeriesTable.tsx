@@ -3,7 +3,7 @@ import { formatTime, formatDate } from '../lib/format.ts'
 import { sampleIndices } from '../lib/series.ts'
 import type { TimeSeries } from './uplotChart.ts'
 
-const MOST = 60
+const MAX_ROWS = 60
 
 interface Props {
   readonly label: string
@@ -17,7 +17,7 @@ export function TimeSeriesTable({ label, times, series: lines, format }: Props) 
   return (
     <details className="plot-table" onToggle={(event) => setOpen(event.currentTarget.open)}>
       <summary>
-        As a table<span className="sr-only">: {label}</span>
+        Show as table<span className="sr-only">: {label}</span>
       </summary>
       {open && (
         <div className="plot-rows">
@@ -34,7 +34,7 @@ export function TimeSeriesTable({ label, times, series: lines, format }: Props) 
               </tr>
             </thead>
             <tbody>
-              {sampleIndices(times.length, MOST).map((i) => (
+              {sampleIndices(times.length, MAX_ROWS).map((i) => (
                 <tr key={times[i]}>
                   <th scope="row">
                     {formatDate((times[i] ?? 0) * 1_000)} {formatTime((times[i] ?? 0) * 1_000).slice(0, 5)}

@@ -1,11 +1,11 @@
 import type { StatusShape, StatusTone } from './StatusIcon.tsx'
 
-interface Look {
+interface StatusAppearance {
   readonly shape: StatusShape
   readonly tone: StatusTone
 }
 
-const looks: Readonly<Record<string, Look>> = {
+const APPEARANCES: Readonly<Record<string, StatusAppearance>> = {
   online: { shape: 'disc', tone: 'good' },
   offline: { shape: 'cross', tone: 'bad' },
   running: { shape: 'disc', tone: 'good' },
@@ -28,6 +28,6 @@ const looks: Readonly<Record<string, Look>> = {
   failed: { shape: 'cross', tone: 'bad' },
 }
 
-const unknown: Look = { shape: 'question', tone: 'warn' }
+const UNKNOWN_STATUS: StatusAppearance = { shape: 'question', tone: 'warn' }
 
-export const statusAppearance = (state: string): Look => looks[state] ?? unknown
+export const statusAppearance = (status: string): StatusAppearance => APPEARANCES[status] ?? UNKNOWN_STATUS

@@ -1,7 +1,7 @@
 import uPlot from 'uplot'
 import 'uplot/dist/uPlot.min.css'
 import { onResize, getCssVariable } from '../lib/canvas.ts'
-import { formatTime, formatDate } from '../lib/format.ts'
+import { formatShortDate, formatShortTime } from '../lib/format.ts'
 
 export interface TimeSeries {
   readonly name: string
@@ -9,13 +9,13 @@ export interface TimeSeries {
   readonly values: readonly (number | null)[]
 }
 
-interface Drawing {
+interface ChartOptions {
   readonly times: readonly number[]
   readonly series: readonly TimeSeries[]
   readonly format: (value: number | null) => string
-  /** The top of the scale; without it the largest value is. */
+  /** The top of the scale. Default: the largest value. */
   readonly yMax: number | undefined
-  /** Plots of one group move their crosshairs together. */
+  /** Charts with the same key move their crosshairs together. */
   readonly syncKey: string
   readonly onCursor: (index: number | null) => void
 }
@@ -26,23 +26,23 @@ export interface ChartHandle {
   readonly destroy: () => void
 }
 
-const colours = { accent: '--accent', plain: '--text', good: '--green', info: '--cyan' } as const
-const DAY = 86_400
+const TONE_TOKENS = { accent: '--accent', plain: '--text', good: '--green', info: '--cyan' } as const
+const SECONDS_PER_DAY = 86_400
 const HEIGHT = 170
-// Ticks that read well: shares of one, and bytes by the thousand and twenty-four.
-const shares = [0.05, 0.1, 0.25, 0.5, 1]
-const doublings = Array.from({ length: 60 }, (_, power) => 2 ** power)
+// Tick steps: round fractions for percentages, and powers of two for bytes.
+const FRACTION_STEPS = [0.05, 0.1, 0.25, 0.5, 1]
+const BYTE_STEPS = Array.from({ length: 60 }, (_, power) => 2 ** power)
 
-const dataOf = (times: readonly number[], lines: readonly TimeSeries[]) =>
+const toAlignedData = (times: readonly number[], lines: readonly TimeSeries[]) =>
   [[...times], ...lines.map((line) => [...line.values])] as uPlot.AlignedData
 
-/** The time of day, and the date where one begins or the steps are days. */
-const tick = (seconds: number, step: number) => {
-  const time = formatTime(seconds * 1_000).slice(0, 5)
-  return step >= DAY || time === '00:00' ? formatDate(seconds * 1_000).slice(5) : time
+/** Formats a tick as a time, or as a date at midnight and when the ticks are days apart. */
+const formatTick = (seconds: number, step: number) => {
+  const time = formatShortTime(seconds * 1_000)
+  return step >= SECONDS_PER_DAY || time === '00:00' ? formatShortDate(seconds * 1_000) : time
 }
 
-function options({ series: lines, format, yMax: top, syncKey: group, onCursor }: Drawing, width: number): uPlot.Options {
+function toUplotOptions({ series: lines, format, yMax, syncKey, onCursor }: ChartOptions, width: number): uPlot.Options {
   const axis = {
     stroke: getCssVariable('--soft'),
     font: `11px ${getCssVariable('--mono')}`,
@@ -55,13 +55,13 @@ function options({ series: lines, format, yMax: top, syncKey: group, onCursor }:
     legend: { show: false },
     padding: [8, 18, 0, 0],
     cursor: {
-      sync: { key: group },
+      sync: { key: syncKey },
       drag: { x: false, y: false },
       points: { size: 7 },
     },
     scales: {
       y: {
-        range: (_, _least, most) => [0, top ?? Math.max((most ?? 0) * 1.1, 1)],
+        range: (_, _min, max) => [0, yMax ?? Math.max((max ?? 0) * 1.1, 1)],
       },
     },
     axes: [
@@ -69,13 +69,13 @@ function options({ series: lines, format, yMax: top, syncKey: group, onCursor }:
         ...axis,
         size: 26,
         space: 60,
-        values: (_, splits, _axis, _space, step) => splits.map((at) => tick(at, step)),
+        values: (_, splits, _axis, _space, step) => splits.map((at) => formatTick(at, step)),
       },
       {
         ...axis,
         size: 74,
         space: 26,
-        incrs: top === 1 ? shares : doublings,
+        incrs: yMax === 1 ? FRACTION_STEPS : BYTE_STEPS,
         values: (_, splits) => splits.map((value) => format(value)),
       },
     ],
@@ -83,11 +83,11 @@ function options({ series: lines, format, yMax: top, syncKey: group, onCursor }:
       {},
       ...lines.map(({ name, tone }) => ({
         label: name,
-        stroke: getCssVariable(colours[tone]),
+        stroke: getCssVariable(TONE_TOKENS[tone]),
         width: 1.6,
         points: { show: false },
         ...(tone === 'accent'
-          ? { fill: `color-mix(in srgb, ${getCssVariable(colours[tone])} 10%, transparent)` }
+          ? { fill: `color-mix(in srgb, ${getCssVariable(TONE_TOKENS[tone])} 10%, transparent)` }
           : {}),
       })),
     ],
@@ -95,29 +95,29 @@ function options({ series: lines, format, yMax: top, syncKey: group, onCursor }:
   }
 }
 
-/** Draws into the element and follows its width. */
-export function createChart(host: HTMLElement, drawing: Drawing): ChartHandle {
-  const data = dataOf(drawing.times, drawing.series)
-  const drawn = new uPlot(options(drawing, Math.max(host.clientWidth, 120)), data, host)
-  const stop = onResize(host, () => {
-    if (host.clientWidth > 0 && host.clientWidth !== drawn.width) {
-      drawn.setSize({ width: host.clientWidth, height: HEIGHT })
+/** Creates a chart that follows the width of `host`. */
+export function createChart(host: HTMLElement, chartOptions: ChartOptions): ChartHandle {
+  const data = toAlignedData(chartOptions.times, chartOptions.series)
+  const chart = new uPlot(toUplotOptions(chartOptions, Math.max(host.clientWidth, 120)), data, host)
+  const stopObserving = onResize(host, () => {
+    if (host.clientWidth > 0 && host.clientWidth !== chart.width) {
+      chart.setSize({ width: host.clientWidth, height: HEIGHT })
     }
   })
   return {
     setCursor: (index) => {
-      const time = index === null ? undefined : drawn.data[0][index]
-      const place =
-        time === undefined ? { left: -10, top: -10 } : { left: drawn.valToPos(time, 'x'), top: HEIGHT / 3 }
-      // Its third parameter, which the types leave out, moves the others of the group too.
-      const move: (place: { left: number; top: number }, fire: boolean, others: boolean) => void =
-        drawn.setCursor
-      move(place, true, true)
+      const time = index === null ? undefined : chart.data[0][index]
+      const position =
+        time === undefined ? { left: -10, top: -10 } : { left: chart.valToPos(time, 'x'), top: HEIGHT / 3 }
+      // The third parameter, which the type definitions omit, also moves the synchronized charts.
+      const move: (position: { left: number; top: number }, fire: boolean, sync: boolean) => void =
+        chart.setCursor
+      move(position, true, true)
     },
-    setData: (times, lines) => drawn.setData(dataOf(times, lines)),
+    setData: (times, lines) => chart.setData(toAlignedData(times, lines)),
     destroy: () => {
-      stop()
-      drawn.destroy()
+      stopObserving()
+      chart.destroy()
     },
   }
 }

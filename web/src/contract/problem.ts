@@ -5,8 +5,10 @@ export interface ProblemDetails {
   readonly status?: number
   readonly code?: string
   readonly traceId?: string
-  /** By field, when what was sent is not legal. */
+  /** Validation errors by field. */
   readonly errors?: Readonly<Record<string, readonly string[]>>
-  /** Lines to paste on a node that would cure it. */
+  /** The tool argument that the error concerns. */
+  readonly argument?: string
+  /** Commands that fix the error when run on a node. */
   readonly cure?: readonly string[]
 }

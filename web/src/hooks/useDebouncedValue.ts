@@ -1,11 +1,11 @@
 import { useEffect, useState } from 'react'
 
-/** What somebody types, once they have paused. */
-export function useDebouncedValue<T>(value: T, pause = 300): T {
-  const [settled, setSettled] = useState(value)
+/** Returns `value` once it has stopped changing for `delayMs`. */
+export function useDebouncedValue<T>(value: T, delayMs = 300): T {
+  const [debounced, setDebounced] = useState(value)
   useEffect(() => {
-    const timer = setTimeout(() => setSettled(value), pause)
+    const timer = setTimeout(() => setDebounced(value), delayMs)
     return () => clearTimeout(timer)
-  }, [value, pause])
-  return settled
+  }, [value, delayMs])
+  return debounced
 }

@@ -2,7 +2,7 @@ import { useEffect } from 'react'
 
 const BRAND = 'Jarvis'
 
-/** Names the page in the browser's tab and history, the narrowest first. */
+/** Sets the title of the browser tab. Pass the most specific part first. */
 export function useDocumentTitle(...parts: readonly (string | null | undefined)[]): void {
   const title = [...parts.filter(Boolean), BRAND].join(' · ')
   useEffect(() => {

@@ -6,18 +6,18 @@ export interface LongPress {
   readonly onPressEnd: () => void
 }
 
-/** Calls `done` once the press has lasted that many milliseconds; letting go before calls nothing. */
-export function useLongPress(milliseconds: number, done: () => void): LongPress {
-  const [holding, setHolding] = useState(false)
+/** Calls `onComplete` once a press has lasted `durationMs`. Releasing earlier cancels it. */
+export function useLongPress(durationMs: number, onComplete: () => void): LongPress {
+  const [isPressed, setIsPressed] = useState(false)
   const timer = useRef<ReturnType<typeof setTimeout> | null>(null)
-  const latest = useRef(done)
-  latest.current = done
-  const up = () => {
+  const latestOnComplete = useRef(onComplete)
+  latestOnComplete.current = onComplete
+  const onPressEnd = () => {
     if (timer.current !== null) {
       clearTimeout(timer.current)
     }
     timer.current = null
-    setHolding(false)
+    setIsPressed(false)
   }
   useEffect(
     () => () => {
@@ -27,15 +27,15 @@ export function useLongPress(milliseconds: number, done: () => void): LongPress 
     },
     [],
   )
-  const down = () => {
+  const onPressStart = () => {
     if (timer.current !== null) {
       return
     }
-    setHolding(true)
+    setIsPressed(true)
     timer.current = setTimeout(() => {
-      up()
-      latest.current()
-    }, milliseconds)
+      onPressEnd()
+      latestOnComplete.current()
+    }, durationMs)
   }
-  return { isPressed: holding, onPressStart: down, onPressEnd: up }
+  return { isPressed, onPressStart, onPressEnd }
 }

@@ -1,8 +1,8 @@
-/** Milliseconds since the page was asked for, until when all that can wait leaves the machine to what it loads. */
-const LOADING = 2_000
+/** Background work waits until this long after the start of the page load. */
+const PAGE_LOAD_MS = 2_000
 
-/** Calls back when the page has had its time to load, at once if that is over; returns how to stop. */
-export function afterPageLoad(done: () => void): () => void {
-  const timer = setTimeout(done, Math.max(0, LOADING - performance.now()))
+/** Runs `callback` once the page has had time to load. Returns a function that cancels it. */
+export function afterPageLoad(callback: () => void): () => void {
+  const timer = setTimeout(callback, Math.max(0, PAGE_LOAD_MS - performance.now()))
   return () => clearTimeout(timer)
 }

@@ -1,18 +1,20 @@
-/** Calls `frame` about `perSecond` times while the page is visible; returns how to stop it. Between frames it sleeps:
- * asking for every frame of the screen would make the browser lay out and paint for nothing. */
-export function animate(perSecond: number, frame: (seconds: number) => void): () => void {
-  const gap = 1_000 / perSecond
+/**
+ * Calls `onFrame` about `framesPerSecond` times a second while the page is visible. Returns a function that stops it.
+ * A timer runs between frames, because requesting every display frame makes the browser repaint needlessly.
+ */
+export function animate(framesPerSecond: number, onFrame: (seconds: number) => void): () => void {
+  const intervalMs = 1_000 / framesPerSecond
   let timer = 0
-  let handle = requestAnimationFrame(tick)
+  let frameRequest = requestAnimationFrame(tick)
   function tick(now: number) {
-    frame(now / 1_000)
+    onFrame(now / 1_000)
     timer = self.setTimeout(() => {
-      handle = requestAnimationFrame(tick)
-    }, gap - 4)
+      frameRequest = requestAnimationFrame(tick)
+    }, intervalMs - 4)
   }
   return () => {
     clearTimeout(timer)
-    cancelAnimationFrame(handle)
+    cancelAnimationFrame(frameRequest)
   }
 }
 

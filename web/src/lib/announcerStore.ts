@@ -1,6 +1,6 @@
-import { create } from 'zustand'
+import { createStore } from './createStore.ts'
 
-/** The last thing that only a screen reader has to be told, because others see it. */
-export const useAnnouncerStore = create<{ readonly message: string }>(() => ({ message: '' }))
+/** The text of the shell's live region. */
+export const useAnnouncerStore = createStore<{ readonly message: string }>('announcer', () => ({ message: '' }))
 
-export const announceToScreenReader = (words: string): void => useAnnouncerStore.setState({ message: words })
+export const announceToScreenReader = (message: string): void => useAnnouncerStore.setState({ message })

@@ -1,13 +1,16 @@
-/** Fires with the first of them. Browsers have this by themselves, iPhones only from iOS 17.4 on. One of them has to fire in the end. */
+/**
+ * Aborts when the first of `signals` aborts. Replaces the built-in function, which iOS lacks before 17.4.
+ * One signal must abort eventually, or the listeners are never removed.
+ */
 export function anySignal(...signals: AbortSignal[]): AbortSignal {
-  const first = new AbortController()
-  const fire = () => first.abort()
+  const controller = new AbortController()
+  const abort = () => controller.abort()
   for (const signal of signals) {
     if (signal.aborted) {
-      fire()
+      abort()
     } else {
-      signal.addEventListener('abort', fire, { signal: first.signal })
+      signal.addEventListener('abort', abort, { signal: controller.signal })
     }
   }
-  return first.signal
+  return controller.signal
 }

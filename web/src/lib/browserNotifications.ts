@@ -2,52 +2,52 @@ import { create } from 'zustand'
 import { persist } from 'zustand/middleware'
 import { navigate } from './navigation.ts'
 
-interface Notify {
-  /** Whether the browser may be asked to show what happens while this page is hidden. */
+interface NotificationState {
+  /** The user enabled notifications for the time that the page is hidden. The name is stored in browsers. */
   readonly wanted: boolean
-  /** True when the browser was asked and said no. */
+  /** The browser denied the permission. */
   readonly denied: boolean
 }
 
-export const useBrowserNotificationStore = create<Notify>()(
-  persist((): Notify => ({ wanted: false, denied: false }), {
+export const useBrowserNotificationStore = create<NotificationState>()(
+  persist((): NotificationState => ({ wanted: false, denied: false }), {
     name: 'jarvis-notify',
     version: 1,
     partialize: ({ wanted }) => ({ wanted, denied: false }),
   }),
 )
 
-/** Browsers offer them only to pages that came safely. */
+/** Browsers offer notifications only in a secure context. */
 export const canNotify = (): boolean => 'Notification' in globalThis && globalThis.isSecureContext
 
-/** Asks the browser's leave when it is needed, so it has to come from a press. */
+/** Requests the permission if necessary, so it must be called from a user gesture. */
 export async function setBrowserNotificationsEnabled(wanted: boolean): Promise<void> {
   if (!wanted || !canNotify()) {
     useBrowserNotificationStore.setState({ wanted: false, denied: false })
     return
   }
-  const answer =
+  const permission =
     Notification.permission === 'default' ? await Notification.requestPermission() : Notification.permission
-  useBrowserNotificationStore.setState({ wanted: answer === 'granted', denied: answer === 'denied' })
+  useBrowserNotificationStore.setState({ wanted: permission === 'granted', denied: permission === 'denied' })
 }
 
-/** The worker's notifications work where pages may make none of their own, such as on Android. */
+/** Prefers the service worker, because pages on Android cannot create notifications. */
 async function show(title: string, options: NotificationOptions, href: string | null): Promise<void> {
-  const worker = await navigator.serviceWorker?.getRegistration()
-  if (worker?.active) {
-    return worker.showNotification(title, { ...options, data: { href } })
+  const registration = await navigator.serviceWorker?.getRegistration()
+  if (registration?.active) {
+    return registration.showNotification(title, { ...options, data: { href } })
   }
-  const shown = new Notification(title, options)
-  shown.onclick = () => {
+  const notification = new Notification(title, options)
+  notification.onclick = () => {
     globalThis.focus()
     if (href !== null) {
       navigate(href)
     }
-    shown.close()
+    notification.close()
   }
 }
 
-/** Shows it where the page cannot be seen; one with the same tag takes the place of the one before. */
+/** Shows a notification while the page is hidden. It replaces an earlier one with the same tag. */
 export function showBrowserNotification(title: string, body: string, tag: string, href: string | null): void {
   if (!useBrowserNotificationStore.getState().wanted || !canNotify() || Notification.permission !== 'granted') {
     return
@@ -55,6 +55,6 @@ export function showBrowserNotification(title: string, body: string, tag: string
   if (document.visibilityState === 'visible') {
     return
   }
-  // What the browser refuses still stands in the page.
+  // If the browser refuses, the page still shows a toast.
   show(title, { body, tag, icon: '/icon-192.png' }, href).catch(() => {})
 }

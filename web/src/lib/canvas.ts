@@ -1,21 +1,21 @@
 type Context = CanvasRenderingContext2D | OffscreenCanvasRenderingContext2D
 
-/** More than two dots for a pixel cannot be told apart. */
+/** Capped at 2, because a higher resolution is not visibly sharper. */
 export const getPixelRatio = (): number => Math.min(globalThis.devicePixelRatio || 1, 2)
 
-/** Clears the canvas of `ctx` and fits it to `width` × `height` pixels of `dots` dots each. */
-export function fitContext(ctx: Context, width: number, height: number, dots: number): void {
+/** Clears the canvas and sizes it to `width` × `height` CSS pixels. */
+export function fitContext(ctx: Context, width: number, height: number, pixelRatio: number): void {
   const { canvas } = ctx
-  const [w, h] = [Math.round(width * dots), Math.round(height * dots)]
-  if (canvas.width !== w || canvas.height !== h) {
-    canvas.width = w
-    canvas.height = h
+  const [bitmapWidth, bitmapHeight] = [Math.round(width * pixelRatio), Math.round(height * pixelRatio)]
+  if (canvas.width !== bitmapWidth || canvas.height !== bitmapHeight) {
+    canvas.width = bitmapWidth
+    canvas.height = bitmapHeight
   }
-  ctx.setTransform(dots, 0, 0, dots, 0, 0)
+  ctx.setTransform(pixelRatio, 0, 0, pixelRatio, 0, 0)
   ctx.clearRect(0, 0, width, height)
 }
 
-/** Fits a canvas to its box at the screen's density; null when it has no size yet. */
+/** Sizes a canvas to its element. Returns null while the element has no size. */
 export function prepareCanvas(
   canvas: HTMLCanvasElement,
 ): { ctx: CanvasRenderingContext2D; width: number; height: number } | null {
@@ -28,13 +28,13 @@ export function prepareCanvas(
   return { ctx, width, height }
 }
 
-/** The value of a token such as `--accent`, so that drawings follow the theme. */
+/** Reads a theme token such as `--accent`. */
 export const getCssVariable = (name: string): string =>
   getComputedStyle(document.documentElement).getPropertyValue(name).trim()
 
-/** Calls back when the element's size changes; returns how to stop. */
-export function onResize(element: Element, changed: () => void): () => void {
-  const observer = new ResizeObserver(changed)
+/** Calls `callback` when the element is resized. Returns a function that stops observing. */
+export function onResize(element: Element, callback: () => void): () => void {
+  const observer = new ResizeObserver(callback)
   observer.observe(element)
   return () => observer.disconnect()
 }

@@ -1,4 +1,4 @@
-/** Whether a part of the page could not be fetched, as browsers and Vite put it. */
-export const isChunkLoadError = (problem: unknown): boolean =>
-  problem instanceof Error &&
-  /dynamically imported module|importing a module script|preload CSS/i.test(problem.message)
+/** Recognizes the errors that browsers and Vite throw when a chunk fails to load. */
+export const isChunkLoadError = (error: unknown): boolean =>
+  error instanceof Error &&
+  /dynamically imported module|importing a module script|preload CSS/i.test(error.message)

@@ -1,4 +1,4 @@
-import { create } from 'zustand'
+import { createStore } from './createStore.ts'
 
-/** The time, moved once a second. */
-export const useClockStore = create<{ readonly now: number }>(() => ({ now: Date.now() }))
+/** The current time in milliseconds, updated once a second. */
+export const useClockStore = createStore<{ readonly now: number }>('clock', () => ({ now: Date.now() }))

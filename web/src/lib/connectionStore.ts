@@ -1,12 +1,17 @@
-import { create } from 'zustand'
+import { createStore } from './createStore.ts'
 
 export interface ConnectionState {
   readonly status: 'connecting' | 'connected' | 'reconnecting'
   readonly attempt: number
   readonly lostAt: number | null
-  /** What the server last refused, in its words; gone with the next connection. */
+  /** The server's last error message. The next connection clears it. */
   readonly error: string | null
 }
 
-/** The connection to our own server. */
-export const useConnectionStore = create<ConnectionState>(() => ({ status: 'connecting', attempt: 0, lostAt: null, error: null }))
+/** The state of the connection to the Jarvis server. */
+export const useConnectionStore = createStore<ConnectionState>('connection', () => ({
+  status: 'connecting',
+  attempt: 0,
+  lostAt: null,
+  error: null,
+}))

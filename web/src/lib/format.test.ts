@@ -1,5 +1,5 @@
-import { expect, it } from 'vitest'
-import { formatBytes, formatCount, formatDuration, formatPercent, formatByteRate, safeRatio, formatUsage } from './format.ts'
+import { afterEach, expect, it, vi } from 'vitest'
+import { formatBytes, formatCount, formatDuration, formatPercent, formatByteRate, safeRatio, formatUsage, formatTimestamp } from './format.ts'
 
 it.each([
   [0, '0 B'],
@@ -8,19 +8,19 @@ it.each([
   [137_438_953_472, '128 GiB'],
   [8_000_000_000_000, '7.3 TiB'],
   [null, '—'],
-])('%s bytes read %s', (value, words) => {
-  expect(formatBytes(value)).toBe(words)
+])('formats %s bytes as %s', (value, text) => {
+  expect(formatBytes(value)).toBe(text)
 })
 
 it.each([
   [0, '0%'],
   [0.004, '0.4%'],
-  [0.0996, '10.0%'],
+  [0.0996, '10%'],
   [0.437, '44%'],
   [1, '100%'],
   [null, '—'],
-])('a share of %s reads %s', (value, words) => {
-  expect(formatPercent(value)).toBe(words)
+])('formats the fraction %s as %s', (value, text) => {
+  expect(formatPercent(value)).toBe(text)
 })
 
 it.each([
@@ -30,19 +30,33 @@ it.each([
   [3_661, '1h 1m'],
   [93_600, '1d 2h'],
   [null, '—'],
-])('%s seconds read %s', (value, words) => {
-  expect(formatDuration(value)).toBe(words)
+])('formats %s seconds as %s', (value, text) => {
+  expect(formatDuration(value)).toBe(text)
 })
 
-it('the unknown is never a number', () => {
+it('never formats an unknown value as a number', () => {
   expect(formatByteRate(null)).toBe('—')
   expect(safeRatio(null, 10)).toBeNull()
   expect(safeRatio(1, 0)).toBeNull()
-  expect(formatUsage(null, 2 ** 30)).toBe('1.0 GiB, use unknown')
+  expect(formatUsage(null, 2 ** 30)).toBe('1.0 GiB, usage unknown')
   expect(formatUsage(null, null)).toBe('—')
 })
 
-it('counts in words', () => {
+it('makes the noun agree with the count', () => {
+  expect(formatCount(0, 'fix')).toBe('0 fixes')
+  expect(formatCount(2, 'entry')).toBe('2 entries')
+  expect(formatCount(2, 'API key')).toBe('2 API keys')
   expect(formatCount(1, 'node')).toBe('1 node')
   expect(formatCount(5_000, 'guest')).toBe('5,000 guests')
+})
+
+afterEach(() => void vi.useRealTimers())
+
+it.each([
+  ['2026-03-04T09:05:07', '09:05:07'],
+  ['2026-01-02T14:30:00', '2 Jan 14:30'],
+  ['2025-12-25T14:30:00', '25 Dec 2025 14:30'],
+])('formats the timestamp %s as %s', (timestamp, text) => {
+  vi.useFakeTimers({ now: new Date('2026-03-04T12:00:00') })
+  expect(formatTimestamp(timestamp)).toBe(text)
 })

@@ -1,36 +1,36 @@
 export const UNKNOWN = '—'
 
-type Maybe = number | null | undefined
+type OptionalNumber = number | null | undefined
 
-const units = ['B', 'KiB', 'MiB', 'GiB', 'TiB', 'PiB']
+const BYTE_UNITS = ['B', 'KiB', 'MiB', 'GiB', 'TiB', 'PiB']
 
-export function formatBytes(value: Maybe): string {
+export function formatBytes(value: OptionalNumber): string {
   if (value == null) {
     return UNKNOWN
   }
   let size = value
   let unit = 0
-  while (size >= 1024 && unit < units.length - 1) {
+  while (size >= 1024 && unit < BYTE_UNITS.length - 1) {
     size /= 1024
     unit++
   }
-  return `${size >= 100 || unit === 0 ? Math.round(size) : size.toFixed(1)} ${units[unit]}`
+  return `${size >= 100 || unit === 0 ? Math.round(size) : size.toFixed(1)} ${BYTE_UNITS[unit]}`
 }
 
-export const formatByteRate = (value: Maybe): string => (value == null ? UNKNOWN : `${formatBytes(value)}/s`)
+export const formatByteRate = (value: OptionalNumber): string => (value == null ? UNKNOWN : `${formatBytes(value)}/s`)
 
-/** Of what stands in whole degrees Celsius. */
-export const formatCelsius = (celsius: Maybe): string => (celsius == null ? UNKNOWN : `${celsius} °C`)
+export const formatCelsius = (celsius: OptionalNumber): string => (celsius == null ? UNKNOWN : `${celsius} °C`)
 
-export const formatPercent = (fraction: Maybe): string => {
+/** Formats a fraction: "0.4%" below 10%, otherwise "44%". */
+export const formatPercent = (fraction: OptionalNumber): string => {
   if (fraction == null) {
     return UNKNOWN
   }
   const value = fraction * 100
-  return `${value > 0 && value < 10 ? value.toFixed(1) : Math.round(value)}%`
+  return `${value > 0 && value < 9.95 ? value.toFixed(1) : Math.round(value)}%`
 }
 
-/** Millionths of a US dollar; what is less than a cent keeps its first digits. */
+/** Formats millionths of a US dollar. Amounts below one cent have four decimals. */
 export function formatUsd(micros: number): string {
   const dollars = micros / 1_000_000
   if (dollars === 0 || dollars >= 0.01) {
@@ -39,11 +39,11 @@ export function formatUsd(micros: number): string {
   return dollars < 0.0001 ? '< $0.0001' : `$${dollars.toFixed(4)}`
 }
 
-export const safeRatio = (part: Maybe, whole: Maybe): number | null =>
-  part == null || whole == null || whole <= 0 ? null : part / whole
+export const safeRatio = (part: OptionalNumber, total: OptionalNumber): number | null =>
+  part == null || total == null || total <= 0 ? null : part / total
 
 /** The two largest units: "12d 4h", "3h 20m", "42s". */
-export function formatDuration(seconds: Maybe): string {
+export function formatDuration(seconds: OptionalNumber): string {
   if (seconds == null || seconds < 0) {
     return UNKNOWN
   }
@@ -67,12 +67,12 @@ export function formatDuration(seconds: Maybe): string {
 export const secondsSince = (iso: string | null | undefined, now: number): number | null =>
   iso == null ? null : Math.max(0, (now - Date.parse(iso)) / 1_000)
 
-/** What is used of what there is; either may be unknown. */
-export function formatUsage(used: Maybe, total: Maybe): string {
+/** Formats "1.0 GiB of 4.0 GiB". Either value can be unknown. */
+export function formatUsage(used: OptionalNumber, total: OptionalNumber): string {
   if (total == null) {
     return formatBytes(used)
   }
-  return used == null ? `${formatBytes(total)}, use unknown` : `${formatBytes(used)} of ${formatBytes(total)}`
+  return used == null ? `${formatBytes(total)}, usage unknown` : `${formatBytes(used)} of ${formatBytes(total)}`
 }
 
 export function formatMilliseconds(value: number): string {
@@ -94,15 +94,39 @@ export function formatDate(at: number | string): string {
   return `${date.getFullYear()}-${pad(date.getMonth() + 1)}-${pad(date.getDate())}`
 }
 
-/** The time, with the day before it when that is not today. */
-export const formatTimestamp = (at: string): string =>
-  formatDate(at) === formatDate(Date.now()) ? formatTime(at) : `${formatDate(at).slice(5)} ${formatTime(at).slice(0, 5)}`
+/** Formats "14:30". */
+export const formatShortTime = (at: number | string): string => formatTime(at).slice(0, 5)
+
+const MONTHS = ['Jan', 'Feb', 'Mar', 'Apr', 'May', 'Jun', 'Jul', 'Aug', 'Sep', 'Oct', 'Nov', 'Dec']
+
+/** Formats "25 Dec", with the year if it is not the current one. */
+export function formatShortDate(at: number | string): string {
+  const date = new Date(at)
+  const dayAndMonth = `${date.getDate()} ${MONTHS[date.getMonth()]}`
+  return date.getFullYear() === new Date().getFullYear() ? dayAndMonth : `${dayAndMonth} ${date.getFullYear()}`
+}
+
+/** Formats "14:30:05" for today and "25 Dec 14:30" for any other day. */
+export function formatTimestamp(at: number | string): string {
+  if (formatDate(at) === formatDate(Date.now())) {
+    return formatTime(at)
+  }
+  return `${formatShortDate(at)} ${formatShortTime(at)}`
+}
 
 export const capitalize = (word: string): string => word.charAt(0).toUpperCase() + word.slice(1)
 
-export const formatCount = (value: number, one: string, many = `${one}s`): string =>
-  `${value.toLocaleString('en')} ${value === 1 ? one : many}`
+function pluralize(noun: string): string {
+  if (/[^aeiou]y$/.test(noun)) {
+    return `${noun.slice(0, -1)}ies`
+  }
+  return /(?:s|x|ch|sh)$/.test(noun) ? `${noun}es` : `${noun}s`
+}
 
-/** How long something took that is over. */
+/** Formats "1 node" or "5,000 guests". Pass `plural` for an irregular noun. */
+export const formatCount = (count: number, singular: string, plural = pluralize(singular)): string =>
+  `${count.toLocaleString('en')} ${count === 1 ? singular : plural}`
+
+/** Formats the duration of a finished operation. */
 export const formatElapsed = (milliseconds: number): string =>
   milliseconds < 1_000 ? `${Math.round(milliseconds)} ms` : `${(milliseconds / 1_000).toFixed(1)} s`

@@ -1,79 +1,79 @@
-const PREFIX = 100
-const WORD = 60
-const INSIDE = 30
-const LETTERS = 8
+const PREFIX_SCORE = 100
+const WORD_START_SCORE = 60
+const SUBSTRING_SCORE = 30
+const SUBSEQUENCE_SCORE = 8
 
-const isBreak = (text: string, at: number) => at === 0 || !/[a-z0-9]/.test(text[at - 1] ?? '')
+const isWordStart = (text: string, index: number) => index === 0 || !/[a-z0-9]/.test(text[index - 1] ?? '')
 
-/** Letters in order, though others stand between; the closer together the better. */
-function scattered(word: string, text: string): number | null {
-  let at = -1
+/** Scores letters that occur in order with gaps between them. Smaller gaps score higher. */
+function scoreSubsequence(word: string, text: string): number | null {
+  let index = -1
   let first = -1
   for (const letter of word) {
-    at = text.indexOf(letter, at + 1)
-    if (at < 0) {
+    index = text.indexOf(letter, index + 1)
+    if (index < 0) {
       return null
     }
     if (first < 0) {
-      first = at
+      first = index
     }
   }
-  const spread = at - first + 1
-  return spread > word.length * 3 ? null : (LETTERS * word.length) / spread
+  const spread = index - first + 1
+  return spread > word.length * 3 ? null : (SUBSEQUENCE_SCORE * word.length) / spread
 }
 
-function scoreWord(word: string, title: string, about: string): number | null {
-  const at = title.indexOf(word)
-  if (at === 0) {
-    return PREFIX + (word.length === title.length ? PREFIX : 0)
+function scoreWord(word: string, title: string, keywords: string): number | null {
+  const index = title.indexOf(word)
+  if (index === 0) {
+    return PREFIX_SCORE + (word.length === title.length ? PREFIX_SCORE : 0)
   }
-  if (at > 0) {
-    return isBreak(title, at) ? WORD : INSIDE
+  if (index > 0) {
+    return isWordStart(title, index) ? WORD_START_SCORE : SUBSTRING_SCORE
   }
-  const beside = about.indexOf(word)
-  if (beside >= 0) {
-    return (isBreak(about, beside) ? WORD : INSIDE) / 2
+  const keywordIndex = keywords.indexOf(word)
+  if (keywordIndex >= 0) {
+    return (isWordStart(keywords, keywordIndex) ? WORD_START_SCORE : SUBSTRING_SCORE) / 2
   }
-  return word.length < 2 ? null : scattered(word, title)
+  return word.length < 2 ? null : scoreSubsequence(word, title)
 }
 
-/** How well a query finds something, both in lower case; null when it does not. Each of its words has to be found. */
-export function fuzzyScore(words: readonly string[], title: string, about: string): number | null {
+/** Scores a match, or returns null unless every word matches. All arguments must be in lower case. */
+export function fuzzyScore(words: readonly string[], title: string, keywords: string): number | null {
   let sum = 0
   for (const word of words) {
-    const one = scoreWord(word, title, about)
-    if (one === null) {
+    const score = scoreWord(word, title, keywords)
+    if (score === null) {
       return null
     }
-    sum += one
+    sum += score
   }
-  // Of two that match alike the shorter is the closer one.
+  // A shorter title breaks a tie.
   return sum - title.length / 100
 }
 
 export const tokenizeQuery = (query: string): readonly string[] => query.toLowerCase().split(/\s+/).filter(Boolean)
 
-/** The best first and no more than `most`; of equals the one that came first. */
+/** Returns the `limit` best matches. Equal matches keep their order. */
 export function fuzzySearch<T>(
-  all: readonly T[],
+  items: readonly T[],
   query: string,
-  most: number,
-  texts: (item: T) => readonly [title: string, about: string],
+  limit: number,
+  getTexts: (item: T) => readonly [title: string, keywords: string],
 ): readonly T[] {
   const words = tokenizeQuery(query)
   if (words.length === 0) {
-    return all.slice(0, most)
+    return items.slice(0, limit)
   }
-  const found: { readonly item: T; readonly rank: number }[] = []
-  for (const item of all) {
-    const [title, about] = texts(item)
-    const rank = fuzzyScore(words, title, about)
+  const matches: { readonly item: T; readonly rank: number }[] = []
+  for (const item of items) {
+    const [title, keywords] = getTexts(item)
+    const rank = fuzzyScore(words, title, keywords)
     if (rank !== null) {
-      found.push({ item, rank })
+      matches.push({ item, rank })
     }
   }
-  return found
+  return matches
     .sort((a, b) => b.rank - a.rank)
-    .slice(0, most)
+    .slice(0, limit)
     .map(({ item }) => item)
 }

@@ -1,50 +1,53 @@
 import type { ProblemDetails } from '../contract/problem.ts'
 import { splitCommands } from './commands.ts'
 
-const TIMEOUT = 15_000
+const TIMEOUT_MS = 15_000
 
-/** A refusal in the server's words; status 0 when it could not be reached. */
+/** An error response from the server. The status is 0 if there was no response. */
 export class ApiError extends Error {
   readonly status: number
   readonly code: string
+  /** The tool argument that the error concerns. */
+  readonly argument: string | null
   readonly traceId: string | null
   readonly commands: readonly string[]
 
   constructor(status: number, details: ProblemDetails) {
-    const illegal = Object.values(details.errors ?? {})
+    const validationErrors = Object.values(details.errors ?? {})
       .flat()
       .join(' ')
-    super(illegal || details.detail || details.title || `The server answered ${status}`)
+    super(validationErrors || details.detail || details.title || `The server returned status ${status}`)
     this.status = status
     this.code = details.code ?? ''
+    this.argument = details.argument ?? null
     this.traceId = details.traceId ?? null
     this.commands = details.cure ?? splitCommands(details.detail ?? '').commands
   }
 }
 
 export async function sendRequest(path: string, init: RequestInit = {}): Promise<Response> {
-  let answer: Response
+  let response: Response
   try {
-    answer = await fetch(path, { credentials: 'same-origin', signal: AbortSignal.timeout(TIMEOUT), ...init })
+    response = await fetch(path, { credentials: 'same-origin', signal: AbortSignal.timeout(TIMEOUT_MS), ...init })
   } catch (cause) {
-    const late = cause instanceof DOMException && cause.name === 'TimeoutError'
+    const timedOut = cause instanceof DOMException && cause.name === 'TimeoutError'
     throw new ApiError(0, {
-      detail: late ? 'The server did not answer in time' : 'The server cannot be reached',
+      detail: timedOut ? 'The server did not respond in time' : 'The server cannot be reached',
     })
   }
-  if (answer.ok) {
-    return answer
+  if (response.ok) {
+    return response
   }
-  throw new ApiError(answer.status, await details(answer))
+  throw new ApiError(response.status, await readProblemDetails(response))
 }
 
-async function details(answer: Response): Promise<ProblemDetails> {
-  const isJson = answer.headers.get('content-type')?.includes('json')
+async function readProblemDetails(response: Response): Promise<ProblemDetails> {
+  const isJson = response.headers.get('content-type')?.includes('json')
   if (!isJson) {
     return {}
   }
   try {
-    return (await answer.json()) as ProblemDetails
+    return (await response.json()) as ProblemDetails
   } catch {
     return {}
   }

@@ -5,25 +5,25 @@ export interface PreloadableComponent<P> {
   readonly preload: () => Promise<unknown>
 }
 
-interface Part {
-  /** Null until it has been fetched. */
-  there: ComponentType<object> | null
-  readonly awaited: ComponentType<object>
+interface LazyModule {
+  /** Null until the module has loaded. */
+  loaded: ComponentType<object> | null
+  readonly suspending: ComponentType<object>
 }
 
-/** The choice is kept: another component in its place would lose what it holds. */
-function Shown({ part, props }: { part: Part; props: object }) {
-  const [view] = useState(() => part.there ?? part.awaited)
-  return createElement(view, props)
+/** Keeps its first choice of component, because switching would reset the state. */
+function Loader({ module, props }: { module: LazyModule; props: object }) {
+  const [component] = useState(() => module.loaded ?? module.suspending)
+  return createElement(component, props)
 }
 
-/** Like `lazy`; but what was fetched before it is shown is there at once, with no frame of its skeleton. */
+/** Like `lazy`, but a preloaded component renders at once, without a frame of the Suspense fallback. */
 export function lazyWithPreload<P extends object>(load: () => Promise<{ default: ComponentType<P> }>): PreloadableComponent<P> {
   const preload = async () => {
-    const { default: view } = (await load()) as { default: ComponentType<object> }
-    part.there = view
-    return { default: view }
+    const { default: component } = (await load()) as { default: ComponentType<object> }
+    module.loaded = component
+    return { default: component }
   }
-  const part: Part = { there: null, awaited: lazy(preload) }
-  return Object.assign((props: P) => createElement(Shown, { part, props }), { preload })
+  const module: LazyModule = { loaded: null, suspending: lazy(preload) }
+  return Object.assign((props: P) => createElement(Loader, { module, props }), { preload })
 }

@@ -1,12 +1,12 @@
-/** Calls back once when the element comes near the screen; returns how to stop. */
-export function onVisible(element: Element, seen: () => void): () => void {
+/** Calls `callback` once when the element comes near the viewport. Returns a function that cancels it. */
+export function onVisible(element: Element, callback: () => void): () => void {
   const observer = new IntersectionObserver(
     (entries) => {
       if (!entries.some((entry) => entry.isIntersecting)) {
         return
       }
       observer.disconnect()
-      seen()
+      callback()
     },
     { rootMargin: '400px' },
   )

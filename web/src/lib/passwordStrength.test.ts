@@ -7,10 +7,10 @@ it.each([
   ['aaaaaaaaaaaaaaaaaaaa', 1],
   ['correct horse battery staple', 4],
   ['kT4!vmQz8', 2],
-])('%s is worth %s', (password, score) => {
+])('scores %s as %s', (password, score) => {
   expect(getPasswordStrength(password).score).toBe(score)
 })
 
-it('a password that holds the name is worth less', () => {
+it('gives a lower score to a password that contains the user name', () => {
   expect(getPasswordStrength('marvin-on-the-moon', 'marvin').score).toBeLessThan(getPasswordStrength('marvin-on-the-moon').score)
 })

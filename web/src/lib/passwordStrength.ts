@@ -2,30 +2,37 @@ export const MIN_PASSWORD_LENGTH = 8
 export const MAX_PASSWORD_LENGTH = 1_024
 
 export interface PasswordStrength {
-  /** 0 is not legal, 4 is strong. */
+  /** From 0 (rejected) to 4 (strong). */
   readonly score: 0 | 1 | 2 | 3 | 4
   readonly label: string
 }
 
-const words = ['too short', 'easy to guess', 'weak', 'good', 'strong'] as const
-const common = /password|passwort|qwert|asdf|letmein|welcome|admin|proxmox|jarvis|12345|abcde|iloveyou/i
+const LABELS = ['Too short', 'Easy to guess', 'Weak', 'Good', 'Strong'] as const
+const COMMON_PATTERNS = /password|passwort|qwert|asdf|letmein|welcome|admin|proxmox|jarvis|12345|abcde|iloveyou/i
+const CHARACTER_CLASSES = [/[a-z]/, /[A-Z]/, /\d/, /[^a-zA-Z\d]/]
+/** Indexed by the number of character classes in use. */
+const BITS_PER_CHARACTER = [0, 4, 4.6, 5.2, 5.7]
 
-/** A hint, not a gate: how many guesses the password's length and variety would cost. */
-export function getPasswordStrength(password: string, user = ''): PasswordStrength {
-  const of = (score: PasswordStrength['score']) => ({ score, words: words[score] })
+function getScore(password: string, user: string): PasswordStrength['score'] {
   if (password.length < MIN_PASSWORD_LENGTH) {
-    return of(0)
+    return 0
   }
-  const classes = [/[a-z]/, /[A-Z]/, /\d/, /[^a-zA-Z\d]/].filter((kind) => kind.test(password)).length
-  const distinct = new Set(password).size
-  const named = user.length > 2 && password.toLowerCase().includes(user.toLowerCase())
-  const bits = Math.min(password.length, distinct * 1.5) * ([0, 4, 4.6, 5.2, 5.7][classes] ?? 0)
-  const worth = bits * (named || common.test(password) ? 0.5 : 1)
-  if (worth < 34) {
-    return of(1)
+  const classCount = CHARACTER_CLASSES.filter((pattern) => pattern.test(password)).length
+  const effectiveLength = Math.min(password.length, new Set(password).size * 1.5)
+  const containsUser = user.length > 2 && password.toLowerCase().includes(user.toLowerCase())
+  const penalty = containsUser || COMMON_PATTERNS.test(password) ? 0.5 : 1
+  const bits = effectiveLength * (BITS_PER_CHARACTER[classCount] ?? 0) * penalty
+  if (bits < 34) {
+    return 1
   }
-  if (worth < 52) {
-    return of(2)
+  if (bits < 52) {
+    return 2
   }
-  return of(worth < 72 ? 3 : 4)
+  return bits < 72 ? 3 : 4
+}
+
+/** Estimates a password's strength from its length and variety. The result is only a hint. */
+export function getPasswordStrength(password: string, user = ''): PasswordStrength {
+  const score = getScore(password, user)
+  return { score, label: LABELS[score] }
 }

@@ -1,6 +1,6 @@
 import { buildPath } from './urlPath.ts'
 
-/** A shared storage has no node of its own; no node can be called so. */
+/** Stands for the node in the path of a shared storage. It is not a valid node name. */
 export const SHARED_STORAGE_NODE = '-'
 
 export const storagePath = (
@@ -12,11 +12,11 @@ export const nodePath = (cluster: string, node: string): string => buildPath('c'
 
 export const guestPath = (cluster: string, vmid: number): string => buildPath('c', cluster, 'guest', vmid)
 
-/** A folder or file of a node; without one, where to begin. */
+/** The path of a file or directory on a node, or of the file browser’s start page. */
 export const filesPath = (cluster: string, node: string, at?: string): string =>
   at === undefined ? buildPath('c', cluster, 'node', node, 'files') : buildPath('c', cluster, 'node', node, 'files', at)
 
-/** What can be upgraded on a node. */
+/** The path of a node’s available updates. */
 export const updatesPath = (cluster: string, node: string): string => buildPath('c', cluster, 'updates', node)
 
 /** The pages that exist both for one cluster and for all clusters. */

@@ -1,4 +1,4 @@
-/** 128 random bits; `randomUUID` is there on pages that came safely alone. */
+/** Returns 128 random bits as hex. `crypto.randomUUID` exists only in a secure context. */
 export const randomId = (): string =>
   Array.from(crypto.getRandomValues(new Uint8Array(16)), (byte) => byte.toString(16).padStart(2, '0')).join(
     '',

@@ -5,25 +5,25 @@ import { sleep } from './sleep.ts'
 
 type Methods<T> = { [K in keyof T]: T[K] extends (...args: infer A) => unknown ? A : never }
 
-/** A SignalR connection that only knows the methods the server declares. */
+/** A SignalR connection that is typed with the methods of a hub. */
 export interface HubClient<Server, Client> {
   on<K extends keyof Client & string>(method: K, handler: (...args: Methods<Client>[K]) => void): void
   invoke<K extends keyof Server & string>(
     method: K,
     ...args: Methods<Server>[K]
   ): Server[K] extends (...args: never[]) => infer R ? R : never
-  keepConnected(signal: AbortSignal, watch: ConnectionCallbacks): Promise<void>
+  keepConnected(signal: AbortSignal, callbacks: ConnectionCallbacks): Promise<void>
 }
 
 export interface ConnectionCallbacks {
-  /** Runs before every attempt, told whether the last one was refused for want of a session; false ends the trying. */
-  beforeConnect(refused: boolean): Promise<boolean>
+  /** Runs before each attempt. `unauthorized` is true if the last one failed with 401. Return false to stop. */
+  beforeConnect(unauthorized: boolean): Promise<boolean>
   onConnected(): void
   onDisconnected(attempt: number): void
 }
 
-const PAUSES = [0, 500, 1_000, 2_000, 3_000]
-const LONGEST_PAUSE = 5_000
+const RETRY_DELAYS_MS = [0, 500, 1_000, 2_000, 3_000]
+const MAX_RETRY_DELAY_MS = 5_000
 
 export function createHubClient<Server, Client>(url: string, protocol?: IHubProtocol): HubClient<Server, Client> {
   const builder = new HubConnectionBuilder()
@@ -31,51 +31,51 @@ export function createHubClient<Server, Client>(url: string, protocol?: IHubProt
     .configureLogging(LogLevel.None)
   const connection = (protocol ? builder.withHubProtocol(protocol) : builder).build()
 
-  const inTurn = createTaskQueue()
-  let over = false
-  let closed: () => void = () => {}
-  connection.onclose(() => closed())
+  const enqueue = createTaskQueue()
+  let stopped = false
+  let onClosed: () => void = () => {}
+  connection.onclose(() => onClosed())
 
-  async function attempt(watch: ConnectionCallbacks, refused: boolean): Promise<'up' | 'down' | 'refused' | 'over'> {
+  async function tryConnect(callbacks: ConnectionCallbacks, unauthorized: boolean): Promise<'connected' | 'failed' | 'unauthorized' | 'stopped'> {
     try {
-      if (!(await watch.beforeConnect(refused))) {
-        return 'over'
+      if (!(await callbacks.beforeConnect(unauthorized))) {
+        return 'stopped'
       }
       await connection.start()
-      return 'up'
-    } catch (problem) {
-      // The negotiation wraps the answer's status into words.
-      return problem instanceof Error && problem.message.includes("Status code '401'") ? 'refused' : 'down'
+      return 'connected'
+    } catch (error) {
+      // SignalR reports the status of the negotiation only in the message.
+      return error instanceof Error && error.message.includes("Status code '401'") ? 'unauthorized' : 'failed'
     }
   }
 
-  async function keep(signal: AbortSignal, watch: ConnectionCallbacks): Promise<void> {
+  async function keepConnected(signal: AbortSignal, callbacks: ConnectionCallbacks): Promise<void> {
     let failures = 0
-    let refused = false
+    let unauthorized = false
     signal.addEventListener('abort', () => {
-      over = true
+      stopped = true
       void connection.stop()
     })
     while (!signal.aborted) {
-      const ended = new Promise<void>((resolve) => {
-        closed = resolve
+      const closed = new Promise<void>((resolve) => {
+        onClosed = resolve
       })
-      const result = await attempt(watch, refused)
-      if (result === 'over' || signal.aborted) {
+      const result = await tryConnect(callbacks, unauthorized)
+      if (result === 'stopped' || signal.aborted) {
         break
       }
-      if (result === 'up') {
+      if (result === 'connected') {
         failures = 0
-        watch.onConnected()
-        await ended
+        callbacks.onConnected()
+        await closed
         if (signal.aborted) {
           break
         }
       }
-      refused = result === 'refused'
+      unauthorized = result === 'unauthorized'
       failures++
-      watch.onDisconnected(failures)
-      await pause(failures, signal)
+      callbacks.onDisconnected(failures)
+      await waitBeforeRetry(failures, signal)
     }
     await connection.stop()
   }
@@ -83,27 +83,27 @@ export function createHubClient<Server, Client>(url: string, protocol?: IHubProt
   return {
     on: (method, handler) =>
       connection.on(method, (...args: unknown[]) =>
-        inTurn(() => {
-          if (!over) {
+        enqueue(() => {
+          if (!stopped) {
             handler(...(args as Parameters<typeof handler>))
           }
         }),
       ),
     invoke: (method, ...args) => connection.invoke(method, ...args) as never,
-    keepConnected: keep,
+    keepConnected,
   }
 }
 
-/** Grows with each failure and ends early when the machine is back on the network or the page is looked at. */
-async function pause(failures: number, signal: AbortSignal): Promise<void> {
-  const early = new AbortController()
-  const wake = () => early.abort()
-  const seen = () => document.visibilityState === 'visible' && wake()
+/** Backs off after each failure. Ends early when the network returns or the page becomes visible. */
+async function waitBeforeRetry(failures: number, signal: AbortSignal): Promise<void> {
+  const interrupt = new AbortController()
+  const wake = () => interrupt.abort()
+  const wakeIfVisible = () => document.visibilityState === 'visible' && wake()
   addEventListener('online', wake)
-  document.addEventListener('visibilitychange', seen)
-  const length = PAUSES[failures - 1] ?? LONGEST_PAUSE
-  await sleep(length * (0.75 + Math.random() / 2), anySignal(signal, early.signal))
+  document.addEventListener('visibilitychange', wakeIfVisible)
+  const delayMs = RETRY_DELAYS_MS[failures - 1] ?? MAX_RETRY_DELAY_MS
+  await sleep(delayMs * (0.75 + Math.random() / 2), anySignal(signal, interrupt.signal))
   wake()
   removeEventListener('online', wake)
-  document.removeEventListener('visibilitychange', seen)
+  document.removeEventListener('visibilitychange', wakeIfVisible)
 }

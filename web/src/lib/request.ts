@@ -1,81 +1,83 @@
-import { getAuthHeaders, getTokenOwner, refreshAccessToken } from './tokens.ts'
 import { ApiError, sendRequest } from './http.ts'
+import { getAuthHeaders, getTokenOwner, refreshAccessToken } from './tokens.ts'
 
-interface Ask {
+interface RequestOptions {
   readonly method?: 'GET' | 'POST' | 'PUT' | 'PATCH' | 'DELETE'
+  /** Parameters with a null value are omitted. */
   readonly query?: Readonly<Record<string, string | number | boolean | null>>
+  /** Sent as JSON. */
   readonly body?: unknown
-  /** Sent as it is, in the place of a body. */
+  /** Sent unchanged, instead of `body`. */
   readonly file?: Blob
-  /** Ends it, in the place of any patience. */
+  /** Cancels the request. It replaces the timeout. */
   readonly signal?: AbortSignal
-  /** Milliseconds; for what the server itself has to ask of others. */
   readonly timeoutMs?: number
-  /** The same key twice does it once. */
+  /** Sent as `Idempotency-Key`, so a retry does not run the action twice. */
   readonly idempotencyKey?: string
-  /** What takes long is answered when it has begun, and is followed from here. */
+  /** Asks the server to respond as soon as a long-running action has started. */
   readonly respondAsync?: boolean
 }
 
-function init({ method = 'GET', body, file, signal, timeoutMs: patience, idempotencyKey: once, respondAsync: follows }: Ask): RequestInit {
-  const headers: Record<string, string> = getAuthHeaders()
-  if (once !== undefined) {
-    headers['idempotency-key'] = once
+function buildInit(options: RequestOptions): RequestInit {
+  const { method = 'GET', body, file, signal, timeoutMs, idempotencyKey, respondAsync } = options
+  const headers = getAuthHeaders()
+  const init: RequestInit = { method, headers }
+  if (idempotencyKey !== undefined) {
+    headers['idempotency-key'] = idempotencyKey
   }
-  if (follows) {
+  if (respondAsync) {
     headers.prefer = 'respond-async'
-  }
-  if (body !== undefined) {
-    headers['content-type'] = 'application/json'
   }
   if (file !== undefined) {
     headers['content-type'] = 'application/octet-stream'
+    init.body = file
+  } else if (body !== undefined) {
+    headers['content-type'] = 'application/json'
+    init.body = JSON.stringify(body)
   }
-  return {
-    method,
-    headers,
-    ...(body === undefined ? {} : { body: JSON.stringify(body) }),
-    ...(file === undefined ? {} : { body: file }),
-    ...(patience === undefined ? {} : { signal: AbortSignal.timeout(patience) }),
-    ...(signal === undefined ? {} : { signal }),
+  if (signal !== undefined) {
+    init.signal = signal
+  } else if (timeoutMs !== undefined) {
+    init.signal = AbortSignal.timeout(timeoutMs)
   }
+  return init
 }
 
-function address(path: string, query: Ask['query'] = {}): string {
-  const given = Object.entries(query).filter(([, value]) => value !== null)
-  const search = new URLSearchParams(given.map(([key, value]) => [key, String(value)])).toString()
+function buildUrl(path: string, query: RequestOptions['query'] = {}): string {
+  const entries = Object.entries(query).filter(([, value]) => value !== null)
+  const search = new URLSearchParams(entries.map(([key, value]) => [key, String(value)])).toString()
   return search ? `${path}?${search}` : path
 }
 
-/** The answer as it comes, for what is too large to be read at once. */
-export async function fetchWithAuth(path: string, ask: Ask): Promise<Response> {
-  const url = address(path, ask.query)
-  const asker = getTokenOwner()
+/** Sends a request with the access token. After a 401 response, refreshes the token and retries once. */
+export async function fetchWithAuth(path: string, options: RequestOptions): Promise<Response> {
+  const url = buildUrl(path, options.query)
+  const owner = getTokenOwner()
   try {
-    return await sendRequest(url, init(ask))
-  } catch (problem) {
-    if (!(problem instanceof ApiError) || problem.status !== 401 || !(await refreshAccessToken())) {
-      throw problem
+    return await sendRequest(url, buildInit(options))
+  } catch (error) {
+    if (!(error instanceof ApiError) || error.status !== 401 || !(await refreshAccessToken())) {
+      throw error
     }
-    // What one person asked for is never asked for as another, who signed in in another tab.
-    if (asker !== null && getTokenOwner() !== asker) {
-      throw problem
+    // A different user has signed in in another tab. The request must not be repeated under that account.
+    if (owner !== null && getTokenOwner() !== owner) {
+      throw error
     }
-    return await sendRequest(url, init(ask))
+    return await sendRequest(url, buildInit(options))
   }
 }
 
-/** Asks with the session's token, which is renewed once when it is refused. */
-export async function request<T>(path: string, ask: Ask = {}): Promise<T> {
-  const text = await (await fetchWithAuth(path, ask)).text()
-  // What succeeds may have nothing to tell.
+export async function requestText(path: string, options: RequestOptions): Promise<string> {
+  const response = await fetchWithAuth(path, options)
+  return response.text()
+}
+
+/** Returns the parsed JSON response, or null if the body is empty. */
+export async function request<T>(path: string, options: RequestOptions = {}): Promise<T> {
+  const text = await requestText(path, options)
   return (text === '' ? null : JSON.parse(text)) as T
 }
 
-/** The same where what succeeds is a file. */
-export const requestText = async (path: string, ask: Ask): Promise<string> => (await fetchWithAuth(path, ask)).text()
-
-/** The same where success has nothing to tell. */
-export async function requestVoid(path: string, ask: Ask): Promise<void> {
-  await fetchWithAuth(path, ask)
+export async function requestVoid(path: string, options: RequestOptions): Promise<void> {
+  await fetchWithAuth(path, options)
 }

@@ -1,4 +1,4 @@
-/** Hands a text to the person as a file. */
+/** Downloads text as a file. */
 export const saveTextFile = (name: string, text: string, type: string): void =>
   saveFile(name, new Blob([text], { type }))
 
@@ -8,6 +8,6 @@ export function saveFile(name: string, content: Blob): void {
   link.href = href
   link.download = name
   link.click()
-  // The browser has taken it once this turn is over.
+  // The browser starts the download during the current task.
   setTimeout(() => URL.revokeObjectURL(href), 0)
 }

@@ -1,6 +1,6 @@
 type Values = readonly (number | null)[]
 
-/** Where moments are missing between two, one unknown moment is put in, so that no line bridges the gap. */
+/** Inserts a null sample wherever samples are missing, so that a chart draws a gap instead of a line. */
 export function insertGaps(
   times: readonly number[],
   values: readonly Values[],
@@ -8,28 +8,28 @@ export function insertGaps(
 ): { readonly times: number[]; readonly values: (number | null)[][] } {
   const filled: number[] = []
   const columns: (number | null)[][] = values.map(() => [])
-  const put = (time: number, at: number | null) => {
+  const append = (time: number, index: number | null) => {
     filled.push(time)
     for (const [i, column] of columns.entries()) {
-      column.push(at === null ? null : (values[i]?.[at] ?? null))
+      column.push(index === null ? null : (values[i]?.[index] ?? null))
     }
   }
   for (const [i, time] of times.entries()) {
-    const before = times[i - 1]
-    if (before !== undefined && step > 0 && time - before > 2.5 * step) {
-      put(before + step, null)
+    const previous = times[i - 1]
+    if (previous !== undefined && step > 0 && time - previous > 2.5 * step) {
+      append(previous + step, null)
     }
-    put(time, i)
+    append(time, i)
   }
   return { times: filled, values: columns }
 }
 
-/** At most `most` places of a long row, its last among them. */
-export function sampleIndices(length: number, most: number): readonly number[] {
-  const stride = Math.max(1, Math.ceil(length / most))
-  const places: number[] = []
+/** Returns at most `limit` evenly spaced indices, including the last one. */
+export function sampleIndices(length: number, limit: number): readonly number[] {
+  const stride = Math.max(1, Math.ceil(length / limit))
+  const indices: number[] = []
   for (let i = length - 1; i >= 0; i -= stride) {
-    places.push(i)
+    indices.push(i)
   }
-  return places.reverse()
+  return indices.reverse()
 }

@@ -1,23 +1,25 @@
-/** Has the service worker installed, where the browser allows one; `updated` is called when a newer page was put in
- * place, `go` when a notification that leads somewhere was pressed. */
-export function registerServiceWorker(updated: () => void, go: (href: string) => void): void {
-  const workers: ServiceWorkerContainer | undefined = navigator.serviceWorker
-  if (!workers) {
+/**
+ * Registers the service worker if the browser supports it. Calls `onUpdate` when a new build takes over and
+ * `onNavigate` when the user clicks a notification.
+ */
+export function registerServiceWorker(onUpdate: () => void, onNavigate: (href: string) => void): void {
+  const container: ServiceWorkerContainer | undefined = navigator.serviceWorker
+  if (!container) {
     return
   }
-  // The first worker of all takes over too, and that is no news.
-  let first = workers.controller === null
-  workers.addEventListener('controllerchange', () => {
-    if (!first) {
-      updated()
+  // The first installation also fires this event, but is not an update.
+  let isFirstInstall = container.controller === null
+  container.addEventListener('controllerchange', () => {
+    if (!isFirstInstall) {
+      onUpdate()
     }
-    first = false
+    isFirstInstall = false
   })
-  workers.addEventListener('message', ({ data }: MessageEvent<{ readonly go?: unknown } | null>) => {
+  container.addEventListener('message', ({ data }: MessageEvent<{ readonly go?: unknown } | null>) => {
     if (typeof data?.go === 'string' && data.go.startsWith('/')) {
-      go(data.go)
+      onNavigate(data.go)
     }
   })
-  // Refused for want of a safe origin: the page works without it.
-  workers.register('/sw.js').catch(() => {})
+  // Registration fails outside a secure context. The app works without the worker.
+  container.register('/sw.js').catch(() => {})
 }

@@ -1,6 +1,8 @@
-let current = 0
+let epoch = 0
 
-/** Whose screen it is, as a number: what was asked for in one is none of the next one's business. */
-export const getSessionEpoch = (): number => current
+/** Changes whenever the user changes. Compare it before and after a request to discard another user's response. */
+export const getSessionEpoch = (): number => epoch
 
-export const advanceSessionEpoch = (): void => void current++
+export function advanceSessionEpoch(): void {
+  epoch++
+}

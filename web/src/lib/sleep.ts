@@ -1,4 +1,4 @@
-/** Resolves after the time, or as soon as the signal fires. */
+/** Resolves after the delay, or as soon as the signal aborts. */
 export function sleep(milliseconds: number, signal: AbortSignal): Promise<void> {
   return new Promise((resolve) => {
     if (signal.aborted) {

@@ -1,30 +1,30 @@
 import { expect, it } from 'vitest'
 import { createTaskQueue } from './taskQueue.ts'
 
-it('work waits for a task of its own and keeps its order', async () => {
-  const done: string[] = []
+it('runs each callback in its own task, in order', async () => {
+  const order: string[] = []
   const enqueue = createTaskQueue()
-  await new Promise<void>((end) => {
+  await new Promise<void>((resolve) => {
     enqueue(() => {
-      done.push('first')
-      void Promise.resolve().then(() => done.push('what the first left behind'))
+      order.push('first')
+      void Promise.resolve().then(() => order.push('microtask of the first'))
     })
-    enqueue(() => done.push('second'))
-    enqueue(end)
-    expect(done).toEqual([])
+    enqueue(() => order.push('second'))
+    enqueue(resolve)
+    expect(order).toEqual([])
   })
-  expect(done).toEqual(['first', 'what the first left behind', 'second'])
+  expect(order).toEqual(['first', 'microtask of the first', 'second'])
 })
 
-it('work that fails does not hold up the rest', async () => {
+it('continues after a callback throws', async () => {
   const enqueue = createTaskQueue()
-  const failed = new Promise((seen) => {
-    process.once('uncaughtException', seen)
+  const failed = new Promise((resolve) => {
+    process.once('uncaughtException', resolve)
   })
   enqueue(() => {
     throw new Error('broken')
   })
-  const next = new Promise<string>((ran) => enqueue(() => ran('ran')))
+  const next = new Promise<string>((resolve) => enqueue(() => resolve('ran')))
   await expect(next).resolves.toBe('ran')
   await expect(failed).resolves.toBeInstanceOf(Error)
 })

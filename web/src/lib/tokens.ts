@@ -1,29 +1,29 @@
 import type { SignInResponse } from '../contract/rest.gen.ts'
 import { ApiError, sendRequest } from './http.ts'
 
-const NOTHING = 204
+const NO_CONTENT = 204
 
-let access: { token: string; expiresAt: number; holder: string } | null = null
+let access: { token: string; expiresAt: number; owner: string } | null = null
 let refreshing: Promise<SignInResponse | null> | null = null
 
-let ended: string | null = null
+let sessionEndReason: string | null = null
 
-/** Why the last session was refused, in the server's words; null when none was. */
-export const getSessionEndReason = (): string | null => ended
+/** The server’s reason for ending the last session, or null. */
+export const getSessionEndReason = (): string | null => sessionEndReason
 
-let renewed: (signedIn: SignInResponse) => void = () => {}
+let refreshListener: (session: SignInResponse) => void = () => {}
 
-/** The cookie is all tabs': whose it is now is told to `listener` at each renewal. */
-export function onTokenRefreshed(listener: (signedIn: SignInResponse) => void): void {
-  renewed = listener
+/** All tabs share the refresh cookie, so a refresh can return a different user. `listener` receives each result. */
+export function onTokenRefreshed(listener: (session: SignInResponse) => void): void {
+  refreshListener = listener
 }
 
-export async function storeAccessToken(answer: Response): Promise<SignInResponse> {
-  const signedIn = (await answer.json()) as SignInResponse
-  const { accessToken: token, expiresIn, user, wall } = signedIn
-  ended = null
-  access = { token, expiresAt: Date.now() + expiresIn * 1_000, holder: `${user} ${wall}` }
-  return signedIn
+export async function storeAccessToken(response: Response): Promise<SignInResponse> {
+  const session = (await response.json()) as SignInResponse
+  const { accessToken: token, expiresIn, user, wall } = session
+  sessionEndReason = null
+  access = { token, expiresAt: Date.now() + expiresIn * 1_000, owner: `${user} ${wall}` }
+  return session
 }
 
 export const login = async (user: string, password: string): Promise<SignInResponse> =>
@@ -40,33 +40,33 @@ export async function logout(): Promise<void> {
   access = null
 }
 
-// Browsers keep locks from pages that came over plain HTTP from another machine.
-function inTurn<T>(work: () => Promise<T>): Promise<T> {
+// The Web Locks API exists only in a secure context.
+function withRefreshLock<T>(work: () => Promise<T>): Promise<T> {
   const locks: LockManager | null | undefined = navigator.locks
   return locks ? locks.request('jarvis-refresh', work) : work()
 }
 
-/** Null when there is no session; tabs take turns because the cookie is replaced at each use. */
+/** Returns null if there is no session. Tabs refresh one at a time, because each refresh replaces the cookie. */
 export function refreshAccessToken(): Promise<SignInResponse | null> {
   refreshing ??= (async () => {
     try {
-      const signedIn = await inTurn(async () => {
-        const answer = await sendRequest('/api/auth/refresh', { method: 'POST' })
-        if (answer.status !== NOTHING) {
-          return storeAccessToken(answer)
+      const session = await withRefreshLock(async () => {
+        const response = await sendRequest('/api/auth/refresh', { method: 'POST' })
+        if (response.status !== NO_CONTENT) {
+          return storeAccessToken(response)
         }
         access = null
         return null
       })
-      if (signedIn) {
-        renewed(signedIn)
+      if (session) {
+        refreshListener(session)
       }
-      return signedIn
-    } catch (problem) {
-      if (!(problem instanceof ApiError) || problem.status !== 401) {
-        throw problem
+      return session
+    } catch (error) {
+      if (!(error instanceof ApiError) || error.status !== 401) {
+        throw error
       }
-      ended = problem.message
+      sessionEndReason = error.message
       access = null
       return null
     } finally {
@@ -78,8 +78,8 @@ export function refreshAccessToken(): Promise<SignInResponse | null> {
 
 export const getSecondsUntilExpiry = (): number => (access ? (access.expiresAt - Date.now()) / 1_000 : 0)
 
-/** Who asks; null without a session. */
-export const getTokenOwner = (): string | null => access?.holder ?? null
+/** Identifies the user of the access token. Null without a session. */
+export const getTokenOwner = (): string | null => access?.owner ?? null
 
 export const getAuthHeaders = (): Record<string, string> =>
   access ? { authorization: `Bearer ${access.token}` } : {}

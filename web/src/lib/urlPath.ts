@@ -1,32 +1,32 @@
-/** `/c/:cluster/node/:node` against a path; null when it is another page. A last part like `:tab?` may be missing. */
+/** Matches a path against a pattern such as `/c/:cluster/:tab?` and returns its parameters, or null. */
 export function matchPath(pattern: string, path: string): Readonly<Record<string, string>> | null {
-  const wanted = pattern.split('/').filter(Boolean)
-  const given = path.split('/').filter(Boolean)
-  if (wanted.at(-1)?.endsWith('?') && wanted.length === given.length + 1) {
-    wanted.pop()
+  const patternSegments = pattern.split('/').filter(Boolean)
+  const pathSegments = path.split('/').filter(Boolean)
+  if (patternSegments.at(-1)?.endsWith('?') && patternSegments.length === pathSegments.length + 1) {
+    patternSegments.pop()
   }
-  if (wanted.length !== given.length) {
+  if (patternSegments.length !== pathSegments.length) {
     return null
   }
-  const found: Record<string, string> = {}
-  for (const [index, part] of wanted.entries()) {
-    const value = given[index] ?? ''
-    if (part.startsWith(':')) {
-      found[part.slice(1).replace('?', '')] = decode(value)
-    } else if (part !== value) {
+  const params: Record<string, string> = {}
+  for (const [index, segment] of patternSegments.entries()) {
+    const value = pathSegments[index] ?? ''
+    if (segment.startsWith(':')) {
+      params[segment.slice(1).replace('?', '')] = decode(value)
+    } else if (segment !== value) {
       return null
     }
   }
-  return found
+  return params
 }
 
-function decode(part: string): string {
+function decode(segment: string): string {
   try {
-    return decodeURIComponent(part)
+    return decodeURIComponent(segment)
   } catch {
-    return part
+    return segment
   }
 }
 
-export const buildPath = (...parts: (string | number)[]): string =>
-  `/${parts.map((part) => encodeURIComponent(part)).join('/')}`
+export const buildPath = (...segments: (string | number)[]): string =>
+  `/${segments.map((segment) => encodeURIComponent(segment)).join('/')}`

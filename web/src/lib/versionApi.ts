@@ -1,4 +1,4 @@
 import { sendRequest } from './http.ts'
 
-/** The page as the server hands it out now. */
+/** Fetches the server’s current index.html. */
 export const getIndexHtml = async (): Promise<string> => (await sendRequest('/', { cache: 'no-store' })).text()

@@ -4,21 +4,21 @@ import { useConnectionStore } from './connectionStore.ts'
 import { navigate } from './navigation.ts'
 import { markUpdateAvailable, useVersionStore } from './versionStore.ts'
 
-const LEFT = 'jarvis-left-version'
+const RELOADED_BUILD_KEY = 'jarvis-left-version'
 
-/** Each build names its first script anew. */
-const entry = (): string | null =>
+/** The hashed name of the entry script identifies the build. */
+const getEntryScript = (): string | null =>
   document.querySelector('script[type="module"][src]')?.getAttribute('src') ?? null
 
-/** Asks the server whether it hands out another page than this one; while it cannot say, it does not. */
+/** Returns true if the server has a different build. Returns false if the check fails. */
 export async function checkVersion(): Promise<boolean> {
-  const mine = entry()
-  if (mine === null) {
+  const script = getEntryScript()
+  if (script === null) {
     return false
   }
   try {
-    const now = await getIndexHtml()
-    if (now.includes(`"${mine}"`) || !now.includes('id="root"')) {
+    const html = await getIndexHtml()
+    if (html.includes(`"${script}"`) || !html.includes('id="root"')) {
       return false
     }
   } catch {
@@ -28,24 +28,24 @@ export async function checkVersion(): Promise<boolean> {
   return true
 }
 
-/** For a page that nobody stands before: takes up the server's version, each build trying it once. */
+/** Reloads an unattended page. Each build reloads only once, so that a cached page cannot cause a loop. */
 export function reloadForNewVersion(): void {
-  const mine = entry() ?? ''
-  if (sessionStorage.getItem(LEFT) === mine) {
+  const script = getEntryScript() ?? ''
+  if (sessionStorage.getItem(RELOADED_BUILD_KEY) === script) {
     return
   }
-  sessionStorage.setItem(LEFT, mine)
+  sessionStorage.setItem(RELOADED_BUILD_KEY, script)
   location.reload()
 }
 
-/** Notices when the server hands out another page than this one, whose lazy parts are then gone. */
+/** Detects a new build on the server. The chunks of the running build are no longer available then. */
 export function watchForNewVersion(): void {
   addEventListener('vite:preloadError', () => {
     void checkVersion().then((isNewer) => useVersionStore.setState({ chunkLoadFailed: !isNewer }))
   })
-  // A server that was away may have come back as another.
-  useConnectionStore.subscribe(({ status }, before) => {
-    if (status === 'connected' && before.status === 'reconnecting') {
+  // The server may have been upgraded while it was unreachable.
+  useConnectionStore.subscribe(({ status }, previous) => {
+    if (status === 'connected' && previous.status === 'reconnecting') {
       void checkVersion()
     }
   })

@@ -1,12 +1,15 @@
-import { create } from 'zustand'
+import { createStore } from './createStore.ts'
 
-interface Version {
-  /** Whether the server hands out a newer page than this one. */
+interface VersionState {
+  /** The server has a newer build than the one that is running. */
   readonly updateAvailable: boolean
-  /** Whether a part of this page could not be fetched, though it is of the server's version. */
+  /** A chunk failed to load although the server has the same build. */
   readonly chunkLoadFailed: boolean
 }
 
-export const useVersionStore = create<Version>(() => ({ updateAvailable: false, chunkLoadFailed: false }))
+export const useVersionStore = createStore<VersionState>('version', () => ({
+  updateAvailable: false,
+  chunkLoadFailed: false,
+}))
 
 export const markUpdateAvailable = (): void => useVersionStore.setState({ updateAvailable: true })

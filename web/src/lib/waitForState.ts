@@ -3,26 +3,26 @@ interface Store<T> {
   subscribe(listener: (state: T) => void): () => void
 }
 
-/** Waits until it holds; false when the signal fires first. */
+/** Resolves to true when the state satisfies `predicate`, or to false when the signal aborts first. */
 export function waitForState<T>(
   store: Store<T>,
-  holds: (state: T) => boolean,
+  predicate: (state: T) => boolean,
   signal?: AbortSignal,
 ): Promise<boolean> {
   return new Promise((resolve) => {
     if (signal?.aborted) {
       return resolve(false)
     }
-    if (holds(store.getState())) {
+    if (predicate(store.getState())) {
       return resolve(true)
     }
-    const over = (held: boolean) => {
-      end()
-      signal?.removeEventListener('abort', gone)
-      resolve(held)
+    const finish = (satisfied: boolean) => {
+      unsubscribe()
+      signal?.removeEventListener('abort', onAbort)
+      resolve(satisfied)
     }
-    const gone = () => over(false)
-    const end = store.subscribe((state) => holds(state) && over(true))
-    signal?.addEventListener('abort', gone)
+    const onAbort = () => finish(false)
+    const unsubscribe = store.subscribe((state) => predicate(state) && finish(true))
+    signal?.addEventListener('abort', onAbort)
   })
 }

@@ -1,27 +1,27 @@
-/** Keeps the screen from going dark while the page is seen, where the browser offers that; returns how to stop. */
+/** Keeps the display on while the page is visible, if the browser supports it. Returns a function that stops it. */
 export function keepScreenAwake(): () => void {
-  let over = false
+  let stopped = false
   let lock: WakeLockSentinel | null = null
-  const ask = async () => {
-    if (over || document.visibilityState !== 'visible' || !('wakeLock' in navigator)) {
+  const acquire = async () => {
+    if (stopped || document.visibilityState !== 'visible' || !('wakeLock' in navigator)) {
       return
     }
     try {
       lock = await navigator.wakeLock.request('screen')
-      if (over) {
+      if (stopped) {
         await lock.release()
       }
     } catch {
-      // Refused, for want of power or of a safe origin: the display has to be set so itself.
+      // The browser refuses on low battery and outside a secure context.
     }
   }
-  void ask()
-  // The browser takes it away whenever the page is hidden.
-  const again = () => void ask()
-  document.addEventListener('visibilitychange', again)
+  void acquire()
+  // The browser releases the lock whenever the page is hidden.
+  const reacquire = () => void acquire()
+  document.addEventListener('visibilitychange', reacquire)
   return () => {
-    over = true
-    document.removeEventListener('visibilitychange', again)
+    stopped = true
+    document.removeEventListener('visibilitychange', reacquire)
     void lock?.release()
   }
 }

@@ -1,16 +1,17 @@
 import { act, cleanup, fireEvent, render, screen } from '@testing-library/react'
-import { afterEach, beforeEach, expect, it } from 'vitest'
+import { afterEach, beforeEach, expect, it, vi } from 'vitest'
+import { openActionDialog } from '../../features/actions/dialogStore.ts'
 import { buildGuest, buildGuests, buildClusterView } from '../../../tests/support/clusterFixtures.ts'
 import { fuzzySearch } from '../../lib/fuzzy.ts'
 import { setCluster, useClusterStore } from '../../features/clusters/store.ts'
-import { navigate, useLocation } from '../../lib/navigation.ts'
+import { navigate, usePathname } from '../../lib/navigation.ts'
 import { clusterFromView } from '../../features/clusters/clusterState.ts'
 import { useOverlayStore } from '../overlayStore.ts'
 import { useSessionStore } from '../../features/auth/store.ts'
 import { buildPaletteEntries } from './entries.ts'
 import CommandPalette from './CommandPalette.tsx'
 
-const named = (key: string, name: string, guests = [buildGuest(100, { name: 'web' })]) =>
+const buildCluster = (key: string, name: string, guests = [buildGuest(100, { name: 'web' })]) =>
   clusterFromView(buildClusterView(key, guests, { header: { ...buildClusterView(key, []).header, name } }), 1)
 
 beforeEach(() => {
@@ -22,13 +23,15 @@ beforeEach(() => {
 
 afterEach(cleanup)
 
+vi.mock('../../features/actions/dialogStore.ts')
+
 const field = () => screen.getByRole('combobox')
 const options = () => screen.getAllByRole('option').map((row) => row.textContent)
 const type = (value: string) => act(() => fireEvent.change(field(), { target: { value } }))
 
-it('the same name in two clusters is told apart, and Enter goes to the chosen one', () => {
-  setCluster(named('east', 'East'))
-  setCluster(named('west', 'West'))
+it('distinguishes guests with the same name, and opens the selected one on Enter', () => {
+  setCluster(buildCluster('east', 'East'))
+  setCluster(buildCluster('west', 'West'))
   render(<CommandPalette />)
   type('web')
   expect(options().slice(0, 2)).toEqual([
@@ -39,28 +42,28 @@ it('the same name in two clusters is told apart, and Enter goes to the chosen on
   expect(field().getAttribute('aria-activedescendant')).toBe('palette-1')
   expect(screen.getAllByRole('option')[1]?.getAttribute('aria-selected')).toBe('true')
   fireEvent.keyDown(field(), { key: 'Enter' })
-  expect(useLocation.getState().path).toBe('/c/west/guest/100')
+  expect(usePathname.getState().path).toBe('/c/west/guest/100')
   expect(useOverlayStore.getState().open).toBeNull()
 })
 
-it('nothing is offered twice', () => {
-  setCluster(named('east', 'East'))
-  const offered = buildPaletteEntries(Object.values(useClusterStore.getState().clusters), 'admin').map(
-    ({ id, go }) => `${id} ${go}`,
+it('offers no entry twice', () => {
+  setCluster(buildCluster('east', 'East'))
+  const ids = buildPaletteEntries(Object.values(useClusterStore.getState().clusters), 'admin').map(
+    ({ id }) => id,
   )
-  expect(offered.filter((one, i) => offered.indexOf(one) !== i)).toEqual([])
+  expect(ids.filter((id, i) => ids.indexOf(id) !== i)).toEqual([])
 })
 
-it('begins with what was typed before it was there', () => {
-  setCluster(named('east', 'East'))
+it('starts with the text that was typed while it loaded', () => {
+  setCluster(buildCluster('east', 'East'))
   useOverlayStore.setState({ open: 'palette', typed: 'web' })
   render(<CommandPalette />)
   expect((field() as HTMLInputElement).value).toBe('web')
   expect(options()[0]).toContain('web')
 })
 
-it('the arrows go round', () => {
-  setCluster(named('east', 'East'))
+it('wraps around with the arrow keys', () => {
+  setCluster(buildCluster('east', 'East'))
   render(<CommandPalette />)
   type('web')
   fireEvent.keyDown(field(), { key: 'ArrowUp' })
@@ -68,15 +71,15 @@ it('the arrows go round', () => {
   expect(field().getAttribute('aria-activedescendant')).toBe(`palette-${last}`)
 })
 
-it('what nothing is called says so', () => {
-  setCluster(named('east', 'East'))
+it('reports when there are no results', () => {
+  setCluster(buildCluster('east', 'East'))
   render(<CommandPalette />)
   type('zzzzqqq')
-  expect(screen.getByRole('status').textContent).toBe('Nothing is called so.')
+  expect(screen.getByRole('status').textContent).toBe('No results')
   expect(field().getAttribute('aria-activedescendant')).toBeNull()
 })
 
-it('words are found in any order, in the title first, also with letters left out', () => {
+it('matches words in any order, prefers titles and allows missing letters', () => {
   const all = ['database-eu-1', 'web-db', 'db', 'adobe'].map((title) => ({ title }))
   const find = (query: string) => fuzzySearch(all, query, 9, ({ title }) => [title, '']).map(({ title }) => title)
   expect(find('db')).toEqual(['db', 'web-db', 'adobe', 'database-eu-1'])
@@ -84,8 +87,8 @@ it('words are found in any order, in the title first, also with letters left out
   expect(find('adb')).toEqual(['adobe'])
 })
 
-it('of 5 000 guests only the closest are shown', () => {
-  setCluster(named('east', 'East', buildGuests(5_000)))
+it('shows only the best matches of 5,000 guests', () => {
+  setCluster(buildCluster('east', 'East', buildGuests(5_000)))
   render(<CommandPalette />)
   type('guest-5')
   expect(screen.getAllByRole('option')).toHaveLength(30)
@@ -93,8 +96,32 @@ it('of 5 000 guests only the closest are shown', () => {
   expect(options()[0]).toContain('5099 · pve1')
 })
 
-it('pages and commands are offered beside what the clusters hold', () => {
-  const titles = buildPaletteEntries([named('east', 'East')], 'viewer').map((entry) => entry.title)
-  expect(titles).toContain('Feed')
+it('offers pages and commands', () => {
+  const titles = buildPaletteEntries([buildCluster('east', 'East')], 'viewer').map((entry) => entry.title)
+  expect(titles).toContain('Activity')
   expect(titles).toContain('Sign out')
+})
+
+it.each([
+  ['create', { kind: 'createVm', cluster: 'east' }],
+  ['new container', { kind: 'createContainer', cluster: 'east' }],
+  ['migrate', { kind: 'migrate', cluster: 'east', vmid: 100 }],
+  ['migrate guest-399', { kind: 'migrate', cluster: 'east', vmid: 399 }],
+])('opens a dialog for "%s"', (query, dialog) => {
+  useSessionStore.setState({ role: 'operator' })
+  setCluster(buildCluster('east', 'East', buildGuests(300)))
+  render(<CommandPalette />)
+  type(query)
+  fireEvent.keyDown(field(), { key: 'Enter' })
+  expect(openActionDialog).toHaveBeenLastCalledWith(dialog)
+})
+
+it('offers a viewer pages but no actions', () => {
+  setCluster(buildCluster('east', 'East'))
+  render(<CommandPalette />)
+  type('migrate')
+  expect(screen.queryByText(/^Migrate/)).toBeNull()
+  type('backups')
+  fireEvent.keyDown(field(), { key: 'Enter' })
+  expect(usePathname.getState().path).toBe('/c/east/backups')
 })

@@ -1,142 +1,141 @@
 import { type KeyboardEvent, useDeferredValue, useMemo, useRef, useState } from 'react'
-import { fuzzySearch } from '../../lib/fuzzy.ts'
-import { useClusterStore } from '../../features/clusters/store.ts'
-import { navigate } from '../../lib/navigation.ts'
-import { setOverlay, useOverlayStore } from '../overlayStore.ts'
-import { useSessionStore } from '../../features/auth/store.ts'
 import { Dialog } from '../../components/Dialog.tsx'
 import { StatusIcon } from '../../components/StatusIcon.tsx'
 import { statusAppearance } from '../../components/statusAppearance.ts'
-import { type PaletteEntry, buildPaletteEntries } from './entries.ts'
+import { useSessionStore } from '../../features/auth/store.ts'
+import { useClusterStore } from '../../features/clusters/store.ts'
+import { capitalize } from '../../lib/format.ts'
+import { navigate } from '../../lib/navigation.ts'
+import { closeOverlay, useOverlayStore } from '../overlayStore.ts'
+import { getScope } from '../routing/scope.ts'
+import { createPaletteSearch } from './entries.ts'
+import type { PaletteEntry } from './paletteEntry.ts'
 import './command-palette.css'
 
-const MOST = 30
-const PAGE = 8
+const MAX_RESULTS = 30
+const PAGE_SIZE = 8
 
-const steps: Readonly<Record<string, (at: number, last: number) => number>> = {
-  ArrowDown: (at, last) => (at >= last ? 0 : at + 1),
-  ArrowUp: (at, last) => (at <= 0 ? last : at - 1),
-  PageDown: (at, last) => Math.min(last, at + PAGE),
-  PageUp: (at) => Math.max(0, at - PAGE),
+const KEY_MOVES: Readonly<Record<string, (index: number, lastIndex: number) => number>> = {
+  ArrowDown: (index, lastIndex) => (index >= lastIndex ? 0 : index + 1),
+  ArrowUp: (index, lastIndex) => (index <= 0 ? lastIndex : index - 1),
+  PageDown: (index, lastIndex) => Math.min(lastIndex, index + PAGE_SIZE),
+  PageUp: (index) => Math.max(0, index - PAGE_SIZE),
 }
 
-const texts = ({ lower, words }: PaletteEntry) => [lower, words] as const
+/** The selected cluster comes first, so that it wins among equal matches. */
+function createSearch() {
+  const scope = getScope()
+  const clusters = Object.values(useClusterStore.getState().clusters).sort(
+    (a, b) => Number(b.key === scope) - Number(a.key === scope) || a.key.localeCompare(b.key),
+  )
+  return createPaletteSearch(clusters, useSessionStore.getState().role)
+}
+
+function runEntry({ action }: PaletteEntry): void {
+  closeOverlay()
+  if (typeof action === 'string') {
+    navigate(action)
+  } else {
+    action()
+  }
+}
+
+function getFooterText(query: string | null, resultCount: number): string {
+  if (query === null) {
+    return ''
+  }
+  if (resultCount === 0) {
+    return 'No results'
+  }
+  if (resultCount === MAX_RESULTS && query !== '') {
+    return `Showing the best ${MAX_RESULTS} results. Keep typing to narrow them.`
+  }
+  return '↑ ↓ to select · Enter to open · Esc to close'
+}
 
 export default function CommandPalette() {
-  // As it was when the palette opened: what is being chosen from must not move.
-  const [offered] = useState(() => {
-    let all: readonly PaletteEntry[] | undefined
-    return () => {
-      all ??= buildPaletteEntries(
-        Object.values(useClusterStore.getState().clusters).sort((a, b) => a.key.localeCompare(b.key)),
-        useSessionStore.getState().role,
-      )
-      return all
-    }
-  })
+  const [search] = useState(createSearch)
   const [query, setQuery] = useState(() => useOverlayStore.getState().typed)
-  // The field comes first, then what is found: together they would hold up a page of thousands of guests.
-  const asked = useDeferredValue<string | null>(query, null)
-  const found = useMemo(() => (asked === null ? [] : fuzzySearch(offered(), asked, MOST, texts)), [offered, asked])
-  const [at, setAt] = useState(0)
+  // The input renders before the results, which take longer with thousands of guests.
+  const deferredQuery = useDeferredValue<string | null>(query, null)
+  const results = useMemo(() => (deferredQuery === null ? [] : search(deferredQuery, MAX_RESULTS)), [search, deferredQuery])
+  const [selectedIndex, setSelectedIndex] = useState(0)
   const list = useRef<HTMLDivElement>(null)
-  const active = Math.min(at, found.length - 1)
+  const activeIndex = Math.min(selectedIndex, results.length - 1)
 
-  const move = (next: number) => {
-    setAt(next)
-    list.current?.children[next]?.scrollIntoView({ block: 'nearest' })
+  function select(index: number) {
+    setSelectedIndex(index)
+    list.current?.children[index]?.scrollIntoView({ block: 'nearest' })
   }
-  const choose = ({ go }: PaletteEntry) => {
-    setOverlay(null)
-    if (typeof go === 'string') {
-      navigate(go)
-    } else {
-      go()
-    }
-  }
-  function press(event: KeyboardEvent) {
-    const step = steps[event.key]
-    if (event.key === 'Enter') {
-      // The list may still be of fewer letters than were typed; what counts is what was typed.
-      const chosen = asked === query ? found[active] : fuzzySearch(offered(), query, 1, texts)[0]
-      if (chosen) {
-        choose(chosen)
+
+  function handleKeyDown(event: KeyboardEvent) {
+    const move = KEY_MOVES[event.key]
+    if (move && results.length > 0) {
+      event.preventDefault()
+      select(move(activeIndex, results.length - 1))
+    } else if (event.key === 'Enter') {
+      // Otherwise the same key press would submit the dialog that the entry opens.
+      event.preventDefault()
+      // The visible results can lag behind the input.
+      const entry = deferredQuery === query ? results[activeIndex] : search(query, 1)[0]
+      if (entry) {
+        runEntry(entry)
       }
     }
-    if (!step || found.length === 0) {
-      return
-    }
-    event.preventDefault()
-    move(step(active, found.length - 1))
   }
 
   return (
-    <Dialog label="Command palette" className="palette" light onClose={() => setOverlay(null)}>
+    <Dialog label="Command palette" className="palette" light onClose={closeOverlay}>
       <input
-        className="palette-field"
+        className="palette-input"
+        // biome-ignore lint/a11y/noAutofocus: the user opens the palette to type
         autoFocus
         role="combobox"
-        aria-label="Go to or do"
+        aria-label="Search"
         aria-expanded="true"
         aria-controls="palette-list"
         aria-autocomplete="list"
-        aria-activedescendant={found.length > 0 ? `palette-${active}` : undefined}
-        placeholder="Node, guest, storage, page or command"
+        aria-activedescendant={results.length > 0 ? `palette-${activeIndex}` : undefined}
+        placeholder="Search guests, nodes, pages and commands"
         autoComplete="off"
         autoCapitalize="none"
         spellCheck={false}
+        maxLength={100}
         value={query}
         onChange={(event) => {
           setQuery(event.target.value)
-          move(0)
+          select(0)
         }}
-        onKeyDown={press}
+        onKeyDown={handleKeyDown}
       />
-      <div ref={list} className="palette-list" id="palette-list" role="listbox" aria-label="Found">
-        {found.map((entry, i) => (
-          <Row
-            key={`${entry.id} ${String(entry.go)}`}
-            entry={entry}
-            index={i}
-            active={i === active}
-            onChoose={choose}
-          />
+      <div ref={list} className="palette-list" id="palette-list" role="listbox" aria-label="Results">
+        {results.map((entry, index) => (
+          <ResultRow key={entry.id} entry={entry} index={index} active={index === activeIndex} />
         ))}
       </div>
-      <p className="palette-foot" role="status">
-        {found.length === 0 && asked !== null && 'Nothing is called so.'}
-        {found.length === MOST && asked !== '' && `The ${MOST} closest; type more to narrow it.`}
-        {found.length > 0 && (found.length < MOST || asked === '') && '↑ ↓ choose · Enter goes · Esc closes'}
+      <p className="palette-footer" role="status">
+        {getFooterText(deferredQuery, results.length)}
       </p>
     </Dialog>
   )
 }
 
-interface RowProps {
+interface ResultRowProps {
   readonly entry: PaletteEntry
   readonly index: number
   readonly active: boolean
-  readonly onChoose: (entry: PaletteEntry) => void
 }
 
-// Focus stays in the field, which moves the active row by keyboard.
-const Row = ({ entry, index, active, onChoose }: RowProps) => (
-  <div
-    id={`palette-${index}`}
-    className="palette-row"
-    role="option"
-    tabIndex={-1}
-    aria-selected={active}
-    onClick={() => onChoose(entry)}
-    onKeyDown={undefined}
-  >
-    {entry.state === null || entry.state === 'template' ? (
+const ResultRow = ({ entry, index, active }: ResultRowProps) => (
+  // biome-ignore lint/a11y/useKeyWithClickEvents: the focus stays in the input, which handles the keys
+  <div id={`palette-${index}`} className="palette-row" role="option" tabIndex={-1} aria-selected={active} onClick={() => runEntry(entry)}>
+    {entry.status === null || entry.status === 'template' ? (
       <StatusIcon shape="ring" tone="off" />
     ) : (
-      <StatusIcon {...statusAppearance(entry.state)} label={entry.state} />
+      <StatusIcon {...statusAppearance(entry.status)} label={entry.status} />
     )}
     <span className="palette-title cut">{entry.title}</span>
-    <span className="palette-about cut">{entry.about}</span>
-    <span className="palette-kind">{entry.kind}</span>
+    <span className="palette-detail cut">{entry.detail}</span>
+    <span className="palette-kind">{capitalize(entry.kind)}</span>
   </div>
 )

@@ -1,49 +1,31 @@
+import { ACCENT_COLORS, COLOR_SCHEMES, DENSITIES, type Layout, THEME_MODES, useLayoutStore } from '../../features/appearance/layoutStore.ts'
 import { signOut } from '../../features/auth/session.ts'
-import { ACCENT_COLORS, DENSITIES, type Layout, THEME_MODES, resetLayout, COLOR_SCHEMES, useLayoutStore } from '../../features/appearance/layoutStore.ts'
 import { canNotify, setBrowserNotificationsEnabled, useBrowserNotificationStore } from '../../lib/browserNotifications.ts'
-import { setOverlay } from '../overlayStore.ts'
+import { setOverlay, useAssistantStore } from '../overlayStore.ts'
+import { createCommand, type PaletteEntry } from './paletteEntry.ts'
 
-export interface PaletteCommand {
-  readonly title: string
-  readonly about: string
-  readonly words: string
-  readonly run: () => void
+const appearanceCommand = (title: string, keywords: string, change: Partial<Layout>) =>
+  createCommand(title, 'Appearance', `settings ${keywords}`, () => useLayoutStore.setState(change))
+
+function getNotificationCommands(): PaletteEntry[] {
+  if (!canNotify()) {
+    return []
+  }
+  const enabled = useBrowserNotificationStore.getState().wanted
+  const title = `Turn ${enabled ? 'off' : 'on'} browser notifications`
+  return [createCommand(title, 'Notifications', 'alerts desktop', () => void setBrowserNotificationsEnabled(!enabled))]
 }
 
-const command = (title: string, about: string, words: string, run: () => void): PaletteCommand => ({
-  title,
-  about,
-  words,
-  run,
-})
-
-const set = (change: Partial<Layout>) => () => useLayoutStore.setState(change)
-
-/** What the palette can do, besides going somewhere. */
-export function getPaletteCommands(): readonly PaletteCommand[] {
-  const look = 'look appearance settings'
-  const { wanted } = useBrowserNotificationStore.getState()
+/** Commands that belong to no cluster. */
+export function getAppCommands(): readonly PaletteEntry[] {
   return [
-    command('Keyboard shortcuts', 'help', 'keys hotkeys', () => setOverlay('keys')),
-    ...THEME_MODES.map((mode) => command(`Look: ${mode}`, 'appearance', `${look} mode`, set({ mode }))),
-    ...COLOR_SCHEMES.map((scheme) =>
-      command(`Theme: ${scheme}`, 'appearance', `${look} colour scheme`, set({ scheme })),
-    ),
-    ...ACCENT_COLORS.map((accent) => command(`Accent: ${accent}`, 'appearance', `${look} colour`, set({ accent }))),
-    ...DENSITIES.map((density) =>
-      command(`Density: ${density}`, 'appearance', `${look} spacing`, set({ density })),
-    ),
-    command('Put all panels back', 'layout', 'reset arrange default', resetLayout),
-    ...(canNotify()
-      ? [
-          command(
-            wanted ? 'Turn browser notifications off' : 'Turn browser notifications on',
-            'notifications',
-            'alerts desktop',
-            () => void setBrowserNotificationsEnabled(!wanted),
-          ),
-        ]
-      : []),
-    command('Sign out', 'account', 'log out leave', () => void signOut()),
+    createCommand('Ask the assistant', 'Assistant', 'chat drawer', () => useAssistantStore.setState({ open: true })),
+    createCommand('Keyboard shortcuts', 'Help', 'keys hotkeys', () => setOverlay('shortcuts')),
+    ...THEME_MODES.map((mode) => appearanceCommand(`Style: ${mode}`, 'look mode', { mode })),
+    ...COLOR_SCHEMES.map((scheme) => appearanceCommand(`Theme: ${scheme}`, 'color colour scheme', { scheme })),
+    ...ACCENT_COLORS.map((accent) => appearanceCommand(`Accent: ${accent}`, 'color colour', { accent })),
+    ...DENSITIES.map((density) => appearanceCommand(`Density: ${density}`, 'spacing', { density })),
+    ...getNotificationCommands(),
+    createCommand('Sign out', 'Account', 'log out', () => void signOut()),
   ]
 }

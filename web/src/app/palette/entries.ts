@@ -1,172 +1,117 @@
-import { runTool } from '../../features/actions/runTool.ts'
-import { matchPath, buildPath as toPath } from '../../lib/urlPath.ts'
-import { storagePath } from '../../lib/paths.ts'
-import { getGuestPowerActions } from '../../features/actions/resourceActions.ts'
-import { useLocation } from '../../lib/navigation.ts'
-import type { Cluster } from '../../features/clusters/clusterState.ts'
+import type { GuestView } from '../../contract/hubs.gen.ts'
 import { hasRole, type Role } from '../../features/auth/store.ts'
-import { focusOrOpenTerminal } from '../../features/terminal/store.ts'
-import { type PaletteCommand, getPaletteCommands } from './commands.ts'
-import type { PageDefinition, PageLink } from '../../lib/pageDefinition.ts'
-import { pages } from '../pages.ts'
+import type { Cluster } from '../../features/clusters/clusterState.ts'
+import { sections } from '../../features/settings/sections.ts'
+import { fuzzySearch, tokenizeQuery } from '../../lib/fuzzy.ts'
+import { usePathname } from '../../lib/navigation.ts'
+import { guestPath, nodePath, scopedPath, storagePath } from '../../lib/paths.ts'
+import { buildPath, matchPath } from '../../lib/urlPath.ts'
+import { setOverlay } from '../overlayStore.ts'
+import { allDestinations, isScoped } from '../routing/destinations.ts'
+import { getClusterCommands, getGuestCommands, getPowerCommands, namesGuestCommand } from './clusterCommands.ts'
+import { getAppCommands } from './commands.ts'
+import { createCommand, createEntry, type PaletteEntry } from './paletteEntry.ts'
 
-export interface PaletteEntry {
-  readonly id: string
-  readonly kind: 'node' | 'guest' | 'storage' | 'cluster' | 'page' | 'command'
-  readonly title: string
-  readonly about: string
-  /** What is searched besides the title, in lower case. */
-  readonly words: string
-  readonly lower: string
-  /** Its state, where it has one. */
-  readonly state: string | null
-  readonly go: string | (() => void)
-}
+/** Each guest has several commands, so a search creates them for at most this many guests per cluster. */
+const MAX_GUESTS_WITH_COMMANDS = 50
+const MAX_GUESTS_PER_WORD = 10
 
-type Given = Omit<PaletteEntry, 'id' | 'words' | 'lower' | 'state'> & {
-  readonly words?: string
-  readonly state?: string
-}
+const getStatus = ({ missing, status }: { missing: boolean; status: string }) => (missing ? 'missing' : status)
 
-const entry = ({ words = '', state, ...given }: Given): PaletteEntry => ({
-  ...given,
-  id: `${given.kind} ${given.title} ${given.about}`,
-  words: `${given.about} ${words}`.toLowerCase(),
-  lower: given.title.toLowerCase(),
-  state: state ?? null,
-})
+const createPageEntry = (title: string, detail: string, keywords: string, action: string) =>
+  createEntry({ kind: 'page', title, detail, keywords, action })
 
-const stateOf = ({ missing, status }: { missing: boolean; status: string }) => (missing ? 'missing' : status)
-
-/** The name of the cluster stands behind everything of it, because names are its own. */
-function targets(cluster: Cluster): PaletteEntry[] {
-  const name = cluster.header.name
-  const go = (...parts: (string | number)[]) => toPath('c', cluster.key, ...parts)
-  const found: PaletteEntry[] = []
-  for (const node of cluster.nodes.values()) {
-    found.push(
-      entry({
-        kind: 'node',
-        title: node.name,
-        about: name,
-        state: stateOf(node),
-        go: go('node', node.name),
-      }),
-    )
-  }
-  for (const guest of cluster.guests.values()) {
-    found.push(
-      entry({
+/** Names are unique only within a cluster, so each entry names its cluster. */
+function getResourceEntries({ key, header, nodes, guests, storages }: Cluster): PaletteEntry[] {
+  return [
+    ...Array.from(nodes.values(), (node) =>
+      createEntry({ kind: 'node', title: node.name, detail: header.name, status: getStatus(node), action: nodePath(key, node.name) }),
+    ),
+    ...Array.from(guests.values(), (guest) =>
+      createEntry({
         kind: 'guest',
         title: guest.name,
-        about: `${guest.vmid} · ${guest.node} · ${name}`,
-        words: `${guest.type === 'vm' ? 'vm' : 'ct container'} ${guest.tags.join(' ')}`,
-        state: guest.template ? 'template' : stateOf(guest),
-        go: go('guest', guest.vmid),
+        detail: `${guest.vmid} · ${guest.node} · ${header.name}`,
+        keywords: `${guest.type === 'vm' ? 'vm' : 'ct container'} ${guest.tags.join(' ')}`,
+        status: guest.template ? 'template' : getStatus(guest),
+        action: guestPath(key, guest.vmid),
       }),
-    )
-  }
-  for (const storage of cluster.storages.values()) {
-    found.push(
-      entry({
+    ),
+    ...Array.from(storages.values(), (storage) =>
+      createEntry({
         kind: 'storage',
         title: storage.name,
-        about: `${storage.shared ? 'shared' : storage.node} · ${name}`,
-        state: stateOf(storage),
-        go: storagePath(cluster.key, storage),
+        detail: `${storage.shared ? 'shared' : storage.node} · ${header.name}`,
+        status: getStatus(storage),
+        action: storagePath(key, storage),
       }),
-    )
-  }
-  return found
-}
-
-/** Where a page can be gone to by its name alone; those that stand alone only if they say how they are found. */
-function placesOf(page: PageDefinition): readonly PageLink[] {
-  if (page.alone && !page.palette) {
-    return []
-  }
-  const own = page.path.includes('/:') ? [] : [page as PageLink]
-  return [...own, ...(page.places ?? [])]
-}
-
-function toPlace(page: PageDefinition, place: PageLink, clusters: readonly Cluster[]): PaletteEntry[] {
-  const { title, path } = place
-  const all = {
-    kind: 'page',
-    title,
-    words: [...(page.palette ?? []), ...(place.palette ?? [])].join(' '),
-  } as const
-  if (page.scope === 'app') {
-    return [entry({ ...all, about: '', go: path })]
-  }
-  return clusters.map(({ key, header }) => entry({ ...all, about: header.name, go: toPath('c', key) + path }))
-}
-
-const overview = ({ key, header }: Cluster): PaletteEntry =>
-  entry({ kind: 'cluster', title: header.name, about: 'overview', words: 'cluster', go: toPath('c', key) })
-
-const places = (clusters: readonly Cluster[], role: Role | null): PaletteEntry[] =>
-  pages
-    .filter((page) => hasRole(role, page.role))
-    .flatMap((page) =>
-      placesOf(page)
-        .filter((place) => hasRole(role, place.role))
-        .flatMap((place) => toPlace(page, place, clusters)),
-    )
-
-const orders = ({ title, about, words, run }: PaletteCommand): PaletteEntry =>
-  entry({ kind: 'command', title, about, words, go: run })
-
-/** What can be done to the guest on screen. */
-function acts(clusters: readonly Cluster[]): PaletteEntry[] {
-  const at = matchPath('/c/:cluster/guest/:vmid/:tab?', useLocation.getState().path)
-  const cluster = clusters.find(({ key }) => key === at?.cluster)
-  const guest = cluster?.guests.get(Number(at?.vmid))
-  if (!cluster || !guest) {
-    return []
-  }
-  return getGuestPowerActions(cluster.key, guest).map((offer) =>
-    entry({ kind: 'command', title: offer.title, about: cluster.header.name, go: () => void runTool(offer) }),
-  )
-}
-
-const terminals = ({ key, header, nodes }: Cluster): PaletteEntry[] =>
-  [...nodes.values()]
-    .filter(({ missing, status }) => !missing && status === 'online')
-    .map(({ name }) =>
-      entry({
-        kind: 'command',
-        title: `Terminal on ${name}`,
-        about: header.name,
-        words: 'ssh shell console',
-        go: () => focusOrOpenTerminal(key, `node/${name}`, name),
-      }),
-    )
-
-/** Of more guests they would make the palette slow; each guest's page has its own. */
-const MOST_CONSOLES = 500
-
-const consoles = ({ key, header, guests }: Cluster): PaletteEntry[] =>
-  [...(guests.size > MOST_CONSOLES ? [] : guests.values())]
-    .filter(({ missing, status }) => !missing && status === 'running')
-    .map(({ vmid, name }) =>
-      entry({
-        kind: 'command',
-        title: `Console of ${name}`,
-        about: `${vmid} · ${header.name}`,
-        words: 'terminal shell serial',
-        go: () => focusOrOpenTerminal(key, `console/${vmid}`, name),
-      }),
-    )
-
-/** Everything there is to go to or to do, for somebody of this role. */
-export function buildPaletteEntries(clusters: readonly Cluster[], role: Role | null): readonly PaletteEntry[] {
-  return [
-    ...clusters.map(overview),
-    ...places(clusters, role),
-    ...(hasRole(role, 'operator') ? [...acts(clusters), ...clusters.flatMap(terminals)] : []),
-    ...getPaletteCommands().map(orders),
-    ...clusters.flatMap(targets),
-    ...(hasRole(role, 'operator') ? clusters.flatMap(consoles) : []),
+    ),
   ]
+}
+
+function getPageEntries(clusters: readonly Cluster[], role: Role | null): PaletteEntry[] {
+  const scopes = clusters.map(({ key, header }) => ({ key, name: header.name }))
+  const scopesWithAll = scopes.length > 1 ? [...scopes, { key: '', name: 'All clusters' }] : scopes
+  return [
+    ...allDestinations
+      .filter((destination) => hasRole(role, destination.role))
+      .flatMap(({ title, target, keywords }) =>
+        isScoped(target)
+          ? scopesWithAll.map(({ key, name }) => createPageEntry(title, name, keywords, scopedPath(key, target)))
+          : [createPageEntry(title, '', keywords, target)],
+      ),
+    ...scopes.map(({ key, name }) => createPageEntry('History', name, 'past replay time', buildPath('c', key, 'past'))),
+    ...sections
+      .filter((section) => hasRole(role, section.role))
+      .map(({ id, title }) => createPageEntry(`Settings: ${title}`, '', 'preferences options', `/settings/${id}`)),
+  ]
+}
+
+function getOpenGuestCommands(clusters: readonly Cluster[]): PaletteEntry[] {
+  const params = matchPath('/c/:cluster/guest/:vmid/:tab?', usePathname.getState().path)
+  const cluster = clusters.find(({ key }) => key === params?.cluster)
+  const guest = cluster?.guests.get(Number(params?.vmid))
+  return cluster && guest ? [...getPowerCommands(cluster, guest), ...getGuestCommands(cluster, guest)] : []
+}
+
+/** The entries that do not depend on the query. */
+export function buildPaletteEntries(clusters: readonly Cluster[], role: Role | null): readonly PaletteEntry[] {
+  const isOperator = hasRole(role, 'operator')
+  const terminalsCommand = createCommand('Terminals', '', 'ssh shell sessions', () => setOverlay('terminals'))
+  return [
+    ...(isOperator ? getOpenGuestCommands(clusters) : []),
+    ...clusters.map(({ key, header }) =>
+      createEntry({ kind: 'cluster', title: header.name, detail: 'Overview', keywords: 'cluster', action: scopedPath(key, 'overview') }),
+    ),
+    ...getPageEntries(clusters, role),
+    ...(isOperator ? [...clusters.flatMap(getClusterCommands), terminalsCommand] : []),
+    ...getAppCommands(),
+    ...clusters.flatMap(getResourceEntries),
+  ]
+}
+
+/** The guests that best match a word of the query, followed by the cluster's first guests. */
+function findGuests(cluster: Cluster, words: readonly string[]): readonly GuestView[] {
+  const guests = [...cluster.guests.values()]
+  const named = words.flatMap((word) =>
+    fuzzySearch(guests, word, MAX_GUESTS_PER_WORD, ({ name, vmid }) => [name.toLowerCase(), String(vmid)]),
+  )
+  return [...new Set([...named, ...guests.slice(0, MAX_GUESTS_WITH_COMMANDS)])].slice(0, MAX_GUESTS_WITH_COMMANDS)
+}
+
+/** Creates a search over a fixed state, so that the results do not move while the palette is open. */
+export function createPaletteSearch(clusters: readonly Cluster[], role: Role | null) {
+  let entries: readonly PaletteEntry[] | undefined
+  return (query: string, limit: number): readonly PaletteEntry[] => {
+    entries ??= buildPaletteEntries(clusters, role)
+    const words = tokenizeQuery(query)
+    // A name or ID alone finds only the guest. Its commands appear once the query names one.
+    const guestCommands =
+      hasRole(role, 'operator') && words.some(namesGuestCommand)
+        ? clusters.flatMap((cluster) => findGuests(cluster, words).flatMap((guest) => getGuestCommands(cluster, guest)))
+        : []
+    const matches = fuzzySearch([...entries, ...guestCommands], query, limit, (entry) => entry.searchTexts)
+    // The commands of the open guest are in both lists.
+    return [...new Map(matches.map((entry) => [entry.id, entry])).values()]
+  }
 }

@@ -1,35 +1,35 @@
-import { create } from 'zustand'
+import { createStore } from '../../lib/createStore.ts'
 import { type Layout, useLayoutStore } from './layoutStore.ts'
 
-const light = matchMedia('(prefers-color-scheme: light)')
+const lightQuery = matchMedia('(prefers-color-scheme: light)')
 
-const usePreferred = create<{ readonly light: boolean }>(() => ({ light: light.matches }))
+const useSystemSchemeStore = createStore<{ readonly light: boolean }>('systemScheme', () => ({ light: lightQuery.matches }))
 
-light.addEventListener('change', () => usePreferred.setState({ light: light.matches }))
+lightQuery.addEventListener('change', () => useSystemSchemeStore.setState({ light: lightQuery.matches }))
 
-const schemeOf = (scheme: Layout['scheme'], prefersLight: boolean): 'dark' | 'light' => {
+const resolveScheme = (scheme: Layout['scheme'], prefersLight: boolean): 'dark' | 'light' => {
   if (scheme === 'auto') {
     return prefersLight ? 'light' : 'dark'
   }
   return scheme
 }
 
-/** Changes with everything that a drawing takes its colours from. */
+/** Changes whenever the theme’s colors change, so that canvases can redraw. */
 export function useThemeKey(): string {
-  const prefersLight = usePreferred((state) => state.light)
-  return useLayoutStore(({ mode, accent, scheme }) => `${mode} ${accent} ${schemeOf(scheme, prefersLight)}`)
+  const prefersLight = useSystemSchemeStore((state) => state.light)
+  return useLayoutStore(({ mode, accent, scheme }) => `${mode} ${accent} ${resolveScheme(scheme, prefersLight)}`)
 }
 
-/** Keeps the page's attributes, which the theme hangs from, with the choices; until it runs, public/look.js has done so. */
+/** Keeps the theme attributes of <html> in sync with the settings. public/look.js sets them before this runs. */
 export function initTheme(): void {
   const apply = () => {
     const { mode, accent, scheme, density } = useLayoutStore.getState()
-    const worn = schemeOf(scheme, usePreferred.getState().light)
-    Object.assign(document.documentElement.dataset, { mode, accent, density, scheme: worn })
-    const ground = getComputedStyle(document.documentElement).getPropertyValue('--ground').trim()
-    document.querySelector('meta[name="theme-color"]')?.setAttribute('content', ground)
+    const resolvedScheme = resolveScheme(scheme, useSystemSchemeStore.getState().light)
+    Object.assign(document.documentElement.dataset, { mode, accent, density, scheme: resolvedScheme })
+    const background = getComputedStyle(document.documentElement).getPropertyValue('--ground').trim()
+    document.querySelector('meta[name="theme-color"]')?.setAttribute('content', background)
   }
   apply()
   useLayoutStore.subscribe(apply)
-  usePreferred.subscribe(apply)
+  useSystemSchemeStore.subscribe(apply)
 }

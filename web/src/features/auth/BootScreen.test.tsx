@@ -3,13 +3,13 @@ import { afterEach, beforeEach, expect, it, vi } from 'vitest'
 import { setBootCheck, useBootStore } from './bootStore.ts'
 import { BootScreen } from './BootScreen.tsx'
 
-// What is looked at is a matter of its own; here it is how one gets past.
+// These tests cover how the user leaves the screen, not the checks.
 vi.mock('./bootChecks.ts', async (original) => ({
   ...(await original<typeof import('./bootChecks.ts')>()),
-  boot: async () => {},
+  runBootChecks: async () => {},
 }))
 
-const shown = () => screen.queryByText('The screen') !== null
+const isDashboardShown = () => screen.queryByText('Dashboard') !== null
 const press = (key: string) => fireEvent.keyDown(document, { key })
 
 beforeEach(() => {
@@ -18,33 +18,33 @@ beforeEach(() => {
 })
 afterEach(cleanup)
 
-it('any key that says something leads on, one that only holds or moves does not', () => {
-  render(<BootScreen>The screen</BootScreen>)
+it('skips the checks on any key except modifiers and Tab', () => {
+  render(<BootScreen>Dashboard</BootScreen>)
   for (const key of ['Shift', 'Control', 'Alt', 'Meta', 'Tab']) {
     press(key)
   }
-  expect(shown()).toBe(false)
+  expect(isDashboardShown()).toBe(false)
   press('Enter')
-  expect(shown()).toBe(true)
+  expect(isDashboardShown()).toBe(true)
 })
 
-it('once is enough for a tab', () => {
-  render(<BootScreen>The screen</BootScreen>)
+it('runs only once per tab', () => {
+  render(<BootScreen>Dashboard</BootScreen>)
   press('x')
   cleanup()
   useBootStore.setState({ finished: false })
-  render(<BootScreen>The screen</BootScreen>)
-  expect(shown()).toBe(true)
+  render(<BootScreen>Dashboard</BootScreen>)
+  expect(isDashboardShown()).toBe(true)
 })
 
-it('trouble has to be read: no key, but the button alone leads on, and it has the focus', () => {
-  render(<BootScreen>The screen</BootScreen>)
-  act(() => setBootCheck({ id: 'link', name: 'Live connection', state: 'bad', message: 'is not up', durationMs: null }))
+it('continues after a failed check only with the button, which has the focus', () => {
+  render(<BootScreen>Dashboard</BootScreen>)
+  act(() => setBootCheck({ id: 'link', name: 'Live connection', state: 'bad', message: 'Not connected', durationMs: null }))
   press('Enter')
   fireEvent.pointerDown(screen.getByRole('main'))
-  expect(shown()).toBe(false)
-  const way = screen.getByRole('button', { name: 'Continue anyway' })
-  expect(document.activeElement).toBe(way)
-  fireEvent.click(way)
-  expect(shown()).toBe(true)
+  expect(isDashboardShown()).toBe(false)
+  const button = screen.getByRole('button', { name: 'Continue anyway' })
+  expect(document.activeElement).toBe(button)
+  fireEvent.click(button)
+  expect(isDashboardShown()).toBe(true)
 })

@@ -6,74 +6,74 @@ import { StatusIcon, type StatusShape, type StatusTone } from '../../components/
 import { Wordmark } from '../../components/Wordmark.tsx'
 import './boot-screen.css'
 
-const looks: Readonly<Record<BootCheck['state'], readonly [StatusShape, StatusTone, string]>> = {
-  running: ['spin', 'info', 'under way'],
-  good: ['disc', 'good', 'good'],
-  warn: ['triangle', 'warn', 'in trouble'],
-  bad: ['cross', 'bad', 'failed'],
+const STATE_ICONS: Readonly<Record<BootCheck['state'], readonly [StatusShape, StatusTone, string]>> = {
+  running: ['spin', 'info', 'Running'],
+  good: ['disc', 'good', 'Passed'],
+  warn: ['triangle', 'warn', 'Warning'],
+  bad: ['cross', 'bad', 'Failed'],
 }
 
-/** Shows what is being looked at before the screen, once a session; the screen comes by itself when all is well. */
+/** Shows the startup checks once per tab. Continues automatically if all of them pass. */
 export function BootScreen({ children }: { readonly children: ReactNode }) {
-  const [due] = useState(shouldRunBootChecks)
-  // What comes after is much: it is built bit by bit, while the checks still stand.
-  const over = useDeferredValue(useBootStore((state) => state.finished))
-  return due && !over ? <Booting /> : children
+  const [shouldRun] = useState(shouldRunBootChecks)
+  // Deferred, so that the checks stay visible while the shell renders.
+  const finished = useDeferredValue(useBootStore((state) => state.finished))
+  return shouldRun && !finished ? <BootCheckList /> : children
 }
 
-function Booting() {
+function BootCheckList() {
   const checks = useBootStore((state) => state.checks)
-  const way = useRef<HTMLButtonElement>(null)
-  const trouble = checks.some(({ state }) => state === 'bad' || state === 'warn')
+  const continueButton = useRef<HTMLButtonElement>(null)
+  const hasProblem = checks.some(({ state }) => state === 'bad' || state === 'warn')
   useEffect(() => {
-    const ended = new AbortController()
-    void runBootChecks(ended.signal)
-    return () => ended.abort()
+    const controller = new AbortController()
+    void runBootChecks(controller.signal)
+    return () => controller.abort()
   }, [])
   useEffect(() => {
-    // What is wrong has to be read: then the button alone leads on.
-    if (trouble) {
+    // After a failed check, only the button continues, so that the user reads the result.
+    if (hasProblem) {
       return
     }
-    const ended = new AbortController()
-    // A key that only holds or moves says nothing.
+    const controller = new AbortController()
+    // Modifier keys and Tab do not skip the checks.
     const skip = (event: KeyboardEvent) => {
       if (!['Tab', 'Shift', 'Control', 'Alt', 'Meta'].includes(event.key)) {
         finishBoot()
       }
     }
-    document.addEventListener('keydown', skip, { signal: ended.signal })
-    return () => ended.abort()
-  }, [trouble])
+    document.addEventListener('keydown', skip, { signal: controller.signal })
+    return () => controller.abort()
+  }, [hasProblem])
   useEffect(() => {
-    if (trouble) {
-      way.current?.focus()
+    if (hasProblem) {
+      continueButton.current?.focus()
     }
-  }, [trouble])
+  }, [hasProblem])
   return (
-    <main className="boot" onPointerDown={trouble ? undefined : finishBoot}>
+    <main className="boot" onPointerDown={hasProblem ? undefined : finishBoot}>
       <h1 className="sr-only">Starting</h1>
       <Wordmark large />
       <ul className="boot-checks" aria-label="Checks" aria-live="polite">
-        {checks.map(({ id, name, state, message: words, durationMs: took }) => {
-          const [shape, tone, word] = looks[state]
+        {checks.map(({ id, name, state, message, durationMs }) => {
+          const [shape, tone, label] = STATE_ICONS[state]
           return (
             <li key={id} data-state={state}>
-              <StatusIcon shape={shape} tone={tone} label={word} />
+              <StatusIcon shape={shape} tone={tone} label={label} />
               <span className="boot-name">{name}</span>
-              <span className="boot-words">{words}</span>
-              <span className="boot-took mono">{took === null ? '' : formatMilliseconds(took)}</span>
+              <span className="boot-message">{message}</span>
+              <span className="boot-duration mono">{durationMs === null ? '' : formatMilliseconds(durationMs)}</span>
             </li>
           )
         })}
       </ul>
       <button
-        ref={way}
+        ref={continueButton}
         type="button"
-        className={trouble ? 'btn btn-strong' : 'btn btn-bare'}
+        className={hasProblem ? 'btn btn-strong' : 'btn btn-bare'}
         onClick={finishBoot}
       >
-        {trouble ? 'Continue anyway' : 'Skip'}
+        {hasProblem ? 'Continue anyway' : 'Skip'}
       </button>
     </main>
   )

@@ -6,32 +6,32 @@ import { Wordmark } from '../../components/Wordmark.tsx'
 
 export function LoginPage() {
   const expired = useSessionStore((session) => session.expired)
-  const why = useSessionStore((session) => session.signOutReason)
+  const signOutReason = useSessionStore((session) => session.signOutReason)
   const [busy, setBusy] = useState(false)
-  const [problem, setProblem] = useState<string | null>(null)
+  const [error, setError] = useState<string | null>(null)
   const id = useId()
 
   async function submit(event: FormEvent<HTMLFormElement>) {
     event.preventDefault()
     const form = new FormData(event.currentTarget)
     setBusy(true)
-    setProblem(null)
+    setError(null)
     try {
       await signIn(String(form.get('user')), String(form.get('password')))
-    } catch (refusal) {
-      setProblem(refusal instanceof Error ? refusal.message : 'Signing in failed')
+    } catch (cause) {
+      setError(cause instanceof Error ? cause.message : 'Sign-in failed')
       setBusy(false)
     }
   }
 
   return (
-    <main className="gate">
+    <main className="splash">
       <Wordmark large />
-      <form className="login panel" onSubmit={(event) => void submit(event)} aria-labelledby={`${id}-title`}>
+      <form className="login card" onSubmit={(event) => void submit(event)} aria-labelledby={`${id}-title`}>
         <h1 id={`${id}-title`}>Sign in</h1>
-        {expired && !problem && (
+        {expired && !error && (
           <p className="login-note" role="status">
-            Your session has ended. {why ?? 'Sign in to go on where you were.'}
+            Your session has ended. {signOutReason ?? 'Sign in to continue.'}
           </p>
         )}
         <label htmlFor={`${id}-user`}>User</label>
@@ -52,12 +52,12 @@ export function LoginPage() {
           type="password"
           autoComplete="current-password"
           required
-          aria-invalid={problem !== null}
-          aria-describedby={problem ? `${id}-problem` : undefined}
+          aria-invalid={error !== null}
+          aria-describedby={error ? `${id}-error` : undefined}
         />
-        {problem && (
-          <p id={`${id}-problem`} className="login-problem" role="alert">
-            <StatusIcon shape="cross" tone="bad" /> {problem}
+        {error && (
+          <p id={`${id}-error`} className="login-error" role="alert">
+            <StatusIcon shape="cross" tone="bad" /> {error}
           </p>
         )}
         <button type="submit" className="btn btn-strong" disabled={busy}>

@@ -3,20 +3,20 @@ import { isAtRootPath, redirectToSetupIfOffered, redirectToSetupIfNoAdmin } from
 import { useSessionStore } from './store.ts'
 import { BootScreen } from './BootScreen.tsx'
 
-/** What stands between a session and the screen: the checks, and for an administrator the offered set-up. */
+/** Runs the startup checks, and redirects an administrator to the setup wizard while it is unfinished. */
 export function SignedInGuard({ children }: { readonly children: ReactNode }) {
-  const admin = useSessionStore((session) => session.role === 'admin')
-  const [asked, setAsked] = useState(() => !admin || !isAtRootPath())
+  const isAdmin = useSessionStore((session) => session.role === 'admin')
+  const [setupChecked, setSetupChecked] = useState(() => !isAdmin || !isAtRootPath())
   useEffect(() => {
-    if (asked) {
+    if (setupChecked) {
       return
     }
-    void redirectToSetupIfOffered().then(() => setAsked(true))
-  }, [asked])
-  return <BootScreen>{asked && children}</BootScreen>
+    void redirectToSetupIfOffered().then(() => setSetupChecked(true))
+  }, [setupChecked])
+  return <BootScreen>{setupChecked && children}</BootScreen>
 }
 
-/** The sign-in, unless nobody could sign in because there is no account yet. */
+/** Redirects from the sign-in page to the setup wizard while the server has no account. */
 export function FirstRunGuard({ children }: { readonly children: ReactNode }) {
   useEffect(() => void redirectToSetupIfNoAdmin(), [])
   return children

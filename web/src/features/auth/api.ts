@@ -13,7 +13,7 @@ export const revokeOtherSessions = (): Promise<void> => requestVoid('/api/auth/s
 export const changePassword = (current: string, next: string): Promise<void> =>
   requestVoid('/api/auth/password', { method: 'POST', body: { current, next } })
 
-/** Gives the own password once more, for what asks for a fresh one. */
+/** Re-authenticates before an action that requires a recent password check. */
 export const confirmPassword = (password: string): Promise<void> =>
   requestVoid('/api/auth/confirm', { method: 'POST', body: { password } })
 

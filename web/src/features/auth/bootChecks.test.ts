@@ -11,26 +11,26 @@ const check = (name: string, status: string) => ({ name, status, description: nu
 const report = (...checks: object[]) => ({
   'GET /api/health': { status: 200, body: { status: 'healthy', checkedAt: '2026-01-31T12:00:00Z', checks } },
 })
-const stateOf = (name: string) => useBootStore.getState().checks.find((each) => each.name === name)?.state
+const stateOf = (name: string) => useBootStore.getState().checks.find((result) => result.name === name)?.state
 
-let ended: AbortController
+let controller: AbortController
 
 beforeEach(() => {
   vi.useFakeTimers()
   sessionStorage.clear()
   useClusterStore.setState({ clusters: {} })
   useConnectionStore.setState({ status: 'connecting', error: null })
-  ended = new AbortController()
+  controller = new AbortController()
 })
 afterEach(() => {
-  ended.abort()
+  controller.abort()
   vi.useRealTimers()
   vi.unstubAllGlobals()
 })
 
-it('ends by itself when all is well, once a session', async () => {
+it('finishes automatically when all checks pass, once per tab', async () => {
   mockFetch(report(check('accounts', 'healthy')))
-  const booting = runBootChecks(ended.signal)
+  const booting = runBootChecks(controller.signal)
   await vi.waitFor(() => expect(stateOf('Accounts')).toBe('good'))
   expect(stateOf('Live connection')).toBe('running')
   useConnectionStore.setState({ status: 'connected' })
@@ -42,19 +42,19 @@ it('ends by itself when all is well, once a session', async () => {
   expect(shouldRunBootChecks()).toBe(false)
 })
 
-it('trouble stays in sight', async () => {
+it('stays open after a failed check', async () => {
   useConnectionStore.setState({ status: 'connected' })
   mockFetch(report(check('accounts', 'healthy'), check('events', 'unhealthy')))
-  const booting = runBootChecks(ended.signal)
+  const booting = runBootChecks(controller.signal)
   await vi.advanceTimersByTimeAsync(10_000)
   await booting
   expect(stateOf('Events')).toBe('bad')
   expect(useBootStore.getState().finished).toBe(false)
 })
 
-it('a connection that does not come is told of', async () => {
+it('reports a connection that times out', async () => {
   mockFetch(report())
-  const booting = runBootChecks(ended.signal)
+  const booting = runBootChecks(controller.signal)
   await vi.advanceTimersByTimeAsync(10_000)
   await booting
   expect(stateOf('Live connection')).toBe('bad')

@@ -8,106 +8,106 @@ import { useClusterStore } from '../clusters/store.ts'
 import { useConnectionStore } from '../../lib/connectionStore.ts'
 import { formatResourceCounts } from '../clusters/formatResourceCounts.ts'
 
-/** A connection that takes longer is told of, though it may still come. */
-const SLOW = 4_000
-/** Long enough to read that all is well, short enough not to be in the way. */
-const PAUSE = 300
-const KEPT = 'jarvis-boot'
+/** A slower connection is reported as failed, although it can still succeed. */
+const CONNECTION_TIMEOUT_MS = 4_000
+/** How long successful results stay visible. */
+const RESULT_DISPLAY_MS = 300
+const STORAGE_KEY = 'jarvis-boot'
 
-const states: Readonly<Record<HealthStatus, BootCheck['state']>> = {
+const CHECK_STATES: Readonly<Record<HealthStatus, BootCheck['state']>> = {
   healthy: 'good',
   degraded: 'warn',
   unhealthy: 'bad',
 }
 
-/** Once a session of the browser's tab is enough. */
-export const shouldRunBootChecks = (): boolean => sessionStorage.getItem(KEPT) === null
+/** The checks run once per browser tab. */
+export const shouldRunBootChecks = (): boolean => sessionStorage.getItem(STORAGE_KEY) === null
 
 export function finishBoot(): void {
-  sessionStorage.setItem(KEPT, 'seen')
+  sessionStorage.setItem(STORAGE_KEY, 'seen')
   useBootStore.setState({ finished: true })
 }
 
-async function checkServer(began: number): Promise<boolean> {
-  setBootCheck({ id: 'server', name: 'Server', state: 'running', message: 'asking how it is', durationMs: null })
+async function checkServer(startedAt: number): Promise<boolean> {
+  setBootCheck({ id: 'server', name: 'Server', state: 'running', message: 'Checking…', durationMs: null })
   try {
     const report = await getServerHealth()
-    setBootCheck({ id: 'server', name: 'Server', state: 'good', message: 'answers', durationMs: Date.now() - began })
+    setBootCheck({ id: 'server', name: 'Server', state: 'good', message: 'Responding', durationMs: Date.now() - startedAt })
     for (const check of report.checks) {
       setBootCheck({
         id: `health ${check.name}`,
         name: capitalize(check.name),
-        state: states[check.status],
+        state: CHECK_STATES[check.status],
         message: check.description ?? check.status,
         durationMs: check.milliseconds,
       })
     }
     return report.checks.every(({ status }) => status === 'healthy')
-  } catch (problem) {
-    const words = problem instanceof Error ? problem.message : 'It did not answer'
-    setBootCheck({ id: 'server', name: 'Server', state: 'bad', message: words, durationMs: Date.now() - began })
+  } catch (error) {
+    const message = error instanceof Error ? error.message : 'No response'
+    setBootCheck({ id: 'server', name: 'Server', state: 'bad', message, durationMs: Date.now() - startedAt })
     return false
   }
 }
 
-/** Resolves when the connection is up; while it is late that is said. */
-async function checkLink(began: number, signal: AbortSignal): Promise<boolean> {
+/** Waits for the live connection, and reports a failure after the timeout. */
+async function checkConnection(startedAt: number, signal: AbortSignal): Promise<boolean> {
   const name = 'Live connection'
-  const up = () => useConnectionStore.getState().status === 'connected'
-  setBootCheck({ id: 'link', name, state: 'running', message: 'being made', durationMs: null })
-  const late = new AbortController()
-  const stop = useConnectionStore.subscribe(() => up() && late.abort())
-  if (!up()) {
-    await sleep(SLOW, anySignal(signal, late.signal))
+  const isConnected = () => useConnectionStore.getState().status === 'connected'
+  setBootCheck({ id: 'link', name, state: 'running', message: 'Connecting…', durationMs: null })
+  const connected = new AbortController()
+  const unsubscribe = useConnectionStore.subscribe(() => isConnected() && connected.abort())
+  if (!isConnected()) {
+    await sleep(CONNECTION_TIMEOUT_MS, anySignal(signal, connected.signal))
   }
-  late.abort()
-  stop()
+  connected.abort()
+  unsubscribe()
   if (signal.aborted) {
     return false
   }
-  const { error: refusal } = useConnectionStore.getState()
-  const took = Date.now() - began
-  if (up()) {
-    setBootCheck({ id: 'link', name, state: 'good', message: 'open', durationMs: took })
+  const { error } = useConnectionStore.getState()
+  const durationMs = Date.now() - startedAt
+  if (isConnected()) {
+    setBootCheck({ id: 'link', name, state: 'good', message: 'Connected', durationMs })
   } else {
-    setBootCheck({ id: 'link', name, state: 'bad', message: refusal ?? 'is not up yet; it goes on trying', durationMs: took })
+    setBootCheck({ id: 'link', name, state: 'bad', message: error ?? 'Not connected yet; retrying…', durationMs })
   }
-  return up()
+  return isConnected()
 }
 
-function tellClusters(began: number): void {
+function reportClusters(startedAt: number): void {
   for (const cluster of Object.values(useClusterStore.getState().clusters)) {
     const { name, observedAt, blindSince, trouble } = cluster.header
     const id = `cluster ${cluster.key}`
-    const took = Date.now() - began
+    const durationMs = Date.now() - startedAt
     if (useBootStore.getState().checks.some((check) => check.id === id && check.state === 'good')) {
       continue
     }
     if (blindSince !== null) {
-      setBootCheck({ id, name, state: 'bad', message: trouble ?? 'Proxmox does not answer', durationMs: took })
+      setBootCheck({ id, name, state: 'bad', message: trouble ?? 'Proxmox is unreachable', durationMs })
     } else if (observedAt === null) {
-      setBootCheck({ id, name, state: 'running', message: 'being read for the first time', durationMs: null })
+      setBootCheck({ id, name, state: 'running', message: 'Loading…', durationMs: null })
     } else {
-      setBootCheck({ id, name, state: 'good', message: formatResourceCounts(cluster), durationMs: took })
+      setBootCheck({ id, name, state: 'good', message: formatResourceCounts(cluster), durationMs })
     }
   }
 }
 
-/** Looks at everything once, each thing told of as it answers; ends by itself when all is well. */
+/** Runs all checks and reports each result as it arrives. Finishes the startup if all of them pass. */
 export async function runBootChecks(signal: AbortSignal): Promise<void> {
-  const began = Date.now()
+  const startedAt = Date.now()
   useBootStore.setState({ checks: [], finished: false })
-  tellClusters(began)
-  const stop = useClusterStore.subscribe(() => tellClusters(began))
-  signal.addEventListener('abort', stop)
-  const results = await Promise.all([checkServer(began), checkLink(began, signal)])
+  reportClusters(startedAt)
+  const unsubscribe = useClusterStore.subscribe(() => reportClusters(startedAt))
+  signal.addEventListener('abort', unsubscribe)
+  const results = await Promise.all([checkServer(startedAt), checkConnection(startedAt, signal)])
   if (signal.aborted || !results.every(Boolean)) {
     return
   }
   if (useBootStore.getState().checks.some(({ state }) => state === 'bad')) {
     return
   }
-  await sleep(PAUSE, signal)
+  await sleep(RESULT_DISPLAY_MS, signal)
   if (!signal.aborted) {
     finishBoot()
   }

@@ -1,16 +1,15 @@
-import { create } from 'zustand'
+import { createStore } from '../../lib/createStore.ts'
 
 export interface BootCheck {
   readonly id: string
   readonly name: string
   readonly state: 'running' | 'good' | 'warn' | 'bad'
   readonly message: string
-  /** How long it took, in milliseconds. */
   readonly durationMs: number | null
 }
 
-/** What is looked at when the page opens; `over` once there is nothing more to wait for. */
-export const useBootStore = create<{ readonly checks: readonly BootCheck[]; readonly finished: boolean }>(() => ({
+/** The results of the startup checks. */
+export const useBootStore = createStore<{ readonly checks: readonly BootCheck[]; readonly finished: boolean }>('boot', () => ({
   checks: [],
   finished: false,
 }))
@@ -18,6 +17,6 @@ export const useBootStore = create<{ readonly checks: readonly BootCheck[]; read
 export const setBootCheck = (check: BootCheck): void =>
   useBootStore.setState(({ checks }) => ({
     checks: checks.some(({ id }) => id === check.id)
-      ? checks.map((each) => (each.id === check.id ? check : each))
+      ? checks.map((existing) => (existing.id === check.id ? check : existing))
       : [...checks, check],
   }))

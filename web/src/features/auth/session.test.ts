@@ -6,20 +6,16 @@ import { useSessionStore } from './store.ts'
 import { useWallStore } from '../wall/store.ts'
 import { restoreSession, initSession } from './session.ts'
 
-const api = vi.hoisted(() => ({ refresh: vi.fn(), enterWall: vi.fn() }))
-const hub = vi.hoisted(() => ({ follow: vi.fn() }))
+const api = vi.hoisted(() => ({ refresh: vi.fn(), signInWithWallToken: vi.fn() }))
+const loadSubscriptions = vi.fn()
+const hooks = { resetStores: () => {}, loadSubscriptions }
 
 vi.mock('../../lib/tokens.ts', async (original) => ({
   ...(await original<typeof import('../../lib/tokens.ts')>()),
-  refresh: api.refresh,
-  secondsLeft: () => 900,
+  refreshAccessToken: api.refresh,
+  getSecondsUntilExpiry: () => 900,
 }))
-vi.mock('../wall/api.ts', () => ({ enterWall: api.enterWall }))
-vi.mock('../../app/subscriptions.ts', () => ({
-  get follow() {
-    return hub.follow()
-  },
-}))
+vi.mock('../wall/api.ts', () => ({ signInWithWallToken: api.signInWithWallToken }))
 
 const signedIn: SignInResponse = {
   accessToken: 'a',
@@ -29,30 +25,30 @@ const signedIn: SignInResponse = {
   emergency: false,
   wall: true,
 }
-const away = new ApiError(0, { detail: 'The server cannot be reached' })
+const networkError = new ApiError(0, { detail: 'The server cannot be reached' })
 
 beforeEach(() => {
   vi.useFakeTimers()
   api.refresh.mockReset().mockResolvedValue(null)
-  api.enterWall.mockReset()
-  hub.follow.mockReset().mockReturnValue(() => {})
-  useWallStore.setState({ token: 'of-the-link', error: null })
+  api.signInWithWallToken.mockReset()
+  loadSubscriptions.mockReset().mockResolvedValue({ startSubscriptions: () => {} })
+  useWallStore.setState({ token: 'link-token', error: null })
 })
 
 afterEach(() => {
   vi.useRealTimers()
 })
 
-it('a display is let in by its link', async () => {
-  api.enterWall.mockResolvedValue(signedIn)
-  await initSession()
-  expect(api.enterWall).toHaveBeenCalledExactlyOnceWith('of-the-link')
+it('signs a wall display in with its link', async () => {
+  api.signInWithWallToken.mockResolvedValue(signedIn)
+  await initSession(hooks)
+  expect(api.signInWithWallToken).toHaveBeenCalledExactlyOnceWith('link-token')
   expect(useSessionStore.getState()).toMatchObject({ status: 'signedIn', wall: true, role: 'viewer' })
 })
 
-it('a display keeps trying while the server cannot be reached', async () => {
-  api.enterWall.mockRejectedValueOnce(away).mockRejectedValueOnce(away).mockResolvedValue(signedIn)
-  const done = initSession()
+it('retries a wall display’s sign-in while the server is unreachable', async () => {
+  api.signInWithWallToken.mockRejectedValueOnce(networkError).mockRejectedValueOnce(networkError).mockResolvedValue(signedIn)
+  const done = initSession(hooks)
   await vi.advanceTimersByTimeAsync(1)
   expect(useSessionStore.getState().status).toBe('unreachable')
   await vi.advanceTimersByTimeAsync(11_000)
@@ -60,18 +56,18 @@ it('a display keeps trying while the server cannot be reached', async () => {
   expect(useSessionStore.getState().status).toBe('signedIn')
 })
 
-it('a link that was taken back says so and is not tried again', async () => {
-  api.enterWall.mockRejectedValue(
+it('reports a revoked link and does not retry it', async () => {
+  api.signInWithWallToken.mockRejectedValue(
     new ApiError(401, { code: 'WALL_TOKEN', detail: 'This link is no longer valid.' }),
   )
-  await initSession()
-  expect(api.enterWall).toHaveBeenCalledTimes(1)
+  await initSession(hooks)
+  expect(api.signInWithWallToken).toHaveBeenCalledTimes(1)
   expect(useWallStore.getState().error).toBe('This link is no longer valid.')
   expect(useSessionStore.getState().status).toBe('signedOut')
 })
 
-it('a page that was opened while the server was away goes on by itself', async () => {
-  api.refresh.mockRejectedValueOnce(away).mockResolvedValue({ ...signedIn, wall: false })
+it('restores the session once the server is reachable', async () => {
+  api.refresh.mockRejectedValueOnce(networkError).mockResolvedValue({ ...signedIn, wall: false })
   const done = restoreSession()
   await vi.advanceTimersByTimeAsync(1)
   expect(useSessionStore.getState().status).toBe('unreachable')
@@ -80,38 +76,39 @@ it('a page that was opened while the server was away goes on by itself', async (
   expect(useSessionStore.getState()).toMatchObject({ status: 'signedIn', wall: false })
 })
 
-it('what else is in the way is said in the server’s words', async () => {
-  const words = 'Pages of http://other are not let in.'
-  api.refresh.mockRejectedValueOnce(new ApiError(403, { code: 'ORIGIN_REFUSED', detail: words }))
+it('shows the server’s message for any other error', async () => {
+  const message = 'The origin http://other is not allowed.'
+  api.refresh.mockRejectedValueOnce(new ApiError(403, { code: 'ORIGIN_REFUSED', detail: message }))
   const done = restoreSession()
   await vi.advanceTimersByTimeAsync(1)
-  expect(useSessionStore.getState()).toMatchObject({ status: 'unreachable', trouble: words })
+  expect(useSessionStore.getState()).toMatchObject({ status: 'unreachable', error: message })
   await vi.advanceTimersByTimeAsync(6_000)
   await done
-  expect(useSessionStore.getState()).toMatchObject({ status: 'signedOut', trouble: null })
+  expect(useSessionStore.getState()).toMatchObject({ status: 'signedOut', error: null })
 })
 
-it('a link pasted into a display that is open lets it in', async () => {
+it('signs an open wall display in when a link is pasted', async () => {
   useWallStore.setState({ token: null })
-  await initSession()
+  await initSession(hooks)
   expect(useSessionStore.getState().status).toBe('signedOut')
-  api.enterWall.mockResolvedValue(signedIn)
+  api.signInWithWallToken.mockResolvedValue(signedIn)
   useWallStore.setState({ token: 'pasted' })
   await vi.advanceTimersByTimeAsync(1)
-  expect(api.enterWall).toHaveBeenCalledExactlyOnceWith('pasted')
+  expect(api.signInWithWallToken).toHaveBeenCalledExactlyOnceWith('pasted')
   expect(useSessionStore.getState()).toMatchObject({ status: 'signedIn', wall: true })
 })
 
-it('says that it is not connected while what connects it cannot be fetched, and tries again', async () => {
-  const follow = vi.fn()
-  hub.follow.mockImplementationOnce(() => {
+it('reports a lost connection and retries while the hub clients fail to load', async () => {
+  const startSubscriptions = vi.fn()
+  loadSubscriptions.mockImplementationOnce(() => {
     throw new TypeError('Failed to fetch dynamically imported module')
   })
-  hub.follow.mockReturnValue(follow)
+  loadSubscriptions.mockResolvedValue({ startSubscriptions })
   api.refresh.mockResolvedValue({ ...signedIn, wall: false })
-  await restoreSession()
+  useWallStore.setState({ token: null })
+  await initSession(hooks)
   await vi.waitFor(() => expect(useConnectionStore.getState().status).toBe('reconnecting'))
-  expect(follow).not.toHaveBeenCalled()
+  expect(startSubscriptions).not.toHaveBeenCalled()
   await vi.advanceTimersByTimeAsync(6_000)
-  expect(follow).toHaveBeenCalledOnce()
+  expect(startSubscriptions).toHaveBeenCalledOnce()
 })

@@ -10,30 +10,39 @@ import { navigate } from '../../lib/navigation.ts'
 import { useSessionStore } from './store.ts'
 import { useWallStore } from '../wall/store.ts'
 import { startClock } from '../../lib/startClock.ts'
-import { resetStores } from '../../app/resetStores.ts'
 import { subscribeToTabs, broadcastToTabs } from './tabSync.ts'
 
-const REFRESH_AHEAD = 60
-const TRY_AGAIN = 5_000
-const THROTTLED = 60_000
+const REFRESH_MARGIN_SECONDS = 60
+const RETRY_DELAY_MS = 5_000
+const RATE_LIMIT_DELAY_MS = 60_000
 
-let open: AbortController | null = null
-let trying: AbortController | null = null
-let unlisten = () => {}
-
-/** Whether the session on screen is of somebody else, or of another rank. */
-function isOther({ user, role, wall = false }: SignInResponse): boolean {
-  const now = useSessionStore.getState()
-  return now.user !== user || now.role !== role || now.wall !== wall
+/** The parts of a session's lifecycle that involve other features. */
+export interface SessionHooks {
+  /** Clears the previous user's data. */
+  readonly resetStores: () => void
+  readonly loadSubscriptions: () => Promise<{
+    startSubscriptions(signal: AbortSignal, ensureSession: (unauthorized: boolean) => Promise<boolean>): void
+  }>
 }
 
-function begin(signedIn: SignInResponse): void {
-  const { user, role, emergency, wall = false } = signedIn
-  open?.abort()
-  open = new AbortController()
-  const { signal } = open
-  if (isOther(signedIn)) {
-    resetStores()
+let hooks: SessionHooks | null = null
+let activeSession: AbortController | null = null
+let activeAttempt: AbortController | null = null
+let unsubscribeFromWallToken = () => {}
+
+/** Whether the response is for a different user or role than the current session. */
+function isDifferentUser({ user, role, wall = false }: SignInResponse): boolean {
+  const current = useSessionStore.getState()
+  return current.user !== user || current.role !== role || current.wall !== wall
+}
+
+function startSession(response: SignInResponse): void {
+  const { user, role, emergency, wall = false } = response
+  activeSession?.abort()
+  activeSession = new AbortController()
+  const { signal } = activeSession
+  if (isDifferentUser(response)) {
+    hooks?.resetStores()
   }
   clearOtherUsersDrafts(user)
   useConnectionStore.setState({ error: null })
@@ -47,17 +56,17 @@ function begin(signedIn: SignInResponse): void {
     signOutReason: null,
     error: null,
   })
-  void renew(signal)
-  void goLive(signal)
+  void keepTokenFresh(signal)
+  void connectHubs(signal)
 }
 
-/** What speaks with the hubs is fetched beside the screen, so that neither waits for the other. */
-async function goLive(signal: AbortSignal): Promise<void> {
+/** Loads the hub clients in parallel with the UI, so that neither waits for the other. */
+async function connectHubs(signal: AbortSignal): Promise<void> {
   for (let attempt = 1; !signal.aborted; attempt++) {
     try {
-      const { startSubscriptions: follow } = await import('../../app/subscriptions.ts')
+      const subscriptions = await hooks?.loadSubscriptions()
       if (!signal.aborted) {
-        follow(signal, ready)
+        subscriptions?.startSubscriptions(signal, ensureSession)
       }
       return
     } catch {
@@ -65,17 +74,17 @@ async function goLive(signal: AbortSignal): Promise<void> {
         return
       }
       useConnectionStore.setState(({ lostAt }) => ({ status: 'reconnecting', attempt, lostAt: lostAt ?? Date.now() }))
-      await sleep(TRY_AGAIN, signal)
+      await sleep(RETRY_DELAY_MS, signal)
     }
   }
 }
 
-function end(expired: boolean): void {
-  open?.abort()
-  open = null
-  resetStores()
+function endSession(expired: boolean): void {
+  activeSession?.abort()
+  activeSession = null
+  hooks?.resetStores()
   useConnectionStore.setState({ error: null })
-  // Nobody can sign in at a display: what it shows instead is at its own address.
+  // A wall display cannot sign in. Its own page explains what to do.
   if (useSessionStore.getState().wall) {
     navigate('/wall', true)
   }
@@ -90,35 +99,35 @@ function end(expired: boolean): void {
   })
 }
 
-async function taken(signingIn: SignInResponse | Promise<SignInResponse>): Promise<void> {
-  begin(await signingIn)
+async function completeSignIn(response: SignInResponse | Promise<SignInResponse>): Promise<void> {
+  startSession(await response)
   broadcastToTabs('signed in')
 }
 
-/** The cookie may have become somebody else's in another tab: then this screen is theirs, from the start. */
-function renewed(signedIn: SignInResponse): void {
-  if (open && isOther(signedIn)) {
-    begin(signedIn)
+/** Another tab may have signed in as a different user. This tab then restarts as that user. */
+function handleTokenRefresh(response: SignInResponse): void {
+  if (activeSession && isDifferentUser(response)) {
+    startSession(response)
   }
 }
 
-/** True when there is a session to connect with; a refused refresh brings the sign-in. */
-async function ready(refused: boolean): Promise<boolean> {
-  if (!refused && getSecondsUntilExpiry() > REFRESH_AHEAD / 2) {
+/** Returns true if there is a valid session to connect with. A rejected refresh ends the session. */
+async function ensureSession(unauthorized: boolean): Promise<boolean> {
+  if (!unauthorized && getSecondsUntilExpiry() > REFRESH_MARGIN_SECONDS / 2) {
     return true
   }
   if (await refreshAccessToken()) {
     return true
   }
-  if (open) {
-    end(true)
+  if (activeSession) {
+    endSession(true)
   }
   return false
 }
 
-async function renew(signal: AbortSignal): Promise<void> {
+async function keepTokenFresh(signal: AbortSignal): Promise<void> {
   while (!signal.aborted) {
-    await sleep(Math.max(getSecondsUntilExpiry() - REFRESH_AHEAD, 5) * 1_000, signal)
+    await sleep(Math.max(getSecondsUntilExpiry() - REFRESH_MARGIN_SECONDS, 5) * 1_000, signal)
     if (signal.aborted) {
       return
     }
@@ -127,132 +136,132 @@ async function renew(signal: AbortSignal): Promise<void> {
         continue
       }
       if (!signal.aborted) {
-        end(true)
+        endSession(true)
       }
     } catch {
-      // Unreachable: the hubs say so, and the next round tries again.
+      // The server is unreachable. The connection banner shows that, and the next iteration retries.
     }
   }
 }
 
-const AWAY = [0, 502, 504]
+const UNREACHABLE_STATUSES = [0, 502, 504]
 
-/** Not being reached needs no words; whatever else is in the way has the server's own. */
-function unreachable(problem: unknown): void {
-  const trouble = problem instanceof ApiError && !AWAY.includes(problem.status) ? problem.message : null
-  useSessionStore.setState({ status: 'unreachable', error: trouble })
+/** Keeps the server’s message unless the error only means that the server is unreachable. */
+function reportUnreachable(error: unknown): void {
+  const message = error instanceof ApiError && !UNREACHABLE_STATUSES.includes(error.status) ? error.message : null
+  useSessionStore.setState({ status: 'unreachable', error: message })
 }
 
-/** Only the latest try goes on. */
-function tryAnew(): AbortSignal {
-  trying?.abort()
-  trying = new AbortController()
-  return trying.signal
+/** Cancels the previous attempt. */
+function startAttempt(): AbortSignal {
+  activeAttempt?.abort()
+  activeAttempt = new AbortController()
+  return activeAttempt.signal
 }
 
-/** Takes up the session that the cookie holds, if any; tries for as long as the server cannot be reached. */
+/** Restores the session from the cookie, if there is one. Retries while the server is unreachable. */
 export async function restoreSession(): Promise<void> {
-  const signal = tryAnew()
+  const signal = startAttempt()
   useSessionStore.setState({ status: 'starting', error: null })
   while (!signal.aborted) {
     try {
-      const signedIn = await refreshAccessToken()
+      const response = await refreshAccessToken()
       if (signal.aborted) {
         return
       }
-      if (signedIn) {
-        begin(signedIn)
-      }
-      // With a cookie there was one.
-      else {
-        end(getSessionEndReason() !== null)
+      if (response) {
+        startSession(response)
+      } else {
+        // There is an end reason only if a cookie was sent.
+        endSession(getSessionEndReason() !== null)
       }
       return
-    } catch (problem) {
+    } catch (error) {
       if (signal.aborted) {
         return
       }
-      unreachable(problem)
-      await sleep(TRY_AGAIN, signal)
+      reportUnreachable(error)
+      await sleep(RETRY_DELAY_MS, signal)
     }
   }
 }
 
-/** A link that is refused stays so; too many at once is another matter. */
-const isTurnedAway = (problem: unknown): problem is ApiError =>
-  problem instanceof ApiError && problem.status >= 400 && problem.status < 429
+/** A rejected link stays invalid. Rate limiting (429) is temporary. */
+const isLinkRejected = (error: unknown): error is ApiError =>
+  error instanceof ApiError && error.status >= 400 && error.status < 429
 
-/** Lets a wall display in by its link; nobody stands before it to press a button, so it keeps trying. */
-async function enter(token: string): Promise<void> {
-  const signal = tryAnew()
+/** Signs a wall display in with its link. The display is unattended, so this retries. */
+async function signInWallDisplay(token: string): Promise<void> {
+  const signal = startAttempt()
   while (!signal.aborted) {
     try {
-      const signedIn = await signInWithWallToken(token)
+      const response = await signInWithWallToken(token)
       if (!signal.aborted) {
-        await taken(signedIn)
+        await completeSignIn(response)
       }
       return
-    } catch (problem) {
+    } catch (error) {
       if (signal.aborted) {
         return
       }
-      if (isTurnedAway(problem)) {
-        useWallStore.setState({ error: problem.message })
+      if (isLinkRejected(error)) {
+        useWallStore.setState({ error: error.message })
         return restoreSession()
       }
-      unreachable(problem)
-      const throttled = problem instanceof ApiError && problem.status === 429
-      await sleep(throttled ? THROTTLED : TRY_AGAIN, signal)
+      reportUnreachable(error)
+      const throttled = error instanceof ApiError && error.status === 429
+      await sleep(throttled ? RATE_LIMIT_DELAY_MS : RETRY_DELAY_MS, signal)
     }
   }
 }
 
-/** What the page does first: by the link of a wall display, else by the session that is there. */
-export function initSession(): Promise<void> {
+/** Starts the session from a wall display’s link or from the cookie. */
+export function initSession(sessionHooks: SessionHooks): Promise<void> {
+  hooks = sessionHooks
   startClock()
-  onTokenRefreshed(renewed)
-  subscribeToTabs((word) => {
+  onTokenRefreshed(handleTokenRefresh)
+  subscribeToTabs((message) => {
     const { status } = useSessionStore.getState()
-    if (word === 'signed out') {
-      return open ? end(false) : undefined
+    if (message === 'signed out') {
+      return activeSession ? endSession(false) : undefined
     }
     if (status === 'signedOut') {
       void restoreSession()
     }
-    // Whose it is now is told to `renewed`; while the server is away the next round asks again.
+    // `handleTokenRefresh` handles a change of user. After a network error, the next refresh does.
     if (status === 'signedIn') {
       refreshAccessToken().catch(() => {})
     }
   })
-  unlisten()
-  unlisten = useWallStore.subscribe(({ token }, before) => {
-    if (token !== null && token !== before.token) {
-      void enter(token)
+  unsubscribeFromWallToken()
+  unsubscribeFromWallToken = useWallStore.subscribe(({ token }, previous) => {
+    if (token !== null && token !== previous.token) {
+      void signInWallDisplay(token)
     }
   })
   const { token } = useWallStore.getState()
-  return token === null ? restoreSession() : enter(token)
+  return token === null ? restoreSession() : signInWallDisplay(token)
 }
 
-export const signIn = (user: string, password: string): Promise<void> => taken(login(user, password))
+export const signIn = (user: string, password: string): Promise<void> => completeSignIn(login(user, password))
 
-/** The first account of a new server, made and signed in at once. */
+/** Creates the first account of a new server and signs in. */
 export const signUp = (token: string, user: string, password: string): Promise<void> =>
-  taken(createAdmin(token, user, password))
+  completeSignIn(createAdmin(token, user, password))
 
 export async function signOut(): Promise<void> {
   useConnectionStore.setState({ error: null })
   try {
     await logout()
-  } catch (problem) {
-    // The cookie still lives: saying that nobody is signed in would not be true.
-    const words =
-      problem instanceof ApiError && !AWAY.includes(problem.status)
-        ? `${problem.message.replace(/\.?$/, '.')} You are still signed in.`
-        : 'The server was not reached, so you are still signed in.'
-    useConnectionStore.setState({ error: words })
+  } catch (error) {
+    // The cookie is still valid, so the UI must not claim that the user is signed out.
+    const message =
+      error instanceof ApiError && !UNREACHABLE_STATUSES.includes(error.status)
+        ? `${error.message.replace(/\.?$/, '.')} You are still signed in.`
+        : 'Cannot sign out: the server is unreachable. You are still signed in.'
+    useConnectionStore.setState({ error: message })
     return
   }
   broadcastToTabs('signed out')
-  end(false)
+  endSession(false)
 }

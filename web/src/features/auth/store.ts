@@ -1,5 +1,5 @@
-import { create } from 'zustand'
 import type { Role } from '../../contract/rest.gen.ts'
+import { createStore } from '../../lib/createStore.ts'
 
 export type { Role }
 
@@ -7,19 +7,19 @@ export interface Session {
   readonly status: 'starting' | 'signedOut' | 'signedIn' | 'unreachable'
   readonly user: string | null
   readonly role: Role | null
-  /** The server has no memory and let its administrator in by the password file. */
+  /** The database is unavailable, and the administrator signed in with the password file. */
   readonly emergency: boolean
-  /** A display that may only look. */
+  /** The session belongs to a read-only wall display. */
   readonly wall: boolean
-  /** True when a session that was in use ended by itself. */
+  /** The session ended without the user signing out. */
   readonly expired: boolean
-  /** Why it ended, in the server's words. */
+  /** The server’s reason for ending the session. */
   readonly signOutReason: string | null
-  /** Why the server could not say who is signed in, in its words; null when it was not reached at all. */
+  /** The server’s error while restoring the session. Null if the server was unreachable. */
   readonly error: string | null
 }
 
-export const useSessionStore = create<Session>(() => ({
+export const useSessionStore = createStore<Session>('session', () => ({
   status: 'starting',
   user: null,
   role: null,
@@ -30,11 +30,11 @@ export const useSessionStore = create<Session>(() => ({
   error: null,
 }))
 
-const ranks: Readonly<Record<Role, number>> = { device: 0, viewer: 1, operator: 2, admin: 3 }
+const ROLE_RANKS: Readonly<Record<Role, number>> = { device: 0, viewer: 1, operator: 2, admin: 3 }
 
-/** Whether somebody of this role may see what asks for `needed`; the server judges by itself. */
-export const hasRole = (role: Role | null, needed: Role | undefined): boolean =>
-  needed === undefined || (role !== null && ranks[role] >= ranks[needed])
+/** Only decides what the UI shows. The server enforces roles itself. */
+export const hasRole = (role: Role | null, required: Role | undefined): boolean =>
+  required === undefined || (role !== null && ROLE_RANKS[role] >= ROLE_RANKS[required])
 
-export const useHasRole = (needed: Role | undefined): boolean =>
-  useSessionStore((session) => hasRole(session.role, needed))
+export const useHasRole = (required: Role | undefined): boolean =>
+  useSessionStore((session) => hasRole(session.role, required))

@@ -1,33 +1,33 @@
 import { type Dispatch, type SetStateAction, useEffect, useRef, useState } from 'react'
 import { useSessionStore } from './store.ts'
 
-/** What was being typed when a session ended by itself, for whoever comes back under the same name. */
-const kept = new Map<string, unknown>()
+/** Unsaved input from an expired session, by user and draft name. */
+const drafts = new Map<string, unknown>()
 
-const keyOf = (user: string | null, name: string) => `${user ?? ''}\n${name}`
+const getDraftKey = (user: string | null, name: string) => `${user ?? ''}\n${name}`
 
-/** Leaves nobody else's words. */
+/** Deletes the drafts of all other users. */
 export function clearOtherUsersDrafts(user: string | null): void {
-  for (const key of kept.keys()) {
-    if (!key.startsWith(keyOf(user, ''))) {
-      kept.delete(key)
+  for (const key of drafts.keys()) {
+    if (!key.startsWith(getDraftKey(user, ''))) {
+      drafts.delete(key)
     }
   }
 }
 
-/** State that outlives the end of a session, until the same person has signed in again. */
-export function useDraft<T>(name: string, blank: T): readonly [T, Dispatch<SetStateAction<T>>] {
+/** Like `useState`, but the value survives an expired session until the same user signs in again. */
+export function useDraft<T>(name: string, initialValue: T): readonly [T, Dispatch<SetStateAction<T>>] {
   const [user] = useState(() => useSessionStore.getState().user)
-  const key = keyOf(user, name)
-  const [value, setValue] = useState<T>(() => (kept.has(key) ? (kept.get(key) as T) : blank))
+  const key = getDraftKey(user, name)
+  const [value, setValue] = useState<T>(() => (drafts.has(key) ? (drafts.get(key) as T) : initialValue))
   const latest = useRef(value)
   latest.current = value
   useEffect(() => {
-    kept.delete(key)
+    drafts.delete(key)
     return () => {
       const { status, expired } = useSessionStore.getState()
       if (status === 'signedOut' && expired && user !== null) {
-        kept.set(key, latest.current)
+        drafts.set(key, latest.current)
       }
     }
   }, [key, user])

@@ -1,0 +1,57 @@
+import { Outlet } from '@tanstack/react-router'
+import type { ReactNode } from 'react'
+import { LoginPage } from '../../features/auth/LoginPage.tsx'
+import { ServerUnreachable, SplashScreen } from '../../features/auth/SplashScreen.tsx'
+import { FirstRunGuard, SignedInGuard } from '../../features/auth/StartupGuards.tsx'
+import { useSessionStore } from '../../features/auth/store.ts'
+import { Shell } from '../shell/Shell.tsx'
+import { PageRoute } from './PageRoute.tsx'
+import { wallPage } from './pages.ts'
+
+export function RootLayout() {
+  const status = useSessionStore((session) => session.status)
+  const isWallDisplay = useSessionStore((session) => session.wall)
+  if (status === 'starting') {
+    return <SplashScreen />
+  }
+  if (status === 'unreachable') {
+    return <ServerUnreachable />
+  }
+  // A wall display's session can show only the wall, whatever the URL is.
+  return isWallDisplay ? <PageRoute page={wallPage} /> : <Outlet />
+}
+
+function RequireSession({ children }: { readonly children: ReactNode }) {
+  const signedIn = useSessionStore((session) => session.status === 'signedIn')
+  if (signedIn) {
+    return children
+  }
+  return (
+    <FirstRunGuard>
+      <LoginPage />
+    </FirstRunGuard>
+  )
+}
+
+/** A key that discards all component state when the user or the role changes. */
+const useIdentityKey = () => useSessionStore(({ user, role }) => `${user} ${role}`)
+
+export function ShellLayout() {
+  return (
+    <RequireSession key={useIdentityKey()}>
+      <SignedInGuard>
+        <Shell>
+          <Outlet />
+        </Shell>
+      </SignedInGuard>
+    </RequireSession>
+  )
+}
+
+export function BareLayout() {
+  return (
+    <RequireSession key={useIdentityKey()}>
+      <Outlet />
+    </RequireSession>
+  )
+}

@@ -1,0 +1,78 @@
+import { Banner } from './Banner.tsx'
+import { CommandSnippet } from '../../components/CommandSnippet.tsx'
+import { Popover } from '../../components/Popover.tsx'
+import { useLiveStatus } from '../../features/clusters/liveStatus.ts'
+import { useClusterStore, useLastUpdateStore } from '../../features/clusters/store.ts'
+import { useClockStore } from '../../lib/clockStore.ts'
+import { formatDuration, formatTimestamp, secondsSince } from '../../lib/format.ts'
+import { ExpandableError } from './ExpandableError.tsx'
+
+interface Props {
+  readonly cluster: string
+  /** Names the cluster when the banners of several clusters are shown. */
+  readonly prefix: string
+}
+
+/** Explains why a cluster's data is out of date. */
+export function ClusterStatusBanner(props: Props) {
+  switch (useLiveStatus(props.cluster)) {
+    case 'blind':
+      return <UnreachableBanner {...props} />
+    case 'stale':
+      return <StaleBanner {...props} />
+    case 'paused':
+      return (
+        <Banner tone="info" title={`${props.prefix}Monitoring is paused.`}>
+          Showing the last known state.
+        </Banner>
+      )
+    default:
+      return null
+  }
+}
+
+function UnreachableBanner({ cluster, prefix }: Props) {
+  const header = useClusterStore(({ clusters }) => clusters[cluster]?.header)
+  const now = useClockStore((state) => Math.floor(state.now / 10_000) * 10_000)
+  if (!header?.blindSince) {
+    return null
+  }
+  const duration = formatDuration(secondsSince(header.blindSince, now))
+  return (
+    <Banner tone="bad" title={`${prefix}Cluster unreachable since ${formatTimestamp(header.blindSince)} (${duration}).`}>
+      {header.observedAt === null ? 'No data has been received yet.' : 'Showing the last known state.'}
+      {header.trouble && <ExpandableError text={header.trouble} />}
+    </Banner>
+  )
+}
+
+function StaleBanner({ cluster, prefix }: Props) {
+  const receivedAt = useLastUpdateStore((state) => state.receivedAt[cluster])
+  return (
+    <Banner tone="warn" title={`${prefix}Data is out of date.`}>
+      {receivedAt !== undefined && `No update since ${formatTimestamp(receivedAt)}. `}Showing the last known state.
+    </Banner>
+  )
+}
+
+export function PrivilegeBanner({ cluster, prefix }: Props) {
+  const access = useClusterStore(({ clusters }) => clusters[cluster]?.header.access)
+  if (!access || access.missing.length === 0) {
+    return null
+  }
+  const hidden = [!access.canSeeNodes && 'nodes', !access.canSeeGuests && 'guests', !access.canSeeStorage && 'storage'].filter(Boolean)
+  const problem = hidden.length > 0 ? `cannot see ${hidden.join(', ')}` : 'lacks privileges'
+  const action = access.cure.length > 0 && (
+    <Popover label="Show commands" trigger="Show commands" className="btn btn-small">
+      <div className="stack">
+        <p>Run these commands on a node to grant the privileges:</p>
+        <CommandSnippet commands={access.cure} />
+      </div>
+    </Popover>
+  )
+  return (
+    <Banner tone="warn" title={`${prefix}The API token ${problem}.`} action={action}>
+      Missing: {access.missing.join(', ')}.
+    </Banner>
+  )
+}

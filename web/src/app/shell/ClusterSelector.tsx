@@ -1,0 +1,74 @@
+import { Link } from '@tanstack/react-router'
+import { ChevronsUpDown, Layers } from 'lucide-react'
+import { useDeferredValue, useMemo } from 'react'
+import { Popover } from '../../components/Popover.tsx'
+import { StatusIcon } from '../../components/StatusIcon.tsx'
+import { statusAppearance } from '../../components/statusAppearance.ts'
+import { useClusterListStore } from '../../features/clusters/clusterListStore.ts'
+import { summarizeHealth, useServerHealth } from '../../features/clusters/healthStore.ts'
+import { useLiveStatus } from '../../features/clusters/liveStatus.ts'
+import { liveStatusAppearance } from '../../features/clusters/liveStatusAppearance.ts'
+import { useClusterStore } from '../../features/clusters/store.ts'
+import { capitalize } from '../../lib/format.ts'
+import { usePathname } from '../../lib/navigation.ts'
+import { scopedPath } from '../../lib/paths.ts'
+import { getScopedPage, useScope } from '../routing/scope.ts'
+
+const ALL_CLUSTERS = 'All clusters'
+
+/** Switches the cluster and stays in the current section. With one cluster, shows only its name. */
+export function ClusterSelector() {
+  const scope = useScope()
+  const clusters = useClusterListStore(({ list }) => list) ?? []
+  const page = usePathname(({ path }) => getScopedPage(path)) ?? 'overview'
+  if (clusters.length < 2) {
+    return <span className="cluster-name cut">{clusters[0]?.name}</span>
+  }
+  const name = scope === '' ? ALL_CLUSTERS : (clusters.find(({ key }) => key === scope)?.name ?? scope)
+  const options = [{ key: '', name: ALL_CLUSTERS }, ...clusters.toSorted((a, b) => a.key.localeCompare(b.key))]
+  return (
+    <Popover
+      label={`Cluster: ${name}`}
+      className="btn cluster-selector"
+      trigger={
+        <>
+          <ScopeIcon cluster={scope} />
+          <span className="cut">{name}</span>
+          <ChevronsUpDown size={14} />
+        </>
+      }
+    >
+      <nav aria-label="Clusters">
+        {options.map((option) => (
+          <Link
+            key={option.key}
+            className="menu-item"
+            to={scopedPath(option.key, page)}
+            activeOptions={{ exact: true }}
+            aria-current={option.key === scope ? 'page' : undefined}
+          >
+            <ScopeIcon cluster={option.key} />
+            {option.name}
+          </Link>
+        ))}
+      </nav>
+    </Popover>
+  )
+}
+
+function ScopeIcon({ cluster }: { readonly cluster: string }) {
+  return cluster === '' ? <Layers size={14} /> : <ClusterStatusIcon cluster={cluster} />
+}
+
+/** Shows the health level of a live cluster, and otherwise the connection state. */
+function ClusterStatusIcon({ cluster }: { readonly cluster: string }) {
+  const state = useDeferredValue(useClusterStore(({ clusters }) => clusters[cluster] ?? null))
+  const liveStatus = useLiveStatus(cluster)
+  const serverHealth = useServerHealth(cluster)
+  const { level } = useMemo(() => summarizeHealth(state, liveStatus, serverHealth), [state, liveStatus, serverHealth])
+  if (liveStatus === 'live') {
+    return <StatusIcon {...statusAppearance(level)} label={level === 'good' ? 'Healthy' : capitalize(level)} />
+  }
+  const { shape, tone, word } = liveStatusAppearance[liveStatus]
+  return <StatusIcon shape={shape} tone={tone} label={word} />
+}

@@ -1,0 +1,65 @@
+import { useEffect } from 'react'
+import { Toaster, toast } from 'sonner'
+import 'sonner/dist/styles.css'
+import { type AlertToast, deriveAlertToasts, type ActiveAlerts } from '../../features/incidents/alertToasts.ts'
+import { useClusterStore } from '../../features/clusters/store.ts'
+import { useEventStore } from '../../features/activity/events/store.ts'
+import { navigate } from '../../lib/navigation.ts'
+import { showBrowserNotification } from '../../lib/browserNotifications.ts'
+import { StatusIcon } from '../../components/StatusIcon.tsx'
+import { statusAppearance } from '../../components/statusAppearance.ts'
+import { subscribeToolToasts } from '../../features/actions/toolToasts.tsx'
+import { subscribeVisitorToasts } from '../../features/cameras/visitorToasts.tsx'
+import './toasts.css'
+
+const MAX_VISIBLE_TOASTS = 4
+const DURATIONS_MS = { error: 12_000, critical: 60_000 } as const
+
+const getClusterName = (key: string) => useClusterStore.getState().clusters[key]?.header.name ?? key
+
+function showAlert({ id, severity, text, subject, count, href }: AlertToast, onClose: () => void): void {
+  const title = count > 1 ? `${text} (${count} similar)` : text
+  toast(title, {
+    id,
+    description: subject,
+    duration: DURATIONS_MS[severity],
+    className: `toast-${severity}`,
+    icon: <StatusIcon {...statusAppearance(severity)} label={severity} />,
+    onDismiss: onClose,
+    onAutoClose: onClose,
+    ...(href !== null && { action: { label: 'View', onClick: () => navigate(href) } }),
+  })
+  showBrowserNotification(title, subject, id, href)
+}
+
+/** Shows toasts for errors, finished actions and visitors. Routine events appear only under Activity. */
+export default function Toasts() {
+  useEffect(() => {
+    const activeAlerts = new Map() as ActiveAlerts
+    return useEventStore.subscribe(({ latestEvents }, previous) => {
+      if (latestEvents === previous.latestEvents || latestEvents.length === 0) {
+        return
+      }
+      const { shown, resolvedIds } = deriveAlertToasts(latestEvents, activeAlerts, getClusterName, Date.now())
+      for (const id of resolvedIds) {
+        toast.dismiss(id)
+      }
+      for (const alert of shown) {
+        showAlert(alert, () => activeAlerts.delete(alert.id))
+      }
+    })
+  }, [])
+  useEffect(subscribeToolToasts, [])
+  useEffect(subscribeVisitorToasts, [])
+  return (
+    <Toaster
+      // Without a direction, Sonner reads it from the computed style, which forces a style recalculation.
+      dir="ltr"
+      position="bottom-right"
+      visibleToasts={MAX_VISIBLE_TOASTS}
+      closeButton
+      containerAriaLabel="Notifications"
+      mobileOffset={{ bottom: 64 }}
+    />
+  )
+}

@@ -1,0 +1,26 @@
+import type { Cluster } from '../../features/clusters/clusterState.ts'
+import { capitalize } from '../../lib/format.ts'
+import { matchPath } from '../../lib/urlPath.ts'
+import { getScopedPage } from '../routing/scope.ts'
+
+export interface AssistantContext {
+  readonly cluster: string
+  readonly path: string
+  readonly title: string
+  readonly vmid?: number
+  readonly node?: string
+}
+
+/** Describes the open page, so that the assistant can resolve "this guest" or "this node". */
+export function getAssistantContext(path: string, scope: string, cluster: Cluster | undefined): AssistantContext {
+  const [, , , section, name] = path.split('/')
+  const resource = matchPath('/:name', `/${name ?? ''}`)?.name
+  const guest = section === 'guest' ? cluster?.guests.get(Number(resource)) : undefined
+  if (guest) {
+    return { cluster: scope, path, title: `${guest.name} (${guest.vmid})`, vmid: guest.vmid }
+  }
+  if ((section === 'node' || section === 'updates') && resource && cluster?.nodes.has(resource)) {
+    return { cluster: scope, path, title: resource, node: resource }
+  }
+  return { cluster: scope, path, title: capitalize(getScopedPage(path) ?? (path.split('/')[1] || 'overview')) }
+}

@@ -1,0 +1,94 @@
+import { Activity, Archive, Boxes, Cctv, HardDrive, House, LayoutDashboard, type LucideIcon, PackageCheck, Server, Settings, TriangleAlert, Workflow } from 'lucide-react'
+import { useShallow } from 'zustand/react/shallow'
+import type { Cluster } from '../../features/clusters/clusterState.ts'
+import { useClusterStore } from '../../features/clusters/store.ts'
+import { useIncidentCount } from '../../features/incidents/useIncidentCount.ts'
+import { usePathname } from '../../lib/navigation.ts'
+import { destinations, getDestinationPath } from '../routing/destinations.ts'
+import { getScopedPage, useScope } from '../routing/scope.ts'
+import { useIntegrations } from './useIntegrations.ts'
+
+type SectionId = keyof typeof destinations
+
+export interface NavigationBadge {
+  readonly count: number
+  /** Set if the count is of problems. Screen readers read it after the number. */
+  readonly problem?: string
+}
+
+export interface NavigationItem {
+  readonly id: SectionId
+  readonly title: string
+  readonly icon: LucideIcon
+  readonly href: string
+  readonly current: boolean
+  readonly badge: NavigationBadge | undefined
+}
+
+const SECTIONS: readonly (readonly [SectionId, LucideIcon])[] = [
+  ['overview', LayoutDashboard],
+  ['guests', Boxes],
+  ['nodes', Server],
+  ['storage', HardDrive],
+  ['backups', Archive],
+  ['updates', PackageCheck],
+  ['incidents', TriangleAlert],
+  ['activity', Activity],
+  ['automation', Workflow],
+  ['home', House],
+  ['cameras', Cctv],
+  ['settings', Settings],
+]
+
+/** Pages that are highlighted as another section. */
+const PARENT_SECTIONS = new Map([
+  ['tasks', 'activity'],
+  ['audit', 'activity'],
+  ['tools', 'settings'],
+])
+
+function getSection(path: string): string {
+  const page = getScopedPage(path) ?? path.split('/')[1] ?? ''
+  return PARENT_SECTIONS.get(page) ?? page
+}
+
+function countResources(clusters: readonly Cluster[]) {
+  const counts = { guests: 0, nodes: 0, offlineNodes: 0, unavailableStorages: 0 }
+  for (const { guests, nodes, storages } of clusters) {
+    for (const guest of guests.values()) {
+      counts.guests += Number(!guest.template)
+    }
+    counts.nodes += nodes.size
+    counts.offlineNodes += [...nodes.values()].filter(({ status }) => status === 'offline').length
+    counts.unavailableStorages += [...storages.values()].filter(({ status }) => status === 'unavailable').length
+  }
+  return counts
+}
+
+function useBadges(scope: string): Partial<Record<SectionId, NavigationBadge>> {
+  const counts = useClusterStore(
+    useShallow(({ clusters }) => countResources(Object.values(clusters).filter(({ key }) => scope === '' || key === scope))),
+  )
+  const incidentCount = useIncidentCount(scope)
+  return {
+    guests: { count: counts.guests },
+    nodes: counts.offlineNodes > 0 ? { count: counts.offlineNodes, problem: 'offline' } : { count: counts.nodes },
+    storage: { count: counts.unavailableStorages, problem: 'unavailable' },
+    incidents: { count: incidentCount ?? 0, problem: 'open' },
+  }
+}
+
+export function useNavigationItems(): readonly NavigationItem[] {
+  const scope = useScope()
+  const section = usePathname(({ path }) => getSection(path))
+  const configured: Partial<Record<SectionId, boolean>> = useIntegrations()
+  const badges = useBadges(scope)
+  return SECTIONS.filter(([id]) => configured[id] !== false || id === section).map(([id, icon]) => ({
+    id,
+    title: destinations[id].title,
+    icon,
+    href: getDestinationPath(destinations[id], scope),
+    current: id === section,
+    badge: badges[id],
+  }))
+}

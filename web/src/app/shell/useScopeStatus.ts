@@ -1,0 +1,18 @@
+import { useClusterListStore } from '../../features/clusters/clusterListStore.ts'
+import { getLiveStatus, type LiveStatus, useLiveStatus } from '../../features/clusters/liveStatus.ts'
+import { useClockStore } from '../../lib/clockStore.ts'
+
+const WORST_FIRST: readonly LiveStatus[] = ['reconnecting', 'blind', 'stale', 'connecting', 'waiting', 'live', 'paused']
+
+/** The connection state of the selected cluster, or the worst state for "All clusters". */
+export function useScopeStatus(scope: string): LiveStatus {
+  const currentStatus = useLiveStatus()
+  const clusters = useClusterListStore(({ list }) => list)
+  return useClockStore(({ now }) => {
+    if (scope !== '' || !clusters) {
+      return currentStatus
+    }
+    const statuses = clusters.map(({ key }) => getLiveStatus(key, now))
+    return WORST_FIRST.find((status) => statuses.includes(status)) ?? currentStatus
+  })
+}
