@@ -1,21 +1,12 @@
-import { explainDenialCode } from './denialMessages.ts'
-import type { Refusal } from '../../hooks/answers.ts'
 import { ErrorMessage } from '../../components/ErrorMessage.tsx'
+import { describeError } from '../../lib/errors.ts'
+import { formatDenial } from './denialMessages.ts'
 
-/** Why it was not done: what that means first, then the server's own words. */
-export function ActionError({ refusal }: { refusal: Refusal | null }) {
-  if (!refusal) {
+/** Shows why the gate refused a call, and the next step. */
+export function ActionError({ error }: { readonly error: unknown }) {
+  if (!error) {
     return null
   }
-  const meaning = explainDenialCode(refusal.code)
-  return (
-    <div className="why-not">
-      <ErrorMessage error={meaning === null ? refusal : { words: meaning, cure: [] }} />
-      {meaning !== null && (
-        <p className="why-said">
-          The server says: {refusal.words} <span className="mono">{refusal.code}</span>
-        </p>
-      )}
-    </div>
-  )
+  const { code, message, commands } = describeError(error)
+  return <ErrorMessage error={{ message: commands.length > 0 ? message : formatDenial(code, message), commands }} />
 }

@@ -1,10 +1,13 @@
+import { Camera, TriangleAlert } from 'lucide-react'
 import type { ShownPlan } from '../../contract/rest.gen.ts'
-import { StatusIcon } from '../../components/StatusIcon.tsx'
+import { capitalize } from '../../lib/format.ts'
+import { useTools } from './useTools.ts'
+import './plan.css'
 
-/** What a call will do to what, as the server says it; nothing in it is a model's word but what says so. */
-export function PlanDetails({ plan }: { plan: ShownPlan }) {
-  const { changes, targets, warnings, duration, undo, raisedBecause, askedAfterReading, modelSays } = plan
-  const held = targets.flatMap(({ holds }) => holds)
+/** The gate's plan for a call. Only the row "Assistant's reason" contains text from a language model. */
+export function PlanDetails({ plan }: { readonly plan: ShownPlan }) {
+  const { changes, targets, warnings, undo } = plan
+  const takesSnapshot = useTools().data?.find(({ name }) => name === plan.tool)?.snapshotFirst
   return (
     <div className="plan">
       <p className="plan-summary">{plan.summary}</p>
@@ -12,7 +15,7 @@ export function PlanDetails({ plan }: { plan: ShownPlan }) {
         <table className="plan-changes">
           <thead className="sr-only">
             <tr>
-              <th>What</th>
+              <th>Item</th>
               <th>Before and after</th>
             </tr>
           </thead>
@@ -22,7 +25,7 @@ export function PlanDetails({ plan }: { plan: ShownPlan }) {
                 <th scope="row">{what}</th>
                 <td>
                   {before !== null && <span className="dim">{before} → </span>}
-                  {after ?? 'nothing'}
+                  {after ?? 'none'}
                 </td>
               </tr>
             ))}
@@ -30,27 +33,36 @@ export function PlanDetails({ plan }: { plan: ShownPlan }) {
         </table>
       )}
       {warnings.map((warning) => (
-        <p key={warning} className="plan-warning">
-          <StatusIcon shape="triangle" tone="warn" label="Warning" /> {warning}
+        <p key={warning} className="plan-note text-warn">
+          <TriangleAlert size={15} role="img" aria-label="Warning" /> {warning}
         </p>
       ))}
+      {takesSnapshot && (
+        <p className="plan-note">
+          <Camera size={15} /> Jarvis first takes a safety snapshot named jarvis-…, if the storage allows it. You can
+          delete the snapshot afterwards.
+        </p>
+      )}
       <dl className="plan-facts">
-        <Fact name="Touches" text={targets.map(({ text }) => text).join(', ')} />
-        <Fact name="Stands on it" text={held.join(', ')} />
-        <Fact name="Takes" text={duration} />
-        <Fact name="Way back" text={undo} />
-        <Fact name="Raised" text={raisedBecause} />
-        <Fact name="Asked for after reading" text={askedAfterReading.join(', ')} />
-        <Fact name="The model says" text={modelSays} />
+        <Fact name="Affects" text={targets.map(({ text }) => text).join(', ')} />
+        <Fact name="Dependent guests" text={targets.flatMap(({ holds }) => holds).join(', ')} />
+        <Fact name="Duration" text={plan.duration} />
+        <Fact name="How to undo" text={undo && capitalize(undo)} />
+        <Fact name="Escalated because" text={plan.raisedBecause} />
+        <Fact name="Requested after reading" text={plan.askedAfterReading.join(', ')} />
+        <Fact name="Assistant’s reason" text={plan.modelSays} />
       </dl>
     </div>
   )
 }
 
-const Fact = ({ name, text }: { name: string; text: string | null }) =>
-  text ? (
-    <div>
-      <dt>{name}</dt>
-      <dd>{text}</dd>
-    </div>
-  ) : null
+function Fact({ name, text }: { readonly name: string; readonly text: string | null }) {
+  return (
+    text && (
+      <div>
+        <dt>{name}</dt>
+        <dd>{text}</dd>
+      </div>
+    )
+  )
+}

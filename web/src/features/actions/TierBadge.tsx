@@ -1,17 +1,26 @@
+import { Badge, type BadgeTone } from '../../components/Badge.tsx'
 import type { Tier } from '../../contract/hubs.gen.ts'
-import '../../components/tier.css'
 
-const words: Readonly<Record<Tier, string>> = {
-  green: 'reads',
-  yellow: 'harmless',
-  red: 'interrupts or changes',
-  orange: 'power over a host',
-  black: 'never run',
+export const tierMeanings: Readonly<Record<Tier, string>> = {
+  green: 'Read-only',
+  yellow: 'Runs immediately',
+  red: 'Needs confirmation',
+  orange: 'Needs passphrase',
+  black: 'Blocked',
 }
 
-/** The tier by its name and in words: a colour alone does not reach everybody. */
-export const TierBadge = ({ tier }: { tier: Tier }) => (
-  <span className="tier" data-tier={tier}>
-    {tier.toUpperCase()} <span>{words[tier]}</span>
-  </span>
-)
+const tones: Readonly<Record<Tier, BadgeTone>> = {
+  green: 'ok',
+  yellow: 'info',
+  red: 'warn',
+  orange: 'bad',
+  black: 'neutral',
+}
+
+export function TierBadge({ tier }: { readonly tier: Tier }) {
+  return (
+    <Badge tone={tones[tier]} title={`Safety tier ${tier.toUpperCase()}`}>
+      {tierMeanings[tier]}
+    </Badge>
+  )
+}

@@ -3,7 +3,6 @@ import type {
   AuditPage,
   AuditVerification,
   DecisionRequest,
-  KillSwitchView,
   RunView,
   ToolCallResponse,
   ToolView,
@@ -11,8 +10,8 @@ import type {
 import { buildPath } from '../../lib/urlPath.ts'
 import { request, requestText } from '../../lib/request.ts'
 
-/** The server answers within 15 s and lets what takes longer go on. */
-const PATIENCE = 30_000
+/** The server responds within 15 s; a longer call continues in the background. */
+const TIMEOUT_MS = 30_000
 
 export interface ToolCallRequest {
   readonly tool: string
@@ -21,34 +20,34 @@ export interface ToolCallRequest {
 
 export const getTools = (): Promise<readonly ToolView[]> => request('/api/tools')
 
-/** What the call would do and whether it may; nothing is done. */
+/** A dry run: returns the plan and the gate's verdict, and changes nothing. */
 export const planToolCall = ({ tool, args }: ToolCallRequest): Promise<ToolCallResponse> =>
-  request('/api/tools/execute', { method: 'POST', body: { tool, args, dryRun: true }, timeoutMs: PATIENCE })
+  request('/api/tools/execute', { method: 'POST', body: { tool, args, dryRun: true }, timeoutMs: TIMEOUT_MS })
 
-interface Sending {
-  /** The person has read what it will do. */
+interface ExecuteOptions {
+  /** The user has seen the plan for these arguments. */
   readonly confirmed: boolean
-  /** What the plan that was read was about; the call is refused when that has changed. */
+  /** The digest of that plan's targets. The gate refuses the call if they have changed since. */
   readonly seen: string | null
   readonly idempotencyKey: string
 }
 
 export const executeToolCall = (
   { tool, args }: ToolCallRequest,
-  { confirmed, seen, idempotencyKey: once }: Sending,
+  { confirmed, seen, idempotencyKey }: ExecuteOptions,
 ): Promise<ToolCallResponse> =>
   request('/api/tools/execute', {
     method: 'POST',
     body: { tool, args, confirmed, ...(seen === null ? {} : { seen }) },
-    timeoutMs: PATIENCE,
-    idempotencyKey: once,
+    timeoutMs: TIMEOUT_MS,
+    idempotencyKey,
     respondAsync: true,
   })
 
 export const getRun = (auditId: string): Promise<ToolCallResponse> =>
   request(buildPath('api', 'tools', 'runs', auditId))
 
-/** What runs now: one's own calls, and for operators those of all. */
+/** The calls in progress. Operators also see those of other users. */
 export const getRuns = (): Promise<readonly RunView[]> => request('/api/tools/runs')
 
 export const cancelRun = (auditId: string): Promise<unknown> =>
@@ -62,19 +61,14 @@ export async function getApprovals(all = false): Promise<readonly ApprovalView[]
 
 export const getApproval = (id: string): Promise<ApprovalView> => request(buildPath('api', 'approvals', id))
 
-/** Null when it was denied, as was asked. */
+/** Returns null for a denial. */
 export const decideApproval = (id: string, decision: Partial<DecisionRequest>): Promise<ToolCallResponse | null> =>
   request(buildPath('api', 'approvals', id, 'decide'), {
     method: 'POST',
     body: decision,
-    timeoutMs: PATIENCE,
+    timeoutMs: TIMEOUT_MS,
     respondAsync: true,
   })
-
-export const getKillSwitch = (): Promise<KillSwitchView> => request('/api/monitor/killswitch')
-
-export const setKillSwitch = (active: boolean): Promise<KillSwitchView> =>
-  request('/api/monitor/killswitch', { method: 'PUT', body: { active } })
 
 /** Which rows are meant: all that is not empty must fit. */
 export interface AuditFilter {

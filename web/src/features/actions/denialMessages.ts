@@ -1,31 +1,26 @@
 import { splitCommands } from '../../lib/commands.ts'
 
-/** What a refusal means for whoever asked, by the stable code of the verdict; the server's own words say which thing it was. */
-const meanings: Readonly<Record<string, string>> = {
-  DENY_ARGS: 'Something that was filled in does not fit. Nothing was done.',
-  DENY_BLACK: 'This destroys something for good, so Jarvis never does it. Use Proxmox itself if you have to.',
-  DENY_BUDGET: 'Too much was asked for in a short time. Nothing was done; try again later.',
-  DENY_EXPIRED: 'The time to decide was over. Nothing was done; ask for it again.',
-  DENY_KILL: 'Everything is halted by the kill switch. Nothing was done; an administrator can let it go on.',
-  DENY_PATH: 'This file or folder is out of bounds. Nothing was done.',
-  DENY_PROTECTED:
-    'It is protected, so nobody can do this from here. An administrator says what is protected.',
-  DENY_QUESTION: 'It was a question, and a question changes nothing.',
-  DENY_REPLAY: 'It was decided already, and is not done twice.',
-  DENY_ROLE: 'Your account may not do this. An administrator can give it another role.',
-  DENY_SSRF: 'This address is out of bounds. Nothing was done.',
-  DENY_STATE: 'It is not, or no longer, as this needs it. Nothing was done; look at it and ask again.',
-  DENY_TAINT: 'It was asked for by text from outside rather than by a person. Nothing was done.',
-  NEEDS_FACTOR: 'The approval keyword did not fit. Nothing was done; you can try again.',
-  NEEDS_HUMAN: 'A person has to say yes to this first. Nothing was done so far.',
-  RUN_UNKNOWN: 'It has ended already, or somebody else began it.',
-  APPROVAL_UNKNOWN: 'It is not known any more.',
-  SAFETY_UNAVAILABLE: 'Nothing can be written down, so nothing is done.',
+/** The next step for each error code. The server's message names the target and the cause. */
+const advice: Readonly<Record<string, string>> = {
+  DENY_BLACK: 'Jarvis never runs this destructive action. Use Proxmox instead.',
+  DENY_BUDGET: 'Nothing was changed. Try again later.',
+  DENY_EXPIRED: 'Nothing was changed. Request the action again.',
+  DENY_KILL: 'Nothing was changed. An administrator can turn off the kill switch.',
+  DENY_PATH: 'Nothing was changed.',
+  DENY_PROTECTED: 'An administrator manages protected targets under Settings → Safety.',
+  DENY_REPLAY: 'A request runs only once.',
+  DENY_ROLE: 'An administrator can change your role.',
+  DENY_STATE: 'Nothing was changed.',
+  DENY_TAINT: 'Nothing was changed, because the request came from untrusted text.',
+  NEEDS_FACTOR: 'Nothing was changed. Enter the approval passphrase again.',
+  NEEDS_HUMAN: 'Nothing changes until a user approves the request.',
+  SAFETY_UNAVAILABLE: 'No action runs while the audit log is unavailable.',
 }
 
-export const explainDenialCode = (code: string): string | null => meanings[code] ?? null
-
-/** What it means, then the server's own words. */
-export const formatDenial = (code: string, words: string): string =>
-  // A missing privilege explains itself; the general meaning of its code would mislead.
-  splitCommands(words).commands.length > 0 ? words : [explainDenialCode(code), words].filter(Boolean).join(' ')
+/** The server's message, followed by the next step. A missing privilege already names its next step. */
+export function formatDenial(code: string, message: string): string {
+  if (splitCommands(message).commands.length > 0) {
+    return message
+  }
+  return [message, advice[code]].filter(Boolean).join(' ')
+}

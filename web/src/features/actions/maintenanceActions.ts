@@ -1,60 +1,32 @@
-import type { ResourceAction } from './resourceActions.ts'
-
-/** What can be done to the packages of a node. */
-export const getNodeUpdateActions = (cluster: string, node: string, pending: boolean): readonly ResourceAction[] => [
-  {
-    label: 'Look anew',
-    title: `Look for updates of ${node}`,
-    tool: 'refresh_updates',
-    args: { node, cluster },
-    danger: false,
-  },
-  ...(pending
-    ? [
-        {
-          word: 'Upgrade',
-          title: `Upgrade ${node}`,
-          tool: 'upgrade_node',
-          args: { node, cluster },
-          danger: false,
-        },
-      ]
-    : []),
-  getMaintenanceAction(cluster, node),
-]
+import type { ResourceAction } from './store.ts'
 
 export const getMaintenanceAction = (cluster: string, node: string): ResourceAction => ({
-  label: 'Maintain it…',
-  title: `Empty, upgrade and restart ${node}, and bring its guests back`,
+  label: 'Update and reboot…',
+  title: `Update and reboot ${node}`,
   tool: 'maintain_node',
   args: { node, cluster },
   danger: false,
-  opensForm: true,
+  dialog: { kind: 'maintenance', cluster, node },
 })
 
-/** The same for a container that runs. */
-export const getContainerUpdateActions = (
+export function getNodeUpdateActions(cluster: string, node: string, hasUpdates: boolean): readonly ResourceAction[] {
+  const common = { args: { node, cluster }, danger: false }
+  return [
+    { ...common, label: 'Refresh', title: `Check ${node} for updates`, tool: 'refresh_updates' },
+    ...(hasUpdates ? [{ ...common, label: 'Upgrade', title: `Upgrade ${node}`, tool: 'upgrade_node' }] : []),
+    getMaintenanceAction(cluster, node),
+  ]
+}
+
+export function getContainerUpdateActions(
   cluster: string,
   guest: number,
   name: string,
-  pending: boolean,
-): readonly ResourceAction[] => [
-  {
-    label: 'Look anew',
-    title: `Look for updates of ${name}`,
-    tool: 'refresh_container_updates',
-    args: { guest, cluster },
-    danger: false,
-  },
-  ...(pending
-    ? [
-        {
-          word: 'Upgrade',
-          title: `Upgrade ${name}`,
-          tool: 'upgrade_container',
-          args: { guest, cluster },
-          danger: false,
-        },
-      ]
-    : []),
-]
+  hasUpdates: boolean,
+): readonly ResourceAction[] {
+  const common = { args: { guest, cluster }, danger: false }
+  return [
+    { ...common, label: 'Refresh', title: `Check ${name} for updates`, tool: 'refresh_container_updates' },
+    ...(hasUpdates ? [{ ...common, label: 'Upgrade', title: `Upgrade ${name}`, tool: 'upgrade_container' }] : []),
+  ]
+}

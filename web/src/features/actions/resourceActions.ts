@@ -1,149 +1,150 @@
 import type { GuestView } from '../../contract/hubs.gen.ts'
 import type { BackupView } from '../../contract/rest.gen.ts'
-import type { ToolRequest } from './store.ts'
 import { getMaintenanceAction } from './maintenanceActions.ts'
+import type { GuestDialog, ResourceAction } from './store.ts'
 
-export interface ResourceAction extends ToolRequest {
-  /** What the button says. */
-  readonly label: string
-  readonly danger: boolean
-  /** There is more to say: the tool's own form is opened with what is known. */
-  readonly opensForm?: boolean
+export type { ResourceAction }
+
+export const formatGuest = ({ name, vmid }: Pick<GuestView, 'name' | 'vmid'>): string => `${name} (${vmid})`
+
+const powerTools = {
+  vm: { start: 'start_vm', shutdown: 'shutdown_vm', reboot: 'restart_vm', stop: 'stop_vm' },
+  container: {
+    start: 'start_container',
+    shutdown: 'shutdown_container',
+    reboot: 'restart_container',
+    stop: 'stop_container',
+  },
+} as const
+
+function createGuestAction(cluster: string, guest: GuestView, label: string, tool: string): ResourceAction {
+  return {
+    label,
+    title: `${label} ${formatGuest(guest)}`,
+    confirmLabel: `${label} ${guest.type === 'vm' ? 'VM' : 'container'}`,
+    tool,
+    args: { guest: guest.vmid, cluster },
+    danger: false,
+  }
 }
 
-const kind = (guest: GuestView) => (guest.type === 'vm' ? 'vm' : 'container')
-
-/** What can be done to a guest as it is now. */
+/** The power actions that apply to the guest's current status. */
 export function getGuestPowerActions(cluster: string, guest: GuestView): readonly ResourceAction[] {
   if (guest.template || guest.missing) {
     return []
   }
-  const offer = (word: string, tool: string, danger = false): ResourceAction => ({
-    label: word,
-    title: `${word} ${guest.name} (${guest.vmid})`,
-    tool,
-    args: { guest: guest.vmid, cluster },
-    danger,
-  })
-  const power = (verb: string) => `${verb}_${kind(guest)}`
-  const vm = guest.type === 'vm'
+  const action = (label: string, tool: string) => createGuestAction(cluster, guest, label, tool)
+  const tools = powerTools[guest.type]
+  const isVm = guest.type === 'vm'
+  const stop = { ...action('Stop', tools.stop), danger: true }
   switch (guest.status) {
     case 'stopped':
-      return [offer('Start', power('start'))]
+      return [action('Start', tools.start)]
     case 'running':
       return [
-        offer('Shut down', power('shutdown')),
-        offer('Restart', power('restart')),
-        ...(vm ? [offer('Pause', 'suspend_vm')] : []),
-        offer('Stop', power('stop'), true),
+        action('Shut down', tools.shutdown),
+        action('Reboot', tools.reboot),
+        ...(isVm ? [action('Pause', 'suspend_vm')] : []),
+        stop,
       ]
     case 'paused':
-      return vm ? [offer('Resume', 'resume_vm'), offer('Stop', power('stop'), true)] : []
+      return isVm ? [action('Resume', 'resume_vm'), stop] : []
     case 'suspended':
-      // Hibernated: to start it is to let it go on.
-      return guest.lock === 'suspended' ? [offer('Start', power('start'))] : []
+      // A hibernated VM resumes when it is started.
+      return guest.lock === 'suspended' ? [action('Start', tools.start)] : []
     default:
       return []
   }
 }
 
-/** What else can be done to a guest, which is wanted less often. */
 export function getGuestManagementActions(cluster: string, guest: GuestView): readonly ResourceAction[] {
   if (guest.missing) {
     return []
   }
-  const offer = (word: string, tool: string, asks = true): ResourceAction => ({
-    label: asks ? `${word}…` : word,
-    title: `${word} ${guest.name} (${guest.vmid})`,
-    tool,
-    args: { guest: guest.vmid, cluster },
-    danger: false,
-    opensForm: asks,
+  const withDialog = (label: string, tool: string, kind: GuestDialog['kind']): ResourceAction => ({
+    ...createGuestAction(cluster, guest, label, tool),
+    label: `${label}…`,
+    dialog: { kind, cluster, vmid: guest.vmid },
   })
-  const clone = offer('Clone', 'clone_guest')
+  const clone = withDialog('Clone', 'clone_guest', 'clone')
   if (guest.template) {
     return [clone]
   }
   return [
-    ...(guest.lock === null ? [] : [offer('Unlock', 'unlock_guest', false)]),
-    offer('Back up', 'backup_guest', false),
-    // A full retention needs `prune`, and a container without snapshots needs another `mode`.
-    offer('Custom backup', 'backup_guest'),
-    offer('Migrate', 'migrate_guest'),
+    ...(guest.lock === null ? [] : [createGuestAction(cluster, guest, 'Unlock', 'unlock_guest')]),
+    withDialog('Migrate', 'migrate_guest', 'migrate'),
+    withDialog('Edit', 'update_guest', 'edit'),
+    withDialog('Resize disk', 'resize_disk', 'resize'),
     clone,
-    offer('Change', 'update_guest'),
-    offer('Grow a disk', 'resize_disk'),
+    withDialog('Take snapshot', 'create_snapshot', 'snapshot'),
+    withDialog('Roll back', 'rollback_snapshot', 'rollback'),
+    withDialog('Back up', 'backup_guest', 'backup'),
+    {
+      label: 'Restore…',
+      title: `Restore ${formatGuest(guest)}`,
+      tool: 'restore_backup',
+      args: { node: guest.node, cluster },
+      danger: false,
+      dialog: { kind: 'restore', cluster, vmid: guest.vmid },
+    },
   ]
 }
 
 export const getNodeActions = (cluster: string, node: string): readonly ResourceAction[] => [
   {
-    label: 'Empty it…',
-    title: `Move all guests off ${node}`,
+    label: 'Migrate all guests…',
+    title: `Migrate all guests off ${node}`,
     tool: 'evacuate_node',
     args: { node, cluster },
     danger: false,
-    opensForm: true,
+    dialog: { kind: 'evacuate', cluster, node },
   },
   getMaintenanceAction(cluster, node),
-  {
-    label: 'Restart the node',
-    title: `Restart ${node}`,
-    tool: 'reboot_node',
-    args: { node, cluster },
-    danger: true,
-  },
+  { label: 'Reboot node', title: `Reboot ${node}`, tool: 'reboot_node', args: { node, cluster }, danger: true },
 ]
 
-/** What can be done to a node that is off. */
 export const getOfflineNodeActions = (cluster: string, node: string): readonly ResourceAction[] => [
-  {
-    label: 'Switch on',
-    title: `Switch ${node} on`,
-    tool: 'wake_node',
-    args: { node, cluster },
-    danger: false,
-  },
+  { label: 'Wake node', title: `Wake ${node}`, tool: 'wake_node', args: { node, cluster }, danger: false },
 ]
 
-const bulk = [
-  { action: 'start', word: 'Start', danger: false },
-  { action: 'shutdown', word: 'Shut down', danger: false },
-  { action: 'restart', word: 'Restart', danger: false },
-  { action: 'snapshot', word: 'Snapshot', danger: false },
-  { action: 'backup', word: 'Back up', danger: false },
-  { action: 'stop', word: 'Stop', danger: true },
+const bulkActions = [
+  { action: 'start', label: 'Start', verb: 'Start' },
+  { action: 'shutdown', label: 'Shut down', verb: 'Shut down' },
+  { action: 'restart', label: 'Reboot', verb: 'Reboot' },
+  { action: 'snapshot', label: 'Take snapshot', verb: 'Take snapshot of' },
+  { action: 'backup', label: 'Back up', verb: 'Back up' },
+  { action: 'stop', label: 'Stop', verb: 'Stop' },
 ] as const
 
-/** The same to many guests: those of a selector, which `whose` says in words. */
+/** The actions on all guests that match `selector`. `description` names them, such as "3 guests". */
 export const getBulkActions = (
   cluster: string,
-  whose: string,
+  description: string,
   selector: Readonly<Record<string, unknown>>,
 ): readonly ResourceAction[] =>
-  bulk.map(({ action, word, danger }) => ({
-    word,
-    title: `${word} ${whose}`,
+  bulkActions.map(({ action, label, verb }) => ({
+    label,
+    title: `${verb} ${description}`,
+    confirmLabel: `${verb} guests`,
     tool: 'bulk_guests',
     args: { action, selector, cluster },
-    danger,
+    danger: action === 'stop',
   }))
-
-const named = (guest: GuestView, cluster: string, name: string) => ({ guest: guest.vmid, name, cluster })
 
 export const getSnapshotActions = (cluster: string, guest: GuestView, name: string): readonly ResourceAction[] => [
   {
-    label: 'Roll back',
-    title: `Roll ${guest.name} back to ${name}`,
+    label: 'Roll back…',
+    title: `Roll back ${guest.name} to ${name}`,
     tool: 'rollback_snapshot',
-    args: named(guest, cluster, name),
+    args: { guest: guest.vmid, name, cluster },
     danger: true,
+    dialog: { kind: 'rollback', cluster, vmid: guest.vmid, snapshot: name },
   },
   {
     label: 'Delete',
-    title: `Delete the snapshot ${name} of ${guest.name}`,
+    title: `Delete snapshot ${name} of ${guest.name}`,
     tool: 'delete_snapshot',
-    args: named(guest, cluster, name),
+    args: { guest: guest.vmid, name, cluster },
     danger: true,
   },
 ]
@@ -151,15 +152,15 @@ export const getSnapshotActions = (cluster: string, guest: GuestView, name: stri
 export const getBackupActions = (cluster: string, guest: GuestView, backup: BackupView): readonly ResourceAction[] => [
   {
     label: 'Restore…',
-    title: `Restore ${guest.name} under a new number`,
+    title: `Restore ${formatGuest(guest)}`,
     tool: 'restore_backup',
     args: { volume: backup.volume, node: guest.node, cluster },
     danger: false,
-    opensForm: true,
+    dialog: { kind: 'restore', cluster, vmid: guest.vmid, volume: backup.volume },
   },
   {
     label: 'Delete',
-    title: `Delete the backup ${backup.volume}`,
+    title: `Delete backup ${backup.volume}`,
     tool: 'delete_backup',
     args: { volume: backup.volume, cluster },
     danger: true,

@@ -1,31 +1,32 @@
-import { formatCount } from '../../lib/format.ts'
+import { formatCount, formatPercent } from '../../lib/format.ts'
 
-/** One guest of a call that does many, as `BulkStep` and `EvacuationStep` have it. */
+/** One guest's result in a bulk action: the server's `BulkStep` or `EvacuationStep`. */
 export interface GuestStep {
   readonly vmid: number
   readonly name: string
   /** `done`, `failed`, `unknown` or `left alone`. */
   readonly outcome: string
-  /** The task's UPID, or why it failed. */
+  /** The task's UPID, or the error message. */
   readonly told: string | null
-  /** Where it went, of a guest that was moved. */
+  /** The node that the guest was migrated to. */
   readonly target?: string | null
 }
 
-/** What a run that completed has to say beyond that it did. */
 export interface RunReport {
   readonly summary: string | null
-  /** It did not do, or not yet, all that was asked for. */
+  /** Part of the action was skipped or has not taken effect. */
   readonly hasWarning: boolean
   readonly steps: readonly GuestStep[]
 }
 
-/** The members of what tools return that a person has to know: `UpdateReport`, `TaskReport`, `CloneReport`,
- * `CreateReport`, `RestoreReport`, `BulkReport`, `EvacuationReport`, `UpgradeReport` and `MaintenanceReport`. */
-interface Returned {
-  readonly waitForNextStart?: readonly string[]
+/** The members of the tools' results that the user needs to see. */
+interface ToolResult {
+  /** Null if the pending changes could not be read. */
+  readonly waitForNextStart?: readonly string[] | null
+  readonly device?: string
+  readonly pending?: boolean | null
   readonly vmid?: number
-  readonly task?: Returned
+  readonly task?: ToolResult
   readonly outcome?: string
   readonly exitStatus?: string
   readonly guests?: readonly GuestStep[]
@@ -33,61 +34,58 @@ interface Returned {
   readonly steps?: readonly { readonly what: string; readonly told: string }[]
 }
 
-const NOTHING: RunReport = { summary: null, hasWarning: false, steps: [] }
+export const formatStepOutcome = (outcome: string): string => (outcome === 'left alone' ? 'skipped' : outcome)
 
-/** Steps of one outcome are counted; of those that were not done, it is said which they were. */
-function counted(steps: readonly GuestStep[]): string {
+/** Counts the guests by outcome, and names those that did not succeed. */
+function summarizeSteps(steps: readonly GuestStep[]): string {
   if (steps.every(({ outcome }) => outcome === 'done')) {
     return `${formatCount(steps.length, 'guest')}.`
   }
-  const outcomes = [...new Set(steps.map(({ outcome }) => outcome))]
-  const tell = (outcome: string) => {
-    const all = steps.filter((each) => each.outcome === outcome)
-    const which = outcome === 'done' ? '' : `: ${all.map(({ name, vmid }) => `${name} (${vmid})`).join(', ')}`
-    return `${all.length} ${outcome}${which}.`
+  const summarize = (outcome: string) => {
+    const matching = steps.filter((step) => step.outcome === outcome)
+    const names = outcome === 'done' ? '' : `: ${matching.map(({ name, vmid }) => `${name} (${vmid})`).join(', ')}`
+    return `${matching.length} ${formatStepOutcome(outcome)}${names}.`
   }
-  return outcomes.map(tell).join(' ')
+  return [...new Set(steps.map(({ outcome }) => outcome))].map(summarize).join(' ')
 }
 
-/** Reads a result of a tool; what reads gave, or was cut to a text, has nothing to tell here. */
-export function parseRunReport(result: unknown): RunReport {
-  if (typeof result !== 'object' || result === null || Array.isArray(result)) {
-    return NOTHING
+function getWarnings(result: ToolResult): readonly string[] {
+  const { waitForNextStart, device, pending, needsRestart } = result
+  const { outcome, exitStatus } = result.task ?? result
+  const pendingKeys = device && pending ? [device] : (waitForNextStart ?? [])
+  return [
+    pendingKeys.length > 0 && `Takes effect at the next start: ${pendingKeys.join(', ')}.`,
+    (waitForNextStart === null || (device && pending === null)) && 'The change may not apply until the next start.',
+    outcome === 'warnings' && `The task ended with ${exitStatus}; see its log.`,
+    needsRestart === true && 'A reboot is required.',
+    needsRestart === null && 'Could not determine whether a reboot is required.',
+  ].filter((warning) => typeof warning === 'string')
+}
+
+/** Summarizes a tool's result. Lists, and results that were truncated to text, have no summary. */
+export function parseRunReport(value: unknown): RunReport {
+  if (typeof value !== 'object' || value === null || Array.isArray(value)) {
+    return { summary: null, hasWarning: false, steps: [] }
   }
-  const {
-    waitForNextStart = [],
-    vmid,
-    task,
-    guests,
-    needsRestart,
-    steps: parts = [],
-    ...ended
-  } = result as Returned
-  const { outcome, exitStatus } = task ?? ended
-  const steps = Array.isArray(guests) && guests.every((each) => 'outcome' in each) ? guests : []
-  const warned = outcome === 'warnings'
-  const words = [
-    vmid !== undefined && task && `Its number is ${vmid}.`,
-    waitForNextStart.length > 0 && `Not in effect before the next start: ${waitForNextStart.join(', ')}.`,
-    warned && `Its task ended with ${exitStatus}; its log tells more.`,
-    steps.length > 0 && counted(steps),
-    needsRestart && 'It needs a restart.',
-    needsRestart === null && 'Whether it needs a restart is not known.',
-    ...parts.map(({ what, told }) => `${what}: ${told}`),
+  const result: ToolResult = value
+  const { vmid, task, guests, steps: phases = [] } = result
+  const steps = Array.isArray(guests) && guests.every((guest) => 'outcome' in guest) ? guests : []
+  const warnings = getWarnings(result)
+  const sentences = [
+    vmid !== undefined && task && `The new guest has ID ${vmid}.`,
+    ...warnings,
+    steps.length > 0 && summarizeSteps(steps),
+    ...phases.map(({ what, told }) => `${what}: ${told}`),
   ].filter(Boolean)
   return {
-    summary: words.length > 0 ? words.join(' ') : null,
+    summary: sentences.join(' ') || null,
     hasWarning:
-      warned ||
-      needsRestart === true ||
-      needsRestart === null ||
-      waitForNextStart.length > 0 ||
-      steps.some((each) => each.outcome !== 'done') ||
-      parts.some(({ told }) => told.startsWith('Skipped')),
+      warnings.length > 0 ||
+      steps.some(({ outcome }) => outcome !== 'done') ||
+      phases.some(({ told }) => told.startsWith('Skipped')),
     steps,
   }
 }
 
-/** How far a run is, in words. */
 export const formatProgress = ({ text, share }: { readonly text: string; readonly share: number | null }): string =>
-  share === null ? text : `${Math.round(share * 100)} %: ${text}`
+  share === null ? text : `${formatPercent(share)}: ${text}`

@@ -1,255 +1,239 @@
-import { cancelRun, decideApproval, executeToolCall, planToolCall, getRun, getRuns, setKillSwitch } from './api.ts'
-import { ApiError } from '../../lib/http.ts'
-import { createBreakGlassSession, deleteBreakGlassSession } from '../settings/safety/api.ts'
 import type { ApprovalView, DecisionRequest, ToolCallResponse } from '../../contract/rest.gen.ts'
+import { describeError } from '../../lib/errors.ts'
+import { ApiError } from '../../lib/http.ts'
 import { randomId } from '../../lib/randomId.ts'
-import { formatDenial } from './denialMessages.ts'
-import { formatProgress, parseRunReport } from './runReport.ts'
-import { sleep } from '../../lib/sleep.ts'
-import { type ToolRun, setActionDialog, openApprovalDialog, setToolRun, useToolRunStore, type ToolRequest } from './store.ts'
 import { getSessionEpoch } from '../../lib/sessionEpoch.ts'
-import { useGateStore } from '../approvals/store.ts'
-import { hasRole, useSessionStore } from '../auth/store.ts'
+import { sleep } from '../../lib/sleep.ts'
 import { refreshGateState } from '../approvals/live.ts'
-import { refusalOf } from '../../hooks/useAnswer.ts'
+import { hasRole, useSessionStore } from '../auth/store.ts'
+import { formatToolName } from '../tools/formatTool.ts'
+import { cancelRun, decideApproval, executeToolCall, getRun, getRuns, planToolCall } from './api.ts'
+import { formatDenial } from './denialMessages.ts'
+import { invalidateCluster } from './invalidateCluster.ts'
+import { formatProgress, parseRunReport } from './runReport.ts'
+import {
+  openApprovalDialog,
+  setActionDialog,
+  setToolRun,
+  type ToolRequest,
+  type ToolRun,
+  useToolRunStore,
+} from './store.ts'
 
-/** Most is done in a moment; what is not can be asked for at leisure. */
-const FIRST_PAUSE = 250
-const PAUSE = 1_000
-const never = new AbortController().signal
+const MIN_POLL_MS = 250
+const MAX_POLL_MS = 1_000
+const neverAborted = new AbortController().signal
 
-const begin = ({ title, tool, args }: ToolRequest): ToolRun => ({
-  id: randomId(),
-  title,
-  tool,
-  args,
-  outcome: 'sent',
-  auditId: null,
-  message: null,
-  hasWarning: false,
-  steps: [],
-  undo: null,
-})
+type RunStatus = Pick<ToolCallResponse, 'outcome' | 'auditId'> & Partial<ToolCallResponse>
 
-const undoOf = ({ title, args }: ToolRun, snapshot: string | null): ToolRequest | null =>
-  snapshot && args.guest
-    ? {
-        title: `Undo: ${title}`,
-        tool: 'rollback_snapshot',
-        args: { guest: args.guest, ...(args.cluster ? { cluster: args.cluster } : {}), name: snapshot },
-      }
-    : null
+/** The plan that the user has seen for exactly these arguments. Null for a call that needs no confirmation. */
+export type Confirmation = { readonly seen: string | null } | null
 
-/** What a call takes, as its plan shows it; long ones are shown cut. */
-function argsOf(shown: string): ToolRequest['args'] {
+function createRun({ title, tool, args }: ToolRequest): ToolRun {
+  const { password: _, ...publicArgs } = args
+  return {
+    id: randomId(),
+    title,
+    tool,
+    args: publicArgs,
+    outcome: 'sent',
+    auditId: null,
+    message: null,
+    hasWarning: false,
+    steps: [],
+    snapshot: null,
+  }
+}
+
+/** Parses a plan's arguments. The server truncates long ones, which then do not parse. */
+function parseArguments(json: string): ToolRequest['args'] {
   try {
-    return JSON.parse(shown)
+    return JSON.parse(json)
   } catch {
     return {}
   }
 }
 
-/** Unlike `refusalOf`, keeps commands in the text, where the notification finds them. */
-const told = (problem: unknown): string =>
-  problem instanceof ApiError ? formatDenial(problem.code, problem.message) : refusalOf(problem).words
+/** Keeps quoted commands in the text, where the toast finds them. */
+const formatError = (error: unknown): string =>
+  error instanceof ApiError ? formatDenial(error.code, error.message) : describeError(error).message
 
-function refused(act: ToolRun, problem: unknown): void {
-  // What was sent may have been done, so nobody may think that it was not.
-  const lost = problem instanceof ApiError && (problem.status === 0 || problem.status >= 500)
-  const { words } = refusalOf(problem)
-  setToolRun({
-    ...act,
-    outcome: lost ? 'unknown' : 'refused',
-    message: lost ? `${words}. Whether it was done is not known; the tasks and the audit tell.` : told(problem),
-  })
+function reportRefusal(run: ToolRun, error: unknown): void {
+  setToolRun({ ...run, outcome: 'refused', message: formatError(error) })
 }
 
-/** How a run stands; as before where the server cannot be reached, and not known where it knows no such run. */
-async function read(auditId: string, before: ToolCallResponse): Promise<ToolCallResponse> {
+/** Keeps the previous status while the server is unreachable. */
+async function readStatus(auditId: string, previous: RunStatus): Promise<RunStatus> {
   try {
     return await getRun(auditId)
-  } catch (problem) {
-    if (!(problem instanceof ApiError) || problem.status !== 404) {
-      return before
+  } catch (error) {
+    if (error instanceof ApiError && error.status === 404) {
+      const why = 'The server no longer knows this run. Check the tasks and the audit log.'
+      return { ...previous, outcome: 'unknown', progress: null, why }
     }
-    const why = 'The server knows no such run any more; the tasks and the audit tell.'
-    return { ...before, outcome: 'unknown', progress: null, why }
+    return previous
   }
 }
 
-/** A run that was begun before, as far as it is known at first. */
-const unheard: ToolCallResponse = {
-  outcome: 'running',
-  verdict: 'ALLOW_LOGGED',
-  auditId: null,
-  result: null,
-  handle: null,
-  upid: null,
-  snapshot: null,
-  why: null,
-  approval: null,
-  progress: null,
-  plan: null,
-  seen: null,
-}
-
-/** Follows a run to its end, for as long as the same person sits here. */
-async function follow(act: ToolRun, answer: ToolCallResponse): Promise<void> {
-  const asker = getSessionEpoch()
-  let now = answer
-  for (let pause = FIRST_PAUSE; ; pause = Math.min(2 * pause, PAUSE)) {
-    const { outcome, auditId, why, progress, result } = now
-    if (getSessionEpoch() !== asker) {
-      return
-    }
-    const { summary: words, hasWarning: caution, steps } = parseRunReport(result)
-    setToolRun({
-      ...act,
-      outcome,
-      auditId,
-      message: progress ? formatProgress(progress) : (why ?? words),
-      hasWarning: caution,
-      steps,
-      undo: undoOf(act, now.snapshot),
-    })
-    if (outcome === 'waiting' && now.approval) {
-      waits(act, now.approval)
-    }
-    if (outcome !== 'running' || auditId === null) {
-      break
-    }
-    await sleep(pause, never)
-    now = await read(auditId, now)
+function showStatus(run: ToolRun, { outcome, auditId, why, progress, result, snapshot, approval }: RunStatus): void {
+  if (outcome === 'waiting' && approval?.twoPersons) {
+    setToolRun({ ...run, outcome, auditId: approval.auditId, message: 'A second user must approve this action.' })
+    return
   }
-  void refreshGateState()
-}
-
-/** It needs more than this person's word: the keyword, or a second person. */
-function waits(act: ToolRun, approval: ApprovalView): void {
-  void refreshGateState()
-  if (!approval.twoPersons) {
+  const { summary, hasWarning, steps } = parseRunReport(result)
+  const message = progress ? formatProgress(progress) : (why ?? summary)
+  setToolRun({ ...run, outcome, auditId, message, hasWarning, steps, snapshot: snapshot ?? null })
+  if (outcome === 'waiting' && approval) {
     openApprovalDialog(approval)
-  } else {
-    setToolRun({ ...act, outcome: 'waiting', auditId: approval.auditId, message: 'A second person must approve it.' })
   }
 }
 
-/** Does what a person asks for: at once where that is harmless, else after they have read what it will do. */
-export async function runTool(wish: ToolRequest): Promise<void> {
-  const asker = getSessionEpoch()
-  const started = begin(wish)
+/** Polls a run until it ends or the user signs out. */
+async function followRun(run: ToolRun, initial: RunStatus): Promise<void> {
+  const epoch = getSessionEpoch()
+  let status = initial
+  let delay = MIN_POLL_MS
+  showStatus(run, status)
+  while (status.outcome === 'running' && status.auditId !== null) {
+    await sleep(delay, neverAborted)
+    delay = Math.min(2 * delay, MAX_POLL_MS)
+    status = await readStatus(status.auditId, status)
+    if (getSessionEpoch() !== epoch) {
+      return
+    }
+    showStatus(run, status)
+  }
+  if (status.outcome !== 'waiting') {
+    invalidateCluster(run.args.cluster)
+  }
+  void refreshGateState()
+}
+
+/** Sends the call and throws if the gate refuses it. Returns null if there is no run to follow. */
+async function sendCall(run: ToolRun, request: ToolRequest, confirmation: Confirmation): Promise<RunStatus | null> {
+  const epoch = getSessionEpoch()
+  let status: RunStatus
   try {
-    const planned = await planToolCall(wish)
-    if (getSessionEpoch() !== asker) {
-      return
+    const options = { confirmed: confirmation !== null, seen: confirmation?.seen ?? null, idempotencyKey: run.id }
+    status = await executeToolCall(request, options)
+  } catch (error) {
+    const mayHaveRun = error instanceof ApiError && (error.status === 0 || error.status >= 500)
+    if (!mayHaveRun && getSessionEpoch() === epoch) {
+      throw error
     }
-    if (planned.verdict.startsWith('NEEDS') && planned.plan) {
-      setActionDialog({ kind: 'wish', wish, plan: planned.plan, seen: planned.seen })
-      return
+    const cause = describeError(error).message.replace(/\.$/, '')
+    status = { outcome: 'unknown', auditId: null, why: `${cause}. Check the tasks and the audit log before you retry.` }
+  }
+  return getSessionEpoch() === epoch ? status : null
+}
+
+async function sendAndFollow(request: ToolRequest, confirmation: Confirmation): Promise<void> {
+  const run = createRun(request)
+  setToolRun(run)
+  try {
+    const status = await sendCall(run, request, confirmation)
+    if (status) {
+      await followRun(run, status)
     }
-    if (!planned.verdict.startsWith('ALLOW')) {
-      setToolRun({ ...started, outcome: 'refused', message: formatDenial(planned.verdict, planned.why ?? '') })
-      return
-    }
-  } catch (problem) {
-    // Nothing was sent that does anything.
-    if (getSessionEpoch() === asker) {
-      setToolRun({ ...started, outcome: 'refused', message: told(problem) })
+  } catch (error) {
+    reportRefusal(run, error)
+  }
+}
+
+/** Runs a tool, after showing its plan if the gate requires confirmation. The result appears in a toast. */
+export async function runTool(request: ToolRequest): Promise<void> {
+  const epoch = getSessionEpoch()
+  let preview: ToolCallResponse
+  try {
+    preview = await planToolCall(request)
+  } catch (error) {
+    if (getSessionEpoch() === epoch) {
+      reportRefusal(createRun(request), error)
     }
     return
   }
-  await send(wish, started, false)
-}
-
-/** The person has read the plan and wants it. */
-export async function runConfirmedTool(wish: ToolRequest, seen: string | null): Promise<void> {
-  setActionDialog(null)
-  await send(wish, begin(wish), true, seen)
-}
-
-async function send(wish: ToolRequest, started: ToolRun, confirmed: boolean, seen: string | null = null): Promise<void> {
-  const asker = getSessionEpoch()
-  setToolRun(started)
-  try {
-    await follow(started, await executeToolCall(wish, { confirmed, seen, idempotencyKey: started.id }))
-  } catch (problem) {
-    if (getSessionEpoch() === asker) {
-      refused(started, problem)
-    }
+  if (getSessionEpoch() !== epoch) {
+    return
+  }
+  const { verdict, plan, seen, why } = preview
+  if (verdict.startsWith('NEEDS') && plan) {
+    setActionDialog({ kind: 'confirm', request, plan, seen })
+  } else if (verdict.startsWith('ALLOW')) {
+    await sendAndFollow(request, null)
+  } else {
+    setToolRun({ ...createRun(request), outcome: 'refused', message: formatDenial(verdict, why ?? '') })
   }
 }
 
-/** Decides about a call that waits; throws when it was refused, as with a wrong keyword, and leaves the question open. */
-export async function submitApprovalDecision(approval: ApprovalView, decision: Partial<DecisionRequest>): Promise<void> {
+/** Runs a tool whose plan the user has confirmed. */
+export const runConfirmedTool = (request: ToolRequest, seen: string | null): Promise<void> =>
+  sendAndFollow(request, { seen })
+
+/** Starts a dialog's call and follows it in a toast. Throws a refusal, so that the dialog can show it. */
+export async function submitToolCall(request: ToolRequest, confirmation: Confirmation): Promise<void> {
+  const run = createRun(request)
+  const status = await sendCall(run, request, confirmation)
+  if (status) {
+    void followRun(run, status)
+  }
+}
+
+/** Approves, denies or edits a pending call. Throws a refusal, such as a wrong passphrase, and leaves the dialog open. */
+export async function submitApprovalDecision(
+  approval: ApprovalView,
+  decision: Partial<DecisionRequest>,
+): Promise<void> {
+  const epoch = getSessionEpoch()
   try {
-    const answer = await decideApproval(approval.id, decision)
-    const edited = answer?.outcome === 'waiting' ? answer.approval : null
-    if (edited) {
-      openApprovalDialog(edited)
-    } else {
-      setActionDialog(null)
-    }
-    if (!answer || edited) {
+    const response = await decideApproval(approval.id, decision)
+    if (getSessionEpoch() !== epoch) {
       return
     }
-    const { summary, arguments: given } = approval.plan
-    const wish = { title: summary, tool: approval.tool, args: argsOf(given) }
-    void follow({ ...begin(wish), auditId: answer.auditId }, answer)
+    if (response?.outcome === 'waiting' && response.approval) {
+      openApprovalDialog(response.approval)
+      return
+    }
+    setActionDialog(null)
+    if (response) {
+      const { plan, tool } = approval
+      void followRun(createRun({ title: plan.summary, tool, args: parseArguments(plan.arguments) }), response)
+    }
   } finally {
     void refreshGateState()
   }
 }
 
-/** Goes on telling of what the same person began before this page was opened. */
+/** Follows the runs that this user started before the page was loaded. */
 export async function resumeToolRuns(): Promise<void> {
-  const asker = getSessionEpoch()
+  const epoch = getSessionEpoch()
   const { role, wall } = useSessionStore.getState()
   if (wall || !hasRole(role, 'operator')) {
     return
   }
-  // It is a convenience: what runs is in the audit too.
-  const found = await getRuns().catch(() => [])
-  if (getSessionEpoch() !== asker) {
+  // An error costs only the toasts: the audit log lists the same runs.
+  const activeRuns = await getRuns().catch(() => [])
+  if (getSessionEpoch() !== epoch) {
     return
   }
   const known = new Set([...useToolRunStore.getState().runs.values()].map(({ auditId }) => auditId))
-  for (const { auditId, tool, targets, progress, mine } of found) {
-    if (!mine || known.has(auditId)) {
-      continue
+  for (const { auditId, tool, targets, progress, mine } of activeRuns) {
+    if (mine && !known.has(auditId)) {
+      const run = createRun({ title: `${formatToolName(tool)}: ${targets}`, tool, args: {} })
+      void followRun(run, { outcome: 'running', auditId, progress })
     }
-    const running: ToolCallResponse = { ...unheard, auditId, progress }
-    void follow({ ...begin({ title: `${tool}: ${targets}`, tool, args: {} }), auditId }, running)
   }
 }
 
-export async function cancelToolRun(started: ToolRun): Promise<void> {
-  if (started.auditId === null) {
+export async function cancelToolRun({ id, auditId }: ToolRun): Promise<void> {
+  if (auditId === null) {
     return
   }
   try {
-    await cancelRun(started.auditId)
-  } catch (problem) {
-    const now = useToolRunStore.getState().runs.get(started.id)
-    if (now?.outcome === 'running') {
-      setToolRun({ ...now, message: told(problem) })
+    await cancelRun(auditId)
+  } catch (error) {
+    const run = useToolRunStore.getState().runs.get(id)
+    if (run?.outcome === 'running') {
+      setToolRun({ ...run, message: formatError(error) })
     }
   }
-}
-
-/** Nothing is changed any more, or may be again. */
-export async function applyKillSwitch(active: boolean): Promise<void> {
-  const kill = await setKillSwitch(active)
-  useGateStore.setState({ killSwitch: kill })
-  void refreshGateState()
-}
-
-/** Own RED and ORANGE calls are not asked about for a while, and everybody sees it. */
-export async function startBreakGlass(password: string, reason: string): Promise<void> {
-  await createBreakGlassSession(password, reason)
-  await refreshGateState()
-}
-
-export async function endBreakGlass(): Promise<void> {
-  await deleteBreakGlassSession()
-  await refreshGateState()
 }

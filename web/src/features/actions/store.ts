@@ -1,62 +1,115 @@
-import { create } from 'zustand'
+import type { DeniedAction } from '../../contract/pending-actions.ts'
 import type { ApprovalView, CallOutcome, ShownPlan } from '../../contract/rest.gen.ts'
+import { createStore } from '../../lib/createStore.ts'
 import type { GuestStep } from './runReport.ts'
 
-/** Something that a person wants done, in words and as a call. */
 export interface ToolRequest {
+  /** An imperative phrase, such as "Start web (101)". */
   readonly title: string
   readonly tool: string
   readonly args: Readonly<Record<string, unknown>>
+  /** The confirmation button's label. Defaults to the tool's name in words. */
+  readonly confirmLabel?: string
 }
 
-/** What became of one; it is told in a toast, whose id this is. */
+/** A tool call made in this browser. Its id is also the id of its toast and its idempotency key. */
 export interface ToolRun {
   readonly id: string
   readonly title: string
   readonly tool: string
-  /** Empty where only the server knows them. */
+  /** Without the password. Empty for a run that started before the page was loaded. */
   readonly args: ToolRequest['args']
   readonly outcome: CallOutcome | 'sent' | 'refused'
-  /** What can be stopped by it; null before the server has said. */
+  /** Null until the server has responded. */
   readonly auditId: string | null
-  /** Why it was refused, failed or waits; while it runs, how far it is; at its end, what else came of it. */
+  /** The progress, the summary of the result, or the reason for a refusal or failure. */
   readonly message: string | null
-  /** It ended well, and yet not all of it is so now. */
+  /** The run completed, but part of it was skipped or has not taken effect. */
   readonly hasWarning: boolean
-  /** What became of each guest, where it was done to many. */
+  /** The result for each guest of a bulk action. */
   readonly steps: readonly GuestStep[]
-  /** What would take it back, where a snapshot was made before. */
-  readonly undo: ToolRequest | null
+  /** The safety snapshot that was taken before the change. */
+  readonly snapshot: string | null
 }
 
-/** The question that lies over the page: what to do with these guests, a person's own wish, a call that waits, or
- * whether the glass is to be broken. */
-export type ActionDialogState =
-  | { readonly kind: 'guests'; readonly cluster: string; readonly vmids: readonly number[] }
-  | { readonly kind: 'wish'; readonly wish: ToolRequest; readonly plan: ShownPlan; readonly seen: string | null }
-  | { readonly kind: 'approval'; readonly approval: ApprovalView }
-  | { readonly kind: 'glass' }
+export interface GuestDialog {
+  readonly kind: 'migrate' | 'edit' | 'resize' | 'clone' | 'snapshot' | 'backup' | 'rollback'
+  readonly cluster: string
+  readonly vmid: number
+  /** The snapshot to preselect for a rollback. */
+  readonly snapshot?: string | undefined
+}
 
-export const useToolRunStore = create<{
+export interface RestoreDialog {
+  readonly kind: 'restore'
+  readonly cluster: string
+  readonly vmid?: number | undefined
+  readonly volume?: string | undefined
+  readonly node?: string | undefined
+}
+
+export interface ProvisioningDialog {
+  readonly kind: 'createContainer' | 'createVm' | 'download'
+  readonly cluster: string
+  readonly node?: string | undefined
+  readonly storage?: string | undefined
+}
+
+export interface NodeDialog {
+  readonly kind: 'evacuate' | 'maintenance'
+  readonly cluster: string
+  readonly node: string
+}
+
+export type ActionDialog = GuestDialog | RestoreDialog | ProvisioningDialog | NodeDialog
+
+export interface ResourceAction extends ToolRequest {
+  readonly label: string
+  readonly danger: boolean
+  /** Opens this dialog instead of running the tool. */
+  readonly dialog?: ActionDialog
+}
+
+export type ActionDialogState =
+  | ActionDialog
+  | { readonly kind: 'confirm'; readonly request: ToolRequest; readonly plan: ShownPlan; readonly seen: string | null }
+  | { readonly kind: 'approval'; readonly approval: ApprovalView }
+  | { readonly kind: 'privileges'; readonly denials: readonly DeniedAction[] }
+  | { readonly kind: 'breakGlass' }
+
+interface ToolRunState {
   readonly runs: ReadonlyMap<string, ToolRun>
   readonly dialog: ActionDialogState | null
-}>(() => ({ runs: new Map(), dialog: null }))
-
-const KEPT = 50
-
-export function setToolRun(act: ToolRun): void {
-  const all = new Map(useToolRunStore.getState().runs).set(act.id, act)
-  for (const id of all.keys()) {
-    if (all.size > KEPT) {
-      all.delete(id)
-    }
-  }
-  useToolRunStore.setState({ runs: all })
 }
 
-export const setActionDialog = (question: ActionDialogState | null): void => useToolRunStore.setState({ dialog: question })
+export const useToolRunStore = createStore<ToolRunState>('toolRuns', () => ({ runs: new Map(), dialog: null }))
 
-/** Asks about the call of this id, which waits. */
+const MAX_RUNS = 50
+
+export function setToolRun(run: ToolRun): void {
+  const runs = new Map(useToolRunStore.getState().runs).set(run.id, run)
+  for (const id of runs.keys()) {
+    if (runs.size > MAX_RUNS) {
+      runs.delete(id)
+    }
+  }
+  useToolRunStore.setState({ runs })
+}
+
+export const setActionDialog = (dialog: ActionDialogState | null): void => useToolRunStore.setState({ dialog })
+
+/** Closes `dialog`, unless another dialog has replaced it. */
+export function closeActionDialog(dialog: ActionDialogState): void {
+  if (useToolRunStore.getState().dialog === dialog) {
+    setActionDialog(null)
+  }
+}
+
 export const openApprovalDialog = (approval: ApprovalView): void => setActionDialog({ kind: 'approval', approval })
+
+export const openBreakGlassDialog = (): void => setActionDialog({ kind: 'breakGlass' })
+
+export const openPrivilegesDialog = (denials: readonly DeniedAction[]): void =>
+  setActionDialog({ kind: 'privileges', denials })
 
 export const isRunFinished = ({ outcome }: ToolRun): boolean => outcome !== 'sent' && outcome !== 'running'

@@ -1,158 +1,215 @@
+import { Link } from '@tanstack/react-router'
+import { CircleAlert, CircleCheck, Hourglass, LoaderCircle, TriangleAlert } from 'lucide-react'
 import { type Action, toast } from 'sonner'
-import { runTool, cancelToolRun } from './runTool.ts'
-import { describeRequest, formatActor } from '../approvals/formatActor.ts'
+import { CommandSnippet } from '../../components/CommandSnippet.tsx'
+import { showBrowserNotification } from '../../lib/browserNotifications.ts'
 import { splitCommands } from '../../lib/commands.ts'
 import { buildPath } from '../../lib/urlPath.ts'
-import { type ToolRun, openApprovalDialog, isRunFinished, useToolRunStore } from './store.ts'
+import { formatRequester } from '../approvals/formatActor.ts'
 import { type ApprovalView, useGateStore } from '../approvals/store.ts'
-import { showBrowserNotification } from '../../lib/browserNotifications.ts'
 import { useHasRole } from '../auth/store.ts'
-import { CommandSnippet } from '../../components/CommandSnippet.tsx'
-import { StatusIcon } from '../../components/StatusIcon.tsx'
-import { statusAppearance } from '../../components/statusAppearance.ts'
+import { formatRunTitle } from './actionTitles.ts'
+import { formatStepOutcome, type GuestStep } from './runReport.ts'
+import { cancelToolRun, runTool } from './runTool.ts'
+import { isRunFinished, openApprovalDialog, type ToolRun, useToolRunStore } from './store.ts'
+import './tool-toasts.css'
 
-const words: Readonly<Record<ToolRun['outcome'], string>> = {
-  sent: 'Asked for…',
-  running: 'Under way…',
+const SHORT_DURATION_MS = 6_000
+const LONG_DURATION_MS = 30_000
+
+const outcomeTexts: Readonly<Record<ToolRun['outcome'], string>> = {
+  sent: 'Sending request…',
+  running: 'Running…',
   completed: 'Done.',
-  failed: 'It failed.',
-  refused: 'It was refused.',
-  unknown: 'Whether it was done is not known.',
-  waiting: 'It waits to be approved.',
+  failed: 'Failed.',
+  refused: 'Refused.',
+  unknown: 'The result is unknown.',
+  waiting: 'Awaiting approval.',
   planned: '',
 }
 
-const severities: Partial<Record<ToolRun['outcome'], 'error' | 'warning'>> = {
-  failed: 'error',
-  refused: 'error',
-  unknown: 'warning',
+const isError = ({ outcome }: ToolRun) => outcome === 'failed' || outcome === 'refused'
+const isWarning = ({ outcome, hasWarning }: ToolRun) => outcome === 'unknown' || hasWarning
+
+function getIcon(run: ToolRun) {
+  if (isError(run)) {
+    return <CircleAlert size={16} className="text-bad" role="img" aria-label="error" />
+  }
+  if (isWarning(run)) {
+    return <TriangleAlert size={16} className="text-warn" role="img" aria-label="warning" />
+  }
+  if (run.outcome === 'completed') {
+    return <CircleCheck size={16} className="text-ok" role="img" aria-label="done" />
+  }
+  if (run.outcome === 'waiting') {
+    return <Hourglass size={16} role="img" aria-label="waiting" />
+  }
+  return <LoaderCircle size={16} className="run-spinner" role="img" aria-label="running" />
 }
 
-const severityOf = ({ outcome, hasWarning: caution }: ToolRun) => severities[outcome] ?? (caution ? 'warning' : undefined)
-
-const face = (act: ToolRun) => {
-  const severity = severityOf(act)
-  if (severity) {
-    return <StatusIcon {...statusAppearance(severity)} label={severity} />
-  }
-  return act.outcome === 'completed' ? (
-    <StatusIcon shape="disc" tone="good" label="done" />
-  ) : (
-    <StatusIcon shape="spin" tone="info" label="under way" />
-  )
-}
-
-const buttonOf = (started: ToolRun): Action | undefined => {
-  const { outcome, auditId, undo } = started
-  if (undo) {
-    return { label: 'Undo', onClick: () => void runTool(undo) }
-  }
-  if (outcome !== 'running' || auditId === null) {
+function getCancelAction(run: ToolRun): Action | undefined {
+  if (run.outcome !== 'running' || run.auditId === null) {
     return undefined
   }
   return {
     label: 'Cancel',
     onClick: (event) => {
       event.preventDefault()
-      void cancelToolRun(started)
+      void cancelToolRun(run)
     },
   }
 }
 
-/** What became of it in words, and of each guest where there were many; whoever may read the audit is led there. */
-function Became({ act }: { act: ToolRun }) {
-  const { outcome, auditId, message: why, steps } = act
-  const reads = useHasRole('admin') && auditId !== null && isRunFinished(act)
-  const { text, commands } = splitCommands(why ?? '')
+const hasSafetySnapshot = (run: ToolRun) => isRunFinished(run) && run.snapshot !== null && Boolean(run.args.guest)
+
+function getDuration(run: ToolRun): number {
+  if (!isRunFinished(run) || hasSafetySnapshot(run)) {
+    return Number.POSITIVE_INFINITY
+  }
+  return isError(run) || isWarning(run) || run.message ? LONG_DURATION_MS : SHORT_DURATION_MS
+}
+
+function formatStep({ vmid, name, outcome, target, told }: GuestStep): string {
+  const text = `${name} (${vmid}): ${formatStepOutcome(outcome)}`
+  if (outcome === 'done') {
+    return target ? `${text}, now on ${target}` : text
+  }
+  return told ? `${text}: ${told}` : text
+}
+
+function SnapshotOffer({ run }: { readonly run: ToolRun }) {
+  const { guest, cluster } = run.args
+  const start = (title: string, tool: string, confirmLabel: string) =>
+    void runTool({ title, tool, confirmLabel, args: { guest, cluster, name: run.snapshot } })
+  return (
+    <div className="run-snapshot">
+      <p>Safety snapshot {run.snapshot} uses storage until you delete it.</p>
+      <div className="inline">
+        <button
+          type="button"
+          className="btn btn-small"
+          onClick={() => start(`Delete snapshot ${run.snapshot}`, 'delete_snapshot', 'Delete snapshot')}
+        >
+          Delete snapshot
+        </button>
+        <button
+          type="button"
+          className="btn btn-small"
+          onClick={() => start(`Roll back to snapshot ${run.snapshot}`, 'rollback_snapshot', 'Roll back')}
+        >
+          Undo change
+        </button>
+      </div>
+    </div>
+  )
+}
+
+function RunDetails({ run }: { readonly run: ToolRun }) {
+  const { outcome, auditId, message, steps } = run
+  const isAdmin = useHasRole('admin')
+  const { text, commands } = splitCommands(message ?? '')
   return (
     <>
-      {[words[outcome], text].filter(Boolean).join(' ')}
-      <CommandSnippet lines={commands} />
+      <span>{[outcomeTexts[outcome], text].filter(Boolean).join(' ')}</span>
+      <CommandSnippet commands={commands} />
       {steps.length > 0 && (
-        // A toast keeps the height that it had when it was last told.
-        <details className="toast-steps" onToggle={() => show(act)}>
-          <summary>Each guest</summary>
+        // Sonner measures a toast only when the toast is updated.
+        <details className="run-steps" onToggle={() => showRun(run)}>
+          <summary>Results by guest</summary>
           <ul>
-            {steps.map(({ vmid, name, outcome: how, target, told }) => (
-              <li key={vmid}>
-                {name} ({vmid}): {how}
-                {how === 'done' ? target && `, now on ${target}` : told && `: ${told}`}
-              </li>
+            {steps.map((step) => (
+              <li key={step.vmid}>{formatStep(step)}</li>
             ))}
           </ul>
         </details>
       )}
-      {reads && (
-        <a className="toast-audit" href={buildPath('audit', auditId)}>
-          In the audit
-        </a>
+      {hasSafetySnapshot(run) && <SnapshotOffer run={run} />}
+      {isAdmin && auditId !== null && isRunFinished(run) && (
+        <Link className="link run-audit-link" to={buildPath('audit', auditId)}>
+          View in audit log
+        </Link>
       )}
     </>
   )
 }
 
-function show(act: ToolRun): void {
-  const severity = severityOf(act)
-  const stays = severity || act.undo || act.message
-  toast(act.title, {
-    id: act.id,
-    description: <Became act={act} />,
-    duration: isRunFinished(act) ? (stays ? 30_000 : 6_000) : Number.POSITIVE_INFINITY,
-    icon: face(act),
-    className: severity === 'error' ? 'toast-error' : 'toast-act',
-    action: buttonOf(act),
+function showRun(run: ToolRun): void {
+  toast(formatRunTitle(run.title, run.outcome), {
+    id: run.id,
+    description: <RunDetails run={run} />,
+    duration: getDuration(run),
+    closeButton: true,
+    icon: getIcon(run),
+    className: isError(run) ? 'toast-error' : 'toast-action',
+    action: getCancelAction(run),
   })
 }
 
-function showWaiting(approval: ApprovalView): void {
-  const { id, plan, person, actor, channel } = approval
-  const about = `${person ?? formatActor(actor)} ${describeRequest(channel)}`
-  toast(plan.summary, {
+/** Withdraws the offer to delete a safety snapshot once that snapshot has been deleted. */
+function dismissSnapshotOffer({ tool, outcome, args }: ToolRun, runs: Iterable<ToolRun>): void {
+  if (tool !== 'delete_snapshot' || outcome !== 'completed') {
+    return
+  }
+  for (const { id, snapshot } of runs) {
+    if (snapshot === args.name) {
+      toast.dismiss(id)
+    }
+  }
+}
+
+function showApproval(approval: ApprovalView): void {
+  const { id, plan } = approval
+  const title = `Approval needed: ${plan.summary}`
+  const description = formatRequester(approval)
+  toast(title, {
     id: `approval ${id}`,
-    description: about,
+    description,
     duration: Number.POSITIVE_INFINITY,
-    icon: <StatusIcon shape="triangle" tone="warn" label="approval needed" />,
-    className: 'toast-act',
-    action: { label: 'Decide', onClick: () => openApprovalDialog(approval) },
+    icon: <TriangleAlert size={16} className="text-warn" />,
+    className: 'toast-action',
+    action: { label: 'Review', onClick: () => openApprovalDialog(approval) },
   })
-  showBrowserNotification(`Approval needed: ${plan.summary}`, about, `approval ${id}`, `/approvals/${id}`)
+  showBrowserNotification(title, description, `approval ${id}`, buildPath('approvals', id))
 }
 
-/** Shows who has come to wait, and takes away who waits no longer. */
-function tellWaiting(waiting: readonly ApprovalView[], told: Set<string>): void {
-  const { dialog: question } = useToolRunStore.getState()
-  const asked = question?.kind === 'approval' ? question.approval.id : null
-  const ids = new Set(waiting.map(({ id }) => id))
-  for (const id of told) {
-    if (!ids.has(id) && told.delete(id)) {
+/** Shows a toast for each new approval, and dismisses those of approvals that are no longer pending. */
+function syncApprovalToasts(pending: readonly ApprovalView[], shownIds: Set<string>): void {
+  const { dialog } = useToolRunStore.getState()
+  const openId = dialog?.kind === 'approval' ? dialog.approval.id : null
+  const pendingIds = new Set(pending.map(({ id }) => id))
+  for (const id of shownIds) {
+    if (!pendingIds.has(id)) {
+      shownIds.delete(id)
       toast.dismiss(`approval ${id}`)
     }
   }
-  for (const approval of waiting) {
-    if (!told.has(approval.id) && approval.id !== asked) {
-      showWaiting(approval)
+  for (const approval of pending) {
+    if (!shownIds.has(approval.id) && approval.id !== openId) {
+      showApproval(approval)
     }
-    told.add(approval.id)
+    shownIds.add(approval.id)
   }
 }
 
-/** Tells what became of what a person asked for, and who waits for one; returns what ends it. */
+/** Shows toasts for runs and pending approvals. Returns a function that unsubscribes. */
 export function subscribeToolToasts(): () => void {
-  const told = new Set<string>()
-  const acts = useToolRunStore.subscribe(({ runs: all, dialog: question }, before) => {
-    for (const [id, act] of all) {
-      if (before.runs.get(id) !== act) {
-        show(act)
+  const shownIds = new Set<string>()
+  const unsubscribeRuns = useToolRunStore.subscribe(({ runs, dialog }, previous) => {
+    for (const [id, run] of runs) {
+      if (previous.runs.get(id) !== run) {
+        showRun(run)
+        dismissSnapshotOffer(run, runs.values())
       }
     }
-    // What is being decided needs no message beside it.
-    if (question?.kind === 'approval') {
-      toast.dismiss(`approval ${question.approval.id}`)
+    if (dialog?.kind === 'approval') {
+      toast.dismiss(`approval ${dialog.approval.id}`)
     }
   })
-  const gate = useGateStore.subscribe(({ pendingApprovals: waiting }) => tellWaiting(waiting ?? [], told))
+  const unsubscribeGate = useGateStore.subscribe(({ pendingApprovals }) =>
+    syncApprovalToasts(pendingApprovals ?? [], shownIds),
+  )
   return () => {
-    acts()
-    gate()
+    unsubscribeRuns()
+    unsubscribeGate()
   }
 }

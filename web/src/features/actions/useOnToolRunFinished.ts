@@ -1,17 +1,18 @@
-import { useEffect, useRef } from 'react'
-import { type ToolRun, isRunFinished, useToolRunStore } from './store.ts'
+import { useEffect, useEffectEvent } from 'react'
+import { isRunFinished, type ToolRun, useToolRunStore } from './store.ts'
 
-/** Calls back whenever something that a person asked for here has ended, or only what counts. */
-export function useOnToolRunFinished(then: () => void, counts: (act: ToolRun) => boolean = () => true): void {
-  const ended = useToolRunStore(({ runs: all }) => [...all.values()].filter((each) => isRunFinished(each) && counts(each)).length)
-  const before = useRef(ended)
-  const latest = useRef(then)
-  latest.current = then
-  useEffect(() => {
-    if (before.current === ended) {
-      return
+/** Calls `callback` when a run that was started in this browser finishes and matches `filter`. */
+export function useOnToolRunFinished(callback: () => void, filter: (run: ToolRun) => boolean = () => true): void {
+  const onFinished = useEffectEvent((runs: readonly ToolRun[]) => {
+    if (runs.some(filter)) {
+      callback()
     }
-    before.current = ended
-    latest.current()
-  }, [ended])
+  })
+  useEffect(
+    () =>
+      useToolRunStore.subscribe(({ runs }, previous) =>
+        onFinished([...runs.values()].filter((run) => isRunFinished(run) && previous.runs.get(run.id) !== run)),
+      ),
+    [],
+  )
 }

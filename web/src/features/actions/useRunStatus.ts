@@ -1,21 +1,15 @@
-import { useEffect } from 'react'
+import { useQuery } from '@tanstack/react-query'
+import { describeError } from '../../lib/errors.ts'
 import { getRun } from './api.ts'
-import type { ToolCallResponse } from '../../contract/rest.gen.ts'
-import { type Asked, useAnswer } from '../../hooks/useAnswer.ts'
 
-const PAUSE = 1_000
+const POLL_MS = 1_000
 
-/** How a run stands, read again until it has ended or is not known. */
-export function useRunStatus(auditId: string): Asked<ToolCallResponse> {
-  const asked = useAnswer(`run ${auditId}`, () => getRun(auditId))
-  const { value, refusal, busy, reload } = asked
-  const goesOn = !busy && value?.outcome === 'running' && refusal?.status !== 404
-  useEffect(() => {
-    if (!goesOn) {
-      return
-    }
-    const again = setTimeout(reload, PAUSE)
-    return () => clearTimeout(again)
-  }, [goesOn, reload])
-  return asked
+/** Polls a run until it ends or the server no longer knows it. */
+export function useRunStatus(auditId: string) {
+  return useQuery({
+    queryKey: ['run', auditId],
+    queryFn: () => getRun(auditId),
+    refetchInterval: ({ state }) =>
+      state.data?.outcome === 'running' && describeError(state.error).status !== 404 ? POLL_MS : false,
+  })
 }

@@ -1,46 +1,66 @@
+import { useMutation } from '@tanstack/react-query'
 import { useState } from 'react'
-import type { ApprovalView, DecisionRequest } from '../../contract/rest.gen.ts'
-import { submitApprovalDecision } from '../actions/runTool.ts'
-import { type Order, useOrder } from '../../hooks/useOrder.ts'
-import { describeRequest, formatActor } from './formatActor.ts'
-import { formatDuration } from '../../lib/format.ts'
-import { useClockStore } from '../../lib/clockStore.ts'
-import { useGateStore, useKillSwitchActive } from './store.ts'
-import { TitledDialog } from '../../components/TitledDialog.tsx'
 import { Field } from '../../components/Field.tsx'
-import { PlanDetails } from '../actions/PlanDetails.tsx'
+import { Form } from '../../components/Form.tsx'
+import { TextArea } from '../../components/TextArea.tsx'
+import { TitledDialog } from '../../components/TitledDialog.tsx'
+import type { ApprovalView, DecisionRequest } from '../../contract/rest.gen.ts'
+import { formatDuration } from '../../lib/format.ts'
 import { ActionError } from '../actions/ActionError.tsx'
+import { PlanDetails } from '../actions/PlanDetails.tsx'
+import { submitApprovalDecision } from '../actions/runTool.ts'
+import { TierBadge } from '../actions/TierBadge.tsx'
+import { formatToolName } from '../tools/formatTool.ts'
+import { formatRequester } from './formatActor.ts'
+import { useGateStore, useKillSwitchActive } from './store.ts'
+import { useSecondsLeft } from './useSecondsLeft.ts'
+
+const modes = {
+  approve: { title: 'Approve', DecisionForm: ApproveForm },
+  deny: { title: 'Deny', DecisionForm: DenyForm },
+  edit: { title: 'Edit', DecisionForm: EditForm },
+} as const
+
+type Mode = 'approve' | 'deny' | 'edit'
 
 interface Props {
   readonly approval: ApprovalView
   readonly onClose: () => void
 }
 
-/** A call that waits for a person: what it will do, who wants it, and the answer. */
+/** Shows a pending call's plan and requester, and lets the user approve, deny or edit it. */
 export function ApprovalDialog({ approval, onClose }: Props) {
-  const [way, setWay] = useState<Way>('approve')
-  const order = useOrder()
-  const left = useLeft(approval)
-  const gone = useGateStore(({ pendingApprovals: waiting }) => waiting !== null && !waiting.some(({ id }) => id === approval.id))
-  const over = !order.busy && (left === 0 || gone)
-  const Answer = answers[way]
+  const [mode, setMode] = useState<Mode>('approve')
+  const decide = useMutation({
+    mutationFn: (decision: Partial<DecisionRequest>) => submitApprovalDecision(approval, decision),
+  })
+  const secondsLeft = useSecondsLeft(approval.expiresAt)
+  const isDecided = useGateStore(({ pendingApprovals }) => pendingApprovals?.every(({ id }) => id !== approval.id))
+  const isClosed = !decide.isPending && (secondsLeft === 0 || isDecided)
+  const { title, DecisionForm } = modes[mode]
   return (
-    <TitledDialog title={titles[way](approval.tool)} onClose={onClose}>
-      <div className="form decide">
-        <Who approval={approval} left={left} />
+    <TitledDialog title={`${title} request: ${formatToolName(approval.tool)}`} onClose={onClose}>
+      <div className="stack">
+        <p className="inline">
+          <TierBadge tier={approval.tier} />
+          <span className="dim">{secondsLeft > 0 ? `${formatDuration(secondsLeft)} left` : 'Expired'}</span>
+        </p>
+        <p>
+          {formatRequester(approval)}. {approval.why}
+        </p>
         <PlanDetails plan={approval.plan} />
-        {approval.twoPersons && (
-          <p className="dim">Two persons are needed: whoever asked for it may not approve it.</p>
-        )}
-        {over ? (
-          <Over expired={left === 0} onClose={onClose} />
+        {approval.twoPersons && <p className="dim">Two-person approval: the requester cannot approve this request.</p>}
+        <ActionError error={decide.error} />
+        {isClosed ? (
+          <ClosedNotice expired={secondsLeft === 0} onClose={onClose} />
         ) : (
-          <Answer
+          <DecisionForm
             approval={approval}
-            order={order}
-            onWay={(next) => {
-              order.clear()
-              setWay(next)
+            busy={decide.isPending}
+            onDecide={decide.mutate}
+            onMode={(next) => {
+              decide.reset()
+              setMode(next)
             }}
           />
         )}
@@ -49,42 +69,17 @@ export function ApprovalDialog({ approval, onClose }: Props) {
   )
 }
 
-type Way = 'approve' | 'deny' | 'edit'
-
-const titles: Readonly<Record<Way, (tool: string) => string>> = {
-  approve: (tool) => `Approve ${tool}?`,
-  deny: (tool) => `Deny ${tool}?`,
-  edit: (tool) => `Change ${tool}`,
-}
-
-/** Seconds until it can no longer be approved. */
-const useLeft = ({ expiresAt }: ApprovalView): number =>
-  useClockStore(({ now }) => Math.max(0, Math.ceil((Date.parse(expiresAt) - now) / 1_000)))
-
-const Who = ({
-  approval: { actor, person, channel, why },
-  left,
-}: {
-  approval: ApprovalView
-  left: number
-}) => (
-  <p className="decide-who">
-    <b>{person ?? formatActor(actor)}</b> {describeRequest(channel)}. {why}{' '}
-    <span className="mono dim">{left > 0 ? `${formatDuration(left)} left` : 'expired'}</span>
-  </p>
-)
-
-function Over({ expired, onClose }: { expired: boolean; onClose: () => void }) {
-  const killed = useKillSwitchActive()
-  const why = killed
-    ? 'The kill switch was turned on, which denies what waits; nothing was done.'
-    : 'It was decided meanwhile.'
+function ClosedNotice({ expired, onClose }: { readonly expired: boolean; readonly onClose: () => void }) {
+  const killSwitchActive = useKillSwitchActive()
+  const decidedText = killSwitchActive
+    ? 'The kill switch denied this request. Nothing was changed.'
+    : 'This request is no longer pending.'
   return (
     <>
-      <p className="entry-problem" role="status">
-        {expired ? 'Its time to be approved is over; nothing was done.' : why}
+      <p className="text-warn" role="status">
+        {expired ? 'This request expired. Nothing was changed.' : decidedText}
       </p>
-      <div className="ask-buttons">
+      <div className="dialog-actions">
         <button type="button" className="btn" onClick={onClose}>
           Close
         </button>
@@ -93,71 +88,59 @@ function Over({ expired, onClose }: { expired: boolean; onClose: () => void }) {
   )
 }
 
-interface AnswerProps {
+interface DecisionFormProps {
   readonly approval: ApprovalView
-  readonly order: Order
-  readonly onWay: (way: Way) => void
+  readonly busy: boolean
+  readonly onDecide: (decision: Partial<DecisionRequest>) => void
+  readonly onMode: (mode: Mode) => void
 }
 
-const give = ({ approval, order }: AnswerProps, decision: Partial<DecisionRequest>) =>
-  order.run(() => submitApprovalDecision(approval, decision))
-
-function Approving(props: AnswerProps) {
-  const { approval, order, onWay } = props
-  const { seen, keywordRequired } = approval
-  const [keyword, setKeyword] = useState('')
-  const send = async () => {
-    const done = await give(props, { decision: 'approve', seen, ...(keywordRequired && { keyword }) })
-    if (!done) {
-      setKeyword('')
-    }
-  }
+function ApproveForm({ approval: { seen, keywordRequired }, busy, onDecide, onMode }: DecisionFormProps) {
+  const [passphrase, setPassphrase] = useState('')
+  // Approve comes last, so that it never has the initial focus.
   return (
     <form
+      className="stack"
       onSubmit={(event) => {
         event.preventDefault()
-        void send()
+        onDecide({ decision: 'approve', seen, ...(keywordRequired && { keyword: passphrase }) })
+        setPassphrase('')
       }}
     >
       {keywordRequired && (
         <Field
-          label="Approval keyword"
+          label="Approval passphrase"
           type="password"
           autoComplete="off"
           autoFocus
-          value={keyword}
-          onChange={(event) => setKeyword(event.target.value)}
-          hint="It is checked by the server and kept nowhere."
+          value={passphrase}
+          onChange={(event) => setPassphrase(event.target.value)}
         />
       )}
-      <ActionError refusal={order.refusal} />
-      <div className="ask-buttons">
-        <button type="button" className="btn btn-bare" disabled={order.busy} onClick={() => onWay('edit')}>
-          Edit
+      <div className="dialog-actions">
+        <button type="button" className="btn btn-bare" disabled={busy} onClick={() => onMode('edit')}>
+          Edit arguments
         </button>
-        <button type="button" className="btn" disabled={order.busy} onClick={() => onWay('deny')}>
-          Deny
+        <button type="button" className="btn" disabled={busy} onClick={() => onMode('deny')}>
+          Deny…
         </button>
-        <button
-          type="submit"
-          className="btn btn-danger"
-          disabled={order.busy || (keywordRequired && keyword === '')}
-        >
-          {order.busy ? 'Working…' : 'Approve'}
+        <button type="submit" className="btn btn-danger" disabled={busy || (keywordRequired && passphrase === '')}>
+          {busy ? 'Approving…' : 'Approve'}
         </button>
       </div>
     </form>
   )
 }
 
-function Denying(props: AnswerProps) {
+function DenyForm({ busy, onDecide, onMode }: DecisionFormProps) {
   const [reason, setReason] = useState('')
   return (
-    <form
-      onSubmit={(event) => {
-        event.preventDefault()
-        void give(props, { decision: 'deny', ...(reason.trim() && { reason: reason.trim() }) })
-      }}
+    <Form
+      submitLabel="Deny request"
+      busyLabel="Denying…"
+      busy={busy}
+      onBack={() => onMode('approve')}
+      onSubmit={() => onDecide({ decision: 'deny', ...(reason.trim() && { reason: reason.trim() }) })}
     >
       <Field
         label="Reason (optional)"
@@ -165,65 +148,42 @@ function Denying(props: AnswerProps) {
         maxLength={500}
         value={reason}
         onChange={(event) => setReason(event.target.value)}
-        hint="Whoever asked for it is told."
+        hint="The requester sees this reason."
       />
-      <ActionError refusal={props.order.refusal} />
-      <Ways {...props} word="Deny it" ready />
-    </form>
+    </Form>
   )
 }
 
-function Editing(props: AnswerProps) {
-  const [text, setText] = useState(props.approval.plan.arguments)
-  const args = parsed(text)
+function EditForm({ approval, busy, onDecide, onMode }: DecisionFormProps) {
+  const [json, setJson] = useState(approval.plan.arguments)
+  const args = parseObject(json)
   return (
-    <form
-      onSubmit={(event) => {
-        event.preventDefault()
-        if (args) {
-          void give(props, { decision: 'approve', args })
-        }
-      }}
+    <Form
+      submitLabel="Review new plan"
+      busyLabel="Planning…"
+      busy={busy}
+      canSubmit={args !== null}
+      onBack={() => onMode('approve')}
+      onSubmit={() => args && onDecide({ decision: 'approve', args })}
     >
-      <label className="entry">
-        Arguments, as JSON
-        <textarea
-          className="field mono"
-          rows={5}
-          spellCheck={false}
-          value={text}
-          aria-invalid={args === null || undefined}
-          onChange={(event) => setText(event.target.value)}
-        />
-        <span className="entry-hint">
-          {args === null ? 'This is not a JSON object.' : 'They are judged anew, and wait to be approved.'}
-        </span>
-      </label>
-      <ActionError refusal={props.order.refusal} />
-      <Ways {...props} word="Look at the new plan" ready={args !== null} />
-    </form>
+      <TextArea
+        label="Arguments (JSON)"
+        className="mono"
+        rows={5}
+        spellCheck={false}
+        value={json}
+        onChange={(event) => setJson(event.target.value)}
+        hint="The edited call gets a new plan and needs a new approval."
+        error={args === null ? 'Enter a JSON object.' : null}
+      />
+    </Form>
   )
 }
 
-const answers = { approve: Approving, deny: Denying, edit: Editing } as const
-
-const Ways = ({ order, onWay, word, ready }: AnswerProps & { word: string; ready: boolean }) => (
-  <div className="ask-buttons">
-    <button type="button" className="btn" disabled={order.busy} onClick={() => onWay('approve')}>
-      Back
-    </button>
-    <button type="submit" className="btn btn-danger" disabled={order.busy || !ready}>
-      {order.busy ? 'Working…' : word}
-    </button>
-  </div>
-)
-
-function parsed(text: string): Readonly<Record<string, unknown>> | null {
+function parseObject(json: string): Readonly<Record<string, unknown>> | null {
   try {
-    const value: unknown = JSON.parse(text)
-    return typeof value === 'object' && value !== null && !Array.isArray(value)
-      ? (value as Record<string, unknown>)
-      : null
+    const value = JSON.parse(json)
+    return typeof value === 'object' && !Array.isArray(value) ? value : null
   } catch {
     return null
   }

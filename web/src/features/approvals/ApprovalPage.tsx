@@ -1,134 +1,118 @@
+import { useQuery } from '@tanstack/react-query'
 import { useEffect } from 'react'
-import { getApproval as read } from '../actions/api.ts'
-import type { PageProps } from '../../lib/pageDefinition.ts'
-import type { ApprovalView, ToolCallResponse } from '../../contract/rest.gen.ts'
-import { useAnswer } from '../../hooks/useAnswer.ts'
-import { useRunStatus } from '../actions/useRunStatus.ts'
-import { describeRequest, formatActor } from './formatActor.ts'
-import { formatDuration, formatTimestamp } from '../../lib/format.ts'
-import { formatProgress, parseRunReport } from '../actions/runReport.ts'
-import { useDocumentTitle } from '../../hooks/useDocumentTitle.ts'
-import { formatToolName } from '../tools/formatTool.ts'
-import { PlanDetails } from '../actions/PlanDetails.tsx'
-import { TierBadge } from '../actions/TierBadge.tsx'
-import { openApprovalDialog, useToolRunStore } from '../actions/store.ts'
-import { useClockStore } from '../../lib/clockStore.ts'
-import { useGateStore } from './store.ts'
-import { NotFound } from '../../components/NotFound.tsx'
+import { EmptyState } from '../../components/EmptyState.tsx'
+import { Page } from '../../components/Page.tsx'
+import { Panel } from '../../components/Panel.tsx'
 import { QueryBoundary } from '../../components/QueryBoundary.tsx'
-import '../actions/actions.css'
-import './approval-page.css'
+import type { ApprovalView, ToolCallResponse } from '../../contract/rest.gen.ts'
+import { describeError } from '../../lib/errors.ts'
+import { formatDuration, formatTimestamp } from '../../lib/format.ts'
+import type { PageProps } from '../../lib/pageProps.ts'
+import { getApproval } from '../actions/api.ts'
+import { PlanDetails } from '../actions/PlanDetails.tsx'
+import { formatProgress, parseRunReport } from '../actions/runReport.ts'
+import { openApprovalDialog } from '../actions/store.ts'
+import { TierBadge } from '../actions/TierBadge.tsx'
+import { useRunStatus } from '../actions/useRunStatus.ts'
+import { formatToolName } from '../tools/formatTool.ts'
+import { formatRequester } from './formatActor.ts'
+import { useGateStore } from './store.ts'
+import { useSecondsLeft } from './useSecondsLeft.ts'
+import './approvals.css'
 
-/** Where a link from elsewhere leads, such as from the client of a model: one call that waits, or waited. */
+/** One approval request, pending or decided. Notifications and MCP clients link here. */
 export default function ApprovalPage({ params }: PageProps) {
   const id = params.id ?? ''
-  const asked = useAnswer(`approval ${id}`, () => read(id))
-  const waiting = useGateStore((gate) => gate.pendingApprovals)
-  const { reload } = asked
-  // Whatever is decided anywhere changes who waits.
-  useEffect(() => {
-    if (waiting !== null) {
-      reload()
-    }
-  }, [waiting, reload])
-  useDocumentTitle(asked.value && formatToolName(asked.value.tool), 'Approval')
-  if (asked.refusal?.status === 404) {
-    return (
-      <NotFound subject="approval" href="/">
-        <p>Nothing was ever asked under this address, or it was long ago.</p>
-      </NotFound>
-    )
-  }
-  return (
-    <article className="approval-page panel">
-      <QueryBoundary subject="what waits" query={asked}>
-        {(approval) => <One approval={approval} />}
-      </QueryBoundary>
-    </article>
+  const query = useQuery({ queryKey: ['approval', id], queryFn: () => getApproval(id) })
+  const { data, refetch } = query
+  // A decision made anywhere changes the list of pending approvals.
+  useEffect(
+    () =>
+      useGateStore.subscribe(({ pendingApprovals }, previous) => {
+        if (pendingApprovals !== previous.pendingApprovals) {
+          void refetch()
+        }
+      }),
+    [refetch],
   )
-}
-
-const ended: Readonly<Record<Exclude<ApprovalView['state'], 'requested'>, string>> = {
-  approved: 'It was approved',
-  // It is used up as soon as its run begins, which may fail.
-  consumed: 'It was approved',
-  denied: 'It was denied',
-  expired: 'Its time to be approved is over; nothing was done.',
-  unknown: 'It was approved and begun',
-}
-
-function One({ approval }: { approval: ApprovalView }) {
-  const { state, plan, tool, tier, actor, person, channel, why, expiresAt } = approval
-  const left = useClockStore(({ now }) => Math.ceil((Date.parse(expiresAt) - now) / 1_000))
-  const question = useToolRunStore((acts) => acts.dialog)
-  const over = state === 'requested' && left <= 0 ? 'expired' : state
   return (
-    <>
-      <h1>
-        {formatToolName(tool)} <TierBadge tier={tier} />
-      </h1>
-      <p>
-        <b>{person ?? formatActor(actor)}</b> {describeRequest(channel)}. {why}
-      </p>
-      <PlanDetails plan={plan} />
-      {over === 'requested' ? (
-        <p className="approval-way">
-          <button
-            type="button"
-            className="btn btn-strong"
-            disabled={question !== null}
-            onClick={() => openApprovalDialog(approval)}
-          >
-            Decide
-          </button>
-          <span className="mono">{formatDuration(left)} left</span>
-        </p>
+    <Page
+      title={data ? `Approval: ${formatToolName(data.tool)}` : 'Approval'}
+      status={data && <TierBadge tier={data.tier} />}
+    >
+      {describeError(query.error).status === 404 ? (
+        <EmptyState title="Approval not found">The link is wrong, or the request is too old.</EmptyState>
       ) : (
-        <p role="status">
-          <Ending approval={approval} over={over} />
-        </p>
+        <QueryBoundary subject="the approval" query={query}>
+          {(approval) => <ApprovalDetails approval={approval} />}
+        </QueryBoundary>
       )}
-    </>
+    </Page>
   )
 }
 
-function Ending({ approval, over }: { approval: ApprovalView; over: keyof typeof ended }) {
-  const { decidedBy, decidedAt, reason, run } = approval
-  if (over === 'expired') {
-    return ended.expired
+function ApprovalDetails({ approval }: { readonly approval: ApprovalView }) {
+  const secondsLeft = useSecondsLeft(approval.expiresAt)
+  return (
+    <Panel title="Request" className="approval-details">
+      <div className="stack">
+        <p>
+          {formatRequester(approval)}. {approval.why}
+        </p>
+        <PlanDetails plan={approval.plan} />
+        {approval.state === 'requested' && secondsLeft > 0 ? (
+          <p className="inline">
+            <button type="button" className="btn btn-strong" onClick={() => openApprovalDialog(approval)}>
+              Approve or deny…
+            </button>
+            <span className="dim">{formatDuration(secondsLeft)} left</span>
+          </p>
+        ) : (
+          <p role="status">
+            <Decision approval={approval} />
+          </p>
+        )}
+      </div>
+    </Panel>
+  )
+}
+
+function Decision({ approval: { state, decidedBy, decidedAt, reason, run } }: { readonly approval: ApprovalView }) {
+  if (state === 'requested' || state === 'expired') {
+    return 'This request expired. Nothing was changed.'
   }
   return (
     <>
-      {ended[over]}
+      {state === 'denied' ? 'Denied' : 'Approved'}
       {decidedBy && ` by ${decidedBy}`}
-      {decidedAt && `, ${formatTimestamp(decidedAt)}`}.{reason && ` The reason: ${reason}`}{' '}
-      {run !== null ? <Run auditId={run} /> : over === 'unknown' && 'How it ended is not known.'}
+      {decidedAt && `, ${formatTimestamp(decidedAt)}`}.{reason && ` Reason: ${reason}`}{' '}
+      {run !== null && <RunResult auditId={run} />}
+      {run === null && state === 'unknown' && 'The result is unknown.'}
     </>
   )
 }
 
-/** What became of it once it was approved. */
-function Run({ auditId }: { auditId: string }) {
-  const { value, refusal } = useRunStatus(auditId)
-  if (refusal?.status === 404) {
-    return 'What became of it is not known here any more.'
+function RunResult({ auditId }: { readonly auditId: string }) {
+  const { data, error } = useRunStatus(auditId)
+  if (describeError(error).status === 404) {
+    return 'The result is no longer available.'
   }
-  if (value === null) {
-    return refusal ? `How it went could not be read: ${refusal.words}` : null
+  if (data) {
+    return describeRun(data)
   }
-  return saying(value)
+  return error && `Cannot load the result: ${describeError(error).message}`
 }
 
-function saying({ outcome, why, progress, result }: ToolCallResponse): string {
-  const tell = (words: string, more: string | null) => (more ? `${words}: ${more}` : `${words}.`)
+function describeRun({ outcome, why, progress, result }: ToolCallResponse): string {
+  const withDetail = (text: string, detail: string | null) => (detail ? `${text}: ${detail}` : `${text}.`)
   switch (outcome) {
     case 'completed':
-      return ['It was done.', parseRunReport(result).summary].filter(Boolean).join(' ')
+      return ['Done.', parseRunReport(result).summary].filter(Boolean).join(' ')
     case 'failed':
-      return tell('It failed', why)
+      return withDetail('Failed', why)
     case 'running':
-      return tell('It is under way', progress && formatProgress(progress))
+      return withDetail('Running', progress && formatProgress(progress))
     default:
-      return tell('How it ended is not known', why)
+      return withDetail('The result is unknown', why)
   }
 }

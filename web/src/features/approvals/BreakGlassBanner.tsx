@@ -1,41 +1,41 @@
-import type { BreakGlassView } from '../../contract/rest.gen.ts'
-import { endBreakGlass } from '../actions/runTool.ts'
-import { useOrder } from '../../hooks/useOrder.ts'
-import { formatTime, formatDuration } from '../../lib/format.ts'
-import { useClockStore } from '../../lib/clockStore.ts'
-import { useGateStore } from './store.ts'
-import { useHasRole } from '../auth/store.ts'
-import { StatusIcon } from '../../components/StatusIcon.tsx'
+import { useMutation } from '@tanstack/react-query'
+import { TriangleAlert } from 'lucide-react'
 import { ErrorMessage } from '../../components/ErrorMessage.tsx'
+import type { BreakGlassView } from '../../contract/rest.gen.ts'
+import { formatDuration, formatTime } from '../../lib/format.ts'
+import { useHasRole } from '../auth/store.ts'
+import { deleteBreakGlassSession } from './api.ts'
+import { refreshGateState } from './live.ts'
+import { useGateStore } from './store.ts'
+import { useSecondsLeft } from './useSecondsLeft.ts'
 
-/** Says to everybody that somebody acts without being asked: who, why and for how much longer. */
+/** Shows every user who is bypassing approvals, why, and until when. */
 export function BreakGlassBanner() {
-  const glasses = useGateStore((gate) => gate.breakGlassSessions)
-  return glasses.map((glass) => <One key={`${glass.user} ${glass.until}`} glass={glass} />)
+  const sessions = useGateStore((gate) => gate.breakGlassSessions)
+  return sessions.map((session) => <SessionBanner key={`${session.user} ${session.until}`} session={session} />)
 }
 
-function One({ glass: { user, reason, until, yours } }: { glass: BreakGlassView }) {
-  const left = useClockStore(({ now }) => Math.ceil((Date.parse(until) - now) / 1_000))
-  const ends = useHasRole('operator')
-  const { busy, refusal, run } = useOrder()
-  if (left <= 0) {
+function SessionBanner({ session: { user, reason, until, yours } }: { readonly session: BreakGlassView }) {
+  const secondsLeft = useSecondsLeft(until)
+  const isOperator = useHasRole('operator')
+  const end = useMutation({ mutationFn: deleteBreakGlassSession, onSuccess: refreshGateState })
+  if (secondsLeft === 0) {
     return null
   }
   return (
     <div className="banner" data-tone="bad">
-      <StatusIcon shape="triangle" tone="bad" />
+      <TriangleAlert size={16} className="text-bad" />
       <p>
-        <strong>The glass is broken.</strong> {yours ? 'Your own' : `${user}’s`} RED and ORANGE calls are not
-        asked about until {formatTime(until)}: “{reason}”{' '}
-        {/* Told once with the rest; a second hand must not be read out. */}
-        <span className="mono dim" aria-hidden="true">
-          {formatDuration(left)} left
+        <strong>Break-glass is active.</strong> {yours ? 'Your' : `${user}’s`} actions run without approval until{' '}
+        {formatTime(until)}. Reason: “{reason}” {/* Hidden so that screen readers do not announce every second. */}
+        <span className="dim" aria-hidden="true">
+          {formatDuration(secondsLeft)} left
         </span>
       </p>
-      <ErrorMessage error={refusal} />
-      {ends && (
-        <button type="button" className="btn" disabled={busy} onClick={() => void run(endBreakGlass)}>
-          {busy ? 'Ending…' : 'End now'}
+      <ErrorMessage error={end.error} />
+      {isOperator && (
+        <button type="button" className="btn" disabled={end.isPending} onClick={() => end.mutate()}>
+          {end.isPending ? 'Ending…' : 'End break-glass'}
         </button>
       )}
     </div>

@@ -1,54 +1,58 @@
+import { useMutation } from '@tanstack/react-query'
 import { useState } from 'react'
-import { startBreakGlass } from '../actions/runTool.ts'
-import { useOrder } from '../../hooks/useOrder.ts'
-import { useKillSwitchActive } from './store.ts'
-import { TitledDialog } from '../../components/TitledDialog.tsx'
+import { CurrentPasswordField, isPasswordError } from '../../components/CurrentPasswordField.tsx'
 import { Field } from '../../components/Field.tsx'
 import { Form } from '../../components/Form.tsx'
-import { isPasswordError, CurrentPasswordField } from '../../components/CurrentPasswordField.tsx'
+import { TitledDialog } from '../../components/TitledDialog.tsx'
+import { describeError } from '../../lib/errors.ts'
+import { createBreakGlassSession } from './api.ts'
+import { refreshGateState } from './live.ts'
+import { useKillSwitchActive } from './store.ts'
 
-/** For an administrator in an emergency: what it does and who will see it, the reason, and the password once more. */
-export function BreakGlassDialog({ onClose }: { onClose: () => void }) {
-  const { busy, refusal, run } = useOrder()
+export function BreakGlassDialog({ onClose }: { readonly onClose: () => void }) {
   const [reason, setReason] = useState('')
   const [password, setPassword] = useState('')
-  const killed = useKillSwitchActive()
-  const ofReason = refusal?.status === 400
-  const send = async () => {
-    if (await run(() => startBreakGlass(password, reason.trim()))) {
-      onClose()
-    }
-  }
+  const killSwitchActive = useKillSwitchActive()
+  const start = useMutation({
+    mutationFn: async () => {
+      await createBreakGlassSession(password, reason.trim())
+      await refreshGateState()
+    },
+    onSuccess: onClose,
+  })
+  const error = start.error && describeError(start.error)
+  const reasonError = error?.status === 400 ? error.message : null
   return (
-    <TitledDialog title="Break the glass?" onClose={onClose}>
+    <TitledDialog title="Start break-glass?" onClose={onClose}>
       <Form
-        submitLabel="Break the glass"
-        busyLabel="Working…"
-        busy={busy}
-        error={ofReason || isPasswordError(refusal) ? null : refusal}
-        onSubmit={send}
+        submitLabel="Start break-glass"
+        busyLabel="Starting…"
+        busy={start.isPending}
+        danger
+        error={reasonError || isPasswordError(error) ? null : error}
+        onSubmit={() => start.mutate()}
         onCancel={onClose}
       >
         <p>
-          For ten minutes your own RED and ORANGE calls, in this session, run without being asked about.
-          Everybody sees who did this and why, and it stands in the audit. What is protected stays so.
+          For ten minutes, your actions in this session run without confirmation or passphrase. All users see your name
+          and reason, and the audit log records them. Protected targets stay protected.
         </p>
-        {killed && (
-          <p className="entry-problem" role="status">
-            The kill switch is on: as long as it is, nothing may be changed with a broken glass either.
+        {killSwitchActive && (
+          <p className="text-warn" role="status">
+            The kill switch is on. Break-glass does not override it.
           </p>
         )}
         <Field
           label="Reason"
           value={reason}
           onChange={(event) => setReason(event.target.value)}
-          hint="5 to 500 characters, shown to everybody."
-          error={ofReason ? refusal.words : null}
+          hint="5 to 500 characters, shown to all users."
+          error={reasonError}
           maxLength={500}
           autoComplete="off"
           required
         />
-        <CurrentPasswordField value={password} onChange={setPassword} error={refusal} />
+        <CurrentPasswordField value={password} onChange={setPassword} error={error} />
       </Form>
     </TitledDialog>
   )

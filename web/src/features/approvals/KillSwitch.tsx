@@ -1,75 +1,85 @@
-import { applyKillSwitch } from '../actions/runTool.ts'
-import { useOrder } from '../../hooks/useOrder.ts'
-import { formatTimestamp } from '../../lib/format.ts'
-import { useLongPress } from '../../hooks/useLongPress.ts'
-import { useGateStore } from './store.ts'
-import { useHasRole, useSessionStore } from '../auth/store.ts'
-import { StatusIcon } from '../../components/StatusIcon.tsx'
-import { Popover } from '../../components/Popover.tsx'
+import { useMutation } from '@tanstack/react-query'
+import { OctagonX } from 'lucide-react'
 import { ErrorMessage } from '../../components/ErrorMessage.tsx'
-import './kill-switch.css'
+import { Popover } from '../../components/Popover.tsx'
+import type { KillSwitchView } from '../../contract/rest.gen.ts'
+import { useLongPress } from '../../hooks/useLongPress.ts'
+import { formatTimestamp } from '../../lib/format.ts'
+import { useHasRole, useSessionStore } from '../auth/store.ts'
+import { setKillSwitch } from './api.ts'
+import { refreshGateState } from './live.ts'
+import { useGateStore } from './store.ts'
+import './approvals.css'
 
-const HOLD = 1_200
+const HOLD_MS = 1_200
 
-/** Stops everything that changes something; anybody who may act can stop it, an administrator lets it go on. */
+/** Blocks all changes. Any operator can turn it on; only an administrator can turn it off. */
 export function KillSwitch() {
-  const kill = useGateStore((gate) => gate.killSwitch)
-  const stops = useHasRole('operator')
-  const wall = useSessionStore((session) => session.wall)
-  if (!kill || wall || !stops) {
+  const killSwitch = useGateStore((gate) => gate.killSwitch)
+  const isOperator = useHasRole('operator')
+  const isWallDisplay = useSessionStore((session) => session.wall)
+  if (!killSwitch || isWallDisplay || !isOperator) {
     return null
   }
   return (
     <Popover
-      label={kill.active ? 'Kill switch, on' : 'Kill switch, off'}
-      className={kill.active ? 'chip chip-kill chip-killed' : 'chip chip-kill'}
-      face={
+      label={killSwitch.active ? 'Kill switch, on' : 'Kill switch, off'}
+      className={killSwitch.active ? 'chip kill-switch-on' : 'chip'}
+      trigger={
         <>
-          <StatusIcon shape={kill.active ? 'cross' : 'bars'} tone={kill.active ? 'bad' : 'info'} />
-          <span className="kill-word" aria-hidden="true">
-            {kill.active ? 'Stopped' : 'Stop'}
-          </span>
+          <OctagonX size={16} />
+          <span className="gate-chip-label">{killSwitch.active ? 'Kill switch on' : 'Kill switch'}</span>
         </>
       }
     >
-      <Sheet active={kill.active} by={kill.by} at={kill.at} />
+      <KillSwitchSheet killSwitch={killSwitch} />
     </Popover>
   )
 }
 
-function Sheet({ active, by, at }: { active: boolean; by: string | null; at: string | null }) {
-  const admin = useHasRole('admin')
-  const order = useOrder()
-  const hold = useLongPress(HOLD, () => void order.run(() => applyKillSwitch(!active)))
-  const may = !active || admin
+function describe({ active, by, at }: KillSwitchView): string {
+  if (!active) {
+    return 'Blocks all changes for every user and runbook, denies pending approvals and cancels running actions.'
+  }
+  const origin = ['Turned on', by && `by ${by}`, at && `at ${formatTimestamp(at)}`].filter(Boolean).join(' ')
+  return `${origin}. All changes are blocked.`
+}
+
+function KillSwitchSheet({ killSwitch }: { readonly killSwitch: KillSwitchView }) {
+  const { active } = killSwitch
+  const isAdmin = useHasRole('admin')
+  const toggle = useMutation({
+    mutationFn: setKillSwitch,
+    onSuccess: (updated) => {
+      useGateStore.setState({ killSwitch: updated })
+      void refreshGateState()
+    },
+  })
+  const hold = useLongPress(HOLD_MS, () => toggle.mutate(!active))
   return (
-    <div className="kill-sheet">
-      <h2 className="sheet-title">Kill switch</h2>
-      <p>
-        {active
-          ? `It is on${by ? `: ${by}` : ''}${at ? `, ${formatTimestamp(at)}` : ''}. Nothing may be changed, by nobody and nothing. Looking goes on.`
-          : 'It refuses everything that changes something, at once and for everybody, and cancels what runs. Looking goes on.'}
-      </p>
-      {may ? (
+    <div className="gate-sheet">
+      <h2>Kill switch</h2>
+      <p>{describe(killSwitch)} Monitoring continues.</p>
+      {active && !isAdmin ? (
+        <p className="dim">Only an administrator can turn it off.</p>
+      ) : (
         <button
           type="button"
-          className="btn btn-danger kill-hold"
-          data-holding={hold.isPressed}
-          disabled={order.busy}
+          className="btn btn-danger kill-switch-hold"
+          data-pressed={hold.isPressed}
+          disabled={toggle.isPending}
           onPointerDown={hold.onPressStart}
           onPointerUp={hold.onPressEnd}
           onPointerLeave={hold.onPressEnd}
-          onKeyDown={({ key }) => (key === 'Enter' || key === ' ') && hold.onPressStart()}
+          onKeyDown={({ key, repeat }) => !repeat && (key === 'Enter' || key === ' ') && hold.onPressStart()}
           onKeyUp={hold.onPressEnd}
           onBlur={hold.onPressEnd}
           onContextMenu={(event) => event.preventDefault()}
         >
-          {active ? 'Hold to let it go on' : 'Hold to stop everything'}
+          {active ? 'Hold to turn off' : 'Hold to turn on'}
         </button>
-      ) : (
-        <p className="dim">An administrator lets it go on.</p>
       )}
-      <ErrorMessage error={order.refusal} />
+      <ErrorMessage error={toggle.error} />
     </div>
   )
 }

@@ -1,9 +1,13 @@
-/** Who asked, as the gate knows them, in words: a runbook is named without the incident that it acts for. */
-export function formatActor(actor: string): string {
-  const [kind, name = ''] = actor.split(':')
-  return kind === 'runbook' ? `Runbook “${name.replaceAll('-', ' ')}”` : actor
-}
+import type { ApprovalView } from '../../contract/rest.gen.ts'
+import { capitalize } from '../../lib/format.ts'
 
-/** The words that follow the requester's name in an approval request. */
-export const describeRequest = (channel: string): string =>
-  channel === 'runbook' ? 'proposed this fix' : `requested this via ${channel}`
+const channelNames: Readonly<Record<string, string>> = { rest: 'the dashboard or API', mcp: 'MCP' }
+
+/** Names the user or runbook that requested an approval. A runbook's actor is `runbook:NAME:INCIDENT`. */
+export function formatRequester({ actor, person, channel }: Pick<ApprovalView, 'actor' | 'person' | 'channel'>): string {
+  const [kind, name = ''] = actor.split(':')
+  if (kind === 'runbook') {
+    return `Requested by runbook “${capitalize(name.replaceAll('-', ' '))}”`
+  }
+  return `Requested by ${person ?? actor} via ${channelNames[channel] ?? channel}`
+}

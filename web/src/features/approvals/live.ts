@@ -1,80 +1,80 @@
-import { getApprovals, getKillSwitch } from '../actions/api.ts'
-import { getBreakGlassSessions } from '../settings/safety/api.ts'
-import { sleep } from '../../lib/sleep.ts'
-import { getSessionEpoch } from '../../lib/sessionEpoch.ts'
-import { useEventStore } from '../activity/events/store.ts'
-import { useGateStore } from './store.ts'
 import { useConnectionStore } from '../../lib/connectionStore.ts'
+import { describeError } from '../../lib/errors.ts'
+import { getSessionEpoch } from '../../lib/sessionEpoch.ts'
+import { sleep } from '../../lib/sleep.ts'
+import { getApprovals } from '../actions/api.ts'
+import { useEventStore } from '../activity/events/store.ts'
 import { hasRole, useSessionStore } from '../auth/store.ts'
-import { refusalOf } from '../../hooks/useAnswer.ts'
+import { getBreakGlassSessions, getKillSwitch } from './api.ts'
+import { useGateStore } from './store.ts'
 
-const AGAIN = 10_000
+const POLL_MS = 10_000
 
-let reading = false
-let wanted = false
+let isLoading = false
+let isStale = false
 
-/** Reads who waits, the kill switch and who broke the glass; asked for while it does so, it reads once more after it. */
+/** Reloads approvals, the kill switch and break-glass sessions. A call during a reload causes one more. */
 export async function refreshGateState(): Promise<void> {
-  wanted = true
-  if (reading) {
+  isStale = true
+  if (isLoading) {
     return
   }
-  reading = true
+  isLoading = true
   try {
-    while (wanted) {
-      wanted = false
-      await readOnce()
+    while (isStale) {
+      isStale = false
+      await loadGateState()
     }
   } finally {
-    reading = false
+    isLoading = false
   }
 }
 
-async function readOnce(): Promise<void> {
-  const asker = getSessionEpoch()
+async function loadGateState(): Promise<void> {
+  const epoch = getSessionEpoch()
   const { role, wall } = useSessionStore.getState()
-  const decides = !wall && hasRole(role, 'operator')
+  const canApprove = !wall && hasRole(role, 'operator')
   try {
-    const [kill, waiting, glasses] = await Promise.all([
+    const [killSwitch, pendingApprovals, breakGlassSessions] = await Promise.all([
       getKillSwitch(),
-      decides ? getApprovals() : null,
-      // Asked of the accounts as well: those who wait must be seen also when these cannot be read.
+      canApprove ? getApprovals() : null,
+      // This request also reads the account store. Approvals must stay visible when that fails.
       getBreakGlassSessions().catch(() => useGateStore.getState().breakGlassSessions),
     ])
-    if (getSessionEpoch() === asker) {
-      useGateStore.setState({ killSwitch: kill, pendingApprovals: waiting, breakGlassSessions: glasses, error: null })
+    if (getSessionEpoch() === epoch) {
+      useGateStore.setState({ killSwitch, pendingApprovals, breakGlassSessions, error: null })
     }
-  } catch (problem) {
-    if (getSessionEpoch() === asker) {
-      useGateStore.setState({ error: refusalOf(problem).words })
+  } catch (error) {
+    if (getSessionEpoch() === epoch) {
+      useGateStore.setState({ error: describeError(error).message })
     }
   }
 }
 
-const concerns = (type: string) => /^(approval|run|safety)\./.test(type)
+const isGateEvent = (type: string) => /^(approval|run|safety)\./.test(type)
 
-/** Keeps what the gate says up to date: by the events that tell of it, and anew with each connection. */
+/** Reloads the gate's state after each related event and each reconnect. */
 export async function subscribeToGate(signal: AbortSignal): Promise<void> {
-  const events = useEventStore.subscribe(({ latestEvents: fresh }, before) => {
-    if (fresh !== before.latestEvents && fresh.some(({ type }) => concerns(type))) {
+  const unsubscribeEvents = useEventStore.subscribe(({ latestEvents }, previous) => {
+    if (latestEvents !== previous.latestEvents && latestEvents.some(({ type }) => isGateEvent(type))) {
       void refreshGateState()
     }
   })
-  const link = useConnectionStore.subscribe(({ status }, before) => {
-    if (status === 'connected' && before.status !== 'connected') {
+  const unsubscribeConnection = useConnectionStore.subscribe(({ status }, previous) => {
+    if (status === 'connected' && previous.status !== 'connected') {
       void refreshGateState()
     }
   })
   signal.addEventListener('abort', () => {
-    events()
-    link()
+    unsubscribeEvents()
+    unsubscribeConnection()
   })
   await refreshGateState()
   while (!signal.aborted) {
-    await sleep(AGAIN, signal)
-    const { error: trouble, breakGlassSessions: glasses } = useGateStore.getState()
-    // A session that ends takes its broken glass with it, and no event tells of that.
-    if (!signal.aborted && (trouble !== null || glasses.length > 0)) {
+    await sleep(POLL_MS, signal)
+    const { error, breakGlassSessions } = useGateStore.getState()
+    // Break-glass ends with its sign-in session, which raises no event.
+    if (!signal.aborted && (error !== null || breakGlassSessions.length > 0)) {
       await refreshGateState()
     }
   }

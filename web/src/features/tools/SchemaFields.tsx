@@ -1,82 +1,72 @@
-import { useId } from 'react'
-import { type FormValues, type JsonSchema, formatFieldLabel } from './schema.ts'
+import { Checkbox } from '../../components/Checkbox.tsx'
 import { Field } from '../../components/Field.tsx'
+import { Select } from '../../components/Select.tsx'
+import { capitalize } from '../../lib/format.ts'
+import { type FormValues, formatFieldLabel, type JsonSchema } from './schema.ts'
 
 interface Props {
   readonly schema: JsonSchema
-  readonly draft: FormValues
-  /** Names that are settled already. */
-  readonly without?: readonly string[]
-  readonly onDraft: (draft: FormValues) => void
+  readonly values: FormValues
+  readonly onChange: (values: FormValues) => void
 }
 
-/** A field for each thing that a tool takes, as its schema describes it. */
-export const SchemaFields = ({ schema, draft, without = [], onDraft }: Props) =>
-  Object.entries(schema.properties ?? {})
-    .filter(([name]) => !without.includes(name))
-    .map(([name, each]) => (
-      <Entry
-        key={name}
-        name={name}
-        schema={each}
-        needed={schema.required?.includes(name) ?? false}
-        value={draft[name]}
-        onValue={(value) => onDraft({ ...draft, [name]: value })}
-      />
-    ))
+/** One field for each argument in a tool's schema. */
+export const SchemaFields = ({ schema, values, onChange }: Props) =>
+  Object.entries(schema.properties ?? {}).map(([name, property]) => (
+    <SchemaField
+      key={name}
+      name={name}
+      schema={property}
+      required={schema.required?.includes(name) ?? false}
+      value={values[name]}
+      onChange={(value) => onChange({ ...values, [name]: value })}
+    />
+  ))
 
-interface EntryProps {
+interface FieldProps {
   readonly name: string
   readonly schema: JsonSchema
-  readonly needed: boolean
+  readonly required: boolean
   readonly value: unknown
-  readonly onValue: (value: unknown) => void
+  readonly onChange: (value: unknown) => void
 }
 
-function Entry({ name, schema, needed, value, onValue }: EntryProps) {
-  const label = needed ? formatFieldLabel(name) : `${formatFieldLabel(name)} (optional)`
+function SchemaField({ name, schema, required, value, onChange }: FieldProps) {
+  const title = formatFieldLabel(name)
+  const label = required ? title : `${title} (optional)`
   if (schema.type === 'object') {
     return (
-      <fieldset className="schema-part">
-        <legend>{formatFieldLabel(name)}</legend>
-        <SchemaFields schema={schema} draft={(value ?? {}) as FormValues} onDraft={onValue} />
+      <fieldset className="schema-group">
+        <legend>{title}</legend>
+        <SchemaFields schema={schema} values={(value ?? {}) as FormValues} onChange={onChange} />
       </fieldset>
     )
   }
   if (schema.type === 'boolean') {
-    return (
-      <label className="tick">
-        <input
-          type="checkbox"
-          checked={(value ?? schema.default ?? false) === true}
-          onChange={(event) => onValue(event.target.checked)}
-        />
-        <span>
-          {formatFieldLabel(name)}
-          {schema.description && <span className="entry-hint"> {schema.description}</span>}
-        </span>
-      </label>
-    )
+    const hint = schema.description && capitalize(schema.description)
+    return <Checkbox label={title} hint={hint} checked={(value ?? schema.default) === true} onChange={onChange} />
   }
   if (schema.enum) {
+    const options = schema.enum.map((option) => ({ value: option, label: option }))
     return (
-      <Choice
+      <Select
         label={label}
-        needed={needed}
-        options={schema.enum}
+        required={required}
+        options={[{ value: '', label: required ? 'Select a value' : 'Default' }, ...options]}
         value={String(value ?? '')}
-        onValue={onValue}
+        onChange={onChange}
       />
     )
   }
   return (
     <Field
       label={label}
+      type={name === 'password' ? 'password' : 'text'}
       value={String(value ?? '')}
-      onChange={(event) => onValue(event.target.value)}
-      hint={hintOf(schema)}
-      required={needed}
-      autoComplete="off"
+      onChange={(event) => onChange(event.target.value)}
+      hint={getHint(schema)}
+      required={required}
+      autoComplete={name === 'password' ? 'new-password' : 'off'}
       autoCapitalize="none"
       spellCheck={false}
       inputMode={schema.type === 'integer' ? 'numeric' : undefined}
@@ -84,39 +74,13 @@ function Entry({ name, schema, needed, value, onValue }: EntryProps) {
   )
 }
 
-interface ChoiceProps {
-  readonly label: string
-  readonly needed: boolean
-  readonly options: readonly string[]
-  readonly value: string
-  readonly onValue: (value: unknown) => void
-}
-
-function Choice({ label, needed, options, value, onValue }: ChoiceProps) {
-  const id = useId()
-  return (
-    <div className="entry">
-      <label htmlFor={id}>{label}</label>
-      <select
-        id={id}
-        className="field"
-        required={needed}
-        value={value}
-        onChange={(event) => onValue(event.target.value)}
-      >
-        <option value="">{needed ? 'Choose' : 'As the tool has it'}</option>
-        {options.map((option) => (
-          <option key={option}>{option}</option>
-        ))}
-      </select>
-    </div>
-  )
-}
-
-function hintOf({ type, description, minimum, maximum, default: usual }: JsonSchema): string | undefined {
-  const range = minimum !== undefined && maximum !== undefined ? `${minimum} to ${maximum}` : null
-  const many = type === 'array' ? 'several with commas between' : null
-  const otherwise = usual === undefined || usual === null ? null : `else ${String(usual)}`
-  const parts = [description, range, many, otherwise].filter(Boolean)
-  return parts.length > 0 ? `${parts.join('; ')}.` : undefined
+function getHint({ type, description, minimum, maximum, default: defaultValue }: JsonSchema): string {
+  return [
+    description && `${capitalize(description).replace(/\.$/, '')}.`,
+    minimum !== undefined && maximum !== undefined && `Range: ${minimum} to ${maximum}.`,
+    type === 'array' && 'Comma-separated.',
+    defaultValue !== undefined && defaultValue !== null && `Default: ${String(defaultValue)}.`,
+  ]
+    .filter(Boolean)
+    .join(' ')
 }

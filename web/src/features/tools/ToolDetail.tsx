@@ -1,131 +1,118 @@
+import { useMutation } from '@tanstack/react-query'
 import { useState } from 'react'
-import { executeToolCall, planToolCall } from '../actions/api.ts'
-import type { ToolCallResponse, ToolView } from '../../contract/rest.gen.ts'
-import { runTool } from '../actions/runTool.ts'
-import { useOrder } from '../../hooks/useOrder.ts'
+import { DescriptionList } from '../../components/DescriptionList.tsx'
+import { Form } from '../../components/Form.tsx'
+import { Page } from '../../components/Page.tsx'
+import { Panel } from '../../components/Panel.tsx'
+import type { ToolView } from '../../contract/rest.gen.ts'
 import { formatDuration } from '../../lib/format.ts'
 import { randomId } from '../../lib/randomId.ts'
-import { toToolArguments, asSchema, type FormValues, type JsonSchema } from './schema.ts'
-import { formatToolName } from './formatTool.ts'
-import { PlanDetails } from '../actions/PlanDetails.tsx'
-import { SchemaFields } from './SchemaFields.tsx'
-import { TierBadge } from '../actions/TierBadge.tsx'
 import { ActionError } from '../actions/ActionError.tsx'
+import { executeToolCall, planToolCall } from '../actions/api.ts'
+import { PlanDetails } from '../actions/PlanDetails.tsx'
+import { runTool } from '../actions/runTool.ts'
+import { TierBadge } from '../actions/TierBadge.tsx'
 import { useHasRole } from '../auth/store.ts'
-import { DescriptionList } from '../../components/DescriptionList.tsx'
-import '../actions/actions.css'
+import { formatToolName } from './formatTool.ts'
+import { SchemaFields } from './SchemaFields.tsx'
+import { asSchema, type FormValues, type JsonSchema, toToolArguments } from './schema.ts'
+import './tools.css'
 
-/** One tool: what it is, what it takes, and a form to try it with. */
-export function ToolDetail({ tool }: { tool: ToolView }) {
-  const acts = useHasRole('operator')
+const breadcrumb = [
+  { label: 'Settings', to: '/settings' },
+  { label: 'Tools', to: '/tools' },
+]
+
+const yesOrNo = (value: boolean) => (value ? 'Yes' : 'No')
+
+/** A tool's properties and schema, and a form generated from the schema. */
+export function ToolDetail({ tool }: { readonly tool: ToolView }) {
+  const isOperator = useHasRole('operator')
   return (
-    <article className="tool">
-      <a className="detail-link" href="/tools">
-        All tools
-      </a>
-      <h1>
-        {formatToolName(tool.name)} <TierBadge tier={tool.tier} />
-      </h1>
-      <p>{tool.description}</p>
-      <section className="panel tool-part">
-        <h2>Facts</h2>
-        <DescriptionList
-          rows={[
-            ['Name', tool.name],
-            ['May be raised by what it is given', tool.canBeRaised ? 'yes' : 'no'],
-            ['Brings text from outside', tool.readsOutsideText ? 'yes' : 'no'],
-            ['Takes a snapshot first', tool.snapshotFirst ? 'yes' : 'no'],
-            ['Shows a plan', tool.hasPlan ? 'yes' : 'no'],
-            ['Longest run', formatDuration(tool.timeoutSeconds)],
-          ]}
-        />
-        <details className="tool-schema">
-          <summary>Its schema</summary>
-          <pre>{JSON.stringify(tool.schema, null, 2)}</pre>
-        </details>
-      </section>
-      {acts || tool.tier === 'green' ? (
-        <Try tool={tool} />
-      ) : (
-        <p className="tool-soft">Your account may only use tools that read.</p>
-      )}
-    </article>
+    <Page
+      title={formatToolName(tool.name)}
+      status={<TierBadge tier={tool.tier} />}
+      description={tool.description}
+      breadcrumb={breadcrumb}
+    >
+      <div className="panel-grid">
+        {isOperator || tool.tier === 'green' ? (
+          <ToolForm tool={tool} />
+        ) : (
+          <p className="dim">Your role can run only read-only tools.</p>
+        )}
+        <Panel title="Properties">
+          <DescriptionList
+            rows={[
+              ['Name', tool.name],
+              ['Takes a safety snapshot', yesOrNo(tool.snapshotFirst)],
+              ['Supports dry run', yesOrNo(tool.hasPlan)],
+              ['Timeout', formatDuration(tool.timeoutSeconds)],
+            ]}
+          />
+          <details className="tool-schema">
+            <summary>JSON schema</summary>
+            <pre>{JSON.stringify(tool.schema, null, 2)}</pre>
+          </details>
+        </Panel>
+      </div>
+    </Page>
   )
 }
 
-/** What the address says already; it fills the form in, and does nothing. */
-const given = (schema: JsonSchema): FormValues =>
-  Object.fromEntries(
+/** The query string fills in the form, but never submits it. */
+function readQueryString(schema: JsonSchema): FormValues {
+  return Object.fromEntries(
     [...new URLSearchParams(location.search)].flatMap(([name, value]) => {
-      const type = schema.properties?.[name]?.type
-      if (!schema.properties?.[name] || type === 'object') {
+      const property = schema.properties?.[name]
+      if (!property || property.type === 'object' || name === 'password') {
         return []
       }
-      return [[name, type === 'boolean' ? value === 'true' : value]]
+      return [[name, property.type === 'boolean' ? value === 'true' : value]]
     }),
   )
+}
 
-function Try({ tool }: { tool: ToolView }) {
+function ToolForm({ tool }: { readonly tool: ToolView }) {
   const schema = asSchema(tool.schema)
-  const [draft, setDraft] = useState<FormValues>(() => given(schema))
-  const [answer, setAnswer] = useState<ToolCallResponse | null>(null)
-  const { busy, refusal, run } = useOrder()
-  const reads = tool.tier === 'green'
-  const args = () => toToolArguments(schema, draft)
-  const call = (ask: () => Promise<ToolCallResponse>) => {
-    setAnswer(null)
-    void run(async () => setAnswer(await ask()))
-  }
-  const dry = () => call(() => planToolCall({ tool: tool.name, args: args() }))
-  const go = () => {
-    if (reads) {
-      return call(() =>
-        executeToolCall({ tool: tool.name, args: args() }, { confirmed: false, seen: null, idempotencyKey: randomId() }),
-      )
-    }
-    void runTool({ title: formatToolName(tool.name), tool: tool.name, args: args() })
-  }
+  const [values, setValues] = useState(() => readQueryString(schema))
+  const request = { title: formatToolName(tool.name), tool: tool.name, args: toToolArguments(schema, values) }
+  const call = useMutation({
+    mutationFn: (mode: 'dryRun' | 'read') =>
+      mode === 'dryRun'
+        ? planToolCall(request)
+        : executeToolCall(request, { confirmed: false, seen: null, idempotencyKey: randomId() }),
+  })
+  const response = call.data
+  const dryRunButton = (
+    <button
+      type="button"
+      className="btn"
+      disabled={call.isPending}
+      onClick={(event) => event.currentTarget.form?.reportValidity() && call.mutate('dryRun')}
+    >
+      Dry run
+    </button>
+  )
   return (
-    <section className="panel tool-part">
-      <h2>Try it</h2>
-      <form
-        className="form"
-        onSubmit={(event) => {
-          event.preventDefault()
-          go()
-        }}
+    <Panel title="Arguments">
+      <Form
+        submitLabel="Run tool"
+        busyLabel="Running…"
+        busy={call.isPending}
+        canSubmit={tool.tier !== 'black'}
+        onSubmit={() => (tool.tier === 'green' ? call.mutate('read') : void runTool(request))}
+        extraActions={tool.hasPlan && dryRunButton}
       >
-        <SchemaFields schema={schema} draft={draft} onDraft={setDraft} />
-        <ActionError refusal={refusal} />
-        <div className="form-buttons">
-          <button type="submit" className="btn btn-strong" disabled={busy || tool.tier === 'black'}>
-            {busy ? 'Working…' : reads ? 'Run' : 'Go on'}
-          </button>
-          {tool.hasPlan && (
-            <button
-              type="button"
-              className="btn"
-              disabled={busy}
-              onClick={(event) => event.currentTarget.form?.reportValidity() && dry()}
-            >
-              Dry run
-            </button>
-          )}
-        </div>
-      </form>
-      {answer && (
-        <div className="tool-answer" role="status">
-          <p className="tool-soft">
-            {answer.outcome} · {answer.verdict}
-            {answer.why && ` · ${answer.why}`}
-          </p>
-          {answer.plan ? (
-            <PlanDetails plan={answer.plan} />
-          ) : (
-            <pre>{JSON.stringify(answer.result, null, 2)}</pre>
-          )}
+        <SchemaFields schema={schema} values={values} onChange={setValues} />
+        <ActionError error={call.error} />
+      </Form>
+      {response && (
+        <div className="tool-result" role="status">
+          <p className="dim">{[response.outcome, response.verdict, response.why].filter(Boolean).join(' · ')}</p>
+          {response.plan ? <PlanDetails plan={response.plan} /> : <pre>{JSON.stringify(response.result, null, 2)}</pre>}
         </div>
       )}
-    </section>
+    </Panel>
   )
 }

@@ -1,100 +1,118 @@
+import { Link } from '@tanstack/react-router'
 import { useMemo, useState } from 'react'
-import { getTools as askTools } from '../actions/api.ts'
-import type { PageProps } from '../../lib/pageDefinition.ts'
-import type { Tier } from '../../contract/hubs.gen.ts'
-import type { ToolView } from '../../contract/rest.gen.ts'
-import { useAnswer } from '../../hooks/useAnswer.ts'
-import { fuzzySearch } from '../../lib/fuzzy.ts'
-import { buildPath } from '../../lib/urlPath.ts'
-import { useDocumentTitle } from '../../hooks/useDocumentTitle.ts'
-import { formatToolName } from './formatTool.ts'
-import { TierBadge } from '../actions/TierBadge.tsx'
-import { NotFound } from '../../components/NotFound.tsx'
-import { Notice } from '../../components/Notice.tsx'
+import { type Column, DataTable } from '../../components/DataTable.tsx'
+import { EmptyState } from '../../components/EmptyState.tsx'
+import { Page } from '../../components/Page.tsx'
 import { QueryBoundary } from '../../components/QueryBoundary.tsx'
+import { Select } from '../../components/Select.tsx'
+import type { ToolView } from '../../contract/rest.gen.ts'
+import { formatCount } from '../../lib/format.ts'
+import { fuzzySearch } from '../../lib/fuzzy.ts'
+import type { PageProps } from '../../lib/pageProps.ts'
+import { buildPath } from '../../lib/urlPath.ts'
+import { TierBadge, tierMeanings } from '../actions/TierBadge.tsx'
+import { useTools } from '../actions/useTools.ts'
+import { formatToolName } from './formatTool.ts'
 import { ToolDetail } from './ToolDetail.tsx'
-import './tools.css'
 
-const tiers: readonly Tier[] = ['green', 'yellow', 'red', 'orange', 'black']
+const breadcrumb = [{ label: 'Settings', to: '/settings' }]
+const tierOptions = [['', 'All tiers'] as const, ...Object.entries(tierMeanings)]
 
-/** Everything that this server can do, how dangerous each is, and what it takes. */
+const columns: readonly Column<ToolView>[] = [
+  {
+    id: 'name',
+    header: 'Tool',
+    value: ({ name }) => name,
+    cell: ({ name }) => (
+      <Link className="link" to={buildPath('tools', name)}>
+        {formatToolName(name)}
+      </Link>
+    ),
+    rowHeader: true,
+    width: 200,
+  },
+  {
+    id: 'tier',
+    header: 'Tier',
+    value: ({ tier }) => tierMeanings[tier],
+    cell: ({ tier }) => <TierBadge tier={tier} />,
+    width: 160,
+  },
+  { id: 'description', header: 'Description', cell: ({ description }) => description, wrap: true, hideBelow: 'sm' },
+]
+
+/** The developer page that lists every tool and runs it with a generated form. */
 export default function ToolsPage({ params }: PageProps) {
-  const asked = useAnswer('tools', askTools)
-  useDocumentTitle(params.tool && formatToolName(params.tool), 'Tools')
+  const query = useTools()
+  const tool = query.data?.find(({ name }) => name === params.tool)
+  if (tool) {
+    return <ToolDetail key={tool.name} tool={tool} />
+  }
   return (
-    <div className="tools">
-      <QueryBoundary subject="the tools" query={asked} lines={8}>
-        {(all) => {
-          const tool = all.find(({ name }) => name === params.tool)
-          if (tool) {
-            return <ToolDetail key={tool.name} tool={tool} />
-          }
-          if (params.tool) {
-            return (
-              <NotFound subject="tool" href="/tools" linkLabel="all tools">
-                <p>This server has no tool “{params.tool}”.</p>
-              </NotFound>
-            )
-          }
-          return <List all={all} />
-        }}
+    <Page
+      title="Tools"
+      breadcrumb={breadcrumb}
+      description="For developers: the tools that the dashboard, the assistant, the API and MCP clients call."
+    >
+      <QueryBoundary subject="tools" query={query} lines={8}>
+        {(tools) =>
+          params.tool ? (
+            <EmptyState
+              title="Tool not found"
+              action={
+                <Link className="btn" to={buildPath('tools')}>
+                  Show all tools
+                </Link>
+              }
+            >
+              This server has no tool “{params.tool}”.
+            </EmptyState>
+          ) : (
+            <ToolTable tools={tools} />
+          )
+        }
       </QueryBoundary>
-    </div>
+    </Page>
   )
 }
 
-function List({ all }: { all: readonly ToolView[] }) {
-  const [query, setQuery] = useState('')
-  const [tier, setTier] = useState<Tier | ''>('')
-  const found = useMemo(
+function ToolTable({ tools }: { readonly tools: readonly ToolView[] }) {
+  const [search, setSearch] = useState('')
+  const [tier, setTier] = useState('')
+  const rows = useMemo(
     () =>
       fuzzySearch(
-        all.filter((tool) => tier === '' || tool.tier === tier),
-        query,
-        all.length,
+        tools.filter((tool) => tier === '' || tool.tier === tier),
+        search,
+        tools.length,
         ({ name, description }) => [name.replaceAll('_', ' '), description.toLowerCase()],
       ),
-    [all, query, tier],
+    [tools, search, tier],
   )
   return (
-    <>
-      <h1>Tools</h1>
-      <search className="tools-seek">
-        <input
-          className="field"
-          type="search"
-          aria-label="Search tools"
-          placeholder="Name or what it does"
-          value={query}
-          onChange={(event) => setQuery(event.target.value)}
-        />
-        <select
-          className="field row-choice"
-          aria-label="Tier"
-          value={tier}
-          onChange={(event) => setTier(event.target.value as Tier | '')}
-        >
-          <option value="">Any tier</option>
-          {tiers.map((each) => (
-            <option key={each}>{each}</option>
-          ))}
-        </select>
+    <DataTable
+      label="Tools"
+      rows={rows}
+      columns={columns}
+      getRowId={({ name }) => name}
+      toolbar={
+        <>
+          <input
+            className="field"
+            type="search"
+            aria-label="Search tools"
+            placeholder="Search tools"
+            value={search}
+            onChange={(event) => setSearch(event.target.value)}
+          />
+          <Select label="Tier" hideLabel value={tier} options={tierOptions} onChange={setTier} />
+        </>
+      }
+      toolbarEnd={
         <span className="dim" role="status">
-          {found.length} of {all.length}
+          {formatCount(rows.length, 'tool')}
         </span>
-      </search>
-      {found.length === 0 ? (
-        <Notice title="No tool fits" />
-      ) : (
-        <ul className="tools-list" aria-label="Tools">
-          {found.map(({ name, tier: of, description }) => (
-            <li key={name}>
-              <a href={buildPath('tools', name)}>{formatToolName(name)}</a> <TierBadge tier={of} />
-              <p>{description}</p>
-            </li>
-          ))}
-        </ul>
-      )}
-    </>
+      }
+    />
   )
 }

@@ -3,21 +3,21 @@ import { getRun } from '../actions/api.ts'
 import { ApiError } from '../../lib/http.ts'
 import { request } from '../../lib/request.ts'
 
-/** The server answers within 15 s, and a read goes on after that. */
-const PATIENCE = 30_000
+/** The server responds within 15 s; a longer read continues in the background. */
+const TIMEOUT_MS = 30_000
 
-/** What a tool gives that only reads. */
+/** Runs a read-only tool and returns its result. */
 export async function callReadOnlyTool<T>(tool: string, args: Readonly<Record<string, unknown>>): Promise<T> {
-  let answer = await request<ToolCallResponse>('/api/tools/execute', {
+  let response = await request<ToolCallResponse>('/api/tools/execute', {
     method: 'POST',
     body: { tool, args },
-    timeoutMs: PATIENCE,
+    timeoutMs: TIMEOUT_MS,
   })
-  while (answer.outcome === 'running' && answer.auditId !== null) {
-    answer = await getRun(answer.auditId)
+  while (response.outcome === 'running' && response.auditId !== null) {
+    response = await getRun(response.auditId)
   }
-  if (answer.outcome !== 'completed') {
-    throw new ApiError(409, { code: 'FAILED', detail: answer.why ?? 'It could not be read.' })
+  if (response.outcome !== 'completed') {
+    throw new ApiError(409, { code: 'FAILED', detail: response.why ?? `The tool ${tool} did not complete.` })
   }
-  return answer.result as T
+  return response.result as T
 }

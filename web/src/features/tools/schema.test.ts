@@ -16,19 +16,19 @@ const bulk: JsonSchema = {
   },
 }
 
-it('digits are a guest’s number, anything else its name', () => {
+it('reads digits as a guest ID and other text as a name', () => {
   const schema = { properties: { guest } }
   expect(toToolArguments(schema, { guest: ' 101 ' })).toEqual({ guest: 101 })
   expect(toToolArguments(schema, { guest: 'web-1' })).toEqual({ guest: 'web-1' })
 })
 
-it('what is left empty is left out, below an object too', () => {
+it('omits empty fields, including nested ones', () => {
   expect(toToolArguments(bulk, { action: 'start', selector: { tag: '', names: '' }, timeoutS: '' })).toEqual({
     action: 'start',
   })
 })
 
-it('lists, numbers and ticks become what the tool takes, and false is said', () => {
+it('converts lists, numbers and checkboxes, and keeps false', () => {
   const draft = { selector: { names: '101, web\n102' }, timeoutS: '30', force: false, size: '1.5' }
   expect(toToolArguments(bulk, draft)).toEqual({
     selector: { names: [101, 'web', 102] },
@@ -38,16 +38,16 @@ it('lists, numbers and ticks become what the tool takes, and false is said', () 
   })
 })
 
-it('what is no number is sent as typed, for the server to say what is legal', () => {
+it('sends an invalid number unchanged', () => {
   expect(toToolArguments(bulk, { timeoutS: 'soon' })).toEqual({ timeoutS: 'soon' })
 })
 
-it('arguments that are edited come back unchanged', () => {
+it('round-trips arguments', () => {
   const args = { action: 'stop', selector: { names: [101, 'web'] }, timeoutS: 60, force: true }
   expect(toToolArguments(bulk, toFormValues(bulk, args))).toEqual(args)
 })
 
-it('names are said in words', () => {
+it('formats argument names as labels', () => {
   expect(formatFieldLabel('force_after_timeout')).toBe('Force after timeout')
   expect(formatFieldLabel('target_node')).toBe('Target node')
   expect(formatFieldLabel('memory_mib')).toBe('Memory (MiB)')

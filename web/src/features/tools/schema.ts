@@ -1,4 +1,4 @@
-/** As much of JSON Schema as the server's tools describe themselves with. */
+/** The subset of JSON Schema that the server's tools use. */
 export interface JsonSchema {
   readonly type?: string
   readonly description?: string
@@ -14,37 +14,37 @@ export interface JsonSchema {
   readonly maxLength?: number
 }
 
-/** What was typed, by name; below an object by its names, too. */
+/** Field values by argument name, nested for objects. */
 export type FormValues = Readonly<Record<string, unknown>>
 
-export const asSchema = (given: unknown): JsonSchema => (given ?? {}) as JsonSchema
+export const asSchema = (value: unknown): JsonSchema => (value ?? {}) as JsonSchema
 
-const isWhole = (text: string) => /^-?\d+$/.test(text)
+const isInteger = (text: string) => /^-?\d+$/.test(text)
 
-/** A guest may be given by its number or by its name; digits alone are its number. */
-const either = (schema: JsonSchema) => schema.anyOf?.some(({ type }) => type === 'integer') ?? false
+/** A guest can be an ID or a name. Digits are an ID. */
+const acceptsInteger = (schema: JsonSchema) => schema.anyOf?.some(({ type }) => type === 'integer') ?? false
 
-function typedOf(schema: JsonSchema, typed: unknown): unknown {
+function parseValue(schema: JsonSchema, input: unknown): unknown {
   if (schema.type === 'object') {
-    const value = toToolArguments(schema, (typed ?? {}) as FormValues)
+    const value = toToolArguments(schema, (input ?? {}) as FormValues)
     return Object.keys(value).length > 0 ? value : undefined
   }
-  if (typeof typed === 'boolean') {
-    return typed
+  if (typeof input === 'boolean') {
+    return input
   }
-  const text = String(typed ?? '').trim()
+  const text = String(input ?? '').trim()
   if (text === '') {
     return undefined
   }
   if (schema.type === 'array') {
     return text
       .split(/[\n,]/)
-      .map((each) => typedOf(schema.items ?? {}, each))
-      .filter((each) => each !== undefined)
+      .map((item) => parseValue(schema.items ?? {}, item))
+      .filter((item) => item !== undefined)
   }
-  const counts = schema.type === 'integer' || schema.type === 'number' || either(schema)
-  // What is no number is sent as it was typed: the server says what is legal.
-  if (counts && isWhole(text)) {
+  const isNumeric = schema.type === 'integer' || schema.type === 'number' || acceptsInteger(schema)
+  // Other text is sent unchanged, so that the server reports the error.
+  if (isNumeric && isInteger(text)) {
     return Number(text)
   }
   if (schema.type === 'number' && Number.isFinite(Number(text))) {
@@ -53,20 +53,20 @@ function typedOf(schema: JsonSchema, typed: unknown): unknown {
   return text
 }
 
-/** What was typed as the tool takes it; what was left empty is left out. */
-export function toToolArguments(schema: JsonSchema, draft: FormValues): Record<string, unknown> {
+/** Converts field values to arguments. Empty fields are omitted. */
+export function toToolArguments(schema: JsonSchema, fields: FormValues): Record<string, unknown> {
   const values = Object.entries(schema.properties ?? {}).map(
-    ([name, each]) => [name, typedOf(each, draft[name])] as const,
+    ([name, property]) => [name, parseValue(property, fields[name])] as const,
   )
   return Object.fromEntries(values.filter(([, value]) => value !== undefined))
 }
 
-/** What stands in the fields when these arguments are to be edited. */
+/** Converts arguments to field values. */
 export function toFormValues(schema: JsonSchema, args: Readonly<Record<string, unknown>>): FormValues {
-  const fields = Object.entries(schema.properties ?? {}).map(([name, each]) => {
+  const fields = Object.entries(schema.properties ?? {}).map(([name, property]) => {
     const value = args[name]
-    if (each.type === 'object') {
-      return [name, toFormValues(each, (value ?? {}) as Record<string, unknown>)] as const
+    if (property.type === 'object') {
+      return [name, toFormValues(property, (value ?? {}) as Record<string, unknown>)] as const
     }
     if (typeof value === 'boolean' || value === undefined || value === null) {
       return [name, value] as const
@@ -78,7 +78,7 @@ export function toFormValues(schema: JsonSchema, args: Readonly<Record<string, u
 
 const units: Readonly<Record<string, string>> = { s: 'seconds', mib: 'MiB', gib: 'GiB' }
 
-/** A name as in the schema, as one would say it: `timeout_s` is "Timeout (seconds)". */
+/** An argument's name in words: `timeout_s` is "Timeout (seconds)". */
 export const formatFieldLabel = (name: string): string => {
   const words = name
     .replaceAll(/([a-z])([A-Z])/g, '$1_$2')
@@ -86,6 +86,6 @@ export const formatFieldLabel = (name: string): string => {
     .split('_')
   const last = words.at(-1) ?? ''
   const unit = words.length > 1 ? units[last] : undefined
-  const said = unit ? [...words.slice(0, -1), `(${unit})`].join(' ') : words.join(' ')
-  return said.charAt(0).toUpperCase() + said.slice(1)
+  const label = unit ? [...words.slice(0, -1), `(${unit})`].join(' ') : words.join(' ')
+  return label.charAt(0).toUpperCase() + label.slice(1)
 }

@@ -1,0 +1,74 @@
+import type { ReactNode } from 'react'
+import { useHasRole } from '../auth/store.ts'
+import { openActionDialog } from './dialogStore.ts'
+import { MissingPrivilegesButton } from './MissingPrivilegesButton.tsx'
+import { runTool } from './runTool.ts'
+import type { ActionDialog, ToolRequest } from './store.ts'
+import { useActionsBlocked } from './useActionsBlocked.ts'
+import { useDenial } from './useDeniedActions.ts'
+
+interface Props {
+  readonly cluster: string
+  readonly request?: ToolRequest | undefined
+  /** Takes precedence over `request`. */
+  readonly dialog?: ActionDialog | undefined
+  readonly danger?: boolean | undefined
+  readonly children: ReactNode
+}
+
+const dialogTools: Readonly<Record<ActionDialog['kind'], string>> = {
+  migrate: 'migrate_guest',
+  edit: 'update_guest',
+  resize: 'resize_disk',
+  clone: 'clone_guest',
+  snapshot: 'create_snapshot',
+  rollback: 'rollback_snapshot',
+  backup: 'backup_guest',
+  restore: 'restore_backup',
+  createContainer: 'create_container',
+  createVm: 'create_vm',
+  download: 'download_template',
+  evacuate: 'evacuate_node',
+  maintenance: 'maintain_node',
+}
+
+function getCall({ request, dialog }: Props): Pick<ToolRequest, 'tool' | 'args'> {
+  if (!dialog) {
+    return request ?? { tool: '', args: {} }
+  }
+  const { vmid, node } = dialog as { readonly vmid?: number; readonly node?: string }
+  return { tool: dialogTools[dialog.kind], args: { guest: vmid, node } }
+}
+
+/** Runs a tool or opens its dialog. Hidden from viewers; disabled, with the reason, when it cannot run. */
+export function ActionButton(props: Props) {
+  return useHasRole('operator') ? <OperatorButton {...props} /> : null
+}
+
+function OperatorButton(props: Props) {
+  const { cluster, request, dialog, danger, children } = props
+  const { tool, args } = getCall(props)
+  const denial = useDenial(cluster, tool, args)
+  const disabledReason = useActionsBlocked() ?? denial?.reason
+  const start = () => {
+    if (dialog) {
+      openActionDialog(dialog)
+    } else if (request) {
+      void runTool(request)
+    }
+  }
+  return (
+    <>
+      <button
+        type="button"
+        className={danger ? 'btn btn-danger' : 'btn'}
+        disabled={disabledReason !== undefined}
+        title={disabledReason}
+        onClick={start}
+      >
+        {children}
+      </button>
+      {denial && <MissingPrivilegesButton denials={[denial]} iconOnly />}
+    </>
+  )
+}

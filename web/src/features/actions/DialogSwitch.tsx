@@ -1,0 +1,34 @@
+import { ApprovalDialog } from '../approvals/ApprovalDialog.tsx'
+import { BreakGlassDialog } from '../approvals/BreakGlassDialog.tsx'
+import { ConfirmationDialog } from './dialogs/ConfirmationDialog.tsx'
+import { GuestActionDialog } from './dialogs/GuestActionDialog.tsx'
+import { NodeActionDialog } from './dialogs/NodeActionDialog.tsx'
+import { PrivilegesDialog } from './dialogs/PrivilegesDialog.tsx'
+import { ProvisioningActionDialog } from './dialogs/ProvisioningActionDialog.tsx'
+import { RestoreBackupDialog } from './dialogs/RestoreBackupDialog.tsx'
+import { type ActionDialogState, closeActionDialog } from './store.ts'
+
+export default function DialogSwitch({ dialog }: { readonly dialog: ActionDialogState }) {
+  const onClose = () => closeActionDialog(dialog)
+  switch (dialog.kind) {
+    case 'confirm':
+      return <ConfirmationDialog request={dialog.request} plan={dialog.plan} seen={dialog.seen} onClose={onClose} />
+    case 'approval':
+      return <ApprovalDialog key={dialog.approval.id} approval={dialog.approval} onClose={onClose} />
+    case 'breakGlass':
+      return <BreakGlassDialog onClose={onClose} />
+    case 'privileges':
+      return <PrivilegesDialog denials={dialog.denials} onClose={onClose} />
+    case 'restore':
+      return <RestoreBackupDialog key={JSON.stringify(dialog)} dialog={dialog} onClose={onClose} />
+    case 'createContainer':
+    case 'createVm':
+    case 'download':
+      return <ProvisioningActionDialog key={JSON.stringify(dialog)} dialog={dialog} onClose={onClose} />
+    case 'evacuate':
+    case 'maintenance':
+      return <NodeActionDialog key={JSON.stringify(dialog)} dialog={dialog} onClose={onClose} />
+    default:
+      return <GuestActionDialog key={JSON.stringify(dialog)} dialog={dialog} onClose={onClose} />
+  }
+}

@@ -1,0 +1,41 @@
+import { ChevronDown } from 'lucide-react'
+import { Menu } from '../../components/Menu.tsx'
+import type { NodeView } from '../../contract/hubs.gen.ts'
+import { useHasRole } from '../auth/store.ts'
+import { ActionButtons } from './ActionButtons.tsx'
+import { getBulkActions, getNodeActions, getOfflineNodeActions } from './resourceActions.ts'
+import { startAction } from './startAction.ts'
+import { useActionsBlocked } from './useActionsBlocked.ts'
+
+/** The node's own actions, followed by a menu of actions on all its guests. */
+export function NodeActions({ cluster, node }: { readonly cluster: string; readonly node: NodeView }) {
+  const isOperator = useHasRole('operator')
+  const blockedReason = useActionsBlocked()
+  const label = `Actions for ${node.name}`
+  if (!isOperator || node.missing || node.status === 'unknown') {
+    return null
+  }
+  if (node.status === 'offline') {
+    return <ActionButtons label={label} actions={getOfflineNodeActions(cluster, node.name)} />
+  }
+  const bulkItems = getBulkActions(cluster, `all guests on ${node.name}`, { node: node.name }).map((action) => ({
+    label: action.title,
+    danger: action.danger,
+    disabledReason: blockedReason,
+    onSelect: () => startAction(action),
+  }))
+  return (
+    <>
+      <ActionButtons label={label} actions={getNodeActions(cluster, node.name)} />
+      <Menu
+        label="Bulk actions"
+        trigger={
+          <>
+            Bulk actions <ChevronDown size={14} />
+          </>
+        }
+        items={bulkItems}
+      />
+    </>
+  )
+}

@@ -1,0 +1,41 @@
+import { ErrorMessage } from '../../../components/ErrorMessage.tsx'
+import { TitledDialog } from '../../../components/TitledDialog.tsx'
+import type { ShownPlan } from '../../../contract/rest.gen.ts'
+import { useKillSwitchActive } from '../../approvals/store.ts'
+import { formatToolName } from '../../tools/formatTool.ts'
+import { PlanDetails } from '../PlanDetails.tsx'
+import { runConfirmedTool } from '../runTool.ts'
+import type { ToolRequest } from '../store.ts'
+
+interface Props {
+  readonly request: ToolRequest
+  readonly plan: ShownPlan
+  readonly seen: string | null
+  readonly onClose: () => void
+}
+
+/** Shows the plan of an action that has no dialog of its own. */
+export function ConfirmationDialog({ request, plan, seen, onClose }: Props) {
+  const killSwitchActive = useKillSwitchActive()
+  const confirm = () => {
+    onClose()
+    void runConfirmedTool(request, seen)
+  }
+  return (
+    <TitledDialog title={`${request.title.replace(/[.?]$/, '')}?`} onClose={onClose}>
+      <div className="stack">
+        <PlanDetails plan={plan} />
+        {plan.tier === 'orange' && <p>You enter the approval passphrase in the next step.</p>}
+        <ErrorMessage error={killSwitchActive && 'The kill switch is on, so all changes are blocked.'} />
+        <div className="dialog-actions">
+          <button type="button" className="btn" onClick={onClose}>
+            Cancel
+          </button>
+          <button type="button" className="btn btn-danger" disabled={killSwitchActive} onClick={confirm}>
+            {request.confirmLabel ?? formatToolName(request.tool)}
+          </button>
+        </div>
+      </div>
+    </TitledDialog>
+  )
+}

@@ -1,0 +1,190 @@
+import { useState } from 'react'
+import { SegmentedControl } from '../../../components/SegmentedControl.tsx'
+import { useClusterStore } from '../../clusters/store.ts'
+import { ActionForm } from '../form/ActionForm.tsx'
+import { type FormModel, useFormModel } from '../form/FormModel.ts'
+import { CheckboxInput, SelectInput, TextInput } from '../form/inputs.tsx'
+import { formatGuest } from '../resourceActions.ts'
+import { DownloadButton } from './DownloadForm.tsx'
+import {
+  AddressFields,
+  BridgeFields,
+  MAX_VLAN,
+  NewVmidInput,
+  PasswordInput,
+  readAddress,
+  readCredentials,
+  readName,
+  readNewVmid,
+  readSize,
+  SizeFields,
+  SshKeysInput,
+  StartFields,
+} from './guestFields.tsx'
+import {
+  getStorages,
+  MediaSelect,
+  NodeSelect,
+  OptionsProblems,
+  readNode,
+  readStorage,
+  requireOptions,
+  StorageSelect,
+  suggestNode,
+  useNodes,
+} from './pickers.tsx'
+import type { ProvisioningFormProps } from './props.ts'
+import { useProvisioningOptions } from './queries.ts'
+
+const sources = [
+  ['iso', 'ISO image'],
+  ['image', 'Cloud image'],
+  ['template', 'VM template'],
+] as const
+
+const AS_TEMPLATE = 'As in template'
+
+export function CreateVmForm(props: ProvisioningFormProps) {
+  const [source, setSource] = useState<(typeof sources)[number][0]>('iso')
+  return (
+    <>
+      <div className="action-sections">
+        <SegmentedControl label="Source" value={source} options={sources} onChange={setSource} />
+      </div>
+      {source === 'template' ? <FromTemplateForm {...props} /> : <FromMediaForm {...props} source={source} />}
+    </>
+  )
+}
+
+const readCloudInit = (form: FormModel) => ({ user: form.text('user'), ...readCredentials(form), ...readAddress(form) })
+
+function CloudInitFields({ form, defaultLabel }: { readonly form: FormModel; readonly defaultLabel?: string }) {
+  return (
+    <>
+      <AddressFields form={form} defaultLabel={defaultLabel} />
+      <div className="field-row">
+        <TextInput name="user" label="Cloud-init user" placeholder={defaultLabel ?? 'Image default'} />
+        <PasswordInput label="Password" />
+      </div>
+      <SshKeysInput />
+    </>
+  )
+}
+
+function FromMediaForm({ cluster, source, onClose, ...defaults }: ProvisioningFormProps & { source: 'iso' | 'image' }) {
+  const nodes = useNodes(cluster)
+  const form = useFormModel({
+    node: defaults.node ?? suggestNode(nodes),
+    storage: defaults.storage ?? '',
+    cores: '2',
+    memory_mib: '2',
+    disk_gib: '32',
+    bridge: 'vmbr0',
+    addressing: 'dhcp',
+    start: true,
+  })
+  const node = readNode(form, 'node', nodes)
+  const options = useProvisioningOptions(cluster, node)
+  requireOptions(form, options)
+  const { isos = [], images = [], bridges = [] } = options.data ?? {}
+  const isIso = source === 'iso'
+  const media = isIso ? isos : images
+  const volumes = media.map(({ volume }) => volume)
+  const volume = form.required(form.choice(source, volumes), 'Download an image first.')
+  const storages = getStorages(options.data, 'images')
+  const name = readName(form)
+  const request = {
+    title: `Create VM ${name}`,
+    tool: 'create_vm',
+    args: {
+      node,
+      name,
+      [source]: volume,
+      new_vmid: readNewVmid(form),
+      storage: readStorage(form, storages),
+      ...readSize(form),
+      bridge: form.choice(
+        'bridge',
+        bridges.map((bridge) => bridge.name),
+      ),
+      vlan: form.integer('vlan', 1, MAX_VLAN),
+      ...(!isIso && readCloudInit(form)),
+      onboot: form.flag('onboot'),
+      start: form.flag('start'),
+      cluster,
+    },
+  }
+  return (
+    <ActionForm form={form} request={request} submitLabel="Create VM" onClose={onClose}>
+      <div className="field-row">
+        <TextInput name="name" label="Name" />
+        <NewVmidInput options={options.data} />
+      </div>
+      <NodeSelect name="node" nodes={nodes} />
+      <OptionsProblems query={options} />
+      <MediaSelect name={source} label="Image" media={media} />
+      <DownloadButton cluster={cluster} node={node} content={isIso ? 'iso' : 'import'} label="Download image" />
+      <StorageSelect storages={storages} />
+      <SizeFields />
+      <BridgeFields bridges={bridges} />
+      {!isIso && <CloudInitFields form={form} />}
+      <StartFields />
+    </ActionForm>
+  )
+}
+
+function FromTemplateForm({ cluster, onClose, ...defaults }: ProvisioningFormProps) {
+  const nodes = useNodes(cluster)
+  const guests = useClusterStore(({ clusters }) => clusters[cluster]?.guests)
+  const templates = [...(guests?.values() ?? [])].filter((guest) => guest.template && guest.type === 'vm')
+  const form = useFormModel({ target_node: defaults.node ?? templates[0]?.node ?? '', full: true, start: true })
+  const vmids = templates.map(({ vmid }) => String(vmid))
+  const template = form.required(form.choice('template', vmids), 'This cluster has no VM template.')
+  const node = readNode(form, 'target_node', nodes)
+  const options = useProvisioningOptions(cluster, node)
+  const bridges = options.data?.bridges ?? []
+  const storages = getStorages(options.data, 'images')
+  const isFull = form.flag('full')
+  const name = readName(form)
+  const request = {
+    title: `Create VM ${name}`,
+    tool: 'create_vm_from_template',
+    args: {
+      template: Number(template),
+      name,
+      target_node: node,
+      new_vmid: readNewVmid(form),
+      full: isFull,
+      storage: isFull ? readStorage(form, storages, true) : undefined,
+      ...readSize(form),
+      bridge: form.choice('bridge', ['', ...bridges.map((bridge) => bridge.name)]) || undefined,
+      vlan: form.integer('vlan', 1, MAX_VLAN),
+      ...readCloudInit(form),
+      onboot: form.flag('onboot'),
+      start: form.flag('start'),
+      cluster,
+    },
+  }
+  return (
+    <ActionForm form={form} request={request} submitLabel="Create VM" onClose={onClose}>
+      <div className="field-row">
+        <TextInput name="name" label="Name" />
+        <NewVmidInput options={options.data} />
+      </div>
+      <SelectInput
+        name="template"
+        label="Template"
+        placeholder={template ? undefined : 'No VM templates'}
+        options={templates.map((row) => [String(row.vmid), `${formatGuest(row)} on ${row.node}`] as const)}
+      />
+      <NodeSelect name="target_node" nodes={nodes} />
+      <OptionsProblems query={options} />
+      <CheckboxInput name="full" label="Full clone" hint="A linked clone needs less space but depends on the template." />
+      {isFull && <StorageSelect storages={storages} defaultLabel={AS_TEMPLATE} />}
+      <SizeFields placeholder={AS_TEMPLATE} />
+      <BridgeFields bridges={bridges} defaultLabel={AS_TEMPLATE} />
+      <CloudInitFields form={form} defaultLabel={AS_TEMPLATE} />
+      <StartFields />
+    </ActionForm>
+  )
+}

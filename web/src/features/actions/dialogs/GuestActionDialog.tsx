@@ -1,0 +1,39 @@
+import { ErrorMessage } from '../../../components/ErrorMessage.tsx'
+import { TitledDialog } from '../../../components/TitledDialog.tsx'
+import { useClusterStore } from '../../clusters/store.ts'
+import { formatGuest } from '../resourceActions.ts'
+import type { GuestDialog } from '../store.ts'
+import { BackupForm } from './BackupForm.tsx'
+import { CloneForm } from './CloneForm.tsx'
+import { EditGuest, ResizeDisk } from './EditGuest.tsx'
+import { MigrateForm } from './MigrateForm.tsx'
+import { RollbackForm, SnapshotForm } from './SnapshotForms.tsx'
+
+const kinds = {
+  migrate: { title: 'Migrate', Content: MigrateForm },
+  edit: { title: 'Edit', Content: EditGuest },
+  resize: { title: 'Resize a disk of', Content: ResizeDisk },
+  clone: { title: 'Clone', Content: CloneForm },
+  snapshot: { title: 'Take a snapshot of', Content: SnapshotForm },
+  rollback: { title: 'Roll back', Content: RollbackForm },
+  backup: { title: 'Back up', Content: BackupForm },
+} as const
+
+interface Props {
+  readonly dialog: GuestDialog
+  readonly onClose: () => void
+}
+
+export function GuestActionDialog({ dialog: { kind, cluster, vmid, snapshot }, onClose }: Props) {
+  const guest = useClusterStore(({ clusters }) => clusters[cluster]?.guests.get(vmid))
+  const { title, Content } = kinds[kind]
+  return (
+    <TitledDialog title={`${title} ${guest ? formatGuest(guest) : `guest ${vmid}`}`} wide onClose={onClose}>
+      {guest ? (
+        <Content cluster={cluster} guest={guest} snapshot={snapshot} onClose={onClose} />
+      ) : (
+        <ErrorMessage error={`Guest ${vmid} was not found in ${cluster}.`} />
+      )}
+    </TitledDialog>
+  )
+}

@@ -1,0 +1,57 @@
+import { EmptyState } from '../../../components/EmptyState.tsx'
+import { QueryBoundary } from '../../../components/QueryBoundary.tsx'
+import type { MigrationTarget } from '../../../contract/pending-actions.ts'
+import { formatBytes, formatPercent } from '../../../lib/format.ts'
+import { ActionForm } from '../form/ActionForm.tsx'
+import { useFormModel } from '../form/FormModel.ts'
+import { OptionsInput } from '../form/inputs.tsx'
+import { formatGuest } from '../resourceActions.ts'
+import type { GuestFormProps } from './props.ts'
+import { useMigrationTargets } from './queries.ts'
+
+export function MigrateForm(props: GuestFormProps) {
+  const query = useMigrationTargets(props.cluster, props.guest.vmid)
+  return (
+    <QueryBoundary query={query} subject="target nodes">
+      {({ targets }) =>
+        targets.length === 0 ? (
+          <EmptyState title="This cluster has no other node" />
+        ) : (
+          <TargetForm {...props} targets={targets} />
+        )
+      }
+    </QueryBoundary>
+  )
+}
+
+const toOption = ({ node, available, reason, freeMemory, cpu, warnings }: MigrationTarget) => ({
+  value: node,
+  label: node,
+  detail: (
+    <>
+      {freeMemory !== null && `${formatBytes(freeMemory)} memory free, CPU ${formatPercent(cpu)}`}{' '}
+      <span className="text-warn">{warnings.join(' ')}</span>
+    </>
+  ),
+  disabledReason: available ? null : (reason ?? 'Unavailable'),
+})
+
+function TargetForm({ cluster, guest, targets, onClose }: GuestFormProps & { targets: readonly MigrationTarget[] }) {
+  // The server lists the best target first.
+  const available = targets.filter((target) => target.available).map(({ node }) => node)
+  const form = useFormModel({ target_node: available[0] ?? '' })
+  const target = form.required(form.choice('target_node', available), 'No node can take this guest.')
+  const request = {
+    title: `Migrate ${formatGuest(guest)} to ${target}`,
+    tool: 'migrate_guest',
+    args: { guest: guest.vmid, target_node: target, cluster },
+  }
+  return (
+    <ActionForm form={form} request={request} submitLabel="Migrate" onClose={onClose}>
+      <p>
+        {guest.name} is on {guest.node} and has {formatBytes(guest.maxMemory)} of memory.
+      </p>
+      <OptionsInput name="target_node" label="Target node" options={targets.map(toOption)} />
+    </ActionForm>
+  )
+}

@@ -1,0 +1,74 @@
+import { Checkbox } from '../../../components/Checkbox.tsx'
+import { TitledDialog } from '../../../components/TitledDialog.tsx'
+import { ActionForm } from '../form/ActionForm.tsx'
+import { useFormModel } from '../form/FormModel.ts'
+import { CheckboxInput } from '../form/inputs.tsx'
+import type { NodeDialog } from '../store.ts'
+import { describeNode, useNodes } from './pickers.tsx'
+
+interface Props {
+  readonly dialog: NodeDialog
+  readonly onClose: () => void
+}
+
+const excludeField = (node: string) => `exclude ${node}`
+
+function getMaintenanceLabel(upgrade: boolean, reboot: boolean): string {
+  if (upgrade === reboot) {
+    return upgrade ? 'Update and reboot' : 'Run maintenance on'
+  }
+  return upgrade ? 'Update' : 'Reboot'
+}
+
+/** "Migrate all guests" and "Update and reboot". Both move a node's guests to other nodes first. */
+export function NodeActionDialog({ dialog: { kind, cluster, node }, onClose }: Props) {
+  const form = useFormModel({ upgrade: true, restart: true })
+  const otherNodes = useNodes(cluster).filter(({ name }) => name !== node)
+  const online = otherNodes.filter(({ status }) => status === 'online').map(({ name }) => name)
+  const targets = online.filter((name) => !form.flag(excludeField(name)))
+  if (online.length > 0 && targets.length === 0) {
+    form.prompts.push('Select at least one target node.')
+  }
+  const args = { node, target_nodes: targets.length < online.length ? targets : undefined, cluster }
+  const isMaintenance = kind === 'maintenance'
+  const upgrade = form.flag('upgrade')
+  const restart = form.flag('restart')
+  if (isMaintenance && !upgrade && !restart) {
+    form.prompts.push('Select at least one step.')
+  }
+  const label = getMaintenanceLabel(upgrade, restart)
+  const request = isMaintenance
+    ? { title: `${label} ${node}`, tool: 'maintain_node', args: { ...args, upgrade, restart } }
+    : { title: `Migrate all guests off ${node}`, tool: 'evacuate_node', args }
+  return (
+    <TitledDialog title={isMaintenance ? `Update and reboot ${node}` : request.title} wide onClose={onClose}>
+      <ActionForm
+        form={form}
+        request={request}
+        submitLabel={isMaintenance ? `${label} ${node}` : 'Migrate all guests'}
+        onClose={onClose}
+      >
+        {isMaintenance && (
+          <>
+            <p>Running guests move to other nodes first, and return afterwards.</p>
+            <CheckboxInput name="upgrade" label="Install updates" />
+            <CheckboxInput name="restart" label="Reboot" />
+          </>
+        )}
+        <fieldset className="action-checkboxes">
+          <legend>Target nodes</legend>
+          {otherNodes.length === 0 && <p className="dim">This cluster has no other node.</p>}
+          {otherNodes.map((other) => (
+            <Checkbox
+              key={other.name}
+              label={`${other.name} (${describeNode(other)})`}
+              checked={targets.includes(other.name)}
+              disabled={other.status !== 'online'}
+              onChange={(checked) => form.set(excludeField(other.name), !checked)}
+            />
+          ))}
+        </fieldset>
+      </ActionForm>
+    </TitledDialog>
+  )
+}

@@ -1,0 +1,115 @@
+import { useMutation } from '@tanstack/react-query'
+import { type ReactNode, useState } from 'react'
+import { ErrorMessage } from '../../../components/ErrorMessage.tsx'
+import { Form } from '../../../components/Form.tsx'
+import type { ToolCallResponse } from '../../../contract/rest.gen.ts'
+import { describeError, type ErrorDescription } from '../../../lib/errors.ts'
+import { splitCommands } from '../../../lib/commands.ts'
+import { ActionError } from '../ActionError.tsx'
+import { PlanDetails } from '../PlanDetails.tsx'
+import { submitToolCall } from '../runTool.ts'
+import type { ToolRequest } from '../store.ts'
+import { TierBadge } from '../TierBadge.tsx'
+import { useActionsBlocked } from '../useActionsBlocked.ts'
+import { useDenial } from '../useDeniedActions.ts'
+import type { FormModel } from './FormModel.ts'
+import { FormContext } from './formContext.ts'
+import { usePlan } from './usePlan.ts'
+import './action-form.css'
+
+interface Props {
+  readonly form: FormModel
+  readonly request: ToolRequest
+  readonly submitLabel: string
+  readonly danger?: boolean
+  readonly onClose: () => void
+  readonly children: ReactNode
+}
+
+interface Refusal extends Pick<ErrorDescription, 'message' | 'commands'> {
+  readonly argument: string | null
+}
+
+const getArgument = (source: object): string | null =>
+  'argument' in source && typeof source.argument === 'string' ? source.argument : null
+
+const isPermitted = ({ verdict }: ToolCallResponse) => verdict.startsWith('ALLOW') || verdict.startsWith('NEEDS')
+
+function getRefusal(error: Error | null, preview: ToolCallResponse | undefined): Refusal | null {
+  if (error) {
+    return { ...describeError(error), argument: getArgument(error) }
+  }
+  if (!preview || isPermitted(preview)) {
+    return null
+  }
+  const { text, commands } = splitCommands(preview.why ?? `The safety gate refused this action (${preview.verdict}).`)
+  return { message: text, commands, argument: getArgument(preview) }
+}
+
+/**
+ * A dialog's fields beside the gate's plan for their values. Submitting confirms that plan, so the button is
+ * enabled only while the plan on screen belongs to exactly these values.
+ */
+export function ActionForm({ form, request, submitLabel, danger, onClose, children }: Props) {
+  const blockedReason = useActionsBlocked()
+  const denial = useDenial(String(request.args.cluster), request.tool, request.args)
+  const obstacle = blockedReason ?? (denial && { message: denial.reason, commands: denial.commands })
+  const isPlannable = form.isValid && !obstacle
+  const { preview, error, isCurrent, refetch } = usePlan(isPlannable ? request : null)
+  const [errorShownAtField, setErrorShownAtField] = useState(false)
+  const submit = useMutation({
+    mutationFn: ({ call, plan }: { readonly call: ToolRequest; readonly plan: ToolCallResponse }) =>
+      submitToolCall(call, plan.verdict.startsWith('NEEDS') ? { seen: plan.seen } : null),
+    onSuccess: onClose,
+    // The target may have changed, so the user needs to see a new plan before trying again.
+    onError: () => void refetch(),
+  })
+
+  const isSameCall = JSON.stringify(submit.variables?.call.args) === JSON.stringify(request.args)
+  const submitError = isSameCall ? submit.error : null
+  const planRefusal = isCurrent ? getRefusal(error, preview) : null
+  const refusal = planRefusal ?? getRefusal(submitError, undefined)
+  const serverError = refusal?.argument ? { argument: refusal.argument, message: refusal.message } : null
+  const plan = preview && isPermitted(preview) ? preview.plan : null
+
+  return (
+    <Form
+      submitLabel={submitLabel}
+      busyLabel="Sending…"
+      busy={submit.isPending}
+      canSubmit={isCurrent && plan !== null}
+      danger={danger}
+      onSubmit={() => preview && submit.mutate({ call: request, plan: preview })}
+      onCancel={onClose}
+    >
+      <div className="action-layout">
+        <div className="stack">
+          <FormContext value={{ form, serverError, setErrorShownAtField }}>{children}</FormContext>
+        </div>
+        <section className="action-plan stack" aria-label="Plan" aria-busy={isPlannable && !isCurrent}>
+          <h3 className="inline">Plan {plan && <TierBadge tier={plan.tier} />}</h3>
+          <ErrorMessage error={obstacle} />
+          <p className="dim action-plan-status" role="status">
+            {obstacle ? null : getStatus(form, isCurrent, errorShownAtField)}
+          </p>
+          {!errorShownAtField && <ErrorMessage error={planRefusal} />}
+          {!errorShownAtField && !planRefusal && <ActionError error={submitError} />}
+          {planRefusal && !errorShownAtField && (
+            <button type="button" className="btn btn-small" onClick={() => void refetch()}>
+              Check again
+            </button>
+          )}
+          {plan && <PlanDetails plan={plan} />}
+          {plan?.tier === 'orange' && preview?.verdict.startsWith('NEEDS') && <p>You enter the approval passphrase in the next step.</p>}
+        </section>
+      </div>
+    </Form>
+  )
+}
+
+function getStatus(form: FormModel, isCurrent: boolean, errorShownAtField: boolean): string | null {
+  if (form.errors.size > 0 || errorShownAtField) {
+    return 'Correct the marked field.'
+  }
+  return form.prompts[0] ?? (isCurrent ? null : 'Checking…')
+}

@@ -1,0 +1,68 @@
+import { useQuery } from '@tanstack/react-query'
+import type { DeniedAction, DeniedActions } from '../../contract/pending-actions.ts'
+import { request } from '../../lib/request.ts'
+import { buildPath } from '../../lib/urlPath.ts'
+import { useClusterStore } from '../clusters/store.ts'
+
+const STALE_TIME_MS = 60_000
+const none: readonly DeniedAction[] = []
+
+const nodeTools = new Set([
+  'create_container',
+  'create_vm',
+  'create_vm_from_template',
+  'download_image',
+  'download_template',
+  'evacuate_node',
+  'reboot_node',
+  'refresh_updates',
+  'restore_backup',
+  'wake_node',
+])
+
+/** These run over SSH and do not depend on the API token. */
+const sshTools = new Set(['refresh_container_updates', 'upgrade_container'])
+
+/**
+ * The actions on a guest (a VMID) or a node (a name) that the cluster's API token cannot perform.
+ * Empty while loading and after an error: the gate checks every call anyway.
+ */
+export function useDeniedActions(cluster: string, target: number | string | null): readonly DeniedAction[] {
+  const collection = typeof target === 'number' ? 'guests' : 'nodes'
+  const query = useQuery({
+    queryKey: ['denied-actions', cluster, collection, target],
+    queryFn: () =>
+      request<DeniedActions>(buildPath('api', 'clusters', cluster, collection, target ?? '', 'denied-actions')),
+    enabled: cluster !== '' && target !== null,
+    staleTime: STALE_TIME_MS,
+    retry: false,
+    meta: { keepAfterAction: true },
+  })
+  return query.data?.actions ?? none
+}
+
+interface Target {
+  readonly guest?: unknown
+  readonly node?: unknown
+}
+
+/** Why the API token cannot run `tool` on the guest or node, or null. */
+export function useDenial(cluster: string, tool: string, { guest, node }: Target): DeniedAction | null {
+  const needsAnyNode = nodeTools.has(tool) && typeof node !== 'string'
+  const anyNode = useClusterStore(({ clusters }) => {
+    const nodes = needsAnyNode ? [...(clusters[cluster]?.nodes.values() ?? [])] : []
+    return nodes.find(({ status }) => status === 'online')?.name ?? null
+  })
+  let target: number | string | null = null
+  if (nodeTools.has(tool)) {
+    target = typeof node === 'string' ? node : anyNode
+  } else if (typeof guest === 'number' && !sshTools.has(tool)) {
+    target = guest
+  }
+  const denial = useDeniedActions(cluster, target).find((denied) => denied.tool === tool) ?? null
+  // A privilege that is missing on one node or storage may be granted on another.
+  if (needsAnyNode && denial?.missing.every(({ path }) => /^\/(nodes|storage)\//.test(path))) {
+    return null
+  }
+  return denial
+}

@@ -1,0 +1,30 @@
+import type { MenuItem } from '../../components/Menu.tsx'
+import type { GuestView } from '../../contract/hubs.gen.ts'
+import { startAction } from './startAction.ts'
+import type { ResourceAction } from './store.ts'
+import { useActionsBlocked } from './useActionsBlocked.ts'
+import { useDeniedActions } from './useDeniedActions.ts'
+
+/** Which of a guest's actions are disabled, and why. Privileges are loaded only while `enabled`. */
+export function useGuestActions(cluster: string, guest: GuestView, enabled = true) {
+  const blockedReason = useActionsBlocked()
+  const guestDenials = useDeniedActions(cluster, enabled ? guest.vmid : null)
+  const nodeDenials = useDeniedActions(cluster, enabled ? guest.node : null)
+  const findDenial = ({ tool }: ResourceAction) =>
+    guestDenials.find((denied) => denied.tool === tool) ?? nodeDenials.find((denied) => denied.tool === tool)
+  const getDisabledReason = (action: ResourceAction) => blockedReason ?? findDenial(action)?.reason
+  return {
+    getDisabledReason,
+    getDenials: (actions: readonly ResourceAction[]) => actions.flatMap((action) => findDenial(action) ?? []),
+    toMenuItem: (action: ResourceAction): MenuItem => {
+      const missing = [...new Set(findDenial(action)?.missing.map(({ privilege }) => privilege))]
+      const shortReason = missing.length > 0 ? `The API token lacks ${missing.join(', ')}.` : findDenial(action)?.reason
+      return {
+        label: action.label,
+        danger: action.danger,
+        disabledReason: blockedReason ?? shortReason,
+        onSelect: () => startAction(action),
+      }
+    },
+  }
+}
