@@ -1,13 +1,15 @@
 import { expect, type Page, test } from '@playwright/test'
 import { liveIndicator, signIn } from '../tests/support/pageHelpers.ts'
 import { Server, Simulator } from '../tests/support/stack.ts'
-import { traceMainThread, type MainThreadStats } from '../tests/support/trace.ts'
+import { type MainThreadStats, traceMainThread } from '../tests/support/trace.ts'
 
 const GUESTS = 5_000
-/** Deltas come every 10 s, so each pass sees at least one. */
-const WATCHED = 11_000
-/** An odd number, so that one of them is in the middle. */
+/** Live updates arrive every 10 s, so each pass includes at least one. */
+const UPDATE_WINDOW_MS = 11_000
+/** Odd, so that there is a median. */
 const PASSES = 5
+/** With 20 samples, the 95th percentile is the second slowest. */
+const SAMPLES = 20
 
 let fleet: Simulator
 let server: Server
@@ -30,114 +32,237 @@ test.afterAll(async () => {
   await fleet?.stop()
 })
 
-const ms = (value: number) => `${value.toFixed(value < 10 ? 1 : 0)} ms`
-const figure = (what: string, value: string, bound: string) =>
-  test.info().annotations.push({ type: 'figure', description: [what, value, bound].join('\t') })
+const formatMs = (value: number) => `${value.toFixed(value < 10 ? 1 : 0)} ms`
 
-async function seen(page: Page) {
-  await signIn(page, server.url)
+const reportFigure = (name: string, value: string, bound: string) =>
+  test.info().annotations.push({ type: 'figure', description: [name, value, bound].join('\t') })
+
+const percentile = (values: readonly number[], fraction: number) =>
+  [...values].sort((left, right) => left - right)[Math.ceil(values.length * fraction) - 1] ?? Number.NaN
+
+function expectP95(name: string, durations: readonly number[], boundMs: number) {
+  const p95 = percentile(durations, 0.95)
+  reportFigure(
+    `${name}: p95 (slowest)`,
+    `${formatMs(p95)} (${formatMs(Math.max(...durations))})`,
+    `< ${boundMs} ms`,
+  )
+  expect.soft(p95, name).toBeLessThan(boundMs)
+}
+
+// CSS selectors, because a role query builds the accessibility tree in a task longer than any of the dashboard's.
+const TABLE = 'table[aria-label="Guests"]'
+const GUEST_LINK = `${TABLE} a[data-vmid]`
+const GUEST_COUNT = `${GUESTS.toLocaleString('en')} guests`
+
+async function openGuests(page: Page) {
+  await signIn(page, server.url, '/c/fleet/guests')
   await expect(liveIndicator(page)).toHaveText('Live', { timeout: 60_000 })
-  await expect(page.getByText(`${GUESTS.toLocaleString('en')} guests`)).toBeVisible()
+  await expect(page.locator('.guest-count')).toContainText(GUEST_COUNT)
   await page.waitForTimeout(3_000)
 }
 
-interface Passes {
-  /** Of all passes, the share of the time in which the main thread was at work. */
-  readonly busy: number
-  /** The longest task by processor time, of the pass in the middle. */
-  readonly longest: number
-  /** The longest task by the clock, of the calmest pass: other work on the machine only ever adds to it. */
-  readonly held: number
+interface MainThreadLoad {
+  /** The mean over all passes. */
+  readonly busyFraction: number
+  /** The median of the passes' longest tasks. */
+  readonly longestTaskCpuMs: number
+  /** The minimum of the passes' longest tasks, because background load can only add wall time. */
+  readonly longestTaskWallMs: number
 }
 
-async function passes(page: Page, meanwhile: () => Promise<unknown>): Promise<Passes> {
-  const all: MainThreadStats[] = []
+async function measureMainThread(page: Page, action: () => Promise<unknown>): Promise<MainThreadLoad> {
+  const passes: MainThreadStats[] = []
   for (let pass = 0; pass < PASSES; pass++) {
-    all.push(await traceMainThread(page, meanwhile))
+    passes.push(await traceMainThread(page, action))
   }
-  test.info().annotations.push({ type: 'measured', description: JSON.stringify(all) })
-  const sorted = all.map(({ longestTaskCpuMs: longest }) => longest).sort((a, b) => a - b)
+  test.info().annotations.push({ type: 'measured', description: JSON.stringify(passes) })
+  const cpuTimes = passes.map((pass) => pass.longestTaskCpuMs)
   return {
-    busy: all.reduce((total, { busyFraction: busy }) => total + busy, 0) / PASSES,
-    longest: sorted[(PASSES - 1) / 2] as number,
-    held: Math.min(...all.map(({ longestTaskWallMs: held }) => held)),
+    busyFraction: passes.reduce((total, pass) => total + pass.busyFraction, 0) / PASSES,
+    longestTaskCpuMs: percentile(cpuTimes, 0.5),
+    longestTaskWallMs: Math.min(...passes.map((pass) => pass.longestTaskWallMs)),
   }
 }
 
-const longestTask = (what: string, { longest, held }: Passes) =>
-  figure(`${what}: longest task, CPU time (wall time)`, `${ms(longest)} (${ms(held)})`, '< 50 ms')
-
-function expectNoLongTask({ longest, held }: Passes) {
-  expect(longest).toBeLessThan(50)
-  expect(held).toBeLessThan(50)
+function expectNoLongTask(name: string, { longestTaskCpuMs, longestTaskWallMs }: MainThreadLoad) {
+  const value = `${formatMs(longestTaskCpuMs)} (${formatMs(longestTaskWallMs)})`
+  reportFigure(`${name}: longest task, CPU time (wall time)`, value, '< 50 ms')
+  expect(longestTaskCpuMs).toBeLessThan(50)
+  expect(longestTaskWallMs).toBeLessThan(50)
 }
 
-test('5 000 guests scroll smoothly and few of them are in the page', async ({ page }) => {
-  await seen(page)
-  const list = page.getByRole('listbox', { name: 'Guests' })
-  const frames: number[] = []
-  const work = await passes(page, async () => {
-    frames.push(
-      await list.evaluate(async (box) => {
-        const end = box.scrollHeight - box.clientHeight
-        const took: number[] = []
-        let last = performance.now()
-        for (let step = 0; step <= 240; step++) {
-          box.scrollTop = (end * step) / 240
-          const now = await new Promise<number>((painted) => requestAnimationFrame(painted))
-          took.push(now - last)
-          last = now
-        }
-        return took.sort((a, b) => a - b)[120] ?? 0
-      }),
+interface Interaction {
+  /** The element to click, or the input to type into. */
+  readonly selector: string
+  /** Selects the first match whose text starts with this. */
+  readonly label?: string
+  readonly type?: string
+  /** The interaction is complete when this element's text has changed, `requires` exists and nothing is loading. */
+  readonly changes: string
+  readonly requires?: string
+}
+
+/** Returns the milliseconds from an input to the painted result, timed inside the page. */
+function timeInteraction(page: Page, interaction: Interaction): Promise<number> {
+  return page.evaluate(async ({ selector, label = '', type, changes, requires = 'main' }) => {
+    const target = [...document.querySelectorAll<HTMLElement>(selector)].find((element) =>
+      element.textContent.trim().startsWith(label),
     )
-  })
-  figure('scrolling from the first guest to the last: median frame time', ms(Math.min(...frames)), '< 34 ms')
-  longestTask('scrolling', work)
-  expect(Math.min(...frames)).toBeLessThan(34)
-  expectNoLongTask(work)
-  expect(await list.locator('.guest').count()).toBeLessThan(60)
-  await expect(list.locator('.guest').last()).toHaveAttribute('aria-posinset', String(GUESTS))
+    if (!target) {
+      throw new Error(`No element matches ${selector} ${label}`)
+    }
+    const readText = () => document.querySelector(changes)?.textContent
+    const before = readText()
+    const isComplete = () =>
+      ![before, undefined].includes(readText()) &&
+      document.querySelector(requires) !== null &&
+      document.querySelector('main .loading, main[aria-busy="true"]') === null
+    const start = performance.now()
+    if (type === undefined) {
+      target.click()
+    } else {
+      // React ignores a value that is assigned through the element's own setter.
+      Object.getOwnPropertyDescriptor(HTMLInputElement.prototype, 'value')?.set?.call(target, type)
+      target.dispatchEvent(new Event('input', { bubbles: true }))
+    }
+    do {
+      await new Promise(requestAnimationFrame)
+      if (performance.now() - start > 30_000) {
+        throw new Error(`No result after 30 s: ${selector} ${label}`)
+      }
+    } while (!isComplete())
+    // A task queued from an animation frame runs after that frame is painted.
+    await new Promise((resolve) => setTimeout(resolve))
+    return performance.now() - start
+  }, interaction)
+}
+
+test('sorting 5,000 guests takes under 100 ms', async ({ page }) => {
+  await openGuests(page)
+  for (const label of ['Name', 'CPU', 'Memory']) {
+    const durations: number[] = []
+    for (let sample = 0; sample < SAMPLES; sample++) {
+      durations.push(
+        await timeInteraction(page, { selector: `${TABLE} thead button`, label, changes: GUEST_LINK }),
+      )
+    }
+    expectP95(`sorting by ${label}`, durations, 100)
+  }
 })
 
-test('deltas of 5 000 guests keep the main thread almost idle', async ({ page }) => {
-  await seen(page)
-  const work = await passes(page, () => page.waitForTimeout(WATCHED))
-  figure(
-    `deltas every 10 s, watched for ${(PASSES * WATCHED) / 1_000} s: main thread busy time`,
-    `${(work.busy * 100).toFixed(1)} %`,
-    '< 5 %',
+test('filtering 5,000 guests takes under 100 ms', async ({ page }) => {
+  await openGuests(page)
+  const searches = ['4', '41', '412', '']
+  const durations: number[] = []
+  for (let sample = 0; sample < SAMPLES; sample++) {
+    const type = searches[sample % searches.length] ?? ''
+    durations.push(await timeInteraction(page, { selector: '.guest-search', type, changes: '.guest-count' }))
+  }
+  expectP95('filtering', durations, 100)
+})
+
+test('5,000 guests scroll smoothly during live updates, with few rows rendered', async ({ page }) => {
+  await openGuests(page)
+  const medianFrameTimes: number[] = []
+  const load = await measureMainThread(page, async () => {
+    const frameTimes = await page.evaluate(async (durationMs) => {
+      const times: number[] = []
+      const start = performance.now()
+      let previous = start
+      let progress = 0
+      while (progress < 1) {
+        progress = Math.min(1, (previous - start) / durationMs)
+        window.scrollTo(0, document.documentElement.scrollHeight * progress)
+        const now = await new Promise<number>(requestAnimationFrame)
+        times.push(now - previous)
+        previous = now
+      }
+      return times
+    }, UPDATE_WINDOW_MS)
+    medianFrameTimes.push(percentile(frameTimes, 0.5))
+  })
+  const frameTime = Math.min(...medianFrameTimes)
+  reportFigure(
+    'scrolling from the first guest to the last: median frame time',
+    formatMs(frameTime),
+    '< 34 ms',
   )
-  longestTask('deltas', work)
-  expect(work.busy).toBeLessThan(0.05)
-  expectNoLongTask(work)
+  expectNoLongTask('scrolling', load)
+  expect(frameTime).toBeLessThan(34)
+  const rows = page.locator(`${TABLE} tbody tr[aria-rowindex]`)
+  expect(await rows.count()).toBeLessThan(60)
+  await expect(rows.last()).toHaveAttribute('aria-rowindex', String(GUESTS + 1))
 })
 
-test('the palette finds one of 5 000 guests without holding the page up', async ({ page }) => {
-  await seen(page)
-  const work = await passes(page, async () => {
+test('live updates of 5,000 guests keep the main thread almost idle', async ({ page }) => {
+  await openGuests(page)
+  const load = await measureMainThread(page, () => page.waitForTimeout(UPDATE_WINDOW_MS))
+  reportFigure(
+    `live updates every 10 s, for ${(PASSES * UPDATE_WINDOW_MS) / 1_000} s: main thread busy time`,
+    `${(load.busyFraction * 100).toFixed(1)}%`,
+    '< 5%',
+  )
+  expectNoLongTask('live updates', load)
+  expect(load.busyFraction).toBeLessThan(0.05)
+})
+
+test('the command palette finds one of 5,000 guests without a long task', async ({ page }) => {
+  await openGuests(page)
+  const load = await measureMainThread(page, async () => {
     await page.keyboard.press('Control+k')
-    await expect(page.getByRole('combobox', { name: 'Go to or do' })).toBeFocused()
-    await page.keyboard.type('4', { delay: 80 })
-    await page.keyboard.type('12', { delay: 80 })
-    const found = page.getByRole('listbox', { name: 'Found' }).getByRole('option')
-    await expect(found.first()).toContainText('412')
+    await expect(page.getByRole('combobox', { name: 'Search' })).toBeFocused()
+    await page.keyboard.type('412', { delay: 80 })
+    const results = page.getByRole('listbox', { name: 'Results' }).getByRole('option')
+    await expect(results.first()).toContainText('412')
     await page.keyboard.press('Escape')
-    await expect(found).toHaveCount(0)
+    await expect(results).toHaveCount(0)
   })
-  longestTask('finding a guest in the palette', work)
-  expectNoLongTask(work)
+  expectNoLongTask('finding a guest in the palette', load)
 })
 
-test('5 000 guests come without holding the page up', async ({ page }) => {
-  await seen(page)
-  const list = page.getByRole('listbox', { name: 'Guests' })
-  const work = await passes(page, async () => {
+test('5,000 guests load without a long task', async ({ page }) => {
+  await openGuests(page)
+  const load = await measureMainThread(page, async () => {
     await page.reload()
-    // An `expect` that has to wait draws up the page's whole accessibility tree, in a task longer than any of ours.
-    await list.locator('.guest').first().waitFor()
-    await page.getByText(`${GUESTS.toLocaleString('en')} guests`).waitFor()
+    await page.locator(GUEST_LINK).first().waitFor()
+    await page.locator('.guest-count', { hasText: GUEST_COUNT }).waitFor()
   })
-  longestTask('loading the page', work)
-  expectNoLongTask(work)
+  expectNoLongTask('loading the page', load)
+})
+
+test('every page shows its data within 300 ms of the click', async ({ page }) => {
+  test.setTimeout(300_000)
+  await openGuests(page)
+  const changes = 'main h1'
+  const tableRow = 'main tbody tr'
+  const navigate = (label: string, requires = 'main') => ({
+    selector: 'nav[aria-label="Main"] a',
+    label,
+    changes,
+    requires,
+  })
+  const tour: Readonly<Record<string, Interaction>> = {
+    Guest: { selector: GUEST_LINK, changes, requires: '.guest-summary' },
+    Overview: navigate('Overview', 'main .card'),
+    Nodes: navigate('Nodes', tableRow),
+    Node: { selector: 'main tbody a[href*="/node/"]', changes, requires: 'main .card' },
+    Storage: navigate('Storage', tableRow),
+    Backups: navigate('Backups', tableRow),
+    Updates: navigate('Updates'),
+    Incidents: navigate('Incidents'),
+    Activity: navigate('Activity'),
+    Automation: navigate('Automation'),
+    Settings: navigate('Settings'),
+    Guests: navigate('Guests', GUEST_LINK),
+  }
+  const durations = new Map(Object.keys(tour).map((name) => [name, [] as number[]]))
+  for (let sample = 0; sample < SAMPLES; sample++) {
+    for (const [name, interaction] of Object.entries(tour)) {
+      durations.get(name)?.push(await timeInteraction(page, interaction))
+    }
+  }
+  for (const [name, samples] of durations) {
+    expectP95(`opening ${name}`, samples, 300)
+  }
 })

@@ -25,16 +25,30 @@ test.afterAll(async () => {
   await simulator?.stop()
 })
 
-test('a list of 5,000 guests renders only the visible rows and scrolls to the last one', async ({ page }) => {
-  await signIn(page, server.url)
+test('a table of 5,000 guests renders only the visible rows, scrolls to the last one, sorts and filters', async ({
+  page,
+}) => {
+  await signIn(page, server.url, '/c/fleet/guests')
   await expect(liveIndicator(page)).toHaveText('Live')
-  await expect(page.getByText('5,000 guests')).toBeVisible()
-  const list = page.getByRole('listbox', { name: 'Guests' })
+  const count = page.locator('.guest-count')
+  await expect(count).toHaveText(/^5,000 guests/)
+  const table = page.getByRole('table', { name: 'Guests' })
+  const rows = table.locator('tbody tr[aria-rowindex]')
+  const links = table.locator('a[data-vmid]')
 
-  await list.evaluate((box) => {
-    box.scrollTop = box.scrollHeight
-  })
+  await page.evaluate(() => window.scrollTo(0, document.documentElement.scrollHeight))
 
-  await expect(list.locator('.guest').last()).toHaveAttribute('aria-posinset', String(GUESTS))
-  expect(await list.locator('.guest').count()).toBeLessThan(60)
+  // The header is row 1.
+  await expect(rows.last()).toHaveAttribute('aria-rowindex', String(GUESTS + 1))
+  expect(await rows.count()).toBeLessThan(60)
+  const lastVmid = (await links.last().getAttribute('data-vmid')) ?? ''
+  const lastName = (await links.last().textContent()) ?? ''
+
+  await table.getByRole('button', { name: 'ID', exact: true }).click()
+  await page.evaluate(() => window.scrollTo(0, 0))
+  await expect(links.first()).toHaveAttribute('data-vmid', lastVmid)
+
+  await page.getByRole('searchbox', { name: 'Search guests' }).fill(`${lastName} ${lastVmid}`)
+  await expect(count).toHaveText(/^1 of 5,000 guests/)
+  await expect(links).toHaveText([lastName])
 })

@@ -1,97 +1,123 @@
-import { getGuestBackups } from '../guests/api.ts'
-import type { UnreadableStorage } from '../../contract/rest.gen.ts'
-import { useAnswer } from '../../hooks/useAnswer.ts'
-import { formatBytes, formatTime, formatDate } from '../../lib/format.ts'
-import { ActionButtons } from '../actions/ActionButtons.tsx'
-import { getBackupActions, getGuestManagementActions } from '../actions/resourceActions.ts'
-import { useHasRole } from '../auth/store.ts'
-import { useOnToolRunFinished } from '../actions/useOnToolRunFinished.ts'
-import { Notice } from '../../components/Notice.tsx'
+import { Download } from 'lucide-react'
+import { useMemo } from 'react'
+import { Badge } from '../../components/Badge.tsx'
+import { type Column, DataTable, type Sort } from '../../components/DataTable.tsx'
+import { Panel } from '../../components/Panel.tsx'
 import { QueryBoundary } from '../../components/QueryBoundary.tsx'
-import type { GuestTabProps } from '../guests/detail/GuestPage.tsx'
+import type { BackupView } from '../../contract/rest.gen.ts'
+import { downloadCsv } from '../../lib/csv.ts'
+import { formatBytes, formatTimestamp } from '../../lib/format.ts'
+import { ActionButton } from '../actions/ActionButton.tsx'
+import { useHasRole } from '../auth/store.ts'
+import type { GuestProps } from '../guests/detail/guestProps.ts'
+import { useGuestQuery } from '../guests/detail/useGuestQuery.ts'
+import { getGuestBackups } from './api.ts'
+import { BackUpButton } from './BackUpButton.tsx'
+import { toBackupCsvRows } from './backupCsv.ts'
+import { UnavailableSources } from './UnavailableSources.tsx'
 
-/** What could not be read may hold the newest backup, so it is told before the rest. */
-function Unread({ unread }: { unread: readonly UnreadableStorage[] }) {
-  if (unread.length === 0) {
-    return null
-  }
-  return (
-    <Notice title="Not all storages could be read" tone="warn">
-      <p>They may hold more backups than are listed here.</p>
-      <ul>
-        {unread.map((one) => (
-          <li key={one.storage}>
-            {one.storage}: {one.why}
-          </li>
-        ))}
-      </ul>
-    </Notice>
+const NEWEST_FIRST: Sort = { id: 'created', desc: true }
+
+const COLUMNS: readonly Column<BackupView>[] = [
+  {
+    id: 'created',
+    header: 'Created',
+    value: ({ at }) => (at === null ? null : Date.parse(at)),
+    cell: ({ at, volume }) => <span title={volume}>{at === null ? 'Unknown' : formatTimestamp(at)}</span>,
+    width: 150,
+    rowHeader: true,
+    descFirst: true,
+  },
+  {
+    id: 'size',
+    header: 'Size',
+    value: ({ bytes }) => bytes,
+    cell: ({ bytes }) => formatBytes(bytes),
+    width: 90,
+    align: 'right',
+    descFirst: true,
+  },
+  { id: 'storage', header: 'Storage', value: ({ storage }) => storage, width: 130 },
+  {
+    id: 'notes',
+    header: 'Notes',
+    value: ({ notes }) => notes,
+    cell: (backup) => (
+      <>
+        {backup.protected && <Badge tone="info">Protected</Badge>} {backup.notes}
+      </>
+    ),
+    wrap: true,
+    hideBelow: 'sm',
+  },
+]
+
+const getRowId = ({ storage, volume }: BackupView) => `${storage} ${volume}`
+
+const getActionColumn = (cluster: string, vmid: number, node: string): Column<BackupView> => ({
+  id: 'actions',
+  header: 'Actions',
+  cell: ({ volume }) => (
+    <>
+      <ActionButton cluster={cluster} dialog={{ kind: 'restore', cluster, vmid, volume, node }}>
+        Restore…
+      </ActionButton>{' '}
+      <ActionButton
+        cluster={cluster}
+        request={{ title: `Delete backup ${volume}`, tool: 'delete_backup', args: { volume, cluster } }}
+        danger
+      >
+        Delete backup
+      </ActionButton>
+    </>
+  ),
+  width: 230,
+  align: 'right',
+  hideHeader: true,
+})
+
+export function GuestBackupsTab({ cluster, guest }: GuestProps) {
+  const { vmid, node } = guest
+  const backups = useGuestQuery('guestBackups', cluster, vmid, getGuestBackups)
+  const isOperator = useHasRole('operator')
+  const columns = useMemo(
+    () => (isOperator ? [...COLUMNS, getActionColumn(cluster, vmid, node)] : COLUMNS),
+    [isOperator, cluster, vmid, node],
   )
-}
-
-export function GuestBackupsTab({ cluster, guest }: GuestTabProps) {
-  const asked = useAnswer(`backups ${cluster} ${guest.vmid}`, () => getGuestBackups(cluster, guest.vmid))
-  const may = useHasRole('operator')
-  useOnToolRunFinished(asked.reload)
-  const now = getGuestManagementActions(cluster, guest).filter(({ tool }) => tool === 'backup_guest')
+  const items = backups.data?.items ?? []
+  const actions = (
+    <div className="inline">
+      {items.length > 0 && (
+        <button
+          type="button"
+          className="btn"
+          onClick={() => downloadCsv(`backups-${vmid}.csv`, toBackupCsvRows(items))}
+        >
+          <Download size={14} /> Export CSV
+        </button>
+      )}
+      {!guest.template && !guest.missing && <BackUpButton cluster={cluster} vmid={vmid} />}
+    </div>
+  )
   return (
-    <section className="panel detail-facts" aria-labelledby="backups-title">
-      <div className="detail-title">
-        <h2 id="backups-title">Backups</h2>
-        <ActionButtons label={`Make a backup of ${guest.name}`} actions={now} />
-      </div>
-      <QueryBoundary subject="backups" query={asked}>
-        {(list) => (
+    <Panel title="Backups" actions={actions} flush>
+      <QueryBoundary subject="backups" query={backups}>
+        {({ unread }) => (
           <>
-            <Unread unread={list.unread} />
-            {list.items.length === 0 ? (
-              <Notice title={list.unread.length === 0 ? 'No backups' : 'No backups found'} tone="warn">
-                <p>No storage that can be read holds a backup of {guest.name}.</p>
-              </Notice>
-            ) : (
-              <div className="table-box">
-                <table className="table">
-                  <thead>
-                    <tr>
-                      <th scope="col">Made</th>
-                      <th scope="col">Size</th>
-                      <th scope="col">Storage</th>
-                      <th scope="col">Notes</th>
-                      {may && <th scope="col">Actions</th>}
-                    </tr>
-                  </thead>
-                  <tbody>
-                    {[...list.items]
-                      .sort((a, b) => (b.at ?? '').localeCompare(a.at ?? ''))
-                      .map((backup) => (
-                        <tr key={`${backup.storage} ${backup.volume}`} title={backup.volume}>
-                          <th scope="row">
-                            {backup.at === null
-                              ? 'unknown'
-                              : `${formatDate(backup.at)} ${formatTime(backup.at).slice(0, 5)}`}
-                          </th>
-                          <td className="table-number">{formatBytes(backup.bytes)}</td>
-                          <td>{backup.storage}</td>
-                          <td>
-                            {backup.protected && <span className="tag">protected</span>} {backup.notes}
-                          </td>
-                          {may && (
-                            <td>
-                              <ActionButtons
-                                label={`What can be done with ${backup.volume}`}
-                                actions={getBackupActions(cluster, guest, backup)}
-                              />
-                            </td>
-                          )}
-                        </tr>
-                      ))}
-                  </tbody>
-                </table>
-              </div>
-            )}
+            <UnavailableSources
+              sources={unread.map(({ storage, why }) => ({ cluster, storage, reason: why }))}
+            />
+            <DataTable
+              label={`Backups of ${guest.name}`}
+              rows={items}
+              columns={columns}
+              getRowId={getRowId}
+              defaultSort={NEWEST_FIRST}
+              empty={unread.length === 0 ? 'No backups' : 'No backups on the readable storages'}
+            />
           </>
         )}
       </QueryBoundary>
-    </section>
+    </Panel>
   )
 }

@@ -1,29 +1,53 @@
-import type { BackupList, GuestConfig, SnapshotView, TaskLog, VolumePage } from '../../contract/rest.gen.ts'
-import { buildPath } from '../../lib/urlPath.ts'
+import type {
+  GuestAddressList,
+  GuestSystemInfo,
+  PendingGuestConfig,
+  ProxmoxLink,
+} from '../../contract/pending-guests.ts'
+import type { SnapshotView, TaskLog, VolumePage } from '../../contract/rest.gen.ts'
 import { request } from '../../lib/request.ts'
+import { buildPath } from '../../lib/urlPath.ts'
 
-const PATIENCE = 60_000
+/** The server forwards these requests to Proxmox. */
+const TIMEOUT_MS = 60_000
 
-const guest = (cluster: string, vmid: number, what: string) =>
-  buildPath('api', 'clusters', cluster, 'guests', vmid, what)
+const getGuestResource = <T>(cluster: string, vmid: number, resource: string): Promise<T> =>
+  request(buildPath('api', 'clusters', cluster, 'guests', vmid, resource), { timeoutMs: TIMEOUT_MS })
 
-export const getGuestConfig = (cluster: string, vmid: number): Promise<GuestConfig> =>
-  request(guest(cluster, vmid, 'config'), { timeoutMs: PATIENCE })
+export const getGuestConfig = (cluster: string, vmid: number): Promise<PendingGuestConfig> =>
+  getGuestResource(cluster, vmid, 'pending')
+
+export const getGuestSystemInfo = (cluster: string, vmid: number): Promise<GuestSystemInfo> =>
+  getGuestResource(cluster, vmid, 'system')
 
 export const getGuestSnapshots = (cluster: string, vmid: number): Promise<readonly SnapshotView[]> =>
-  request(guest(cluster, vmid, 'snapshots'), { timeoutMs: PATIENCE })
+  getGuestResource(cluster, vmid, 'snapshots')
 
-export const getGuestBackups = (cluster: string, vmid: number): Promise<BackupList> =>
-  request(guest(cluster, vmid, 'backups'), { timeoutMs: PATIENCE })
+/** Without `vmids`, returns the addresses of all running guests. */
+export const getGuestAddresses = (
+  cluster: string,
+  vmids: readonly number[] | null,
+): Promise<GuestAddressList> =>
+  request(buildPath('api', 'clusters', cluster, 'guest-addresses'), {
+    query: { vmids: vmids?.join(',') ?? null },
+    timeoutMs: TIMEOUT_MS,
+  })
 
-export const getStorageContent = (cluster: string, storage: string, node: string | null): Promise<VolumePage> =>
+export const getProxmoxLink = (cluster: string, vmid: number): Promise<ProxmoxLink> =>
+  request(buildPath('api', 'clusters', cluster, 'proxmox-link'), { query: { target: `guest/${vmid}` } })
+
+export const getStorageContent = (
+  cluster: string,
+  storage: string,
+  node: string | null,
+): Promise<VolumePage> =>
   request(buildPath('api', 'clusters', cluster, 'storages', storage, 'content'), {
     query: { node },
-    timeoutMs: PATIENCE,
+    timeoutMs: TIMEOUT_MS,
   })
 
 export const getTaskLog = (cluster: string, upid: string, start: number): Promise<TaskLog> =>
   request(buildPath('api', 'clusters', cluster, 'tasks', upid, 'log'), {
     query: { start, limit: 500 },
-    timeoutMs: PATIENCE,
+    timeoutMs: TIMEOUT_MS,
   })

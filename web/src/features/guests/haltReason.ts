@@ -1,11 +1,34 @@
-/** What makes a virtual machine stand still although nobody wants that, by QEMU's words, and what helps. */
-const halts: Readonly<Record<string, { readonly why: string; readonly cure: string }>> = {
-  'io-error': { why: 'its storage is full or fails', cure: 'See to the storage, then resume it.' },
-  'internal-error': { why: 'QEMU met an error', cure: 'Stop it, and start it again.' },
-  'guest-panicked': { why: 'its system has crashed', cure: 'Stop it, and start it again.' },
-  watchdog: { why: 'its watchdog has stopped it', cure: 'Look at its console, then resume it.' },
+export interface HaltReason {
+  /** Replaces the status, such as "Paused". */
+  readonly label: string
+  readonly cause: string
+  readonly fix: string
 }
 
-/** Null while it runs, is off, or was merely paused. */
-export const getHaltReason = ({ halt }: { readonly halt: string | null }) =>
-  halt === null ? null : (halts[halt] ?? null)
+/** The QEMU run states in which a VM is halted by a fault. */
+const HALT_REASONS: Readonly<Record<string, HaltReason>> = {
+  'io-error': {
+    label: 'I/O error',
+    cause: 'its storage is full or failing',
+    fix: 'Free up space or repair the storage, then click Resume.',
+  },
+  'internal-error': {
+    label: 'QEMU error',
+    cause: 'QEMU reported an internal error',
+    fix: 'Stop the VM and start it.',
+  },
+  'guest-panicked': {
+    label: 'Crashed',
+    cause: 'its operating system crashed',
+    fix: 'Stop the VM and start it.',
+  },
+  watchdog: {
+    label: 'Watchdog',
+    cause: 'its watchdog timer expired',
+    fix: 'Check the console, then click Resume.',
+  },
+}
+
+/** Returns null for a guest that is running, stopped or paused on request. */
+export const getHaltReason = ({ halt }: { readonly halt: string | null }): HaltReason | null =>
+  halt === null ? null : (HALT_REASONS[halt] ?? null)

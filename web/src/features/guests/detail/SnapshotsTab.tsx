@@ -1,68 +1,88 @@
-import { getGuestSnapshots } from '../api.ts'
-import { useAnswer } from '../../../hooks/useAnswer.ts'
-import { formatTime, formatDate } from '../../../lib/format.ts'
-import { ActionButtons } from '../../actions/ActionButtons.tsx'
-import { getSnapshotActions } from '../../actions/resourceActions.ts'
-import { useOnToolRunFinished } from '../../actions/useOnToolRunFinished.ts'
-import { StatusIcon } from '../../../components/StatusIcon.tsx'
-import { Notice } from '../../../components/Notice.tsx'
+import { Badge } from '../../../components/Badge.tsx'
+import { EmptyState } from '../../../components/EmptyState.tsx'
+import { Panel } from '../../../components/Panel.tsx'
 import { QueryBoundary } from '../../../components/QueryBoundary.tsx'
-import type { GuestTabProps } from './GuestPage.tsx'
-import { CreateSnapshot } from './CreateSnapshot.tsx'
-import { type SnapshotTreeNode, buildSnapshotTree } from './snapshotTree.ts'
+import type { SnapshotView } from '../../../contract/rest.gen.ts'
+import { formatTimestamp } from '../../../lib/format.ts'
+import { ActionButton } from '../../actions/ActionButton.tsx'
+import { getGuestSnapshots } from '../api.ts'
+import type { GuestProps } from './guestProps.ts'
+import { buildSnapshotTree, type SnapshotTreeNode } from './snapshotTree.ts'
+import { useGuestQuery } from './useGuestQuery.ts'
 
-export function SnapshotsTab({ cluster, guest }: GuestTabProps) {
-  const asked = useAnswer(`snapshots ${cluster} ${guest.vmid}`, () => getGuestSnapshots(cluster, guest.vmid))
-  useOnToolRunFinished(asked.reload)
+/** The prefix of the snapshots that Jarvis takes before a change. */
+const AUTOMATIC_PREFIX = 'jarvis-'
+
+export function SnapshotsTab({ cluster, guest }: GuestProps) {
+  const snapshots = useGuestQuery('guestSnapshots', cluster, guest.vmid, getGuestSnapshots)
+  const createButton = !guest.template && !guest.missing && (
+    <ActionButton cluster={cluster} dialog={{ kind: 'snapshot', cluster, vmid: guest.vmid }}>
+      Take snapshot…
+    </ActionButton>
+  )
   return (
-    <section className="panel detail-facts" aria-labelledby="snapshots-title">
-      <div className="detail-title">
-        <h2 id="snapshots-title">Snapshots</h2>
-        <CreateSnapshot cluster={cluster} guest={guest} />
-      </div>
-      <QueryBoundary subject="snapshots" query={asked}>
+    <Panel title="Snapshots" actions={createButton}>
+      <QueryBoundary subject="snapshots" query={snapshots}>
         {(list) =>
           list.every(({ current }) => current) ? (
-            <Notice title="No snapshots">
-              <p>None was taken of {guest.name}.</p>
-            </Notice>
+            <EmptyState title="No snapshots" />
           ) : (
-            <Branches branches={buildSnapshotTree(list)} cluster={cluster} guest={guest} />
+            <SnapshotTree nodes={buildSnapshotTree(list)} cluster={cluster} guest={guest} />
           )
         }
       </QueryBoundary>
-    </section>
+    </Panel>
   )
 }
 
-const Branches = ({ branches, cluster, guest }: GuestTabProps & { branches: readonly SnapshotTreeNode[] }) => (
-  <ul className="tree">
-    {branches.map(({ snapshot, children }) => (
-      <li key={snapshot.name}>
-        {snapshot.current ? (
-          <p className="tree-now">
-            <StatusIcon shape="disc" tone="accent" /> now
-          </p>
-        ) : (
-          <>
-            <p>
-              <StatusIcon shape="ring" tone="info" /> <b>{snapshot.name}</b>
-              {snapshot.memory && <span className="tag">with memory</span>}
-              <span className="mono dim">
-                {snapshot.at === null
-                  ? 'time unknown'
-                  : `${formatDate(snapshot.at)} ${formatTime(snapshot.at).slice(0, 5)}`}
-              </span>
-              {snapshot.description && <span className="tree-words">{snapshot.description}</span>}
-            </p>
-            <ActionButtons
-              label={`What can be done with ${snapshot.name}`}
-              actions={getSnapshotActions(cluster, guest, snapshot.name)}
-            />
-          </>
-        )}
-        {children.length > 0 && <Branches branches={children} cluster={cluster} guest={guest} />}
-      </li>
-    ))}
-  </ul>
-)
+function SnapshotTree({
+  nodes,
+  cluster,
+  guest,
+}: GuestProps & { readonly nodes: readonly SnapshotTreeNode[] }) {
+  return (
+    <ul className="snapshot-tree">
+      {nodes.map(({ snapshot, children }) => (
+        <li key={snapshot.name}>
+          {snapshot.current ? (
+            <div className="snapshot-row">
+              <Badge tone="accent">Current state</Badge>
+            </div>
+          ) : (
+            <SnapshotRow snapshot={snapshot} cluster={cluster} guest={guest} />
+          )}
+          {children.length > 0 && <SnapshotTree nodes={children} cluster={cluster} guest={guest} />}
+        </li>
+      ))}
+    </ul>
+  )
+}
+
+function SnapshotRow({ snapshot, cluster, guest }: GuestProps & { readonly snapshot: SnapshotView }) {
+  const { name } = snapshot
+  const deleteRequest = {
+    title: `Delete snapshot ${name} of ${guest.name}`,
+    tool: 'delete_snapshot',
+    args: { guest: guest.vmid, name, cluster },
+  }
+  return (
+    <div className="snapshot-row">
+      <b>{name}</b>
+      <span className="dim">{snapshot.at === null ? 'Time unknown' : formatTimestamp(snapshot.at)}</span>
+      {snapshot.memory && <Badge>Includes RAM</Badge>}
+      {name.startsWith(AUTOMATIC_PREFIX) && <Badge title="Taken by Jarvis before a change">Automatic</Badge>}
+      <span className="snapshot-description">{snapshot.description}</span>
+      <fieldset className="toolbar" aria-label={`Actions for snapshot ${name}`}>
+        <ActionButton
+          cluster={cluster}
+          dialog={{ kind: 'rollback', cluster, vmid: guest.vmid, snapshot: name }}
+        >
+          Roll back…
+        </ActionButton>
+        <ActionButton cluster={cluster} request={deleteRequest} danger>
+          Delete snapshot
+        </ActionButton>
+      </fieldset>
+    </div>
+  )
+}

@@ -1,21 +1,21 @@
 import { useMemo } from 'react'
+import { Panel } from '../../../components/Panel.tsx'
 import { TaskList } from '../../activity/tasks/TaskList.tsx'
-import { useCluster } from '../../clusters/store.ts'
-import type { GuestTabProps } from './GuestPage.tsx'
+import { useClusterStore } from '../../clusters/store.ts'
+import type { GuestProps } from './guestProps.ts'
 
-export function TasksTab({ cluster, guest }: GuestTabProps) {
-  const tasks = useCluster((whole) => whole.tasks)
-  const mine = useMemo(
+export function TasksTab({ cluster, guest }: GuestProps) {
+  const clusterTasks = useClusterStore(({ clusters }) => clusters[cluster]?.tasks)
+  const tasks = useMemo(
     () =>
-      [...(tasks?.values() ?? [])]
+      [...(clusterTasks?.values() ?? [])]
         .filter((task) => task.target === String(guest.vmid))
-        .sort((a, b) => b.startedAt.localeCompare(a.startedAt)),
-    [tasks, guest.vmid],
+        .sort((left, right) => right.startedAt.localeCompare(left.startedAt)),
+    [clusterTasks, guest.vmid],
   )
   return (
-    <section className="panel detail-facts" aria-labelledby="tasks-title">
-      <h2 id="tasks-title">Its tasks</h2>
-      <TaskList cluster={cluster} tasks={mine} />
-    </section>
+    <Panel title="Tasks" flush>
+      <TaskList cluster={cluster} tasks={tasks} />
+    </Panel>
   )
 }

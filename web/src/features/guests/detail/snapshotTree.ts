@@ -5,27 +5,25 @@ export interface SnapshotTreeNode {
   readonly children: readonly SnapshotTreeNode[]
 }
 
-const order = (a: SnapshotView, b: SnapshotView) =>
-  Number(a.current) - Number(b.current) ||
-  (a.at ?? '').localeCompare(b.at ?? '') ||
-  a.name.localeCompare(b.name)
+const compareSnapshots = (left: SnapshotView, right: SnapshotView) =>
+  Number(left.current) - Number(right.current) ||
+  (left.at ?? '').localeCompare(right.at ?? '') ||
+  left.name.localeCompare(right.name)
 
-/** Snapshots below what they were made from; one whose parent is gone, or that would be its own, stands at the root. */
+/** Nests snapshots under their parents. A snapshot with a missing parent or in a cycle becomes a root. */
 export function buildSnapshotTree(snapshots: readonly SnapshotView[]): readonly SnapshotTreeNode[] {
   const names = new Set(snapshots.map(({ name }) => name))
-  const below = (parent: string | null, above: ReadonlySet<string>): readonly SnapshotTreeNode[] =>
-    snapshots
-      .filter((each) => (each.parent !== null && names.has(each.parent) ? each.parent : null) === parent)
-      .filter((each) => !above.has(each.name))
-      .sort(order)
-      .map((snapshot) => ({ snapshot, children: below(snapshot.name, new Set([...above, snapshot.name])) }))
-  const roots = below(null, new Set())
   const placed = new Set<string>()
-  const visit = ({ snapshot, children }: SnapshotTreeNode) => {
-    placed.add(snapshot.name)
-    children.forEach(visit)
-  }
-  roots.forEach(visit)
-  const lost = snapshots.filter(({ name }) => !placed.has(name))
-  return [...roots, ...lost.map((snapshot) => ({ snapshot, children: [] }))]
+  const getParent = ({ parent }: SnapshotView) => (parent !== null && names.has(parent) ? parent : null)
+  const buildChildren = (parent: string | null): readonly SnapshotTreeNode[] =>
+    snapshots
+      .filter((snapshot) => getParent(snapshot) === parent && !placed.has(snapshot.name))
+      .sort(compareSnapshots)
+      .map((snapshot) => {
+        placed.add(snapshot.name)
+        return { snapshot, children: buildChildren(snapshot.name) }
+      })
+  const roots = buildChildren(null)
+  const unreachable = snapshots.filter(({ name }) => !placed.has(name))
+  return [...roots, ...unreachable.map((snapshot) => ({ snapshot, children: [] }))]
 }

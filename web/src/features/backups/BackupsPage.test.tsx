@@ -1,0 +1,80 @@
+// @vitest-environment happy-dom
+import { act, screen, waitFor } from '@testing-library/react'
+import { afterEach, expect, it, vi } from 'vitest'
+import { buildClusterView, buildDelta } from '../../../tests/support/clusterFixtures.ts'
+import { mockFetch } from '../../../tests/support/mockFetch.ts'
+import { renderWithProviders } from '../../../tests/support/render.tsx'
+import type { TaskView } from '../../contract/hubs.gen.ts'
+import type { BackupCoverageState, GuestBackupCoverage } from '../../contract/pending-guests.ts'
+import { useSessionStore } from '../auth/store.ts'
+import { applyDelta, clusterFromView } from '../clusters/clusterState.ts'
+import { setCluster } from '../clusters/store.ts'
+import BackupsPage from './BackupsPage.tsx'
+
+const COVERAGE = 'GET /api/backups/coverage?cluster=lab'
+
+const buildItem = (vmid: number, state: BackupCoverageState): GuestBackupCoverage => ({
+  cluster: 'lab',
+  vmid,
+  name: `guest-${vmid}`,
+  node: 'pve1',
+  type: 'vm',
+  state,
+  reason: null,
+  lastBackupAt: null,
+  lastVerifiedAt: null,
+  lastRestoreTestAt: null,
+  copies: 0,
+  sizeBytes: null,
+  storage: null,
+  lastResult: null,
+  lastTask: null,
+})
+
+const respondWith = (...items: GuestBackupCoverage[]) => ({ status: 200, body: { items, unavailable: [] } })
+const renderPage = () =>
+  renderWithProviders(<BackupsPage cluster="lab" params={{}} />, { path: '/c/lab/backups' })
+const getStatuses = () =>
+  [...document.querySelectorAll('tbody td:first-child')].map((cell) => cell.textContent)
+
+afterEach(() => vi.unstubAllGlobals())
+
+it('lists guests without a backup first and links a failed backup to its log', async () => {
+  useSessionStore.setState({ role: 'operator' })
+  const failed = { ...buildItem(101, 'failed'), lastResult: 'failed', lastTask: 'UPID:pve1:1' } as const
+  mockFetch({ [COVERAGE]: respondWith(buildItem(100, 'ok'), failed, buildItem(102, 'none')) })
+  renderPage()
+  expect(await screen.findAllByText('Back up now')).toHaveLength(3)
+  expect(getStatuses()).toEqual(['No backup', 'Failed', 'Backed up'])
+  const logUrl = decodeURIComponent(screen.getByText('Failed (log)').getAttribute('href') ?? '')
+  expect(logUrl).toBe('/c/lab/tasks?upid=UPID:pve1:1')
+})
+
+it('reports an unreadable cluster as unknown', async () => {
+  const unavailable = [{ cluster: 'lab', storage: null, reason: 'Connection refused.' }]
+  mockFetch({ [COVERAGE]: { status: 200, body: { items: [], unavailable } } })
+  renderPage()
+  expect(await screen.findByText('Cluster lab: Connection refused.')).toBeTruthy()
+  expect(screen.getByText('Backup status unknown')).toBeTruthy()
+})
+
+it('reloads when a backup task ends', async () => {
+  const task: TaskView = {
+    upid: 'UPID:pve1:1',
+    node: 'pve1',
+    type: 'vzdump',
+    target: '100',
+    user: 'root@pam',
+    startedAt: '2026-01-31T12:00:00Z',
+    endedAt: null,
+    state: 'running',
+    exitStatus: null,
+  }
+  const cluster = clusterFromView(buildClusterView('lab', [], { tasks: [task] }), 1)
+  setCluster(cluster)
+  mockFetch({ [COVERAGE]: [respondWith(buildItem(100, 'none')), respondWith(buildItem(100, 'ok'))] })
+  renderPage()
+  await waitFor(() => expect(getStatuses()).toEqual(['No backup']))
+  act(() => setCluster(applyDelta(cluster, buildDelta({ tasks: [{ ...task, state: 'ok' }] }), 2)))
+  await waitFor(() => expect(getStatuses()).toEqual(['Backed up']))
+})

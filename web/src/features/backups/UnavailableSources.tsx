@@ -1,0 +1,20 @@
+import { Notice } from '../../components/Notice.tsx'
+import type { UnavailableBackupSource } from '../../contract/pending-guests.ts'
+
+/** Warns that a backup list is incomplete. */
+export function UnavailableSources({ sources }: { readonly sources: readonly UnavailableBackupSource[] }) {
+  if (sources.length === 0) {
+    return null
+  }
+  return (
+    <Notice title="Some backups cannot be listed" tone="warn">
+      <ul>
+        {sources.map(({ cluster, storage, reason }) => (
+          <li key={`${cluster}/${storage}/${reason}`}>
+            {storage === null ? `Cluster ${cluster}` : `Storage ${storage} (${cluster})`}: {reason}
+          </li>
+        ))}
+      </ul>
+    </Notice>
+  )
+}

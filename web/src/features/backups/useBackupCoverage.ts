@@ -1,0 +1,20 @@
+import { useQuery } from '@tanstack/react-query'
+import type { TaskView } from '../../contract/hubs.gen.ts'
+import { useRefetchOnTasks } from '../guests/useRefetchOnTasks.ts'
+import { getBackupCoverage } from './api.ts'
+
+const REFETCH_INTERVAL_MS = 60_000
+
+/** A task that creates or deletes a backup. */
+export const isBackupTask = ({ type }: TaskView): boolean => type === 'vzdump' || type === 'imgdel'
+
+/** The backup state of every guest, worst first. An empty `cluster` means all clusters. */
+export function useBackupCoverage(cluster: string) {
+  const queryKey = ['backupCoverage', cluster]
+  useRefetchOnTasks(queryKey, cluster, isBackupTask)
+  return useQuery({
+    queryKey,
+    queryFn: () => getBackupCoverage(cluster),
+    refetchInterval: REFETCH_INTERVAL_MS,
+  })
+}

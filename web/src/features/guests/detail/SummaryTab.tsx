@@ -1,0 +1,161 @@
+import { Link } from '@tanstack/react-router'
+import { useMemo } from 'react'
+import { DescriptionList } from '../../../components/DescriptionList.tsx'
+import { Panel } from '../../../components/Panel.tsx'
+import { QueryBoundary } from '../../../components/QueryBoundary.tsx'
+import { UsageBar } from '../../../components/UsageBar.tsx'
+import {
+  capitalize,
+  formatByteRate,
+  formatBytes,
+  formatCount,
+  formatTimestamp,
+  formatUsage,
+  safeRatio,
+} from '../../../lib/format.ts'
+import { guestPath, nodePath } from '../../../lib/paths.ts'
+import { LastBackup } from '../../backups/LastBackup.tsx'
+import { useBackupCoverage } from '../../backups/useBackupCoverage.ts'
+import {
+  cpuChart,
+  diskChart,
+  diskIoChart,
+  memoryChart,
+  networkChart,
+} from '../../history/chartDefinitions.ts'
+import { MetricHistorySection } from '../../history/MetricHistorySection.tsx'
+import { getGuestConfig } from '../api.ts'
+import { Elapsed } from '../Elapsed.tsx'
+import { GuestTags } from '../GuestTags.tsx'
+import { getDiskUsed, isActive } from '../guestFacts.ts'
+import type { GuestProps } from './guestProps.ts'
+import { isPending } from './hardware.ts'
+import { SystemPanel } from './SystemPanel.tsx'
+import { useGuestQuery } from './useGuestQuery.ts'
+
+export function SummaryTab({ cluster, guest }: GuestProps) {
+  const { maxMemory, maxDisk, type } = guest
+  const charts = useMemo(() => {
+    const common = [cpuChart, memoryChart(maxMemory), networkChart, diskIoChart]
+    // Proxmox records no disk usage for VMs.
+    return type === 'container' ? [...common, diskChart('Disk', maxDisk)] : common
+  }, [maxMemory, maxDisk, type])
+  const config = useGuestQuery('guestConfig', cluster, guest.vmid, getGuestConfig)
+  const pendingCount = config.data?.entries.filter(isPending).length ?? 0
+  return (
+    <>
+      {pendingCount > 0 && (
+        <p className="text-warn">
+          <Link className="link" to={`${guestPath(cluster, guest.vmid)}/config`}>
+            {formatCount(pendingCount, 'pending change')}
+          </Link>{' '}
+          will take effect at the next start.
+        </p>
+      )}
+      <div className="guest-summary">
+        <UsagePanel cluster={cluster} guest={guest} />
+        <DetailsPanel cluster={cluster} guest={guest} />
+        <SystemPanel cluster={cluster} guest={guest} />
+        <Panel title="Notes">
+          <QueryBoundary query={config} subject="notes" lines={2}>
+            {({ notes }) =>
+              notes ? <p className="guest-notes">{notes}</p> : <p className="dim">No notes</p>
+            }
+          </QueryBoundary>
+        </Panel>
+      </div>
+      <MetricHistorySection cluster={cluster} target={`guest/${guest.vmid}`} charts={charts} />
+    </>
+  )
+}
+
+function UsagePanel({ guest }: GuestProps) {
+  const cores = guest.maxCpu === null ? null : formatCount(guest.maxCpu, 'core')
+  if (guest.status === 'stopped') {
+    return (
+      <Panel title="Resources">
+        <DescriptionList
+          rows={[
+            ['CPU', cores],
+            ['Memory', formatBytes(guest.maxMemory)],
+            ['Disk size', formatBytes(guest.maxDisk)],
+          ]}
+        />
+      </Panel>
+    )
+  }
+  const diskUsed = getDiskUsed(guest)
+  return (
+    <Panel title="Resources">
+      <div className="stack">
+        <UsageBar label={cores ? `CPU (${cores})` : 'CPU'} fraction={guest.cpu} showLabel />
+        <UsageBar
+          label="Memory"
+          fraction={safeRatio(guest.memory, guest.maxMemory)}
+          text={formatUsage(guest.memory, guest.maxMemory)}
+          showLabel
+        />
+        {diskUsed !== null && (
+          <UsageBar
+            label="Disk"
+            fraction={safeRatio(diskUsed, guest.maxDisk)}
+            text={formatUsage(diskUsed, guest.maxDisk)}
+            showLabel
+          />
+        )}
+        <DescriptionList
+          rows={[
+            ...(diskUsed === null ? [['Disk size', formatBytes(guest.maxDisk)] as const] : []),
+            ['Host memory usage', formatBytes(guest.memoryHost)],
+            ['Network in / out', `${formatByteRate(guest.netIn)} / ${formatByteRate(guest.netOut)}`],
+            ['Disk read / write', `${formatByteRate(guest.diskRead)} / ${formatByteRate(guest.diskWrite)}`],
+          ]}
+        />
+      </div>
+    </Panel>
+  )
+}
+
+function renderUptime(guest: GuestProps['guest']) {
+  if (guest.status === 'stopped') {
+    return 'Not running'
+  }
+  if (!isActive(guest) || guest.startedAt === null) {
+    return null
+  }
+  return (
+    <>
+      <Elapsed since={guest.startedAt} /> (since {formatTimestamp(guest.startedAt)})
+    </>
+  )
+}
+
+function DetailsPanel({ cluster, guest }: GuestProps) {
+  const coverage = useBackupCoverage(cluster).data?.items.find(({ vmid }) => vmid === guest.vmid)
+  const nodeLink = (
+    <Link className="link" to={nodePath(cluster, guest.node)}>
+      {guest.node}
+    </Link>
+  )
+  const backupLink = (
+    <Link className="link" to={`${guestPath(cluster, guest.vmid)}/backups`}>
+      {coverage ? <LastBackup coverage={coverage} /> : 'View backups'}
+    </Link>
+  )
+  const tags = guest.tags.length > 0 ? <GuestTags tags={guest.tags} /> : 'None'
+  return (
+    <Panel title="Details">
+      <DescriptionList
+        rows={[
+          ['Node', nodeLink],
+          ['Uptime', renderUptime(guest)],
+          ['Last backup', backupLink],
+          ['HA state', guest.haState ? capitalize(guest.haState) : 'Not managed'],
+          ['Pool', guest.pool ?? 'None'],
+          ['Lock', guest.lock ?? 'None'],
+          ['Tags', tags],
+        ]}
+      />
+    </Panel>
+  )
+}

@@ -1,0 +1,14 @@
+import { GuestBackupsTab } from '../../backups/GuestBackupsTab.tsx'
+import { HardwareTab } from './HardwareTab.tsx'
+import { SnapshotsTab } from './SnapshotsTab.tsx'
+import { SummaryTab } from './SummaryTab.tsx'
+import { TasksTab } from './TasksTab.tsx'
+
+/** The IDs are part of the URL. */
+export const guestTabs = [
+  { id: '', title: 'Summary', Component: SummaryTab },
+  { id: 'config', title: 'Hardware', Component: HardwareTab },
+  { id: 'snapshots', title: 'Snapshots', Component: SnapshotsTab },
+  { id: 'backups', title: 'Backups', Component: GuestBackupsTab },
+  { id: 'tasks', title: 'Tasks', Component: TasksTab },
+] as const
