@@ -114,9 +114,12 @@ test('the CSV export contains the filtered guests', async ({ page }) => {
 
 test('a row shows its action while it runs, and a selection offers bulk actions', async ({ page }) => {
   await signIn(page, server.url, '/c/lab/guests')
-  const request = Promise.withResolvers<void>()
+  let releaseRequest = () => {}
+  const released = new Promise<void>((resolve) => {
+    releaseRequest = resolve
+  })
   await page.route('**/api/tools/execute', async (route) => {
-    await request.promise
+    await released
     await route.continue()
   })
   const status = findRow(page, 'spare').locator('.guest-status')
@@ -124,7 +127,7 @@ test('a row shows its action while it runs, and a selection offers bulk actions'
   await page.getByRole('button', { name: 'Actions for spare' }).click()
   await page.getByRole('menuitem', { name: 'Start', exact: true }).click()
   await expect(status).toHaveText('Starting…')
-  request.resolve()
+  releaseRequest()
   await expect(status).toHaveText('Running', { timeout: 30_000 })
 
   await page.getByRole('checkbox', { name: 'Select all' }).check()
