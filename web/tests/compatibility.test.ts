@@ -1,17 +1,18 @@
-import { cleanup, render, renderHook, screen } from '@testing-library/react'
+import { screen } from '@testing-library/react'
 import { createElement } from 'react'
 import { afterEach, expect, it, vi } from 'vitest'
-import { MainContent } from '../src/app/MainContent.tsx'
-import { findPage } from '../src/app/pages.ts'
+import { allDestinations } from '../src/app/routing/destinations.ts'
 import { readFiltersFromUrl } from '../src/features/activity/events/feedUrlFilters.ts'
-import { guestTabs as guestTabs } from '../src/features/guests/detail/GuestPage.tsx'
+import { guestTabs } from '../src/features/guests/detail/guestTabs.ts'
 import { sections } from '../src/features/settings/sections.ts'
 import { steps } from '../src/features/setup/steps.ts'
 import { ToolDetail } from '../src/features/tools/ToolDetail.tsx'
-import { useClusterKey } from '../src/features/clusters/store.ts'
+import { getCurrentClusterKey } from '../src/features/clusters/store.ts'
 import { navigate } from '../src/lib/navigation.ts'
 import { useTimeRangeStore } from '../src/features/history/timeRangeStore.ts'
 import { useSessionStore } from '../src/features/auth/store.ts'
+import { renderWithProviders } from './support/render.tsx'
+import { matchRoute } from './support/routes.ts'
 import { buildTool } from './support/toolFixtures.ts'
 
 // Released URLs: they are in bookmarks and in notifications that were already sent. Add rows; never change or remove
@@ -47,32 +48,51 @@ const urls: readonly (readonly [url: string, values: readonly string[]])[] = [
   ['/c/lab/storage/pve1/local', ['lab', 'pve1', 'local']],
   ['/c/lab/updates', ['lab']],
   ['/c/lab/updates/pve1', ['lab', 'pve1']],
+  ['/c/lab/guest/100/console', ['lab', '100']],
+  ['/c/lab/node/pve1/disks', ['lab', 'pve1', 'disks']],
+  ['/c/lab/guests', ['lab']],
+  ['/c/lab/nodes', ['lab']],
+  ['/c/lab/storage', ['lab']],
+  ['/c/lab/backups', ['lab']],
+  ['/c/lab/activity', ['lab']],
+  ['/c/lab/tasks', ['lab']],
+  ['/c/lab/automation', ['lab']],
+  ['/overview', []],
+  ['/guests', []],
+  ['/nodes', []],
+  ['/storage', []],
+  ['/backups', []],
+  ['/updates', []],
+  ['/incidents', []],
+  ['/activity', []],
+  ['/tasks', []],
+  ['/automation', []],
 ]
 
 const ids = (items: readonly { readonly id: string }[]) => items.map(({ id }) => id)
 
-// The panels of the overview are not under test.
-vi.mock('../src/app/panels.ts', () => ({ panels: [] }))
+afterEach(() => navigate('/'))
 
-afterEach(() => {
-  cleanup()
-  navigate('/')
-})
-
-it.each([
-  ['/', null],
-  ['/c/lab', 'lab'],
-])('%s opens the overview', (url, cluster) => {
-  navigate(url)
-  const { container } = render(createElement(MainContent))
-  expect(container.querySelector('section.overview')).not.toBeNull()
-  expect(renderHook(useClusterKey).result.current).toBe(cluster)
+it('/c/lab opens the overview of that cluster, and / has a route', () => {
+  navigate('/c/lab')
+  expect(matchRoute('/c/lab').pageId).toBe('overview')
+  expect(getCurrentClusterKey()).toBe('lab')
+  expect(matchRoute('/').pattern).toBe('/')
 })
 
 it.each(urls)('%s opens a page that receives its parameters', (url, values) => {
-  const found = findPage(url)
-  expect(found).not.toBeNull()
-  expect(Object.values(found?.params ?? {})).toEqual(values)
+  const { pageId, params } = matchRoute(url)
+  expect(pageId).toBeDefined()
+  expect(params).toEqual(values)
+})
+
+it.each([
+  ['/c/lab/feed', 'events'],
+  ['/c/lab/runbooks', 'automation'],
+  ['/c/lab/node/pve1/files', 'files'],
+  ['/c/lab/guest/100/console', 'console'],
+])('%s opens the page "%s"', (url, pageId) => {
+  expect(matchRoute(url).pageId).toBe(pageId)
 })
 
 it.each([
@@ -105,7 +125,7 @@ it.each(['config', 'snapshots', 'backups', 'tasks'])('/c/lab/guest/100/%s is a t
 })
 
 it.each(['/cameras/seen', '/cameras/faces'])('%s is a view of the cameras page', (url) => {
-  expect(findPage(url)?.page.places?.map(({ path }) => path)).toContain(url)
+  expect(allDestinations.map(({ target }) => target)).toContain(url)
 })
 
 it.each(['day', 'week', 'month', 'year', 'hour'])('?range=%s selects the range of the charts', (range) => {
@@ -117,14 +137,14 @@ it('the feed reads its filters from the query string', () => {
   navigate('/c/lab/feed?severity=error&kind=guest&target=100&from=2026-06-01&to=2026-06-02&everywhere')
   expect(readFiltersFromUrl()).toMatchObject({
     severity: 'error',
-    more: { kind: 'guest', target: '100', from: '2026-06-01', to: '2026-06-02', everywhere: true },
+    more: { kind: 'guest', target: '100', from: '2026-06-01', to: '2026-06-02', allClusters: true },
   })
 })
 
 it('/tools/start_vm fills in its arguments from the query string', () => {
   useSessionStore.setState({ role: 'operator' })
   navigate('/tools/start_vm?cluster=lab&guest=100')
-  render(createElement(ToolDetail, { tool: buildTool('start_vm', 'yellow', ['cluster', 'guest']) }))
+  renderWithProviders(createElement(ToolDetail, { tool: buildTool('start_vm', 'yellow', ['cluster', 'guest']) }))
   expect(screen.getAllByRole<HTMLInputElement>('textbox').map(({ value }) => value)).toEqual(['lab', '100'])
 })
 

@@ -53,14 +53,15 @@ function getBackgrounds(tokens: Tokens): readonly (readonly [string, Color])[] {
   ]
 }
 
-const themes = Object.keys(schemes).flatMap((scheme) => ACCENT_COLORS.map((accent) => [scheme, accent] as const))
+const themes = Object.keys(schemes).flatMap((scheme) =>
+  ACCENT_COLORS.map((accent) => [scheme, accent] as const),
+)
 
 it.each(themes)('every text color has enough contrast on every background: %s, %s', (scheme, accent) => {
   const schemeTokens = schemes[scheme] ?? {}
   const tokens = { ...schemeTokens, accent: schemeTokens[accentTokens[accent] ?? ''] ?? '' }
   const failures = getBackgrounds(tokens).flatMap(([background, under]) =>
-    TEXT_TOKENS
-      .map((token) => [token, contrast(parseColor(tokens, token), under)] as const)
+    TEXT_TOKENS.map((token) => [token, contrast(parseColor(tokens, token), under)] as const)
       .filter(([, ratio]) => ratio < 4.5)
       .map(([token, ratio]) => `${token} on ${background}: ${ratio.toFixed(2)}`),
   )

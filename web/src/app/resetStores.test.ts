@@ -4,7 +4,11 @@ import { setTaskProgress, useTaskProgressStore } from '../features/activity/task
 import { queryClient } from '../lib/queryClient.ts'
 import { clearClusterData, resetStores } from './resetStores.ts'
 
-const getQueryKeys = () => queryClient.getQueryCache().getAll().map(({ queryKey }) => queryKey.join(' '))
+const getQueryKeys = () =>
+  queryClient
+    .getQueryCache()
+    .getAll()
+    .map(({ queryKey }) => queryKey.join(' '))
 
 beforeEach(resetStores)
 
@@ -21,7 +25,10 @@ it('clears the data of a removed cluster and keeps that of other clusters', () =
 
 it('reloads a visible query when its cluster is replaced', async () => {
   queryClient.setQueryData(['config', 'lab'], 'old cluster')
-  const observer = new QueryObserver(queryClient, { queryKey: ['config', 'lab'], queryFn: async () => 'new cluster' })
+  const observer = new QueryObserver(queryClient, {
+    queryKey: ['config', 'lab'],
+    queryFn: async () => 'new cluster',
+  })
   const unsubscribe = observer.subscribe(() => {})
   clearClusterData('lab')
   expect(observer.getCurrentResult().data).toBeUndefined()
@@ -31,7 +38,10 @@ it('reloads a visible query when its cluster is replaced', async () => {
 
 it('does not give a response that was in flight to the next user', async () => {
   let respond = (_value: string) => {}
-  const queryFn = () => new Promise<string>((resolve) => { respond = resolve })
+  const queryFn = () =>
+    new Promise<string>((resolve) => {
+      respond = resolve
+    })
   const pending = queryClient.prefetchQuery({ queryKey: ['sessions'], queryFn })
   resetStores()
   respond('sessions of the previous user')

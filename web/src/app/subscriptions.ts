@@ -1,15 +1,18 @@
 import { resumeToolRuns } from '../features/actions/runTool.ts'
-import { subscribeToChat } from '../features/chat/live.ts'
-import { subscribeToClusters } from '../features/clusters/live.ts'
 import { subscribeToEvents } from '../features/activity/events/live.ts'
 import { subscribeToGate } from '../features/approvals/live.ts'
+import { subscribeToChat } from '../features/chat/live.ts'
 import { subscribeToHealth } from '../features/clusters/healthLive.ts'
+import { subscribeToClusters } from '../features/clusters/live.ts'
 import { subscribeToSpending } from '../features/spending/live.ts'
 import { subscribeToTerminals } from '../features/terminal/live.ts'
 import { subscribeToVoice } from '../features/voice/live.ts'
 
 /** Starts all live updates. They stop when the session’s signal aborts. */
-export function startSubscriptions(signal: AbortSignal, ensureSession: (unauthorized: boolean) => Promise<boolean>): void {
+export function startSubscriptions(
+  signal: AbortSignal,
+  ensureSession: (unauthorized: boolean) => Promise<boolean>,
+): void {
   void subscribeToClusters(signal, ensureSession)
   void subscribeToEvents(signal, ensureSession)
   void subscribeToGate(signal)

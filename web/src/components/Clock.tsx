@@ -1,5 +1,5 @@
-import { formatTime, formatDate } from '../lib/format.ts'
 import { useClockStore } from '../lib/clockStore.ts'
+import { formatDate, formatTime } from '../lib/format.ts'
 
 export function Clock() {
   const seconds = useClockStore((state) => Math.floor(state.now / 1_000))

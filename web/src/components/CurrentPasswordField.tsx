@@ -10,7 +10,8 @@ interface Props {
 
 const PASSWORD_ERROR_CODES = ['PASSWORD_WRONG', 'EMERGENCY_CODE']
 
-export const isPasswordError = (error: unknown): boolean => PASSWORD_ERROR_CODES.includes(describeError(error).code)
+export const isPasswordError = (error: unknown): boolean =>
+  PASSWORD_ERROR_CODES.includes(describeError(error).code)
 
 /** Asks for the user's password again before a sensitive change. */
 export const CurrentPasswordField = ({ value, onChange, error }: Props) => (

@@ -34,7 +34,12 @@ it('sorts names naturally, and unknown values last in both directions', () => {
 it('groups rows and selects all of them', () => {
   const onChange = vi.fn()
   render(
-    <DataTable {...props} groupBy={(guest) => guest.name.charAt(0)} selection={new Set()} onSelectionChange={onChange} />,
+    <DataTable
+      {...props}
+      groupBy={(guest) => guest.name.charAt(0)}
+      selection={new Set()}
+      onSelectionChange={onChange}
+    />,
   )
   expect(getNames()).toEqual(['db', 'web-10', 'web-2'])
   fireEvent.click(screen.getByLabelText('Select all'))

@@ -69,7 +69,12 @@ export function DataTable<T extends object>(props: Props<T>) {
     <>
       {toolbarEnd}
       {columnChooserKey && (
-        <ColumnChooser columns={columns} visibleColumns={visibleColumns} onChange={setVisible} onReset={reset} />
+        <ColumnChooser
+          columns={columns}
+          visibleColumns={visibleColumns}
+          onChange={setVisible}
+          onReset={reset}
+        />
       )}
     </>
   )
@@ -144,7 +149,11 @@ function Table<T extends object>(props: TableProps<T>) {
   }
 
   return (
-    <table aria-label={props.label} aria-rowcount={virtual ? lines.length + 1 : undefined} data-virtual={virtual}>
+    <table
+      aria-label={props.label}
+      aria-rowcount={virtual ? lines.length + 1 : undefined}
+      data-virtual={virtual}
+    >
       <thead>
         <tr aria-rowindex={virtual ? 1 : undefined}>
           {selection && (

@@ -7,7 +7,9 @@ export const DescriptionList = ({ rows }: { rows: readonly (readonly [string, Re
     {rows.map(([name, value]) => (
       <div key={name}>
         <dt>{name}</dt>
-        <dd>{value === UNKNOWN || value === null ? <span className="value-unknown">unknown</span> : value}</dd>
+        <dd>
+          {value === UNKNOWN || value === null ? <span className="value-unknown">unknown</span> : value}
+        </dd>
       </div>
     ))}
   </dl>

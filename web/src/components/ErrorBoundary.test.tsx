@@ -1,8 +1,8 @@
 import { cleanup, fireEvent, render, screen } from '@testing-library/react'
 import { lazy, Suspense } from 'react'
 import { afterEach, expect, it, vi } from 'vitest'
-import { ErrorBoundary } from './ErrorBoundary.tsx'
 import { DataUnavailable } from './DataUnavailable.tsx'
+import { ErrorBoundary } from './ErrorBoundary.tsx'
 
 const state = { broken: false }
 
@@ -66,7 +66,14 @@ it('hides a chunk that failed to load, or offers a reload', async () => {
 
 it('lists the missing privileges and the commands that grant them', () => {
   const commands = ['pveum acl modify / --tokens jarvis@pve!screen --roles PVEAuditor']
-  render(<DataUnavailable subject="guests" availability="hidden" missingPrivileges={['VM.Audit']} fixCommands={commands} />)
+  render(
+    <DataUnavailable
+      subject="guests"
+      availability="hidden"
+      missingPrivileges={['VM.Audit']}
+      fixCommands={commands}
+    />,
+  )
   expect(screen.getByText('No permission to view guests')).toBeTruthy()
   expect(screen.getByText(/VM\.Audit/)).toBeTruthy()
   expect(screen.getByText(commands[0] ?? '')).toBeTruthy()

@@ -1,5 +1,5 @@
 import { memo } from 'react'
-import { formatTime, formatDate } from '../lib/format.ts'
+import { formatDate, formatTime } from '../lib/format.ts'
 import { StatusIcon } from './StatusIcon.tsx'
 import { statusAppearance } from './statusAppearance.ts'
 
@@ -12,7 +12,13 @@ interface Props {
   readonly showDate?: boolean
 }
 
-export const EventRow = memo(function EventRow({ timestamp, severity, summary, subject, showDate = false }: Props) {
+export const EventRow = memo(function EventRow({
+  timestamp,
+  severity,
+  summary,
+  subject,
+  showDate = false,
+}: Props) {
   return (
     <li className="event" data-severity={severity}>
       {showDate && <p className="event-day">{formatDate(timestamp)}</p>}

@@ -18,7 +18,13 @@ interface Props {
 }
 
 /** A form with its error message and buttons. */
-export function Form({ submitLabel, busyLabel = submitLabel, busy = false, canSubmit = true, ...props }: Props) {
+export function Form({
+  submitLabel,
+  busyLabel = submitLabel,
+  busy = false,
+  canSubmit = true,
+  ...props
+}: Props) {
   const submitting = useRef(false)
   const submit = async () => {
     if (busy || !canSubmit || submitting.current) {

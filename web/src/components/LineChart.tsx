@@ -41,7 +41,10 @@ function buildLinePath(times: readonly number[], values: readonly (number | null
 }
 
 const getMaxValue = (lines: readonly ChartSeries[]) =>
-  lines.reduce((overallMax, line) => line.values.reduce<number>((max, value) => Math.max(max, value ?? 0), overallMax), 0)
+  lines.reduce(
+    (overallMax, line) => line.values.reduce<number>((max, value) => Math.max(max, value ?? 0), overallMax),
+    0,
+  )
 
 /** Removes the samples before the first known value. */
 function trimLeadingGap(times: readonly number[], lines: readonly ChartSeries[]) {
@@ -86,7 +89,9 @@ export function LineChart({ label, format, yMax, ...props }: Props) {
       </div>
       <div className="chart-times">
         <span>{times[0] === undefined ? '' : formatTime(times[0] * 1_000).slice(0, 5)}</span>
-        <span>{times.length < 2 ? 'Collecting data…' : formatTime((times.at(-1) ?? 0) * 1_000).slice(0, 5)}</span>
+        <span>
+          {times.length < 2 ? 'Collecting data…' : formatTime((times.at(-1) ?? 0) * 1_000).slice(0, 5)}
+        </span>
       </div>
     </figure>
   )

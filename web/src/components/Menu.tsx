@@ -30,7 +30,10 @@ interface Props {
 export function Menu({ label, trigger, className, items }: Props) {
   return (
     <BaseMenu.Root modal={false}>
-      <BaseMenu.Trigger className={className ?? (trigger ? 'btn' : 'btn btn-bare btn-icon')} aria-label={label}>
+      <BaseMenu.Trigger
+        className={className ?? (trigger ? 'btn' : 'btn btn-bare btn-icon')}
+        aria-label={label}
+      >
         {trigger ?? <Ellipsis size={16} />}
       </BaseMenu.Trigger>
       <BaseMenu.Portal>

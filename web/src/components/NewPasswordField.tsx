@@ -1,5 +1,5 @@
 import { useState } from 'react'
-import { MAX_PASSWORD_LENGTH, MIN_PASSWORD_LENGTH, getPasswordStrength } from '../lib/passwordStrength.ts'
+import { getPasswordStrength, MAX_PASSWORD_LENGTH, MIN_PASSWORD_LENGTH } from '../lib/passwordStrength.ts'
 import { Field } from './Field.tsx'
 
 interface Props {

@@ -35,7 +35,8 @@ export function OptionList<T extends string>({ label, value, options, error, onC
           />
           <b>{option.label}</b>
           <span id={`${id}-${index}`} className="option-detail">
-            {option.detail} {option.disabledReason && <span className="text-warn">{option.disabledReason}</span>}
+            {option.detail}{' '}
+            {option.disabledReason && <span className="text-warn">{option.disabledReason}</span>}
           </span>
         </label>
       ))}

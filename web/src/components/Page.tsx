@@ -15,7 +15,16 @@ interface Props {
   readonly children?: ReactNode
 }
 
-export function Page({ title, documentTitle, status, description, breadcrumb, actions, className = '', children }: Props) {
+export function Page({
+  title,
+  documentTitle,
+  status,
+  description,
+  breadcrumb,
+  actions,
+  className = '',
+  children,
+}: Props) {
   useDocumentTitle(documentTitle ?? title)
   return (
     <div className={`page ${className}`}>

@@ -16,7 +16,11 @@ function Backups({ load }: { readonly load: () => Promise<string[]> }) {
 
 it('shows a missing privilege with its fix, not an empty list', async () => {
   const command = 'pveum acl modify / --roles PVEAuditor --tokens jarvis@pve!dashboard'
-  const error = new ApiError(403, { code: 'PROXMOX_FORBIDDEN', detail: 'VM.Audit is missing.', cure: [command] })
+  const error = new ApiError(403, {
+    code: 'PROXMOX_FORBIDDEN',
+    detail: 'VM.Audit is missing.',
+    cure: [command],
+  })
   renderWithProviders(<Backups load={() => Promise.reject(error)} />)
   expect(await screen.findByText('No permission to view backups')).toBeTruthy()
   expect(screen.getByText(command)).toBeTruthy()

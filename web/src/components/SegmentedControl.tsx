@@ -11,7 +11,13 @@ interface Props<T extends string> {
 }
 
 /** A radio group that is shown as a row of buttons. */
-export function SegmentedControl<T extends string>({ label, options, value, swatches = false, onChange }: Props<T>) {
+export function SegmentedControl<T extends string>({
+  label,
+  options,
+  value,
+  swatches = false,
+  onChange,
+}: Props<T>) {
   const groupName = useId()
   return (
     <fieldset className="segmented">
@@ -19,7 +25,12 @@ export function SegmentedControl<T extends string>({ label, options, value, swat
       <div>
         {options.map((option) => (
           <label key={option} title={swatches ? option : undefined}>
-            <input type="radio" name={groupName} checked={value === option} onChange={() => onChange(option)} />
+            <input
+              type="radio"
+              name={groupName}
+              checked={value === option}
+              onChange={() => onChange(option)}
+            />
             <span>
               {swatches && <i className="swatch" data-accent={option} />}
               <span className={swatches ? 'sr-only' : undefined}>{option}</span>

@@ -1,4 +1,13 @@
-export type StatusShape = 'disc' | 'ring' | 'square' | 'bars' | 'cross' | 'triangle' | 'moon' | 'question' | 'spin'
+export type StatusShape =
+  | 'disc'
+  | 'ring'
+  | 'square'
+  | 'bars'
+  | 'cross'
+  | 'triangle'
+  | 'moon'
+  | 'question'
+  | 'spin'
 export type StatusTone = 'good' | 'info' | 'warn' | 'bad' | 'off' | 'accent'
 
 const SHAPES: Record<StatusShape, { d: string; filled: boolean }> = {

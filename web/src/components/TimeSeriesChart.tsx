@@ -1,8 +1,8 @@
 import { type KeyboardEvent, useEffect, useId, useMemo, useRef, useState } from 'react'
-import { formatTime, formatDate } from '../lib/format.ts'
+import { formatDate, formatTime } from '../lib/format.ts'
 import { insertGaps } from '../lib/series.ts'
 import { TimeSeriesTable } from './TimeSeriesTable.tsx'
-import { type TimeSeries, type ChartHandle, createChart } from './uplotChart.ts'
+import { type ChartHandle, createChart, type TimeSeries } from './uplotChart.ts'
 import './time-series-chart.css'
 
 interface Props {
@@ -61,7 +61,14 @@ export function TimeSeriesChart({ label, format, yMax, syncKey, themeKey, step, 
     if (!host.current) {
       return
     }
-    const created = createChart(host.current, { times, series: lines, format, yMax, syncKey, onCursor: setCursorIndex })
+    const created = createChart(host.current, {
+      times,
+      series: lines,
+      format,
+      yMax,
+      syncKey,
+      onCursor: setCursorIndex,
+    })
     chart.current = created
     return () => {
       chart.current = null
@@ -71,12 +78,17 @@ export function TimeSeriesChart({ label, format, yMax, syncKey, themeKey, step, 
   useEffect(() => chart.current?.setData(times, lines), [times, lines])
 
   // The newest sample with a value. If it is old, its time is shown instead of "latest".
-  const lastKnownIndex = Math.max(...lines.map((line) => line.values.findLastIndex((sample) => sample !== null)))
+  const lastKnownIndex = Math.max(
+    ...lines.map((line) => line.values.findLastIndex((sample) => sample !== null)),
+  )
   const newestIndex = lastKnownIndex < 0 ? times.length - 1 : lastKnownIndex
   const index = cursorIndex ?? newestIndex
   const value = (line: TimeSeries) => line.values[index] ?? null
-  const isLatest = cursorIndex === null && endTime - (times[newestIndex] ?? 0) <= MAX_LAG_STEPS * step + MAX_LAG_SECONDS
-  const descriptions = lines.map((line) => `${line.name} ${value(line) === null ? 'unknown' : format(value(line))}`)
+  const isLatest =
+    cursorIndex === null && endTime - (times[newestIndex] ?? 0) <= MAX_LAG_STEPS * step + MAX_LAG_SECONDS
+  const descriptions = lines.map(
+    (line) => `${line.name} ${value(line) === null ? 'unknown' : format(value(line))}`,
+  )
 
   function moveCursor(event: KeyboardEvent) {
     const offset = KEY_STEPS[event.key]

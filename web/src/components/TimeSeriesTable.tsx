@@ -1,5 +1,5 @@
 import { useState } from 'react'
-import { formatTime, formatDate } from '../lib/format.ts'
+import { formatDate, formatTime } from '../lib/format.ts'
 import { sampleIndices } from '../lib/series.ts'
 import type { TimeSeries } from './uplotChart.ts'
 

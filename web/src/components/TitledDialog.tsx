@@ -17,7 +17,12 @@ export function TitledDialog({ title, wide = false, onClose, children }: Props) 
       <h2 className="dialog-title">{title}</h2>
       <div className="dialog-body">{children}</div>
       {/* Last in tab order, so the content gets the initial focus. */}
-      <button type="button" className="btn btn-bare btn-icon dialog-close" aria-label="Close dialog" onClick={onClose}>
+      <button
+        type="button"
+        className="btn btn-bare btn-icon dialog-close"
+        aria-label="Close dialog"
+        onClick={onClose}
+      >
         <X size={16} />
       </button>
     </Dialog>

@@ -1,6 +1,6 @@
 import uPlot from 'uplot'
 import 'uplot/dist/uPlot.min.css'
-import { onResize, getCssVariable } from '../lib/canvas.ts'
+import { getCssVariable, onResize } from '../lib/canvas.ts'
 import { formatShortDate, formatShortTime } from '../lib/format.ts'
 
 export interface TimeSeries {
@@ -42,7 +42,10 @@ const formatTick = (seconds: number, step: number) => {
   return step >= SECONDS_PER_DAY || time === '00:00' ? formatShortDate(seconds * 1_000) : time
 }
 
-function toUplotOptions({ series: lines, format, yMax, syncKey, onCursor }: ChartOptions, width: number): uPlot.Options {
+function toUplotOptions(
+  { series: lines, format, yMax, syncKey, onCursor }: ChartOptions,
+  width: number,
+): uPlot.Options {
   const axis = {
     stroke: getCssVariable('--soft'),
     font: `11px ${getCssVariable('--mono')}`,

@@ -1,7 +1,7 @@
 import { act, cleanup, renderHook } from '@testing-library/react'
 import { afterEach, beforeEach, expect, it, vi } from 'vitest'
-import { useAnswers } from './answers.ts'
 import { resetStores } from '../app/resetStores.ts'
+import { useAnswers } from './answers.ts'
 import { useAnswer } from './useAnswer.ts'
 
 const asked: ((value: string) => void)[] = []

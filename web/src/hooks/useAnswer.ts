@@ -1,8 +1,8 @@
 import { useCallback, useEffect, useRef } from 'react'
-import { ApiError } from '../lib/http.ts'
 import { splitCommands } from '../lib/commands.ts'
-import { type Refusal, setAnswer, useAnswers } from './answers.ts'
+import { ApiError } from '../lib/http.ts'
 import { getSessionEpoch } from '../lib/sessionEpoch.ts'
+import { type Refusal, setAnswer, useAnswers } from './answers.ts'
 
 export interface Asked<T> {
   readonly value: T | null
@@ -29,7 +29,8 @@ async function ask(key: string, load: () => Promise<unknown>): Promise<void> {
   const askedAt = Math.max(Date.now(), (useAnswers.getState().all[key]?.askedAt ?? 0) + 1)
   const asker = getSessionEpoch()
   // A late answer must not take the place of a newer one, nor reach whoever sits here next.
-  const isStale = () => getSessionEpoch() !== asker || (useAnswers.getState().all[key]?.askedAt ?? 0) > askedAt
+  const isStale = () =>
+    getSessionEpoch() !== asker || (useAnswers.getState().all[key]?.askedAt ?? 0) > askedAt
   setAnswer(key, (old) => ({ value: old?.value ?? null, refusal: old?.refusal ?? null, busy: true, askedAt }))
   try {
     const value = await load()

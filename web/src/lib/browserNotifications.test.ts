@@ -1,6 +1,10 @@
 import { afterEach, beforeEach, expect, it, vi } from 'vitest'
+import {
+  setBrowserNotificationsEnabled,
+  showBrowserNotification,
+  useBrowserNotificationStore,
+} from './browserNotifications.ts'
 import { usePathname } from './navigation.ts'
-import { setBrowserNotificationsEnabled, showBrowserNotification, useBrowserNotificationStore } from './browserNotifications.ts'
 
 const shown = vi.fn()
 const browser = {
@@ -29,7 +33,9 @@ class FakeNotification {
   }
 }
 
-const stubServiceWorker = (showNotification: (title: string, options: NotificationOptions) => Promise<void>) =>
+const stubServiceWorker = (
+  showNotification: (title: string, options: NotificationOptions) => Promise<void>,
+) =>
   vi.stubGlobal('navigator', {
     serviceWorker: { getRegistration: async () => ({ active: {}, showNotification }) },
   })

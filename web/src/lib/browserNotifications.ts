@@ -49,7 +49,11 @@ async function show(title: string, options: NotificationOptions, href: string | 
 
 /** Shows a notification while the page is hidden. It replaces an earlier one with the same tag. */
 export function showBrowserNotification(title: string, body: string, tag: string, href: string | null): void {
-  if (!useBrowserNotificationStore.getState().wanted || !canNotify() || Notification.permission !== 'granted') {
+  if (
+    !useBrowserNotificationStore.getState().wanted ||
+    !canNotify() ||
+    Notification.permission !== 'granted'
+  ) {
     return
   }
   if (document.visibilityState === 'visible') {

@@ -4,7 +4,12 @@ import { type CsvValue, toCsv } from './csv.ts'
 const formatRow = (...values: CsvValue[]) => toCsv([values]).slice(1, -2)
 
 it('starts with a byte order mark and ends each row with CRLF', () => {
-  expect(toCsv([['name', 'id'], ['büro', 100]])).toBe('\uFEFFname,id\r\nbüro,100\r\n')
+  expect(
+    toCsv([
+      ['name', 'id'],
+      ['büro', 100],
+    ]),
+  ).toBe('\uFEFFname,id\r\nbüro,100\r\n')
 })
 
 it('quotes separators, quotes and line breaks', () => {

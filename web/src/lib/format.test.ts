@@ -1,5 +1,14 @@
 import { afterEach, expect, it, vi } from 'vitest'
-import { formatBytes, formatCount, formatDuration, formatPercent, formatByteRate, safeRatio, formatUsage, formatTimestamp } from './format.ts'
+import {
+  formatByteRate,
+  formatBytes,
+  formatCount,
+  formatDuration,
+  formatPercent,
+  formatTimestamp,
+  formatUsage,
+  safeRatio,
+} from './format.ts'
 
 it.each([
   [0, '0 B'],

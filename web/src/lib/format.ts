@@ -17,9 +17,11 @@ export function formatBytes(value: OptionalNumber): string {
   return `${size >= 100 || unit === 0 ? Math.round(size) : size.toFixed(1)} ${BYTE_UNITS[unit]}`
 }
 
-export const formatByteRate = (value: OptionalNumber): string => (value == null ? UNKNOWN : `${formatBytes(value)}/s`)
+export const formatByteRate = (value: OptionalNumber): string =>
+  value == null ? UNKNOWN : `${formatBytes(value)}/s`
 
-export const formatCelsius = (celsius: OptionalNumber): string => (celsius == null ? UNKNOWN : `${celsius} °C`)
+export const formatCelsius = (celsius: OptionalNumber): string =>
+  celsius == null ? UNKNOWN : `${celsius} °C`
 
 /** Formats a fraction: "0.4%" below 10%, otherwise "44%". */
 export const formatPercent = (fraction: OptionalNumber): string => {
@@ -72,7 +74,9 @@ export function formatUsage(used: OptionalNumber, total: OptionalNumber): string
   if (total == null) {
     return formatBytes(used)
   }
-  return used == null ? `${formatBytes(total)}, usage unknown` : `${formatBytes(used)} of ${formatBytes(total)}`
+  return used == null
+    ? `${formatBytes(total)}, usage unknown`
+    : `${formatBytes(used)} of ${formatBytes(total)}`
 }
 
 export function formatMilliseconds(value: number): string {
@@ -103,7 +107,9 @@ const MONTHS = ['Jan', 'Feb', 'Mar', 'Apr', 'May', 'Jun', 'Jul', 'Aug', 'Sep', '
 export function formatShortDate(at: number | string): string {
   const date = new Date(at)
   const dayAndMonth = `${date.getDate()} ${MONTHS[date.getMonth()]}`
-  return date.getFullYear() === new Date().getFullYear() ? dayAndMonth : `${dayAndMonth} ${date.getFullYear()}`
+  return date.getFullYear() === new Date().getFullYear()
+    ? dayAndMonth
+    : `${dayAndMonth} ${date.getFullYear()}`
 }
 
 /** Formats "14:30:05" for today and "25 Dec 14:30" for any other day. */

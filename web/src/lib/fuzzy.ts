@@ -51,7 +51,8 @@ export function fuzzyScore(words: readonly string[], title: string, keywords: st
   return sum - title.length / 100
 }
 
-export const tokenizeQuery = (query: string): readonly string[] => query.toLowerCase().split(/\s+/).filter(Boolean)
+export const tokenizeQuery = (query: string): readonly string[] =>
+  query.toLowerCase().split(/\s+/).filter(Boolean)
 
 /** Returns the `limit` best matches. Equal matches keep their order. */
 export function fuzzySearch<T>(

@@ -18,7 +18,9 @@ function Loader({ module, props }: { module: LazyModule; props: object }) {
 }
 
 /** Like `lazy`, but a preloaded component renders at once, without a frame of the Suspense fallback. */
-export function lazyWithPreload<P extends object>(load: () => Promise<{ default: ComponentType<P> }>): PreloadableComponent<P> {
+export function lazyWithPreload<P extends object>(
+  load: () => Promise<{ default: ComponentType<P> }>,
+): PreloadableComponent<P> {
   const preload = async () => {
     const { default: component } = (await load()) as { default: ComponentType<object> }
     module.loaded = component

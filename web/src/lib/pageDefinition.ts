@@ -1,5 +1,5 @@
-import type { PreloadableComponent } from './lazyWithPreload.ts'
 import type { Role } from '../features/auth/store.ts'
+import type { PreloadableComponent } from './lazyWithPreload.ts'
 
 export interface PageDefinition {
   /** Parts that begin with a colon reach the view as `params`. */

@@ -12,5 +12,7 @@ it.each([
 })
 
 it('gives a lower score to a password that contains the user name', () => {
-  expect(getPasswordStrength('marvin-on-the-moon', 'marvin').score).toBeLessThan(getPasswordStrength('marvin-on-the-moon').score)
+  expect(getPasswordStrength('marvin-on-the-moon', 'marvin').score).toBeLessThan(
+    getPasswordStrength('marvin-on-the-moon').score,
+  )
 })

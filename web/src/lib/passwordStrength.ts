@@ -8,7 +8,8 @@ export interface PasswordStrength {
 }
 
 const LABELS = ['Too short', 'Easy to guess', 'Weak', 'Good', 'Strong'] as const
-const COMMON_PATTERNS = /password|passwort|qwert|asdf|letmein|welcome|admin|proxmox|jarvis|12345|abcde|iloveyou/i
+const COMMON_PATTERNS =
+  /password|passwort|qwert|asdf|letmein|welcome|admin|proxmox|jarvis|12345|abcde|iloveyou/i
 const CHARACTER_CLASSES = [/[a-z]/, /[A-Z]/, /\d/, /[^a-zA-Z\d]/]
 /** Indexed by the number of character classes in use. */
 const BITS_PER_CHARACTER = [0, 4, 4.6, 5.2, 5.7]

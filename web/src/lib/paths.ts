@@ -14,7 +14,9 @@ export const guestPath = (cluster: string, vmid: number): string => buildPath('c
 
 /** The path of a file or directory on a node, or of the file browser’s start page. */
 export const filesPath = (cluster: string, node: string, at?: string): string =>
-  at === undefined ? buildPath('c', cluster, 'node', node, 'files') : buildPath('c', cluster, 'node', node, 'files', at)
+  at === undefined
+    ? buildPath('c', cluster, 'node', node, 'files')
+    : buildPath('c', cluster, 'node', node, 'files', at)
 
 /** The path of a node’s available updates. */
 export const updatesPath = (cluster: string, node: string): string => buildPath('c', cluster, 'updates', node)

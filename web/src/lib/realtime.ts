@@ -1,7 +1,7 @@
 import { HttpTransportType, HubConnectionBuilder, type IHubProtocol, LogLevel } from '@microsoft/signalr'
 import { anySignal } from './anySignal.ts'
-import { createTaskQueue } from './taskQueue.ts'
 import { sleep } from './sleep.ts'
+import { createTaskQueue } from './taskQueue.ts'
 
 type Methods<T> = { [K in keyof T]: T[K] extends (...args: infer A) => unknown ? A : never }
 
@@ -25,7 +25,10 @@ export interface ConnectionCallbacks {
 const RETRY_DELAYS_MS = [0, 500, 1_000, 2_000, 3_000]
 const MAX_RETRY_DELAY_MS = 5_000
 
-export function createHubClient<Server, Client>(url: string, protocol?: IHubProtocol): HubClient<Server, Client> {
+export function createHubClient<Server, Client>(
+  url: string,
+  protocol?: IHubProtocol,
+): HubClient<Server, Client> {
   const builder = new HubConnectionBuilder()
     .withUrl(url, { transport: HttpTransportType.WebSockets })
     .configureLogging(LogLevel.None)
@@ -36,7 +39,10 @@ export function createHubClient<Server, Client>(url: string, protocol?: IHubProt
   let onClosed: () => void = () => {}
   connection.onclose(() => onClosed())
 
-  async function tryConnect(callbacks: ConnectionCallbacks, unauthorized: boolean): Promise<'connected' | 'failed' | 'unauthorized' | 'stopped'> {
+  async function tryConnect(
+    callbacks: ConnectionCallbacks,
+    unauthorized: boolean,
+  ): Promise<'connected' | 'failed' | 'unauthorized' | 'stopped'> {
     try {
       if (!(await callbacks.beforeConnect(unauthorized))) {
         return 'stopped'

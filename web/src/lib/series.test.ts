@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { sampleIndices, insertGaps } from './series.ts'
+import { insertGaps, sampleIndices } from './series.ts'
 
 it('inserts a gap where samples are missing', () => {
   expect(insertGaps([0, 60, 600, 660], [[1, 2, 3, null]], 60)).toEqual({

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { matchPath, buildPath } from './urlPath.ts'
+import { buildPath, matchPath } from './urlPath.ts'
 
 it('extracts the parameters of a path', () => {
   expect(matchPath('/c/:cluster/node/:node', '/c/lab/node/pve1')).toEqual({ cluster: 'lab', node: 'pve1' })

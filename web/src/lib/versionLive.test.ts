@@ -1,7 +1,7 @@
 import { afterEach, beforeAll, beforeEach, expect, it, vi } from 'vitest'
 import { useConnectionStore } from './connectionStore.ts'
+import { reloadForNewVersion, watchForNewVersion } from './versionLive.ts'
 import { useVersionStore } from './versionStore.ts'
-import { watchForNewVersion, reloadForNewVersion } from './versionLive.ts'
 
 const api = vi.hoisted(() => ({ getIndexHtml: vi.fn<() => Promise<string>>() }))
 vi.mock('./versionApi.ts', () => api)

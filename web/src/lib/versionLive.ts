@@ -1,7 +1,7 @@
-import { getIndexHtml } from './versionApi.ts'
-import { registerServiceWorker } from './serviceWorker.ts'
 import { useConnectionStore } from './connectionStore.ts'
 import { navigate } from './navigation.ts'
+import { registerServiceWorker } from './serviceWorker.ts'
+import { getIndexHtml } from './versionApi.ts'
 import { markUpdateAvailable, useVersionStore } from './versionStore.ts'
 
 const RELOADED_BUILD_KEY = 'jarvis-left-version'

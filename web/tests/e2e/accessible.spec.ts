@@ -1,20 +1,26 @@
 import { expect, type Page, test } from '@playwright/test'
 import { FastClock } from '../support/clock.ts'
-import { checkAccessibility, liveIndicator, waitForPageLoad, signIn } from '../support/pageHelpers.ts'
-import { admin, Server, Simulator } from '../support/stack.ts'
+import {
+  checkAccessibility,
+  liveIndicator,
+  mainNavigation,
+  signIn,
+  waitForPageLoad,
+} from '../support/pageHelpers.ts'
 import { createPathResolver, pageRoutes } from '../support/pageRoutes.ts'
+import { admin, Server, Simulator } from '../support/stack.ts'
 
 test.describe.configure({ timeout: 300_000 })
 
 let lab: Simulator
 let server: Server
-let bare: Server
+let emptyServer: Server
 
 test.beforeAll(async () => {
   const clock = new FastClock()
   lab = await Simulator.start('--scenario', 'homelab', ...clock.flags)
   server = await Server.start([{ key: 'home', name: 'Home lab', simulator: lab }], clock.settings)
-  bare = await Server.startWithoutAccount()
+  emptyServer = await Server.startWithoutAccount()
   await server.api('/api/users', { name: 'somebody', role: 'viewer', password: admin.password })
   const { endpoints, fingerprints, token } = lab.ready
   await server.api('/api/clusters', {
@@ -28,27 +34,27 @@ test.beforeAll(async () => {
 
 test.afterAll(async () => {
   await server?.stop()
-  await bare?.stop()
+  await emptyServer?.stop()
   await lab?.stop()
 })
 
-async function look(page: Page, address: string, name: string) {
+async function checkPage(page: Page, address: string, name: string) {
   await page.goto(address)
   await waitForPageLoad(page)
   await checkAccessibility(page, name)
 }
 
-const wear = (page: Page, scheme: string) =>
-  page.addInitScript((worn) => {
-    localStorage.setItem('jarvis-layout', JSON.stringify({ version: 2, state: { scheme: worn } }))
+const setScheme = (page: Page, scheme: string) =>
+  page.addInitScript((storedScheme) => {
+    localStorage.setItem('jarvis-layout', JSON.stringify({ version: 2, state: { scheme: storedScheme } }))
   }, scheme)
 
-const looks = [
+const variants = [
   ['dark', 1440, 900],
   ['light', 390, 844],
 ] as const
-// Each takes most of a minute.
-const moreLooks = [
+// Each variant takes almost a minute.
+const extraVariants = [
   ['dark', 1024, 768],
   ['dark', 390, 844],
   ['light', 1440, 900],
@@ -56,38 +62,42 @@ const moreLooks = [
 
 const long = Boolean(process.env.JARVIS_LONG)
 
-for (const [number, [scheme, width, height]] of (long ? [...looks, ...moreLooks] : looks).entries()) {
-  test(`axe finds nothing on any page, ${scheme} at ${width}×${height}`, async ({ page }) => {
+for (const [variantIndex, [scheme, width, height]] of (long
+  ? [...variants, ...extraVariants]
+  : variants
+).entries()) {
+  test(`axe finds nothing on any page, ${scheme} resolvePath ${width}×${height}`, async ({ page }) => {
     await page.setViewportSize({ width, height })
-    await wear(page, scheme)
-    const at = await createPathResolver(server, 'home')
-    const visit = async (who: string, url: string) => {
-      // Each page in one of the looks, and in all of them in the long run.
-      const mine = pageRoutes.filter((_, i) => long || i % looks.length === number)
-      for (const { name, path } of mine.filter(({ as }) => as === who)) {
-        await look(page, url + at(path), name)
+    await setScheme(page, scheme)
+    const resolvePath = await createPathResolver(server, 'home')
+    const visit = async (visitor: string, url: string) => {
+      // Each page is checked in one variant, or in all variants in the long run.
+      const routes = pageRoutes.filter((_, i) => long || i % variants.length === variantIndex)
+      for (const { name, path } of routes.filter(({ as }) => as === visitor)) {
+        await checkPage(page, url + resolvePath(path), name)
       }
     }
-    await visit('newcomer', bare.url)
+    await visit('newcomer', emptyServer.url)
     await visit('nobody', server.url)
     await signIn(page, server.url)
     await expect(page.locator('html')).toHaveAttribute('data-scheme', scheme)
     await visit('admin', server.url)
     await page.goto(`${server.url}/c/home`)
-    for (const section of width < 768 ? ['Nodes', 'Guests', 'Storage', 'Events'] : []) {
-      await page.getByRole('navigation', { name: 'Sections' }).getByText(section).click()
-      await waitForPageLoad(page)
-      await checkAccessibility(page, section)
+    if (width < 768) {
+      await mainNavigation(page).getByRole('button', { name: 'More' }).click()
+      await checkAccessibility(page, 'the More menu')
     }
   })
 
-  test(`axe finds nothing in what opens on a page, ${scheme} at ${width}×${height}`, async ({ page }) => {
+  test(`axe finds nothing in dialogs and menus, ${scheme} resolvePath ${width}×${height}`, async ({
+    page,
+  }) => {
     await page.setViewportSize({ width, height })
-    await wear(page, scheme)
+    await setScheme(page, scheme)
     await signIn(page, server.url, '/c/home')
     await expect(liveIndicator(page)).toHaveText('Live')
     await page.keyboard.press('Control+k')
-    await expect(page.getByRole('combobox', { name: 'Go to or do' })).toBeFocused()
+    await expect(page.getByRole('combobox', { name: 'Search', exact: true })).toBeFocused()
     await checkAccessibility(page, 'palette')
     await page.keyboard.type('zzzzzz')
     await checkAccessibility(page, 'a palette that finds nothing')
@@ -96,11 +106,18 @@ for (const [number, [scheme, width, height]] of (long ? [...looks, ...moreLooks]
     await expect(page.getByRole('dialog', { name: 'Keyboard shortcuts' })).toBeVisible()
     await checkAccessibility(page, 'keyboard map')
     await page.keyboard.press('Escape')
-    await page.getByRole('button', { name: /Signed in as/ }).click()
+    await page.getByRole('button', { name: /^User menu/ }).click()
     await checkAccessibility(page, 'user menu')
+    await page.keyboard.press('Escape')
+    await page.getByRole('button', { name: /^Cluster:/ }).click()
+    await checkAccessibility(page, 'cluster selector')
+    await page.keyboard.press('Escape')
+    await page.getByRole('banner').getByRole('button', { name: 'Assistant' }).click()
+    await waitForPageLoad(page)
+    await checkAccessibility(page, 'assistant drawer')
     for (const [path, button, dialog] of [
-      ['/settings/users', 'Add an account', 'Add an account'],
-      ['/settings/users', 'Reset password of somebody', 'New password for somebody'],
+      ['/settings/users', 'Add user', 'Add user'],
+      ['/settings/users', /^Reset password.*somebody/, /password.*somebody/],
       ['/settings/users', 'Remove somebody', 'Remove somebody?'],
       ['/settings/clusters', 'Edit Again', 'Again'],
       ['/settings/clusters', 'Remove Again', 'Remove Again?'],
@@ -109,49 +126,49 @@ for (const [number, [scheme, width, height]] of (long ? [...looks, ...moreLooks]
       await page.getByRole('button', { name: button }).click()
       await expect(page.getByRole('dialog', { name: dialog })).toBeVisible()
       await waitForPageLoad(page)
-      await checkAccessibility(page, dialog)
+      await checkAccessibility(page, String(dialog))
     }
     await page.goto(`${server.url}/settings/account`)
     await page.getByLabel('Current password').fill('wrong')
     await page.getByLabel('New password').fill(admin.password)
-    await page.getByRole('button', { name: 'Change the password' }).click()
+    await page.getByRole('button', { name: 'Change password' }).click()
     await expect(page.locator('[aria-invalid=true]')).toBeVisible()
     await checkAccessibility(page, 'a wrong password')
   })
 }
 
-test('axe finds nothing on the way to a cluster', async ({ page }) => {
-  const press = (name: string) => page.getByRole('button', { name }).click()
+test('axe finds nothing while connecting a cluster', async ({ page }) => {
+  const press = (name: string | RegExp) => page.getByRole('button', { name }).click()
   await signIn(page, server.url, '/settings/clusters')
-  await press('Start a demo')
+  await press(/demo/i)
   await checkAccessibility(page, 'the demos')
   await page.goto(`${server.url}/settings/clusters`)
-  await press('Connect a cluster')
+  await press('Connect cluster')
   await checkAccessibility(page, 'address')
-  await page.getByLabel('Address of any node').fill('127.0.0.1:1')
-  await press('Find it')
+  await page.getByLabel('Node address').fill('127.0.0.1:1')
+  await press(/^Connect$/)
   await expect(page.getByRole('alert')).toBeVisible()
-  await checkAccessibility(page, 'nobody there')
-  await page.getByLabel('Address of any node').fill(lab.ready.endpoints[0] ?? '')
-  await press('Find it')
+  await checkAccessibility(page, 'unreachable address')
+  await page.getByLabel('Node address').fill(lab.ready.endpoints[0] ?? '')
+  await press(/^Connect$/)
   await expect(page.getByTestId('fingerprint')).toBeVisible()
   await checkAccessibility(page, 'fingerprint')
-  await page.getByLabel(/I compared it/).check()
-  await press('Trust it')
+  await page.getByLabel(/I verified/).check()
+  await press('Trust certificate')
   await page.getByLabel('API token').fill('nonsense')
-  await press('Test it')
+  await press('Test connection')
   await expect(page.locator('[aria-invalid=true]')).toBeVisible()
-  await checkAccessibility(page, 'a token that is none')
+  await checkAccessibility(page, 'invalid token')
   await page.getByLabel('API token').fill(lab.ready.token)
-  await press('Test it')
-  await expect(page.getByLabel('Name on screen')).toBeVisible()
-  await checkAccessibility(page, 'rights')
+  await press('Test connection')
+  await expect(page.getByLabel('Display name')).toBeVisible()
+  await checkAccessibility(page, 'privileges')
 })
 
-test('axe finds nothing on a wall display’s link, nor on the display', async ({ page, browser }) => {
+test('axe finds nothing on a wall display or its link', async ({ page, browser }) => {
   await signIn(page, server.url, '/settings/wall')
   await page.getByRole('textbox', { name: 'Name' }).fill('Hall')
-  await page.getByRole('button', { name: 'Make a link' }).click()
+  await page.getByRole('button', { name: 'Create link' }).click()
   const link = page.getByText(/\/wall#/)
   await expect(link).toBeVisible()
   await checkAccessibility(page, 'the link')
@@ -166,45 +183,43 @@ test('axe finds nothing on a wall display’s link, nor on the display', async (
   await checkAccessibility(page, 'before revoking')
 })
 
-test('axe finds nothing while the cluster cannot be seen', async ({ page }) => {
+test('axe finds nothing while the cluster is unreachable', async ({ page }) => {
   await signIn(page, server.url, '/c/home')
   const fault = await lab.injectFault('errors', '*', { status: '596' })
-  await expect(liveIndicator(page)).toHaveText('Blind', { timeout: 90_000 })
-  await checkAccessibility(page, 'blind')
+  await expect(liveIndicator(page)).toHaveText('Unreachable', { timeout: 90_000 })
+  await checkAccessibility(page, 'unreachable cluster')
   await page.evaluate(() => sessionStorage.clear())
   await page.goto(`${server.url}/c/home`)
   await expect(page.getByRole('button', { name: 'Continue anyway' })).toBeVisible()
-  await checkAccessibility(page, 'the checks at the start, one of them failed')
-  const at = await createPathResolver(server, 'home')
+  await checkAccessibility(page, 'failed startup check')
+  const resolvePath = await createPathResolver(server, 'home')
   await page.getByRole('button', { name: 'Continue anyway' }).click()
   for (const path of ['/c/{cluster}/node/{node}', '/c/{cluster}/guest/{vmid}/backups', '/wall']) {
-    await look(page, server.url + at(path), `${path}, blind`)
+    await checkPage(page, server.url + resolvePath(path), `${path}, unreachable`)
   }
   await lab.clearFault(fault)
 })
 
-test('the whole page is reached by keyboard, and nothing moves for those who ask for stillness', async ({
-  page,
-}) => {
+test('reaches the whole page by keyboard and respects reduced motion', async ({ page }) => {
   await page.emulateMedia({ reducedMotion: 'reduce' })
   await signIn(page, server.url)
   await expect(liveIndicator(page)).toHaveText('Live')
   await page.reload()
   await expect(liveIndicator(page)).toHaveText('Live')
   await page.keyboard.press('Tab')
-  await expect(page.getByText('Skip to the content')).toBeFocused()
-  const seen = new Set<string>()
+  await expect(page.getByText('Skip to content')).toBeFocused()
+  const labels = new Set<string>()
   for (let i = 0; i < 60; i++) {
     await page.keyboard.press('Tab')
-    seen.add(
+    labels.add(
       await page.evaluate(
         () => document.activeElement?.closest('[aria-label]')?.getAttribute('aria-label') ?? '',
       ),
     )
   }
-  expect([...seen]).toEqual(expect.arrayContaining(['Guests', 'Views']))
+  expect([...labels]).toEqual(expect.arrayContaining(['Main', 'Assistant']))
   const moving = await page.evaluate(
-    () => document.getAnimations().filter((each) => each.playState === 'running').length,
+    () => document.getAnimations().filter((animation) => animation.playState === 'running').length,
   )
   expect(moving).toBe(0)
 })

@@ -1,9 +1,9 @@
 import { expect, type Locator, type Page, test } from '@playwright/test'
+import { collectPageErrors, guestTable, liveIndicator } from '../support/pageHelpers.ts'
 import { getClusterResources } from '../support/proxmox.ts'
-import { collectPageErrors, liveIndicator } from '../support/pageHelpers.ts'
 import { admin, Server, Simulator } from '../support/stack.ts'
 
-const MOST_STOPS = 80
+const MAX_TAB_STOPS = 80
 
 let lab: Simulator
 let server: Server
@@ -18,63 +18,65 @@ test.afterAll(async () => {
   await lab?.stop()
 })
 
-/** What is wrong with showing where the focus is; a hidden input is shown by its label. */
-const focusFault = (page: Page) =>
+/** Returns a problem with the focus indicator, or null. A hidden input can show the focus on its label. */
+const getFocusProblem = (page: Page) =>
   page.evaluate(() => {
-    const at = document.activeElement
-    if (!at || at === document.body) {
+    const focused = document.activeElement
+    if (!focused || focused === document.body) {
       return 'the focus is nowhere'
     }
-    const around = [at, at.nextElementSibling, at.closest('label'), at.parentElement]
-    const marked = around.some((each) => {
-      if (!each) {
+    const candidates = [focused, focused.nextElementSibling, focused.closest('label'), focused.parentElement]
+    const marked = candidates.some((element) => {
+      if (!element) {
         return false
       }
-      const { outlineStyle, outlineWidth, boxShadow } = getComputedStyle(each)
+      const { outlineStyle, outlineWidth, boxShadow } = getComputedStyle(element)
       return (outlineStyle !== 'none' && Number.parseFloat(outlineWidth) > 0) || boxShadow !== 'none'
     })
-    const seen = around.some((each) => {
-      const { width = 0, height = 0, top = -1, left = -1 } = each?.getBoundingClientRect() ?? {}
+    const inViewport = candidates.some((element) => {
+      const { width = 0, height = 0, top = -1, left = -1 } = element?.getBoundingClientRect() ?? {}
       return width > 1 && height > 1 && top >= -1 && left >= -1 && top < innerHeight && left < innerWidth
     })
-    const what = `${at.tagName} ${at.getAttribute('aria-label') ?? at.textContent?.slice(0, 40)}`
+    const description = `${focused.tagName} ${focused.getAttribute('aria-label') ?? focused.textContent?.slice(0, 40)}`
     if (!marked) {
-      return `${what} does not show that it has the focus`
+      return `${description} does not show that it has the focus`
     }
-    return seen ? null : `${what} has the focus out of sight`
+    return inViewport ? null : `${description} has the focus out of sight`
   })
 
-const isFocused = (target: Locator) => target.evaluate((each) => each === document.activeElement)
+const isFocused = (target: Locator) => target.evaluate((element) => element === document.activeElement)
 
-/** Presses Tab until the target has the focus; every stop on the way must show where one is. */
+/** Presses Tab until the target has the focus. Every stop must have a visible focus indicator. */
 async function tabTo(page: Page, target: Locator): Promise<void> {
   await expect(target).toBeAttached()
-  for (let stops = 0; stops < MOST_STOPS; stops++) {
+  for (let stops = 0; stops < MAX_TAB_STOPS; stops++) {
     await page.keyboard.press('Tab')
     if (await isFocused(target)) {
-      expect(await focusFault(page)).toBeNull()
+      expect(await getFocusProblem(page)).toBeNull()
       return
     }
-    const nowhere = await page.evaluate(() => document.activeElement === document.body)
-    if (!nowhere) {
-      expect(await focusFault(page)).toBeNull()
+    const onBody = await page.evaluate(() => document.activeElement === document.body)
+    if (!onBody) {
+      expect(await getFocusProblem(page)).toBeNull()
     }
   }
-  throw new Error(`${target} was not reached in ${MOST_STOPS} presses of Tab`)
+  throw new Error(`${target} was not reached in ${MAX_TAB_STOPS} presses of Tab`)
 }
 
-async function seek(page: Page, words: string) {
+async function openWithPalette(page: Page, query: string) {
   await page.keyboard.press('Control+k')
-  await expect(page.getByRole('combobox', { name: 'Go to or do' })).toBeFocused()
-  await page.keyboard.type(words)
-  await expect(page.getByRole('listbox', { name: 'Found' }).getByRole('option').first()).toBeVisible()
+  await expect(page.getByRole('combobox', { name: 'Search', exact: true })).toBeFocused()
+  await page.keyboard.type(query)
+  await expect(page.getByRole('listbox', { name: 'Results' }).getByRole('option').first()).toBeVisible()
   await page.keyboard.press('Enter')
-  await expect(page.getByRole('combobox', { name: 'Go to or do' })).toHaveCount(0)
+  await expect(page.getByRole('combobox', { name: 'Search', exact: true })).toHaveCount(0)
 }
 
-test('from the sign-in to a chart, the settings and out again without a mouse', async ({ page }) => {
-  const found = collectPageErrors(page)
-  const guest = (await getClusterResources(lab)).find((row) => row.type === 'qemu' && row.status === 'running')
+test('signs in, opens a chart and the settings, and signs out without a mouse', async ({ page }) => {
+  const errors = collectPageErrors(page)
+  const guest = (await getClusterResources(lab)).find(
+    (row) => row.type === 'qemu' && row.status === 'running',
+  )
   await page.goto(server.url)
   await tabTo(page, page.getByLabel('User'))
   await page.keyboard.type(admin.user)
@@ -84,34 +86,36 @@ test('from the sign-in to a chart, the settings and out again without a mouse', 
   await expect(liveIndicator(page)).toHaveText('Live')
 
   const search = page.getByRole('searchbox', { name: 'Search guests' })
-  await expect(search).toBeVisible()
   await page.keyboard.press('/')
   await expect(search).toBeFocused()
-  expect(await focusFault(page)).toBeNull()
+  expect(await getFocusProblem(page)).toBeNull()
   await page.keyboard.type(String(guest?.vmid))
-  const list = page.getByRole('listbox', { name: 'Guests' })
-  await tabTo(page, list)
-  await page.keyboard.press('Home')
+  await tabTo(page, guestTable(page).getByRole('link', { name: guest?.name ?? '', exact: true }))
   await page.keyboard.press('Enter')
   await expect(page).toHaveURL(`${server.url}/c/lab/guest/${guest?.vmid}`)
-  await expect(page.locator('.detail h1')).toHaveText(guest?.name ?? '')
+  await expect(page.getByRole('heading', { level: 1 })).toHaveText(guest?.name ?? '')
 
-  const range = page.getByRole('group', { name: 'Range' })
+  const range = page.getByRole('group', { name: /range/i })
   await tabTo(page, range.getByRole('radio', { name: 'hour' }))
   await page.keyboard.press('ArrowRight')
   await expect(range.getByRole('radio', { name: 'day' })).toBeChecked()
   await expect(range.getByRole('radio', { name: 'day' })).toBeFocused()
-  expect(await focusFault(page)).toBeNull()
-  await expect(page.locator('.history-charts').or(page.getByText('Nothing recorded'))).toBeVisible()
+  expect(await getFocusProblem(page)).toBeNull()
+  await expect(
+    page
+      .getByRole('slider')
+      .or(page.getByText(/^No (data|history)/))
+      .first(),
+  ).toBeVisible()
 
-  await seek(page, 'settings')
+  await openWithPalette(page, 'settings')
   await expect(page).toHaveURL(/\/settings/)
   await tabTo(page, page.getByRole('navigation', { name: 'Settings' }).getByRole('link', { name: 'Account' }))
   await page.keyboard.press('Enter')
   await expect(page).toHaveURL(`${server.url}/settings/account`)
-  await expect(page.getByRole('heading', { name: 'Where you are signed in' })).toBeVisible()
+  await expect(page.getByRole('heading', { name: 'Sessions' })).toBeVisible()
 
-  const menu = page.getByRole('button', { name: /Signed in as/ })
+  const menu = page.getByRole('button', { name: /^User menu/ })
   await tabTo(page, menu)
   await page.keyboard.press('Enter')
   await tabTo(page, page.getByRole('button', { name: 'Sign out' }))
@@ -121,5 +125,5 @@ test('from the sign-in to a chart, the settings and out again without a mouse', 
   await tabTo(page, page.getByRole('button', { name: 'Sign out' }))
   await page.keyboard.press('Enter')
   await expect(page.getByRole('heading', { name: 'Sign in' })).toBeVisible()
-  expect(found).toEqual([])
+  expect(errors).toEqual([])
 })

@@ -15,7 +15,7 @@ test.afterAll(async () => {
   await lab?.stop()
 })
 
-test('a wrong password is refused in words and can be tried again', { tag: '@journey' }, async ({ page }) => {
+test('rejects a wrong password and allows a retry', { tag: '@journey' }, async ({ page }) => {
   await page.goto(server.url)
   await page.getByLabel('User').fill(admin.user)
   await page.getByLabel('Password').fill('nonsense')
@@ -26,29 +26,27 @@ test('a wrong password is refused in words and can be tried again', { tag: '@jou
   await expect(liveIndicator(page)).toHaveText('Live')
 })
 
-test('a reload keeps the session, and no token lies where a script could read it', {
+test('keeps the session on reload and stores no token where scripts can read it', {
   tag: '@journey',
 }, async ({ page }) => {
-  const found = collectPageErrors(page)
+  const errors = collectPageErrors(page)
   const sockets: string[] = []
   page.on('websocket', (socket) => sockets.push(socket.url()))
   await signIn(page, server.url)
   await page.reload()
   await expect(liveIndicator(page)).toHaveText('Live')
-  const kept = await page.evaluate(
+  const stored = await page.evaluate(
     () => JSON.stringify({ ...localStorage, ...sessionStorage }) + document.cookie,
   )
-  expect(kept).not.toMatch(/eyJ/)
+  expect(stored).not.toMatch(/eyJ/)
   expect(sockets.length).toBeGreaterThan(1)
   for (const url of sockets) {
     expect(url).not.toMatch(/access_token|eyJ/)
   }
-  expect(found).toEqual([])
+  expect(errors).toEqual([])
 })
 
-test('a session that ends brings the sign-in, and after it the same page', { tag: '@journey' }, async ({
-  page,
-}) => {
+test('returns to the same page after an expired session', { tag: '@journey' }, async ({ page }) => {
   await signIn(page, server.url, '/c/lab/feed')
   await expect(liveIndicator(page)).toHaveText('Live')
   const status = await page.evaluate(async () => (await fetch('/api/auth/logout', { method: 'POST' })).status)
@@ -63,25 +61,25 @@ test('a session that ends brings the sign-in, and after it the same page', { tag
 
 test('signing out ends the session', { tag: '@journey' }, async ({ page }) => {
   await signIn(page, server.url)
-  await page.getByRole('button', { name: /Signed in as/ }).click()
+  await page.getByRole('button', { name: /^User menu/ }).click()
   await page.getByRole('button', { name: 'Sign out' }).click()
   await expect(page.getByLabel('Password')).toBeVisible()
   await page.reload()
   await expect(page.getByLabel('Password')).toBeVisible()
 })
 
-test('the page runs under a policy without inline scripts, and needs none', async ({ page }) => {
+test('runs under a content security policy without inline scripts', async ({ page }) => {
   const violations: string[] = []
   page.on('console', (message) => {
     if (/Content Security Policy/i.test(message.text())) {
       violations.push(message.text())
     }
   })
-  const answer = await page.goto(server.url)
-  const policy = answer?.headers()['content-security-policy'] ?? ''
+  const response = await page.goto(server.url)
+  const policy = response?.headers()['content-security-policy'] ?? ''
   expect(policy).toContain("script-src 'self'")
   expect(policy).not.toMatch(/script-src[^;]*unsafe-inline/)
   await signIn(page, server.url)
-  await expect(page.locator('.bar-fill').first()).toBeVisible()
+  await expect(page.locator('.usage-track > span').first()).toBeVisible()
   expect(violations).toEqual([])
 })

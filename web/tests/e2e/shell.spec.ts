@@ -1,8 +1,17 @@
 import { expect, type Page, test } from '@playwright/test'
 import { FastClock } from '../support/clock.ts'
+import {
+  checkAccessibility,
+  collectPageErrors,
+  liveIndicator,
+  mainNavigation,
+  signIn,
+  waitForPageLoad,
+} from '../support/pageHelpers.ts'
 import { getClusterResources } from '../support/proxmox.ts'
-import { checkAccessibility, collectPageErrors, liveIndicator, signIn } from '../support/pageHelpers.ts'
 import { Server, Simulator } from '../support/stack.ts'
+
+const SECTIONS = ['Guests', 'Nodes', 'Storage', 'Backups', 'Updates', 'Incidents', 'Activity', 'Automation']
 
 let lab: Simulator
 let server: Server
@@ -18,25 +27,21 @@ test.afterAll(async () => {
   await lab?.stop()
 })
 
-const seen = async (page: Page) => {
+const openOverview = async (page: Page) => {
   await signIn(page, server.url)
   await expect(liveIndicator(page)).toHaveText('Live')
   await expect(page.getByTestId('health')).toBeVisible()
 }
-const firstFound = (page: Page) => page.getByRole('listbox', { name: 'Found' }).getByRole('option').first()
-const column = (page: Page, name: string) =>
-  page.getByRole('region', { name, exact: true }).locator(':scope > .panel')
-const titles = (page: Page, name: string) =>
-  column(page, name).evaluateAll((panels) => panels.map((panel) => panel.getAttribute('aria-label')))
+const firstResult = (page: Page) => page.getByRole('listbox', { name: 'Results' }).getByRole('option').first()
 
-test('a guest is reached by keys alone, and the keys are shown', async ({ page }) => {
-  const found = collectPageErrors(page)
-  await seen(page)
+test('opens a guest with the keyboard and lists the shortcuts', async ({ page }) => {
+  const errors = collectPageErrors(page)
+  await openOverview(page)
   const guest = (await getClusterResources(lab)).find((row) => row.type === 'qemu' && row.template !== 1)
   await page.keyboard.press('Control+k')
-  await expect(page.getByRole('combobox', { name: 'Go to or do' })).toBeFocused()
+  await expect(page.getByRole('combobox', { name: 'Search', exact: true })).toBeFocused()
   await page.keyboard.type(`${guest?.vmid}`)
-  await expect(firstFound(page)).toContainText(guest?.name ?? '')
+  await expect(firstResult(page)).toContainText(guest?.name ?? '')
   await checkAccessibility(page, 'palette')
   await page.keyboard.press('Enter')
   await expect(page).toHaveURL(`${server.url}/c/lab/guest/${guest?.vmid}`)
@@ -47,69 +52,69 @@ test('a guest is reached by keys alone, and the keys are shown', async ({ page }
   await expect(page.getByRole('dialog')).toHaveCount(0)
   await page.keyboard.press('g')
   await page.keyboard.press('f')
-  await expect(page).toHaveURL(`${server.url}/c/lab/feed`)
+  await expect(page).toHaveURL(`${server.url}/c/lab/activity`)
   await page.keyboard.press('/')
   await expect(page.getByRole('searchbox', { name: 'Search guests' })).toBeFocused()
-  expect(found).toEqual([])
+  expect(errors).toEqual([])
 })
 
-test.describe('on a slow line', () => {
-  // The worker would fetch it out of the test's sight.
+test.describe('on a slow connection', () => {
+  // A service worker would fetch the chunk without passing through `page.route`.
   test.use({ serviceWorkers: 'block' })
 
-  test('what is typed before the palette has come is in it', async ({ page }) => {
-    let come = () => {}
-    const awaited = new Promise<void>((resolve) => {
-      come = resolve
+  test('keeps text that is typed while the palette loads', async ({ page }) => {
+    let releaseChunk = () => {}
+    const chunkReleased = new Promise<void>((resolve) => {
+      releaseChunk = resolve
     })
-    await page.route(/\/Palette-[^/]*\.js$/, async (route) => {
-      await awaited
+    await page.route(/\/CommandPalette-[^/]*\.js$/, async (route) => {
+      await chunkReleased
       await route.continue()
     })
-    await seen(page)
+    await openOverview(page)
     await page.keyboard.press('Control+k')
-    await page.keyboard.type('put all ')
-    const field = page.getByRole('combobox', { name: 'Go to or do' })
+    await page.keyboard.type('keyboard ')
+    const field = page.getByRole('combobox', { name: 'Search', exact: true })
     await expect(field).toHaveCount(0)
-    come()
+    releaseChunk()
     await expect(field).toBeFocused()
-    await page.keyboard.type('panels')
-    await expect(field).toHaveValue('put all panels')
-    await expect(firstFound(page)).toContainText('Put all panels back')
+    await page.keyboard.type('shortcuts')
+    await expect(field).toHaveValue('keyboard shortcuts')
+    await expect(firstResult(page)).toContainText('Keyboard shortcuts')
   })
 })
 
-test('panels go where they are put, stay there and come back', async ({ page }) => {
-  await seen(page)
-  await page.getByRole('button', { name: 'Arrange Guests' }).click()
-  await checkAccessibility(page, 'the menu of a panel')
-  await page.getByRole('button', { name: 'To the right column' }).click()
-  await expect
-    .poll(() => titles(page, 'Activity'))
-    .toEqual(['Approvals', 'Tasks', 'Latest events', 'Terminals', 'Guests'])
-  await page.getByRole('button', { name: /^Storage/ }).focus()
-  await page.keyboard.press('Alt+Shift+ArrowUp')
-  await expect.poll(() => titles(page, 'Inventory')).toEqual(['Storage', 'Nodes'])
-  await expect(page.getByRole('button', { name: /^Storage/ })).toBeFocused()
-  await column(page, 'Activity')
-    .filter({ hasText: 'Latest events' })
-    .getByRole('heading')
-    .dragTo(column(page, 'Inventory').first().getByRole('heading'))
-  await expect.poll(() => titles(page, 'Inventory')).toEqual(['Latest events', 'Storage', 'Nodes'])
-  await page.reload()
-  await expect.poll(() => titles(page, 'Inventory')).toEqual(['Latest events', 'Storage', 'Nodes'])
+test('the rail opens each section, and the assistant stays open across pages', async ({ page }) => {
+  const errors = collectPageErrors(page)
+  await openOverview(page)
+  const assistant = page.getByRole('banner').getByRole('button', { name: 'Assistant' })
+  await assistant.click()
+  for (const section of SECTIONS) {
+    const link = mainNavigation(page).getByRole('link', { name: section })
+    await link.click()
+    await expect(page).toHaveURL(`${server.url}/c/lab/${section.toLowerCase()}`)
+    await expect(link).toHaveAttribute('aria-current', 'page')
+    await expect(page.getByRole('heading', { level: 1 })).toBeVisible()
+  }
+  await expect(assistant).toHaveAttribute('aria-expanded', 'true')
+  await expect(mainNavigation(page).getByRole('link', { name: /^(Home|Cameras)/ })).toHaveCount(0)
+  expect(errors).toEqual([])
+})
+
+test('the palette opens a dialog', async ({ page }) => {
+  await openOverview(page)
   await page.keyboard.press('Control+k')
-  await page.keyboard.type('put all panels')
-  await expect(firstFound(page)).toContainText('Put all panels back')
+  await page.keyboard.type('new container')
+  await expect(firstResult(page)).toContainText('Create container')
   await page.keyboard.press('Enter')
-  await expect.poll(() => titles(page, 'Inventory')).toEqual(['Nodes', 'Guests', 'Storage'])
+  await expect(page.getByRole('dialog', { name: /^Create container/ })).toBeVisible()
 })
 
 test('axe finds nothing in any theme', async ({ page }) => {
-  await seen(page)
+  await openOverview(page)
   for (const scheme of ['dark', 'light']) {
     for (const accent of ['amber', 'cyan', 'green', 'purple', 'red']) {
-      await page.getByRole('button', { name: /Signed in as/ }).click()
+      await page.getByRole('button', { name: /^User menu/ }).click()
       await page.getByRole('radio', { name: scheme, exact: true }).check({ force: true })
       await page.getByRole('radio', { name: accent, exact: true }).check({ force: true })
       await checkAccessibility(page, `${scheme} ${accent}`)
@@ -118,84 +123,88 @@ test('axe finds nothing in any theme', async ({ page }) => {
   }
 })
 
-test('what breaks is said at once, and put away when it is over', async ({ page }) => {
-  await seen(page)
+test('shows a toast for a failure and removes it after the recovery', async ({ page }) => {
+  await openOverview(page)
   const node = lab.ready.fingerprints
-  const last = Object.keys(node).at(-1) ?? ''
-  const fault = await lab.injectFault('node-hang', last)
-  // The monitor's word on it takes the place of what was said first.
+  const lastNode = Object.keys(node).at(-1) ?? ''
+  const fault = await lab.injectFault('node-hang', lastNode)
+  // The monitor’s alert replaces the toast of the first event.
   const toast = page
     .locator('[data-sonner-toast]')
-    .filter({ hasText: new RegExp(`${last} (is|went) offline`) })
+    .filter({ hasText: new RegExp(`${lastNode} (is|went) offline`) })
   await expect(toast).toBeVisible()
-  const [worn, meant] = await toast.evaluate((box) => {
-    const worn = getComputedStyle(box).backgroundColor
+  const [actual, expected] = await toast.evaluate((box) => {
+    const actual = getComputedStyle(box).backgroundColor
     const sample = document.body.appendChild(document.createElement('i'))
     sample.style.background = 'var(--lifted)'
-    const meant = getComputedStyle(sample).backgroundColor
+    const expected = getComputedStyle(sample).backgroundColor
     sample.remove()
-    return [worn, meant]
+    return [actual, expected]
   })
-  expect(worn, 'the toast wears the theme').toBe(meant)
+  expect(actual, 'the toast uses the theme').toBe(expected)
   await checkAccessibility(page, 'toast')
   await lab.clearFault(fault)
   await expect(toast).toHaveCount(0)
 })
 
-test('a wall display shows the cluster and no controls, and nothing to whom nobody let in', async ({
-  page,
-}) => {
+test('shows a wall display without controls, and only with a session', async ({ page }) => {
   await page.goto(`${server.url}/wall`)
   await expect(page.getByText('This display is not let in')).toBeVisible()
-  await checkAccessibility(page, 'a wall that is not let in')
-  await seen(page)
+  await checkAccessibility(page, 'wall display without a session')
+  await openOverview(page)
   await page.setViewportSize({ width: 1920, height: 1080 })
   await page.goto(`${server.url}/wall`)
   await expect(page.locator('.wall-sentence')).toContainText(/\w+/)
   await expect(page.getByText('Busiest nodes').or(page.getByText('Fullest storage'))).toBeVisible()
   await expect(page.locator('.wall').locator('button, a, input')).toHaveCount(0)
   await checkAccessibility(page, 'wall')
-  const small = await page
+  const tooSmall = await page
     .locator('.wall')
     .evaluate((wall) =>
       [...wall.querySelectorAll('p, li, dt, dd span, h2, time')]
-        .filter((each) => each.textContent !== '' && Number.parseFloat(getComputedStyle(each).fontSize) < 18)
-        .map((each) => each.textContent),
+        .filter(
+          (element) =>
+            element.textContent !== '' && Number.parseFloat(getComputedStyle(element).fontSize) < 18,
+        )
+        .map((element) => element.textContent),
     )
-  expect(small).toEqual([])
+  expect(tooSmall).toEqual([])
 })
 
-test('a token in the address of a wall display leaves it at once', async ({ page }) => {
-  const asked: string[] = []
-  page.on('request', (request) => asked.push(request.url()))
+test('removes a wall display’s token from the URL', async ({ page }) => {
+  const requests: string[] = []
+  page.on('request', (request) => requests.push(request.url()))
   await page.goto(`${server.url}/wall#not-a-token-of-this-server`)
   await expect(page.getByText('This display is not let in')).toBeVisible()
   expect(page.url()).toBe(`${server.url}/wall`)
-  expect(asked.filter((url) => url.includes('not-a-token'))).toEqual([])
+  expect(requests.filter((url) => url.includes('not-a-token'))).toEqual([])
 })
 
-test('on a phone nothing is wider than the screen or too small for a thumb', async ({ page }) => {
+test('fits a phone and has touch-sized controls', async ({ page }) => {
   await page.setViewportSize({ width: 390, height: 844 })
-  await seen(page)
-  for (const section of ['Overview', 'Nodes', 'Guests', 'Storage', 'Events']) {
-    await page.getByRole('navigation', { name: 'Sections' }).getByText(section).click()
-    await expect(page.locator('.centre [role=status] + i')).toHaveCount(0)
+  await openOverview(page)
+  for (const section of ['Overview', 'Guests', 'Nodes', 'Incidents', 'Storage', 'Activity']) {
+    if (section === 'Storage' || section === 'Activity') {
+      await mainNavigation(page).getByRole('button', { name: 'More' }).click()
+      await page.getByRole('dialog', { name: 'More' }).getByRole('link', { name: section }).click()
+    } else {
+      await mainNavigation(page).getByRole('link', { name: section }).click()
+    }
+    await waitForPageLoad(page)
     expect(await page.evaluate(() => document.documentElement.scrollWidth), section).toBeLessThanOrEqual(390)
-    const small = await page
-      .locator('button:visible, a:visible:not(.skip), select:visible')
-      .evaluateAll((all) =>
-        all
-          .filter((each) => each.getBoundingClientRect().height < 40)
-          .map((each) => each.getAttribute('aria-label') ?? each.textContent),
+    const tooSmall = await page
+      .locator('button:visible, a:visible:not(.skip-link), select:visible')
+      .evaluateAll((elements) =>
+        elements
+          .filter((element) => element.getBoundingClientRect().height < 40)
+          .map((element) => element.getAttribute('aria-label') ?? element.textContent),
       )
-    expect(small, section).toEqual([])
+    expect(tooSmall, section).toEqual([])
   }
 })
 
-test('without the server a page says so, and with it again the screen comes back by itself', async ({
-  page,
-}) => {
-  await seen(page)
+test('shows the offline page without a server, and recovers automatically', async ({ page }) => {
+  await openOverview(page)
   await page.evaluate(async () => void (await navigator.serviceWorker.ready))
   await server.kill()
   await page.goto(`${server.url}/c/lab`)

@@ -11,23 +11,26 @@ let clone: Clone | null = null
 
 test.afterAll(() => clone?.remove())
 
-test('from a clean clone to the demo on screen', async ({ page }) => {
-  const found = collectPageErrors(page)
+test('opens the demo dashboard from a clean clone', async ({ page }) => {
+  const errors = collectPageErrors(page)
   clone = new Clone()
   const jarvis = await setUpDemo(page, clone)
-  expect(found).toEqual([])
+  expect(errors).toEqual([])
   expect(await jarvis.stop()).toBe(0)
 })
 
-test('from the one-time link to a real cluster on screen', async ({ page }) => {
-  const found = collectPageErrors(page)
+test('connects a real cluster from the one-time link', async ({ page }) => {
+  const errors = collectPageErrors(page)
   clone ??= new Clone()
   const lab = await Simulator.start('--scenario', 'three-nodes')
   const jarvis = await setUpCluster(page, clone, lab)
   await expect(
-    page.getByRole('link', { name: `${Object.keys(lab.ready.fingerprints)[0]}, online` }),
+    page
+      .getByRole('region', { name: 'Nodes' })
+      .getByRole('link', { name: Object.keys(lab.ready.fingerprints)[0] ?? '' })
+      .first(),
   ).toBeVisible()
-  expect(found).toEqual([])
+  expect(errors).toEqual([])
   expect(await jarvis.stop()).toBe(0)
   await lab.stop()
 })

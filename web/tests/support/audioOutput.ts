@@ -1,12 +1,12 @@
 import type { Page } from '@playwright/test'
 
-/** What reached the loudspeaker: how long it was, and how loud. */
+/** The duration and peak level of the audio that was played. */
 export interface PlayedAudio {
   readonly seconds: number
   readonly peak: number
 }
 
-/** Notes what the page plays from now on, and after each reload. */
+/** Records the audio that the page plays, starting with the next page load. */
 export async function recordAudioOutput(page: Page): Promise<() => Promise<PlayedAudio>> {
   await page.addInitScript(() => {
     const played = { seconds: 0, peak: 0 }

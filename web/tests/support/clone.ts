@@ -7,17 +7,17 @@ import { createInterface } from 'node:readline'
 import { freePort } from './stack.ts'
 
 const root = resolve(import.meta.dirname, '../../..')
-/** A build from nothing included. */
-const START = 600_000
-const STOP = 60_000
+/** Includes a clean build. */
+const START_TIMEOUT_MS = 600_000
+const STOP_TIMEOUT_MS = 60_000
 
-/** Neither our settings nor processes that outlive the build, as compilers kept for the next one would. */
+/** Removes Jarvis settings, and disables the build servers that would outlive the test. */
 function environment(): NodeJS.ProcessEnv {
-  const own = Object.entries(process.env).filter(([name]) => !/^jarvis_/i.test(name))
-  return { ...Object.fromEntries(own), MSBUILDDISABLENODEREUSE: '1', UseSharedCompilation: 'false' }
+  const variables = Object.entries(process.env).filter(([name]) => !/^jarvis_/i.test(name))
+  return { ...Object.fromEntries(variables), MSBUILDDISABLENODEREUSE: '1', UseSharedCompilation: 'false' }
 }
 
-/** What a newcomer has after `git clone`: the committed state alone, in a folder that goes at the end. */
+/** A fresh clone of the committed state, in a temporary folder. */
 export class Clone {
   private readonly folder = mkdtempSync(join(tmpdir(), 'jarvis-newcomer-'))
   private readonly running = new Set<RunningApp>()
@@ -29,7 +29,7 @@ export class Clone {
 
   private readonly at = (name: string) => join(this.folder, name)
 
-  /** `./run.sh` until it says where the product is ready. */
+  /** Runs `./run.sh` and waits until it prints the URL. */
   async run(data: string, ...args: string[]): Promise<RunningApp> {
     const port = await freePort()
     const child = spawn('./run.sh', ['--port', String(port), '--data', this.at(data), ...args], {
@@ -44,71 +44,71 @@ export class Clone {
     return started
   }
 
-  /** Also on the way out after a failure, when there is no more waiting. */
+  /** Also runs on exit, so it must be synchronous. */
   remove(): void {
-    for (const each of this.running) {
-      each.kill()
+    for (const app of this.running) {
+      app.kill()
     }
     rmSync(this.folder, { recursive: true, force: true })
   }
 }
 
-/** The product as its start script runs it. */
+/** Jarvis, started by `run.sh`. */
 export class RunningApp {
   private readonly child: ChildProcess
-  private readonly gone: Promise<unknown>
+  private readonly exited: Promise<unknown>
   private text = ''
-  private readonly heard = new EventEmitter()
+  private readonly outputEvents = new EventEmitter()
 
   constructor(child: ChildProcess) {
     this.child = child
-    this.gone = once(child, 'exit').then(() => this.heard.emit('more'))
+    this.exited = once(child, 'exit').then(() => this.outputEvents.emit('more'))
     for (const stream of [child.stdout, child.stderr]) {
       if (stream) {
         createInterface({ input: stream }).on('line', (line) => {
           this.text += `${line}\n`
-          this.heard.emit('more')
+          this.outputEvents.emit('more')
         })
       }
     }
   }
 
-  /** What is in the brackets of the pattern, as soon as it was printed. */
+  /** Waits for output that matches the pattern, and returns its first group. */
   async waitForOutput(pattern: RegExp): Promise<string> {
-    const late = AbortSignal.timeout(START)
+    const timeout = AbortSignal.timeout(START_TIMEOUT_MS)
     for (;;) {
       const found = pattern.exec(this.text)?.[1]
       if (found !== undefined) {
         return found
       }
-      if (this.child.exitCode !== null || late.aborted) {
+      if (this.child.exitCode !== null || timeout.aborted) {
         throw new Error(
-          `${pattern} was not printed before ${late.aborted ? 'time was up' : 'the end'}:\n${this.text}`,
+          `${pattern} was not printed before ${timeout.aborted ? 'the timeout' : 'the process exited'}:\n${this.text}`,
         )
       }
-      await once(this.heard, 'more', { signal: late }).catch(() => {})
+      await once(this.outputEvents, 'more', { signal: timeout }).catch(() => {})
     }
   }
 
-  /** As Ctrl-C does; answers how it ended. */
+  /** Stops the app gracefully and returns its exit code. */
   async stop(): Promise<number | null> {
     if (this.child.exitCode === null) {
       this.child.kill('SIGTERM')
-      const timer = setTimeout(() => this.kill(), STOP)
-      await this.gone
+      const timer = setTimeout(() => this.kill(), STOP_TIMEOUT_MS)
+      await this.exited
       clearTimeout(timer)
     }
     return this.child.exitCode
   }
 
-  /** The script and all that it started. */
+  /** Kills the script and its child processes. */
   kill(): void {
     try {
       if (this.child.pid !== undefined) {
         process.kill(-this.child.pid, 'SIGKILL')
       }
     } catch {
-      // It is gone already.
+      // The process has already exited.
     }
   }
 }

@@ -115,4 +115,5 @@ export const buildGuestNumbers = (vmids: readonly number[], cpu: number, memory 
   diskWrite: all(vmids, 0),
 })
 
-export const buildGuests = (count: number): GuestView[] => Array.from({ length: count }, (_, i) => buildGuest(100 + i))
+export const buildGuests = (count: number): GuestView[] =>
+  Array.from({ length: count }, (_, i) => buildGuest(100 + i))

@@ -7,7 +7,7 @@ import { MessagePackHubProtocol } from '@microsoft/signalr-protocol-msgpack'
 import type { Page } from '@playwright/test'
 import { fullChromium } from './chromium.ts'
 
-/** What the microphone of a browser hears each time that it is opened, once. */
+/** The browser plays this file once each time the microphone is opened. */
 export const microphoneClipPath = join(mkdtempSync(join(tmpdir(), 'jarvis-voice-')), 'said.wav')
 
 export const withMicrophone = {
@@ -23,7 +23,7 @@ export const withMicrophone = {
   },
 }
 
-/** Where the server finds what tells speech from noise. */
+/** The folder of the voice activity detection model. */
 export const voiceModelSettings = {
   Jarvis__Voice__ModelFolder: resolve(
     import.meta.dirname,
@@ -31,12 +31,14 @@ export const voiceModelSettings = {
   ),
 }
 
-const HEADER = 44
-/** Nobody speaks in the very moment in which the microphone opens, nor lets go with the last sound. */
-const PAUSE = 1.5
+const WAV_HEADER_BYTES = 44
+/** Seconds of silence before and after the speech. */
+const SILENCE_SECONDS = 1.5
 
-/** Has somebody say this: a voice of flite, or one of espeak-ng, which are called by their language. Gives the seconds
- * after which all was said. */
+/**
+ * Synthesizes the microphone input with flite, or with espeak-ng for a language code such as `en-us`.
+ * Returns the time in seconds at which the speech ends.
+ */
 export function synthesizeMicrophoneInput(text: string, voice = 'slt', noisy = false): number {
   if (voice.includes('-')) {
     execFileSync('espeak-ng', ['-v', voice, '-w', microphoneClipPath, '--', text])
@@ -44,36 +46,44 @@ export function synthesizeMicrophoneInput(text: string, voice = 'slt', noisy = f
     execFileSync('flite', ['-voice', voice, '-t', text, '-o', microphoneClipPath])
   }
   const file = readFileSync(microphoneClipPath)
-  const second = 2 * file.readUInt32LE(24)
-  const pause = Buffer.alloc(PAUSE * second)
-  const wav = Buffer.concat([file.subarray(0, HEADER), pause, file.subarray(HEADER), pause])
+  const bytesPerSecond = 2 * file.readUInt32LE(24)
+  const pause = Buffer.alloc(SILENCE_SECONDS * bytesPerSecond)
+  const wav = Buffer.concat([
+    file.subarray(0, WAV_HEADER_BYTES),
+    pause,
+    file.subarray(WAV_HEADER_BYTES),
+    pause,
+  ])
   wav.writeUInt32LE(wav.length - 8, 4)
-  wav.writeUInt32LE(wav.length - HEADER, 40)
+  wav.writeUInt32LE(wav.length - WAV_HEADER_BYTES, 40)
   if (noisy) {
     addFan(wav)
   }
   writeFileSync(microphoneClipPath, wav)
-  return PAUSE + (file.length - HEADER) / second
+  return SILENCE_SECONDS + (file.length - WAV_HEADER_BYTES) / bytesPerSecond
 }
 
-/** A fan beside the microphone, 20 dB below the voice. */
+/** Adds fan noise 20 dB below the speech level. */
 function addFan(wav: Buffer): void {
-  const places = Array.from({ length: (wav.length - HEADER) / 2 }, (_, i) => HEADER + 2 * i)
-  const loud = places.map((at) => wav.readInt16LE(at)).filter((sample) => Math.abs(sample) > 200)
+  const offsets = Array.from(
+    { length: (wav.length - WAV_HEADER_BYTES) / 2 },
+    (_, i) => WAV_HEADER_BYTES + 2 * i,
+  )
+  const loud = offsets.map((at) => wav.readInt16LE(at)).filter((sample) => Math.abs(sample) > 200)
   const strength = 0.1 * Math.sqrt(loud.reduce((sum, sample) => sum + sample * sample, 0) / loud.length)
-  let chance = 7
+  let seed = 7
   let noise = 0
-  for (const at of places) {
-    chance = (chance * 48_271) % 2_147_483_647
-    noise = 0.7 * noise + 1.24 * ((2 * chance) / 2_147_483_647 - 1)
+  for (const at of offsets) {
+    seed = (seed * 48_271) % 2_147_483_647
+    noise = 0.7 * noise + 1.24 * ((2 * seed) / 2_147_483_647 - 1)
     const sample = Math.round(wav.readInt16LE(at) + strength * noise)
     wav.writeInt16LE(Math.max(-32_768, Math.min(32_767, sample)), at)
   }
 }
 
-/** What became of something that was said. */
+/** The progress of one utterance. */
 export interface VoiceTurn {
-  /** Seconds of sound that the server got. */
+  /** Seconds of audio that were sent to the server. */
   sentSeconds: number
   transcript: string
   finished: boolean
@@ -82,7 +92,7 @@ export interface VoiceTurn {
 const silent: ILogger = { log: () => {} }
 
 function callsIn(payload: string | Buffer): readonly InvocationMessage[] {
-  // Both sides begin with a line of JSON.
+  // Both sides start with a JSON handshake.
   if (typeof payload === 'string' || payload.toString() === '{}\u001e') {
     return []
   }
@@ -91,18 +101,18 @@ function callsIn(payload: string | Buffer): readonly InvocationMessage[] {
     .filter((message) => message.type === MessageType.Invocation)
 }
 
-/** Follows what the page and the server tell each other of what is said; each call begins anew. */
+/** Tracks the messages of the voice hub. Each call of the returned function starts a new turn. */
 export function trackVoiceTurns(page: Page): () => VoiceTurn {
   let turn: VoiceTurn = { sentSeconds: 0, transcript: '', finished: false }
-  const follow = ({ payload }: { payload: string | Buffer }) => {
-    for (const { target, arguments: told } of callsIn(payload)) {
+  const onFrame = ({ payload }: { payload: string | Buffer }) => {
+    for (const { target, arguments: args } of callsIn(payload)) {
       if (target === 'Audio') {
-        turn.sentSeconds += (told[0] as Uint8Array).length / 32_000
+        turn.sentSeconds += (args[0] as Uint8Array).length / 32_000
       }
       if (target === 'Transcript') {
-        turn.transcript = told[0] as string
+        turn.transcript = args[0] as string
       }
-      // How an earlier call ended may be said in between.
+      // Without a transcript, SpeechEnd belongs to an earlier turn.
       if ((target === 'SpeechEnd' && turn.transcript) || target === 'Failed') {
         turn.finished = true
       }
@@ -110,7 +120,7 @@ export function trackVoiceTurns(page: Page): () => VoiceTurn {
   }
   page.on('websocket', (socket) => {
     if (socket.url().includes('/hubs/voice')) {
-      socket.on('framesent', follow).on('framereceived', follow)
+      socket.on('framesent', onFrame).on('framereceived', onFrame)
     }
   })
   return () => {

@@ -13,22 +13,22 @@ export const problemResponse = (status: number, code: string, detail: string): R
   body: { status, code, detail },
 })
 
-/** Stands for the server's HTTP side: each address with its answers in turn, of which the last stays. */
+/** Stubs `fetch`. Each route returns its replies in order and then repeats the last one. */
 export function mockFetch(replies: Record<string, Reply | readonly Reply[]>): RecordedRequest[] {
-  const asked: RecordedRequest[] = []
-  const waiting = new Map(Object.entries(replies).map(([key, value]) => [key, [value].flat()]))
+  const requests: RecordedRequest[] = []
+  const queues = new Map(Object.entries(replies).map(([key, value]) => [key, [value].flat()]))
   vi.stubGlobal('fetch', (url: string, init: RequestInit = {}) => {
     const method = init.method ?? 'GET'
-    asked.push({ method, url, body: init.body ? JSON.parse(String(init.body)) : null })
-    const list = waiting.get(`${method} ${url}`)
+    requests.push({ method, url, body: init.body ? JSON.parse(String(init.body)) : null })
+    const list = queues.get(`${method} ${url}`)
     const reply = list && list.length > 1 ? list.shift() : list?.[0]
     if (!reply) {
-      return Promise.reject(new TypeError(`nobody answers ${method} ${url}`))
+      return Promise.reject(new TypeError(`No mocked reply for ${method} ${url}`))
     }
     const body = reply.body === undefined ? null : JSON.stringify(reply.body)
     return Promise.resolve(
       new Response(body, { status: reply.status, headers: { 'content-type': 'application/json' } }),
     )
   })
-  return asked
+  return requests
 }

@@ -1,10 +1,10 @@
 import { LLMock } from '@copilotkit/aimock'
 
 export const MOCK_API_KEY = 'sk-e2e-not-a-secret'
-/** Nobody listens there. */
+/** Nothing listens on this port. */
 export const UNREACHABLE_URL = 'http://127.0.0.1:9'
 
-/** Both vendors' APIs on loopback, by somebody else than our own fake. */
+/** A third-party mock of the Anthropic and OpenAI APIs, on loopback. */
 export async function startMockLlm(): Promise<LLMock> {
   const models = new LLMock({ port: 0, auth: { apiKeys: [MOCK_API_KEY] } })
   await models.start()

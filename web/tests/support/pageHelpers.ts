@@ -7,16 +7,16 @@ export async function signIn(page: Page, url: string, path = '/', as = admin): P
   await page.getByLabel('User').fill(as.user)
   await page.getByLabel('Password').fill(as.password)
   await page.getByRole('button', { name: 'Sign in' }).click()
-  const screen = page.getByTestId('live')
-  const anyway = page.getByRole('button', { name: 'Continue anyway' })
-  await expect(screen.or(anyway)).toBeVisible()
-  if (await anyway.isVisible()) {
-    await anyway.click()
+  const dashboard = page.getByTestId('live')
+  const continueButton = page.getByRole('button', { name: 'Continue anyway' })
+  await expect(dashboard.or(continueButton)).toBeVisible()
+  if (await continueButton.isVisible()) {
+    await continueButton.click()
   }
-  await expect(screen).toBeVisible()
+  await expect(dashboard).toBeVisible()
 }
 
-/** Neither a part of the page nor what it asked for is still awaited. */
+/** Waits until the page’s code and data have loaded. */
 export async function waitForPageLoad(page: Page): Promise<void> {
   await expect(page.locator('main').first()).toBeVisible()
   await expect(page.locator('main[aria-busy="true"]')).toHaveCount(0)
@@ -25,7 +25,7 @@ export async function waitForPageLoad(page: Page): Promise<void> {
 
 export const liveIndicator = (page: Page) => page.getByTestId('live')
 
-/** Collects what the page complains about; a refused or dropped request is the browser's line, not ours. */
+/** Collects page errors, except the browser’s own messages about failed requests. */
 export function collectPageErrors(page: Page): string[] {
   const found: string[] = []
   page.on('pageerror', (error) => found.push(error.message))
@@ -46,40 +46,36 @@ export interface GuestListRow {
   readonly text: string
 }
 
-/** Every guest in the list, read as a person would: by scrolling through it. */
+export const guestTable = (page: Page) => page.getByRole('table', { name: 'Guests' })
+
+export const mainNavigation = (page: Page) => page.getByRole('navigation', { name: 'Main' })
+
+/** Reads the guest table of the selected cluster, after opening it if necessary. The table must not be virtualized. */
 export async function readGuestList(page: Page): Promise<ReadonlyMap<number, GuestListRow>> {
-  const list = page.getByRole('listbox', { name: 'Guests' })
-  const found = new Map<number, GuestListRow>()
-  const { height, step } = await list.evaluate((box) => ({
-    height: box.scrollHeight,
-    step: box.clientHeight,
-  }))
-  for (let top = 0; top < height; top += step) {
-    await list.evaluate(async (box, at) => {
-      box.scrollTop = at
-      await new Promise((painted) => requestAnimationFrame(() => requestAnimationFrame(painted)))
-    }, top)
-    const rows = await list.locator('.guest').evaluateAll((all) =>
-      all.map((row) => ({
-        vmid: row.getAttribute('data-vmid') ?? '',
-        state: row.getAttribute('data-state') ?? '',
-        text: row.textContent ?? '',
-      })),
-    )
-    for (const row of rows) {
-      found.set(Number(row.vmid), row)
-    }
+  if (!new URL(page.url()).pathname.endsWith('/guests')) {
+    await mainNavigation(page).getByRole('link', { name: 'Guests' }).click()
   }
-  return found
+  await expect(guestTable(page).getByRole('rowheader').first()).toBeVisible()
+  const rows = await guestTable(page).evaluate((table: HTMLTableElement) => {
+    const statusIndex = [...(table.tHead?.rows[0]?.cells ?? [])].findIndex((cell) =>
+      cell.textContent?.includes('Status'),
+    )
+    return [...table.querySelectorAll<HTMLAnchorElement>('tbody th a[href*="/guest/"]')].map((link) => ({
+      vmid: /\/guest\/(\d+)/.exec(link.href)?.[1] ?? '',
+      state: link.closest('tr')?.cells[statusIndex]?.textContent?.trim().toLowerCase() ?? '',
+      text: link.closest('tr')?.textContent ?? '',
+    }))
+  })
+  return new Map(rows.map((row) => [Number(row.vmid), row]))
 }
 
-/** Fails with every violation that axe finds, once nothing fades in or out any more. */
+/** Waits for animations to end, and fails on any violation that axe finds. */
 export async function checkAccessibility(page: Page, where: string): Promise<void> {
   await page.evaluate(async () => {
     const ending = document.getAnimations().filter((a) => a.effect?.getComputedTiming().endTime !== Infinity)
     await Promise.allSettled(ending.map((animation) => animation.finished))
   })
-  // No page of ours has frames, for which alone it would open another page; and what is right need not be described.
+  // Legacy mode skips the extra page that axe opens for frames, which the app does not use.
   const axe = new AxeBuilder({ page }).setLegacyMode().options({ resultTypes: ['violations'] })
   const { violations } = await axe.analyze()
   const found = violations.flatMap((rule) => rule.nodes.map((node) => `${rule.id}: ${node.html}`))

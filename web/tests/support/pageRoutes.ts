@@ -5,14 +5,14 @@ import type { Server } from './stack.ts'
 export interface PageRoute {
   readonly name: string
   readonly path: string
-  /** Who sees it; a newcomer comes to a server without accounts. */
+  /** Who opens the page. A `newcomer` visits a server without accounts. */
   readonly as: string
 }
 
-/** Every page by an address that leads there; a test holds them to the router's own list. */
+/** A path for every page. places.test.ts checks the list against the router. */
 export const pageRoutes: readonly PageRoute[] = rows
 
-/** Puts names of this cluster into a place's path. */
+/** Returns a function that fills a path’s placeholders with names from the cluster. */
 export async function createPathResolver(server: Server, cluster: string): Promise<(path: string) => string> {
   const { guests, storages } = await server.api<ClusterView>(`/api/clusters/${cluster}`)
   const storage = storages.find(({ shared }) => !shared)

@@ -15,7 +15,7 @@ export interface Resource {
   readonly maxmem?: number
 }
 
-/** Asks the simulated Proxmox VE by plain HTTPS, so that nothing of ours stands between. */
+/** Calls the simulator directly, without the Jarvis client. */
 export function proxmoxRequest<T>(
   simulator: Simulator,
   method: 'GET' | 'POST' | 'PUT',
@@ -24,8 +24,8 @@ export function proxmoxRequest<T>(
 ): Promise<T> {
   const { endpoints, token, caFile } = simulator.ready
   const body = new URLSearchParams(form).toString()
-  return new Promise((done, failed) => {
-    const sent = request(
+  return new Promise((resolve, reject) => {
+    const outgoing = request(
       `${endpoints[0]}/api2/json${path}`,
       {
         method,
@@ -39,46 +39,51 @@ export function proxmoxRequest<T>(
           }),
         },
       },
-      (answer) => {
+      (response) => {
         let text = ''
-        answer.setEncoding('utf8')
-        answer.on('data', (part: string) => {
+        response.setEncoding('utf8')
+        response.on('data', (part: string) => {
           text += part
         })
-        answer.on('end', () => {
-          if (answer.statusCode === 200) {
-            done((JSON.parse(text) as { data: T }).data)
+        response.on('end', () => {
+          if (response.statusCode === 200) {
+            resolve((JSON.parse(text) as { data: T }).data)
           } else {
-            failed(new Error(`${method} ${path}: ${answer.statusCode} ${answer.statusMessage} ${text}`))
+            reject(new Error(`${method} ${path}: ${response.statusCode} ${response.statusMessage} ${text}`))
           }
         })
       },
     )
-    sent.on('error', failed)
-    sent.on('timeout', () => sent.destroy(new Error(`${method} ${path} took too long`)))
-    sent.end(method === 'GET' ? undefined : body)
+    outgoing.on('error', reject)
+    outgoing.on('timeout', () => outgoing.destroy(new Error(`${method} ${path} took too long`)))
+    outgoing.end(method === 'GET' ? undefined : body)
   })
 }
 
 export const getClusterResources = (simulator: Simulator): Promise<readonly Resource[]> =>
   proxmoxRequest(simulator, 'GET', '/cluster/resources')
 
-/** A token with privilege separation and no rights of its own. */
+/** Creates a privilege-separated token without any privileges. */
 export async function createUnprivilegedToken(simulator: Simulator): Promise<string> {
-  const made = await proxmoxRequest<{ value: string }>(simulator, 'POST', '/access/users/root@pam/token/powerless', {
-    privsep: '1',
-  })
-  return `root@pam!powerless=${made.value}`
+  const created = await proxmoxRequest<{ value: string }>(
+    simulator,
+    'POST',
+    '/access/users/root@pam/token/powerless',
+    {
+      privsep: '1',
+    },
+  )
+  return `root@pam!powerless=${created.value}`
 }
 
-/** Does what a line of `pveum acl modify` says, as the shell of a node would. */
+/** Applies a `pveum acl modify` command through the API. */
 export async function applyAclCommand(simulator: Simulator, line: string): Promise<void> {
-  const words = /^pveum acl modify (\S+) --roles (\S+)(?: --users (\S+))? --tokens '([^']+)'$/.exec(
+  const match = /^pveum acl modify (\S+) --roles (\S+)(?: --users (\S+))? --tokens '([^']+)'$/.exec(
     line.trim(),
   )
-  if (!words) {
+  if (!match) {
     throw new Error(`Not a line of pveum acl modify: ${line}`)
   }
-  const [, path = '', roles = '', users, tokens = ''] = words
+  const [, path = '', roles = '', users, tokens = ''] = match
   await proxmoxRequest(simulator, 'PUT', '/access/acl', { path, roles, tokens, ...(users && { users }) })
 }

@@ -8,7 +8,7 @@ export interface Mail {
   readonly to: readonly string[]
 }
 
-/** What a browser can read of a push, and nobody on the way. */
+/** A decrypted push message. */
 export interface Push {
   readonly message: { readonly title: string; readonly body: string; readonly href: string }
 }
@@ -19,7 +19,7 @@ interface Ready {
   readonly auth?: string
 }
 
-/** A program of others that receives messages, as a process of its own, and what it was given. */
+/** A third-party message receiver in a child process, and the messages that it received. */
 export class Receiver<T> {
   readonly messages: T[] = []
   ready: Ready = { port: 0 }
@@ -34,17 +34,17 @@ export class Receiver<T> {
   static start<T>(kind: 'smtp' | 'push'): Promise<Receiver<T>> {
     const receiver = new Receiver<T>(kind)
     const { stdout } = receiver.child
-    return new Promise((ready, failed) => {
-      receiver.child.once('exit', () => failed(new Error(`the receiver of ${kind} stopped while starting`)))
+    return new Promise((ready, reject) => {
+      receiver.child.once('exit', () => reject(new Error(`the receiver of ${kind} stopped while starting`)))
       if (!stdout) {
         return
       }
       createInterface({ input: stdout }).on('line', (line) => {
-        const said = JSON.parse(line)
+        const message = JSON.parse(line)
         if (receiver.ready.port > 0) {
-          receiver.messages.push(said)
+          receiver.messages.push(message)
         } else {
-          receiver.ready = said
+          receiver.ready = message
           ready(receiver)
         }
       })

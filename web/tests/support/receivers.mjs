@@ -1,5 +1,5 @@
-// Programs of others that receive what the server sends, as processes of their own: `node receivers.mjs KIND PORT [KEY CERTIFICATE]`.
-// The first line that they print says where they are, each further one what has come.
+// Third-party receivers for the server’s notifications: `node receivers.mjs KIND PORT [KEY CERTIFICATE]`.
+// The first output line has the port. Each further line is a received message.
 import { createECDH, createPublicKey, randomBytes, verify } from 'node:crypto'
 import { readFileSync } from 'node:fs'
 import { createServer } from 'node:http'
@@ -9,14 +9,14 @@ import { SMTPServer } from 'smtp-server'
 import { Webhook } from 'standardwebhooks'
 
 const [kind, port = '0', key, certificate] = process.argv.slice(2)
-const say = (what) => process.stdout.write(`${JSON.stringify(what)}\n`)
-const listen = (server, more = {}) =>
+const print = (value) => process.stdout.write(`${JSON.stringify(value)}\n`)
+const listen = (server, details = {}) =>
   server.listen(Number(port), '127.0.0.1', () =>
-    say({ port: (server.server ?? server).address().port, ...more }),
+    print({ port: (server.server ?? server).address().port, ...details }),
   )
 
-/** Answers POST with what `take` makes of the body. */
-const receive = (take, more) =>
+/** Starts an HTTP server that prints the result of `parse` for each request. */
+const receive = (parse, details) =>
   listen(
     createServer(async (request, response) => {
       const parts = []
@@ -24,16 +24,16 @@ const receive = (take, more) =>
         parts.push(part)
       }
       try {
-        say(take(request.headers, Buffer.concat(parts)))
+        print(parse(request.headers, Buffer.concat(parts)))
         response.writeHead(201).end()
-      } catch (problem) {
-        response.writeHead(400).end(String(problem))
+      } catch (error) {
+        response.writeHead(400).end(String(error))
       }
     }),
-    more,
+    details,
   )
 
-/** Takes mail of `jarvis` with the password `secret`, for everybody but nobody@…, and that for slow@… after 35 s. */
+/** Accepts the user `jarvis` with the password `secret`. Rejects nobody@… and delays slow@… by 35 s. */
 const mail = (secure) =>
   listen(
     new SMTPServer({
@@ -53,7 +53,7 @@ const mail = (secure) =>
         const { subject, text, html, from, messageId, inReplyTo, headerLines } = await simpleParser(stream)
         const to = session.envelope.rcptTo.map(({ address }) => address)
         const headers = headerLines.map(({ key }) => key)
-        say({ subject, text, html, from: from?.text, to, messageId, inReplyTo, headers })
+        print({ subject, text, html, from: from?.text, to, messageId, inReplyTo, headers })
         setTimeout(done, to.some((address) => address.startsWith('slow@')) ? 35_000 : 0)
       },
     }),
@@ -63,7 +63,7 @@ const kinds = {
   smtp: () => mail(false),
   smtps: () => mail(true),
 
-  /** A push service and the browser behind it in one: checks who sent it, and reads what only the browser can. */
+  /** Acts as both the push service and the browser: verifies the sender and decrypts the message. */
   push: () => {
     const browser = createECDH('prime256v1')
     const p256dh = browser.generateKeys('base64url')
@@ -96,7 +96,7 @@ const kinds = {
     )
   },
 
-  /** Reads only what is signed with the key that it was told. */
+  /** Accepts only messages that are signed with its key. */
   webhook: () => {
     const key = randomBytes(24).toString('base64')
     receive(

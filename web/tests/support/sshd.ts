@@ -5,7 +5,7 @@ import { join } from 'node:path'
 import { createInterface } from 'node:readline'
 import { freePort, type Server } from './stack.ts'
 
-/** An OpenSSH server on the loopback that lets in whoever runs the tests. */
+/** An OpenSSH server on loopback that accepts the user who runs the tests. */
 export class Sshd {
   private readonly child: ChildProcess
   private readonly folder: string
@@ -39,7 +39,7 @@ export class Sshd {
       `ForceCommand test -n "$SSH_ORIGINAL_COMMAND" && exec sh -c "$SSH_ORIGINAL_COMMAND"; exec bash --rcfile ${folder}/.bashrc -i`,
     ]
     writeFileSync(join(folder, 'conf'), `${lines.join('\n')}\n`)
-    // Made by the service of Debian, which runs on no machine for tests.
+    // Debian’s sshd service creates this directory, but test machines do not run that service.
     if (userInfo().uid === 0) {
       mkdirSync('/run/sshd', { recursive: true })
     }
@@ -47,17 +47,17 @@ export class Sshd {
       stdio: ['ignore', 'ignore', 'pipe'],
     })
     process.once('exit', () => child.kill('SIGKILL'))
-    await new Promise<void>((up, failed) => {
+    await new Promise<void>((resolve, reject) => {
       createInterface({ input: child.stderr }).on(
         'line',
-        (line) => line.startsWith('Server listening') && up(),
+        (line) => line.startsWith('Server listening') && resolve(),
       )
-      child.once('exit', () => failed(new Error('sshd stopped while starting')))
+      child.once('exit', () => reject(new Error('sshd stopped while starting')))
     })
     return new Sshd(child, folder, port)
   }
 
-  /** The settings that lead a node here. */
+  /** The server settings that point a node at this SSH server. */
   settings(node: string): Record<string, string> {
     const prefix = 'Jarvis__Ssh__Hosts__0__'
     return {
@@ -69,11 +69,11 @@ export class Sshd {
     }
   }
 
-  /** Has the server trust it, as an administrator does who has compared the key. */
+  /** Accepts the host key, as an administrator would. */
   async accept(server: Server, cluster: string, node: string): Promise<void> {
-    const at = `/api/ssh/hosts/${cluster}/${node}`
-    const { offered } = await server.api<{ offered: { fingerprint: string } }>(`${at}/test`, {})
-    await server.api(`${at}/accept`, { fingerprint: offered.fingerprint })
+    const path = `/api/ssh/hosts/${cluster}/${node}`
+    const { offered } = await server.api<{ offered: { fingerprint: string } }>(`${path}/test`, {})
+    await server.api(`${path}/accept`, { fingerprint: offered.fingerprint })
   }
 
   stop(): void {

@@ -11,54 +11,54 @@ interface Entry {
   readonly args?: { readonly name?: string }
 }
 
-/** What the page's main thread did, in milliseconds. */
+/** The activity of the page’s main thread. */
 export interface MainThreadStats {
-  /** Share of the time in which it was at work. */
+  /** The fraction of the time in which the thread was busy. */
   readonly busyFraction: number
-  /** Its longest task by the processor time it took, which other work on the machine does not lengthen. */
+  /** The longest task by CPU time, which other load on the machine does not affect. */
   readonly longestTaskCpuMs: number
-  /** The same by the clock on the wall. */
+  /** The longest task by wall-clock time. */
   readonly longestTaskWallMs: number
-  /** Tasks of 50 ms or more by the clock. */
+  /** The number of tasks that took 50 ms or more of wall-clock time. */
   readonly longTaskCount: number
 }
 
 const CATEGORIES = ['disabled-by-default-devtools.timeline', '__metadata']
 
-/** Reads Chromium's own trace of what happens meanwhile. */
-export async function traceMainThread(page: Page, meanwhile: () => Promise<unknown>): Promise<MainThreadStats> {
+/** Records a Chromium trace while `action` runs. */
+export async function traceMainThread(page: Page, action: () => Promise<unknown>): Promise<MainThreadStats> {
   const browser = page.context().browser() as Browser
   await browser.startTracing(page, { categories: CATEGORIES })
-  const began = performance.now()
-  await meanwhile()
-  const time = performance.now() - began
+  const startedAt = performance.now()
+  await action()
+  const time = performance.now() - startedAt
   const { traceEvents } = JSON.parse(String(await browser.stopTracing())) as { traceEvents: Entry[] }
   const threads = traceEvents.filter(
     ({ name, args }) => name === 'thread_name' && args?.name === 'CrRendererMain',
   )
   const all = threads.map(({ pid, tid }) => tasksOf(traceEvents, pid, tid))
-  // Chromium keeps a spare renderer, which has nothing to do.
+  // Chromium keeps an idle spare renderer, so the busiest thread is the page’s.
   const tasks = all.sort((a, b) => sum(b) - sum(a))[0] ?? []
   if (tasks.length === 0) {
     throw new Error('the trace has no task of a main thread')
   }
   return {
     busyFraction: sum(tasks) / time,
-    longestTaskCpuMs: Math.max(...tasks.map(({ worked }) => worked)),
-    longestTaskWallMs: Math.max(...tasks.map(({ held }) => held)),
-    longTaskCount: tasks.filter(({ held }) => held >= 50).length,
+    longestTaskCpuMs: Math.max(...tasks.map(({ cpuMs }) => cpuMs)),
+    longestTaskWallMs: Math.max(...tasks.map(({ wallMs }) => wallMs)),
+    longTaskCount: tasks.filter(({ wallMs }) => wallMs >= 50).length,
   }
 }
 
 interface Task {
-  readonly held: number
-  readonly worked: number
+  readonly wallMs: number
+  readonly cpuMs: number
 }
 
-const sum = (tasks: readonly Task[]) => tasks.reduce((total, { worked }) => total + worked, 0)
+const sum = (tasks: readonly Task[]) => tasks.reduce((total, { cpuMs }) => total + cpuMs, 0)
 
 const tasksOf = (entries: readonly Entry[], pid: number, tid: number): Task[] =>
   entries
-    .filter((each) => each.pid === pid && each.tid === tid && each.ph === 'X')
+    .filter((entry) => entry.pid === pid && entry.tid === tid && entry.ph === 'X')
     .filter(({ name }) => name === 'RunTask' || name === 'ThreadControllerImpl::RunTask')
-    .map(({ dur = 0, tdur = dur }) => ({ held: dur / 1_000, worked: tdur / 1_000 }))
+    .map(({ dur = 0, tdur = dur }) => ({ wallMs: dur / 1_000, cpuMs: tdur / 1_000 }))

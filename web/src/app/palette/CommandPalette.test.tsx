@@ -1,15 +1,15 @@
 import { act, cleanup, fireEvent, render, screen } from '@testing-library/react'
 import { afterEach, beforeEach, expect, it, vi } from 'vitest'
+import { buildClusterView, buildGuest, buildGuests } from '../../../tests/support/clusterFixtures.ts'
 import { openActionDialog } from '../../features/actions/dialogStore.ts'
-import { buildGuest, buildGuests, buildClusterView } from '../../../tests/support/clusterFixtures.ts'
-import { fuzzySearch } from '../../lib/fuzzy.ts'
-import { setCluster, useClusterStore } from '../../features/clusters/store.ts'
-import { navigate, usePathname } from '../../lib/navigation.ts'
-import { clusterFromView } from '../../features/clusters/clusterState.ts'
-import { useOverlayStore } from '../overlayStore.ts'
 import { useSessionStore } from '../../features/auth/store.ts'
-import { buildPaletteEntries } from './entries.ts'
+import { clusterFromView } from '../../features/clusters/clusterState.ts'
+import { setCluster, useClusterStore } from '../../features/clusters/store.ts'
+import { fuzzySearch } from '../../lib/fuzzy.ts'
+import { navigate, usePathname } from '../../lib/navigation.ts'
+import { useOverlayStore } from '../overlayStore.ts'
 import CommandPalette from './CommandPalette.tsx'
+import { buildPaletteEntries } from './entries.ts'
 
 const buildCluster = (key: string, name: string, guests = [buildGuest(100, { name: 'web' })]) =>
   clusterFromView(buildClusterView(key, guests, { header: { ...buildClusterView(key, []).header, name } }), 1)
@@ -81,7 +81,8 @@ it('reports when there are no results', () => {
 
 it('matches words in any order, prefers titles and allows missing letters', () => {
   const all = ['database-eu-1', 'web-db', 'db', 'adobe'].map((title) => ({ title }))
-  const find = (query: string) => fuzzySearch(all, query, 9, ({ title }) => [title, '']).map(({ title }) => title)
+  const find = (query: string) =>
+    fuzzySearch(all, query, 9, ({ title }) => [title, '']).map(({ title }) => title)
   expect(find('db')).toEqual(['db', 'web-db', 'adobe', 'database-eu-1'])
   expect(find('1 data')).toEqual(['database-eu-1'])
   expect(find('adb')).toEqual(['adobe'])

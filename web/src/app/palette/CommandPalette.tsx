@@ -58,7 +58,10 @@ export default function CommandPalette() {
   const [query, setQuery] = useState(() => useOverlayStore.getState().typed)
   // The input renders before the results, which take longer with thousands of guests.
   const deferredQuery = useDeferredValue<string | null>(query, null)
-  const results = useMemo(() => (deferredQuery === null ? [] : search(deferredQuery, MAX_RESULTS)), [search, deferredQuery])
+  const results = useMemo(
+    () => (deferredQuery === null ? [] : search(deferredQuery, MAX_RESULTS)),
+    [search, deferredQuery],
+  )
   const [selectedIndex, setSelectedIndex] = useState(0)
   const list = useRef<HTMLDivElement>(null)
   const activeIndex = Math.min(selectedIndex, results.length - 1)
@@ -88,7 +91,6 @@ export default function CommandPalette() {
     <Dialog label="Command palette" className="palette" light onClose={closeOverlay}>
       <input
         className="palette-input"
-        // biome-ignore lint/a11y/noAutofocus: the user opens the palette to type
         autoFocus
         role="combobox"
         aria-label="Search"
@@ -128,7 +130,14 @@ interface ResultRowProps {
 
 const ResultRow = ({ entry, index, active }: ResultRowProps) => (
   // biome-ignore lint/a11y/useKeyWithClickEvents: the focus stays in the input, which handles the keys
-  <div id={`palette-${index}`} className="palette-row" role="option" tabIndex={-1} aria-selected={active} onClick={() => runEntry(entry)}>
+  <div
+    id={`palette-${index}`}
+    className="palette-row"
+    role="option"
+    tabIndex={-1}
+    aria-selected={active}
+    onClick={() => runEntry(entry)}
+  >
     {entry.status === null || entry.status === 'template' ? (
       <StatusIcon shape="ring" tone="off" />
     ) : (

@@ -25,7 +25,10 @@ const CLUSTER_DIALOGS = [
 
 const CONSOLE_KEYWORDS = 'console terminal shell serial'
 
-const GUEST_COMMAND_WORDS = [...GUEST_DIALOGS.map(({ verb, keywords }) => `${verb} ${keywords}`), CONSOLE_KEYWORDS]
+const GUEST_COMMAND_WORDS = [
+  ...GUEST_DIALOGS.map(({ verb, keywords }) => `${verb} ${keywords}`),
+  CONSOLE_KEYWORDS,
+]
   .join(' ')
   .toLowerCase()
   .split(/\s+/)
@@ -41,8 +44,11 @@ export function getGuestCommands(cluster: Cluster, guest: GuestView): PaletteEnt
   }
   const { name, vmid } = guest
   const detail = `${vmid} · ${guest.node} · ${cluster.header.name}`
-  const commands = GUEST_DIALOGS.filter(({ kind }) => !guest.template || kind === 'clone').map(({ kind, verb, keywords }) =>
-    createCommand(`${verb} ${name}…`, detail, keywords, () => openActionDialog({ kind, cluster: cluster.key, vmid })),
+  const commands = GUEST_DIALOGS.filter(({ kind }) => !guest.template || kind === 'clone').map(
+    ({ kind, verb, keywords }) =>
+      createCommand(`${verb} ${name}…`, detail, keywords, () =>
+        openActionDialog({ kind, cluster: cluster.key, vmid }),
+      ),
   )
   if (guest.status === 'running') {
     const openConsole = () => focusOrOpenTerminal(cluster.key, `console/${vmid}`, name)
@@ -66,9 +72,15 @@ export function getClusterCommands({ key: cluster, header, nodes }: Cluster): Pa
       createCommand(title, header.name, keywords, () => openActionDialog({ kind, cluster })),
     ),
     ...onlineNodes.flatMap(({ name: node }) => [
-      createCommand(`Open terminal on ${node}`, header.name, 'ssh shell console', () => focusOrOpenTerminal(cluster, `node/${node}`, node)),
-      createCommand(`Migrate all guests from ${node}…`, header.name, 'drain evacuate', () => openActionDialog({ kind: 'evacuate', cluster, node })),
-      createCommand(`Update and reboot ${node}…`, header.name, 'maintenance upgrade', () => openActionDialog({ kind: 'maintenance', cluster, node })),
+      createCommand(`Open terminal on ${node}`, header.name, 'ssh shell console', () =>
+        focusOrOpenTerminal(cluster, `node/${node}`, node),
+      ),
+      createCommand(`Migrate all guests from ${node}…`, header.name, 'drain evacuate', () =>
+        openActionDialog({ kind: 'evacuate', cluster, node }),
+      ),
+      createCommand(`Update and reboot ${node}…`, header.name, 'maintenance upgrade', () =>
+        openActionDialog({ kind: 'maintenance', cluster, node }),
+      ),
     ]),
   ]
 }

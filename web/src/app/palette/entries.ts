@@ -8,7 +8,12 @@ import { guestPath, nodePath, scopedPath, storagePath } from '../../lib/paths.ts
 import { buildPath, matchPath } from '../../lib/urlPath.ts'
 import { setOverlay } from '../overlayStore.ts'
 import { allDestinations, isScoped } from '../routing/destinations.ts'
-import { getClusterCommands, getGuestCommands, getPowerCommands, namesGuestCommand } from './clusterCommands.ts'
+import {
+  getClusterCommands,
+  getGuestCommands,
+  getPowerCommands,
+  namesGuestCommand,
+} from './clusterCommands.ts'
 import { getAppCommands } from './commands.ts'
 import { createCommand, createEntry, type PaletteEntry } from './paletteEntry.ts'
 
@@ -16,7 +21,8 @@ import { createCommand, createEntry, type PaletteEntry } from './paletteEntry.ts
 const MAX_GUESTS_WITH_COMMANDS = 50
 const MAX_GUESTS_PER_WORD = 10
 
-const getStatus = ({ missing, status }: { missing: boolean; status: string }) => (missing ? 'missing' : status)
+const getStatus = ({ missing, status }: { missing: boolean; status: string }) =>
+  missing ? 'missing' : status
 
 const createPageEntry = (title: string, detail: string, keywords: string, action: string) =>
   createEntry({ kind: 'page', title, detail, keywords, action })
@@ -25,7 +31,13 @@ const createPageEntry = (title: string, detail: string, keywords: string, action
 function getResourceEntries({ key, header, nodes, guests, storages }: Cluster): PaletteEntry[] {
   return [
     ...Array.from(nodes.values(), (node) =>
-      createEntry({ kind: 'node', title: node.name, detail: header.name, status: getStatus(node), action: nodePath(key, node.name) }),
+      createEntry({
+        kind: 'node',
+        title: node.name,
+        detail: header.name,
+        status: getStatus(node),
+        action: nodePath(key, node.name),
+      }),
     ),
     ...Array.from(guests.values(), (guest) =>
       createEntry({
@@ -57,13 +69,19 @@ function getPageEntries(clusters: readonly Cluster[], role: Role | null): Palett
       .filter((destination) => hasRole(role, destination.role))
       .flatMap(({ title, target, keywords }) =>
         isScoped(target)
-          ? scopesWithAll.map(({ key, name }) => createPageEntry(title, name, keywords, scopedPath(key, target)))
+          ? scopesWithAll.map(({ key, name }) =>
+              createPageEntry(title, name, keywords, scopedPath(key, target)),
+            )
           : [createPageEntry(title, '', keywords, target)],
       ),
-    ...scopes.map(({ key, name }) => createPageEntry('History', name, 'past replay time', buildPath('c', key, 'past'))),
+    ...scopes.map(({ key, name }) =>
+      createPageEntry('History', name, 'past replay time', buildPath('c', key, 'past')),
+    ),
     ...sections
       .filter((section) => hasRole(role, section.role))
-      .map(({ id, title }) => createPageEntry(`Settings: ${title}`, '', 'preferences options', `/settings/${id}`)),
+      .map(({ id, title }) =>
+        createPageEntry(`Settings: ${title}`, '', 'preferences options', `/settings/${id}`),
+      ),
   ]
 }
 
@@ -75,13 +93,22 @@ function getOpenGuestCommands(clusters: readonly Cluster[]): PaletteEntry[] {
 }
 
 /** The entries that do not depend on the query. */
-export function buildPaletteEntries(clusters: readonly Cluster[], role: Role | null): readonly PaletteEntry[] {
+export function buildPaletteEntries(
+  clusters: readonly Cluster[],
+  role: Role | null,
+): readonly PaletteEntry[] {
   const isOperator = hasRole(role, 'operator')
   const terminalsCommand = createCommand('Terminals', '', 'ssh shell sessions', () => setOverlay('terminals'))
   return [
     ...(isOperator ? getOpenGuestCommands(clusters) : []),
     ...clusters.map(({ key, header }) =>
-      createEntry({ kind: 'cluster', title: header.name, detail: 'Overview', keywords: 'cluster', action: scopedPath(key, 'overview') }),
+      createEntry({
+        kind: 'cluster',
+        title: header.name,
+        detail: 'Overview',
+        keywords: 'cluster',
+        action: scopedPath(key, 'overview'),
+      }),
     ),
     ...getPageEntries(clusters, role),
     ...(isOperator ? [...clusters.flatMap(getClusterCommands), terminalsCommand] : []),
@@ -96,7 +123,10 @@ function findGuests(cluster: Cluster, words: readonly string[]): readonly GuestV
   const named = words.flatMap((word) =>
     fuzzySearch(guests, word, MAX_GUESTS_PER_WORD, ({ name, vmid }) => [name.toLowerCase(), String(vmid)]),
   )
-  return [...new Set([...named, ...guests.slice(0, MAX_GUESTS_WITH_COMMANDS)])].slice(0, MAX_GUESTS_WITH_COMMANDS)
+  return [...new Set([...named, ...guests.slice(0, MAX_GUESTS_WITH_COMMANDS)])].slice(
+    0,
+    MAX_GUESTS_WITH_COMMANDS,
+  )
 }
 
 /** Creates a search over a fixed state, so that the results do not move while the palette is open. */
@@ -108,7 +138,9 @@ export function createPaletteSearch(clusters: readonly Cluster[], role: Role | n
     // A name or ID alone finds only the guest. Its commands appear once the query names one.
     const guestCommands =
       hasRole(role, 'operator') && words.some(namesGuestCommand)
-        ? clusters.flatMap((cluster) => findGuests(cluster, words).flatMap((guest) => getGuestCommands(cluster, guest)))
+        ? clusters.flatMap((cluster) =>
+            findGuests(cluster, words).flatMap((guest) => getGuestCommands(cluster, guest)),
+          )
         : []
     const matches = fuzzySearch([...entries, ...guestCommands], query, limit, (entry) => entry.searchTexts)
     // The commands of the open guest are in both lists.

@@ -16,7 +16,14 @@ interface EntryOptions extends Pick<PaletteEntry, 'kind' | 'title' | 'detail' | 
   readonly status?: string
 }
 
-export function createEntry({ kind, title, detail, action, keywords = '', status }: EntryOptions): PaletteEntry {
+export function createEntry({
+  kind,
+  title,
+  detail,
+  action,
+  keywords = '',
+  status,
+}: EntryOptions): PaletteEntry {
   return {
     id: `${kind} ${title} ${detail} ${typeof action === 'string' ? action : ''}`,
     kind,
@@ -28,5 +35,9 @@ export function createEntry({ kind, title, detail, action, keywords = '', status
   }
 }
 
-export const createCommand = (title: string, detail: string, keywords: string, action: PaletteEntry['action']): PaletteEntry =>
-  createEntry({ kind: 'command', title, detail, keywords, action })
+export const createCommand = (
+  title: string,
+  detail: string,
+  keywords: string,
+  action: PaletteEntry['action'],
+): PaletteEntry => createEntry({ kind: 'command', title, detail, keywords, action })

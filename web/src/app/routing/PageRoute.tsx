@@ -51,7 +51,9 @@ export function PageRoute({ page }: { readonly page: PageDefinition }) {
 /** `/` opens the overview of the cluster that was last viewed, or of the first cluster. */
 export function DefaultClusterRedirect() {
   const currentKey = useClusterKey()
-  const pausedKey = useClusterListStore(({ list }) => (list?.every(({ paused }) => paused) ? list[0]?.key : undefined))
+  const pausedKey = useClusterListStore(({ list }) =>
+    list?.every(({ paused }) => paused) ? list[0]?.key : undefined,
+  )
   const hasNoClusters = useHasNoClusters()
   const isAtRoot = usePathname(({ path }) => path === '/')
   const cluster = currentKey ?? pausedKey
@@ -92,8 +94,14 @@ function NoClusters() {
   )
   return (
     <Page title="No clusters">
-      <EmptyState title="Jarvis is not monitoring any cluster" icon={<Server size={28} />} action={isAdmin && connectLink}>
-        {isAdmin ? 'Connect a Proxmox VE cluster, or start a demo cluster.' : 'Ask an administrator to connect one.'}
+      <EmptyState
+        title="Jarvis is not monitoring any cluster"
+        icon={<Server size={28} />}
+        action={isAdmin && connectLink}
+      >
+        {isAdmin
+          ? 'Connect a Proxmox VE cluster, or start a demo cluster.'
+          : 'Ask an administrator to connect one.'}
       </EmptyState>
     </Page>
   )

@@ -19,7 +19,12 @@ export interface PageDefinition {
 
 type PageLoader = () => Promise<{ default: ComponentType<PageProps> }>
 
-function appPage(id: string, path: string, load: PageLoader, options: Partial<PageDefinition> = {}): PageDefinition {
+function appPage(
+  id: string,
+  path: string,
+  load: PageLoader,
+  options: Partial<PageDefinition> = {},
+): PageDefinition {
   return { id, paths: [path], component: lazyWithPreload(load), ...options }
 }
 
@@ -34,30 +39,87 @@ export const wallPage = appPage('wall', '/wall', () => import('../../features/wa
 /** Every page, in the order in which they are preloaded. Released paths must stay: see docs/compatibility.md. */
 export const pages: readonly PageDefinition[] = [
   { id: 'overview', paths: ['/c/$cluster', '/overview'], component: OverviewPage, needsCluster: true },
-  clusterPage('guests', ['/c/$cluster/guests', '/guests'], () => import('../../features/guests/GuestsPage.tsx')),
-  clusterPage('guest', ['/c/$cluster/guest/$vmid/{-$tab}'], () => import('../../features/guests/GuestPage.tsx')),
+  clusterPage(
+    'guests',
+    ['/c/$cluster/guests', '/guests'],
+    () => import('../../features/guests/GuestsPage.tsx'),
+  ),
+  clusterPage(
+    'guest',
+    ['/c/$cluster/guest/$vmid/{-$tab}'],
+    () => import('../../features/guests/GuestPage.tsx'),
+  ),
   clusterPage('nodes', ['/c/$cluster/nodes', '/nodes'], () => import('../../features/nodes/NodesPage.tsx')),
   clusterPage('node', ['/c/$cluster/node/$node/{-$tab}'], () => import('../../features/nodes/NodePage.tsx')),
-  clusterPage('backups', ['/c/$cluster/backups', '/backups'], () => import('../../features/backups/BackupsPage.tsx')),
-  clusterPage('storages', ['/c/$cluster/storage', '/storage'], () => import('../../features/storage/StoragesPage.tsx')),
-  clusterPage('storage', ['/c/$cluster/storage/$node/$id'], () => import('../../features/storage/StoragePage.tsx')),
-  clusterPage('incidents', ['/c/$cluster/incidents/{-$id}', '/incidents'], () => import('../../features/incidents/IncidentsPage.tsx')),
-  clusterPage('updates', ['/c/$cluster/updates/{-$node}', '/updates'], () => import('../../features/updates/UpdatesPage.tsx')),
-  clusterPage('events', ['/c/$cluster/activity', '/activity', '/c/$cluster/feed'], () => import('../../features/activity/events/EventsPage.tsx')),
-  clusterPage('tasks', ['/c/$cluster/tasks', '/tasks'], () => import('../../features/activity/tasks/TasksPage.tsx')),
-  clusterPage('automation', ['/c/$cluster/automation', '/automation', '/c/$cluster/runbooks'], () => import('../../features/automation/AutomationPage.tsx')),
-  clusterPage('files', ['/c/$cluster/node/$node/files/{-$at}'], () => import('../../features/files/FilesPage.tsx')),
+  clusterPage(
+    'backups',
+    ['/c/$cluster/backups', '/backups'],
+    () => import('../../features/backups/BackupsPage.tsx'),
+  ),
+  clusterPage(
+    'storages',
+    ['/c/$cluster/storage', '/storage'],
+    () => import('../../features/storage/StoragesPage.tsx'),
+  ),
+  clusterPage(
+    'storage',
+    ['/c/$cluster/storage/$node/$id'],
+    () => import('../../features/storage/StoragePage.tsx'),
+  ),
+  clusterPage(
+    'incidents',
+    ['/c/$cluster/incidents/{-$id}', '/incidents'],
+    () => import('../../features/incidents/IncidentsPage.tsx'),
+  ),
+  clusterPage(
+    'updates',
+    ['/c/$cluster/updates/{-$node}', '/updates'],
+    () => import('../../features/updates/UpdatesPage.tsx'),
+  ),
+  clusterPage(
+    'events',
+    ['/c/$cluster/activity', '/activity', '/c/$cluster/feed'],
+    () => import('../../features/activity/events/EventsPage.tsx'),
+  ),
+  clusterPage(
+    'tasks',
+    ['/c/$cluster/tasks', '/tasks'],
+    () => import('../../features/activity/tasks/TasksPage.tsx'),
+  ),
+  clusterPage(
+    'automation',
+    ['/c/$cluster/automation', '/automation', '/c/$cluster/runbooks'],
+    () => import('../../features/automation/AutomationPage.tsx'),
+  ),
+  clusterPage(
+    'files',
+    ['/c/$cluster/node/$node/files/{-$at}'],
+    () => import('../../features/files/FilesPage.tsx'),
+  ),
   clusterPage('replay', ['/c/$cluster/past/{-$at}'], () => import('../../features/history/ReplayPage.tsx')),
   appPage('settings', '/settings/{-$section}', () => import('../../features/settings/SettingsPage.tsx')),
-  appPage('audit', '/audit/{-$call}', () => import('../../features/activity/audit/AuditPage.tsx'), { role: 'admin' }),
+  appPage('audit', '/audit/{-$call}', () => import('../../features/activity/audit/AuditPage.tsx'), {
+    role: 'admin',
+  }),
   appPage('chat', '/chat/{-$id}', () => import('../../features/chat/ChatPage.tsx')),
-  appPage('approval', '/approvals/$id', () => import('../../features/approvals/ApprovalPage.tsx'), { role: 'operator' }),
-  appPage('spending', '/spend', () => import('../../features/spending/SpendingPage.tsx'), { role: 'operator' }),
+  appPage('approval', '/approvals/$id', () => import('../../features/approvals/ApprovalPage.tsx'), {
+    role: 'operator',
+  }),
+  appPage('spending', '/spend', () => import('../../features/spending/SpendingPage.tsx'), {
+    role: 'operator',
+  }),
   appPage('home', '/home', () => import('../../features/home/HomePage.tsx')),
   appPage('cameras', '/cameras/{-$what}', () => import('../../features/cameras/CamerasPage.tsx')),
   appPage('tools', '/tools/{-$tool}', () => import('../../features/tools/ToolsPage.tsx')),
-  appPage('console', '/c/$cluster/guest/$vmid/console', () => import('../../features/console/ConsolePage.tsx'), { layout: 'bare', role: 'operator' }),
-  appPage('setup', '/setup/{-$step}', () => import('../../features/setup/SetupPage.tsx'), { layout: 'public' }),
+  appPage(
+    'console',
+    '/c/$cluster/guest/$vmid/console',
+    () => import('../../features/console/ConsolePage.tsx'),
+    { layout: 'bare', role: 'operator' },
+  ),
+  appPage('setup', '/setup/{-$step}', () => import('../../features/setup/SetupPage.tsx'), {
+    layout: 'public',
+  }),
   wallPage,
 ]
 

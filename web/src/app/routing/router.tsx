@@ -1,11 +1,18 @@
-import { type AnyRoute, createRootRoute, createRoute, createRouter, type RouterHistory } from '@tanstack/react-router'
+import {
+  type AnyRoute,
+  createRootRoute,
+  createRoute,
+  createRouter,
+  type RouterHistory,
+} from '@tanstack/react-router'
 import { browserHistory } from '../../lib/navigation.ts'
 import { BareLayout, RootLayout, ShellLayout } from './layouts.tsx'
 import { DefaultClusterRedirect, PageNotFound, PageRoute } from './PageRoute.tsx'
 import { type PageDefinition, pages, preloadPage } from './pages.ts'
 
 // The router's default treats values as JSON, which would turn `?q=100` into a number and quote it in the URL.
-const parseSearch = (search: string): Record<string, string> => Object.fromEntries(new URLSearchParams(search))
+const parseSearch = (search: string): Record<string, string> =>
+  Object.fromEntries(new URLSearchParams(search))
 
 function stringifySearch(search: Record<string, unknown>): string {
   const entries = Object.entries(search).filter(([, value]) => value != null)

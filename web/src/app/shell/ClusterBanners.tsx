@@ -1,10 +1,10 @@
-import { Banner } from './Banner.tsx'
 import { CommandSnippet } from '../../components/CommandSnippet.tsx'
 import { Popover } from '../../components/Popover.tsx'
 import { useLiveStatus } from '../../features/clusters/liveStatus.ts'
 import { useClusterStore, useLastUpdateStore } from '../../features/clusters/store.ts'
 import { useClockStore } from '../../lib/clockStore.ts'
 import { formatDuration, formatTimestamp, secondsSince } from '../../lib/format.ts'
+import { Banner } from './Banner.tsx'
 import { ExpandableError } from './ExpandableError.tsx'
 
 interface Props {
@@ -15,7 +15,8 @@ interface Props {
 
 /** Explains why a cluster's data is out of date. */
 export function ClusterStatusBanner(props: Props) {
-  switch (useLiveStatus(props.cluster)) {
+  const status = useLiveStatus(props.cluster)
+  switch (status) {
     case 'blind':
       return <UnreachableBanner {...props} />
     case 'stale':
@@ -39,7 +40,10 @@ function UnreachableBanner({ cluster, prefix }: Props) {
   }
   const duration = formatDuration(secondsSince(header.blindSince, now))
   return (
-    <Banner tone="bad" title={`${prefix}Cluster unreachable since ${formatTimestamp(header.blindSince)} (${duration}).`}>
+    <Banner
+      tone="bad"
+      title={`${prefix}Cluster unreachable since ${formatTimestamp(header.blindSince)} (${duration}).`}
+    >
       {header.observedAt === null ? 'No data has been received yet.' : 'Showing the last known state.'}
       {header.trouble && <ExpandableError text={header.trouble} />}
     </Banner>
@@ -50,7 +54,8 @@ function StaleBanner({ cluster, prefix }: Props) {
   const receivedAt = useLastUpdateStore((state) => state.receivedAt[cluster])
   return (
     <Banner tone="warn" title={`${prefix}Data is out of date.`}>
-      {receivedAt !== undefined && `No update since ${formatTimestamp(receivedAt)}. `}Showing the last known state.
+      {receivedAt !== undefined && `No update since ${formatTimestamp(receivedAt)}. `}Showing the last known
+      state.
     </Banner>
   )
 }
@@ -60,7 +65,11 @@ export function PrivilegeBanner({ cluster, prefix }: Props) {
   if (!access || access.missing.length === 0) {
     return null
   }
-  const hidden = [!access.canSeeNodes && 'nodes', !access.canSeeGuests && 'guests', !access.canSeeStorage && 'storage'].filter(Boolean)
+  const hidden = [
+    !access.canSeeNodes && 'nodes',
+    !access.canSeeGuests && 'guests',
+    !access.canSeeStorage && 'storage',
+  ].filter(Boolean)
   const problem = hidden.length > 0 ? `cannot see ${hidden.join(', ')}` : 'lacks privileges'
   const action = access.cure.length > 0 && (
     <Popover label="Show commands" trigger="Show commands" className="btn btn-small">

@@ -25,7 +25,10 @@ export function ClusterSelector() {
     return <span className="cluster-name cut">{clusters[0]?.name}</span>
   }
   const name = scope === '' ? ALL_CLUSTERS : (clusters.find(({ key }) => key === scope)?.name ?? scope)
-  const options = [{ key: '', name: ALL_CLUSTERS }, ...clusters.toSorted((a, b) => a.key.localeCompare(b.key))]
+  const options = [
+    { key: '', name: ALL_CLUSTERS },
+    ...clusters.toSorted((a, b) => a.key.localeCompare(b.key)),
+  ]
   return (
     <Popover
       label={`Cluster: ${name}`}
@@ -65,9 +68,14 @@ function ClusterStatusIcon({ cluster }: { readonly cluster: string }) {
   const state = useDeferredValue(useClusterStore(({ clusters }) => clusters[cluster] ?? null))
   const liveStatus = useLiveStatus(cluster)
   const serverHealth = useServerHealth(cluster)
-  const { level } = useMemo(() => summarizeHealth(state, liveStatus, serverHealth), [state, liveStatus, serverHealth])
+  const { level } = useMemo(
+    () => summarizeHealth(state, liveStatus, serverHealth),
+    [state, liveStatus, serverHealth],
+  )
   if (liveStatus === 'live') {
-    return <StatusIcon {...statusAppearance(level)} label={level === 'good' ? 'Healthy' : capitalize(level)} />
+    return (
+      <StatusIcon {...statusAppearance(level)} label={level === 'good' ? 'Healthy' : capitalize(level)} />
+    )
   }
   const { shape, tone, word } = liveStatusAppearance[liveStatus]
   return <StatusIcon shape={shape} tone={tone} label={word} />

@@ -21,7 +21,13 @@ export function ExpandableError({ text }: { readonly text: string }) {
         {text}
       </span>
       {(overflows || expanded) && (
-        <button type="button" className="link" aria-expanded={expanded} aria-controls={id} onClick={() => setExpanded(!expanded)}>
+        <button
+          type="button"
+          className="link"
+          aria-expanded={expanded}
+          aria-controls={id}
+          onClick={() => setExpanded(!expanded)}
+        >
           {expanded ? 'Show less' : 'Show more'}
         </button>
       )}

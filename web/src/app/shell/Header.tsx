@@ -22,7 +22,12 @@ export function Header() {
   const assistantOpen = useAssistantStore((state) => state.open)
   return (
     <header className="header">
-      <Link className="header-brand" to={scopedPath(scope, 'overview')} activeOptions={{ exact: true }} aria-label="Jarvis">
+      <Link
+        className="header-brand"
+        to={scopedPath(scope, 'overview')}
+        activeOptions={{ exact: true }}
+        aria-label="Jarvis"
+      >
         <Wordmark />
       </Link>
       <div className="header-status">
@@ -33,13 +38,13 @@ export function Header() {
       <button
         type="button"
         className="btn header-search"
-        aria-label="Search"
+        aria-label={`Search ${PALETTE_KEY_LABEL}`}
         aria-keyshortcuts="Control+K Meta+K"
         onClick={() => setOverlay('palette')}
       >
         <Search size={15} />
-        <span>Search</span>
-        <kbd aria-hidden="true">{PALETTE_KEY_LABEL}</kbd>
+        <span className="header-label">Search</span>{' '}
+        <kbd>{PALETTE_KEY_LABEL}</kbd>
       </button>
       {isOperator && (
         <div className="header-approvals">
@@ -47,9 +52,15 @@ export function Header() {
         </div>
       )}
       <KillSwitch />
-      <button type="button" className="btn header-assistant" aria-label="Assistant" aria-expanded={assistantOpen} onClick={toggleAssistant}>
+      <button
+        type="button"
+        className="btn header-assistant"
+        aria-label="Assistant"
+        aria-expanded={assistantOpen}
+        onClick={toggleAssistant}
+      >
         <Sparkles size={15} />
-        <span>Assistant</span>
+        <span className="header-label">Assistant</span>
       </button>
       <UserMenu />
     </header>

@@ -55,7 +55,12 @@ export function Navigation() {
 function NavigationLink({ item }: { readonly item: NavigationItem }) {
   const { title, icon: Icon, href, current, badge } = item
   return (
-    <Link className="rail-link" to={href} activeOptions={{ exact: true }} aria-current={current ? 'page' : undefined}>
+    <Link
+      className="rail-link"
+      to={href}
+      activeOptions={{ exact: true }}
+      aria-current={current ? 'page' : undefined}
+    >
       <Icon size={18} />
       <span>{title}</span>{' '}
       {badge && badge.count > 0 && (

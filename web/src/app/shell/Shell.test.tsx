@@ -1,6 +1,11 @@
 import { act, cleanup, fireEvent, render, screen, within } from '@testing-library/react'
 import { afterEach, beforeEach, expect, it, vi } from 'vitest'
-import { buildClusterView, buildGuest, buildNode, clusterHeader } from '../../../tests/support/clusterFixtures.ts'
+import {
+  buildClusterView,
+  buildGuest,
+  buildNode,
+  clusterHeader,
+} from '../../../tests/support/clusterFixtures.ts'
 import { mockFetch } from '../../../tests/support/mockFetch.ts'
 import { finishBoot } from '../../features/auth/bootChecks.ts'
 import { useSessionStore } from '../../features/auth/store.ts'
@@ -25,15 +30,26 @@ function PageProbe({ cluster }: PageProps) {
   )
 }
 
-vi.mock('../../features/overview/OverviewPage.tsx', () => ({ default: (props: PageProps) => <PageProbe {...props} /> }))
-vi.mock('../../features/guests/GuestsPage.tsx', () => ({ default: (props: PageProps) => <PageProbe {...props} /> }))
+vi.mock('../../features/overview/OverviewPage.tsx', () => ({
+  default: (props: PageProps) => <PageProbe {...props} />,
+}))
+vi.mock('../../features/guests/GuestsPage.tsx', () => ({
+  default: (props: PageProps) => <PageProbe {...props} />,
+}))
 vi.mock('../routing/usePreloadPages.ts', () => ({ usePreloadPages: () => {} }))
 
 function connect(...keys: string[]) {
-  useClusterListStore.setState({ list: keys.map((key) => ({ key, name: key, paused: false, origin: 'demo' })) })
+  useClusterListStore.setState({
+    list: keys.map((key) => ({ key, name: key, paused: false, origin: 'demo' })),
+  })
   for (const key of keys) {
     const nodes = [buildNode('pve1'), buildNode('pve2', { status: 'offline' })]
-    setCluster(clusterFromView(buildClusterView(key, [buildGuest(100), buildGuest(900, { template: true })], { nodes }), 1))
+    setCluster(
+      clusterFromView(
+        buildClusterView(key, [buildGuest(100), buildGuest(900, { template: true })], { nodes }),
+        1,
+      ),
+    )
     markClusterUpdated(key)
   }
 }

@@ -47,7 +47,14 @@ export function Shell({ children }: { readonly children: ReactNode }) {
       <Navigation />
       <div className="shell-body">
         <StatusBanners />
-        <main ref={main} id="content" className="shell-content" tabIndex={-1} data-page={page} data-outdated={page !== null && outdated}>
+        <main
+          ref={main}
+          id="content"
+          className="shell-content"
+          tabIndex={-1}
+          data-page={page}
+          data-outdated={page !== null && outdated}
+        >
           {children}
         </main>
       </div>
@@ -78,7 +85,9 @@ const OptionalPart = ({ name, children }: { readonly name: string; readonly chil
 
 function Assistant({ scope }: { readonly scope: string }) {
   const path = usePathname((location) => location.path)
-  const context = useClusterStore(useShallow(({ clusters }) => getAssistantContext(path, scope, clusters[scope])))
+  const context = useClusterStore(
+    useShallow(({ clusters }) => getAssistantContext(path, scope, clusters[scope])),
+  )
   return (
     <OptionalPart name="The assistant">
       <AssistantDrawer context={context} onClose={closeAssistant} />

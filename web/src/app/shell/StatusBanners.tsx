@@ -18,7 +18,8 @@ export function StatusBanners() {
   const scope = useScope()
   const isAdmin = useHasRole('admin')
   const list = useClusterListStore((state) => state.list) ?? []
-  const clusters = scope === '' ? list.map(({ key, name }) => ({ key, prefix: `${name}: ` })) : [{ key: scope, prefix: '' }]
+  const clusters =
+    scope === '' ? list.map(({ key, name }) => ({ key, prefix: `${name}: ` })) : [{ key: scope, prefix: '' }]
   return (
     <section aria-label="System status">
       <div role="status" aria-live="polite">
@@ -51,7 +52,8 @@ function ConnectionBanners() {
     <>
       {status === 'reconnecting' && (
         <Banner tone="warn" title="Reconnecting to Jarvis.">
-          {lostAt !== null && `Connection lost at ${formatTimestamp(lostAt)}, attempt ${attempt}. `}Showing the last known state.
+          {lostAt !== null && `Connection lost at ${formatTimestamp(lostAt)}, attempt ${attempt}. `}Showing
+          the last known state.
         </Banner>
       )}
       {error && <Banner tone="warn" title={error} />}

@@ -1,15 +1,19 @@
 import { useEffect } from 'react'
 import { Toaster, toast } from 'sonner'
 import 'sonner/dist/styles.css'
-import { type AlertToast, deriveAlertToasts, type ActiveAlerts } from '../../features/incidents/alertToasts.ts'
-import { useClusterStore } from '../../features/clusters/store.ts'
-import { useEventStore } from '../../features/activity/events/store.ts'
-import { navigate } from '../../lib/navigation.ts'
-import { showBrowserNotification } from '../../lib/browserNotifications.ts'
 import { StatusIcon } from '../../components/StatusIcon.tsx'
 import { statusAppearance } from '../../components/statusAppearance.ts'
 import { subscribeToolToasts } from '../../features/actions/toolToasts.tsx'
+import { useEventStore } from '../../features/activity/events/store.ts'
 import { subscribeVisitorToasts } from '../../features/cameras/visitorToasts.tsx'
+import { useClusterStore } from '../../features/clusters/store.ts'
+import {
+  type ActiveAlerts,
+  type AlertToast,
+  deriveAlertToasts,
+} from '../../features/incidents/alertToasts.ts'
+import { showBrowserNotification } from '../../lib/browserNotifications.ts'
+import { navigate } from '../../lib/navigation.ts'
 import './toasts.css'
 
 const MAX_VISIBLE_TOASTS = 4

@@ -7,7 +7,11 @@ import { AppearanceControls } from '../../features/appearance/AppearanceControls
 import { useGateStore } from '../../features/approvals/store.ts'
 import { signOut } from '../../features/auth/session.ts'
 import { useHasRole, useSessionStore } from '../../features/auth/store.ts'
-import { canNotify, setBrowserNotificationsEnabled, useBrowserNotificationStore } from '../../lib/browserNotifications.ts'
+import {
+  canNotify,
+  setBrowserNotificationsEnabled,
+  useBrowserNotificationStore,
+} from '../../lib/browserNotifications.ts'
 import { capitalize } from '../../lib/format.ts'
 import { setOverlay } from '../overlayStore.ts'
 
@@ -17,7 +21,11 @@ export function UserMenu() {
   const isOperator = useHasRole('operator')
   const isAdmin = useHasRole('admin')
   return (
-    <Popover label={`User menu: ${user}`} className="avatar" trigger={<span aria-hidden="true">{user.charAt(0).toUpperCase()}</span>}>
+    <Popover
+      label={`User menu: ${user}`}
+      className="avatar"
+      trigger={<span aria-hidden="true">{user.charAt(0).toUpperCase()}</span>}
+    >
       <div className="stack">
         <p className="inline">
           <strong className="grow cut">{user}</strong> <Badge>Role: {capitalize(role)}</Badge>

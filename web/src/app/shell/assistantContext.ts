@@ -12,7 +12,11 @@ export interface AssistantContext {
 }
 
 /** Describes the open page, so that the assistant can resolve "this guest" or "this node". */
-export function getAssistantContext(path: string, scope: string, cluster: Cluster | undefined): AssistantContext {
+export function getAssistantContext(
+  path: string,
+  scope: string,
+  cluster: Cluster | undefined,
+): AssistantContext {
   const [, , , section, name] = path.split('/')
   const resource = matchPath('/:name', `/${name ?? ''}`)?.name
   const guest = section === 'guest' ? cluster?.guests.get(Number(resource)) : undefined
@@ -22,5 +26,9 @@ export function getAssistantContext(path: string, scope: string, cluster: Cluste
   if ((section === 'node' || section === 'updates') && resource && cluster?.nodes.has(resource)) {
     return { cluster: scope, path, title: resource, node: resource }
   }
-  return { cluster: scope, path, title: capitalize(getScopedPage(path) ?? (path.split('/')[1] || 'overview')) }
+  return {
+    cluster: scope,
+    path,
+    title: capitalize(getScopedPage(path) ?? (path.split('/')[1] || 'overview')),
+  }
 }

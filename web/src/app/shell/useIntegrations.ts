@@ -18,8 +18,16 @@ const areCamerasConfigured = async (): Promise<boolean> => (await getCameras()).
 /** Which optional integrations are configured. Checked again after a setting is saved or the clusters change. */
 export function useIntegrations(): { readonly home: boolean; readonly cameras: boolean } {
   const client = useQueryClient()
-  const home = useQuery({ queryKey: [QUERY_NAME, '', 'home'], queryFn: isHomeConfigured, staleTime: STALE_TIME_MS })
-  const cameras = useQuery({ queryKey: [QUERY_NAME, '', 'cameras'], queryFn: areCamerasConfigured, staleTime: STALE_TIME_MS })
+  const home = useQuery({
+    queryKey: [QUERY_NAME, '', 'home'],
+    queryFn: isHomeConfigured,
+    staleTime: STALE_TIME_MS,
+  })
+  const cameras = useQuery({
+    queryKey: [QUERY_NAME, '', 'cameras'],
+    queryFn: areCamerasConfigured,
+    staleTime: STALE_TIME_MS,
+  })
   useEffect(() => {
     const refresh = () => void client.invalidateQueries({ queryKey: [QUERY_NAME] })
     const unsubscribeFromMutations = client.getMutationCache().subscribe((event) => {

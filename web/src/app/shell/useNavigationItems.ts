@@ -1,4 +1,18 @@
-import { Activity, Archive, Boxes, Cctv, HardDrive, House, LayoutDashboard, type LucideIcon, PackageCheck, Server, Settings, TriangleAlert, Workflow } from 'lucide-react'
+import {
+  Activity,
+  Archive,
+  Boxes,
+  Cctv,
+  HardDrive,
+  House,
+  LayoutDashboard,
+  type LucideIcon,
+  PackageCheck,
+  Server,
+  Settings,
+  TriangleAlert,
+  Workflow,
+} from 'lucide-react'
 import { useShallow } from 'zustand/react/shallow'
 import type { Cluster } from '../../features/clusters/clusterState.ts'
 import { useClusterStore } from '../../features/clusters/store.ts'
@@ -60,19 +74,24 @@ function countResources(clusters: readonly Cluster[]) {
     }
     counts.nodes += nodes.size
     counts.offlineNodes += [...nodes.values()].filter(({ status }) => status === 'offline').length
-    counts.unavailableStorages += [...storages.values()].filter(({ status }) => status === 'unavailable').length
+    counts.unavailableStorages += [...storages.values()].filter(
+      ({ status }) => status === 'unavailable',
+    ).length
   }
   return counts
 }
 
 function useBadges(scope: string): Partial<Record<SectionId, NavigationBadge>> {
   const counts = useClusterStore(
-    useShallow(({ clusters }) => countResources(Object.values(clusters).filter(({ key }) => scope === '' || key === scope))),
+    useShallow(({ clusters }) =>
+      countResources(Object.values(clusters).filter(({ key }) => scope === '' || key === scope)),
+    ),
   )
   const incidentCount = useIncidentCount(scope)
   return {
     guests: { count: counts.guests },
-    nodes: counts.offlineNodes > 0 ? { count: counts.offlineNodes, problem: 'offline' } : { count: counts.nodes },
+    nodes:
+      counts.offlineNodes > 0 ? { count: counts.offlineNodes, problem: 'offline' } : { count: counts.nodes },
     storage: { count: counts.unavailableStorages, problem: 'unavailable' },
     incidents: { count: incidentCount ?? 0, problem: 'open' },
   }

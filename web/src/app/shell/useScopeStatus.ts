@@ -2,7 +2,15 @@ import { useClusterListStore } from '../../features/clusters/clusterListStore.ts
 import { getLiveStatus, type LiveStatus, useLiveStatus } from '../../features/clusters/liveStatus.ts'
 import { useClockStore } from '../../lib/clockStore.ts'
 
-const WORST_FIRST: readonly LiveStatus[] = ['reconnecting', 'blind', 'stale', 'connecting', 'waiting', 'live', 'paused']
+const WORST_FIRST: readonly LiveStatus[] = [
+  'reconnecting',
+  'blind',
+  'stale',
+  'connecting',
+  'waiting',
+  'live',
+  'paused',
+]
 
 /** The connection state of the selected cluster, or the worst state for "All clusters". */
 export function useScopeStatus(scope: string): LiveStatus {

@@ -13,7 +13,8 @@ const shortcutsByKeys = new Map(shortcuts.map((shortcut) => [shortcut.keys, shor
 
 let prefixPressedAt: number | null = null
 
-const isTyping = (target: EventTarget | null) => target instanceof HTMLElement && target.closest(TEXT_INPUTS) !== null
+const isTyping = (target: EventTarget | null) =>
+  target instanceof HTMLElement && target.closest(TEXT_INPUTS) !== null
 
 const isModalOpen = () => document.querySelector(MODAL_ELEMENTS) !== null
 

@@ -1,9 +1,9 @@
 import { afterEach, beforeEach, expect, it } from 'vitest'
 import { buildClusterView } from '../../../tests/support/clusterFixtures.ts'
-import { setCluster, useClusterStore } from '../../features/clusters/store.ts'
 import { useLayoutStore } from '../../features/appearance/layoutStore.ts'
-import { navigate, usePathname } from '../../lib/navigation.ts'
 import { clusterFromView } from '../../features/clusters/clusterState.ts'
+import { setCluster, useClusterStore } from '../../features/clusters/store.ts'
+import { navigate, usePathname } from '../../lib/navigation.ts'
 import { useOverlayStore } from '../overlayStore.ts'
 import { handleShortcut } from './handleShortcut.ts'
 import { shortcuts } from './shortcuts.ts'
@@ -99,7 +99,8 @@ it('assigns each key sequence once', () => {
 })
 
 it('moves between table rows and opens the menu of the focused row', () => {
-  const row = (name: string) => `<tr><th><a href="#${name}">${name}</a></th><td><button aria-haspopup="menu"></button></td></tr>`
+  const row = (name: string) =>
+    `<tr><th><a href="#${name}">${name}</a></th><td><button aria-haspopup="menu"></button></td></tr>`
   document.body.innerHTML = `<table><tbody>${row('web')}<tr><th>Group</th></tr>${row('db')}</tbody></table>`
   const clicked: number[] = []
   for (const [index, button] of [...document.querySelectorAll('button')].entries()) {

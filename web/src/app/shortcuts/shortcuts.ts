@@ -5,7 +5,12 @@ import { focusWhenPresent } from '../../lib/focusWhenPresent.ts'
 import { navigate, usePathname } from '../../lib/navigation.ts'
 import { scopedPath } from '../../lib/paths.ts'
 import { setOverlay, toggleAssistant } from '../overlayStore.ts'
-import { allDestinations, type Destination, destinations, getDestinationPath } from '../routing/destinations.ts'
+import {
+  allDestinations,
+  type Destination,
+  destinations,
+  getDestinationPath,
+} from '../routing/destinations.ts'
 import { getScope, getScopedPage } from '../routing/scope.ts'
 import { focusAdjacentRow, openRowMenu } from './tableNavigation.ts'
 
@@ -74,8 +79,18 @@ export const shortcuts: readonly Shortcut[] = [
   { keys: 'g f', title: 'Event feed', group: 'Go to', run: () => goTo(destinations.activity) },
   { keys: 'g a', title: 'Approvals', group: 'Go to', role: 'operator', run: openApprovals },
   { keys: 'g r', title: 'Terminals', group: 'Go to', role: 'operator', run: () => setOverlay('terminals') },
-  { keys: 'ArrowDown', title: 'Next row', group: 'Tables', run: () => focusAdjacentRow('nextElementSibling') },
-  { keys: 'ArrowUp', title: 'Previous row', group: 'Tables', run: () => focusAdjacentRow('previousElementSibling') },
+  {
+    keys: 'ArrowDown',
+    title: 'Next row',
+    group: 'Tables',
+    run: () => focusAdjacentRow('nextElementSibling'),
+  },
+  {
+    keys: 'ArrowUp',
+    title: 'Previous row',
+    group: 'Tables',
+    run: () => focusAdjacentRow('previousElementSibling'),
+  },
   { keys: 'Enter', title: 'Open the row', group: 'Tables' },
   { keys: 'a', title: 'Open the row’s actions', group: 'Tables', run: openRowMenu },
 ]

@@ -1,5 +1,6 @@
 /** The table row that contains the focus, if there is one. */
-export const getFocusedRow = (): HTMLTableRowElement | null => document.activeElement?.closest('tbody tr') ?? null
+export const getFocusedRow = (): HTMLTableRowElement | null =>
+  document.activeElement?.closest('tbody tr') ?? null
 
 /** Moves the focus to the first link of the next or previous row. Rows without a link are skipped. */
 export function focusAdjacentRow(direction: 'nextElementSibling' | 'previousElementSibling'): void {

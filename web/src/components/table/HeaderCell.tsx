@@ -16,7 +16,10 @@ export function HeaderCell<T>({ column, sort, onSort }: Props<T>) {
   return (
     <th scope="col" data-align={align} style={{ width }} aria-sort={sorted ? direction : undefined}>
       {column.value && column.sortable !== false ? (
-        <button type="button" onClick={() => onSort({ id, desc: sorted ? !sort.desc : Boolean(column.descFirst) })}>
+        <button
+          type="button"
+          onClick={() => onSort({ id, desc: sorted ? !sort.desc : Boolean(column.descFirst) })}
+        >
           {label}
           {sorted && <Arrow size={12} />}
         </button>

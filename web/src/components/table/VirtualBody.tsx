@@ -15,7 +15,8 @@ export function VirtualBody({ count, columnCount, renderRow }: Props) {
   const [scrollMargin, setScrollMargin] = useState(0)
   // Content above the table can change its height at any time.
   useLayoutEffect(() => {
-    const update = () => setScrollMargin(Math.round((body.current?.getBoundingClientRect().top ?? 0) + scrollY))
+    const update = () =>
+      setScrollMargin(Math.round((body.current?.getBoundingClientRect().top ?? 0) + scrollY))
     update()
     const observer = new ResizeObserver(update)
     observer.observe(document.body)

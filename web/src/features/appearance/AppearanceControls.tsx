@@ -1,6 +1,6 @@
 import type { ReactNode } from 'react'
-import { ACCENT_COLORS, DENSITIES, THEME_MODES, COLOR_SCHEMES, useLayoutStore } from './layoutStore.ts'
 import { SegmentedControl } from '../../components/SegmentedControl.tsx'
+import { ACCENT_COLORS, COLOR_SCHEMES, DENSITIES, THEME_MODES, useLayoutStore } from './layoutStore.ts'
 
 /** The style, theme, accent and density settings. `hint` describes the selected style. */
 export function AppearanceControls({ hint }: { readonly hint?: ReactNode }) {

@@ -12,7 +12,11 @@ it('replaces unknown stored values with the defaults', () => {
 
 it.each([1, 2])('loads settings of version %s that include a panel layout', async (version) => {
   const settings = { mode: 'ops', accent: 'green', scheme: 'light', density: 'compact', keys: false }
-  const state = { ...settings, collapsed: { nodes: true }, columns: { left: ['guests'], centre: [], right: [] } }
+  const state = {
+    ...settings,
+    collapsed: { nodes: true },
+    columns: { left: ['guests'], centre: [], right: [] },
+  }
   localStorage.setItem('jarvis-layout', JSON.stringify({ version, state }))
   await useLayoutStore.persist.rehydrate()
   expect(useLayoutStore.getState()).toEqual(settings)

@@ -17,7 +17,13 @@ export interface Layout {
   readonly keys: boolean
 }
 
-const DEFAULT_LAYOUT: Layout = { mode: 'jarvis', accent: 'amber', scheme: 'dark', density: 'comfortable', keys: true }
+const DEFAULT_LAYOUT: Layout = {
+  mode: 'jarvis',
+  accent: 'amber',
+  scheme: 'dark',
+  density: 'comfortable',
+  keys: true,
+}
 
 const parseOption = <T>(options: readonly T[], value: unknown, fallback: T): T =>
   options.find((option) => option === value) ?? fallback

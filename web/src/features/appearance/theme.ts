@@ -3,7 +3,9 @@ import { type Layout, useLayoutStore } from './layoutStore.ts'
 
 const lightQuery = matchMedia('(prefers-color-scheme: light)')
 
-const useSystemSchemeStore = createStore<{ readonly light: boolean }>('systemScheme', () => ({ light: lightQuery.matches }))
+const useSystemSchemeStore = createStore<{ readonly light: boolean }>('systemScheme', () => ({
+  light: lightQuery.matches,
+}))
 
 lightQuery.addEventListener('change', () => useSystemSchemeStore.setState({ light: lightQuery.matches }))
 
@@ -17,7 +19,9 @@ const resolveScheme = (scheme: Layout['scheme'], prefersLight: boolean): 'dark' 
 /** Changes whenever the theme’s colors change, so that canvases can redraw. */
 export function useThemeKey(): string {
   const prefersLight = useSystemSchemeStore((state) => state.light)
-  return useLayoutStore(({ mode, accent, scheme }) => `${mode} ${accent} ${resolveScheme(scheme, prefersLight)}`)
+  return useLayoutStore(
+    ({ mode, accent, scheme }) => `${mode} ${accent} ${resolveScheme(scheme, prefersLight)}`,
+  )
 }
 
 /** Keeps the theme attributes of <html> in sync with the settings. public/look.js sets them before this runs. */

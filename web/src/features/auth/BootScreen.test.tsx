@@ -1,7 +1,7 @@
 import { act, cleanup, fireEvent, render, screen } from '@testing-library/react'
 import { afterEach, beforeEach, expect, it, vi } from 'vitest'
-import { setBootCheck, useBootStore } from './bootStore.ts'
 import { BootScreen } from './BootScreen.tsx'
+import { setBootCheck, useBootStore } from './bootStore.ts'
 
 // These tests cover how the user leaves the screen, not the checks.
 vi.mock('./bootChecks.ts', async (original) => ({
@@ -39,7 +39,15 @@ it('runs only once per tab', () => {
 
 it('continues after a failed check only with the button, which has the focus', () => {
   render(<BootScreen>Dashboard</BootScreen>)
-  act(() => setBootCheck({ id: 'link', name: 'Live connection', state: 'bad', message: 'Not connected', durationMs: null }))
+  act(() =>
+    setBootCheck({
+      id: 'link',
+      name: 'Live connection',
+      state: 'bad',
+      message: 'Not connected',
+      durationMs: null,
+    }),
+  )
   press('Enter')
   fireEvent.pointerDown(screen.getByRole('main'))
   expect(isDashboardShown()).toBe(false)

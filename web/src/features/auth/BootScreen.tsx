@@ -1,9 +1,9 @@
 import { type ReactNode, useDeferredValue, useEffect, useRef, useState } from 'react'
-import { runBootChecks, shouldRunBootChecks, finishBoot } from './bootChecks.ts'
-import { formatMilliseconds } from '../../lib/format.ts'
-import { type BootCheck, useBootStore } from './bootStore.ts'
 import { StatusIcon, type StatusShape, type StatusTone } from '../../components/StatusIcon.tsx'
 import { Wordmark } from '../../components/Wordmark.tsx'
+import { formatMilliseconds } from '../../lib/format.ts'
+import { finishBoot, runBootChecks, shouldRunBootChecks } from './bootChecks.ts'
+import { type BootCheck, useBootStore } from './bootStore.ts'
 import './boot-screen.css'
 
 const STATE_ICONS: Readonly<Record<BootCheck['state'], readonly [StatusShape, StatusTone, string]>> = {
@@ -62,7 +62,9 @@ function BootCheckList() {
               <StatusIcon shape={shape} tone={tone} label={label} />
               <span className="boot-name">{name}</span>
               <span className="boot-message">{message}</span>
-              <span className="boot-duration mono">{durationMs === null ? '' : formatMilliseconds(durationMs)}</span>
+              <span className="boot-duration mono">
+                {durationMs === null ? '' : formatMilliseconds(durationMs)}
+              </span>
             </li>
           )
         })}

@@ -1,8 +1,8 @@
 import { type FormEvent, useId, useState } from 'react'
-import { signIn } from './session.ts'
-import { useSessionStore } from './store.ts'
 import { StatusIcon } from '../../components/StatusIcon.tsx'
 import { Wordmark } from '../../components/Wordmark.tsx'
+import { signIn } from './session.ts'
+import { useSessionStore } from './store.ts'
 
 export function LoginPage() {
   const expired = useSessionStore((session) => session.expired)

@@ -20,7 +20,10 @@ export function ServerUnreachable() {
     <main className="splash">
       <h1 className="sr-only">Jarvis</h1>
       <Wordmark large />
-      <Notice title={error === null ? 'Cannot reach the server' : 'The server refused the request'} tone="bad">
+      <Notice
+        title={error === null ? 'Cannot reach the server' : 'The server refused the request'}
+        tone="bad"
+      >
         <p>{error ?? 'Jarvis may be restarting. This page retries every few seconds.'}</p>
         <button type="button" className="btn" onClick={() => void restoreSession()}>
           Retry

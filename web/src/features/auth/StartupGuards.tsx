@@ -1,7 +1,7 @@
 import { type ReactNode, useEffect, useState } from 'react'
-import { isAtRootPath, redirectToSetupIfOffered, redirectToSetupIfNoAdmin } from '../setup/redirects.ts'
-import { useSessionStore } from './store.ts'
+import { isAtRootPath, redirectToSetupIfNoAdmin, redirectToSetupIfOffered } from '../setup/redirects.ts'
 import { BootScreen } from './BootScreen.tsx'
+import { useSessionStore } from './store.ts'
 
 /** Runs the startup checks, and redirects an administrator to the setup wizard while it is unfinished. */
 export function SignedInGuard({ children }: { readonly children: ReactNode }) {

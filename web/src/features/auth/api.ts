@@ -1,6 +1,6 @@
 import type { NewWallToken, Role, SessionView, UserView, WallTokenView } from '../../contract/rest.gen.ts'
+import { request, requestVoid } from '../../lib/request.ts'
 import { buildPath } from '../../lib/urlPath.ts'
-import { requestVoid, request } from '../../lib/request.ts'
 
 export const getSessions = (all: boolean): Promise<readonly SessionView[]> =>
   request('/api/auth/sessions', { query: { all: all ? true : null } })
@@ -8,7 +8,8 @@ export const getSessions = (all: boolean): Promise<readonly SessionView[]> =>
 export const revokeSession = (id: string): Promise<void> =>
   requestVoid(buildPath('api', 'auth', 'sessions', id), { method: 'DELETE' })
 
-export const revokeOtherSessions = (): Promise<void> => requestVoid('/api/auth/sessions', { method: 'DELETE' })
+export const revokeOtherSessions = (): Promise<void> =>
+  requestVoid('/api/auth/sessions', { method: 'DELETE' })
 
 export const changePassword = (current: string, next: string): Promise<void> =>
   requestVoid('/api/auth/password', { method: 'POST', body: { current, next } })

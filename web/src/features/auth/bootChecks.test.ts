@@ -1,11 +1,11 @@
 import { afterEach, beforeEach, expect, it, vi } from 'vitest'
-import { mockFetch } from '../../../tests/support/mockFetch.ts'
 import { buildClusterView } from '../../../tests/support/clusterFixtures.ts'
-import { useBootStore } from './bootStore.ts'
-import { setCluster, useClusterStore } from '../clusters/store.ts'
+import { mockFetch } from '../../../tests/support/mockFetch.ts'
 import { useConnectionStore } from '../../lib/connectionStore.ts'
 import { clusterFromView } from '../clusters/clusterState.ts'
+import { setCluster, useClusterStore } from '../clusters/store.ts'
 import { runBootChecks, shouldRunBootChecks } from './bootChecks.ts'
+import { useBootStore } from './bootStore.ts'
 
 const check = (name: string, status: string) => ({ name, status, description: null, milliseconds: 1.5 })
 const report = (...checks: object[]) => ({

@@ -1,12 +1,12 @@
-import { getServerHealth } from '../activity/events/api.ts'
 import type { HealthStatus } from '../../contract/rest.gen.ts'
 import { anySignal } from '../../lib/anySignal.ts'
+import { useConnectionStore } from '../../lib/connectionStore.ts'
 import { capitalize } from '../../lib/format.ts'
 import { sleep } from '../../lib/sleep.ts'
-import { type BootCheck, setBootCheck, useBootStore } from './bootStore.ts'
-import { useClusterStore } from '../clusters/store.ts'
-import { useConnectionStore } from '../../lib/connectionStore.ts'
+import { getServerHealth } from '../activity/events/api.ts'
 import { formatResourceCounts } from '../clusters/formatResourceCounts.ts'
+import { useClusterStore } from '../clusters/store.ts'
+import { type BootCheck, setBootCheck, useBootStore } from './bootStore.ts'
 
 /** A slower connection is reported as failed, although it can still succeed. */
 const CONNECTION_TIMEOUT_MS = 4_000
@@ -32,7 +32,13 @@ async function checkServer(startedAt: number): Promise<boolean> {
   setBootCheck({ id: 'server', name: 'Server', state: 'running', message: 'Checking…', durationMs: null })
   try {
     const report = await getServerHealth()
-    setBootCheck({ id: 'server', name: 'Server', state: 'good', message: 'Responding', durationMs: Date.now() - startedAt })
+    setBootCheck({
+      id: 'server',
+      name: 'Server',
+      state: 'good',
+      message: 'Responding',
+      durationMs: Date.now() - startedAt,
+    })
     for (const check of report.checks) {
       setBootCheck({
         id: `health ${check.name}`,
@@ -70,7 +76,13 @@ async function checkConnection(startedAt: number, signal: AbortSignal): Promise<
   if (isConnected()) {
     setBootCheck({ id: 'link', name, state: 'good', message: 'Connected', durationMs })
   } else {
-    setBootCheck({ id: 'link', name, state: 'bad', message: error ?? 'Not connected yet; retrying…', durationMs })
+    setBootCheck({
+      id: 'link',
+      name,
+      state: 'bad',
+      message: error ?? 'Not connected yet; retrying…',
+      durationMs,
+    })
   }
   return isConnected()
 }

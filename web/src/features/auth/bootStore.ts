@@ -9,7 +9,10 @@ export interface BootCheck {
 }
 
 /** The results of the startup checks. */
-export const useBootStore = createStore<{ readonly checks: readonly BootCheck[]; readonly finished: boolean }>('boot', () => ({
+export const useBootStore = createStore<{
+  readonly checks: readonly BootCheck[]
+  readonly finished: boolean
+}>('boot', () => ({
   checks: [],
   finished: false,
 }))

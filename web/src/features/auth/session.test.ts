@@ -1,10 +1,10 @@
 import { afterEach, beforeEach, expect, it, vi } from 'vitest'
-import { ApiError } from '../../lib/http.ts'
 import type { SignInResponse } from '../../contract/rest.gen.ts'
 import { useConnectionStore } from '../../lib/connectionStore.ts'
-import { useSessionStore } from './store.ts'
+import { ApiError } from '../../lib/http.ts'
 import { useWallStore } from '../wall/store.ts'
-import { restoreSession, initSession } from './session.ts'
+import { initSession, restoreSession } from './session.ts'
+import { useSessionStore } from './store.ts'
 
 const api = vi.hoisted(() => ({ refresh: vi.fn(), signInWithWallToken: vi.fn() }))
 const loadSubscriptions = vi.fn()
@@ -47,7 +47,10 @@ it('signs a wall display in with its link', async () => {
 })
 
 it('retries a wall display’s sign-in while the server is unreachable', async () => {
-  api.signInWithWallToken.mockRejectedValueOnce(networkError).mockRejectedValueOnce(networkError).mockResolvedValue(signedIn)
+  api.signInWithWallToken
+    .mockRejectedValueOnce(networkError)
+    .mockRejectedValueOnce(networkError)
+    .mockResolvedValue(signedIn)
   const done = initSession(hooks)
   await vi.advanceTimersByTimeAsync(1)
   expect(useSessionStore.getState().status).toBe('unreachable')

@@ -1,16 +1,23 @@
-import { login, logout, onTokenRefreshed, refreshAccessToken, getSecondsUntilExpiry, getSessionEndReason } from '../../lib/tokens.ts'
+import type { SignInResponse } from '../../contract/rest.gen.ts'
+import { useConnectionStore } from '../../lib/connectionStore.ts'
 import { ApiError } from '../../lib/http.ts'
+import { navigate } from '../../lib/navigation.ts'
+import { sleep } from '../../lib/sleep.ts'
+import { startClock } from '../../lib/startClock.ts'
+import {
+  getSecondsUntilExpiry,
+  getSessionEndReason,
+  login,
+  logout,
+  onTokenRefreshed,
+  refreshAccessToken,
+} from '../../lib/tokens.ts'
 import { createAdmin } from '../setup/api.ts'
 import { signInWithWallToken } from '../wall/api.ts'
-import type { SignInResponse } from '../../contract/rest.gen.ts'
-import { sleep } from '../../lib/sleep.ts'
-import { clearOtherUsersDrafts } from './useDraft.ts'
-import { useConnectionStore } from '../../lib/connectionStore.ts'
-import { navigate } from '../../lib/navigation.ts'
-import { useSessionStore } from './store.ts'
 import { useWallStore } from '../wall/store.ts'
-import { startClock } from '../../lib/startClock.ts'
-import { subscribeToTabs, broadcastToTabs } from './tabSync.ts'
+import { useSessionStore } from './store.ts'
+import { broadcastToTabs, subscribeToTabs } from './tabSync.ts'
+import { clearOtherUsersDrafts } from './useDraft.ts'
 
 const REFRESH_MARGIN_SECONDS = 60
 const RETRY_DELAY_MS = 5_000
@@ -73,7 +80,11 @@ async function connectHubs(signal: AbortSignal): Promise<void> {
       if (signal.aborted) {
         return
       }
-      useConnectionStore.setState(({ lostAt }) => ({ status: 'reconnecting', attempt, lostAt: lostAt ?? Date.now() }))
+      useConnectionStore.setState(({ lostAt }) => ({
+        status: 'reconnecting',
+        attempt,
+        lostAt: lostAt ?? Date.now(),
+      }))
       await sleep(RETRY_DELAY_MS, signal)
     }
   }
@@ -148,7 +159,8 @@ const UNREACHABLE_STATUSES = [0, 502, 504]
 
 /** Keeps the server’s message unless the error only means that the server is unreachable. */
 function reportUnreachable(error: unknown): void {
-  const message = error instanceof ApiError && !UNREACHABLE_STATUSES.includes(error.status) ? error.message : null
+  const message =
+    error instanceof ApiError && !UNREACHABLE_STATUSES.includes(error.status) ? error.message : null
   useSessionStore.setState({ status: 'unreachable', error: message })
 }
 

@@ -1,15 +1,15 @@
 import { afterEach, beforeEach, expect, it, vi } from 'vitest'
-import { mockFetch, problemResponse } from '../../../tests/support/mockFetch.ts'
 import { buildClusterView } from '../../../tests/support/clusterFixtures.ts'
-import { refreshAccessToken } from '../../lib/tokens.ts'
+import { mockFetch, problemResponse } from '../../../tests/support/mockFetch.ts'
 import { resetStores } from '../../app/resetStores.ts'
-import { queryClient } from '../../lib/queryClient.ts'
-import { setCluster, useClusterStore } from '../clusters/store.ts'
 import { useConnectionStore } from '../../lib/connectionStore.ts'
 import { navigate, usePathname } from '../../lib/navigation.ts'
+import { queryClient } from '../../lib/queryClient.ts'
+import { refreshAccessToken } from '../../lib/tokens.ts'
 import { clusterFromView } from '../clusters/clusterState.ts'
+import { setCluster, useClusterStore } from '../clusters/store.ts'
+import { initSession, signIn, signOut } from './session.ts'
 import { useSessionStore } from './store.ts'
-import { signIn, signOut, initSession } from './session.ts'
 
 type EnsureSession = (refused: boolean) => Promise<boolean>
 const startSubscriptions = vi.fn((_signal: AbortSignal, _ensureSession: EnsureSession) => {})
@@ -114,7 +114,10 @@ it('shows why a session was revoked and keeps the URL', async () => {
 it('sends a revoked wall display to /wall', async () => {
   const wall = { ...session('hall', 'viewer').body, wall: true }
   mockFetch({
-    'POST /api/auth/refresh': [{ status: 200, body: wall }, problemResponse(401, 'SESSION_ENDED', 'Sign in again.')],
+    'POST /api/auth/refresh': [
+      { status: 200, body: wall },
+      problemResponse(401, 'SESSION_ENDED', 'Sign in again.'),
+    ],
   })
   navigate('/c/lab', true)
   await initSession(hooks)
