@@ -7,47 +7,47 @@ import { clickButton } from '../support/connect.ts'
 import { checkAccessibility, liveIndicator } from '../support/pageHelpers.ts'
 import { Server, Simulator } from '../support/stack.ts'
 
-test('with a database that cannot be opened the console lets one in, and the live view says it has no memory', async ({
+test('with a broken database, the one-time code signs in once and the dashboard stays live', async ({
   page,
 }) => {
   const clock = new FastClock()
   const data = mkdtempSync(join(tmpdir(), 'jarvis-e2e-broken-'))
-  writeFileSync(join(data, 'jarvis.db'), 'This is no database. '.repeat(1_000), { mode: 0o600 })
+  writeFileSync(join(data, 'jarvis.db'), 'This is not a database. '.repeat(1_000), { mode: 0o600 })
   const lab = await Simulator.start('--scenario', 'three-nodes', ...clock.flags)
   const server = await Server.start(
     [{ key: 'lab', name: 'Lab', simulator: lab }],
     { ...clock.settings, Jarvis__Data__Folder: data },
     false,
   )
-  await page.goto(server.url)
+  await page.goto(`${server.url}/c/lab/guests`)
   await page.getByLabel('User').fill('admin')
-  await page.getByLabel('Password').fill('whatever it was')
+  await page.getByLabel('Password').fill('the old password')
   await clickButton(page, 'Sign in')
   await expect(page.getByRole('alert')).toContainText('one-time code that the server printed on its console')
-  const printed = /^\s+(\S+)\n\s+((?:[0-9A-Z]{5}-){4}[0-9A-Z]{5})$/m
-  await expect.poll(() => server.output).toMatch(printed)
-  const [, user = '', code = ''] = printed.exec(server.output) ?? []
+  const codePattern = /^\s+(\S+)\n\s+((?:[0-9A-Z]{5}-){4}[0-9A-Z]{5})$/m
+  await expect.poll(() => server.output).toMatch(codePattern)
+  const [, user = '', code = ''] = codePattern.exec(server.output) ?? []
 
-  const enter = async () => {
+  const signInWithCode = async () => {
     await page.getByLabel('User').fill(user)
     await page.getByLabel('Password').fill(code)
     await clickButton(page, 'Sign in')
   }
-  await enter()
+  await signInWithCode()
   await clickButton(page, 'Continue anyway')
   await expect(liveIndicator(page)).toHaveText('Live')
-  await expect(page.getByText('No memory.')).toBeVisible()
-  await expect(page.locator('.guest[data-state="running"]').first()).toBeVisible()
+  await expect(page.getByText('Database unavailable.')).toBeVisible()
+  await expect(page.locator('a[data-state="running"]').first()).toBeVisible()
   await checkAccessibility(page, 'without a database')
 
-  const guest = page.locator('.guest[data-state="running"]').first()
+  const guest = page.locator('a[data-state="running"]').first()
   const vmid = (await guest.getAttribute('data-vmid')) ?? ''
   await lab.injectFault('guest-crash', vmid)
-  await expect(page.locator(`.guest[data-vmid="${vmid}"]`)).toHaveAttribute('data-state', 'stopped')
+  await expect(page.locator(`a[data-vmid="${vmid}"]`)).toHaveAttribute('data-state', 'stopped')
 
-  await page.getByRole('button', { name: /Signed in as/ }).click()
+  await page.getByRole('button', { name: /^User menu/ }).click()
   await clickButton(page, 'Sign out')
-  await enter()
+  await signInWithCode()
   await expect(page.getByRole('alert')).toBeVisible()
   await server.stop()
   await lab.stop()

@@ -27,18 +27,19 @@ test.afterAll(async () => {
   rmSync(folder, { recursive: true, force: true })
 })
 
-test('a cluster is added with the documented monitor-only token, and an action names the missing privilege', async ({
+test('a cluster is added with the documented monitor-only token, and a disabled action names the missing privilege', async ({
   page,
 }) => {
   await signIn(page, server.url, '/settings/clusters')
-  await clickButton(page, 'Connect a cluster')
+  await clickButton(page, 'Connect cluster')
   await trustCertificate(page, lab)
-  const commands = page.locator('.cure pre')
+  const commands = page.locator('.command-snippet pre')
   await expect(page.getByText(/They are for Proxmox VE 9\.\d/)).toBeVisible()
   await expect(commands).toHaveJSProperty('textContent', documented('monitor 7 8 9'))
 
   await page.getByText('Optional extras').click()
-  await page.getByLabel(/^List backups.*Risk: .*deleting backups/).check()
+  await page.getByLabel(/^List backups/).check()
+  await expect(page.getByLabel(/^List backups/)).toHaveAccessibleDescription(/Risk: .*deleting backups/)
   await expect(commands).toHaveJSProperty(
     'textContent',
     `${documented('monitor 7 8 9')}\n${documented('JarvisBackups')}`,
@@ -48,19 +49,25 @@ test('a cluster is added with the documented monitor-only token, and an action n
   await page.getByText('Monitor and manage', { exact: true }).click()
   await expect(commands).toHaveJSProperty('textContent', documented('manage 8 9'))
   await page.getByLabel('API token').fill(lab.ready.pveumToken ?? '')
-  await clickButton(page, 'Test it')
+  await clickButton(page, 'Test connection')
   await expect(page.getByText(/To manage the cluster, this token also needs .*VM\.PowerMgmt/)).toBeVisible()
 
   await clickButton(page, 'Back')
   await page.getByText('Monitor only', { exact: true }).click()
-  await clickButton(page, 'Test it')
-  await clickButton(page, 'Add the cluster')
-  await expect(page.getByRole('list', { name: 'Clusters' })).toContainText('live')
+  await clickButton(page, 'Test connection')
+  await clickButton(page, 'Add cluster')
+  await expect(page.getByRole('list', { name: 'Clusters' })).toContainText('Live')
 
   await page.goto(`${server.url}/c/lab/guest/105`)
-  await page.getByRole('button', { name: 'Start', exact: true }).click()
-  await expect(page.getByText(/jarvis@pve!jarvis lacks VM\.PowerMgmt on \/vms\/105/)).toBeVisible()
-  await expect(page.locator('.toast-error .cure pre')).toContainText(
+  await expect(page.getByRole('button', { name: 'Start', exact: true })).toBeDisabled()
+  await page
+    .getByRole('group', { name: 'Actions for spare' })
+    .getByRole('button', { name: 'Show missing privileges' })
+    .click()
+  const dialog = page.getByRole('dialog', { name: 'Missing privileges' })
+  await checkAccessibility(page, 'missing privileges')
+  await expect(dialog.getByText(/jarvis@pve!jarvis lacks VM\.PowerMgmt on \/vms\/105/).first()).toBeVisible()
+  await expect(dialog.locator('.command-snippet pre').first()).toContainText(
     "--roles Jarvis-VM.PowerMgmt --users jarvis@pve --tokens 'jarvis@pve!jarvis'",
   )
 })

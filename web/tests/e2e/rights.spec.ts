@@ -1,6 +1,6 @@
 import { expect, test } from '@playwright/test'
-import { createUnprivilegedToken } from '../support/proxmox.ts'
 import { checkAccessibility, signIn } from '../support/pageHelpers.ts'
+import { createUnprivilegedToken } from '../support/proxmox.ts'
 import { Server, Simulator } from '../support/stack.ts'
 
 let lab: Simulator
@@ -17,14 +17,14 @@ test.afterAll(async () => {
   await lab?.stop()
 })
 
-test('a token without rights is told as such, with its cure, and never as an empty healthy cluster', async ({
+test('a token without privileges is reported with the commands that fix it, never as an empty healthy cluster', async ({
   page,
   context,
 }) => {
   await context.grantPermissions(['clipboard-read', 'clipboard-write'])
   await signIn(page, server.url)
-  await expect(page.getByText('Cannot see guests', { exact: true }).first()).toBeVisible()
-  await expect(page.getByText('Cannot see storage', { exact: true })).toBeVisible()
+  await expect(page.getByText('No permission to view guests').first()).toBeVisible()
+  await expect(page.getByText('No permission to view storage').first()).toBeVisible()
   await expect(
     page
       .getByText(/^Missing: .*VM\.Audit/)
@@ -33,10 +33,11 @@ test('a token without rights is told as such, with its cure, and never as an emp
   ).toBeVisible()
   await expect(page.getByTestId('health')).not.toContainText('All is well')
   await expect(page.getByText(/^No (guests|storage|tasks|nodes)$/)).toHaveCount(0)
-  await checkAccessibility(page, 'without rights')
-  const cure = page.locator('.panel-guests .cure')
-  await expect(cure).toContainText('pveum')
-  await cure.getByRole('button', { name: 'Copy' }).click()
-  await expect(cure.getByRole('button', { name: 'Copied' })).toBeVisible()
+  await checkAccessibility(page, 'without privileges')
+  await page.goto(`${server.url}/c/lab/guests`)
+  const commands = page.locator('main .notice .command-snippet')
+  await expect(commands).toContainText('pveum')
+  await commands.getByRole('button', { name: 'Copy' }).click()
+  await expect(commands.getByRole('button', { name: 'Copied' })).toBeVisible()
   expect(await page.evaluate(() => navigator.clipboard.readText())).toContain('pveum')
 })

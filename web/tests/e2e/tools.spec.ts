@@ -1,10 +1,10 @@
 import { readFile } from 'node:fs/promises'
 import { expect, test } from '@playwright/test'
-import { getClusterResources } from '../support/proxmox.ts'
 import { checkAccessibility, collectPageErrors, signIn } from '../support/pageHelpers.ts'
+import { getClusterResources } from '../support/proxmox.ts'
 import { admin, Server, Simulator } from '../support/stack.ts'
 
-interface Asked {
+interface PendingCall {
   readonly approval: { readonly id: string }
 }
 
@@ -14,7 +14,7 @@ let server: Server
 test.beforeAll(async () => {
   lab = await Simulator.start('--scenario', 'three-nodes')
   server = await Server.start([{ key: 'lab', name: 'Lab', simulator: lab }])
-  await server.api('/api/users', { name: 'onlooker', role: 'viewer', password: admin.password })
+  await server.api('/api/users', { name: 'observer', role: 'viewer', password: admin.password })
 })
 
 test.afterAll(async () => {
@@ -22,10 +22,10 @@ test.afterAll(async () => {
   await lab?.stop()
 })
 
-test('a tool is found, tried without effect, and what was asked stands in the audit, which is whole', async ({
+test('a tool is found and dry-run, and a denied request appears in the verified audit log', async ({
   page,
 }) => {
-  const found = collectPageErrors(page)
+  const pageErrors = collectPageErrors(page)
   const before = await getClusterResources(lab)
   await signIn(page, server.url, '/tools')
   await page.getByRole('searchbox', { name: 'Search tools' }).fill('unsaved')
@@ -39,18 +39,18 @@ test('a tool is found, tried without effect, and what was asked stands in the au
   await expect(page.getByRole('alert')).toBeVisible()
   await page.goto(`${server.url}/tools/find_resource`)
   await page.getByRole('textbox', { name: 'Query', exact: true }).fill('ci')
-  await page.getByRole('button', { name: 'Run' }).click()
-  await expect(page.locator('.tool-answer')).toContainText('"104"')
+  await page.getByRole('button', { name: 'Run tool' }).click()
+  await expect(page.locator('.tool-result')).toContainText('"104"')
 
-  const { approval } = await server.api<Asked>('/api/tools/execute', {
+  const { approval } = await server.api<PendingCall>('/api/tools/execute', {
     tool: 'stop_vm',
     args: { guest: 104 },
   })
   await page.goto(`${server.url}/approvals/${approval.id}`)
-  await expect(page.getByRole('button', { name: 'Decide' }).first()).toBeVisible()
-  await checkAccessibility(page, 'a call that waits, by its link')
+  await expect(page.getByRole('button', { name: 'Approve or deny…' })).toBeVisible()
+  await checkAccessibility(page, 'the approval page')
   await server.api(`/api/approvals/${approval.id}/decide`, { decision: 'deny', reason: 'not now' })
-  await expect(page.getByText(/It was denied by admin.*not now/)).toBeVisible()
+  await expect(page.getByText(/Denied by admin.*not now/)).toBeVisible()
 
   await page.goto(`${server.url}/audit`)
   await page.getByLabel('Tool', { exact: true }).selectOption('stop_vm')
@@ -61,7 +61,7 @@ test('a tool is found, tried without effect, and what was asked stands in the au
   await checkAccessibility(page, 'the audit')
   const [file] = await Promise.all([
     page.waitForEvent('download'),
-    page.getByRole('button', { name: 'Export all that fit' }).click(),
+    page.getByRole('button', { name: 'Export filtered results' }).click(),
   ])
   expect(file.suggestedFilename()).toBe('jarvis-audit.jsonl')
   const exported = (await readFile(await file.path(), 'utf8')).trimEnd().split('\n')
@@ -69,19 +69,19 @@ test('a tool is found, tried without effect, and what was asked stands in the au
     { tool: 'stop_vm', verdict: 'NEEDS_HUMAN' },
   ])
   expect(await getClusterResources(lab)).toHaveLength(before.length)
-  expect(found).toEqual([])
+  expect(pageErrors).toEqual([])
 })
 
-test('a viewer is offered nothing to do', async ({ page }) => {
-  const as = { user: 'onlooker', password: admin.password }
-  await signIn(page, server.url, '/tools/stop_vm', as)
-  await expect(page.getByText('Your account may only use tools that read.')).toBeVisible()
-  await expect(page.getByRole('heading', { name: 'Try it' })).toHaveCount(0)
+test('a viewer sees no actions', async ({ page }) => {
+  const viewer = { user: 'observer', password: admin.password }
+  await signIn(page, server.url, '/tools/stop_vm', viewer)
+  await expect(page.getByText('Your role can run only read-only tools.')).toBeVisible()
+  await expect(page.getByRole('button', { name: 'Run tool' })).toHaveCount(0)
   await page.goto(`${server.url}/c/lab/guest/104`)
-  await expect(page.getByRole('heading', { name: 'Facts' })).toBeVisible()
-  for (const name of ['Stop', 'Shut down', 'Restart']) {
+  await expect(page.getByRole('heading', { name: 'ci', level: 1 })).toBeVisible()
+  for (const name of ['Stop', 'Shut down', 'Reboot', 'Migrate…', 'Edit…']) {
     await expect(page.getByRole('button', { name, exact: true })).toHaveCount(0)
   }
   await expect(page.getByRole('button', { name: /Kill switch/ })).toHaveCount(0)
-  await expect(page.getByRole('region', { name: 'Approvals' })).toHaveCount(0)
+  await expect(page.getByRole('button', { name: /^Approvals/ })).toHaveCount(0)
 })

@@ -1,7 +1,7 @@
 import { expect, type Page, test } from '@playwright/test'
 import { FastClock } from '../support/clock.ts'
-import { proxmoxRequest, getClusterResources } from '../support/proxmox.ts'
 import { liveIndicator, readGuestList, signIn } from '../support/pageHelpers.ts'
+import { getClusterResources, proxmoxRequest } from '../support/proxmox.ts'
 import { Server, Simulator } from '../support/stack.ts'
 
 let east: Simulator
@@ -29,10 +29,12 @@ test.afterAll(async () => {
 
 const states = async (page: Page) =>
   [...(await readGuestList(page)).values()].map(({ vmid, state }) => `${vmid} ${state}`)
-const go = (page: Page, name: string) =>
-  page.getByRole('navigation', { name: 'Clusters' }).getByRole('link', { name }).click()
+const clusterLink = (page: Page, name: string) =>
+  page.getByRole('navigation', { name: 'Clusters' }).getByRole('link', { name })
+const pageStatus = (page: Page) => page.getByRole('main').locator('.badge').first()
+const openClusterSelector = (page: Page) => page.getByRole('button', { name: /^Cluster:/ }).click()
 
-test('what one cluster’s guest and storage have is on the pages of that cluster alone', async ({ page }) => {
+test('guest and storage pages show only their own cluster’s data', async ({ page }) => {
   const rows = await getClusterResources(west)
   const guest = rows.find((row) => row.type === 'qemu' && row.template !== 1 && row.status === 'running')
   const [node] = Object.keys(west.ready.fingerprints)
@@ -46,32 +48,32 @@ test('what one cluster’s guest and storage have is on the pages of that cluste
     .poll(() => proxmoxRequest(west, 'GET', `${api}/snapshot`))
     .toContainEqual(expect.objectContaining({ name: 'west-only' }))
   const offline = await west.injectFault('storage-offline', 'local', { node })
-  const at = (cluster: string, path: string) => page.goto(`${server.url}/c/${cluster}${path}`)
+  const open = (cluster: string, path: string) => page.goto(`${server.url}/c/${cluster}${path}`)
 
   await signIn(page, server.url, `/c/west/guest/${guest.vmid}/snapshots`)
   const snapshots = page.getByRole('region', { name: 'Snapshots' })
   await expect(snapshots).toContainText('west-only')
-  await at('east', `/guest/${guest.vmid}/snapshots`)
+  await open('east', `/guest/${guest.vmid}/snapshots`)
   await expect(snapshots.getByText('No snapshots')).toBeVisible()
 
-  const tasks = page.getByRole('region', { name: 'Its tasks' })
-  await at('west', `/guest/${guest.vmid}/tasks`)
+  const tasks = page.getByRole('region', { name: 'Tasks' })
+  await open('west', `/guest/${guest.vmid}/tasks`)
   await expect(tasks).toContainText(/snapshot/i)
-  await at('east', `/guest/${guest.vmid}/tasks`)
-  await expect(page.locator('.detail h1')).toHaveText(guest.name ?? '')
+  await open('east', `/guest/${guest.vmid}/tasks`)
+  await expect(page.getByRole('heading', { level: 1 })).toHaveText(guest.name ?? '')
   await expect(tasks).not.toContainText(/snapshot/i)
 
-  const config = page.locator('.detail')
-  await at('west', `/guest/${guest.vmid}/config`)
+  const config = page.getByRole('row', { name: /CPU cores/ })
+  await open('west', `/guest/${guest.vmid}/config`)
   await expect(config).toContainText(/cores\s*7/i)
-  await at('east', `/guest/${guest.vmid}/config`)
+  await open('east', `/guest/${guest.vmid}/config`)
   await expect(config).toContainText(/cores\s*\d/i)
   await expect(config).not.toContainText(/cores\s*7/i)
 
-  await at('west', `/storage/${node}/local`)
-  await expect(page.locator('.detail-state')).toHaveText('unknown')
-  await at('east', `/storage/${node}/local`)
-  await expect(page.locator('.detail-state')).toHaveText('available')
+  await open('west', `/storage/${node}/local`)
+  await expect(pageStatus(page)).toHaveText('Unknown')
+  await open('east', `/storage/${node}/local`)
+  await expect(pageStatus(page)).toHaveText('Available')
   await west.clearFault(offline)
 })
 
@@ -88,24 +90,28 @@ test('two clusters that share names and ids are never mixed', async ({ page }) =
 
   await west.injectFault('node-off', node)
   await west.injectFault('guest-crash', String(guest?.vmid))
-  await go(page, 'West')
+  await page.goto(`${server.url}/c/east`)
+  await openClusterSelector(page)
+  await clusterLink(page, 'West').click()
   await expect(page).toHaveURL(/\/c\/west$/)
   await expect(page.getByRole('link', { name: `${node}, offline` })).toBeVisible()
   await expect(page.getByTestId('health')).toContainText('offline')
   await expect.poll(() => states(page)).toContain(`${guest?.vmid} stopped`)
 
-  const tab = (name: string) => page.getByRole('navigation', { name: 'Clusters' }).getByRole('link', { name })
-  await expect(tab('West').getByRole('img', { name: 'critical' })).toBeVisible()
-  await expect(tab('East').getByRole('img', { name: 'Live' })).toBeVisible()
-  await go(page, 'East')
-  await expect(page.getByRole('link', { name: `${node}, online` })).toBeVisible()
+  await openClusterSelector(page)
+  await expect(clusterLink(page, 'West').getByRole('img', { name: 'Critical' })).toBeVisible()
+  await expect(clusterLink(page, 'East').getByRole('img', { name: /^(Healthy|Warning)$/ })).toBeVisible()
+  await clusterLink(page, 'East').click()
+  await expect(page).toHaveURL(/\/c\/east/)
   expect(await states(page)).toEqual(before)
+  await page.goto(`${server.url}/c/east`)
+  await expect(page.getByRole('link', { name: `${node}, online` })).toBeVisible()
   await expect(page.getByTestId('health')).not.toContainText(`${node} is offline`)
 
   await page.goto(`${server.url}/c/west/node/${node}`)
-  await expect(page.locator('.detail-state')).toHaveText('offline')
+  await expect(pageStatus(page)).toHaveText('Offline')
   await page.goto(`${server.url}/c/east/node/${node}`)
-  await expect(page.locator('.detail-state')).toHaveText('online')
+  await expect(pageStatus(page)).toHaveText('Online')
   await page.goto(`${server.url}/c/east/feed`)
   await expect(page.getByRole('list', { name: 'Events, newest first' })).toBeVisible()
   await expect(page.locator('.feed .event', { hasText: 'offline' })).toHaveCount(0)

@@ -8,5 +8,9 @@ export function ActionError({ error }: { readonly error: unknown }) {
     return null
   }
   const { code, message, commands } = describeError(error)
-  return <ErrorMessage error={{ message: commands.length > 0 ? message : formatDenial(code, message), commands }} />
+  return (
+    <ErrorMessage
+      error={{ message: commands.length > 0 ? message : formatDenial(code, message), commands }}
+    />
+  )
 }

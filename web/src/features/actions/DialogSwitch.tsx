@@ -12,7 +12,14 @@ export default function DialogSwitch({ dialog }: { readonly dialog: ActionDialog
   const onClose = () => closeActionDialog(dialog)
   switch (dialog.kind) {
     case 'confirm':
-      return <ConfirmationDialog request={dialog.request} plan={dialog.plan} seen={dialog.seen} onClose={onClose} />
+      return (
+        <ConfirmationDialog
+          request={dialog.request}
+          plan={dialog.plan}
+          seen={dialog.seen}
+          onClose={onClose}
+        />
+      )
     case 'approval':
       return <ApprovalDialog key={dialog.approval.id} approval={dialog.approval} onClose={onClose} />
     case 'breakGlass':

@@ -19,7 +19,10 @@ export function GuestActionMenu({ cluster, guest }: { readonly cluster: string; 
     const management = getGuestManagementActions(cluster, guest)
     const denials = getDenials([...power, ...management])
     return [
-      denials.length > 0 && { label: 'Show missing privileges', onSelect: () => openPrivilegesDialog(denials) },
+      denials.length > 0 && {
+        label: 'Show missing privileges',
+        onSelect: () => openPrivilegesDialog(denials),
+      },
       'separator',
       ...power.map(toMenuItem),
       'separator',

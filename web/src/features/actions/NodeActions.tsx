@@ -18,12 +18,14 @@ export function NodeActions({ cluster, node }: { readonly cluster: string; reado
   if (node.status === 'offline') {
     return <ActionButtons label={label} actions={getOfflineNodeActions(cluster, node.name)} />
   }
-  const bulkItems = getBulkActions(cluster, `all guests on ${node.name}`, { node: node.name }).map((action) => ({
-    label: action.title,
-    danger: action.danger,
-    disabledReason: blockedReason,
-    onSelect: () => startAction(action),
-  }))
+  const bulkItems = getBulkActions(cluster, `all guests on ${node.name}`, { node: node.name }).map(
+    (action) => ({
+      label: action.title,
+      danger: action.danger,
+      disabledReason: blockedReason,
+      onSelect: () => startAction(action),
+    }),
+  )
   return (
     <>
       <ActionButtons label={label} actions={getNodeActions(cluster, node.name)} />

@@ -39,8 +39,8 @@ export function PlanDetails({ plan }: { readonly plan: ShownPlan }) {
       ))}
       {takesSnapshot && (
         <p className="plan-note">
-          <Camera size={15} /> Jarvis first takes a safety snapshot named jarvis-…, if the storage allows it. You can
-          delete the snapshot afterwards.
+          <Camera size={15} /> Jarvis first takes a safety snapshot named jarvis-…, if the storage allows it.
+          You can delete the snapshot afterwards.
         </p>
       )}
       <dl className="plan-facts">

@@ -7,8 +7,8 @@ import type {
   ToolCallResponse,
   ToolView,
 } from '../../contract/rest.gen.ts'
-import { buildPath } from '../../lib/urlPath.ts'
 import { request, requestText } from '../../lib/request.ts'
+import { buildPath } from '../../lib/urlPath.ts'
 
 /** The server responds within 15 s; a longer call continues in the background. */
 const TIMEOUT_MS = 30_000
@@ -62,7 +62,10 @@ export async function getApprovals(all = false): Promise<readonly ApprovalView[]
 export const getApproval = (id: string): Promise<ApprovalView> => request(buildPath('api', 'approvals', id))
 
 /** Returns null for a denial. */
-export const decideApproval = (id: string, decision: Partial<DecisionRequest>): Promise<ToolCallResponse | null> =>
+export const decideApproval = (
+  id: string,
+  decision: Partial<DecisionRequest>,
+): Promise<ToolCallResponse | null> =>
   request(buildPath('api', 'approvals', id, 'decide'), {
     method: 'POST',
     body: decision,
@@ -90,7 +93,8 @@ const fitting = (filter: AuditFilter) =>
 export const getAuditEntries = (filter: AuditFilter, before: number | null): Promise<AuditPage> =>
   request('/api/audit', { query: { ...fitting(filter), before, limit: 100 } })
 
-export const getAuditEntriesForCall = (call: string): Promise<AuditPage> => request(buildPath('api', 'audit', call))
+export const getAuditEntriesForCall = (call: string): Promise<AuditPage> =>
+  request(buildPath('api', 'audit', call))
 
 /** All rows that fit as lines of JSON; a last line says where to go on when they are too many. */
 export const exportAudit = (filter: AuditFilter): Promise<string> =>

@@ -9,7 +9,11 @@ export const getMaintenanceAction = (cluster: string, node: string): ResourceAct
   dialog: { kind: 'maintenance', cluster, node },
 })
 
-export function getNodeUpdateActions(cluster: string, node: string, hasUpdates: boolean): readonly ResourceAction[] {
+export function getNodeUpdateActions(
+  cluster: string,
+  node: string,
+  hasUpdates: boolean,
+): readonly ResourceAction[] {
   const common = { args: { node, cluster }, danger: false }
   return [
     { ...common, label: 'Refresh', title: `Check ${node} for updates`, tool: 'refresh_updates' },
@@ -27,6 +31,8 @@ export function getContainerUpdateActions(
   const common = { args: { guest, cluster }, danger: false }
   return [
     { ...common, label: 'Refresh', title: `Check ${name} for updates`, tool: 'refresh_container_updates' },
-    ...(hasUpdates ? [{ ...common, label: 'Upgrade', title: `Upgrade ${name}`, tool: 'upgrade_container' }] : []),
+    ...(hasUpdates
+      ? [{ ...common, label: 'Upgrade', title: `Upgrade ${name}`, tool: 'upgrade_container' }]
+      : []),
   ]
 }

@@ -1,5 +1,4 @@
 import type { GuestView } from '../../contract/hubs.gen.ts'
-import type { BackupView } from '../../contract/rest.gen.ts'
 import { getMaintenanceAction } from './maintenanceActions.ts'
 import type { GuestDialog, ResourceAction } from './store.ts'
 
@@ -100,7 +99,13 @@ export const getNodeActions = (cluster: string, node: string): readonly Resource
     dialog: { kind: 'evacuate', cluster, node },
   },
   getMaintenanceAction(cluster, node),
-  { label: 'Reboot node', title: `Reboot ${node}`, tool: 'reboot_node', args: { node, cluster }, danger: true },
+  {
+    label: 'Reboot node',
+    title: `Reboot ${node}`,
+    tool: 'reboot_node',
+    args: { node, cluster },
+    danger: true,
+  },
 ]
 
 export const getOfflineNodeActions = (cluster: string, node: string): readonly ResourceAction[] => [
@@ -130,39 +135,3 @@ export const getBulkActions = (
     args: { action, selector, cluster },
     danger: action === 'stop',
   }))
-
-export const getSnapshotActions = (cluster: string, guest: GuestView, name: string): readonly ResourceAction[] => [
-  {
-    label: 'Roll back…',
-    title: `Roll back ${guest.name} to ${name}`,
-    tool: 'rollback_snapshot',
-    args: { guest: guest.vmid, name, cluster },
-    danger: true,
-    dialog: { kind: 'rollback', cluster, vmid: guest.vmid, snapshot: name },
-  },
-  {
-    label: 'Delete',
-    title: `Delete snapshot ${name} of ${guest.name}`,
-    tool: 'delete_snapshot',
-    args: { guest: guest.vmid, name, cluster },
-    danger: true,
-  },
-]
-
-export const getBackupActions = (cluster: string, guest: GuestView, backup: BackupView): readonly ResourceAction[] => [
-  {
-    label: 'Restore…',
-    title: `Restore ${formatGuest(guest)}`,
-    tool: 'restore_backup',
-    args: { volume: backup.volume, node: guest.node, cluster },
-    danger: false,
-    dialog: { kind: 'restore', cluster, vmid: guest.vmid, volume: backup.volume },
-  },
-  {
-    label: 'Delete',
-    title: `Delete backup ${backup.volume}`,
-    tool: 'delete_backup',
-    args: { volume: backup.volume, cluster },
-    danger: true,
-  },
-]

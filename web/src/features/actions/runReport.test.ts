@@ -1,26 +1,35 @@
 import { expect, it } from 'vitest'
 import { parseRunReport } from './runReport.ts'
 
-it('a maintenance tells each of its steps, and asks for eyes when one was skipped', () => {
+it('lists each maintenance step and warns when one was skipped', () => {
   const steps = [
-    { what: 'Move its guests away', told: '2 guests moved.' },
-    { what: 'Upgrade it', told: 'Skipped. SSH is not set up for it.' },
+    { what: 'Migrate guests', told: '2 guests moved.' },
+    { what: 'Upgrade', told: 'Skipped. SSH is not set up.' },
   ]
   expect(parseRunReport({ node: 'pve1', steps })).toMatchObject({
-    words: 'Move its guests away: 2 guests moved. Upgrade it: Skipped. SSH is not set up for it.',
-    caution: true,
+    summary: 'Migrate guests: 2 guests moved. Upgrade: Skipped. SSH is not set up.',
+    hasWarning: true,
   })
   expect(parseRunReport({ node: 'pve1', steps: steps.slice(0, 1) }).hasWarning).toBe(false)
 })
 
-it('an upgrade that needs a restart says so', () => {
+it('reports whether an upgrade needs a reboot', () => {
   expect(parseRunReport({ where: 'pve1', packages: [], needsRestart: true })).toMatchObject({
-    words: 'It needs a restart.',
-    caution: true,
+    summary: 'A reboot is required.',
+    hasWarning: true,
   })
   expect(parseRunReport({ where: 'pve1', packages: [], needsRestart: false }).summary).toBeNull()
   expect(parseRunReport({ where: 'pve1', packages: [], needsRestart: null })).toMatchObject({
-    words: 'Whether it needs a restart is not known.',
-    caution: true,
+    summary: 'Could not determine whether a reboot is required.',
+    hasWarning: true,
   })
+})
+
+it('warns about a pending device, and when pending changes could not be read', () => {
+  expect(parseRunReport({ device: 'net0', pending: true }).summary).toBe(
+    'Takes effect at the next start: net0.',
+  )
+  expect(parseRunReport({ device: 'net0', pending: false }).hasWarning).toBe(false)
+  expect(parseRunReport({ device: 'net0', pending: null }).hasWarning).toBe(true)
+  expect(parseRunReport({ changed: ['memory'], waitForNextStart: null }).hasWarning).toBe(true)
 })

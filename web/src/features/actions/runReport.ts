@@ -43,7 +43,8 @@ function summarizeSteps(steps: readonly GuestStep[]): string {
   }
   const summarize = (outcome: string) => {
     const matching = steps.filter((step) => step.outcome === outcome)
-    const names = outcome === 'done' ? '' : `: ${matching.map(({ name, vmid }) => `${name} (${vmid})`).join(', ')}`
+    const names =
+      outcome === 'done' ? '' : `: ${matching.map(({ name, vmid }) => `${name} (${vmid})`).join(', ')}`
     return `${matching.length} ${formatStepOutcome(outcome)}${names}.`
   }
   return [...new Set(steps.map(({ outcome }) => outcome))].map(summarize).join(' ')
@@ -55,7 +56,8 @@ function getWarnings(result: ToolResult): readonly string[] {
   const pendingKeys = device && pending ? [device] : (waitForNextStart ?? [])
   return [
     pendingKeys.length > 0 && `Takes effect at the next start: ${pendingKeys.join(', ')}.`,
-    (waitForNextStart === null || (device && pending === null)) && 'The change may not apply until the next start.',
+    (waitForNextStart === null || (device && pending === null)) &&
+      'The change may not apply until the next start.',
     outcome === 'warnings' && `The task ended with ${exitStatus}; see its log.`,
     needsRestart === true && 'A reboot is required.',
     needsRestart === null && 'Could not determine whether a reboot is required.',
@@ -87,5 +89,10 @@ export function parseRunReport(value: unknown): RunReport {
   }
 }
 
-export const formatProgress = ({ text, share }: { readonly text: string; readonly share: number | null }): string =>
-  share === null ? text : `${formatPercent(share)}: ${text}`
+export const formatProgress = ({
+  text,
+  share,
+}: {
+  readonly text: string
+  readonly share: number | null
+}): string => (share === null ? text : `${formatPercent(share)}: ${text}`)

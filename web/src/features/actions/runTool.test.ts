@@ -1,16 +1,17 @@
 import { afterEach, beforeEach, expect, it, vi } from 'vitest'
 import { mockFetch, problemResponse } from '../../../tests/support/mockFetch.ts'
-import { useToolRunStore } from './store.ts'
+import { queryClient } from '../../lib/queryClient.ts'
 import { useSessionStore } from '../auth/store.ts'
-import { runTool, resumeToolRuns } from './runTool.ts'
+import { resumeToolRuns, runTool } from './runTool.ts'
+import { useToolRunStore } from './store.ts'
 
-const wish = { title: 'Change web (101)', tool: 'update_guest', args: { guest: 101 } }
-const quiet = {
+const request = { title: 'Change web (101)', tool: 'update_guest', args: { guest: 101 } }
+const gateRoutes = {
   'GET /api/approvals?all=false': { status: 200, body: [] },
   'GET /api/monitor/killswitch': { status: 200, body: { active: false, by: null, at: null } },
   'GET /api/break-glass': { status: 200, body: [] },
 }
-const stands = (outcome: string, more: object = {}) => ({
+const runResponse = (outcome: string, overrides: object = {}) => ({
   status: 200,
   body: {
     outcome,
@@ -19,18 +20,18 @@ const stands = (outcome: string, more: object = {}) => ({
     result: null,
     why: null,
     progress: null,
-    ...more,
+    ...overrides,
   },
 })
-const said = () => [...useToolRunStore.getState().runs.values()][0]
-const asked = (...runs: Parameters<typeof mockFetch>[0][string][]) =>
+const firstRun = () => [...useToolRunStore.getState().runs.values()][0]
+const mockRun = (...runs: Parameters<typeof mockFetch>[0][string][]) =>
   mockFetch({
-    ...quiet,
-    'POST /api/tools/execute': [stands('planned'), stands('running')],
+    ...gateRoutes,
+    'POST /api/tools/execute': [runResponse('planned'), runResponse('running')],
     'GET /api/tools/runs/run': runs.flat(),
   })
-const completed = (result: unknown) => asked(stands('completed', { result }))
-const ended = { upid: 'UPID:x', outcome: 'ok', exitStatus: 'OK', durationSeconds: 1, lastLogLines: [] }
+const mockResult = (result: unknown) => mockRun(runResponse('completed', { result }))
+const finishedTask = { upid: 'UPID:x', outcome: 'ok', exitStatus: 'OK', durationSeconds: 1, lastLogLines: [] }
 
 beforeEach(() => {
   vi.useFakeTimers()
@@ -41,47 +42,52 @@ afterEach(() => {
   vi.unstubAllGlobals()
 })
 
-async function told(): Promise<ReturnType<typeof said>> {
-  const done = runTool(wish)
+async function runToEnd(): Promise<ReturnType<typeof firstRun>> {
+  const done = runTool(request)
   await vi.runAllTimersAsync()
   await done
-  return said()
+  return firstRun()
 }
 
-it('what waits for the next start is not told as done', async () => {
-  completed({ changed: ['memory', 'cores'], waitForNextStart: ['memory'], snapshot: null })
-  expect(await told()).toMatchObject({
+it('warns about changes that are pending until the next start', async () => {
+  mockResult({ changed: ['memory', 'cores'], waitForNextStart: ['memory'], snapshot: null })
+  expect(await runToEnd()).toMatchObject({
     outcome: 'completed',
-    why: 'Not in effect before the next start: memory.',
-    caution: true,
+    message: 'Takes effect at the next start: memory.',
+    hasWarning: true,
   })
 })
 
-it('what took effect in full has nothing to add', async () => {
-  completed({ changed: ['cores'], waitForNextStart: [], snapshot: null })
-  expect(await told()).toMatchObject({ outcome: 'completed', why: null, caution: false, steps: [] })
+it('adds no message when every change took effect', async () => {
+  mockResult({ changed: ['cores'], waitForNextStart: [], snapshot: null })
+  expect(await runToEnd()).toMatchObject({
+    outcome: 'completed',
+    message: null,
+    hasWarning: false,
+    steps: [],
+  })
 })
 
-it('a task that ended with warnings says so, also within what made a new guest', async () => {
-  completed({ ...ended, outcome: 'warnings', exitStatus: 'WARNINGS: 2' })
-  expect(await told()).toMatchObject({
-    why: 'Its task ended with WARNINGS: 2; its log tells more.',
-    caution: true,
+it('reports a task’s warnings, also when it created a guest', async () => {
+  mockResult({ ...finishedTask, outcome: 'warnings', exitStatus: 'WARNINGS: 2' })
+  expect(await runToEnd()).toMatchObject({
+    message: 'The task ended with WARNINGS: 2; see its log.',
+    hasWarning: true,
   })
   useToolRunStore.setState({ runs: new Map() })
-  completed({ vmid: 120, task: { ...ended, outcome: 'warnings', exitStatus: 'WARNINGS: 1' } })
-  expect(await told()).toMatchObject({
-    why: 'Its number is 120. Its task ended with WARNINGS: 1; its log tells more.',
-    caution: true,
+  mockResult({ vmid: 120, task: { ...finishedTask, outcome: 'warnings', exitStatus: 'WARNINGS: 1' } })
+  expect(await runToEnd()).toMatchObject({
+    message: 'The new guest has ID 120. The task ended with WARNINGS: 1; see its log.',
+    hasWarning: true,
   })
 })
 
-it('a new guest’s number is told', async () => {
-  completed({ vmid: 120, task: ended })
-  expect(await told()).toMatchObject({ why: 'Its number is 120.', caution: false })
+it('reports a new guest’s ID', async () => {
+  mockResult({ vmid: 120, task: finishedTask })
+  expect(await runToEnd()).toMatchObject({ message: 'The new guest has ID 120.', hasWarning: false })
 })
 
-it('of many guests it is told how many were done, which were not, and what became of each', async () => {
+it('counts a bulk action’s results and names the guests that failed', async () => {
   const step = (vmid: number, outcome: string, text: string) => ({
     vmid,
     name: `g${vmid}`,
@@ -89,33 +95,40 @@ it('of many guests it is told how many were done, which were not, and what becam
     told: text,
   })
   const steps = [step(1, 'done', 'UPID:a'), step(2, 'failed', 'It is locked.'), step(3, 'done', 'UPID:b')]
-  completed({ guests: steps })
-  expect(await told()).toMatchObject({ why: '2 done. 1 failed: g2 (2).', caution: true, steps })
+  mockResult({ guests: steps })
+  expect(await runToEnd()).toMatchObject({ message: '2 done. 1 failed: g2 (2).', hasWarning: true, steps })
   useToolRunStore.setState({ runs: new Map() })
-  completed({ guests: steps.filter(({ outcome }) => outcome === 'done') })
-  expect(await told()).toMatchObject({ why: '2 guests.', caution: false })
+  mockResult({ guests: steps.filter(({ outcome }) => outcome === 'done') })
+  expect(await runToEnd()).toMatchObject({ message: '2 guests.', hasWarning: false })
 })
 
-it('a result that was cut to a text, or tells nothing, is told as done', async () => {
-  completed('{"guests":[{"vm')
-  expect(await told()).toMatchObject({ outcome: 'completed', why: null, caution: false, steps: [] })
+it('treats a truncated result as completed', async () => {
+  mockResult('{"guests":[{"vm')
+  expect(await runToEnd()).toMatchObject({
+    outcome: 'completed',
+    message: null,
+    hasWarning: false,
+    steps: [],
+  })
 })
 
-it('a run that the server does not know is not asked about for ever', async () => {
-  const calls = asked(problemResponse(404, 'RUN_UNKNOWN', 'No run of this id is known, or it is not yours.'))
-  expect(await told()).toMatchObject({
+it('stops polling a run that the server does not know', async () => {
+  const calls = mockRun(
+    problemResponse(404, 'RUN_UNKNOWN', 'No run of this id is known, or it is not yours.'),
+  )
+  expect(await runToEnd()).toMatchObject({
     outcome: 'unknown',
-    why: expect.stringContaining('no such run'),
+    message: expect.stringContaining('no longer knows this run'),
   })
   expect(calls.filter(({ url }) => url.endsWith('/runs/run'))).toHaveLength(1)
 })
 
-it('a server that cannot be reached for a while is asked again', async () => {
-  asked(problemResponse(503, 'DOWN', 'It starts.'), stands('completed'))
-  expect(await told()).toMatchObject({ outcome: 'completed' })
+it('keeps polling while the server is unavailable', async () => {
+  mockRun(problemResponse(503, 'DOWN', 'Starting.'), runResponse('completed'))
+  expect(await runToEnd()).toMatchObject({ outcome: 'completed' })
 })
 
-it('what the same person began before is told of until it ends, and what others began is not', async () => {
+it('resumes only the user’s own runs', async () => {
   useSessionStore.setState({ role: 'operator', wall: false })
   const runs = [
     {
@@ -128,18 +141,48 @@ it('what the same person began before is told of until it ends, and what others 
     { auditId: 'other', tool: 'stop_vm', targets: 'guest 101', progress: null, mine: false },
   ]
   mockFetch({
-    ...quiet,
+    ...gateRoutes,
     'GET /api/tools/runs': { status: 200, body: runs },
-    'GET /api/tools/runs/run': [stands('running'), stands('completed')],
+    'GET /api/tools/runs/run': [runResponse('running'), runResponse('completed')],
   })
   await resumeToolRuns()
-  expect(said()).toMatchObject({
-    title: 'evacuate_node: node pve1',
+  expect(firstRun()).toMatchObject({
+    title: 'Evacuate node: node pve1',
     outcome: 'running',
     auditId: 'run',
-    why: '1 of 3',
+    message: '1 of 3',
   })
   await vi.runAllTimersAsync()
-  expect(said()).toMatchObject({ outcome: 'completed' })
+  expect(firstRun()).toMatchObject({ outcome: 'completed' })
   expect(useToolRunStore.getState().runs.size).toBe(1)
+})
+
+it('invalidates the queries of the action’s cluster, except those that opt out', async () => {
+  const keys = [['backups', 'lab'], ['backups', ''], ['backups', 'other'], ['users'], ['updates', 'lab']]
+  queryClient.setQueryDefaults(['updates'], { meta: { keepAfterAction: true } })
+  for (const key of keys) {
+    queryClient.setQueryData(key, [])
+  }
+  mockResult(null)
+  const done = runTool({ ...request, args: { guest: 101, cluster: 'lab' } })
+  await vi.advanceTimersByTimeAsync(1_000)
+  await done
+  expect(keys.map((key) => queryClient.getQueryState(key)?.isInvalidated)).toEqual([
+    true,
+    true,
+    false,
+    false,
+    false,
+  ])
+})
+
+it('reports an unknown result when the connection fails after sending', async () => {
+  mockFetch({
+    ...gateRoutes,
+    'POST /api/tools/execute': [runResponse('planned'), problemResponse(502, 'DOWN', 'Bad gateway.')],
+  })
+  expect(await runToEnd()).toMatchObject({
+    outcome: 'unknown',
+    message: expect.stringContaining('before you retry'),
+  })
 })

@@ -75,9 +75,17 @@ async function readStatus(auditId: string, previous: RunStatus): Promise<RunStat
   }
 }
 
-function showStatus(run: ToolRun, { outcome, auditId, why, progress, result, snapshot, approval }: RunStatus): void {
+function showStatus(
+  run: ToolRun,
+  { outcome, auditId, why, progress, result, snapshot, approval }: RunStatus,
+): void {
   if (outcome === 'waiting' && approval?.twoPersons) {
-    setToolRun({ ...run, outcome, auditId: approval.auditId, message: 'A second user must approve this action.' })
+    setToolRun({
+      ...run,
+      outcome,
+      auditId: approval.auditId,
+      message: 'A second user must approve this action.',
+    })
     return
   }
   const { summary, hasWarning, steps } = parseRunReport(result)
@@ -110,11 +118,19 @@ async function followRun(run: ToolRun, initial: RunStatus): Promise<void> {
 }
 
 /** Sends the call and throws if the gate refuses it. Returns null if there is no run to follow. */
-async function sendCall(run: ToolRun, request: ToolRequest, confirmation: Confirmation): Promise<RunStatus | null> {
+async function sendCall(
+  run: ToolRun,
+  request: ToolRequest,
+  confirmation: Confirmation,
+): Promise<RunStatus | null> {
   const epoch = getSessionEpoch()
   let status: RunStatus
   try {
-    const options = { confirmed: confirmation !== null, seen: confirmation?.seen ?? null, idempotencyKey: run.id }
+    const options = {
+      confirmed: confirmation !== null,
+      seen: confirmation?.seen ?? null,
+      idempotencyKey: run.id,
+    }
     status = await executeToolCall(request, options)
   } catch (error) {
     const mayHaveRun = error instanceof ApiError && (error.status === 0 || error.status >= 500)
@@ -122,7 +138,11 @@ async function sendCall(run: ToolRun, request: ToolRequest, confirmation: Confir
       throw error
     }
     const cause = describeError(error).message.replace(/\.$/, '')
-    status = { outcome: 'unknown', auditId: null, why: `${cause}. Check the tasks and the audit log before you retry.` }
+    status = {
+      outcome: 'unknown',
+      auditId: null,
+      why: `${cause}. Check the tasks and the audit log before you retry.`,
+    }
   }
   return getSessionEpoch() === epoch ? status : null
 }

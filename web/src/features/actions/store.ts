@@ -72,7 +72,12 @@ export interface ResourceAction extends ToolRequest {
 
 export type ActionDialogState =
   | ActionDialog
-  | { readonly kind: 'confirm'; readonly request: ToolRequest; readonly plan: ShownPlan; readonly seen: string | null }
+  | {
+      readonly kind: 'confirm'
+      readonly request: ToolRequest
+      readonly plan: ShownPlan
+      readonly seen: string | null
+    }
   | { readonly kind: 'approval'; readonly approval: ApprovalView }
   | { readonly kind: 'privileges'; readonly denials: readonly DeniedAction[] }
   | { readonly kind: 'breakGlass' }
@@ -82,7 +87,10 @@ interface ToolRunState {
   readonly dialog: ActionDialogState | null
 }
 
-export const useToolRunStore = createStore<ToolRunState>('toolRuns', () => ({ runs: new Map(), dialog: null }))
+export const useToolRunStore = createStore<ToolRunState>('toolRuns', () => ({
+  runs: new Map(),
+  dialog: null,
+}))
 
 const MAX_RUNS = 50
 
@@ -96,7 +104,8 @@ export function setToolRun(run: ToolRun): void {
   useToolRunStore.setState({ runs })
 }
 
-export const setActionDialog = (dialog: ActionDialogState | null): void => useToolRunStore.setState({ dialog })
+export const setActionDialog = (dialog: ActionDialogState | null): void =>
+  useToolRunStore.setState({ dialog })
 
 /** Closes `dialog`, unless another dialog has replaced it. */
 export function closeActionDialog(dialog: ActionDialogState): void {
@@ -105,7 +114,8 @@ export function closeActionDialog(dialog: ActionDialogState): void {
   }
 }
 
-export const openApprovalDialog = (approval: ApprovalView): void => setActionDialog({ kind: 'approval', approval })
+export const openApprovalDialog = (approval: ApprovalView): void =>
+  setActionDialog({ kind: 'approval', approval })
 
 export const openBreakGlassDialog = (): void => setActionDialog({ kind: 'breakGlass' })
 

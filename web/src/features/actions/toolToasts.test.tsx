@@ -1,10 +1,13 @@
-import { act, cleanup, render, screen, waitFor } from '@testing-library/react'
+import { act, cleanup, fireEvent, screen, waitFor } from '@testing-library/react'
 import { Toaster } from 'sonner'
-import { afterEach, expect, it } from 'vitest'
-import { type ToolRun, setToolRun, useToolRunStore } from './store.ts'
+import { afterEach, expect, it, vi } from 'vitest'
+import { mockFetch } from '../../../tests/support/mockFetch.ts'
+import { renderWithProviders } from '../../../tests/support/render.tsx'
+import { buildPlan } from '../../../tests/support/toolFixtures.ts'
+import { setToolRun, type ToolRun, useToolRunStore } from './store.ts'
 import { subscribeToolToasts } from './toolToasts.tsx'
 
-const done = (change: Partial<ToolRun>): ToolRun => ({
+const buildRun = (change: Partial<ToolRun>): ToolRun => ({
   id: 'one',
   title: 'Start all guests of pve1',
   tool: 'bulk_start',
@@ -14,26 +17,27 @@ const done = (change: Partial<ToolRun>): ToolRun => ({
   message: null,
   hasWarning: false,
   steps: [],
-  undo: null,
+  snapshot: null,
   ...change,
 })
 
-let end = () => {}
-const tell = (change: Partial<ToolRun>) => {
-  render(<Toaster />)
-  end = subscribeToolToasts()
-  act(() => setToolRun(done(change)))
+let unsubscribe = () => {}
+const showRun = (change: Partial<ToolRun>) => {
+  renderWithProviders(<Toaster />)
+  unsubscribe = subscribeToolToasts()
+  act(() => setToolRun(buildRun(change)))
 }
 
 afterEach(() => {
-  end()
+  unsubscribe()
+  vi.unstubAllGlobals()
   cleanup()
   useToolRunStore.setState({ runs: new Map(), dialog: null })
 })
 
-it('each guest of a call that did many can be read', async () => {
+it('lists the result for each guest of a bulk action', async () => {
   const step = { vmid: 7, name: 'db', outcome: 'done', told: 'UPID:x' }
-  tell({
+  showRun({
     message: '1 done. 1 failed: web (8).',
     steps: [
       { ...step, target: 'pve2' },
@@ -46,18 +50,36 @@ it('each guest of a call that did many can be read', async () => {
   )
 })
 
-it('what is not all in effect wears no mark of success', async () => {
-  tell({ message: 'Not in effect before the next start: memory.', hasWarning: true })
-  await waitFor(() => expect(screen.getByText(/before the next start/)).toBeTruthy())
+it('shows a warning icon for a change that has not taken effect', async () => {
+  showRun({ message: 'Takes effect at the next start: memory.', hasWarning: true })
+  await waitFor(() => expect(screen.getByText(/at the next start/)).toBeTruthy())
   expect(screen.getByLabelText('warning')).toBeTruthy()
   expect(screen.queryByLabelText('done')).toBeNull()
 })
 
 it('shows the commands for a missing privilege as a block to copy', async () => {
   const why = 'The token lacks VM.PowerMgmt. Run this: `pveum role add A ; pveum acl modify / --roles A`'
-  tell({ outcome: 'failed', message: why })
-  await screen.findByText('It failed. The token lacks VM.PowerMgmt. Run this:')
-  expect(document.querySelector('.cure pre')?.textContent).toBe(
+  showRun({ outcome: 'failed', message: why })
+  await screen.findByText('Failed. The token lacks VM.PowerMgmt. Run this:')
+  expect(document.querySelector('.command-snippet pre')?.textContent).toBe(
     'pveum role add A\npveum acl modify / --roles A',
   )
+})
+
+it.each([
+  ['Delete snapshot', 'delete_snapshot'],
+  ['Undo change', 'rollback_snapshot'],
+])('offers "%s" for a safety snapshot, and asks for confirmation', async (label, tool) => {
+  const requests = mockFetch({
+    'POST /api/tools/execute': {
+      status: 200,
+      body: { verdict: 'NEEDS_HUMAN', plan: buildPlan(), seen: 'digest' },
+    },
+  })
+  showRun({ args: { guest: 101, cluster: 'lab' }, snapshot: 'jarvis-1a2b' })
+  fireEvent.click(await screen.findByText(label))
+  await waitFor(() => expect(useToolRunStore.getState().dialog?.kind).toBe('confirm'))
+  expect(requests.map(({ body }) => body)).toEqual([
+    { tool, args: { guest: 101, cluster: 'lab', name: 'jarvis-1a2b' }, dryRun: true },
+  ])
 })

@@ -60,7 +60,8 @@ function getCancelAction(run: ToolRun): Action | undefined {
   }
 }
 
-const hasSafetySnapshot = (run: ToolRun) => isRunFinished(run) && run.snapshot !== null && Boolean(run.args.guest)
+const hasSafetySnapshot = (run: ToolRun) =>
+  isRunFinished(run) && run.snapshot !== null && Boolean(run.args.guest)
 
 function getDuration(run: ToolRun): number {
   if (!isRunFinished(run) || hasSafetySnapshot(run)) {
@@ -140,7 +141,7 @@ function showRun(run: ToolRun): void {
     duration: getDuration(run),
     closeButton: true,
     icon: getIcon(run),
-    className: isError(run) ? 'toast-error' : 'toast-action',
+    className: isError(run) ? 'toast-error' : 'toast-act',
     action: getCancelAction(run),
   })
 }
@@ -166,7 +167,7 @@ function showApproval(approval: ApprovalView): void {
     description,
     duration: Number.POSITIVE_INFINITY,
     icon: <TriangleAlert size={16} className="text-warn" />,
-    className: 'toast-action',
+    className: 'toast-act',
     action: { label: 'Review', onClick: () => openApprovalDialog(approval) },
   })
   showBrowserNotification(title, description, `approval ${id}`, buildPath('approvals', id))

@@ -32,7 +32,9 @@ export function useDeniedActions(cluster: string, target: number | string | null
   const query = useQuery({
     queryKey: ['denied-actions', cluster, collection, target],
     queryFn: () =>
-      request<DeniedActions>(buildPath('api', 'clusters', cluster, collection, target ?? '', 'denied-actions')),
+      request<DeniedActions>(
+        buildPath('api', 'clusters', cluster, collection, target ?? '', 'denied-actions'),
+      ),
     enabled: cluster !== '' && target !== null,
     staleTime: STALE_TIME_MS,
     retry: false,

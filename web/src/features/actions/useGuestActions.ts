@@ -18,7 +18,8 @@ export function useGuestActions(cluster: string, guest: GuestView, enabled = tru
     getDenials: (actions: readonly ResourceAction[]) => actions.flatMap((action) => findDenial(action) ?? []),
     toMenuItem: (action: ResourceAction): MenuItem => {
       const missing = [...new Set(findDenial(action)?.missing.map(({ privilege }) => privilege))]
-      const shortReason = missing.length > 0 ? `The API token lacks ${missing.join(', ')}.` : findDenial(action)?.reason
+      const shortReason =
+        missing.length > 0 ? `The API token lacks ${missing.join(', ')}.` : findDenial(action)?.reason
       return {
         label: action.label,
         danger: action.danger,

@@ -1,30 +1,34 @@
-import { act, cleanup, fireEvent, render, screen, waitFor } from '@testing-library/react'
+import { act, cleanup, fireEvent, screen, waitFor } from '@testing-library/react'
 import { afterEach, beforeEach, expect, it, vi } from 'vitest'
 import { mockFetch, problemResponse } from '../../../tests/support/mockFetch.ts'
+import { renderWithProviders } from '../../../tests/support/render.tsx'
 import { buildApproval, buildPlan } from '../../../tests/support/toolFixtures.ts'
 import type { ApprovalView } from '../../contract/rest.gen.ts'
-import { openApprovalDialog, useToolRunStore } from '../actions/store.ts'
 import { useClockStore } from '../../lib/clockStore.ts'
-import { useGateStore } from './store.ts'
+import ActionHost from '../actions/ActionHost.tsx'
+import { openApprovalDialog, useToolRunStore } from '../actions/store.ts'
 import { useSessionStore } from '../auth/store.ts'
-import ActionDialogHost from '../actions/ActionDialogHost.tsx'
+import { useGateStore } from './store.ts'
+import '../actions/DialogSwitch.tsx'
 
-const done = { outcome: 'completed', verdict: 'ALLOW_LOGGED', auditId: 'run', why: null, approval: null }
-const off = {
+const completed = { outcome: 'completed', verdict: 'ALLOW_LOGGED', auditId: 'run', why: null, approval: null }
+const gateRoutes = {
   'GET /api/monitor/killswitch': { status: 200, body: { active: false, by: null, at: null } },
   'GET /api/break-glass': { status: 200, body: [] },
 }
 
-const open = (one: ApprovalView) => {
-  useGateStore.setState({ pendingApprovals: [one] })
-  openApprovalDialog(one)
-  render(<ActionDialogHost />)
+const open = async (approval: ApprovalView) => {
+  useGateStore.setState({ pendingApprovals: [approval] })
+  openApprovalDialog(approval)
+  renderWithProviders(<ActionHost />)
+  await screen.findByRole('dialog')
 }
 const press = (name: string) => act(async () => void fireEvent.click(screen.getByRole('button', { name })))
-const say = (name: string, value: string) =>
+const enter = (name: string, value: string) =>
   fireEvent.change(screen.getByLabelText(name), { target: { value } })
 
 beforeEach(() => {
+  mockFetch({ 'GET /api/tools': { status: 200, body: [] } })
   useSessionStore.setState({ role: 'operator', wall: false })
   useToolRunStore.setState({ runs: new Map(), dialog: null })
   useGateStore.setState({ pendingApprovals: null, error: null, killSwitch: null })
@@ -36,26 +40,28 @@ afterEach(() => {
   vi.unstubAllGlobals()
 })
 
-it('a wrong keyword can be tried again, is not kept in the field, and goes with what was seen', async () => {
-  const one = buildApproval({ tier: 'orange', keywordRequired: true })
-  const asked = mockFetch({
-    ...off,
-    'GET /api/approvals?all=false': { status: 200, body: [one] },
+it('clears a wrong passphrase, allows a retry and sends the plan’s digest', async () => {
+  const approval = buildApproval({ tier: 'orange', keywordRequired: true })
+  const requests = mockFetch({
+    ...gateRoutes,
+    'GET /api/approvals?all=false': { status: 200, body: [approval] },
     'POST /api/approvals/one/decide': [
       problemResponse(403, 'NEEDS_FACTOR', 'That is not the approval keyword.'),
-      { status: 200, body: done },
+      { status: 200, body: completed },
     ],
   })
-  open(one)
+  await open(approval)
   expect(screen.getByRole('button', { name: 'Approve' })).toHaveProperty('disabled', true)
-  say('Approval keyword', 'wrong')
+  enter('Approval passphrase', 'wrong')
   await press('Approve')
-  await waitFor(() => expect(screen.getByRole('alert').textContent).toContain('you can try again'))
-  expect(screen.getByLabelText('Approval keyword')).toHaveProperty('value', '')
-  say('Approval keyword', 'right')
+  await waitFor(() =>
+    expect(screen.getByRole('alert').textContent).toContain('Enter the approval passphrase again'),
+  )
+  expect(screen.getByLabelText('Approval passphrase')).toHaveProperty('value', '')
+  enter('Approval passphrase', 'right')
   await press('Approve')
   await waitFor(() => expect(useToolRunStore.getState().dialog).toBeNull())
-  const sent = asked.filter(({ method }) => method === 'POST').map(({ body }) => body)
+  const sent = requests.filter(({ method }) => method === 'POST').map(({ body }) => body)
   expect(sent).toEqual([
     { decision: 'approve', seen: 'digest', keyword: 'wrong' },
     { decision: 'approve', seen: 'digest', keyword: 'right' },
@@ -63,73 +69,75 @@ it('a wrong keyword can be tried again, is not kept in the field, and goes with 
   expect([...useToolRunStore.getState().runs.values()]).toMatchObject([{ outcome: 'completed' }])
 })
 
-it('what runs out while it is looked at can no longer be decided', () => {
-  const one = buildApproval()
-  open(one)
+it('cannot approve a request that expires while open', async () => {
+  const approval = buildApproval()
+  await open(approval)
   expect(screen.getByRole('button', { name: 'Approve' })).toBeTruthy()
-  act(() => useClockStore.setState({ now: Date.parse(one.expiresAt) }))
+  act(() => useClockStore.setState({ now: Date.parse(approval.expiresAt) }))
   expect(screen.queryByRole('button', { name: 'Approve' })).toBeNull()
-  expect(screen.getByRole('status').textContent).toContain('nothing was done')
+  expect(screen.getByRole('status').textContent).toContain('Nothing was changed')
 })
 
-it('what another decides can no longer be decided here', () => {
-  open(buildApproval())
+it('cannot approve a request that another user has decided', async () => {
+  await open(buildApproval())
   act(() => useGateStore.setState({ pendingApprovals: [] }))
   expect(screen.queryByRole('button', { name: 'Approve' })).toBeNull()
-  expect(screen.getByRole('status').textContent).toContain('decided meanwhile')
+  expect(screen.getByRole('status').textContent).toContain('no longer pending')
 })
 
-it('the kill switch is said to be the reason where it denied what waited', () => {
-  open(buildApproval())
-  act(() => useGateStore.setState({ pendingApprovals: [], killSwitch: { active: true, by: 'bob', at: null } }))
+it('names the kill switch when it denied the request', async () => {
+  await open(buildApproval())
+  act(() =>
+    useGateStore.setState({ pendingApprovals: [], killSwitch: { active: true, by: 'bob', at: null } }),
+  )
   expect(screen.queryByRole('button', { name: 'Approve' })).toBeNull()
   expect(screen.getByRole('status').textContent).toContain('kill switch')
 })
 
-it('where the clock here is behind the server’s, it is the server that says that the time is over', async () => {
-  const one = buildApproval()
-  const asked = mockFetch({
-    ...off,
-    'GET /api/approvals?all=false': { status: 200, body: [one] },
+it('shows the server’s expiry error when the local clock is behind', async () => {
+  const approval = buildApproval()
+  const requests = mockFetch({
+    ...gateRoutes,
+    'GET /api/approvals?all=false': { status: 200, body: [approval] },
     'POST /api/approvals/one/decide': problemResponse(409, 'DENY_EXPIRED', 'It expired at 10:00:00.'),
   })
-  open(one)
+  await open(approval)
   await press('Approve')
-  await waitFor(() => expect(screen.getByRole('alert').textContent).toContain('ask for it again'))
+  await waitFor(() => expect(screen.getByRole('alert').textContent).toContain('Request the action again'))
   expect(screen.getByText(/It expired at 10:00:00/)).toBeTruthy()
-  expect(asked.filter(({ method }) => method === 'POST')).toHaveLength(1)
+  expect(requests.filter(({ method }) => method === 'POST')).toHaveLength(1)
 })
 
-it('a target that changed meanwhile is said so in words a newcomer understands, with the server’s own', async () => {
-  const one = buildApproval()
+it('explains that the target changed, with the server’s message', async () => {
+  const approval = buildApproval()
   mockFetch({
-    ...off,
-    'GET /api/approvals?all=false': { status: 200, body: [one] },
+    ...gateRoutes,
+    'GET /api/approvals?all=false': { status: 200, body: [approval] },
     'POST /api/approvals/one/decide': problemResponse(409, 'DENY_STATE', 'web (101) is stopped.'),
   })
-  open(one)
+  await open(approval)
   await press('Approve')
-  await waitFor(() => expect(screen.getByRole('alert').textContent).toContain('Nothing was done'))
+  await waitFor(() => expect(screen.getByRole('alert').textContent).toContain('Nothing was changed'))
   expect(screen.getByText(/web \(101\) is stopped\./)).toBeTruthy()
 })
 
-it('edited arguments are planned anew, and the new plan is what is asked', async () => {
-  const one = buildApproval()
-  const two = buildApproval({ id: 'two', plan: buildPlan({ summary: 'db (102) is stopped hard.' }) })
-  const asked = mockFetch({
-    ...off,
-    'GET /api/approvals?all=false': { status: 200, body: [one, two] },
+it('shows the new plan after the arguments are edited', async () => {
+  const approval = buildApproval()
+  const edited = buildApproval({ id: 'two', plan: buildPlan({ summary: 'Force stop db (102).' }) })
+  const requests = mockFetch({
+    ...gateRoutes,
+    'GET /api/approvals?all=false': { status: 200, body: [approval, edited] },
     'POST /api/approvals/one/decide': {
       status: 202,
-      body: { ...done, outcome: 'waiting', verdict: 'NEEDS_HUMAN', approval: two },
+      body: { ...completed, outcome: 'waiting', verdict: 'NEEDS_HUMAN', approval: edited },
     },
   })
-  open(one)
-  await press('Edit')
+  await open(approval)
+  await press('Edit arguments')
   fireEvent.change(screen.getByRole('textbox'), { target: { value: '{"guest":102}' } })
-  await press('Look at the new plan')
-  await waitFor(() => expect(screen.getByText('db (102) is stopped hard.')).toBeTruthy())
-  expect(asked.find(({ method }) => method === 'POST')?.body).toEqual({
+  await press('Review new plan')
+  await waitFor(() => expect(screen.getByText('Force stop db (102).')).toBeTruthy())
+  expect(requests.find(({ method }) => method === 'POST')?.body).toEqual({
     decision: 'approve',
     args: { guest: 102 },
   })

@@ -35,7 +35,9 @@ export function ApprovalDialog({ approval, onClose }: Props) {
     mutationFn: (decision: Partial<DecisionRequest>) => submitApprovalDecision(approval, decision),
   })
   const secondsLeft = useSecondsLeft(approval.expiresAt)
-  const isDecided = useGateStore(({ pendingApprovals }) => pendingApprovals?.every(({ id }) => id !== approval.id))
+  const isDecided = useGateStore(({ pendingApprovals }) =>
+    pendingApprovals?.every(({ id }) => id !== approval.id),
+  )
   const isClosed = !decide.isPending && (secondsLeft === 0 || isDecided)
   const { title, DecisionForm } = modes[mode]
   return (
@@ -49,7 +51,9 @@ export function ApprovalDialog({ approval, onClose }: Props) {
           {formatRequester(approval)}. {approval.why}
         </p>
         <PlanDetails plan={approval.plan} />
-        {approval.twoPersons && <p className="dim">Two-person approval: the requester cannot approve this request.</p>}
+        {approval.twoPersons && (
+          <p className="dim">Two-person approval: the requester cannot approve this request.</p>
+        )}
         <ActionError error={decide.error} />
         {isClosed ? (
           <ClosedNotice expired={secondsLeft === 0} onClose={onClose} />
@@ -124,7 +128,11 @@ function ApproveForm({ approval: { seen, keywordRequired }, busy, onDecide, onMo
         <button type="button" className="btn" disabled={busy} onClick={() => onMode('deny')}>
           Deny…
         </button>
-        <button type="submit" className="btn btn-danger" disabled={busy || (keywordRequired && passphrase === '')}>
+        <button
+          type="submit"
+          className="btn btn-danger"
+          disabled={busy || (keywordRequired && passphrase === '')}
+        >
           {busy ? 'Approving…' : 'Approve'}
         </button>
       </div>

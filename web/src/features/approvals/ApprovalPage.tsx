@@ -77,7 +77,11 @@ function ApprovalDetails({ approval }: { readonly approval: ApprovalView }) {
   )
 }
 
-function Decision({ approval: { state, decidedBy, decidedAt, reason, run } }: { readonly approval: ApprovalView }) {
+function Decision({
+  approval: { state, decidedBy, decidedAt, reason, run },
+}: {
+  readonly approval: ApprovalView
+}) {
   if (state === 'requested' || state === 'expired') {
     return 'This request expired. Nothing was changed.'
   }

@@ -12,7 +12,9 @@ import { useSecondsLeft } from './useSecondsLeft.ts'
 /** Shows every user who is bypassing approvals, why, and until when. */
 export function BreakGlassBanner() {
   const sessions = useGateStore((gate) => gate.breakGlassSessions)
-  return sessions.map((session) => <SessionBanner key={`${session.user} ${session.until}`} session={session} />)
+  return sessions.map((session) => (
+    <SessionBanner key={`${session.user} ${session.until}`} session={session} />
+  ))
 }
 
 function SessionBanner({ session: { user, reason, until, yours } }: { readonly session: BreakGlassView }) {
@@ -26,8 +28,9 @@ function SessionBanner({ session: { user, reason, until, yours } }: { readonly s
     <div className="banner" data-tone="bad">
       <TriangleAlert size={16} className="text-bad" />
       <p>
-        <strong>Break-glass is active.</strong> {yours ? 'Your' : `${user}’s`} actions run without approval until{' '}
-        {formatTime(until)}. Reason: “{reason}” {/* Hidden so that screen readers do not announce every second. */}
+        <strong>Break-glass is active.</strong> {yours ? 'Your' : `${user}’s`} actions run without approval
+        until {formatTime(until)}. Reason: “{reason}”{' '}
+        {/* Hidden so that screen readers do not announce every second. */}
         <span className="dim" aria-hidden="true">
           {formatDuration(secondsLeft)} left
         </span>

@@ -34,8 +34,8 @@ export function BreakGlassDialog({ onClose }: { readonly onClose: () => void }) 
         onCancel={onClose}
       >
         <p>
-          For ten minutes, your actions in this session run without confirmation or passphrase. All users see your name
-          and reason, and the audit log records them. Protected targets stay protected.
+          For ten minutes, your actions in this session run without confirmation or passphrase. All users see
+          your name and reason, and the audit log records them. Protected targets stay protected.
         </p>
         {killSwitchActive && (
           <p className="text-warn" role="status">

@@ -37,7 +37,7 @@ export function KillSwitch() {
   )
 }
 
-function describe({ active, by, at }: KillSwitchView): string {
+function describeState({ active, by, at }: KillSwitchView): string {
   if (!active) {
     return 'Blocks all changes for every user and runbook, denies pending approvals and cancels running actions.'
   }
@@ -59,7 +59,7 @@ function KillSwitchSheet({ killSwitch }: { readonly killSwitch: KillSwitchView }
   return (
     <div className="gate-sheet">
       <h2>Kill switch</h2>
-      <p>{describe(killSwitch)} Monitoring continues.</p>
+      <p>{describeState(killSwitch)} Monitoring continues.</p>
       {active && !isAdmin ? (
         <p className="dim">Only an administrator can turn it off.</p>
       ) : (

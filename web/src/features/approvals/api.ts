@@ -11,4 +11,5 @@ export const getBreakGlassSessions = (): Promise<readonly BreakGlassView[]> => r
 export const createBreakGlassSession = (password: string, reason: string): Promise<BreakGlassView> =>
   request('/api/break-glass', { method: 'POST', body: { password, reason } })
 
-export const deleteBreakGlassSession = (): Promise<unknown> => request('/api/break-glass', { method: 'DELETE' })
+export const deleteBreakGlassSession = (): Promise<unknown> =>
+  request('/api/break-glass', { method: 'DELETE' })

@@ -1,9 +1,9 @@
 import { expect, it } from 'vitest'
-import { describeRequest, formatActor } from './formatActor.ts'
+import { formatRequester } from './formatActor.ts'
 
 it.each([
-  ['runbook:restart-crashed-vm:i1', 'runbook', 'Runbook “restart crashed vm” proposed this fix'],
-  ['ada', 'chat', 'ada requested this via chat'],
-])('describes a request by %s', (actor, channel, expected) => {
-  expect(`${formatActor(actor)} ${describeRequest(channel)}`).toBe(expected)
+  ['runbook:restart-crashed-vm:i1', null, 'runbook', 'Requested by runbook “Restart crashed vm”'],
+  ['model:ada', 'ada', 'chat', 'Requested by ada via chat'],
+])('describes a request by %s', (actor, person, channel, expected) => {
+  expect(formatRequester({ actor, person, channel })).toBe(expected)
 })

@@ -4,7 +4,11 @@ import { capitalize } from '../../lib/format.ts'
 const channelNames: Readonly<Record<string, string>> = { rest: 'the dashboard or API', mcp: 'MCP' }
 
 /** Names the user or runbook that requested an approval. A runbook's actor is `runbook:NAME:INCIDENT`. */
-export function formatRequester({ actor, person, channel }: Pick<ApprovalView, 'actor' | 'person' | 'channel'>): string {
+export function formatRequester({
+  actor,
+  person,
+  channel,
+}: Pick<ApprovalView, 'actor' | 'person' | 'channel'>): string {
   const [kind, name = ''] = actor.split(':')
   if (kind === 'runbook') {
     return `Requested by runbook “${capitalize(name.replaceAll('-', ' '))}”`

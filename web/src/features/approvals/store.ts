@@ -23,7 +23,10 @@ export const useGateStore = createStore<GateState>('gate', () => ({
 export const useKillSwitchActive = (): boolean => useGateStore((gate) => gate.killSwitch?.active ?? false)
 
 /** The approvals that can still be decided, ordered by expiry. */
-export const selectOpenApprovals = (approvals: readonly ApprovalView[], now: number): readonly ApprovalView[] =>
+export const selectOpenApprovals = (
+  approvals: readonly ApprovalView[],
+  now: number,
+): readonly ApprovalView[] =>
   approvals
     .filter(({ state, expiresAt }) => state === 'requested' && Date.parse(expiresAt) > now)
     .sort((a, b) => Date.parse(a.expiresAt) - Date.parse(b.expiresAt))

@@ -44,7 +44,9 @@ function SchemaField({ name, schema, required, value, onChange }: FieldProps) {
   }
   if (schema.type === 'boolean') {
     const hint = schema.description && capitalize(schema.description)
-    return <Checkbox label={title} hint={hint} checked={(value ?? schema.default) === true} onChange={onChange} />
+    return (
+      <Checkbox label={title} hint={hint} checked={(value ?? schema.default) === true} onChange={onChange} />
+    )
   }
   if (schema.enum) {
     const options = schema.enum.map((option) => ({ value: option, label: option }))

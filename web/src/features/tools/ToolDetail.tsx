@@ -109,8 +109,14 @@ function ToolForm({ tool }: { readonly tool: ToolView }) {
       </Form>
       {response && (
         <div className="tool-result" role="status">
-          <p className="dim">{[response.outcome, response.verdict, response.why].filter(Boolean).join(' · ')}</p>
-          {response.plan ? <PlanDetails plan={response.plan} /> : <pre>{JSON.stringify(response.result, null, 2)}</pre>}
+          <p className="dim">
+            {[response.outcome, response.verdict, response.why].filter(Boolean).join(' · ')}
+          </p>
+          {response.plan ? (
+            <PlanDetails plan={response.plan} />
+          ) : (
+            <pre>{JSON.stringify(response.result, null, 2)}</pre>
+          )}
         </div>
       )}
     </Panel>

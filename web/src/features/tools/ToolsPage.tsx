@@ -38,7 +38,13 @@ const columns: readonly Column<ToolView>[] = [
     cell: ({ tier }) => <TierBadge tier={tier} />,
     width: 160,
   },
-  { id: 'description', header: 'Description', cell: ({ description }) => description, wrap: true, hideBelow: 'sm' },
+  {
+    id: 'description',
+    header: 'Description',
+    cell: ({ description }) => description,
+    wrap: true,
+    hideBelow: 'sm',
+  },
 ]
 
 /** The developer page that lists every tool and runs it with a generated form. */

@@ -1,7 +1,7 @@
 import type { ToolCallResponse } from '../../contract/rest.gen.ts'
-import { getRun } from '../actions/api.ts'
 import { ApiError } from '../../lib/http.ts'
 import { request } from '../../lib/request.ts'
+import { getRun } from '../actions/api.ts'
 
 /** The server responds within 15 s; a longer read continues in the background. */
 const TIMEOUT_MS = 30_000

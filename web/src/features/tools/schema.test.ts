@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { toToolArguments, toFormValues, type JsonSchema, formatFieldLabel } from './schema.ts'
+import { formatFieldLabel, type JsonSchema, toFormValues, toToolArguments } from './schema.ts'
 
 const guest: JsonSchema = { anyOf: [{ type: 'integer', minimum: 100 }, { type: 'string' }] }
 const bulk: JsonSchema = {

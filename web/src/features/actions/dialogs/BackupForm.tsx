@@ -41,7 +41,11 @@ export function BackupForm({ cluster, guest, onClose }: GuestFormProps) {
       <StorageSelect storages={storages} defaultLabel="Automatic" />
       <OptionsInput name="mode" label="Mode" options={modes} />
       <SelectInput name="compress" label="Compression" options={compressions} />
-      <CheckboxInput name="prune" label="Prune old backups" hint="Applies the storage’s retention afterwards." />
+      <CheckboxInput
+        name="prune"
+        label="Prune old backups"
+        hint="Applies the storage’s retention afterwards."
+      />
     </ActionForm>
   )
 }

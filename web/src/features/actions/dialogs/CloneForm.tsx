@@ -3,7 +3,15 @@ import { useFormModel } from '../form/FormModel.ts'
 import { CheckboxInput, TextInput } from '../form/inputs.tsx'
 import { formatGuest } from '../resourceActions.ts'
 import { NewVmidInput, readName, readNewVmid } from './guestFields.tsx'
-import { getStorages, NodeSelect, OptionsProblems, readNode, readStorage, StorageSelect, useNodes } from './pickers.tsx'
+import {
+  getStorages,
+  NodeSelect,
+  OptionsProblems,
+  readNode,
+  readStorage,
+  StorageSelect,
+  useNodes,
+} from './pickers.tsx'
 import type { GuestFormProps } from './props.ts'
 import { useProvisioningOptions } from './queries.ts'
 
@@ -36,7 +44,11 @@ export function CloneForm({ cluster, guest, onClose }: GuestFormProps) {
       <NodeSelect name="target_node" nodes={nodes} />
       <OptionsProblems query={options} />
       {guest.template && (
-        <CheckboxInput name="full" label="Full clone" hint="A linked clone needs less space but depends on the template." />
+        <CheckboxInput
+          name="full"
+          label="Full clone"
+          hint="A linked clone needs less space but depends on the template."
+        />
       )}
       {isFull && <StorageSelect storages={storages} defaultLabel="Same as source" />}
     </ActionForm>

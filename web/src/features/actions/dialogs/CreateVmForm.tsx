@@ -36,29 +36,40 @@ import {
 import type { ProvisioningFormProps } from './props.ts'
 import { useProvisioningOptions } from './queries.ts'
 
-const sources = [
-  ['iso', 'ISO image'],
-  ['image', 'Cloud image'],
-  ['template', 'VM template'],
-] as const
+const sources = ['ISO image', 'Cloud image', 'VM template'] as const
 
 const AS_TEMPLATE = 'As in template'
 
 export function CreateVmForm(props: ProvisioningFormProps) {
-  const [source, setSource] = useState<(typeof sources)[number][0]>('iso')
+  const [source, setSource] = useState<(typeof sources)[number]>('ISO image')
+  const mediaSource = source === 'ISO image' ? 'iso' : 'image'
   return (
     <>
       <div className="action-sections">
         <SegmentedControl label="Source" value={source} options={sources} onChange={setSource} />
       </div>
-      {source === 'template' ? <FromTemplateForm {...props} /> : <FromMediaForm {...props} source={source} />}
+      {source === 'VM template' ? (
+        <FromTemplateForm {...props} />
+      ) : (
+        <FromMediaForm {...props} source={mediaSource} />
+      )}
     </>
   )
 }
 
-const readCloudInit = (form: FormModel) => ({ user: form.text('user'), ...readCredentials(form), ...readAddress(form) })
+const readCloudInit = (form: FormModel) => ({
+  user: form.text('user'),
+  ...readCredentials(form),
+  ...readAddress(form),
+})
 
-function CloudInitFields({ form, defaultLabel }: { readonly form: FormModel; readonly defaultLabel?: string }) {
+function CloudInitFields({
+  form,
+  defaultLabel,
+}: {
+  readonly form: FormModel
+  readonly defaultLabel?: string
+}) {
   return (
     <>
       <AddressFields form={form} defaultLabel={defaultLabel} />
@@ -71,7 +82,12 @@ function CloudInitFields({ form, defaultLabel }: { readonly form: FormModel; rea
   )
 }
 
-function FromMediaForm({ cluster, source, onClose, ...defaults }: ProvisioningFormProps & { source: 'iso' | 'image' }) {
+function FromMediaForm({
+  cluster,
+  source,
+  onClose,
+  ...defaults
+}: ProvisioningFormProps & { source: 'iso' | 'image' }) {
   const nodes = useNodes(cluster)
   const form = useFormModel({
     node: defaults.node ?? suggestNode(nodes),
@@ -123,7 +139,12 @@ function FromMediaForm({ cluster, source, onClose, ...defaults }: ProvisioningFo
       <NodeSelect name="node" nodes={nodes} />
       <OptionsProblems query={options} />
       <MediaSelect name={source} label="Image" media={media} />
-      <DownloadButton cluster={cluster} node={node} content={isIso ? 'iso' : 'import'} label="Download image" />
+      <DownloadButton
+        cluster={cluster}
+        node={node}
+        content={isIso ? 'iso' : 'import'}
+        label="Download image"
+      />
       <StorageSelect storages={storages} />
       <SizeFields />
       <BridgeFields bridges={bridges} />
@@ -137,7 +158,11 @@ function FromTemplateForm({ cluster, onClose, ...defaults }: ProvisioningFormPro
   const nodes = useNodes(cluster)
   const guests = useClusterStore(({ clusters }) => clusters[cluster]?.guests)
   const templates = [...(guests?.values() ?? [])].filter((guest) => guest.template && guest.type === 'vm')
-  const form = useFormModel({ target_node: defaults.node ?? templates[0]?.node ?? '', full: true, start: true })
+  const form = useFormModel({
+    target_node: defaults.node ?? templates[0]?.node ?? '',
+    full: true,
+    start: true,
+  })
   const vmids = templates.map(({ vmid }) => String(vmid))
   const template = form.required(form.choice('template', vmids), 'This cluster has no VM template.')
   const node = readNode(form, 'target_node', nodes)
@@ -179,7 +204,11 @@ function FromTemplateForm({ cluster, onClose, ...defaults }: ProvisioningFormPro
       />
       <NodeSelect name="target_node" nodes={nodes} />
       <OptionsProblems query={options} />
-      <CheckboxInput name="full" label="Full clone" hint="A linked clone needs less space but depends on the template." />
+      <CheckboxInput
+        name="full"
+        label="Full clone"
+        hint="A linked clone needs less space but depends on the template."
+      />
       {isFull && <StorageSelect storages={storages} defaultLabel={AS_TEMPLATE} />}
       <SizeFields placeholder={AS_TEMPLATE} />
       <BridgeFields bridges={bridges} defaultLabel={AS_TEMPLATE} />

@@ -17,7 +17,12 @@ function toOption({ key, properties: { size, volume, mp } }: Device) {
 }
 
 /** Grows a disk or adds one. */
-export function DisksForm({ cluster, guest, settings, onClose }: GuestFormProps & { readonly settings: Settings }) {
+export function DisksForm({
+  cluster,
+  guest,
+  settings,
+  onClose,
+}: GuestFormProps & { readonly settings: Settings }) {
   const form = useFormModel({ size_gib: '8', backup: true })
   const disks = [...getDisks(settings).map(toOption), { value: NEW_DISK, label: 'New disk' }]
   const disk = form.choice(

@@ -33,7 +33,8 @@ const CHECKSUM = /^([\da-f]{32}|[\da-f]{40}|[\da-f]{56}|[\da-f]{64}|[\da-f]{96}|
 /** Operating systems come before appliances. */
 const sortTemplates = (templates: readonly DownloadableTemplate[]) =>
   [...templates].sort(
-    (a, b) => Number(b.section === 'system') - Number(a.section === 'system') || a.template.localeCompare(b.template),
+    (a, b) =>
+      Number(b.section === 'system') - Number(a.section === 'system') || a.template.localeCompare(b.template),
   )
 
 const readImageSource = (form: FormModel) => ({
@@ -45,7 +46,11 @@ const readImageSource = (form: FormModel) => ({
   checksum: form.matching('checksum', CHECKSUM, 'Enter an MD5, SHA-1 or SHA-2 checksum in hexadecimal.'),
 })
 
-export function DownloadForm({ cluster, onClose, ...defaults }: ProvisioningFormProps & { readonly content?: Content }) {
+export function DownloadForm({
+  cluster,
+  onClose,
+  ...defaults
+}: ProvisioningFormProps & { readonly content?: Content }) {
   const nodes = useNodes(cluster)
   const form = useFormModel({
     content: defaults.content ?? 'vztmpl',
@@ -68,7 +73,10 @@ export function DownloadForm({ cluster, onClose, ...defaults }: ProvisioningForm
   const template = templates.find((row) => row.template === form.raw('template'))
   const storages = getStorages(options.data, content ?? '')
   requireOptions(form, options)
-  const storage = form.required(readStorage(form, storages), 'No storage on this node accepts this content type.')
+  const storage = form.required(
+    readStorage(form, storages),
+    'No storage on this node accepts this content type.',
+  )
   const target = { node, storage, cluster }
   const request = isTemplate
     ? {

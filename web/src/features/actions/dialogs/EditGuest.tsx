@@ -8,19 +8,15 @@ import { NetworkForm } from './NetworkForm.tsx'
 import type { GuestFormProps } from './props.ts'
 import { useGuestConfig } from './queries.ts'
 
-const forms = { general: GeneralForm, disks: DisksForm, network: NetworkForm } as const
+const forms = { General: GeneralForm, Disks: DisksForm, Network: NetworkForm } as const
 
 type Section = keyof typeof forms
 
-const sections = [
-  ['general', 'General'],
-  ['disks', 'Disks'],
-  ['network', 'Network'],
-] as const
+const sections = ['General', 'Disks', 'Network'] as const
 
 /** Each section is one tool call, and is saved by itself. */
 export function EditGuest(props: GuestFormProps) {
-  const [section, setSection] = useState<Section>('general')
+  const [section, setSection] = useState<Section>('General')
   const query = useGuestConfig(props.cluster, props.guest.vmid)
   const SectionForm = forms[section]
   return (

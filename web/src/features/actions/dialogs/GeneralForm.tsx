@@ -54,7 +54,12 @@ function readChanges(form: FormModel): Record<string, unknown> {
   return changes
 }
 
-export function GeneralForm({ cluster, guest, settings, onClose }: GuestFormProps & { readonly settings: Settings }) {
+export function GeneralForm({
+  cluster,
+  guest,
+  settings,
+  onClose,
+}: GuestFormProps & { readonly settings: Settings }) {
   const form = useFormModel(getValues(guest, settings))
   const isVm = guest.type === 'vm'
   const request = {

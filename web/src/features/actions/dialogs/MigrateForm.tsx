@@ -36,7 +36,12 @@ const toOption = ({ node, available, reason, freeMemory, cpu, warnings }: Migrat
   disabledReason: available ? null : (reason ?? 'Unavailable'),
 })
 
-function TargetForm({ cluster, guest, targets, onClose }: GuestFormProps & { targets: readonly MigrationTarget[] }) {
+function TargetForm({
+  cluster,
+  guest,
+  targets,
+  onClose,
+}: GuestFormProps & { targets: readonly MigrationTarget[] }) {
   // The server lists the best target first.
   const available = targets.filter((target) => target.available).map(({ node }) => node)
   const form = useFormModel({ target_node: available[0] ?? '' })

@@ -4,7 +4,13 @@ import { ActionForm } from '../form/ActionForm.tsx'
 import { type FormModel, type FormValues, useFormModel } from '../form/FormModel.ts'
 import { CheckboxInput } from '../form/inputs.tsx'
 import { formatGuest } from '../resourceActions.ts'
-import { type Device, getNetworkInterfaces, hasCloudInit, parseProperties, type Settings } from './guestConfig.ts'
+import {
+  type Device,
+  getNetworkInterfaces,
+  hasCloudInit,
+  parseProperties,
+  type Settings,
+} from './guestConfig.ts'
 import { AddressFields, BridgeFields, MAX_VLAN, readAddress } from './guestFields.tsx'
 import { OptionsProblems } from './pickers.tsx'
 import type { GuestFormProps } from './props.ts'
@@ -100,13 +106,20 @@ function InterfaceForm({ device, ...props }: Props & { readonly device: Device |
     form.required(form.choice('bridge', names), 'Select a bridge.')
   }
   const request = {
-    title: device ? `Change ${device.key} of ${formatGuest(guest)}` : `Add an interface to ${formatGuest(guest)}`,
+    title: device
+      ? `Change ${device.key} of ${formatGuest(guest)}`
+      : `Add an interface to ${formatGuest(guest)}`,
     tool: 'set_network_interface',
     args: { ...target, ...readChanges(form) },
   }
   const hasAddress = getValues(props, device).addressing !== ''
   return (
-    <ActionForm form={form} request={request} submitLabel={device ? 'Save' : 'Add interface'} onClose={onClose}>
+    <ActionForm
+      form={form}
+      request={request}
+      submitLabel={device ? 'Save' : 'Add interface'}
+      onClose={onClose}
+    >
       <OptionsProblems query={options} />
       <BridgeFields bridges={bridges} defaultLabel={device && !current ? 'None' : undefined} />
       {(guest.type !== 'vm' || hasCloudInit(settings)) && (

@@ -35,7 +35,13 @@ export function ProvisioningActionDialog({ dialog, onClose }: Props) {
           />
         </div>
       )}
-      <Content key={cluster} cluster={cluster} node={dialog.node} storage={dialog.storage} onClose={onClose} />
+      <Content
+        key={cluster}
+        cluster={cluster}
+        node={dialog.node}
+        storage={dialog.storage}
+        onClose={onClose}
+      />
     </TitledDialog>
   )
 }

@@ -46,9 +46,14 @@ export function RestoreBackupDialog({ dialog, onClose }: Props) {
   const guests = useClusterStore(({ clusters }) => clusters[cluster]?.guests)
   const nodes = useNodes(cluster)
   const guest = dialog.vmid === undefined ? undefined : guests?.get(dialog.vmid)
-  const form = useFormModel({ volume: dialog.volume ?? '', node: dialog.node ?? guest?.node ?? suggestNode(nodes) })
+  const form = useFormModel({
+    volume: dialog.volume ?? '',
+    node: dialog.node ?? guest?.node ?? suggestNode(nodes),
+  })
   const asksForGuest = dialog.vmid === undefined && dialog.volume === undefined
-  const vmid = asksForGuest ? form.required(Number(form.raw('source')) || undefined, 'Select a guest.') : dialog.vmid
+  const vmid = asksForGuest
+    ? form.required(Number(form.raw('source')) || undefined, 'Select a guest.')
+    : dialog.vmid
   const backups = useBackups(cluster, vmid)
   const volumes = toOptions(backups.data?.items ?? [], dialog.volume)
   const emptyText = backups.isLoading ? 'Loading backups…' : 'No backups found.'
@@ -79,10 +84,17 @@ export function RestoreBackupDialog({ dialog, onClose }: Props) {
             name="source"
             label="Guest"
             placeholder="Select a guest"
-            options={[...(guests?.values() ?? [])].map((row) => [String(row.vmid), formatGuest(row)] as const)}
+            options={[...(guests?.values() ?? [])].map(
+              (row) => [String(row.vmid), formatGuest(row)] as const,
+            )}
           />
         )}
-        <SelectInput name="volume" label="Backup" placeholder={volume ? undefined : emptyText} options={volumes} />
+        <SelectInput
+          name="volume"
+          label="Backup"
+          placeholder={volume ? undefined : emptyText}
+          options={volumes}
+        />
         <ErrorMessage error={backups.error} />
         {backups.data?.unread.map(({ storage }) => (
           <p key={storage} className="text-warn">

@@ -10,7 +10,8 @@ import type { GuestFormProps } from './props.ts'
 import { useSnapshots } from './queries.ts'
 
 const SNAPSHOT_NAME = /^(?!current$)[a-zA-Z][\w-]{1,39}$/
-const NAME_RULE = 'Use 2 to 40 letters, digits, dashes and underscores, starting with a letter. “current” is reserved.'
+const NAME_RULE =
+  'Use 2 to 40 letters, digits, dashes and underscores, starting with a letter. “current” is reserved.'
 
 const suggestName = (now: number) =>
   `snap-${formatDate(now).replaceAll('-', '')}-${formatTime(now).replaceAll(':', '')}`
@@ -65,11 +66,17 @@ const toOption = ({ name, at, description, memory }: SnapshotView) => ({
   detail: [at && formatTimestamp(at), memory && 'with RAM', description].filter(Boolean).join(' · '),
 })
 
-function SnapshotPicker({ snapshots, ...props }: RollbackProps & { readonly snapshots: readonly SnapshotView[] }) {
+function SnapshotPicker({
+  snapshots,
+  ...props
+}: RollbackProps & { readonly snapshots: readonly SnapshotView[] }) {
   const { cluster, guest, snapshot, onClose } = props
   const form = useFormModel({ name: snapshot ?? snapshots[0]?.name ?? '' })
   // No fallback to another snapshot: a rollback discards data.
-  const name = form.required(snapshots.find((row) => row.name === form.raw('name'))?.name, 'Select a snapshot.')
+  const name = form.required(
+    snapshots.find((row) => row.name === form.raw('name'))?.name,
+    'Select a snapshot.',
+  )
   const request = {
     title: `Roll back ${formatGuest(guest)} to ${name}`,
     tool: 'rollback_snapshot',

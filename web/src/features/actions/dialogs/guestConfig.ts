@@ -25,19 +25,26 @@ export function parseProperties(text: string | undefined, defaultKey = 'volume')
 const findDevices = (settings: Settings, keyPattern: RegExp): readonly Device[] =>
   Object.keys(settings)
     .filter((key) => keyPattern.test(key))
-    .sort((a, b) => Number(b === 'rootfs') - Number(a === 'rootfs') || a.localeCompare(b, 'en', { numeric: true }))
+    .sort(
+      (a, b) =>
+        Number(b === 'rootfs') - Number(a === 'rootfs') || a.localeCompare(b, 'en', { numeric: true }),
+    )
     .map((key) => ({ key, properties: parseProperties(settings[key]) }))
 
 /** The disks that can be resized: no CD drives, EFI disks or bind mounts. */
 export const getDisks = (settings: Settings): readonly Device[] =>
   findDevices(settings, /^(rootfs|(ide|sata|scsi|virtio|mp)\d+)$/).filter(
-    ({ properties }) => properties.media !== 'cdrom' && properties.size && !properties.volume?.startsWith('/'),
+    ({ properties }) =>
+      properties.media !== 'cdrom' && properties.size && !properties.volume?.startsWith('/'),
   )
 
-export const getNetworkInterfaces = (settings: Settings): readonly Device[] => findDevices(settings, /^net\d+$/)
+export const getNetworkInterfaces = (settings: Settings): readonly Device[] =>
+  findDevices(settings, /^net\d+$/)
 
 export const hasCloudInit = (settings: Settings): boolean =>
-  findDevices(settings, /^(ide|sata|scsi)\d+$/).some(({ properties }) => properties.volume?.includes('cloudinit'))
+  findDevices(settings, /^(ide|sata|scsi)\d+$/).some(({ properties }) =>
+    properties.volume?.includes('cloudinit'),
+  )
 
 /** Converts a disk size such as `32G` to bytes. */
 export function parseDiskSize(size: string | undefined): number | null {

@@ -15,7 +15,11 @@ const IPV4_CIDR = new RegExp(`^${OCTET}(\\.${OCTET}){3}/(3[0-2]|[12]?\\d)$`)
 
 export const readName = (form: FormModel) =>
   form.required(
-    form.matching('name', HOSTNAME, 'Use up to 63 letters, digits, dots and dashes; start and end with a letter or digit.'),
+    form.matching(
+      'name',
+      HOSTNAME,
+      'Use up to 63 letters, digits, dots and dashes; start and end with a letter or digit.',
+    ),
     'Enter a name.',
   )
 
@@ -56,7 +60,13 @@ export const PasswordInput = ({ label }: { readonly label: string }) => (
 )
 
 export const SshKeysInput = () => (
-  <TextAreaInput name="ssh_public_keys" label="SSH public keys" hint="One per line." rows={2} spellCheck={false} />
+  <TextAreaInput
+    name="ssh_public_keys"
+    label="SSH public keys"
+    hint="One per line."
+    rows={2}
+    spellCheck={false}
+  />
 )
 
 interface BridgeFieldsProps {
@@ -83,7 +93,10 @@ export function BridgeFields({ bridges, defaultLabel }: BridgeFieldsProps) {
 }
 
 /** Reads the IPv4 fields. `addressing` is `dhcp`, `static`, or empty to leave the address as it is. */
-export function readAddress(form: FormModel): { ip_address?: string | undefined; gateway?: string | undefined } {
+export function readAddress(form: FormModel): {
+  ip_address?: string | undefined
+  gateway?: string | undefined
+} {
   if (form.raw('addressing') !== 'static') {
     return { ip_address: form.text('addressing') }
   }

@@ -41,8 +41,10 @@ export function NodeSelect({ name, nodes }: { readonly name: string; readonly no
   return <SelectInput name={name} label="Node" options={options} />
 }
 
-export const getStorages = (options: ProvisioningOptions | undefined, content: string): readonly StorageOption[] =>
-  options?.storages.filter((storage) => storage.content.includes(content)) ?? []
+export const getStorages = (
+  options: ProvisioningOptions | undefined,
+  content: string,
+): readonly StorageOption[] => options?.storages.filter((storage) => storage.content.includes(content)) ?? []
 
 /** Reads the field `storage`. If it is `optional`, an empty value leaves the choice to the server. */
 export function readStorage(form: FormModel, storages: readonly StorageOption[], optional = false) {
@@ -89,7 +91,10 @@ export function MediaSelect({ name, label, media }: MediaSelectProps) {
 }
 
 export function requireOptions(form: FormModel, query: UseQueryResult<ProvisioningOptions>): void {
-  form.required(query.data, query.error ? 'The node’s options are not available.' : 'Loading the node’s options…')
+  form.required(
+    query.data,
+    query.error ? 'The node’s options are not available.' : 'Loading the node’s options…',
+  )
 }
 
 const sourceNames: Readonly<Record<string, string>> = { nextVmid: 'the next free ID' }

@@ -1,5 +1,9 @@
 import { useQuery } from '@tanstack/react-query'
-import type { DownloadableTemplates, MigrationTargets, ProvisioningOptions } from '../../../contract/pending-actions.ts'
+import type {
+  DownloadableTemplates,
+  MigrationTargets,
+  ProvisioningOptions,
+} from '../../../contract/pending-actions.ts'
 import type { BackupList, GuestConfig, SnapshotView } from '../../../contract/rest.gen.ts'
 import { request } from '../../../lib/request.ts'
 import { buildPath } from '../../../lib/urlPath.ts'
@@ -7,11 +11,18 @@ import { buildPath } from '../../../lib/urlPath.ts'
 const TIMEOUT_MS = 60_000
 
 /** A dialog must start from current values, so its data is not cached after it closes. */
-function useDialogQuery<T>(cluster: string, collection: string, id: string | number | undefined, resource: string) {
+function useDialogQuery<T>(
+  cluster: string,
+  collection: string,
+  id: string | number | undefined,
+  resource: string,
+) {
   return useQuery({
     queryKey: ['dialog', cluster, collection, id, resource],
     queryFn: () =>
-      request<T>(buildPath('api', 'clusters', cluster, collection, id ?? '', resource), { timeoutMs: TIMEOUT_MS }),
+      request<T>(buildPath('api', 'clusters', cluster, collection, id ?? '', resource), {
+        timeoutMs: TIMEOUT_MS,
+      }),
     enabled: id !== undefined,
     gcTime: 0,
   })

@@ -3,8 +3,8 @@ import { type ReactNode, useState } from 'react'
 import { ErrorMessage } from '../../../components/ErrorMessage.tsx'
 import { Form } from '../../../components/Form.tsx'
 import type { ToolCallResponse } from '../../../contract/rest.gen.ts'
-import { describeError, type ErrorDescription } from '../../../lib/errors.ts'
 import { splitCommands } from '../../../lib/commands.ts'
+import { describeError, type ErrorDescription } from '../../../lib/errors.ts'
 import { ActionError } from '../ActionError.tsx'
 import { PlanDetails } from '../PlanDetails.tsx'
 import { submitToolCall } from '../runTool.ts'
@@ -33,7 +33,11 @@ interface Refusal extends Pick<ErrorDescription, 'message' | 'commands'> {
 const getArgument = (source: object): string | null =>
   'argument' in source && typeof source.argument === 'string' ? source.argument : null
 
-const isPermitted = ({ verdict }: ToolCallResponse) => verdict.startsWith('ALLOW') || verdict.startsWith('NEEDS')
+const isPermitted = ({ verdict }: ToolCallResponse) =>
+  verdict.startsWith('ALLOW') || verdict.startsWith('NEEDS')
+
+const needsPassphrase = (preview: ToolCallResponse | undefined) =>
+  preview?.plan?.tier === 'orange' && preview.verdict.startsWith('NEEDS')
 
 function getRefusal(error: Error | null, preview: ToolCallResponse | undefined): Refusal | null {
   if (error) {
@@ -42,7 +46,9 @@ function getRefusal(error: Error | null, preview: ToolCallResponse | undefined):
   if (!preview || isPermitted(preview)) {
     return null
   }
-  const { text, commands } = splitCommands(preview.why ?? `The safety gate refused this action (${preview.verdict}).`)
+  const { text, commands } = splitCommands(
+    preview.why ?? `The safety gate refused this action (${preview.verdict}).`,
+  )
   return { message: text, commands, argument: getArgument(preview) }
 }
 
@@ -92,18 +98,35 @@ export function ActionForm({ form, request, submitLabel, danger, onClose, childr
           <p className="dim action-plan-status" role="status">
             {obstacle ? null : getStatus(form, isCurrent, errorShownAtField)}
           </p>
-          {!errorShownAtField && <ErrorMessage error={planRefusal} />}
-          {!errorShownAtField && !planRefusal && <ActionError error={submitError} />}
-          {planRefusal && !errorShownAtField && (
-            <button type="button" className="btn btn-small" onClick={() => void refetch()}>
-              Check again
-            </button>
+          {!errorShownAtField && (
+            <DialogError planRefusal={planRefusal} submitError={submitError} onRetry={() => void refetch()} />
           )}
           {plan && <PlanDetails plan={plan} />}
-          {plan?.tier === 'orange' && preview?.verdict.startsWith('NEEDS') && <p>You enter the approval passphrase in the next step.</p>}
+          {needsPassphrase(preview) && <p>You enter the approval passphrase in the next step.</p>}
         </section>
       </div>
     </Form>
+  )
+}
+
+interface DialogErrorProps {
+  readonly planRefusal: Refusal | null
+  readonly submitError: Error | null
+  readonly onRetry: () => void
+}
+
+/** An error that belongs to no field. */
+function DialogError({ planRefusal, submitError, onRetry }: DialogErrorProps) {
+  if (!planRefusal) {
+    return <ActionError error={submitError} />
+  }
+  return (
+    <>
+      <ErrorMessage error={planRefusal} />
+      <button type="button" className="btn btn-small" onClick={onRetry}>
+        Check again
+      </button>
+    </>
   )
 }
 

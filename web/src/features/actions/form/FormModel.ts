@@ -103,5 +103,7 @@ export class FormModel {
 export function useFormModel(initialValues: FormValues): FormModel {
   const [initial] = useState(initialValues)
   const [edits, setEdits] = useState<FormValues>({})
-  return new FormModel(initial, edits, (name, value) => setEdits((current) => ({ ...current, [name]: value })))
+  return new FormModel(initial, edits, (name, value) =>
+    setEdits((current) => ({ ...current, [name]: value })),
+  )
 }

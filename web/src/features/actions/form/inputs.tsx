@@ -6,7 +6,9 @@ import { Select } from '../../../components/Select.tsx'
 import { TextArea } from '../../../components/TextArea.tsx'
 import { useField } from './formContext.ts'
 
-type Named<Props> = Omit<Props, 'name' | 'value' | 'checked' | 'onChange' | 'error'> & { readonly name: string }
+type Named<Props> = Omit<Props, 'name' | 'value' | 'checked' | 'onChange' | 'error'> & {
+  readonly name: string
+}
 
 export function TextInput({ name, ...props }: Named<ComponentProps<typeof Field>>) {
   const { form, error } = useField(name)
@@ -43,7 +45,9 @@ export function TextAreaInput({ name, ...props }: Named<ComponentProps<typeof Te
 
 export function SelectInput({ name, ...props }: Named<ComponentProps<typeof Select>>) {
   const { form, error } = useField(name)
-  return <Select {...props} value={form.raw(name)} error={error} onChange={(value) => form.set(name, value)} />
+  return (
+    <Select {...props} value={form.raw(name)} error={error} onChange={(value) => form.set(name, value)} />
+  )
 }
 
 export function CheckboxInput({ name, ...props }: Named<ComponentProps<typeof Checkbox>>) {
@@ -59,5 +63,7 @@ interface OptionsInputProps {
 
 export function OptionsInput({ name, ...props }: OptionsInputProps) {
   const { form, error } = useField(name)
-  return <OptionList {...props} value={form.raw(name)} error={error} onChange={(value) => form.set(name, value)} />
+  return (
+    <OptionList {...props} value={form.raw(name)} error={error} onChange={(value) => form.set(name, value)} />
+  )
 }
