@@ -7,7 +7,7 @@ import { watchSockets } from '../tests/support/sockets.ts'
 import { Server, Simulator } from '../tests/support/stack.ts'
 import { reportDuration } from './duration.ts'
 
-const POLL_INTERVAL = 10_000
+const POLL_INTERVAL_MS = 10_000
 
 let lab: Simulator
 let models: LLMock
@@ -47,7 +47,7 @@ test('a revoked session is disconnected within a second', async ({ page, browser
   await signIn(page, server.url, '/settings/account')
   await sockets.open()
   const revokedAt = nextDeletion(page)
-  await clickButton(page, /^End the session/)
+  await clickButton(page, /^End session/)
   const delay = (await sockets.closed()) - (await revokedAt)
   reportDuration('session revoked to sockets closed', Math.max(0, delay), 1_000)
   await other.close()
@@ -56,17 +56,17 @@ test('a revoked session is disconnected within a second', async ({ page, browser
 test('a revoked wall display is disconnected within a second', async ({ page, browser }) => {
   await signIn(page, server.url, '/settings/wall')
   await page.getByLabel('Name', { exact: true }).fill('Hall')
-  await clickButton(page, 'Make a link')
-  const link = (await page.locator('.cure pre').textContent()) ?? ''
+  await clickButton(page, 'Create link')
+  const link = (await page.locator('.command-snippet pre').textContent()) ?? ''
   await clickButton(page, 'Done')
   const display = await browser.newPage()
   const sockets = watchSockets(display)
   await display.goto(link)
-  await expect(display.locator('.wall-sentence')).toContainText(/\w+/)
+  await expect(display.locator('.wall-summary')).toContainText(/\w+/)
   await sockets.open()
-  await clickButton(page, 'Revoke Hall')
+  await clickButton(page, /^Revoke.*Hall/)
   const revokedAt = nextDeletion(page)
-  await page.getByRole('dialog').getByRole('button', { name: 'Revoke' }).click()
+  await page.getByRole('dialog').getByRole('button', { name: 'Revoke link' }).click()
   const delay = (await sockets.closed()) - (await revokedAt)
   reportDuration('wall display revoked to sockets closed', Math.max(0, delay), 1_000)
   await display.close()
@@ -96,15 +96,19 @@ test('a node that loses power is shown as offline within the poll interval plus 
   const failedAt = performance.now()
   await lab.injectFault('node-off', node)
   await page.getByRole('link', { name: `${node}, offline` }).waitFor()
-  reportDuration('node powered off to shown as offline', performance.now() - failedAt, POLL_INTERVAL + 4_000)
+  reportDuration(
+    'node powered off to shown as offline',
+    performance.now() - failedAt,
+    POLL_INTERVAL_MS + 4_000,
+  )
 })
 
 test('a crashed guest is reported within 22 s', async ({ page }) => {
-  await signIn(page, server.url)
-  await expect(page.locator('.guest[data-vmid="102"]')).toHaveAttribute('data-state', 'running')
+  await signIn(page, server.url, '/c/lab/guests')
+  await expect(page.locator('a[data-vmid="102"]')).toHaveAttribute('data-state', 'running')
   const crashedAt = performance.now()
   await lab.injectFault('guest-crash', '102')
   await page.locator('[data-sonner-toast]').filter({ hasText: '(102) stopped' }).waitFor()
   // Proxmox refreshes its guest list every 10 s, and the server reads that list every 10 s.
-  reportDuration('guest crashed to toast shown', performance.now() - crashedAt, 2 * POLL_INTERVAL + 2_000)
+  reportDuration('guest crashed to toast shown', performance.now() - crashedAt, 2 * POLL_INTERVAL_MS + 2_000)
 })

@@ -4,7 +4,7 @@ import { setUpCluster, setUpDemo } from '../tests/support/firstRun.ts'
 import { Simulator } from '../tests/support/stack.ts'
 import { reportDuration } from './duration.ts'
 
-const BOUND = 180_000
+const MAX_DURATION_MS = 180_000
 
 test('a new user reaches the dashboard within three minutes', async ({ page }) => {
   test.setTimeout(900_000)
@@ -13,13 +13,17 @@ test('a new user reaches the dashboard within three minutes', async ({ page }) =
   let lab: Simulator | undefined
   try {
     const demo = await setUpDemo(page, clone)
-    reportDuration('clone, build, sign in, demo dashboard', performance.now() - clonedAt, BOUND)
+    reportDuration('clone, build, sign in, demo dashboard', performance.now() - clonedAt, MAX_DURATION_MS)
     await demo.stop()
 
     const startedAt = performance.now()
     lab = await Simulator.start('--scenario', 'three-nodes')
     await setUpCluster(page, clone, lab)
-    reportDuration('start, create account, connect cluster, dashboard', performance.now() - startedAt, BOUND)
+    reportDuration(
+      'start, create account, connect cluster, dashboard',
+      performance.now() - startedAt,
+      MAX_DURATION_MS,
+    )
   } finally {
     clone.remove()
     await lab?.stop()

@@ -1,18 +1,20 @@
-import { getConfigurationWarnings } from '../settings/safety/api.ts'
-import { useAnswer } from '../../hooks/useAnswer.ts'
-import { useInterval } from '../../hooks/useInterval.ts'
-import { formatCount } from '../../lib/format.ts'
-import { StatusIcon } from '../../components/StatusIcon.tsx'
+import { useQuery } from '@tanstack/react-query'
 import { Popover } from '../../components/Popover.tsx'
+import { StatusIcon } from '../../components/StatusIcon.tsx'
+import { formatCount } from '../../lib/format.ts'
+import { getConfigurationWarnings } from '../settings/safety/api.ts'
 import './configuration-warnings.css'
 
 const RELOAD_INTERVAL_MS = 30_000
 
 /** A banner for administrators about settings and protections that have no effect. */
 export default function ConfigurationWarnings() {
-  const { value, reload } = useAnswer('configuration-warnings', getConfigurationWarnings)
-  useInterval(reload, RELOAD_INTERVAL_MS, true)
-  const warnings = [...new Set(value?.warnings ?? [])]
+  const { data } = useQuery({
+    queryKey: ['configurationWarnings'],
+    queryFn: () => getConfigurationWarnings(),
+    refetchInterval: RELOAD_INTERVAL_MS,
+  })
+  const warnings = [...new Set(data?.warnings ?? [])]
   if (warnings.length === 0) {
     return null
   }
@@ -23,7 +25,7 @@ export default function ConfigurationWarnings() {
         <strong>{formatCount(warnings.length, 'configuration warning')}.</strong> {warnings[0]}
       </p>
       {warnings.length > 1 && (
-        <Popover label="Show all warnings" face="Show all warnings" className="btn">
+        <Popover label="Show all warnings" trigger="Show all warnings" className="btn">
           {/* biome-ignore lint/a11y/noNoninteractiveTabindex: the list scrolls, so it needs keyboard focus */}
           <ul className="configuration-warning-list" tabIndex={0}>
             {warnings.map((warning) => (

@@ -1,9 +1,9 @@
-import { formatBytes, formatTime, formatMilliseconds } from '../../lib/format.ts'
-import { useCluster } from './store.ts'
 import { DescriptionList } from '../../components/DescriptionList.tsx'
 import { Popover } from '../../components/Popover.tsx'
+import { formatBytes, formatMilliseconds, formatTime } from '../../lib/format.ts'
+import { useCluster } from './store.ts'
 
-/** What watching costs the watched. */
+/** The load that monitoring puts on the Proxmox API. */
 export function PollingStats() {
   const header = useCluster((cluster) => cluster.header)
   const observer = header?.observer
@@ -14,9 +14,9 @@ export function PollingStats() {
   const calls = Math.round(callsPerMinute).toString()
   return (
     <Popover
-      label={`Own load: ${calls} calls a minute; details`}
+      label={`API usage: ${calls} calls/min`}
       className="chip chip-load"
-      face={
+      trigger={
         <>
           <svg className="mark tone-accent" viewBox="0 0 10 10" aria-hidden="true">
             <path d="M0 6h2.5l1.5-4.5l2 7l1.5-4h2.5" fill="none" stroke="currentColor" strokeWidth="1.3" />
@@ -25,15 +25,15 @@ export function PollingStats() {
         </>
       }
     >
-      <h3 className="sheet-title">Own load</h3>
-      <p className="dim">What watching asks of Proxmox, over the last minute.</p>
+      <h3 className="sheet-title">API usage</h3>
+      <p className="dim">Requests from Jarvis to Proxmox in the last minute.</p>
       <DescriptionList
         rows={[
           ['Calls', `${calls} / min`],
           ['Received', `${formatBytes(bytesPerMinute)} / min`],
-          ['Answer time', answerMilliseconds === null ? null : formatMilliseconds(answerMilliseconds)],
-          ['Cadence', `${header.cadenceSeconds} s`],
-          ['Read at', header.observedAt === null ? null : formatTime(header.observedAt)],
+          ['Response time', answerMilliseconds === null ? null : formatMilliseconds(answerMilliseconds)],
+          ['Poll interval', `${header.cadenceSeconds} s`],
+          ['Last poll', header.observedAt === null ? null : formatTime(header.observedAt)],
           ['Endpoint', endpoint],
           ['Proxmox VE', header.version],
         ]}

@@ -2,14 +2,15 @@ import type {
   ClusterListing,
   ClusterSettings,
   ConnectionTestResponse,
+  HealthPage,
   ProbeResponse,
 } from '../../contract/rest.gen.ts'
-import { buildPath } from '../../lib/urlPath.ts'
 import { ApiError } from '../../lib/http.ts'
-import { requestVoid, request } from '../../lib/request.ts'
+import { request, requestVoid } from '../../lib/request.ts'
+import { buildPath } from '../../lib/urlPath.ts'
 
-/** The server asks every node in turn and gives each its own time. */
-const PATIENCE = 60_000
+/** The server contacts the nodes in turn, each with its own timeout. */
+const CONNECT_TIMEOUT_MS = 60_000
 
 export interface ClusterCredentials {
   readonly address: string
@@ -28,51 +29,53 @@ export interface ClusterUpdate {
   readonly token?: string
   readonly fingerprint?: string
   readonly address?: string
-  /** Says so of a cluster none of whose certificates is known. */
+  /** Confirms that this is the same cluster although none of its certificates is known. */
   readonly sameCluster?: boolean
 }
 
 export const getClusters = (): Promise<readonly ClusterListing[]> => request('/api/clusters')
 
+export const getClusterHealth = (): Promise<HealthPage> => request('/api/monitor/health')
+
 export const getClusterSettings = (key: string): Promise<ClusterSettings> =>
   request(buildPath('api', 'clusters', key, 'settings'))
 
 export const probeCluster = (address: string): Promise<ProbeResponse> =>
-  request('/api/clusters/probe', { method: 'POST', body: { address }, timeoutMs: PATIENCE })
+  request('/api/clusters/probe', { method: 'POST', body: { address }, timeoutMs: CONNECT_TIMEOUT_MS })
 
-export const testClusterConnection = (access: ClusterCredentials): Promise<ConnectionTestResponse> =>
-  request('/api/clusters/test', { method: 'POST', body: access, timeoutMs: PATIENCE })
+export const testClusterConnection = (credentials: ClusterCredentials): Promise<ConnectionTestResponse> =>
+  request('/api/clusters/test', { method: 'POST', body: credentials, timeoutMs: CONNECT_TIMEOUT_MS })
 
 export const addCluster = (cluster: NewCluster): Promise<ClusterListing> =>
-  request('/api/clusters', { method: 'POST', body: cluster, timeoutMs: PATIENCE })
+  request('/api/clusters', { method: 'POST', body: cluster, timeoutMs: CONNECT_TIMEOUT_MS })
 
 export const updateCluster = (key: string, change: ClusterUpdate): Promise<ClusterSettings> =>
-  request(buildPath('api', 'clusters', key), { method: 'PATCH', body: change, timeoutMs: PATIENCE })
+  request(buildPath('api', 'clusters', key), { method: 'PATCH', body: change, timeoutMs: CONNECT_TIMEOUT_MS })
 
 export const deleteCluster = (key: string): Promise<void> =>
   requestVoid(buildPath('api', 'clusters', key), { method: 'DELETE' })
 
-const DEMO = 'demo'
+const DEMO_KEY = 'demo'
 
-/** The configuration may have started it as well, under the key that is its own. */
+/** The demo can also be started by the configuration, under its reserved key. */
 export const isDemo = ({ key, origin }: Pick<ClusterListing, 'key' | 'origin'>): boolean =>
-  origin === 'demo' || (origin === 'configuration' && key === DEMO)
+  origin === 'demo' || (origin === 'configuration' && key === DEMO_KEY)
 
-/** There can be one, and nothing else under its key. */
+/** The demo needs its reserved key to be free. */
 export const canStartDemo = (list: readonly ClusterListing[]): boolean =>
-  list.every(({ key }) => key !== DEMO)
+  list.every(({ key }) => key !== DEMO_KEY)
 
-/** One that the configuration started can only be put aside. */
+/** Deletes the demo. A demo started by the configuration can only be paused. */
 export async function stopDemo(): Promise<void> {
   try {
-    await deleteCluster(DEMO)
-  } catch (problem) {
-    if (!(problem instanceof ApiError) || problem.code !== 'CLUSTER_CONFIGURED') {
-      throw problem
+    await deleteCluster(DEMO_KEY)
+  } catch (error) {
+    if (!(error instanceof ApiError) || error.code !== 'CLUSTER_CONFIGURED') {
+      throw error
     }
-    await updateCluster(DEMO, { paused: true })
+    await updateCluster(DEMO_KEY, { paused: true })
   }
 }
 
 export const startDemo = (scenario: string): Promise<ClusterListing> =>
-  request('/api/demo', { method: 'POST', body: { scenario }, timeoutMs: PATIENCE })
+  request('/api/demo', { method: 'POST', body: { scenario }, timeoutMs: CONNECT_TIMEOUT_MS })

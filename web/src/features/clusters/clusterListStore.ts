@@ -1,16 +1,21 @@
-import { create } from 'zustand'
 import type { ClusterEntry } from '../../contract/hubs.gen.ts'
+import { createStore } from '../../lib/createStore.ts'
+import { usePathname } from '../../lib/navigation.ts'
 import { clusterKeyFromPath, useClusterStore } from './store.ts'
-import { useLocation } from '../../lib/navigation.ts'
 
-/** Which clusters the server watches, also those that nothing was read of yet; null until it said so. */
-export const useClusterListStore = create<{ readonly list: readonly ClusterEntry[] | null }>(() => ({ list: null }))
+/** The server's clusters, including those without data yet. Null until the list has arrived. */
+export const useClusterListStore = createStore<{ readonly list: readonly ClusterEntry[] | null }>(
+  'clusterList',
+  () => ({
+    list: null,
+  }),
+)
 
-/** The name of a cluster in the address that the server does not watch; null while that is not known. */
+/** The cluster key in the URL if the server has no such cluster. Null while the list is loading. */
 export function useUnknownClusterKey(): string | null {
-  const named = useLocation(({ path }) => clusterKeyFromPath(path))
-  const here = useClusterStore(({ clusters: all }) => named !== null && named in all)
-  // One that was added just now is watched before anything of it is known.
-  const listed = useClusterListStore(({ list }) => list === null || list.some(({ key }) => key === named))
-  return here || listed ? null : named
+  const key = usePathname(({ path }) => clusterKeyFromPath(path))
+  const loaded = useClusterStore(({ clusters }) => key !== null && key in clusters)
+  // A new cluster is listed before its first snapshot arrives.
+  const listed = useClusterListStore(({ list }) => list === null || list.some((entry) => entry.key === key))
+  return loaded || listed ? null : key
 }

@@ -1,11 +1,13 @@
 import { formatCount } from '../../lib/format.ts'
 import type { Cluster } from './clusterState.ts'
+import { countGuests } from './countGuests.ts'
 
-/** How much of a cluster is seen; what a token may not see is not called none. */
-export function formatResourceCounts({ header, nodes, guests }: Cluster): string {
-  const hidden = (may: boolean | undefined, what: string) => (may === false ? `${what} not seen` : null)
+/** Formats "3 nodes, 26 guests". Resources that the token cannot see are not reported as zero. */
+export function formatResourceCounts({ header: { access }, nodes, guests }: Cluster): string {
   return [
-    hidden(header.access?.canSeeNodes, 'nodes') ?? formatCount(nodes.size, 'node'),
-    hidden(header.access?.canSeeGuests, 'guests') ?? formatCount(guests.size, 'guest'),
+    access?.canSeeNodes === false ? 'nodes not visible' : formatCount(nodes.size, 'node'),
+    access?.canSeeGuests === false
+      ? 'guests not visible'
+      : formatCount(countGuests(guests.values()).total, 'guest'),
   ].join(', ')
 }

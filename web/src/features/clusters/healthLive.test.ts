@@ -1,10 +1,10 @@
 import { afterEach, expect, it, vi } from 'vitest'
-import { mockFetch, problemResponse } from '../../../tests/support/mockFetch.ts'
 import { healthDetails } from '../../../tests/support/health.ts'
+import { mockFetch, problemResponse } from '../../../tests/support/mockFetch.ts'
 import type { EventView } from '../../contract/hubs.gen.ts'
 import { useEventStore } from '../activity/events/store.ts'
+import { loadHealth, subscribeToHealth } from './healthLive.ts'
 import { selectHealth, useHealthStore } from './healthStore.ts'
-import { subscribeToHealth, loadHealth } from './healthLive.ts'
 
 const healthy = { status: 200, body: { items: [healthDetails()] } }
 const current = () => selectHealth(useHealthStore.getState(), 'a')
@@ -27,7 +27,7 @@ it('reloads once for a burst of alerts, and stops with the session', async () =>
   vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout'] })
   const requests = mockFetch({ 'GET /api/monitor/health': healthy })
   const session = new AbortController()
-  const following = subscribeToHealth(session.signal)
+  const subscription = subscribeToHealth(session.signal)
   await vi.waitFor(() => expect(current()).not.toBeNull())
   for (const id of [1, 2, 3]) {
     useEventStore.setState({ latestEvents: [{ id, type: 'alert.raised' } as EventView] })
@@ -35,5 +35,5 @@ it('reloads once for a burst of alerts, and stops with the session', async () =>
   await vi.advanceTimersByTimeAsync(5_000)
   expect(requests).toHaveLength(2)
   session.abort()
-  await following
+  await subscription
 })

@@ -1,10 +1,10 @@
-import { getClusterHealth } from '../incidents/api.ts'
-import { sleep } from '../../lib/sleep.ts'
-import { useClusterStore } from './store.ts'
-import { getSessionEpoch } from '../../lib/sessionEpoch.ts'
-import { useEventStore } from '../activity/events/store.ts'
-import { useHealthStore } from './healthStore.ts'
 import { useConnectionStore } from '../../lib/connectionStore.ts'
+import { getSessionEpoch } from '../../lib/sessionEpoch.ts'
+import { sleep } from '../../lib/sleep.ts'
+import { useEventStore } from '../activity/events/store.ts'
+import { getClusterHealth } from './api.ts'
+import { useHealthStore } from './healthStore.ts'
+import { useClusterStore } from './store.ts'
 
 const MIN_INTERVAL_MS = 1_000
 /** No event announces the end of the first checks or a check that could not run. */
@@ -35,13 +35,16 @@ export async function subscribeToHealth(signal: AbortSignal): Promise<void> {
   let outdated = new AbortController()
   let signature = clusterSignature()
   const subscriptions = [
-    useEventStore.subscribe(({ latestEvents: fresh }, before) => {
-      if (fresh !== before.latestEvents && fresh.some(({ type }) => RELEVANT_EVENT.test(type))) {
+    useEventStore.subscribe(({ latestEvents }, previous) => {
+      if (
+        latestEvents !== previous.latestEvents &&
+        latestEvents.some(({ type }) => RELEVANT_EVENT.test(type))
+      ) {
         outdated.abort()
       }
     }),
-    useConnectionStore.subscribe(({ status }, before) => {
-      if (status === 'connected' && before.status !== 'connected') {
+    useConnectionStore.subscribe(({ status }, previous) => {
+      if (status === 'connected' && previous.status !== 'connected') {
         outdated.abort()
       }
     }),

@@ -1,18 +1,21 @@
 import { describe, expect, it } from 'vitest'
+import { buildClusterView, buildGuest, clusterHeader } from '../../../tests/support/clusterFixtures.ts'
 import { healthDetails, healthProblem } from '../../../tests/support/health.ts'
-import { buildGuest, clusterHeader, buildClusterView } from '../../../tests/support/clusterFixtures.ts'
 import type { ClusterView, TaskView } from '../../contract/hubs.gen.ts'
-import { summarizeHealth } from './healthStore.ts'
+import { formatTaskType } from '../activity/tasks/taskNames.ts'
 import { clusterFromView } from './clusterState.ts'
+import { summarizeHealth } from './healthStore.ts'
 
-const whole = (change: Partial<ClusterView> = {}, guests = [buildGuest(1), buildGuest(2, { status: 'stopped' })]) =>
-  clusterFromView(buildClusterView('a', guests, change), 1)
+const buildCluster = (
+  change: Partial<ClusterView> = {},
+  guests = [buildGuest(1), buildGuest(2, { status: 'stopped' })],
+) => clusterFromView(buildClusterView('a', guests, change), 1)
 
-describe('the health sentence', () => {
+describe('summarizeHealth', () => {
   it("shows the server's level and summary", () => {
-    expect(summarizeHealth(whole(), 'live', healthDetails())).toMatchObject({
+    expect(summarizeHealth(buildCluster(), 'live', healthDetails())).toMatchObject({
       level: 'good',
-      sentence: 'All is well: 2 nodes online, 1 guest running.',
+      summary: 'All is well: 2 nodes online, 1 guest running.',
     })
   })
 
@@ -22,7 +25,7 @@ describe('the health sentence', () => {
       healthProblem({ level: 'warning', target: 'guest/1', detail: 'Disk 93 % full.' }),
     ]
     const server = healthDetails({ level: 'critical', problemCount: 814 }, { problems })
-    expect(summarizeHealth(whole(), 'live', server)).toMatchObject({
+    expect(summarizeHealth(buildCluster(), 'live', server)).toMatchObject({
       level: 'critical',
       headline: { text: 'Node pve2 is offline', href: '/c/a/incidents/i1' },
       findings: [{ level: 'critical' }, { level: 'warning', text: 'Disk 93 % full.', href: '/c/a/guest/1' }],
@@ -33,7 +36,7 @@ describe('the health sentence', () => {
   it.each(['connecting', 'waiting', 'stale', 'blind', 'reconnecting'] as const)(
     'is never good while %s',
     (live) => {
-      const health = summarizeHealth(whole(), live, healthDetails())
+      const health = summarizeHealth(buildCluster(), live, healthDetails())
       expect(health.level).toBe('unknown')
       expect(health.summary).not.toMatch(/well/)
     },
@@ -45,19 +48,19 @@ describe('the health sentence', () => {
     healthDetails({ level: 'checking' }),
     healthDetails({ level: 'unknown' }),
   ] as const)('is not good unless the server says so (%#)', (server) =>
-    expect(summarizeHealth(whole(), 'live', server).level).toBe('unknown'),
+    expect(summarizeHealth(buildCluster(), 'live', server).level).toBe('unknown'),
   )
 
-  it('speaks of a last known state only where there is one', () => {
-    expect(summarizeHealth(whole(), 'blind', null).summary).toContain('last known state')
-    const never = whole({ nodes: [], header: { ...clusterHeader, observedAt: null } }, [])
+  it('mentions the last known state only if there is one', () => {
+    expect(summarizeHealth(buildCluster(), 'blind', null).summary).toContain('last known state')
+    const never = buildCluster({ nodes: [], header: { ...clusterHeader, observedAt: null } }, [])
     expect(summarizeHealth(never, 'blind', null).summary).toBe(
-      'Proxmox cannot be read, and nothing is known of it yet.',
+      'The cluster is unreachable. No data has been received yet.',
     )
   })
 
   it('lists skipped checks without making them a fault', () => {
-    expect(summarizeHealth(whole(), 'live', healthDetails({ uncheckedCount: 2 }))).toMatchObject({
+    expect(summarizeHealth(buildCluster(), 'live', healthDetails({ uncheckedCount: 2 }))).toMatchObject({
       level: 'good',
       headline: null,
       findings: [{ level: 'notice', text: '2 items could not be checked' }],
@@ -77,19 +80,21 @@ describe('the health sentence', () => {
     ...change,
   })
 
-  it('tells repeated failures of a day as one, with the latest time, and forgets older ones', () => {
+  it('groups the last day’s failures and links to the latest task log', () => {
     const tasks = [
       failed('2026-01-31T03:15:00Z'),
       failed('2026-01-31T02:00:00Z'),
       failed('2026-01-29T03:00:00Z'),
     ]
-    const { findings } = summarizeHealth(whole({ tasks }), 'live', healthDetails())
+    const { findings } = summarizeHealth(buildCluster({ tasks }), 'live', healthDetails())
     expect(findings[0]?.level).toBe('notice')
     expect(findings).toHaveLength(1)
-    expect(findings[0]?.text).toMatch(/^Backups on hermes failed 2 times, last at \d\d:15$/)
+    expect(findings[0]?.text).toMatch(/^Backup on hermes failed 2 times, last at \d\d:15$/)
+    const url = new URL(findings[0]?.href ?? '', 'http://localhost')
+    expect([url.pathname, url.searchParams.get('upid')]).toEqual(['/c/a/tasks', tasks[0]?.upid])
   })
 
-  it('keeps failures of another type or node apart, below what is worse, the most frequent first', () => {
+  it('lists failed tasks by type and node after the problems, most frequent first', () => {
     const tasks = [
       failed('2026-01-31T01:00:00Z', { type: 'qmstart' }),
       failed('2026-01-31T02:00:00Z', { node: 'zeus' }),
@@ -98,12 +103,12 @@ describe('the health sentence', () => {
     ]
     const problems = [healthProblem({ title: 'Node zeus is offline' })]
     const server = healthDetails({ level: 'critical', problemCount: 1 }, { problems })
-    const { findings } = summarizeHealth(whole({ tasks }), 'live', server)
+    const { findings } = summarizeHealth(buildCluster({ tasks }), 'live', server)
     expect(findings.map((finding) => finding.text.replace(/\d\d:/, ''))).toEqual([
       'Node zeus is offline',
-      'Backups on hermes failed 2 times, last at 00',
+      'Backup on hermes failed 2 times, last at 00',
       'Backup on zeus failed at 00',
-      '“Start” on hermes failed at 00',
+      `${formatTaskType('qmstart')} on hermes failed at 00`,
     ])
   })
 })

@@ -1,4 +1,3 @@
-import { create } from 'zustand'
 import type { TaskView } from '../../contract/hubs.gen.ts'
 import type {
   ApprovalView,
@@ -7,23 +6,31 @@ import type {
   HealthProblem,
   PendingFix,
 } from '../../contract/rest.gen.ts'
-import { formatTime, formatCount } from '../../lib/format.ts'
+import { createStore } from '../../lib/createStore.ts'
+import { formatCount, formatShortTime } from '../../lib/format.ts'
+import { scopedPath } from '../../lib/paths.ts'
 import { buildPath } from '../../lib/urlPath.ts'
-import { formatTaskSubject, formatTaskSubjectPlural } from '../activity/tasks/taskNames.ts'
-import type { LiveStatus } from './liveStatus.ts'
-import type { Cluster } from './clusterState.ts'
+import { formatTaskType } from '../activity/tasks/taskNames.ts'
 import { targetHref } from '../incidents/incidentDisplay.ts'
+import type { Cluster } from './clusterState.ts'
+import type { LiveStatus } from './liveStatus.ts'
 
 export interface HealthFinding {
   readonly level: 'critical' | 'warning' | 'notice'
+  /** A short statement. */
+  readonly title: string
+  /** The most specific description. */
   readonly text: string
   readonly href: string | null
+  /** `node/NAME`, `guest/VMID`, `storage/ID` or `cluster`. Null for a notice. */
+  readonly target: string | null
+  readonly incidentId: string | null
 }
 
 export interface HealthSummary {
   readonly level: 'good' | 'warning' | 'critical' | 'unknown'
   readonly summary: string
-  /** The problem that the sentence names; also the first of the findings. */
+  /** The problem that the summary names; also the first of the findings. */
   readonly headline: HealthFinding | null
   readonly findings: readonly HealthFinding[]
   /** Problems beyond those that the server lists. */
@@ -37,7 +44,7 @@ interface HealthStore {
   readonly failed: boolean
 }
 
-export const useHealthStore = create<HealthStore>(() => ({ all: {}, failed: false }))
+export const useHealthStore = createStore<HealthStore>('health', () => ({ all: {}, failed: false }))
 
 /** Null until loaded. */
 export type ServerHealth = HealthDetails | 'failed' | null
@@ -64,29 +71,45 @@ export const proposedFixes = (all: HealthStore['all'], approvals: readonly Appro
     }))
     .filter(({ fixes, unlistedCount }) => fixes.length + unlistedCount > 0)
 
-const LATELY = 24 * 3_600_000
+const RECENT_TASK_MS = 24 * 3_600_000
 
-const ended = (task: TaskView) => Date.parse(task.endedAt ?? task.startedAt)
+export const taskLogPath = (cluster: string, upid: string): string =>
+  `${scopedPath(cluster, 'tasks')}?${new URLSearchParams({ upid })}`
 
-/** Failures of the last day, those of one kind on one node as one. */
-function aboutTasks({ tasks, header }: Cluster): HealthFinding[] {
+const getEndTime = (task: TaskView) => Date.parse(task.endedAt ?? task.startedAt)
+
+const createNotice = (text: string, href: string): HealthFinding => ({
+  level: 'notice',
+  title: text,
+  text,
+  href,
+  target: null,
+  incidentId: null,
+})
+
+/** The tasks that failed in the last day, grouped by type and node. */
+function listFailedTasks({ key, tasks, header }: Cluster): HealthFinding[] {
   const now = Date.parse(header.observedAt ?? '')
-  const failed = [...tasks.values()].filter((task) => task.state === 'failed' && now - ended(task) < LATELY)
-  const groups = new Map<string, TaskView[]>()
-  for (const task of failed) {
-    const what = `${task.type} ${task.node}`
-    groups.set(what, [...(groups.get(what) ?? []), task])
+  const groups = new Map<string, { readonly count: number; readonly latest: TaskView }>()
+  for (const task of tasks.values()) {
+    if (task.state === 'failed' && now - getEndTime(task) < RECENT_TASK_MS) {
+      const groupKey = `${task.type} ${task.node}`
+      const { count, latest } = groups.get(groupKey) ?? { count: 0, latest: task }
+      groups.set(groupKey, {
+        count: count + 1,
+        latest: getEndTime(task) > getEndTime(latest) ? task : latest,
+      })
+    }
   }
   return [...groups.values()]
-    .map((all) => ({ all, last: all.reduce((a, b) => (ended(a) > ended(b) ? a : b)) }))
-    .sort((a, b) => b.all.length - a.all.length || ended(b.last) - ended(a.last))
-    .map(({ all, last }) => {
-      const at = formatTime(ended(last)).slice(0, 5)
-      const text =
-        all.length === 1
-          ? `${formatTaskSubject(last.type)} on ${last.node} failed at ${at}`
-          : `${formatTaskSubjectPlural(last.type)} on ${last.node} failed ${all.length} times, last at ${at}`
-      return { level: 'notice', text, href: null }
+    .sort((a, b) => b.count - a.count || getEndTime(b.latest) - getEndTime(a.latest))
+    .map(({ count, latest }) => {
+      const time = formatShortTime(getEndTime(latest))
+      const when = count === 1 ? `at ${time}` : `${count} times, last at ${time}`
+      return createNotice(
+        `${formatTaskType(latest.type)} on ${latest.node} failed ${when}`,
+        taskLogPath(key, latest.upid),
+      )
     })
 }
 
@@ -95,22 +118,26 @@ const toFinding = (
   { level, target, title, detail, incidentId }: HealthProblem,
 ): HealthFinding => ({
   level: level === 'critical' ? 'critical' : 'warning',
+  title,
   text: detail ?? title,
   href: incidentId === null ? targetHref(cluster, target) : buildPath('c', cluster, 'incidents', incidentId),
+  target,
+  incidentId,
 })
 
 /** The server's problems, followed by notices that do not affect the level. */
 function listFindings(cluster: Cluster, details: HealthDetails | null): HealthFinding[] {
   const findings = details?.problems.map((problem) => toFinding(cluster.key, problem)) ?? []
+  findings.push(...listFailedTasks(cluster))
   const uncheckedCount = details?.state.uncheckedCount ?? 0
   if (uncheckedCount > 0) {
     const text = `${formatCount(uncheckedCount, 'item')} could not be checked`
-    findings.push({ level: 'notice', text, href: buildPath('c', cluster.key, 'incidents') })
+    findings.push(createNotice(text, scopedPath(cluster.key, 'incidents')))
   }
-  return [...findings, ...aboutTasks(cluster)]
+  return findings
 }
 
-const levels: Readonly<Record<HealthLevel, HealthSummary['level']>> = {
+const LEVELS: Readonly<Record<HealthLevel, HealthSummary['level']>> = {
   unknown: 'unknown',
   checking: 'unknown',
   healthy: 'good',
@@ -118,29 +145,38 @@ const levels: Readonly<Record<HealthLevel, HealthSummary['level']>> = {
   critical: 'critical',
 }
 
-const sightless: Partial<Record<LiveStatus, string>> = {
-  connecting: 'Looking at the cluster…',
-  idle: 'Nothing is being watched.',
-  paused: 'Paused: nothing is asked of this cluster. This is the last known state.',
-  waiting: 'Waiting for the first answer of Proxmox.',
-  stale: 'Nothing has arrived for a while. This is the last known state, and it may be wrong.',
-  blind: 'Proxmox cannot be read. This is the last known state, and it may be wrong.',
-  reconnecting: 'The connection to Jarvis is lost. This is the last known state.',
+const NOT_LIVE_SUMMARIES: Partial<Record<LiveStatus, string>> = {
+  connecting: 'Connecting to the cluster…',
+  idle: 'No cluster is monitored.',
+  paused: 'Monitoring is paused. Showing the last known state.',
+  waiting: 'Waiting for the first response from Proxmox…',
+  stale: 'No recent updates. Showing the last known state, which may be out of date.',
+  blind: 'The cluster is unreachable. Showing the last known state, which may be out of date.',
+  reconnecting: 'The connection to Jarvis was lost. Showing the last known state.',
+}
+
+function getNotLiveSummary(cluster: Cluster | null, live: LiveStatus): string | undefined {
+  if (live === 'blind' && cluster?.header.observedAt === null) {
+    return 'The cluster is unreachable. No data has been received yet.'
+  }
+  return NOT_LIVE_SUMMARIES[live]
 }
 
 /** Presents the server's health state. The state is unknown while this page has no current data. */
-export function summarizeHealth(cluster: Cluster | null, live: LiveStatus, server: ServerHealth): HealthSummary {
+export function summarizeHealth(
+  cluster: Cluster | null,
+  live: LiveStatus,
+  server: ServerHealth,
+): HealthSummary {
   const details = server === 'failed' ? null : server
   const findings = cluster ? listFindings(cluster, details) : []
   const unlistedCount = details ? details.state.problemCount - details.problems.length : 0
-  const never = live === 'blind' && cluster?.header.observedAt === null
-  const blind = never ? 'Proxmox cannot be read, and nothing is known of it yet.' : sightless[live]
-  if (!cluster || blind || !details) {
-    const missing =
-      server === 'failed' ? 'The health state could not be loaded.' : 'Loading the health state…'
-    return { level: 'unknown', summary: blind ?? missing, headline: null, findings, unlistedCount }
+  const notLiveSummary = getNotLiveSummary(cluster, live)
+  if (!cluster || notLiveSummary || !details) {
+    const fallback = server === 'failed' ? 'Cannot load the health state.' : 'Loading the health state…'
+    return { level: 'unknown', summary: notLiveSummary ?? fallback, headline: null, findings, unlistedCount }
   }
-  const level = levels[details.state.level]
+  const level = LEVELS[details.state.level]
   const headline = level === 'warning' || level === 'critical' ? (findings[0] ?? null) : null
   return { level, summary: details.state.summary, headline, findings, unlistedCount }
 }

@@ -1,42 +1,43 @@
 import { MessagePackHubProtocol } from '@microsoft/signalr-protocol-msgpack'
 import type { ClusterClient, ClusterHub, GuestView } from '../../contract/hubs.gen.ts'
-import { retainClusters, markClusterUpdated, setCluster, useClusterStore } from './store.ts'
-import { useClusterListStore } from './clusterListStore.ts'
+import { notifyClusterRemoved } from '../../lib/clusterRemoval.ts'
 import { useConnectionStore } from '../../lib/connectionStore.ts'
-import { applyDelta, type Cluster, clusterFromView } from './clusterState.ts'
-import { setTaskProgress } from '../activity/tasks/progressStore.ts'
-import { recordTrendSample } from './trendStore.ts'
 import { createHubClient } from '../../lib/realtime.ts'
-import { clearClusterData } from '../../app/resetStores.ts'
+import { setTaskProgress } from '../activity/tasks/progressStore.ts'
+import { useClusterListStore } from './clusterListStore.ts'
+import { applyDelta, type Cluster, clusterFromView } from './clusterState.ts'
+import { markClusterUpdated, retainClusters, setCluster, useClusterStore } from './store.ts'
+import { recordTrendSample } from './trendStore.ts'
 
 export async function subscribeToClusters(
   signal: AbortSignal,
-  ready: (refused: boolean) => Promise<boolean>,
+  beforeConnect: (unauthorized: boolean) => Promise<boolean>,
 ): Promise<void> {
   const hub = createHubClient<ClusterHub, ClusterClient>('/hubs/cluster', new MessagePackHubProtocol())
-  const behind = new Map<string, number>()
-  /** Which cluster was last seen under each key, be it gone or not read anew yet. */
-  const known = new Map<string, string>()
-  /** The first guests of a large cluster whose snapshot is still under way. */
-  const early = new Map<string, { readonly sequence: number; readonly guests: readonly GuestView[] }>()
-  let asked = false
+  /** The local sequence number at which a heartbeat was last ahead, by cluster. */
+  const laggingAt = new Map<string, number>()
+  /** The instance last seen under each key, including clusters that were removed. */
+  const instances = new Map<string, string>()
+  /** Guest batches that precede the snapshot of a large cluster. */
+  const guestBatches = new Map<string, { readonly sequence: number; readonly guests: readonly GuestView[] }>()
+  let resyncRequested = false
 
   const accept = (cluster: Cluster) => {
     if (signal.aborted) {
       return
     }
-    known.set(cluster.key, cluster.header.instance)
+    instances.set(cluster.key, cluster.header.instance)
     setCluster(cluster)
     markClusterUpdated(cluster.key)
     recordTrendSample(cluster)
   }
   const resync = () => {
-    if (asked) {
+    if (resyncRequested) {
       return
     }
-    asked = true
+    resyncRequested = true
     hub.invoke('Resync').catch(() => {
-      asked = false
+      resyncRequested = false
     })
   }
 
@@ -44,83 +45,87 @@ export async function subscribeToClusters(
     if (signal.aborted) {
       return
     }
-    const before = useClusterListStore.getState().list ?? []
+    const previous = useClusterListStore.getState().list ?? []
     useClusterListStore.setState({ list: entries })
     retainClusters(new Set(entries.map(({ key }) => key)))
-    for (const { key, origin } of before) {
+    for (const { key, origin } of previous) {
       if (!entries.some((entry) => entry.key === key && entry.origin === origin)) {
-        clearClusterData(key)
+        notifyClusterRemoved(key)
       }
     }
   })
   hub.on('Guests', (key, sequence, guests) => {
-    const before = early.get(key)
-    early.set(key, {
+    const previous = guestBatches.get(key)
+    guestBatches.set(key, {
       sequence,
-      guests: before?.sequence === sequence ? [...before.guests, ...guests] : guests,
+      guests: previous?.sequence === sequence ? [...previous.guests, ...guests] : guests,
     })
   })
   hub.on('Snapshot', (view, sequence) => {
-    asked = false
+    resyncRequested = false
     if (signal.aborted) {
       return
     }
-    const told = early.get(view.key)
-    early.delete(view.key)
-    const guests = told?.sequence === sequence ? [...told.guests, ...view.guests] : view.guests
+    const batch = guestBatches.get(view.key)
+    guestBatches.delete(view.key)
+    const guests = batch?.sequence === sequence ? [...batch.guests, ...view.guests] : view.guests
     const cluster = clusterFromView({ ...view, guests }, sequence)
-    // Removed and added again while nobody here was told.
-    const before = known.get(cluster.key)
-    if (before !== undefined && before !== cluster.header.instance) {
-      clearClusterData(cluster.key)
+    // The key was reused for a different cluster while this page was disconnected.
+    const previous = instances.get(cluster.key)
+    if (previous !== undefined && previous !== cluster.header.instance) {
+      notifyClusterRemoved(cluster.key)
     }
     accept(cluster)
   })
   hub.on('Delta', (key, sequence, delta) => {
-    const old = useClusterStore.getState().clusters[key]
-    if (old && sequence <= old.sequence) {
+    const current = useClusterStore.getState().clusters[key]
+    if (current && sequence <= current.sequence) {
       return
     }
-    if (old && sequence === old.sequence + 1) {
-      accept(applyDelta(old, delta, sequence))
+    if (current && sequence === current.sequence + 1) {
+      accept(applyDelta(current, delta, sequence))
     } else {
       resync()
     }
   })
   hub.on('Heartbeat', (key, sequence, _serverTime, blindSince) => {
-    const old = useClusterStore.getState().clusters[key]
-    if (!old) {
+    const current = useClusterStore.getState().clusters[key]
+    if (!current) {
       return resync()
     }
-    // A delta may be under way behind its heartbeat: only a second one ahead of us means a loss.
-    if (sequence > old.sequence && behind.get(key) === old.sequence) {
+    // A delta can arrive after its heartbeat, so only a second heartbeat that is ahead indicates a lost delta.
+    if (sequence > current.sequence && laggingAt.get(key) === current.sequence) {
       resync()
     }
-    if (sequence > old.sequence) {
-      behind.set(key, old.sequence)
+    if (sequence > current.sequence) {
+      laggingAt.set(key, current.sequence)
     } else {
-      behind.delete(key)
+      laggingAt.delete(key)
     }
     markClusterUpdated(key)
-    if (old.header.blindSince !== blindSince) {
-      setCluster({ ...old, header: { ...old.header, blindSince } })
+    if (current.header.blindSince !== blindSince) {
+      setCluster({ ...current, header: { ...current.header, blindSince } })
     }
   })
   hub.on('TaskProgress', (key, upid, percent, line) => setTaskProgress(key, upid, { percent, line }))
   hub.on('Failed', (_code, message) => {
-    asked = false
+    resyncRequested = false
     useConnectionStore.setState({ error: message })
   })
 
   await hub.keepConnected(signal, {
-    beforeConnect: ready,
+    beforeConnect,
     onConnected: () => {
-      asked = false
+      resyncRequested = false
       useConnectionStore.setState({ status: 'connected', attempt: 0, lostAt: null, error: null })
     },
     onDisconnected: (attempt) => {
-      early.clear()
-      useConnectionStore.setState(({ lostAt }) => ({ status: 'reconnecting', attempt, lostAt: lostAt ?? Date.now() }))
+      guestBatches.clear()
+      useConnectionStore.setState(({ lostAt }) => ({
+        status: 'reconnecting',
+        attempt,
+        lostAt: lostAt ?? Date.now(),
+      }))
     },
   })
   useConnectionStore.setState({ status: 'connecting', attempt: 0, lostAt: null, error: null })

@@ -1,23 +1,35 @@
 import { useClockStore } from '../../lib/clockStore.ts'
-import { useClusterKey, useClusterStore, useLastUpdateStore } from './store.ts'
-import { useClusterListStore } from './clusterListStore.ts'
 import { type ConnectionState, useConnectionStore } from '../../lib/connectionStore.ts'
+import { useClusterListStore } from './clusterListStore.ts'
 import type { Cluster } from './clusterState.ts'
+import { useClusterKey, useClusterStore, useLastUpdateStore } from './store.ts'
 
-export type LiveStatus = 'connecting' | 'idle' | 'live' | 'waiting' | 'paused' | 'stale' | 'blind' | 'reconnecting'
+export type LiveStatus =
+  | 'connecting'
+  | 'idle'
+  | 'live'
+  | 'waiting'
+  | 'paused'
+  | 'stale'
+  | 'blind'
+  | 'reconnecting'
 
 const MISSED_CADENCES = 2.5
 
-/** `silence` is the milliseconds since anything of it arrived. Judged by what arrived here, never by what the server says of itself. */
-export function computeLiveStatus(link: ConnectionState['status'], cluster: Cluster | undefined, silence: number): LiveStatus {
-  if (link === 'reconnecting') {
+/** `silenceMs` is the time since the last message. Staleness is measured in the browser, not reported by the server. */
+export function computeLiveStatus(
+  connection: ConnectionState['status'],
+  cluster: Cluster | undefined,
+  silenceMs: number,
+): LiveStatus {
+  if (connection === 'reconnecting') {
     return 'reconnecting'
   }
-  if (link === 'connecting' || !cluster) {
+  if (connection === 'connecting' || !cluster) {
     return 'connecting'
   }
   const { blindSince, observedAt, cadenceSeconds } = cluster.header
-  if (silence > MISSED_CADENCES * Math.max(cadenceSeconds, 10) * 1_000) {
+  if (silenceMs > MISSED_CADENCES * Math.max(cadenceSeconds, 10) * 1_000) {
     return 'stale'
   }
   if (blindSince !== null) {
@@ -28,43 +40,47 @@ export function computeLiveStatus(link: ConnectionState['status'], cluster: Clus
 
 export function useLiveStatus(key?: string): LiveStatus {
   const current = useClusterKey()
-  const link = useConnectionStore((state) => state.status)
+  const connection = useConnectionStore((state) => state.status)
   const cluster = useClusterStore((state) => state.clusters[key ?? current ?? ''])
-  const at = useLastUpdateStore((state) => state.receivedAt[key ?? current ?? ''] ?? 0)
-  const told = useClusterListStore(({ list }) => {
+  const receivedAt = useLastUpdateStore((state) => state.receivedAt[key ?? current ?? ''] ?? 0)
+  const listedStatus = useClusterListStore(({ list }) => {
     if (list === null) {
       return null
     }
-    const shown = key ?? current
-    const entry = list.find((each) => each.key === shown)
-    // Of a cluster that nobody watches nothing will ever come.
-    if (list.length === 0 || (shown !== null && !entry && !cluster)) {
+    const clusterKey = key ?? current
+    const entry = list.find((candidate) => candidate.key === clusterKey)
+    // No data will ever arrive for a cluster that is not monitored.
+    if (list.length === 0 || (clusterKey !== null && !entry && !cluster)) {
       return 'idle'
     }
     return entry?.paused ? 'paused' : null
   })
   return useClockStore((state) => {
-    const judged = computeLiveStatus(link, cluster, state.now - at)
-    // Without our own connection nobody knows whether that still holds.
-    return link === 'connected' && told ? told : judged
+    const status = computeLiveStatus(connection, cluster, state.now - receivedAt)
+    // The cluster list is current only while the page is connected.
+    return connection === 'connected' && listedStatus ? listedStatus : status
   })
 }
 
-/** The same for any cluster, for what draws many of them at a time. */
+/** The live status outside a hook, for views that show several clusters. */
 export function getLiveStatus(key: string, now: number): LiveStatus {
-  const link = useConnectionStore.getState().status
+  const connection = useConnectionStore.getState().status
   const paused = useClusterListStore.getState().list?.some((entry) => entry.key === key && entry.paused)
-  if (link === 'connected' && paused) {
+  if (connection === 'connected' && paused) {
     return 'paused'
   }
-  return computeLiveStatus(link, useClusterStore.getState().clusters[key], now - (useLastUpdateStore.getState().receivedAt[key] ?? 0))
+  return computeLiveStatus(
+    connection,
+    useClusterStore.getState().clusters[key],
+    now - (useLastUpdateStore.getState().receivedAt[key] ?? 0),
+  )
 }
 
-const ROWS = { canSeeNodes: 'nodes', canSeeGuests: 'guests', canSeeStorage: 'storages' } as const
+const COLLECTIONS = { canSeeNodes: 'nodes', canSeeGuests: 'guests', canSeeStorage: 'storages' } as const
 
 export type DataAvailability = 'loading' | 'waiting' | 'blind' | 'hidden' | 'seen'
 
-/** Whether an empty list may be believed. */
+/** Whether an empty list means that there are no items (`seen`), or why it does not. */
 export function getDataAvailability(
   cluster: Cluster | null,
   kind: 'canSeeNodes' | 'canSeeGuests' | 'canSeeStorage',
@@ -78,8 +94,8 @@ export function getDataAvailability(
   if (cluster.header.observedAt === null) {
     return cluster.header.blindSince === null ? 'waiting' : 'blind'
   }
-  // Without rights Proxmox sends empty lists: until the rights were read, an empty one says nothing.
-  if (!cluster.header.access && cluster[ROWS[kind]].size === 0) {
+  // Proxmox returns empty lists to a token without privileges, so the privileges must be known first.
+  if (!cluster.header.access && cluster[COLLECTIONS[kind]].size === 0) {
     return 'waiting'
   }
   return 'seen'

@@ -1,70 +1,84 @@
-import { create } from 'zustand'
+import { createStore } from '../../lib/createStore.ts'
+import { usePathname } from '../../lib/navigation.ts'
 import { matchPath } from '../../lib/urlPath.ts'
-import { useLocation } from '../../lib/navigation.ts'
 import type { Cluster } from './clusterState.ts'
 
-/** Node names and vmids are unique only within a cluster, so everything hangs below its key. */
-export const useClusterStore = create<{ readonly clusters: Readonly<Record<string, Cluster>> }>(() => ({ clusters: {} }))
+type Clusters = Readonly<Record<string, Cluster>>
 
-/** When anything of a cluster last arrived here, by our own clock; apart, so that a heartbeat renders no rows. */
-export const useLastUpdateStore = create<{ readonly receivedAt: Readonly<Record<string, number>> }>(() => ({ receivedAt: {} }))
+/** The live state by cluster key. Node names and guest IDs are unique only within a cluster. */
+export const useClusterStore = createStore<{ readonly clusters: Clusters }>('clusters', () => ({
+  clusters: {},
+}))
+
+/** When each cluster's last message arrived, by the browser's clock. Separate, so that a heartbeat renders no rows. */
+export const useLastUpdateStore = createStore<{ readonly receivedAt: Readonly<Record<string, number>> }>(
+  'lastUpdate',
+  () => ({ receivedAt: {} }),
+)
 
 export const markClusterUpdated = (key: string): void =>
-  useLastUpdateStore.setState(({ receivedAt: at }) => ({ receivedAt: { ...at, [key]: Date.now() } }))
+  useLastUpdateStore.setState(({ receivedAt }) => ({ receivedAt: { ...receivedAt, [key]: Date.now() } }))
 
 export const setCluster = (cluster: Cluster): void =>
-  useClusterStore.setState(({ clusters: all }) => ({ clusters: { ...all, [cluster.key]: cluster } }))
+  useClusterStore.setState(({ clusters }) => ({ clusters: { ...clusters, [cluster.key]: cluster } }))
 
-/** What is no longer watched leaves the screen. */
+/** Removes the clusters whose key is not in `keys`. */
 export const retainClusters = (keys: ReadonlySet<string>): void =>
-  useClusterStore.setState((old) => {
-    const kept = Object.entries(old.clusters).filter(([key]) => keys.has(key))
-    return kept.length === Object.keys(old.clusters).length ? old : { clusters: Object.fromEntries(kept) }
+  useClusterStore.setState((state) => {
+    const retained = Object.entries(state.clusters).filter(([key]) => keys.has(key))
+    return retained.length === Object.keys(state.clusters).length
+      ? state
+      : { clusters: Object.fromEntries(retained) }
   })
 
 export function clusterKeyFromPath(path: string): string | null {
   const [first, key] = path.split('/').filter(Boolean)
-  return first === 'c' && key ? (matchPath('/c/:cluster', `/c/${key}`)?.cluster ?? null) : null
+  if (first !== 'c' || !key) {
+    return null
+  }
+  return matchPath('/c/:cluster', `/c/${key}`)?.cluster ?? null
 }
 
-/** The cluster that was last looked at, for pages that belong to none. */
-const useLooked = create<{ readonly at: string | null }>(() => ({ at: clusterKeyFromPath(location.pathname) }))
+/** The last selected cluster, for pages whose URL names none. */
+const useSelectionStore = createStore<{ readonly key: string | null }>('clusterSelection', () => ({
+  key: clusterKeyFromPath(location.pathname),
+}))
 
-useLocation.subscribe(({ path }) => {
-  const at = clusterKeyFromPath(path)
-  if (at !== null) {
-    useLooked.setState({ at })
+usePathname.subscribe(({ path }) => {
+  const key = clusterKeyFromPath(path)
+  if (key !== null) {
+    useSelectionStore.setState({ key })
   }
 })
 
-function onScreen(
-  path: string,
-  looked: string | null,
-  all: Readonly<Record<string, Cluster>>,
-): string | null {
-  const named = clusterKeyFromPath(path)
-  if (named !== null) {
-    return named
+function resolveClusterKey(path: string, selected: string | null, clusters: Clusters): string | null {
+  const fromPath = clusterKeyFromPath(path)
+  if (fromPath !== null) {
+    return fromPath
   }
-  return looked !== null && looked in all ? looked : (Object.keys(all).sort()[0] ?? null)
+  return selected !== null && selected in clusters ? selected : (Object.keys(clusters).sort()[0] ?? null)
 }
 
-/** The cluster on screen: the one in the address, else the one looked at before, else the first by key. */
+/** The current cluster: the one in the URL, otherwise the last selected one, otherwise the first by key. */
 export function useClusterKey(): string | null {
-  const path = useLocation((state) => state.path)
-  const looked = useLooked((state) => state.at)
-  return useClusterStore(({ clusters: all }) => onScreen(path, looked, all))
+  const path = usePathname((state) => state.path)
+  const selected = useSelectionStore((state) => state.key)
+  return useClusterStore(({ clusters }) => resolveClusterKey(path, selected, clusters))
 }
 
-/** The same, for what happens at the press of a key. */
+/** The current cluster, for event handlers. */
 export const getCurrentClusterKey = (): string | null =>
-  onScreen(useLocation.getState().path, useLooked.getState().at, useClusterStore.getState().clusters)
+  resolveClusterKey(
+    usePathname.getState().path,
+    useSelectionStore.getState().key,
+    useClusterStore.getState().clusters,
+  )
 
-/** Turns to a cluster that the address does not name. */
-export const selectCluster = (key: string): void => useLooked.setState({ at: key })
+/** Selects a cluster without changing the URL. */
+export const selectCluster = (key: string): void => useSelectionStore.setState({ key })
 
-/** The cluster last turned to, be anything known of it or not. */
-export const getLastSelectedClusterKey = (): string | null => useLooked.getState().at
+/** The last selected cluster, even if no data has arrived for it. */
+export const getLastSelectedClusterKey = (): string | null => useSelectionStore.getState().key
 
 export function useCluster<T>(select: (cluster: Cluster) => T): T | null {
   const key = useClusterKey()

@@ -1,15 +1,15 @@
 import type { Cluster } from './clusterState.ts'
 
 export interface NamedTarget {
-  /** As people call it, `jellyfin (104)`. */
+  /** The display name, such as `jellyfin (104)`. */
   readonly name: string
-  /** As events do, `guest/104`. */
+  /** The identifier used in events, such as `guest/104`. */
   readonly target: string
 }
 
-const MOST = 20
+const MAX_SUGGESTIONS = 20
 
-function* all({ nodes, guests, storages }: Cluster): Generator<NamedTarget> {
+function* listTargets({ nodes, guests, storages }: Cluster): Generator<NamedTarget> {
   for (const node of nodes.keys()) {
     yield { name: node, target: `node/${node}` }
   }
@@ -21,33 +21,33 @@ function* all({ nodes, guests, storages }: Cluster): Generator<NamedTarget> {
   }
 }
 
-/** What a text may be the beginning or a part of. */
+/** Returns the targets whose name contains the text. */
 export function suggestTargets(cluster: Cluster, text: string): readonly NamedTarget[] {
-  const wanted = text.trim().toLowerCase()
-  const found: NamedTarget[] = []
-  if (wanted === '') {
-    return found
+  const query = text.trim().toLowerCase()
+  const matches: NamedTarget[] = []
+  if (query === '') {
+    return matches
   }
-  for (const each of all(cluster)) {
-    if (each.name.toLowerCase().includes(wanted)) {
-      found.push(each)
+  for (const candidate of listTargets(cluster)) {
+    if (candidate.name.toLowerCase().includes(query)) {
+      matches.push(candidate)
     }
-    if (found.length === MOST) {
+    if (matches.length === MAX_SUGGESTIONS) {
       break
     }
   }
-  return found
+  return matches
 }
 
-/** What somebody calls by its name, its number or as events do. */
+/** Resolves a name, a guest ID or a target identifier to a target identifier. */
 export function findTargetByName(cluster: Cluster, text: string): string | undefined {
-  const wanted = text.trim().toLowerCase()
-  if (wanted === '') {
+  const query = text.trim().toLowerCase()
+  if (query === '') {
     return undefined
   }
-  for (const { name, target } of all(cluster)) {
-    const [called] = name.toLowerCase().split(' (')
-    if ([name.toLowerCase(), called, target.toLowerCase(), `${target.split('/')[1]}`].includes(wanted)) {
+  for (const { name, target } of listTargets(cluster)) {
+    const [shortName] = name.toLowerCase().split(' (')
+    if ([name.toLowerCase(), shortName, target.toLowerCase(), `${target.split('/')[1]}`].includes(query)) {
       return target
     }
   }

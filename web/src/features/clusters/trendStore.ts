@@ -1,4 +1,4 @@
-import { create } from 'zustand'
+import { createStore } from '../../lib/createStore.ts'
 import { safeRatio } from '../../lib/format.ts'
 import type { Cluster } from './clusterState.ts'
 
@@ -19,41 +19,50 @@ export interface ClusterTrend {
   readonly nodes: ReadonlyMap<string, Trend>
 }
 
-const KEPT = 360
-const KEPT_PER_NODE = 60
-const nothing: TrendTotals = { cpu: [], memory: [], netIn: [], netOut: [] }
+const MAX_SAMPLES = 360
+const MAX_NODE_SAMPLES = 60
+const EMPTY_TOTALS: TrendTotals = { cpu: [], memory: [], netIn: [], netOut: [] }
 
-/** What arrived while this page is open; longer ranges come from the server's history. */
-export const useTrendStore = create<{ readonly all: Readonly<Record<string, ClusterTrend>> }>(() => ({ all: {} }))
+/** Samples received since the page was opened. Older values come from the server's history. */
+export const useTrendStore = createStore<{ readonly all: Readonly<Record<string, ClusterTrend>> }>(
+  'trends',
+  () => ({ all: {} }),
+)
 
-const push = <T>(old: readonly T[], value: T, kept: number): readonly T[] => [...old.slice(1 - kept), value]
+const append = <T>(previous: readonly T[], value: T, limit: number): readonly T[] => [
+  ...previous.slice(1 - limit),
+  value,
+]
 
-const grow = (old: Trend, cpu: number | null, memory: number | null, kept: number): Trend => ({
-  cpu: push(old.cpu, cpu, kept),
-  memory: push(old.memory, memory, kept),
+const appendSample = (previous: Trend, cpu: number | null, memory: number | null, limit: number): Trend => ({
+  cpu: append(previous.cpu, cpu, limit),
+  memory: append(previous.memory, memory, limit),
 })
 
-/** Cores and bytes in use over all nodes that told both; null when none did. */
-export function clusterUsage(cluster: Cluster): { cpu: number | null; memory: number | null } {
-  let [cores, busy, size, used] = [0, 0, 0, 0]
-  for (const node of cluster.nodes.values()) {
+/** The used fraction of CPU and memory over all online nodes, or null if no node reports it. */
+export function clusterUsage(...clusters: readonly Cluster[]): { cpu: number | null; memory: number | null } {
+  let cores = 0
+  let busyCores = 0
+  let totalBytes = 0
+  let usedBytes = 0
+  for (const node of clusters.flatMap(({ nodes }) => [...nodes.values()])) {
     if (node.status !== 'online' || node.missing) {
       continue
     }
     if (node.cpu !== null && node.maxCpu !== null) {
       cores += node.maxCpu
-      busy += node.cpu * node.maxCpu
+      busyCores += node.cpu * node.maxCpu
     }
     if (node.memory !== null && node.maxMemory !== null) {
-      size += node.maxMemory
-      used += node.memory
+      totalBytes += node.maxMemory
+      usedBytes += node.memory
     }
   }
-  return { cpu: safeRatio(busy, cores), memory: safeRatio(used, size) }
+  return { cpu: safeRatio(busyCores, cores), memory: safeRatio(usedBytes, totalBytes) }
 }
 
-/** Bytes a second of all guests that tell; null when none does. */
-function traffic(cluster: Cluster, field: 'netIn' | 'netOut'): number | null {
+/** Bytes per second over all running guests, or null if no guest reports a rate. */
+function sumTraffic(cluster: Cluster, field: 'netIn' | 'netOut'): number | null {
   let sum: number | null = null
   for (const guest of cluster.guests.values()) {
     const value = guest[field]
@@ -66,28 +75,33 @@ function traffic(cluster: Cluster, field: 'netIn' | 'netOut'): number | null {
 
 export function recordTrendSample(cluster: Cluster): void {
   const { observedAt } = cluster.header
-  const old = useTrendStore.getState().all[cluster.key]
-  if (observedAt === null || old?.observedAt === observedAt) {
+  const previous = useTrendStore.getState().all[cluster.key]
+  if (observedAt === null || previous?.observedAt === observedAt) {
     return
   }
   const { cpu, memory } = clusterUsage(cluster)
   const nodes = new Map<string, Trend>()
   for (const node of cluster.nodes.values()) {
-    const up = node.status === 'online'
-    const used = up ? safeRatio(node.memory, node.maxMemory) : null
+    const online = node.status === 'online'
+    const used = online ? safeRatio(node.memory, node.maxMemory) : null
     nodes.set(
       node.name,
-      grow(old?.nodes.get(node.name) ?? nothing, up ? node.cpu : null, used, KEPT_PER_NODE),
+      appendSample(
+        previous?.nodes.get(node.name) ?? EMPTY_TOTALS,
+        online ? node.cpu : null,
+        used,
+        MAX_NODE_SAMPLES,
+      ),
     )
   }
-  const total = old?.total ?? nothing
+  const total = previous?.total ?? EMPTY_TOTALS
   const next: ClusterTrend = {
     observedAt,
-    times: push(old?.times ?? [], Date.parse(observedAt) / 1_000, KEPT),
+    times: append(previous?.times ?? [], Date.parse(observedAt) / 1_000, MAX_SAMPLES),
     total: {
-      ...grow(total, cpu, memory, KEPT),
-      netIn: push(total.netIn, traffic(cluster, 'netIn'), KEPT),
-      netOut: push(total.netOut, traffic(cluster, 'netOut'), KEPT),
+      ...appendSample(total, cpu, memory, MAX_SAMPLES),
+      netIn: append(total.netIn, sumTraffic(cluster, 'netIn'), MAX_SAMPLES),
+      netOut: append(total.netOut, sumTraffic(cluster, 'netOut'), MAX_SAMPLES),
     },
     nodes,
   }

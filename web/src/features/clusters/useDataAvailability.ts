@@ -1,17 +1,17 @@
 import type { AccessView } from '../../contract/hubs.gen.ts'
-import { useCluster } from './store.ts'
 import { type DataAvailability, getDataAvailability } from './liveStatus.ts'
+import { useCluster } from './store.ts'
 
-const nothing: readonly string[] = []
+const NONE: readonly string[] = []
 
-interface Seeing {
+interface DataAccess {
   readonly availability: DataAvailability
   readonly missingPrivileges: readonly string[]
   readonly fixCommands: readonly string[]
 }
 
-export function useDataAvailability(kind: 'canSeeNodes' | 'canSeeGuests' | 'canSeeStorage'): Seeing {
-  const seen = useCluster((cluster) => getDataAvailability(cluster, kind)) ?? 'loading'
+export function useDataAvailability(kind: 'canSeeNodes' | 'canSeeGuests' | 'canSeeStorage'): DataAccess {
+  const availability = useCluster((cluster) => getDataAvailability(cluster, kind)) ?? 'loading'
   const access: AccessView | null = useCluster((cluster) => cluster.header.access)
-  return { availability: seen, missingPrivileges: access?.missing ?? nothing, fixCommands: access?.cure ?? nothing }
+  return { availability, missingPrivileges: access?.missing ?? NONE, fixCommands: access?.cure ?? NONE }
 }

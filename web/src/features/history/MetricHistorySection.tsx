@@ -1,15 +1,15 @@
 import { useMemo } from 'react'
-import type { MetricsResponse } from '../../contract/rest.gen.ts'
-import { loadMetrics } from './loadMetrics.ts'
-import { useMetricHistory } from './useMetricHistory.ts'
-import { useClusterStore } from '../clusters/store.ts'
-import { useThemeKey } from '../appearance/theme.ts'
-import { setTimeRange, TIME_RANGES, useTimeRangeStore } from './timeRangeStore.ts'
-import { SegmentedControl } from '../../components/SegmentedControl.tsx'
-import { Notice } from '../../components/Notice.tsx'
+import { EmptyState } from '../../components/EmptyState.tsx'
+import { Panel } from '../../components/Panel.tsx'
+import { QueryBoundary } from '../../components/QueryBoundary.tsx'
 import { TimeSeriesChart } from '../../components/TimeSeriesChart.tsx'
-import type { TimeSeries } from '../../components/uplotChart.ts'
+import { ViewSwitch } from '../../components/ViewSwitch.tsx'
+import type { MetricsResponse } from '../../contract/rest.gen.ts'
+import { useThemeKey } from '../appearance/theme.ts'
+import { useClusterStore } from '../clusters/store.ts'
 import type { ChartDefinition } from './chartDefinitions.ts'
+import { setTimeRange, TIME_RANGES, useTimeRangeStore } from './timeRangeStore.ts'
+import { useMetricHistory } from './useMetricHistory.ts'
 import './metric-history.css'
 
 interface Props {
@@ -19,91 +19,81 @@ interface Props {
   readonly charts: readonly ChartDefinition[]
 }
 
-/** A target's past, in ranges from an hour to a year. */
+/** A target's metric charts, over an hour to a year. */
 export function MetricHistorySection({ cluster, target, charts }: Props) {
   const range = useTimeRangeStore((state) => state.range)
   const history = useMetricHistory(cluster, target, range)
-  const { metrics = null, error: problem = null } = history ?? {}
   return (
-    <section className="panel detail-facts" aria-labelledby="history-title">
-      <div className="history-head">
-        <h2 id="history-title">History</h2>
-        <SegmentedControl label="Range" options={TIME_RANGES} value={range} onChange={setTimeRange} />
-      </div>
-      {!metrics && problem === null && <Waiting what={`the last ${range}`} charts={charts} />}
-      {!metrics && problem !== null && (
-        <Notice title="No history" tone="warn">
-          <p>{problem}</p>
-          <button
-            type="button"
-            className="btn"
-            onClick={() => void loadMetrics(cluster, target, range, true)}
-          >
-            Try again
-          </button>
-        </Notice>
+    <Panel
+      title="History"
+      className="span-all"
+      actions={<ViewSwitch label="Time range" options={TIME_RANGES} value={range} onChange={setTimeRange} />}
+    >
+      {history.isPending ? (
+        <ChartSkeletons charts={charts} />
+      ) : (
+        <QueryBoundary query={history} subject="the history">
+          {(metrics) => (
+            <>
+              <MetricCharts metrics={metrics} charts={charts} />
+              <p className="history-source">Source: {metrics.source === 'proxmox' ? 'Proxmox' : 'Jarvis'}</p>
+            </>
+          )}
+        </QueryBoundary>
       )}
-      {metrics && <MetricCharts metrics={metrics} charts={charts} />}
-      {metrics && (
-        <p className="history-source">
-          {metrics.source === 'proxmox' ? 'From Proxmox’s own record.' : 'From what Jarvis has seen.'}
-          {problem !== null && ` The newest part could not be read: ${problem}`}
-        </p>
-      )}
-    </section>
+    </Panel>
   )
 }
 
-/** As high as what is to come, so that nothing below it jumps. */
-const Waiting = ({ what, charts }: { what: string; charts: readonly ChartDefinition[] }) => (
-  <div className="loading history-waiting" role="status">
-    <span className="sr-only">Loading {what}</span>
+/** As tall as the charts, so that the layout does not shift. */
+const ChartSkeletons = ({ charts }: Pick<Props, 'charts'>) => (
+  <div className="loading history-skeletons" role="status">
+    <span className="sr-only">Loading the history</span>
     {charts.map(({ label }) => (
       <i key={label} />
     ))}
   </div>
 )
 
-const none: readonly null[] = []
-
-export function MetricCharts({ metrics, charts }: { metrics: MetricsResponse; charts: readonly ChartDefinition[] }) {
-  const look = useThemeKey()
-  // By the cluster's clock, which is the record's too, and not by the browser's.
-  const observed = useClusterStore(({ clusters: all }) => all[metrics.cluster]?.header.observedAt ?? null)
-  const until = observed === null ? (metrics.times.at(-1) ?? 0) : Date.parse(observed) / 1_000
-  const drawn = useMemo(
+export function MetricCharts({
+  metrics,
+  charts,
+}: Pick<Props, 'charts'> & { readonly metrics: MetricsResponse }) {
+  const themeKey = useThemeKey()
+  // The samples use the server's clock, which can differ from the browser's.
+  const observedAt = useClusterStore(({ clusters }) => clusters[metrics.cluster]?.header.observedAt ?? null)
+  const endTime = observedAt === null ? (metrics.times.at(-1) ?? 0) : Date.parse(observedAt) / 1_000
+  const chartsWithData = useMemo(
     () =>
       charts
         .filter((chart) => chart.lines.some((line) => metrics.series[line.series]))
         .map((chart) => ({
           ...chart,
-          lines: chart.lines.map(
-            ({ name, tone, series }): TimeSeries => ({ name, tone, values: metrics.series[series] ?? none }),
-          ),
+          series: chart.lines.map(({ name, tone, series }) => ({
+            name,
+            tone,
+            values: metrics.series[series] ?? [],
+          })),
         })),
     [metrics, charts],
   )
-  if (drawn.length === 0) {
-    return (
-      <Notice title="Nothing recorded">
-        <p>Nobody kept numbers of it over this time.</p>
-      </Notice>
-    )
+  if (chartsWithData.length === 0) {
+    return <EmptyState title="No data for this time range" />
   }
   return (
     <div className="history-charts">
-      {drawn.map(({ label, format, max: top, lines }) => (
+      {chartsWithData.map(({ label, format, max, series }) => (
         <TimeSeriesChart
           key={label}
           label={label}
           times={metrics.times}
           step={metrics.stepSeconds}
-          endTime={until}
-          series={lines}
+          endTime={endTime}
+          series={series}
           format={format}
-          {...(top === undefined ? {} : { yMax: top })}
+          {...(max === undefined ? {} : { yMax: max })}
           syncKey={`${metrics.cluster} ${metrics.target}`}
-          themeKey={look}
+          themeKey={themeKey}
         />
       ))}
     </div>

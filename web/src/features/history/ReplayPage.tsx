@@ -1,125 +1,153 @@
+import { keepPreviousData, useQuery } from '@tanstack/react-query'
+import { Link } from '@tanstack/react-router'
 import { useState } from 'react'
-import { getClusterStateAt } from '../incidents/api.ts'
-import type { PageProps } from '../../lib/pageDefinition.ts'
-import type { HistoricalClusterState, HistoricalGuestState } from '../../contract/rest.gen.ts'
-import { useAnswer } from '../../hooks/useAnswer.ts'
-import { formatCount, formatDuration, formatTimestamp } from '../../lib/format.ts'
-import { buildPath } from '../../lib/urlPath.ts'
-import { useDebouncedValue } from '../../hooks/useDebouncedValue.ts'
-import { useDocumentTitle } from '../../hooks/useDocumentTitle.ts'
-import { SegmentedControl } from '../../components/SegmentedControl.tsx'
-import { StatusIcon } from '../../components/StatusIcon.tsx'
-import { Notice } from '../../components/Notice.tsx'
-import { statusAppearance } from '../../components/statusAppearance.ts'
+import { Badge } from '../../components/Badge.tsx'
+import { EmptyState } from '../../components/EmptyState.tsx'
+import { Page } from '../../components/Page.tsx'
+import { Panel } from '../../components/Panel.tsx'
 import { QueryBoundary } from '../../components/QueryBoundary.tsx'
+import { StatusIcon } from '../../components/StatusIcon.tsx'
+import { statusAppearance } from '../../components/statusAppearance.ts'
+import { ViewSwitch } from '../../components/ViewSwitch.tsx'
+import type { HistoricalClusterState, HistoricalGuestState } from '../../contract/rest.gen.ts'
+import { useDebouncedValue } from '../../hooks/useDebouncedValue.ts'
+import { describeError } from '../../lib/errors.ts'
+import { capitalize, formatCount, formatTimestamp } from '../../lib/format.ts'
+import type { PageProps } from '../../lib/pageProps.ts'
+import { guestPath, scopedPath } from '../../lib/paths.ts'
+import { getClusterStateAt } from './api.ts'
 import './replay-page.css'
 
-const HOUR = 3_600_000
-const spans = { day: 24 * HOUR, week: 7 * 24 * HOUR, month: 30 * 24 * HOUR } as const
-type Span = keyof typeof spans
-/** So many places has the slider. */
-const STEPS = 288
+const HOUR_MS = 3_600_000
+const DAY_MS = 24 * HOUR_MS
+const RANGES = ['day', 'week', 'month'] as const
+type Range = (typeof RANGES)[number]
+const RANGE_MS: Readonly<Record<Range, number>> = { day: DAY_MS, week: 7 * DAY_MS, month: 30 * DAY_MS }
+const SLIDER_STEPS = 288
 
-const spanOf = (ago: number): Span => (ago <= spans.day ? 'day' : ago <= spans.week ? 'week' : 'month')
-
-/** How nodes and guests were at a time in the past. */
+/** The state of the nodes and guests at a time in the past. */
 export default function ReplayPage({ cluster, params }: PageProps) {
-  const [now] = useState(() => Date.now())
-  const given = Date.parse(params.at ?? '')
-  const [at, setAt] = useState(Number.isNaN(given) ? now - HOUR : Math.min(given, now))
-  const [span, setSpan] = useState<Span>(spanOf(now - at))
-  const step = spans[span] / STEPS
-  const time = new Date(useDebouncedValue(at)).toISOString()
-  const asked = useAnswer(`past ${cluster} ${time}`, () => getClusterStateAt(cluster, time))
-  useDocumentTitle(`The cluster ${formatTimestamp(time)}`)
   return (
-    <article className="detail">
-      <header className="detail-head">
-        <h1>The cluster, {formatTimestamp(new Date(at).toISOString())}</h1>
-      </header>
-      <section className="panel detail-facts past-time" aria-label="When">
-        <SegmentedControl
-          label="How far back"
-          options={Object.keys(spans) as Span[]}
-          value={span}
-          onChange={(chosen) => {
-            setSpan(chosen)
-            setAt(Math.max(at, now - spans[chosen]))
-          }}
-        />
-        <input
-          type="range"
-          aria-label="Moment"
-          aria-valuetext={formatTimestamp(new Date(at).toISOString())}
-          min={-STEPS}
-          max={0}
-          value={Math.round((at - now) / step)}
-          onChange={(event) => setAt(now + Number(event.target.value) * step)}
-        />
-        <p className="past-ends dim">
-          <span>{formatDuration(spans[span] / 1_000)} ago</span>
-          <span>now</span>
-        </p>
-      </section>
-      {asked.refusal?.code === 'TIME_UNKNOWN' ? (
-        <Notice title="It was not watched yet">
-          <p>Choose a later moment.</p>
-        </Notice>
-      ) : (
-        <QueryBoundary subject="that time" query={asked} lines={8}>
-          {(then) => <Then cluster={cluster} then={then} />}
-        </QueryBoundary>
-      )}
-    </article>
+    <Page
+      title="Cluster history"
+      description="The state of nodes and guests at an earlier time."
+      breadcrumb={[{ label: 'Overview', to: scopedPath(cluster, 'overview') }]}
+    >
+      <Replay key={`${cluster} ${params.at}`} cluster={cluster} initialTime={Date.parse(params.at ?? '')} />
+    </Page>
   )
 }
 
-function Then({ cluster, then }: { readonly cluster: string; readonly then: HistoricalClusterState }) {
-  const { nodes, guests, guestsByStatus, quorate, blindSince, gaps, guestsNotShown } = then
-  const names = [...new Set([...Object.keys(nodes), ...guests.map(({ node }) => node ?? '')])].sort((a, b) =>
-    a.localeCompare(b, 'en', { numeric: true }),
-  )
-  const sums = Object.entries(guestsByStatus).map(([state, many]) => `${many} ${state}`)
+function Replay({ cluster, initialTime }: { readonly cluster: string; readonly initialTime: number }) {
+  const [now] = useState(() => Date.now())
+  const [time, setTime] = useState(Number.isNaN(initialTime) ? now - HOUR_MS : Math.min(initialTime, now))
+  const [range, setRange] = useState(RANGES.find((option) => now - time <= RANGE_MS[option]) ?? 'month')
+  const stepMs = RANGE_MS[range] / SLIDER_STEPS
+  const isoTime = new Date(useDebouncedValue(time)).toISOString()
+  const query = useQuery({
+    queryKey: ['clusterStateAt', cluster, isoTime],
+    queryFn: () => getClusterStateAt(cluster, isoTime),
+    placeholderData: keepPreviousData,
+    meta: { keepAfterAction: true },
+  })
+  const changeRange = (next: Range) => {
+    setRange(next)
+    setTime(Math.max(time, now - RANGE_MS[next]))
+  }
   return (
     <>
-      <p className="past-sum" role="status">
-        {quorate === false && <b>No quorum. </b>}
-        {blindSince !== null && <b>It could not be seen since {formatTimestamp(blindSince)}. </b>}
-        Guests: {sums.length > 0 ? sums.join(', ') : 'none known'}.
-      </p>
-      {gaps.map((gap) => (
-        <p key={gap} className="detail-note">
-          {gap}
+      <Panel
+        title={`State at ${formatTimestamp(time)}`}
+        actions={<ViewSwitch label="Time range" options={RANGES} value={range} onChange={changeRange} />}
+      >
+        <input
+          type="range"
+          className="replay-slider"
+          aria-label="Time"
+          aria-valuetext={formatTimestamp(time)}
+          min={-SLIDER_STEPS}
+          max={0}
+          value={Math.round((time - now) / stepMs)}
+          onChange={(event) => setTime(now + Number(event.target.value) * stepMs)}
+        />
+        <p className="replay-scale dim">
+          <span>{formatTimestamp(now - RANGE_MS[range])}</span>
+          <span>Now</span>
         </p>
-      ))}
-      {names.map((name) => (
-        <section key={name} className="panel detail-facts" aria-label={name || 'Without a node'}>
-          <p className="detail-title">
-            <b>{name || 'Without a node'}</b>
-            <span className="detail-state" data-state={nodes[name] ?? 'unknown'}>
-              <StatusIcon {...statusAppearance(nodes[name] ?? 'unknown')} /> {nodes[name] ?? 'unknown'}
-            </span>
-          </p>
-          <ul className="detail-guests">
-            {guests
-              .filter((guest) => (guest.node ?? '') === name)
-              .map((guest) => (
-                <Guest key={guest.vmid} cluster={cluster} guest={guest} />
-              ))}
-          </ul>
-        </section>
-      ))}
-      {guestsNotShown > 0 && <p className="dim">{formatCount(guestsNotShown, 'more guest')} not shown.</p>}
+      </Panel>
+      {query.error && describeError(query.error).code === 'TIME_UNKNOWN' ? (
+        <EmptyState title="No data for this time">
+          Monitoring had not started yet. Select a later time.
+        </EmptyState>
+      ) : (
+        <QueryBoundary subject="the cluster history" query={query} lines={8}>
+          {(state) => <HistoricalState state={state} outdated={query.isPlaceholderData} />}
+        </QueryBoundary>
+      )}
     </>
   )
 }
 
-const Guest = ({ cluster, guest }: { readonly cluster: string; readonly guest: HistoricalGuestState }) => (
+function HistoricalState({
+  state,
+  outdated,
+}: {
+  readonly state: HistoricalClusterState
+  readonly outdated: boolean
+}) {
+  const { cluster, nodes, guests, guestsByStatus, quorate, blindSince, gaps, guestsNotShown } = state
+  const nodeNames = [...new Set([...Object.keys(nodes), ...guests.map(({ node }) => node ?? '')])].sort(
+    (a, b) => a.localeCompare(b, 'en', { numeric: true }),
+  )
+  const counts = Object.entries(guestsByStatus).map(
+    ([status, count]) => `${count.toLocaleString('en')} ${status}`,
+  )
+  return (
+    <div className="stack replay-state" aria-busy={outdated}>
+      <p className="inline" role="status">
+        {quorate === false && <Badge tone="bad">No quorum</Badge>}
+        {blindSince !== null && <Badge tone="bad">Unreachable since {formatTimestamp(blindSince)}</Badge>}
+        Guests: {counts.length > 0 ? counts.join(', ') : 'no data'}
+      </p>
+      {gaps.map((gap) => (
+        <p key={gap} className="dim">
+          {gap}
+        </p>
+      ))}
+      <div className="panel-grid">
+        {nodeNames.map((name) => (
+          <Panel
+            key={name}
+            title={name || 'Unknown node'}
+            actions={<Status status={nodes[name] ?? 'unknown'} />}
+          >
+            <ul className="replay-guests">
+              {guests
+                .filter((guest) => (guest.node ?? '') === name)
+                .map((guest) => (
+                  <GuestRow key={guest.vmid} cluster={cluster} guest={guest} />
+                ))}
+            </ul>
+          </Panel>
+        ))}
+      </div>
+      {guestsNotShown > 0 && <p className="dim">{formatCount(guestsNotShown, 'more guest')} not shown</p>}
+    </div>
+  )
+}
+
+const Status = ({ status }: { readonly status: string }) => (
+  <span className="replay-status">
+    <StatusIcon {...statusAppearance(status)} /> {capitalize(status)}
+  </span>
+)
+
+const GuestRow = ({ cluster, guest }: { readonly cluster: string; readonly guest: HistoricalGuestState }) => (
   <li>
-    <a href={buildPath('c', cluster, 'guest', guest.vmid)}>
-      <StatusIcon {...statusAppearance(guest.status)} label={guest.status} />
-      <span className="cut">{guest.name ?? guest.vmid}</span>
-      {guest.since !== null && <span className="dim">since {formatTimestamp(guest.since)}</span>}
-    </a>
+    <Link className="link cut" to={guestPath(cluster, guest.vmid)}>
+      {guest.name === null ? guest.vmid : `${guest.name} (${guest.vmid})`}
+    </Link>
+    <Status status={guest.status} />
+    {guest.since !== null && <span className="dim">since {formatTimestamp(guest.since)}</span>}
   </li>
 )

@@ -1,5 +1,5 @@
-import { formatBytes, formatPercent, formatByteRate } from '../../lib/format.ts'
 import type { TimeSeries } from '../../components/uplotChart.ts'
+import { formatByteRate, formatBytes, formatPercent } from '../../lib/format.ts'
 
 export interface ChartDefinition {
   readonly label: string
@@ -19,19 +19,19 @@ export const cpuChart: ChartDefinition = {
   lines: [{ name: 'CPU', tone: 'accent', series: 'cpu' }],
 }
 
-const ofTotal = (total: number | null) => (total === null ? {} : { top: total })
+const scaleTo = (total: number | null) => (total === null ? {} : { max: total })
 
 export const memoryChart = (total: number | null): ChartDefinition => ({
   label: 'Memory',
   format: formatBytes,
-  ...ofTotal(total),
+  ...scaleTo(total),
   lines: [{ name: 'Used', tone: 'accent', series: 'memory' }],
 })
 
 export const diskChart = (label: string, total: number | null): ChartDefinition => ({
   label,
   format: formatBytes,
-  ...ofTotal(total),
+  ...scaleTo(total),
   lines: [{ name: 'Used', tone: 'accent', series: 'disk' }],
 })
 
@@ -45,7 +45,7 @@ export const networkChart: ChartDefinition = {
 }
 
 export const diskIoChart: ChartDefinition = {
-  label: 'Disk traffic',
+  label: 'Disk I/O',
   format: formatByteRate,
   lines: [
     { name: 'Read', tone: 'good', series: 'diskRead' },

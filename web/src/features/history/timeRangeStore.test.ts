@@ -8,20 +8,20 @@ beforeEach(() => {
   navigate('/c/lab/node/pve1?range=hour', true)
 })
 
-it('the range that was chosen stands in the address', () => {
+it('writes the selected range to the URL', () => {
   setTimeRange('week')
   expect(range()).toBe('week')
   expect(location.pathname + location.search).toBe('/c/lab/node/pve1?range=week')
 })
 
-it('a link that names a range opens with it, and a wrong one changes nothing', () => {
+it('reads the range from a link and ignores an invalid one', () => {
   navigate('/c/lab/node/pve2?range=month')
   expect(range()).toBe('month')
   navigate('/c/lab/node/pve2?range=aeon')
   expect(range()).toBe('month')
 })
 
-it('another page keeps the range, and from its first choice the way back leads there', () => {
+it('keeps the range on another page, and Back restores it after a change', () => {
   setTimeRange('day')
   navigate('/c/lab/guest/100')
   expect(range()).toBe('day')

@@ -1,36 +1,38 @@
-import { create } from 'zustand'
-import { navigate, useLocation } from '../../lib/navigation.ts'
+import { createStore } from '../../lib/createStore.ts'
+import { browserHistory, navigate } from '../../lib/navigation.ts'
 
 export const TIME_RANGES = ['hour', 'day', 'week', 'month', 'year'] as const
 export type TimeRange = (typeof TIME_RANGES)[number]
 
-const NAME = 'range'
+const PARAMETER = 'range'
 
-function inAddress(): TimeRange | null {
-  const named = new URLSearchParams(location.search).get(NAME)
-  return TIME_RANGES.find((range) => range === named) ?? null
+function getRangeFromUrl(): TimeRange | null {
+  const value = new URLSearchParams(browserHistory.location.search).get(PARAMETER)
+  return TIME_RANGES.find((range) => range === value) ?? null
 }
 
-/** How far back the charts reach; it stays when another page is opened whose address names none. */
-export const useTimeRangeStore = create<{ readonly range: TimeRange }>(() => ({ range: inAddress() ?? 'hour' }))
+/** The time range of the charts. It carries over to a page whose URL has no range. */
+export const useTimeRangeStore = createStore<{ readonly range: TimeRange }>('timeRange', () => ({
+  range: getRangeFromUrl() ?? 'hour',
+}))
 
-useLocation.subscribe(() => {
-  const range = inAddress()
+browserHistory.subscribe(() => {
+  const range = getRangeFromUrl()
   if (range !== null) {
     useTimeRangeStore.setState({ range })
   }
 })
 
-function at(range: TimeRange): string {
-  const there = new URL(location.href)
-  there.searchParams.set(NAME, range)
-  return there.href
+function buildUrl(range: TimeRange): string {
+  const url = new URL(browserHistory.location.href, location.origin)
+  url.searchParams.set(PARAMETER, range)
+  return url.href
 }
 
-/** Puts it into the address, so that it can be passed on, and the way back leads to the one before. */
+/** Writes the range to the URL, so that links include it and Back restores the previous range. */
 export function setTimeRange(range: TimeRange): void {
-  if (inAddress() === null) {
-    navigate(at(useTimeRangeStore.getState().range), true)
+  if (getRangeFromUrl() === null) {
+    navigate(buildUrl(useTimeRangeStore.getState().range), true)
   }
-  navigate(at(range))
+  navigate(buildUrl(range))
 }

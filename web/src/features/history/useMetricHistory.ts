@@ -1,13 +1,18 @@
-import { useEffect } from 'react'
-import { useCluster } from '../clusters/store.ts'
-import type { MetricHistory } from './metricsStore.ts'
-import { useCachedMetricHistory } from './useCachedMetricHistory.ts'
-import { loadMetrics } from './loadMetrics.ts'
+import { queryOptions, useQuery } from '@tanstack/react-query'
+import { getMetrics } from './api.ts'
 
-/** The stored curve of a target, read anew once a minute while the cluster is being observed. */
-export function useMetricHistory(cluster: string, target: string, range: string): MetricHistory | null {
-  const minute = useCluster(({ header }) => header.observedAt?.slice(0, 16) ?? '')
-  // biome-ignore lint/correctness/useExhaustiveDependencies: a new minute is a reason to read again
-  useEffect(() => void loadMetrics(cluster, target, range), [cluster, target, range, minute])
-  return useCachedMetricHistory(cluster, target, range)
-}
+const STALE_TIME_MS = 20_000
+const REFETCH_INTERVAL_MS = 60_000
+
+/** `target` is `node/NAME`, `guest/VMID` or `storage/ID`. */
+export const metricHistoryOptions = (cluster: string, target: string, range: string) =>
+  queryOptions({
+    queryKey: ['metrics', cluster, target, range],
+    queryFn: () => getMetrics(cluster, target, range),
+    staleTime: STALE_TIME_MS,
+    refetchInterval: REFETCH_INTERVAL_MS,
+    meta: { keepAfterAction: true },
+  })
+
+export const useMetricHistory = (cluster: string, target: string, range: string) =>
+  useQuery(metricHistoryOptions(cluster, target, range))

@@ -1,7 +1,7 @@
-import type { Slide } from './slides.ts'
-import { UsageBar } from '../../components/UsageBar.tsx'
 import { StatusIcon } from '../../components/StatusIcon.tsx'
 import { statusAppearance } from '../../components/statusAppearance.ts'
+import { UsageBar } from '../../components/UsageBar.tsx'
+import type { Slide } from './slides.ts'
 
 export const SlideView = ({ slide: { title, rows } }: { slide: Slide }) => (
   <section className="wall-slide" aria-label={title}>
@@ -12,7 +12,9 @@ export const SlideView = ({ slide: { title, rows } }: { slide: Slide }) => (
           <StatusIcon {...statusAppearance(row.state)} label={row.state} />
           <span className="wall-title">{row.title}</span>
           {row.value && <span className="wall-value">{row.value}</span>}
-          {row.usage && <UsageBar label={`${row.title}, ${row.usage.of}`} fraction={row.usage.fraction} />}
+          {row.usage && (
+            <UsageBar label={`${row.title}, ${row.usage.metric}`} fraction={row.usage.fraction} />
+          )}
         </li>
       ))}
     </ul>

@@ -1,71 +1,73 @@
-import { act, cleanup, fireEvent, render, screen } from '@testing-library/react'
+import { act, fireEvent, screen } from '@testing-library/react'
 import { afterEach, beforeEach, expect, it, vi } from 'vitest'
+import { buildClusterView, buildGuest } from '../../../tests/support/clusterFixtures.ts'
 import { mockFetch } from '../../../tests/support/mockFetch.ts'
-import { buildGuest, buildClusterView } from '../../../tests/support/clusterFixtures.ts'
-import { markClusterUpdated, setCluster, useClusterStore } from '../clusters/store.ts'
-import { useGateStore } from '../approvals/store.ts'
+import { renderWithProviders } from '../../../tests/support/render.tsx'
 import { useConnectionStore } from '../../lib/connectionStore.ts'
-import { useLocation } from '../../lib/navigation.ts'
-import { clusterFromView } from '../clusters/clusterState.ts'
-import { useSessionStore } from '../auth/store.ts'
+import { navigate, usePathname } from '../../lib/navigation.ts'
 import { useVersionStore } from '../../lib/versionStore.ts'
+import { useGateStore } from '../approvals/store.ts'
+import { useSessionStore } from '../auth/store.ts'
+import { clusterFromView } from '../clusters/clusterState.ts'
+import { markClusterUpdated, setCluster, useClusterStore } from '../clusters/store.ts'
 import WallPage from './WallPage.tsx'
 
-const version = vi.hoisted(() => ({ moveOn: vi.fn() }))
+const version = vi.hoisted(() => ({ reloadForNewVersion: vi.fn() }))
 vi.mock('../../lib/versionLive.ts', () => version)
-// Canvas is the browser's.
-vi.mock('../../panels/globe/draw.ts', () => ({ draw: () => {}, palette: () => ({}) }))
+// The test DOM has no canvas.
+vi.mock('../overview/globe/GlobeView.tsx', () => ({ GlobeView: () => null }))
 
-const path = () => useLocation.getState().path
+const path = () => usePathname.getState().path
 
 beforeEach(() => {
-  version.moveOn.mockReset()
+  version.reloadForNewVersion.mockReset()
   mockFetch({})
   useVersionStore.setState({ updateAvailable: false, chunkLoadFailed: false })
-  useLocation.setState({ path: '/wall' })
+  navigate('/wall', true)
   useConnectionStore.setState({ status: 'connected' })
   useSessionStore.setState({ status: 'signedIn', user: 'hall', role: 'viewer', wall: true })
   setCluster(clusterFromView(buildClusterView('lab', [buildGuest(100)]), 1))
   markClusterUpdated('lab')
 })
 afterEach(() => {
-  cleanup()
   vi.unstubAllGlobals()
   useClusterStore.setState({ clusters: {} })
   useGateStore.setState({ breakGlassSessions: [] })
 })
 
-it('a display takes up the server’s newer page by itself', () => {
-  render(<WallPage />)
-  expect(version.moveOn).not.toHaveBeenCalled()
+it('reloads automatically for a new version', () => {
+  renderWithProviders(<WallPage />)
+  expect(version.reloadForNewVersion).not.toHaveBeenCalled()
   act(() => useVersionStore.setState({ updateAvailable: true }))
-  expect(version.moveOn).toHaveBeenCalledOnce()
+  expect(version.reloadForNewVersion).toHaveBeenCalledOnce()
 })
 
-it('Escape leads whoever is signed in by name back to the screen, and a display nowhere', () => {
-  const { unmount } = render(<WallPage />)
+it('Escape returns a user to the dashboard, but not a wall display', () => {
+  const { unmount } = renderWithProviders(<WallPage />)
   fireEvent.keyDown(document, { key: 'Escape' })
   expect(path()).toBe('/wall')
   unmount()
   useSessionStore.setState({ user: 'ada', wall: false })
-  render(<WallPage />)
+  renderWithProviders(<WallPage />)
   fireEvent.keyDown(document, { key: 'a' })
   expect(path()).toBe('/wall')
   fireEvent.keyDown(document, { key: 'Escape' })
   expect(path()).toBe('/')
 })
 
-it('a display that is shut out says so', () => {
+it('explains that the display’s access has ended', () => {
   useSessionStore.setState({ status: 'signedOut', user: null, role: null, wall: false, expired: true })
-  render(<WallPage />)
-  expect(screen.getByText('Its access has ended.')).toBeTruthy()
+  renderWithProviders(<WallPage />)
+  expect(screen.getByText('Its access has expired or was revoked.')).toBeTruthy()
 })
 
-it('a display says that somebody broke the glass, for as long as it lasts', () => {
+it('shows a banner while break-glass is active', () => {
   const until = new Date(Date.now() + 60_000).toISOString()
-  useGateStore.setState({ breakGlassSessions: [{ user: 'ada', reason: 'the door is stuck', until, yours: false }] })
-  render(<WallPage />)
-  expect(screen.getByText(/ada’s RED and ORANGE calls/).textContent).toContain('the door is stuck')
+  useGateStore.setState({
+    breakGlassSessions: [{ user: 'ada', reason: 'the door is stuck', until, yours: false }],
+  })
+  renderWithProviders(<WallPage />)
+  expect(screen.getByText(/ada’s actions run without approval/).textContent).toContain('the door is stuck')
   act(() => useGateStore.setState({ breakGlassSessions: [] }))
-  expect(screen.queryByText(/The glass is broken/)).toBeNull()
+  expect(screen.queryByText(/Break-glass is active/)).toBeNull()
 })

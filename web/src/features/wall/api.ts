@@ -1,8 +1,8 @@
 import type { SignInResponse } from '../../contract/rest.gen.ts'
-import { storeAccessToken } from '../../lib/tokens.ts'
 import { sendRequest } from '../../lib/http.ts'
+import { storeAccessToken } from '../../lib/tokens.ts'
 
-/** Exchanges the token of a wall display's link for a session that can only look. */
+/** Exchanges the token of a wall display's link for a read-only session. */
 export const signInWithWallToken = async (token: string): Promise<SignInResponse> =>
   storeAccessToken(
     await sendRequest('/api/auth/wall', {

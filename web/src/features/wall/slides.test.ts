@@ -1,6 +1,11 @@
 import { expect, it } from 'vitest'
+import {
+  buildClusterView,
+  buildGuest,
+  buildNode,
+  clusterHeader,
+} from '../../../tests/support/clusterFixtures.ts'
 import { healthDetails, healthProblem } from '../../../tests/support/health.ts'
-import { buildGuest, clusterHeader, buildNode, buildClusterView } from '../../../tests/support/clusterFixtures.ts'
 import type { EventView } from '../../contract/hubs.gen.ts'
 import { clusterFromView } from '../clusters/clusterState.ts'
 import { buildSlides } from './slides.ts'
@@ -23,13 +28,13 @@ const failed = (at: string): EventView => ({
 
 const cluster = (nodes = [buildNode('pve1'), buildNode('pve2')]) =>
   clusterFromView(buildClusterView('a', [buildGuest(100)], { nodes, header: clusterHeader }), 1)
-const titles = (...given: Parameters<typeof buildSlides>) => buildSlides(...given).map((slide) => slide.title)
+const titles = (...args: Parameters<typeof buildSlides>) => buildSlides(...args).map((slide) => slide.title)
 
-it('when all is well there is nothing to look at, only what is busiest', () => {
+it('shows only the busiest nodes of a healthy cluster', () => {
   expect(titles(cluster(), 'live', [], now)).toEqual(['Busiest nodes'])
 })
 
-it('what needs eyes comes first', () => {
+it('shows problems first', () => {
   const health = healthDetails({ level: 'critical', problemCount: 1 }, { problems: [healthProblem()] })
   const [first] = buildSlides(
     cluster([buildNode('pve1'), buildNode('pve2', { status: 'offline' })]),
@@ -38,51 +43,56 @@ it('what needs eyes comes first', () => {
     now,
     health,
   )
-  expect(first?.title).toBe('To look at')
+  expect(first?.title).toBe('Problems')
   expect(first?.rows[0]).toMatchObject({ title: 'Node pve2 is offline', state: 'critical' })
 })
 
-it('the hottest nodes come first, and no more than can be read from afar', () => {
+it('lists the five busiest nodes', () => {
   const nodes = Array.from({ length: 9 }, (_, i) => buildNode(`n${i}`, { cpu: i / 20, memory: 0 }))
   const rows = buildSlides(cluster(nodes), 'live', [], now)[0]?.rows ?? []
   expect(rows.map((row) => row.id)).toEqual(['n8', 'n7', 'n6', 'n5', 'n4'])
 })
 
-it('an error of yesterday is history', () => {
-  expect(titles(cluster(), 'live', [failed('2026-01-31T11:00:00Z')], now)).toContain('Errors of the last day')
+it('omits errors older than a day', () => {
+  expect(titles(cluster(), 'live', [failed('2026-01-31T11:00:00Z')], now)).toContain(
+    'Errors in the last 24 hours',
+  )
   expect(titles(cluster(), 'live', [failed('2026-01-30T11:00:00Z')], now)).not.toContain(
-    'Errors of the last day',
+    'Errors in the last 24 hours',
   )
 })
 
-it('without sight nothing measured is shown, and that is said', () => {
+it('shows no metrics of an unreachable cluster and says why', () => {
   const slides = buildSlides(clusterFromView(buildClusterView('a', []), 1), 'blind', [], Date.now())
   expect(slides.some(({ id }) => /nodes|storages/.test(id))).toBe(false)
-  expect(slides[0]?.rows[0]?.title).toContain('Proxmox cannot be read')
+  expect(slides[0]?.rows[0]?.title).toContain('The cluster is unreachable')
 })
 
-it('errors that could not be read are told of', () => {
+it('reports that the errors could not be loaded', () => {
   const slides = buildSlides(clusterFromView(buildClusterView('a', []), 1), 'live', null, Date.now())
-  expect(slides.flatMap(({ rows }) => rows.map(({ title }) => title))).toContain('Errors could not be read')
+  expect(slides.flatMap(({ rows }) => rows.map(({ title }) => title))).toContain('Cannot load recent errors')
 })
 
-it('what a bar measures is named, and what is unknown is called so', () => {
+it('names the metric of each bar and labels unknown values', () => {
   const nodes = [
     buildNode('hot', { cpu: 0.9, memory: null }),
     buildNode('full', { cpu: null, memory: 16 * 2 ** 30 }),
     buildNode('mute', { cpu: null, memory: null }),
   ]
   const rows = buildSlides(cluster(nodes), 'live', [], now).find(({ id }) => id.endsWith('nodes'))?.rows
-  expect(rows?.map(({ value, usage: part }) => [value, part])).toEqual([
-    ['CPU 90% · memory unknown', { of: 'CPU', fraction: 0.9 }],
-    ['CPU unknown · memory 50%', { of: 'memory', fraction: 0.5 }],
+  expect(rows?.map(({ value, usage }) => [value, usage])).toEqual([
+    ['CPU 90% · memory unknown', { metric: 'CPU', fraction: 0.9 }],
+    ['CPU unknown · memory 50%', { metric: 'memory', fraction: 0.5 }],
     ['CPU unknown · memory unknown', null],
   ])
 })
 
-it('what the token has no right to see is told, not left out', () => {
+it('reports resources that the token cannot see', () => {
   const access = { canSeeNodes: true, canSeeGuests: true, canSeeStorage: false, missing: [], cure: [] }
-  const blinkered = clusterFromView(buildClusterView('a', [buildGuest(100)], { header: { ...clusterHeader, access } }), 1)
-  const slide = buildSlides(blinkered, 'live', [], now).find(({ id }) => id.endsWith('storages'))
-  expect(slide?.rows.map(({ title }) => title)).toEqual(['The token may not see storage'])
+  const restricted = clusterFromView(
+    buildClusterView('a', [buildGuest(100)], { header: { ...clusterHeader, access } }),
+    1,
+  )
+  const slide = buildSlides(restricted, 'live', [], now).find(({ id }) => id.endsWith('storages'))
+  expect(slide?.rows.map(({ title }) => title)).toEqual(['No permission to view storage'])
 })

@@ -1,70 +1,73 @@
 import type { EventView, NodeView, StorageView } from '../../contract/hubs.gen.ts'
-import { formatBytes, formatTimestamp, formatPercent, safeRatio } from '../../lib/format.ts'
-import { type HealthFinding, summarizeHealth, type ServerHealth } from '../clusters/healthStore.ts'
-import type { LiveStatus } from '../clusters/liveStatus.ts'
+import { formatBytes, formatPercent, formatTimestamp, safeRatio } from '../../lib/format.ts'
 import type { Cluster } from '../clusters/clusterState.ts'
+import { type HealthFinding, type ServerHealth, summarizeHealth } from '../clusters/healthStore.ts'
+import type { LiveStatus } from '../clusters/liveStatus.ts'
 
 export interface SlideRow {
   readonly id: string
-  /** A state's or a severity's name, shown as its shape. */
+  /** A status or severity, shown as an icon. */
   readonly state: string
   readonly title: string
   readonly value: string
-  /** Drawn as a bar, with the name of what is measured; null for none. */
-  readonly usage: { readonly of: string; readonly fraction: number } | null
+  /** Drawn as a bar. */
+  readonly usage: { readonly metric: string; readonly fraction: number } | null
 }
 
 export interface Slide {
   readonly id: string
-  /** The cluster that it is about. */
   readonly cluster: string
   readonly title: string
   readonly rows: readonly SlideRow[]
 }
 
-/** More cannot be read from across a room. */
-const MOST = 5
-const LATELY = 24 * 3_600_000
+/** More rows cannot be read from across a room. */
+const MAX_ROWS = 5
+const RECENT_ERROR_MS = 24 * 3_600_000
 
-const eyes = (finding: HealthFinding, i: number): SlideRow => ({
-  id: `${i} ${finding.text}`,
-  state: finding.level,
-  title: finding.text,
+const formatFraction = (fraction: number | null) => (fraction === null ? 'unknown' : formatPercent(fraction))
+
+const messageRow = (id: string, title: string): SlideRow => ({
+  id,
+  state: 'unknown',
+  title,
   value: '',
   usage: null,
 })
 
-const known = (fraction: number | null) => (fraction === null ? 'unknown' : formatPercent(fraction))
+const findingRow = ({ text, level }: HealthFinding, index: number): SlideRow => ({
+  ...messageRow(`${index} ${text}`, text),
+  state: level,
+})
 
-/** What a node has least left of, of what is known. */
-function load(node: NodeView): SlideRow['usage'] {
-  const parts = [
-    { of: 'CPU', fraction: node.cpu },
-    { of: 'memory', fraction: safeRatio(node.memory, node.maxMemory) },
-  ].flatMap(({ of, fraction }) => (fraction === null ? [] : [{ of, fraction }]))
-  return parts.sort((a, b) => b.fraction - a.fraction)[0] ?? null
+/** The higher of a node's known CPU and memory usage. */
+function getHighestUsage(node: NodeView): SlideRow['usage'] {
+  const usages = [
+    { metric: 'CPU', fraction: node.cpu },
+    { metric: 'memory', fraction: safeRatio(node.memory, node.maxMemory) },
+  ].flatMap(({ metric, fraction }) => (fraction === null ? [] : [{ metric, fraction }]))
+  return usages.sort((a, b) => b.fraction - a.fraction)[0] ?? null
 }
 
 const nodeRow = (node: NodeView): SlideRow => ({
   id: node.name,
-  state: node.missing ? 'missing' : node.status,
+  state: node.status,
   title: node.name,
-  value: `CPU ${known(node.cpu)} · memory ${known(safeRatio(node.memory, node.maxMemory))}`,
-  usage: load(node),
+  value: `CPU ${formatFraction(node.cpu)} · memory ${formatFraction(safeRatio(node.memory, node.maxMemory))}`,
+  usage: getHighestUsage(node),
 })
 
-function used(storage: StorageView): SlideRow['usage'] {
+function storageRow(storage: StorageView): SlideRow {
   const fraction = safeRatio(storage.used, storage.total)
-  return fraction === null ? null : { of: 'in use', fraction }
+  const capacity = storage.total === null ? '' : ` of ${formatBytes(storage.total)}`
+  return {
+    id: storage.id,
+    state: storage.missing ? 'missing' : storage.status,
+    title: storage.shared ? storage.name : `${storage.name} on ${storage.node ?? 'an unknown node'}`,
+    value: `${formatFraction(fraction)}${capacity}`,
+    usage: fraction === null ? null : { metric: 'usage', fraction },
+  }
 }
-
-const storageRow = (storage: StorageView): SlideRow => ({
-  id: storage.id,
-  state: storage.missing ? 'missing' : storage.status,
-  title: storage.shared ? storage.name : `${storage.name} on ${storage.node ?? '?'}`,
-  value: `${known(safeRatio(storage.used, storage.total))}${storage.total === null ? '' : ` of ${formatBytes(storage.total)}`}`,
-  usage: used(storage),
-})
 
 const eventRow = (event: EventView): SlideRow => ({
   id: String(event.id),
@@ -74,13 +77,10 @@ const eventRow = (event: EventView): SlideRow => ({
   usage: null,
 })
 
-const top = (rows: readonly SlideRow[]): readonly SlideRow[] =>
-  [...rows].sort((a, b) => (b.usage?.fraction ?? -1) - (a.usage?.fraction ?? -1)).slice(0, MOST)
-
-const word = (id: string, title: string): SlideRow => ({ id, state: 'unknown', title, value: '', usage: null })
-
-/** What a display goes through for one cluster, what needs eyes first; a view without rows is left out, and so is what
- * is measured while nothing can be. Null for the events says that they could not be read. */
+/**
+ * Builds one cluster's slides, problems first. Empty slides are omitted, and so are metrics that are not current.
+ * `events` is null if the events could not be loaded.
+ */
 export function buildSlides(
   cluster: Cluster,
   live: LiveStatus,
@@ -88,37 +88,40 @@ export function buildSlides(
   now: number,
   server: ServerHealth = null,
 ): readonly Slide[] {
-  const { findings, summary: sentence } = summarizeHealth(cluster, live, server)
-  const seeing = live === 'live'
+  const { findings, summary } = summarizeHealth(cluster, live, server)
+  const isLive = live === 'live'
   const { access } = cluster.header
-  const measured = (what: string, allowed: boolean | undefined, rows: readonly SlideRow[]) => {
-    if (!seeing) {
+  const rankByUsage = (subject: string, visible: boolean | undefined, rows: readonly SlideRow[]) => {
+    if (!isLive) {
       return []
     }
-    return allowed === false ? [word('hidden', `The token may not see ${what}`)] : top(rows)
+    if (visible === false) {
+      return [messageRow('hidden', `No permission to view ${subject}`)]
+    }
+    return rows.toSorted((a, b) => (b.usage?.fraction ?? -1) - (a.usage?.fraction ?? -1))
   }
-  const nodes = [...cluster.nodes.values()].filter((node) => node.status === 'online' && !node.missing)
-  const storages = [...cluster.storages.values()].filter((storage) => storage.status === 'available')
-  const late = (events ?? []).filter((event) => now - Date.parse(event.at) < LATELY)
   const slide = (id: string, title: string, rows: readonly SlideRow[]): Slide => ({
     id: `${cluster.key} ${id}`,
     cluster: cluster.key,
     title,
-    rows,
+    rows: rows.slice(0, MAX_ROWS),
   })
+  const nodes = [...cluster.nodes.values()].filter((node) => node.status === 'online' && !node.missing)
+  const storages = [...cluster.storages.values()].filter((storage) => storage.status === 'available')
+  const errorRows = events?.filter((event) => now - Date.parse(event.at) < RECENT_ERROR_MS).map(eventRow)
   return [
-    slide('sight', cluster.header.name, seeing ? [] : [word('sight', sentence)]),
-    slide('eyes', 'To look at', findings.slice(0, MOST).map(eyes)),
-    slide('nodes', 'Busiest nodes', measured('nodes', access?.canSeeNodes, nodes.map(nodeRow))),
+    slide('status', cluster.header.name, isLive ? [] : [messageRow('status', summary)]),
+    slide('problems', 'Problems', findings.map(findingRow)),
+    slide('nodes', 'Busiest nodes', rankByUsage('nodes', access?.canSeeNodes, nodes.map(nodeRow))),
     slide(
       'storages',
       'Fullest storage',
-      measured('storage', access?.canSeeStorage, storages.map(storageRow)),
+      rankByUsage('storage', access?.canSeeStorage, storages.map(storageRow)),
     ),
     slide(
       'errors',
-      'Errors of the last day',
-      events ? late.slice(0, MOST).map(eventRow) : [word('unread', 'Errors could not be read')],
+      'Errors in the last 24 hours',
+      errorRows ?? [messageRow('failed', 'Cannot load recent errors')],
     ),
   ].filter(({ rows }) => rows.length > 0)
 }

@@ -1,27 +1,27 @@
-import { create } from 'zustand'
+import { createStore } from '../../lib/createStore.ts'
 
-/** Takes the display's token out of the address before anything else can see it. */
-function take(): string | null {
-  const given = location.pathname === '/wall' ? location.hash.slice(1) : ''
-  if (given === '') {
+/** Returns the display's token and removes it from the URL before other code can read it. */
+function takeTokenFromUrl(): string | null {
+  const token = location.pathname === '/wall' ? location.hash.slice(1) : ''
+  if (token === '') {
     return null
   }
   history.replaceState(null, '', '/wall')
-  return given
+  return token
 }
 
-interface Wall {
-  /** That of the link which was opened last; null without one. */
+interface WallState {
+  /** The token of the link that was opened last. */
   readonly token: string | null
-  /** Why the display was not let in, in the server's words. */
+  /** The server's reason for rejecting the token. */
   readonly error: string | null
 }
 
-export const useWallStore = create<Wall>(() => ({ token: take(), error: null }))
+export const useWallStore = createStore<WallState>('wall', () => ({ token: takeTokenFromUrl(), error: null }))
 
-// A link that is pasted where the page is open already loads nothing anew.
+// Pasting a link into the open page changes only the fragment and does not reload it.
 addEventListener('hashchange', () => {
-  const token = take()
+  const token = takeTokenFromUrl()
   if (token !== null) {
     useWallStore.setState({ token, error: null })
   }

@@ -1,83 +1,119 @@
-import { useEffect, useMemo, useRef } from 'react'
+import { type ReactNode, useEffect, useMemo, useRef } from 'react'
 import { prefersReducedMotion } from '../../../lib/animate.ts'
 import { onResize } from '../../../lib/canvas.ts'
-import { formatPercent } from '../../../lib/format.ts'
+import { formatCount, formatPercent, UNKNOWN } from '../../../lib/format.ts'
 import { useLayoutStore } from '../../appearance/layoutStore.ts'
 import { useThemeKey } from '../../appearance/theme.ts'
-import type { Cluster } from '../../clusters/clusterState.ts'
+import { countGuests } from '../../clusters/countGuests.ts'
 import { clusterUsage } from '../../clusters/trendStore.ts'
+import type { ClusterStatus } from '../../clusters/useClusterStatuses.ts'
 import { readGlobePalette } from './geometry.ts'
-import { type NodeSector, buildSectors } from './model.ts'
+import { createGlobeRenderer, type GlobeRenderer } from './globeRenderer.ts'
+import { buildSectors, type NodeSector } from './model.ts'
 import { drawRing } from './ring.ts'
-import { type GlobeRenderer, createGlobeRenderer } from './globeRenderer.ts'
 import './globe.css'
 
-/** The globe between the four figures of the cluster; fills what it is put into. */
-export function GlobeView({ cluster }: { cluster: Cluster }) {
-  const list = useMemo(() => buildSectors(cluster), [cluster])
-  const guests = [...cluster.guests.values()].filter((guest) => !guest.template)
-  const running = guests.filter((guest) => guest.status === 'running').length
-  const online = list.filter((sector) => sector.state === 'online').length
-  const { cpu, memory } = clusterUsage(cluster)
+/** Only clusters with current data count as online, running or in use. */
+function getTotals(clusters: readonly ClusterStatus[], sectors: readonly NodeSector[]) {
+  const states = clusters.flatMap(({ state }) => state ?? [])
+  const liveStates = clusters.flatMap(({ state, live }) => (state && live === 'live' ? [state] : []))
+  const { total, templates } = countGuests(states.flatMap(({ guests }) => [...guests.values()]))
+  const { running } = countGuests(liveStates.flatMap(({ guests }) => [...guests.values()]))
+  const online = sectors.filter(({ state }) => state === 'online').length
+  const formatShare = (part: number, whole: number) =>
+    liveStates.length === 0 || whole === 0 ? UNKNOWN : `${part}/${whole}`
+  return {
+    nodes: formatShare(online, sectors.length),
+    guests: formatShare(running, total),
+    templates,
+    ...clusterUsage(...liveStates),
+    description:
+      liveStates.length === 0
+        ? 'No current data'
+        : `${online} of ${formatCount(sectors.length, 'node')} online, ${running} of ${formatCount(total, 'guest')} running`,
+  }
+}
+
+interface Props {
+  readonly clusters: readonly ClusterStatus[]
+  readonly children?: ReactNode
+}
+
+/** The globe with the totals of its clusters. It fills its container. */
+export function GlobeView({ clusters, children }: Props) {
+  const sectors = useMemo(() => buildSectors(clusters), [clusters])
+  const { nodes, guests, templates, cpu, memory, description } = getTotals(clusters, sectors)
   return (
-    <div className="globe-stage">
-      <dl className="globe-stats">
-        <Stat name="Nodes" value={list.length > 0 ? `${online}/${list.length}` : '—'} note="online" />
-        <Stat
-          name="Guests"
-          value={guests.length > 0 ? running.toLocaleString('en') : '—'}
-          note={guests.length > 0 ? `running of ${guests.length.toLocaleString('en')}` : 'none seen'}
-        />
-      </dl>
-      <Sphere
-        list={list}
-        label={`${online} of ${list.length} nodes online, ${running} of ${guests.length} guests running`}
-      />
-      <dl className="globe-stats globe-stats-right">
-        <Stat name="CPU" value={formatPercent(cpu)} note="of all cores" />
-        <Stat name="Memory" value={formatPercent(memory)} note="of all nodes" />
+    <div className="globe">
+      <GlobeCanvas sectors={sectors} label={description} />
+      {children}
+      <dl className="globe-totals">
+        <Total label="Nodes online" value={nodes} />
+        <Total label="Guests running" value={guests}>
+          {templates > 0 && <small>plus {formatCount(templates, 'template')}</small>}
+        </Total>
+        <Total label="CPU" value={formatPercent(cpu)} />
+        <Total label="Memory" value={formatPercent(memory)} />
       </dl>
     </div>
   )
 }
 
-const Stat = ({ name, value, note }: { name: string; value: string; note: string }) => (
-  <div className="stat">
-    <dt>{name}</dt>
+export const GlobeLegend = () => (
+  <p className="globe-legend" aria-hidden="true">
+    <span>
+      <i /> Guest
+    </span>
+    <span>
+      <i data-problem /> Problem
+    </span>
+    <span>Rings: CPU (inner), memory (outer)</span>
+  </p>
+)
+
+const Total = ({ label, value, children }: { label: string; value: string; children?: ReactNode }) => (
+  <div>
+    <dt>{label}</dt>
     <dd>
-      <b>{value}</b>
-      <span>{note}</span>
+      <span className="figure">{value}</span>
+      {children}
     </dd>
   </div>
 )
 
-function Sphere({ list, label }: { list: readonly NodeSector[]; label: string }) {
-  const ring = useRef<HTMLCanvasElement>(null)
-  const sphere = useRef<GlobeRenderer>(null)
+function GlobeCanvas({
+  sectors,
+  label,
+}: {
+  readonly sectors: readonly NodeSector[]
+  readonly label: string
+}) {
+  const ringRef = useRef<HTMLCanvasElement>(null)
+  const rendererRef = useRef<GlobeRenderer>(null)
   const mode = useLayoutStore((layout) => layout.mode)
-  const look = useThemeKey()
+  const themeKey = useThemeKey()
   useEffect(() => {
-    const turning = ring.current && createGlobeRenderer(ring.current)
-    sphere.current = turning
-    return () => turning?.stop()
+    const renderer = ringRef.current && createGlobeRenderer(ringRef.current)
+    rendererRef.current = renderer
+    return () => renderer?.stop()
   }, [])
-  // biome-ignore lint/correctness/useExhaustiveDependencies: the colours follow the look
+  // biome-ignore lint/correctness/useExhaustiveDependencies: the colors depend on the theme
   useEffect(() => {
-    const element = ring.current
-    if (!element) {
+    const ring = ringRef.current
+    if (!ring) {
       return
     }
-    const colours = readGlobePalette()
-    const still = mode === 'minimal' || prefersReducedMotion()
-    // Also calls back the first time, once the page is laid out.
-    return onResize(element, () => {
-      drawRing(element, list, colours)
-      sphere.current?.show(list, colours, still)
+    const palette = readGlobePalette()
+    const paused = mode === 'minimal' || prefersReducedMotion()
+    // The observer also fires after the first layout.
+    return onResize(ring, () => {
+      drawRing(ring, sectors, palette)
+      rendererRef.current?.show(sectors, palette, paused)
     })
-  }, [list, mode, look])
+  }, [sectors, mode, themeKey])
   return (
     <div className="globe-canvas">
-      <canvas ref={ring} role="img" aria-label={label} />
+      <canvas ref={ringRef} role="img" aria-label={label} />
     </div>
   )
 }

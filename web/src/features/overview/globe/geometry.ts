@@ -2,24 +2,18 @@ import { getCssVariable } from '../../../lib/canvas.ts'
 
 export const FULL_CIRCLE = Math.PI * 2
 
-export interface GlobePalette {
-  readonly accent: string
-  readonly track: string
-  readonly soft: string
-  readonly red: string
-  readonly orange: string
-  readonly mono: string
-}
-
-export const readGlobePalette = (): GlobePalette => ({
+export const readGlobePalette = () => ({
   accent: getCssVariable('--accent'),
   track: getCssVariable('--track'),
   soft: getCssVariable('--soft'),
-  red: getCssVariable('--red'),
-  orange: getCssVariable('--orange'),
-  mono: getCssVariable('--mono'),
+  ok: getCssVariable('--ok'),
+  warn: getCssVariable('--warn'),
+  bad: getCssVariable('--bad'),
+  font: getCssVariable('--sans'),
 })
 
-/** Leaves room for the ring and, `size` pixels high, the names around it. */
-export const getGlobeRadius = (width: number, height: number, size: number): number =>
-  Math.max(20, Math.min(width / 2 - 32 - 4 * size, height / 2 - 20 - 2 * size))
+export type GlobePalette = Readonly<ReturnType<typeof readGlobePalette>>
+
+/** Leaves room for the ring and the node labels around it. */
+export const getGlobeRadius = (width: number, height: number, fontSize: number): number =>
+  Math.max(20, Math.min(width / 2 - 32 - 4 * fontSize, height / 2 - 20 - 2 * fontSize))

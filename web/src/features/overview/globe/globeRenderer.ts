@@ -1,17 +1,17 @@
-import { getPixelRatio } from '../../../lib/canvas.ts'
 import { afterPageLoad } from '../../../lib/afterPageLoad.ts'
+import { getPixelRatio } from '../../../lib/canvas.ts'
 import { type GlobePalette, getGlobeRadius } from './geometry.ts'
-import type { NodeSector } from './model.ts'
 import type { GlobeWorkerMessage } from './globeRenderer.worker.ts'
+import type { NodeSector } from './model.ts'
 
 export interface GlobeRenderer {
-  show(list: readonly NodeSector[], palette: GlobePalette, still: boolean): void
+  show(sectors: readonly NodeSector[], palette: GlobePalette, paused: boolean): void
   stop(): void
 }
 
 /**
- * Puts a turning globe behind `ring`. It is drawn outside the page's own thread, which would else lay out and paint
- * several times a second for it.
+ * Adds a rotating globe behind `ring`. A worker draws it, so that the main thread does not lay out and paint for each
+ * frame.
  */
 export function createGlobeRenderer(ring: HTMLCanvasElement): GlobeRenderer | null {
   const canvas = document.createElement('canvas')
@@ -19,26 +19,30 @@ export function createGlobeRenderer(ring: HTMLCanvasElement): GlobeRenderer | nu
     return null
   }
   canvas.setAttribute('aria-hidden', 'true')
-  let [worker, shown]: [Worker | null, GlobeWorkerMessage | null] = [null, null]
-  const begin = () => {
+  let worker: Worker | null = null
+  let latestScene: GlobeWorkerMessage | null = null
+  const start = () => {
     ring.before(canvas)
     worker = new Worker(new URL('./globeRenderer.worker.ts', import.meta.url), { type: 'module' })
     const offscreen = canvas.transferControlToOffscreen()
     worker.postMessage({ canvas: offscreen } satisfies GlobeWorkerMessage, [offscreen])
-    if (shown) {
-      worker.postMessage(shown)
+    if (latestScene) {
+      worker.postMessage(latestScene)
     }
   }
-  const cancel = afterPageLoad(begin)
+  const cancel = afterPageLoad(start)
   return {
-    show: (list, palette, still) => {
+    show: (sectors, palette, paused) => {
       const { clientWidth: width, clientHeight: height } = ring
       if (width === 0 || height === 0) {
         return
       }
-      const room = getGlobeRadius(width, height, Number.parseFloat(getComputedStyle(ring).fontSize))
-      shown = { scene: { list, palette, width, height, density: getPixelRatio(), radius: room }, still }
-      worker?.postMessage(shown)
+      const radius = getGlobeRadius(width, height, Number.parseFloat(getComputedStyle(ring).fontSize))
+      latestScene = {
+        scene: { sectors, palette, width, height, pixelRatio: getPixelRatio(), radius },
+        paused,
+      }
+      worker?.postMessage(latestScene)
     },
     stop: () => {
       cancel()

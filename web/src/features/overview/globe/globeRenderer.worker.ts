@@ -1,33 +1,35 @@
 import { animate } from '../../../lib/animate.ts'
 import { drawSphere, type GlobeScene } from './sphere.ts'
 
-/** First the canvas, once; then what to draw on it, whenever that changes. */
-export type GlobeWorkerMessage = { readonly canvas: OffscreenCanvas } | { readonly scene: GlobeScene; readonly still: boolean }
+/** The first message transfers the canvas. Each later message replaces the scene. */
+export type GlobeWorkerMessage =
+  | { readonly canvas: OffscreenCanvas }
+  | { readonly scene: GlobeScene; readonly paused: boolean }
 
 const RADIANS_PER_SECOND = 0.08
-/** Nodes; with more, the spots are many and drawn less often. */
-const FEW = 12
+/** With more nodes than this, the frame rate is reduced. */
+const LARGE_CLUSTER_NODES = 12
 
 let canvas: OffscreenCanvas | undefined
-let turn = 0.5
-let last = 0
-let stop = () => {}
+let rotation = 0.5
+let lastFrameTime = 0
+let stopAnimation = () => {}
 
 self.onmessage = ({ data }: MessageEvent<GlobeWorkerMessage>) => {
   if ('canvas' in data) {
     canvas = data.canvas
     return
   }
-  const { scene, still } = data
-  const paint = () => canvas && drawSphere(canvas, scene, turn)
-  stop()
+  const { scene, paused } = data
+  const paint = () => canvas && drawSphere(canvas, scene, rotation)
+  stopAnimation()
   paint()
-  if (still) {
+  if (paused) {
     return
   }
-  stop = animate(scene.list.length > FEW ? 4 : 15, (now) => {
-    turn += RADIANS_PER_SECOND * Math.min(0.2, Math.max(0, now - last))
-    last = now
+  stopAnimation = animate(scene.sectors.length > LARGE_CLUSTER_NODES ? 4 : 15, (now) => {
+    rotation += RADIANS_PER_SECOND * Math.min(0.2, Math.max(0, now - lastFrameTime))
+    lastFrameTime = now
     paint()
   })
 }

@@ -1,68 +1,98 @@
-import type { Cluster } from '../../clusters/clusterState.ts'
+import type { GuestView, NodeView } from '../../../contract/hubs.gen.ts'
+import { safeRatio } from '../../../lib/format.ts'
+import type { ClusterStatus } from '../../clusters/useClusterStatuses.ts'
+import { FULL_CIRCLE } from './geometry.ts'
 
 export interface GuestPoint {
   readonly longitude: number
   readonly latitude: number
   readonly load: number | null
-  readonly state: 'running' | 'still' | 'unknown'
+  readonly state: 'running' | 'stopped' | 'unknown' | 'problem'
 }
 
 export interface NodeSector {
   readonly name: string
-  readonly state: 'online' | 'offline' | 'unknown'
+  /** `down` means that the node is offline or its cluster is unreachable. */
+  readonly state: 'online' | 'down' | 'unknown'
+  readonly hasProblem: boolean
   readonly cpu: number | null
   readonly memory: number | null
-  readonly spots: readonly GuestPoint[]
+  readonly points: readonly GuestPoint[]
 }
 
-const TURN = Math.PI * 2
-/** More than these cannot be told apart on a globe of this size. */
-const MOST_SPOTS = 1_500
+/** More points cannot be distinguished at this size. Guests with a problem of their own are always drawn. */
+const MAX_POINTS = 1_500
 
+/** The Halton sequence spreads points evenly without a visible grid. */
 function halton(index: number, base: number): number {
-  let [result, fraction] = [0, 1]
-  for (let i = index; i > 0; i = Math.floor(i / base)) {
+  let result = 0
+  let fraction = 1
+  for (let rest = index; rest > 0; rest = Math.floor(rest / base)) {
     fraction /= base
-    result += fraction * (i % base)
+    result += fraction * (rest % base)
   }
   return result
 }
 
-const stateOf = (status: string, missing: boolean): GuestPoint['state'] => {
-  if (missing || status === 'unknown') {
-    return 'unknown'
+function getNodeState({ live }: ClusterStatus, node: NodeView): NodeSector['state'] {
+  if (live === 'blind' || (live === 'live' && node.status === 'offline')) {
+    return 'down'
   }
-  return status === 'running' ? 'running' : 'still'
+  return live === 'live' && node.status === 'online' && !node.missing ? 'online' : 'unknown'
 }
 
-/** Each node is a slice of the globe, and its guests are spread over it. */
-export function buildSectors(cluster: Pick<Cluster, 'nodes' | 'guests'>): readonly NodeSector[] {
-  const nodes = [...cluster.nodes.values()].sort((a, b) =>
-    a.name.localeCompare(b.name, 'en', { numeric: true }),
-  )
-  const spots = new Map<string, GuestPoint[]>(nodes.map((node) => [node.name, []]))
-  const places = new Map(nodes.map((node, i) => [node.name, i]))
-  const width = TURN / Math.max(1, nodes.length)
-  const stride = Math.max(1, Math.ceil(cluster.guests.size / MOST_SPOTS))
-  let count = 0
-  for (const guest of cluster.guests.values()) {
-    const mine = spots.get(guest.node)
-    if (!mine || guest.template || count++ % stride !== 0) {
-      continue
-    }
-    const i = mine.length + 1
-    mine.push({
-      longitude: (places.get(guest.node) ?? 0) * width + (halton(i, 2) - 0.5) * width * 0.84,
-      latitude: Math.asin((halton(i, 3) * 2 - 1) * 0.86),
-      load: guest.cpu,
-      state: stateOf(guest.status, guest.missing),
-    })
+function getGuestState(
+  guest: GuestView,
+  nodeState: NodeSector['state'],
+  hasProblem: boolean,
+): GuestPoint['state'] {
+  if (hasProblem || nodeState === 'down') {
+    return 'problem'
   }
-  return nodes.map((node) => ({
-    name: node.name,
-    state: node.missing ? 'unknown' : node.status,
-    cpu: node.cpu,
-    memory: node.memory !== null && node.maxMemory ? node.memory / node.maxMemory : null,
-    spots: spots.get(node.name) ?? [],
-  }))
+  if (nodeState === 'unknown' || guest.missing || guest.status === 'unknown') {
+    return 'unknown'
+  }
+  return guest.status === 'running' ? 'running' : 'stopped'
+}
+
+function listNodes(cluster: ClusterStatus) {
+  const problemTargets = new Set(cluster.health.findings.map(({ target }) => target))
+  const nodes = [...(cluster.state?.nodes.values() ?? [])]
+    .sort((a, b) => a.name.localeCompare(b.name, 'en', { numeric: true }))
+    .map((node) => ({ node, state: getNodeState(cluster, node), guests: [] as GuestView[], problemTargets }))
+  const byName = new Map(nodes.map((entry) => [entry.node.name, entry]))
+  for (const guest of cluster.state?.guests.values() ?? []) {
+    if (!guest.template) {
+      byName.get(guest.node)?.guests.push(guest)
+    }
+  }
+  return nodes
+}
+
+/** Each node is a sector of the globe, and its guests are points in that sector. */
+export function buildSectors(clusters: readonly ClusterStatus[]): readonly NodeSector[] {
+  const nodes = clusters.flatMap(listNodes)
+  const width = FULL_CIRCLE / Math.max(1, nodes.length)
+  const stride = Math.max(
+    1,
+    Math.ceil(nodes.reduce((total, { guests }) => total + guests.length, 0) / MAX_POINTS),
+  )
+  return nodes.map(({ node, state, guests, problemTargets }, nodeIndex) => {
+    const hasProblem = (guest: GuestView) => problemTargets.has(`guest/${guest.vmid}`)
+    return {
+      name: node.name,
+      state,
+      hasProblem: state === 'down' || problemTargets.has(`node/${node.name}`),
+      cpu: node.cpu,
+      memory: safeRatio(node.memory, node.maxMemory),
+      points: guests
+        .filter((guest, index) => index % stride === 0 || hasProblem(guest))
+        .map((guest, index) => ({
+          longitude: nodeIndex * width + (halton(index + 1, 2) - 0.5) * width * 0.84,
+          latitude: Math.asin((halton(index + 1, 3) * 2 - 1) * 0.86),
+          load: guest.cpu,
+          state: getGuestState(guest, state, hasProblem(guest)),
+        })),
+    }
+  })
 }

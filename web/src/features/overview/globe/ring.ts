@@ -1,85 +1,99 @@
 import { prepareCanvas } from '../../../lib/canvas.ts'
-import { type GlobePalette, getGlobeRadius, FULL_CIRCLE } from './geometry.ts'
+import { FULL_CIRCLE, type GlobePalette, getGlobeRadius } from './geometry.ts'
 import type { NodeSector } from './model.ts'
 
-interface Place {
+interface Ring {
   readonly ctx: CanvasRenderingContext2D
   readonly x: number
   readonly y: number
   readonly radius: number
   readonly palette: GlobePalette
-  /** Of the names, in pixels. */
-  readonly size: number
+  readonly fontSize: number
 }
 
-function arc(place: Place, radius: number, from: number, to: number, colour: string, width: number) {
-  const { ctx } = place
-  ctx.strokeStyle = colour
-  ctx.lineWidth = width
+const MAX_LABELS = 12
+const CPU_OFFSET = 13
+const MEMORY_OFFSET = 20
+
+function drawArc({ ctx, x, y, radius }: Ring, offset: number, start: number, angle: number, color: string) {
+  ctx.strokeStyle = color
+  ctx.lineWidth = 3.5
   ctx.beginPath()
-  ctx.arc(place.x, place.y, radius, from, to)
+  ctx.arc(x, y, radius + offset, start, start + angle)
   ctx.stroke()
 }
 
-const heat = (fraction: number, { accent, orange, red }: GlobePalette) => {
-  if (fraction > 0.92) {
-    return red
+function getUsageColor(fraction: number, { ok, warn, bad }: GlobePalette): string {
+  if (fraction >= 0.92) {
+    return bad
   }
-  return fraction > 0.8 ? orange : accent
+  return fraction >= 0.8 ? warn : ok
 }
 
-function ring(place: Place, list: readonly NodeSector[]) {
-  const width = FULL_CIRCLE / list.length
-  const gap = Math.min(0.09, width * 0.2)
-  for (const [i, sector] of list.entries()) {
-    const from = -Math.PI / 2 + i * width + gap / 2
-    const span = width - gap
-    ringPart(place, sector, from, span)
-    if (list.length <= 12) {
-      name(place, sector, from + span / 2)
+function drawSector(ring: Ring, { state, cpu, memory }: NodeSector, start: number, angle: number) {
+  const { ctx, palette } = ring
+  const trackColor = { online: palette.track, down: palette.bad, unknown: palette.soft }[state]
+  for (const [offset, fraction] of [
+    [CPU_OFFSET, cpu],
+    [MEMORY_OFFSET, memory],
+  ] as const) {
+    ctx.setLineDash(state === 'online' ? [] : [4, 4])
+    drawArc(ring, offset, start, angle, trackColor)
+    if (state === 'online' && fraction !== null) {
+      ctx.globalAlpha = 0.75
+      drawArc(ring, offset, start, angle * Math.min(1, fraction), getUsageColor(fraction, palette))
+      ctx.globalAlpha = 1
     }
   }
-  place.ctx.globalAlpha = 1
 }
 
-function ringPart(place: Place, { state, cpu, memory }: NodeSector, from: number, span: number) {
-  const { ctx, palette, radius } = place
-  const base = { online: palette.track, offline: palette.red, unknown: palette.orange }[state]
-  ctx.globalAlpha = 1
-  ctx.setLineDash(state === 'online' ? [] : [4, 4])
-  arc(place, radius + 13, from, from + span, base, 4)
-  arc(place, radius + 20, from, from + span, base, 3)
-  ctx.setLineDash([])
-  if (state !== 'online') {
-    return
+function getTextAlign(cosine: number): CanvasTextAlign {
+  if (Math.abs(cosine) < 0.25) {
+    return 'center'
   }
-  if (cpu !== null) {
-    arc(place, radius + 13, from, from + span * cpu, heat(cpu, palette), 4)
-  }
-  ctx.globalAlpha = 0.55
-  if (memory !== null) {
-    arc(place, radius + 20, from, from + span * memory, heat(memory, palette), 3)
-  }
+  return cosine > 0 ? 'left' : 'right'
 }
 
-function name({ ctx, x, y, radius, palette, size }: Place, sector: NodeSector, angle: number) {
-  const [cos, sin] = [Math.cos(angle), Math.sin(angle)]
-  ctx.globalAlpha = 1
-  ctx.fillStyle = sector.state === 'offline' ? palette.red : palette.soft
-  ctx.font = `${size}px ${palette.mono}`
+function drawLabel({ ctx, x, y, radius, palette, fontSize }: Ring, sector: NodeSector, angle: number) {
+  const cosine = Math.cos(angle)
+  ctx.fillStyle = sector.hasProblem ? palette.bad : palette.soft
+  ctx.font = `${sector.hasProblem ? 600 : 400} ${fontSize}px ${palette.font}`
   ctx.textBaseline = 'middle'
-  ctx.textAlign = Math.abs(cos) < 0.25 ? 'center' : cos > 0 ? 'left' : 'right'
-  ctx.fillText(sector.name, x + cos * (radius + 19 + size), y + sin * (radius + 21 + size))
+  ctx.textAlign = getTextAlign(cosine)
+  ctx.fillText(
+    sector.name,
+    x + cosine * (radius + 19 + fontSize),
+    y + Math.sin(angle) * (radius + 21 + fontSize),
+  )
 }
 
-/** Draws the nodes around the globe, `list` in a circle from the top. */
-export function drawRing(canvas: HTMLCanvasElement, list: readonly NodeSector[], palette: GlobePalette): void {
-  const fitted = prepareCanvas(canvas)
-  if (!fitted) {
+/** Draws the nodes around the globe, clockwise from the top. */
+export function drawRing(
+  canvas: HTMLCanvasElement,
+  sectors: readonly NodeSector[],
+  palette: GlobePalette,
+): void {
+  const prepared = prepareCanvas(canvas)
+  if (!prepared) {
     return
   }
-  const { ctx, width, height } = fitted
-  const size = Number.parseFloat(getComputedStyle(canvas).fontSize)
-  const [x, y] = [width / 2, height / 2]
-  ring({ ctx, x, y, radius: getGlobeRadius(width, height, size), palette, size }, list)
+  const { ctx, width, height } = prepared
+  const fontSize = Number.parseFloat(getComputedStyle(canvas).fontSize)
+  const ring = {
+    ctx,
+    x: width / 2,
+    y: height / 2,
+    radius: getGlobeRadius(width, height, fontSize),
+    palette,
+    fontSize,
+  }
+  const sectorAngle = FULL_CIRCLE / sectors.length
+  const gap = Math.min(0.09, sectorAngle * 0.2)
+  for (const [index, sector] of sectors.entries()) {
+    const start = -Math.PI / 2 + index * sectorAngle
+    drawSector(ring, sector, start + gap / 2, sectorAngle - gap)
+    if (sectors.length <= MAX_LABELS) {
+      drawLabel(ring, sector, start + sectorAngle / 2)
+    }
+  }
 }

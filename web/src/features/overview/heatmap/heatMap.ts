@@ -1,11 +1,11 @@
-import { prepareCanvas, getCssVariable } from '../../../lib/canvas.ts'
+import { getCssVariable, prepareCanvas } from '../../../lib/canvas.ts'
 
 export interface HeatMapCell {
-  readonly vmid: number
   readonly title: string
-  readonly state: string
-  /** 0 to 1; null when unknown. */
-  readonly heat: number | null
+  readonly href: string
+  readonly status: string
+  /** From 0 to 1, or null if unknown. */
+  readonly usage: number | null
 }
 
 export interface HeatMapGroup {
@@ -13,95 +13,119 @@ export interface HeatMapGroup {
   readonly cells: readonly HeatMapCell[]
 }
 
-export interface HeatMapBox {
+interface HeatMapBox {
   readonly cell: HeatMapCell
   readonly x: number
   readonly y: number
 }
 
 export interface HeatMapLayout {
-  readonly size: number
+  readonly cellSize: number
   readonly height: number
   readonly boxes: readonly HeatMapBox[]
-  readonly names: readonly { readonly name: string; readonly y: number }[]
+  readonly labels: readonly { readonly name: string; readonly y: number }[]
 }
 
-const LABEL = 92
-const MIN = 5
-const MAX = 24
+const LABEL_WIDTH = 80
+const GROUP_GAP = 6
+const MIN_CELL_SIZE = 5
+const MAX_CELL_SIZE = 32
+const MAX_LABELS = 12
+const WARNING_THRESHOLD = 0.8
+const CRITICAL_THRESHOLD = 0.92
 
-/** Rows of cells, a group under another, as large as a height of about `room` allows. */
-export function layoutHeatMap(groups: readonly HeatMapGroup[], width: number, room: number): HeatMapLayout {
-  const labelled = groups.length <= 12
-  const left = labelled ? LABEL : 0
-  const list = labelled ? groups : [{ name: '', cells: groups.flatMap((group) => group.cells) }]
-  const rowsAt = (size: number) => {
-    const columns = Math.max(1, Math.floor((width - left) / size))
-    return list.reduce((rows, group) => rows + Math.max(1, Math.ceil(group.cells.length / columns)), 0)
+/** Stacks the groups as rows of cells, with the largest cell size that fits `targetHeight`. */
+export function layoutHeatMap(
+  groups: readonly HeatMapGroup[],
+  width: number,
+  targetHeight: number,
+): HeatMapLayout {
+  const labelled = groups.length <= MAX_LABELS
+  const left = labelled ? LABEL_WIDTH : 0
+  const sections = labelled ? groups : [{ name: '', cells: groups.flatMap((group) => group.cells) }]
+  const countColumns = (size: number) => Math.max(1, Math.floor((width - left) / size))
+  const getHeight = ({ cells }: HeatMapGroup, size: number) =>
+    Math.max(1, Math.ceil(cells.length / countColumns(size))) * size + GROUP_GAP
+  const getTotalHeight = (size: number) =>
+    sections.reduce((total, section) => total + getHeight(section, size), 0)
+
+  let cellSize = MAX_CELL_SIZE
+  while (cellSize > MIN_CELL_SIZE && getTotalHeight(cellSize) > targetHeight) {
+    cellSize--
   }
-  let size = MAX
-  while (size > MIN && rowsAt(size) * size + list.length * 6 > room) {
-    size--
-  }
-  const columns = Math.max(1, Math.floor((width - left) / size))
+  const columns = countColumns(cellSize)
   const boxes: HeatMapBox[] = []
-  const names: { name: string; y: number }[] = []
+  const labels: { name: string; y: number }[] = []
   let y = 0
-  for (const group of list) {
-    names.push({ name: group.name, y: y + size / 2 })
-    for (const [i, cell] of group.cells.entries()) {
-      boxes.push({ cell, x: left + (i % columns) * size, y: y + Math.floor(i / columns) * size })
+  for (const section of sections) {
+    labels.push({ name: section.name, y: y + cellSize / 2 })
+    for (const [index, cell] of section.cells.entries()) {
+      boxes.push({
+        cell,
+        x: left + (index % columns) * cellSize,
+        y: y + Math.floor(index / columns) * cellSize,
+      })
     }
-    y += Math.max(1, Math.ceil(group.cells.length / columns)) * size + 6
+    y += getHeight(section, cellSize)
   }
-  return { size, height: Math.max(size, y - 6), boxes, names }
+  return { cellSize, height: Math.max(cellSize, y - GROUP_GAP), boxes, labels }
 }
 
-export function drawHeatMap(canvas: HTMLCanvasElement, { size, boxes, names }: HeatMapLayout, hovered: number | null): void {
-  const fitted = prepareCanvas(canvas)
-  if (!fitted) {
+function getTone(usage: number) {
+  if (usage >= CRITICAL_THRESHOLD) {
+    return 'bad'
+  }
+  return usage >= WARNING_THRESHOLD ? 'warn' : 'ok'
+}
+
+export function drawHeatMap(
+  canvas: HTMLCanvasElement,
+  layout: HeatMapLayout,
+  hoveredHref: string | null,
+): void {
+  const ctx = prepareCanvas(canvas)?.ctx
+  if (!ctx) {
     return
   }
-  const { ctx } = fitted
-  const [accent, soft, track, orange, red, text] = [
-    '--accent',
-    '--soft',
-    '--track',
-    '--orange',
-    '--red',
-    '--text',
-  ].map(getCssVariable) as [string, string, string, string, string, string]
-  ctx.font = `12px ${getCssVariable('--mono')}`
-  ctx.textBaseline = 'middle'
-  ctx.fillStyle = soft
-  for (const { name, y } of names) {
-    ctx.fillText(name, 0, y, LABEL - 10)
+  const colors = {
+    ok: getCssVariable('--ok'),
+    warn: getCssVariable('--warn'),
+    bad: getCssVariable('--bad'),
+    soft: getCssVariable('--soft'),
+    track: getCssVariable('--track'),
+    text: getCssVariable('--text'),
   }
-  const side = size - (size > 8 ? 3 : 1)
-  for (const { cell, x, y } of boxes) {
-    ctx.globalAlpha = 1
-    ctx.fillStyle = track
+  ctx.font = `12px ${getCssVariable('--sans')}`
+  ctx.textBaseline = 'middle'
+  ctx.fillStyle = colors.soft
+  for (const { name, y } of layout.labels) {
+    ctx.fillText(name, 0, y, LABEL_WIDTH - 10)
+  }
+  const side = layout.cellSize - (layout.cellSize > 8 ? 3 : 1)
+  for (const { cell, x, y } of layout.boxes) {
+    ctx.fillStyle = colors.track
     ctx.fillRect(x, y, side, side)
-    if (cell.state === 'running' && cell.heat !== null) {
-      ctx.globalAlpha = 0.22 + 0.78 * Math.min(1, cell.heat)
-      ctx.fillStyle = cell.heat > 0.9 ? red : accent
+    if (cell.status === 'running' && cell.usage !== null) {
+      ctx.globalAlpha = 0.22 + 0.78 * Math.min(1, cell.usage)
+      ctx.fillStyle = colors[getTone(cell.usage)]
       ctx.fillRect(x, y, side, side)
-    } else if (cell.state !== 'stopped' && cell.state !== 'template') {
       ctx.globalAlpha = 1
-      ctx.strokeStyle = orange
+    } else if (cell.status !== 'stopped') {
+      ctx.strokeStyle = colors.warn
       ctx.lineWidth = 1
       ctx.strokeRect(x + 0.5, y + 0.5, side - 1, side - 1)
     }
-    if (cell.vmid !== hovered) {
-      continue
+    if (cell.href === hoveredHref) {
+      ctx.strokeStyle = colors.text
+      ctx.lineWidth = 2
+      ctx.strokeRect(x - 1, y - 1, side + 2, side + 2)
     }
-    ctx.globalAlpha = 1
-    ctx.strokeStyle = text
-    ctx.lineWidth = 2
-    ctx.strokeRect(x - 1, y - 1, side + 2, side + 2)
   }
-  ctx.globalAlpha = 1
 }
 
-export const hitTest = ({ boxes, size }: HeatMapLayout, x: number, y: number): HeatMapBox | null =>
-  boxes.find((box) => x >= box.x && x < box.x + size && y >= box.y && y < box.y + size) ?? null
+export const findCellAt = (
+  { boxes, cellSize }: HeatMapLayout,
+  x: number,
+  y: number,
+): HeatMapCell | undefined =>
+  boxes.find((box) => x >= box.x && x < box.x + cellSize && y >= box.y && y < box.y + cellSize)?.cell

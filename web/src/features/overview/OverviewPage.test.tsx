@@ -1,0 +1,137 @@
+import { act, fireEvent, screen, within } from '@testing-library/react'
+import { afterEach, beforeEach, expect, it, vi } from 'vitest'
+import { buildClusterView, buildGuest, clusterHeader } from '../../../tests/support/clusterFixtures.ts'
+import { healthDetails, healthProblem } from '../../../tests/support/health.ts'
+import { mockFetch } from '../../../tests/support/mockFetch.ts'
+import { renderWithProviders } from '../../../tests/support/render.tsx'
+import type { ClusterView } from '../../contract/hubs.gen.ts'
+import { useClockStore } from '../../lib/clockStore.ts'
+import { useConnectionStore } from '../../lib/connectionStore.ts'
+import { useSessionStore } from '../auth/store.ts'
+import { useClusterListStore } from '../clusters/clusterListStore.ts'
+import { clusterFromView } from '../clusters/clusterState.ts'
+import { useHealthStore } from '../clusters/healthStore.ts'
+import { markClusterUpdated, setCluster, useClusterStore } from '../clusters/store.ts'
+import OverviewPage from './OverviewPage.tsx'
+
+const runTool = vi.hoisted(() => vi.fn())
+vi.mock('../actions/runTool.ts', () => ({ runTool }))
+// The test DOM has no canvas.
+vi.mock('./globe/globeRenderer.ts', () => ({ createGlobeRenderer: () => null }))
+
+const guests = [
+  buildGuest(100, { name: 'idle', cpu: 0.01, memory: 3 * 2 ** 30 }),
+  buildGuest(101, { name: 'busy', cpu: 0.9 }),
+  buildGuest(102, { status: 'stopped' }),
+  buildGuest(900, { status: 'stopped', template: true }),
+]
+
+function addCluster(key: string, change: Partial<ClusterView> = {}) {
+  setCluster(clusterFromView(buildClusterView(key, guests, change), 1))
+  markClusterUpdated(key)
+}
+
+function renderOverview(cluster: string, incidents: readonly object[] = []) {
+  const items = [
+    { cluster: 'a', vmid: 102, name: 'guest-102', state: 'none', lastTask: null },
+    { cluster: 'a', vmid: 100, name: 'idle', state: 'ok', lastTask: null },
+  ]
+  mockFetch({
+    [`GET /api/backups/coverage${cluster && `?cluster=${cluster}`}`]: {
+      status: 200,
+      body: { items, unavailable: [] },
+    },
+    'GET /api/incidents?cluster=a&state=open&limit=200': {
+      status: 200,
+      body: { items: incidents, next: null },
+    },
+  })
+  renderWithProviders(<OverviewPage cluster={cluster} params={{}} />)
+}
+
+const panel = (name: string) => within(screen.getByRole('region', { name }))
+
+beforeEach(() => {
+  useClockStore.setState({ now: Date.now() })
+  useConnectionStore.setState({ status: 'connected' })
+  useSessionStore.setState({ status: 'signedIn', role: 'viewer' })
+  useClusterStore.setState({ clusters: {} })
+  useClusterListStore.setState({ list: null })
+  useHealthStore.setState({ all: { a: healthDetails() }, failed: false })
+  addCluster('a')
+})
+afterEach(() => vi.unstubAllGlobals())
+
+it('has six panels, health first, and does not count templates as guests', () => {
+  renderOverview('a')
+  expect(screen.getAllByRole('heading', { level: 2 }).map((heading) => heading.textContent)).toEqual([
+    'Health',
+    'Nodes',
+    'Top consumers',
+    'Backup coverage',
+    'Storage',
+    'Cluster map',
+  ])
+  expect(screen.getByTestId('health').textContent).toContain('Healthy')
+  expect(panel('Nodes').getByText('2 of 3 guests running')).toBeTruthy()
+  expect(panel('Cluster map').getByText('2/3')).toBeTruthy()
+  expect(panel('Cluster map').getByText('plus 1 template')).toBeTruthy()
+})
+
+it('ranks running guests by the selected metric', () => {
+  renderOverview('a')
+  const names = () =>
+    panel('Top consumers')
+      .getAllByRole('listitem')
+      .map((item) => item.querySelector('a')?.textContent)
+  expect(names()).toEqual(['busy', 'idle'])
+  fireEvent.click(panel('Top consumers').getByRole('radio', { name: 'Memory' }))
+  expect(names()).toEqual(['idle', 'busy'])
+})
+
+it('links to the guests without a backup', async () => {
+  renderOverview('a')
+  const link = await screen.findByRole('link', { name: '1 guest without a backup' })
+  expect(link.getAttribute('href')).toBe('/c/a/guests?backup=none')
+})
+
+it('links a failed backup to its task log and offers the fix as a button', async () => {
+  useSessionStore.setState({ role: 'operator' })
+  const problem = healthProblem({
+    level: 'warning',
+    target: 'guest/100',
+    title: 'Backup failed',
+    incidentId: 'i1',
+  })
+  useHealthStore.setState({
+    all: { a: healthDetails({ level: 'warning', problemCount: 1 }, { problems: [problem] }) },
+  })
+  const offers = [{ tool: 'backup_guest', arguments: '{"guest":100}', inWords: 'Back up idle (100)' }]
+  const evidence = [{ what: 'task', seen: 'UPID:pve1:1' }]
+  renderOverview('a', [{ id: 'i1', cluster: 'a', kind: 'backup-failed', state: 'open', evidence, offers }])
+
+  fireEvent.click(await panel('Health').findByRole('button', { name: /^Back up/ }))
+  expect(runTool).toHaveBeenCalledWith(expect.objectContaining({ args: { guest: 100, cluster: 'a' } }))
+  const href = screen.getByRole('link', { name: 'Backup failed' }).getAttribute('href')
+  expect(decodeURIComponent(href ?? '')).toBe('/c/a/tasks?upid=UPID:pve1:1')
+})
+
+it('shows nothing as healthy once the cluster is unreachable', async () => {
+  renderOverview('a')
+  await screen.findByText(/Up to date: 1/)
+  act(() => addCluster('a', { header: { ...clusterHeader, blindSince: '2026-01-31T12:00:00Z' } }))
+
+  expect(screen.getByTestId('health').dataset.level).toBe('critical')
+  expect(screen.getByTestId('health').textContent).toContain('Unreachable')
+  expect(screen.getByRole('link', { name: 'pve1, unknown' })).toBeTruthy()
+  expect(screen.getByRole('img', { name: 'No current data' })).toBeTruthy()
+  expect(screen.queryByText(/Up to date/)).toBeNull()
+})
+
+it('does not report all clusters as healthy while one has no data', () => {
+  const list = ['a', 'b'].map((key) => ({ key, name: key, paused: false, origin: 'added' }) as const)
+  useClusterListStore.setState({ list })
+  renderOverview('')
+  expect(screen.getByTestId('health').dataset.level).toBe('unknown')
+  expect(screen.getByTestId('health').textContent).toContain('1 of 2 clusters healthy')
+})

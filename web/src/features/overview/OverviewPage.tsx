@@ -1,0 +1,45 @@
+import { Link } from '@tanstack/react-router'
+import { History } from 'lucide-react'
+import { Page } from '../../components/Page.tsx'
+import type { PageProps } from '../../lib/pageProps.ts'
+import { buildPath } from '../../lib/urlPath.ts'
+import { useClusterStatuses } from '../clusters/useClusterStatuses.ts'
+import { BackupCoveragePanel } from './BackupCoveragePanel.tsx'
+import { ClusterMapPanel } from './ClusterMapPanel.tsx'
+import { HealthPanel } from './health/HealthPanel.tsx'
+import { NodesPanel } from './NodesPanel.tsx'
+import { StoragePanel } from './StoragePanel.tsx'
+import { TopConsumersPanel } from './TopConsumersPanel.tsx'
+import './overview.css'
+
+export default function OverviewPage({ cluster }: PageProps) {
+  return <Overview key={cluster} scope={cluster} />
+}
+
+function Overview({ scope }: { readonly scope: string }) {
+  const clusters = useClusterStatuses(scope)
+  const [first] = clusters
+  const single = clusters.length === 1 ? first : undefined
+  return (
+    <Page
+      title="Overview"
+      status={<span className="dim">{scope === '' ? 'All clusters' : first?.name}</span>}
+      actions={
+        single && (
+          <Link className="btn btn-bare" to={buildPath('c', single.key, 'past')}>
+            <History size={14} /> Cluster history
+          </Link>
+        )
+      }
+    >
+      <div className="overview">
+        <HealthPanel scope={scope} clusters={clusters} />
+        <NodesPanel scope={scope} clusters={clusters} />
+        <TopConsumersPanel scope={scope} clusters={clusters} />
+        <BackupCoveragePanel scope={scope} clusters={clusters} />
+        <StoragePanel scope={scope} clusters={clusters} />
+        <ClusterMapPanel scope={scope} clusters={clusters} />
+      </div>
+    </Page>
+  )
+}

@@ -1,0 +1,63 @@
+import { Link } from '@tanstack/react-router'
+import { Panel } from '../../components/Panel.tsx'
+import { UsageBar } from '../../components/UsageBar.tsx'
+import type { StorageView } from '../../contract/hubs.gen.ts'
+import { capitalize, formatBytes, safeRatio } from '../../lib/format.ts'
+import { scopedPath, storagePath } from '../../lib/paths.ts'
+import { DataNotices } from './DataNotices.tsx'
+import type { PanelProps } from './panelProps.ts'
+import { type Row, rankStorages } from './rankings.ts'
+
+const MAX_STORAGES = 7
+
+export function StoragePanel({ scope, clusters }: PanelProps) {
+  const rows = rankStorages(clusters, MAX_STORAGES)
+  return (
+    <Panel
+      title="Storage"
+      className="overview-storage"
+      link={{ label: 'All storage', to: scopedPath(scope, 'storage') }}
+    >
+      <DataNotices
+        clusters={clusters}
+        subject="storage"
+        emptyTitle="No storage"
+        isEmpty={rows.length === 0}
+      />
+      <ul className="overview-list">
+        {rows.map((row) => (
+          <StorageRow key={`${row.cluster.key} ${row.item.id}`} row={row} showCluster={clusters.length > 1} />
+        ))}
+      </ul>
+    </Panel>
+  )
+}
+
+function StorageRow({ row, showCluster }: { readonly row: Row<StorageView>; readonly showCluster: boolean }) {
+  const { cluster, item: storage } = row
+  const { used, total } = storage
+  const status = storage.missing ? 'missing' : storage.status
+  const available = status === 'available'
+  const details = [
+    showCluster && cluster.name,
+    storage.shared ? 'shared' : storage.node,
+    available && used !== null && total !== null && `${formatBytes(Math.max(0, total - used))} free`,
+  ]
+  return (
+    <li className="overview-row" data-stale={cluster.live !== 'live'}>
+      <div className="overview-name">
+        <Link className="link cut" to={storagePath(cluster.key, storage)}>
+          {storage.name}
+        </Link>
+        <span className="overview-detail cut">{details.filter(Boolean).join(' · ')}</span>
+      </div>
+      {available ? (
+        <UsageBar label="Usage" fraction={safeRatio(used, total)} />
+      ) : (
+        <strong className={`overview-value ${status === 'unavailable' ? 'text-bad' : 'text-warn'}`}>
+          {capitalize(status)}
+        </strong>
+      )}
+    </li>
+  )
+}

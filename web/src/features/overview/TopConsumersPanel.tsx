@@ -1,0 +1,69 @@
+import { Link } from '@tanstack/react-router'
+import { useMemo, useState } from 'react'
+import { Panel } from '../../components/Panel.tsx'
+import { UsageBar } from '../../components/UsageBar.tsx'
+import { ViewSwitch } from '../../components/ViewSwitch.tsx'
+import type { GuestView } from '../../contract/hubs.gen.ts'
+import { formatByteRate, formatBytes, safeRatio } from '../../lib/format.ts'
+import { guestPath, scopedPath } from '../../lib/paths.ts'
+import { DataNotices } from './DataNotices.tsx'
+import type { PanelProps } from './panelProps.ts'
+import { CONSUMER_METRICS, type ConsumerMetric, getConsumption, rankGuests } from './rankings.ts'
+
+const MAX_GUESTS = 7
+
+export function TopConsumersPanel({ scope, clusters }: PanelProps) {
+  const [metric, setMetric] = useState<ConsumerMetric>('CPU')
+  const rows = useMemo(() => rankGuests(clusters, metric, MAX_GUESTS), [clusters, metric])
+  return (
+    <Panel
+      title="Top consumers"
+      className="overview-consumers"
+      actions={<ViewSwitch label="Rank by" options={CONSUMER_METRICS} value={metric} onChange={setMetric} />}
+      link={{ label: 'All guests', to: scopedPath(scope, 'guests') }}
+    >
+      <DataNotices
+        clusters={clusters}
+        subject="guests"
+        emptyTitle="No running guests"
+        isEmpty={rows.length === 0}
+      />
+      <ol className="overview-list">
+        {rows.map(({ cluster, item: guest }) => (
+          <li
+            key={`${cluster.key} ${guest.vmid}`}
+            className="overview-row"
+            data-stale={cluster.live !== 'live'}
+          >
+            <div className="overview-name">
+              <Link className="link cut" to={guestPath(cluster.key, guest.vmid)}>
+                {guest.name}
+              </Link>
+              <span className="overview-detail cut">
+                {guest.vmid} · {clusters.length > 1 ? cluster.name : guest.node}
+              </span>
+            </div>
+            <Consumption guest={guest} metric={metric} />
+          </li>
+        ))}
+      </ol>
+    </Panel>
+  )
+}
+
+function Consumption({ guest, metric }: { readonly guest: GuestView; readonly metric: ConsumerMetric }) {
+  switch (metric) {
+    case 'CPU':
+      return <UsageBar label="CPU" fraction={guest.cpu} />
+    case 'Memory':
+      return (
+        <UsageBar
+          label="Memory"
+          fraction={safeRatio(guest.memory, guest.maxMemory)}
+          text={formatBytes(guest.memory)}
+        />
+      )
+    case 'Network':
+      return <span className="overview-value">{formatByteRate(getConsumption(guest, metric))}</span>
+  }
+}

@@ -1,0 +1,39 @@
+import { useEffect, useMemo } from 'react'
+import { useClockStore } from '../../lib/clockStore.ts'
+import { useConnectionStore } from '../../lib/connectionStore.ts'
+import { loadEvents } from '../activity/events/live.ts'
+import { feedKey, useEventStore } from '../activity/events/store.ts'
+import { selectHealth, useHealthStore } from '../clusters/healthStore.ts'
+import type { ClusterStatus } from '../clusters/useClusterStatuses.ts'
+import { buildSlides, type Slide } from './slides.ts'
+
+/** The slides of all clusters, in order. */
+export function useSlides(clusters: readonly ClusterStatus[]): readonly Slide[] {
+  const feeds = useEventStore((store) => store.feeds)
+  const health = useHealthStore()
+  const connection = useConnectionStore((store) => store.status)
+  const minute = useClockStore(({ now }) => now - (now % 60_000))
+  const keys = clusters.map(({ key }) => key).join('\n')
+  // biome-ignore lint/correctness/useExhaustiveDependencies: a failed load is retried every minute and after a reconnect
+  useEffect(() => {
+    for (const key of keys.split('\n').filter(Boolean)) {
+      const status = useEventStore.getState().feeds[feedKey(key, 'error')]?.status
+      if (status === undefined || status === 'failed') {
+        void loadEvents(key, 'error', false)
+      }
+    }
+  }, [keys, connection, minute])
+  return useMemo(
+    () =>
+      clusters.flatMap(({ key, state, live }) => {
+        if (!state) {
+          return []
+        }
+        const feed = feeds[feedKey(key, 'error')]
+        const events = feed?.items ?? []
+        const failed = feed?.status === 'failed' && events.length === 0
+        return buildSlides(state, live, failed ? null : events, minute, selectHealth(health, key))
+      }),
+    [clusters, feeds, health, minute],
+  )
+}
