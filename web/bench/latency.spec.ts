@@ -75,7 +75,7 @@ test('a revoked wall display is disconnected within a second', async ({ page, br
 test('a stopped answer ends in a second tab within two seconds', async ({ page, context }) => {
   models.onMessage('endless', { content: 'and so on '.repeat(1_000) }, { chunkSize: 7, latency: 100 })
   await signIn(page, server.url, '/chat')
-  await page.getByLabel('Who answers').selectOption('Claude')
+  await page.getByRole('combobox', { name: /model/i }).selectOption('Claude')
   await page.getByLabel('Message').fill('an endless one')
   await page.getByLabel('Message').press('Enter')
   await expect(page.getByRole('log')).toContainText('and so on')
@@ -84,7 +84,10 @@ test('a stopped answer ends in a second tab within two seconds', async ({ page, 
   await expect(other.getByRole('log')).toContainText('and so on')
   const clickedAt = nextClick(page)
   await clickButton(page, 'Stop')
-  await other.getByRole('log').getByText('stopped', { exact: true }).waitFor()
+  await other
+    .getByRole('log')
+    .getByText(/^stopped$/i)
+    .waitFor()
   reportDuration('Stop clicked to answer stopped in a second tab', Date.now() - (await clickedAt), 2_000)
 })
 

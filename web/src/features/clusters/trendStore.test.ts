@@ -23,13 +23,14 @@ it('records each observation once', () => {
   recordTrendSample(clusterAt(10, 0.5))
   recordTrendSample(clusterAt(10, 0.5))
   recordTrendSample(clusterAt(20, 0.7))
-  expect(useTrendStore.getState().all.a?.nodes.get('pve1')?.cpu).toEqual([0.5, 0.7])
+  expect(useTrendStore.getState().all.a?.total.cpu).toEqual([0.5, 0.7])
   expect(useTrendStore.getState().all.a?.times).toEqual([10, 20])
 })
 
-it('records gaps for an offline node and excludes it from the total', () => {
+it('excludes an offline node and records a gap when no node reports', () => {
   recordTrendSample(clusterAt(10, 0.5))
-  expect(useTrendStore.getState().all.a?.nodes.get('pve2')?.cpu).toEqual([null])
+  recordTrendSample(clusterAt(20, null))
+  expect(useTrendStore.getState().all.a?.total.cpu).toEqual([0.5, null])
   expect(clusterUsage(clusterAt(10, 0.5))).toEqual({ cpu: 0.5, memory: 0.25 })
   expect(clusterUsage(clusterAt(10, null)).cpu).toBeNull()
 })
@@ -45,6 +46,6 @@ it('keeps clusters apart and memory bounded', () => {
   }
   recordTrendSample(clusterAt(1, 0.9, 'b'))
   expect(useTrendStore.getState().all.a?.times).toHaveLength(360)
-  expect(useTrendStore.getState().all.a?.nodes.get('pve1')?.cpu).toHaveLength(60)
+  expect(useTrendStore.getState().all.a?.total.cpu).toHaveLength(360)
   expect(useTrendStore.getState().all.b?.total.cpu).toEqual([0.9])
 })

@@ -2,26 +2,15 @@ import { createStore } from '../../lib/createStore.ts'
 import { safeRatio } from '../../lib/format.ts'
 import type { Cluster } from './clusterState.ts'
 
-export interface Trend {
-  readonly cpu: readonly (number | null)[]
-  readonly memory: readonly (number | null)[]
-}
-
-export interface TrendTotals extends Trend {
-  readonly netIn: readonly (number | null)[]
-  readonly netOut: readonly (number | null)[]
-}
+type Values = readonly (number | null)[]
 
 export interface ClusterTrend {
   readonly observedAt: string
   readonly times: readonly number[]
-  readonly total: TrendTotals
-  readonly nodes: ReadonlyMap<string, Trend>
+  readonly total: Readonly<Record<'cpu' | 'memory' | 'netIn' | 'netOut', Values>>
 }
 
 const MAX_SAMPLES = 360
-const MAX_NODE_SAMPLES = 60
-const EMPTY_TOTALS: TrendTotals = { cpu: [], memory: [], netIn: [], netOut: [] }
 
 /** Samples received since the page was opened. Older values come from the server's history. */
 export const useTrendStore = createStore<{ readonly all: Readonly<Record<string, ClusterTrend>> }>(
@@ -29,15 +18,10 @@ export const useTrendStore = createStore<{ readonly all: Readonly<Record<string,
   () => ({ all: {} }),
 )
 
-const append = <T>(previous: readonly T[], value: T, limit: number): readonly T[] => [
-  ...previous.slice(1 - limit),
+const append = <T>(previous: readonly T[] | undefined, value: T): readonly T[] => [
+  ...(previous ?? []).slice(1 - MAX_SAMPLES),
   value,
 ]
-
-const appendSample = (previous: Trend, cpu: number | null, memory: number | null, limit: number): Trend => ({
-  cpu: append(previous.cpu, cpu, limit),
-  memory: append(previous.memory, memory, limit),
-})
 
 /** The used fraction of CPU and memory over all online nodes, or null if no node reports it. */
 export function clusterUsage(...clusters: readonly Cluster[]): { cpu: number | null; memory: number | null } {
@@ -80,30 +64,15 @@ export function recordTrendSample(cluster: Cluster): void {
     return
   }
   const { cpu, memory } = clusterUsage(cluster)
-  const nodes = new Map<string, Trend>()
-  for (const node of cluster.nodes.values()) {
-    const online = node.status === 'online'
-    const used = online ? safeRatio(node.memory, node.maxMemory) : null
-    nodes.set(
-      node.name,
-      appendSample(
-        previous?.nodes.get(node.name) ?? EMPTY_TOTALS,
-        online ? node.cpu : null,
-        used,
-        MAX_NODE_SAMPLES,
-      ),
-    )
-  }
-  const total = previous?.total ?? EMPTY_TOTALS
   const next: ClusterTrend = {
     observedAt,
-    times: append(previous?.times ?? [], Date.parse(observedAt) / 1_000, MAX_SAMPLES),
+    times: append(previous?.times, Date.parse(observedAt) / 1_000),
     total: {
-      ...appendSample(total, cpu, memory, MAX_SAMPLES),
-      netIn: append(total.netIn, sumTraffic(cluster, 'netIn'), MAX_SAMPLES),
-      netOut: append(total.netOut, sumTraffic(cluster, 'netOut'), MAX_SAMPLES),
+      cpu: append(previous?.total.cpu, cpu),
+      memory: append(previous?.total.memory, memory),
+      netIn: append(previous?.total.netIn, sumTraffic(cluster, 'netIn')),
+      netOut: append(previous?.total.netOut, sumTraffic(cluster, 'netOut')),
     },
-    nodes,
   }
   useTrendStore.setState(({ all }) => ({ all: { ...all, [cluster.key]: next } }))
 }

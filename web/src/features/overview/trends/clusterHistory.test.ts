@@ -23,7 +23,7 @@ it('weights nodes by their cores, aligns samples by time and keeps gaps', () => 
 
 it('continues the stored history with live samples', () => {
   const total = { cpu: [0.9], memory: [0.5], netIn: [], netOut: [] }
-  const live = { observedAt: '', times: [110], total, nodes: new Map() }
+  const live = { observedAt: '', times: [110], total }
   const joined = appendLiveUsage(combineHistories([history(2, [60, 120], [0.1, 0.2])]), live, 10)
   expect(joined).toMatchObject({ times: [60, 110], series: { cpu: [0.1, 0.9], memory: [null, 0.5] } })
 })
