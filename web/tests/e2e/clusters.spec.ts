@@ -34,7 +34,9 @@ async function search(page: Page, text: string) {
 }
 
 async function expectGuestsToMatch(page: Page, simulator: Simulator) {
-  const expected = (await getClusterResources(simulator)).filter(({ type }) => type === 'qemu' || type === 'lxc')
+  const expected = (await getClusterResources(simulator)).filter(
+    ({ type }) => type === 'qemu' || type === 'lxc',
+  )
   await expect(async () => {
     const shown = [...(await readGuestList(page)).values()]
     expect(shown.map(({ vmid, state }) => `${vmid} ${state}`).sort()).toEqual(
@@ -46,12 +48,10 @@ async function expectGuestsToMatch(page: Page, simulator: Simulator) {
   }).toPass()
 }
 
-test('two clusters with the same node names and guest IDs are added and kept apart', async ({
-  page,
-}) => {
+test('two clusters with the same node names and guest IDs are added and kept apart', async ({ page }) => {
   const pageErrors = collectPageErrors(page)
   await signIn(page, server.url, '/settings/clusters')
-  await expect(liveIndicator(page)).toHaveText('Nothing watched')
+  await expect(liveIndicator(page)).toHaveText('No clusters')
   await connectCluster(page, east, 'East')
   await connectCluster(page, west, 'West')
   expect(Object.keys(east.ready.fingerprints)).toEqual(Object.keys(west.ready.fingerprints))
@@ -65,32 +65,38 @@ test('two clusters with the same node names and guest IDs are added and kept apa
   await proxmoxRequest(west, 'PUT', `/nodes/${renamed.node}/qemu/${renamed.vmid}/config`, { name: NAME })
   await west.injectFault('guest-crash', String(crashed.vmid))
 
-  await page.goto(`${server.url}/c/west`)
-  await expect(page.getByRole('listbox', { name: 'Guests' })).toContainText(NAME)
+  await page.goto(`${server.url}/c/west/guests`)
+  await expect(page.getByRole('table', { name: 'Guests' })).toContainText(NAME)
   await expectGuestsToMatch(page, west)
-  await page.goto(`${server.url}/c/east`)
+  await page.goto(`${server.url}/c/east/guests`)
   await expectGuestsToMatch(page, east)
-  await expect(page.getByRole('listbox', { name: 'Guests' })).not.toContainText(NAME)
+  await expect(page.getByRole('table', { name: 'Guests' })).not.toContainText(NAME)
 
   await page.goto(`${server.url}/c/west/guest/${renamed.vmid}`)
-  await expect(page.locator('.detail h1')).toHaveText(NAME)
+  await expect(page.getByRole('heading', { level: 1 })).toHaveText(NAME)
   await expect(page).toHaveTitle(`${NAME} · West · Jarvis`)
   await page.goto(`${server.url}/c/east/guest/${renamed.vmid}`)
-  await expect(page.locator('.detail h1')).toHaveText(renamed.name ?? '')
+  await expect(page.getByRole('heading', { level: 1 })).toHaveText(renamed.name ?? '')
   await expect(page).toHaveTitle(`${renamed.name} · East · Jarvis`)
 
   await search(page, String(crashed.vmid))
-  await expect(searchResults(page).filter({ hasText: `${crashed.vmid} · ${crashed.node} · East` })).toHaveCount(1)
-  await expect(searchResults(page).filter({ hasText: `${crashed.vmid} · ${crashed.node} · West` })).toHaveCount(1)
+  await expect(
+    searchResults(page).filter({ hasText: `${crashed.vmid} · ${crashed.node} · East` }),
+  ).toHaveCount(1)
+  await expect(
+    searchResults(page).filter({ hasText: `${crashed.vmid} · ${crashed.node} · West` }),
+  ).toHaveCount(1)
   await searchResults(page)
     .filter({ hasText: `${crashed.vmid} · ${crashed.node} · West` })
     .click()
   await expect(page).toHaveURL(`${server.url}/c/west/guest/${crashed.vmid}`)
-  await expect(page.locator('.detail-state')).toHaveText('stopped')
+  await expect(page.locator('.guest-status')).toHaveText('Stopped')
   await page.goto(`${server.url}/c/east/guest/${crashed.vmid}`)
-  await expect(page.locator('.detail-state')).toHaveText('running')
+  await expect(page.locator('.guest-status')).toHaveText('Running')
 
-  const stopEvents = page.locator('.feed .event', { hasText: crashed.name ?? '' }).filter({ hasText: /stopped/ })
+  const stopEvents = page
+    .locator('.feed .event', { hasText: crashed.name ?? '' })
+    .filter({ hasText: /stopped/ })
   await page.goto(`${server.url}/c/west/feed`)
   await expect(stopEvents.first()).toBeVisible()
   await page.goto(`${server.url}/c/east/feed`)
@@ -100,10 +106,7 @@ test('two clusters with the same node names and guest IDs are added and kept apa
   expect(pageErrors).toEqual([])
 })
 
-test('pausing, resuming and removing a cluster updates other browsers', async ({
-  page,
-  browser,
-}) => {
+test('pausing, resuming and removing a cluster updates other browsers', async ({ page, browser }) => {
   await signIn(page, server.url, '/settings/clusters')
   const otherContext = await browser.newContext()
   const [onWest, onEast] = [await otherContext.newPage(), await otherContext.newPage()]
@@ -115,7 +118,7 @@ test('pausing, resuming and removing a cluster updates other browsers', async ({
 
   await clickButton(page, 'Pause West')
   await expect(liveIndicator(onWest)).toHaveText('Paused')
-  await expect(onWest.locator('.banner').filter({ hasText: 'Paused' })).toBeVisible()
+  await expect(onWest.locator('.banner').filter({ hasText: 'Monitoring is paused.' })).toBeVisible()
   await expect(liveIndicator(onEast)).toHaveText('Live')
   await clickButton(page, 'Resume West')
   await expect(liveIndicator(onWest)).toHaveText('Live')
@@ -123,14 +126,14 @@ test('pausing, resuming and removing a cluster updates other browsers', async ({
   await clickButton(page, 'Remove West')
   await page.getByRole('dialog').getByRole('button', { name: 'Remove' }).click()
   await expect(page.getByRole('list', { name: 'Clusters' })).not.toContainText('West')
-  await expect(onWest.getByText('No such cluster')).toBeVisible()
+  await expect(onWest.getByText('Cluster not found')).toBeVisible()
   await expect(liveIndicator(onEast)).toHaveText('Live')
-  await expect(onEast.getByRole('navigation', { name: 'Clusters' })).toHaveCount(0)
+  await expect(onEast.getByRole('button', { name: /^Cluster:/ })).toHaveCount(0)
   await onWest.reload()
-  await expect(onWest.getByText('No such cluster')).toBeVisible()
-  await expect(liveIndicator(onWest)).toHaveText('Nothing watched')
-  await expect(onWest.locator('.loading, .panel')).toHaveCount(0)
-  await onWest.getByRole('link', { name: 'To the first cluster' }).click()
+  await expect(onWest.getByText('Cluster not found')).toBeVisible()
+  await expect(liveIndicator(onWest)).toHaveText('No clusters')
+  await expect(onWest.locator('.loading, .card')).toHaveCount(0)
+  await onWest.getByRole('link', { name: 'Go to the overview' }).click()
   await expect(onWest).toHaveURL(`${server.url}/c/east`)
   await expectGuestsToMatch(onWest, east)
   expect(pageErrors).toEqual([[], [], []])

@@ -75,10 +75,7 @@ test('a tool call is approved in the chat, and its result is reported', async ({
   await expect(chatLog(page)).toContainText('The machine is down; dust away.')
 })
 
-test('a link from the assistant is not fetched until the user opens it', async ({
-  page,
-  context,
-}) => {
+test('a link from the assistant is not fetched until the user opens it', async ({ page, context }) => {
   const address = 'https://handbook.example/backup?part=2'
   models
     .on(
@@ -141,7 +138,9 @@ test('a streaming answer survives a reload, appears in a second tab and can be s
   await other.close()
 })
 
-test('an action that the user did not request is offered and runs only after confirmation', async ({ page }) => {
+test('an action that the user did not request is offered and runs only after confirmation', async ({
+  page,
+}) => {
   models
     .on(
       { userMessage: 'lonely', hasToolResult: false },
@@ -195,7 +194,11 @@ test('Markdown renders without fetching images; a conversation can be searched, 
 })
 
 /** Runs the steps in the chat of a separate server with the given settings. */
-async function withServer(page: Page, settings: Parameters<typeof startServer>[0], steps: () => Promise<void>) {
+async function withServer(
+  page: Page,
+  settings: Parameters<typeof startServer>[0],
+  steps: () => Promise<void>,
+) {
   const separateServer = await startServer(settings)
   try {
     await signIn(page, separateServer.url, '/chat')
@@ -212,7 +215,11 @@ test('with no budget left, the free model answers with tools and the chat shows 
       { toolCalls: [{ id: 'call_3', name: 'inspect', arguments: { name: '104' } }] },
     )
     .on({ userMessage: 'hum', hasToolResult: true }, { content: 'It hums along.' })
-  const noBudget = { ...claudeSettings(models.url), ...qwenSettings(models.url), Jarvis__Agent__DailyUsd: '0' }
+  const noBudget = {
+    ...claudeSettings(models.url),
+    ...qwenSettings(models.url),
+    Jarvis__Agent__DailyUsd: '0',
+  }
   await withServer(page, noBudget, async () => {
     await sendMessage(page, 'does the thing called vm 104 hum nicely?')
     await expect(chatLog(page)).toContainText('It hums along.')

@@ -134,7 +134,7 @@ test('break-glass skips approvals for one session, and any operator can see and 
   await signIn(other, server.url, '/c/lab', { user: 'nora', password: admin.password })
   await signIn(page, server.url, '/c/lab/guest/102')
   await page.getByRole('button', { name: /^User menu/ }).click()
-  await page.getByRole('menuitem', { name: 'Start break-glass…' }).click()
+  await page.getByRole('button', { name: 'Start break-glass…' }).click()
   await field(page, 'Reason').fill('the database hangs')
   await page.getByLabel('Your password').fill('not the password')
   await clickButton(page, 'Start break-glass')
@@ -142,10 +142,13 @@ test('break-glass skips approvals for one session, and any operator can see and 
   await checkAccessibility(page, 'the break-glass dialog')
   await page.getByLabel('Your password').fill(admin.password)
   await clickButton(page, 'Start break-glass')
-  await expect(page.getByText(/Your own RED and ORANGE calls are not asked about/)).toBeVisible()
+  await expect(page.getByText(/Your actions run without approval/)).toBeVisible()
   await expect(page.getByRole('button', { name: /^User menu/ })).toBeFocused()
+  await page.getByRole('button', { name: /^User menu/ }).click()
+  await expect(page.getByRole('button', { name: 'Sign out' })).toBeVisible()
   await expect(page.getByText('Start break-glass…')).toHaveCount(0)
-  await expect(other.getByText(/admin’s RED and ORANGE calls are not asked about until/)).toContainText(
+  await page.keyboard.press('Escape')
+  await expect(other.getByText(/admin’s actions run without approval until/)).toContainText(
     'the database hangs',
   )
   await checkAccessibility(other, 'the break-glass banner')
@@ -154,9 +157,9 @@ test('break-glass skips approvals for one session, and any operator can see and 
   await expect.poll(() => getGuestStatus(102)).toBe('stopped')
   await expect(page.getByRole('dialog')).toHaveCount(0)
 
-  await clickButton(other, 'End now')
+  await clickButton(other, 'End break-glass')
   for (const openPage of [page, other]) {
-    await expect(openPage.getByText('The glass is broken.')).toHaveCount(0)
+    await expect(openPage.getByText('Break-glass is active.')).toHaveCount(0)
   }
   await other.goto(`${server.url}/c/lab/feed`)
   await expect(other.getByText('nora ended break-glass mode.').first()).toBeVisible()

@@ -1,15 +1,14 @@
 import { expect, type Page } from '@playwright/test'
 import type { Clone, RunningApp } from './clone.ts'
 import { clickButton, trustCertificate } from './connect.ts'
-import { liveIndicator } from './pageHelpers.ts'
+import { liveIndicator, mainNavigation } from './pageHelpers.ts'
 import { applyAclCommand, createUnprivilegedToken } from './proxmox.ts'
 import { admin, type Simulator } from './stack.ts'
 
 async function expectDashboard(page: Page): Promise<void> {
   await expect(liveIndicator(page)).toHaveText('Live')
   await expect(page.getByRole('region', { name: 'Nodes' }).getByRole('link').first()).toBeVisible()
-  await page
-    .getByRole('navigation', { name: 'Main' })
+  await mainNavigation(page)
     .getByRole('link', { name: /^Guests/ })
     .click()
   await expect(
