@@ -50,7 +50,11 @@ it('gives each page a unique ID and unique paths', () => {
 
 it.each([
   ['calls fetch only in the HTTP client', /\bfetch\(/, /^lib\/http\.ts$/],
-  ['opens sockets only in the hub client and the console', /HubConnectionBuilder|new WebSocket/, /^lib\/realtime\.ts$|^features\/console\//],
+  [
+    'opens sockets only in the hub client and the console',
+    /HubConnectionBuilder|new WebSocket/,
+    /^lib\/realtime\.ts$|^features\/console\//,
+  ],
   ['keeps timers out of components', /\b(?:setInterval|setTimeout|requestAnimationFrame)\(/, /\.ts$/],
   ['uses no API that iOS lacks before 17.4', /AbortSignal\.any|checkVisibility|withResolvers/, undefined],
   ['never sets raw HTML', /dangerouslySetInnerHTML|innerHTML/, undefined],

@@ -43,8 +43,7 @@ export function Header() {
         onClick={() => setOverlay('palette')}
       >
         <Search size={15} />
-        <span className="header-label">Search</span>{' '}
-        <kbd>{PALETTE_KEY_LABEL}</kbd>
+        <span className="header-label">Search</span> <kbd>{PALETTE_KEY_LABEL}</kbd>
       </button>
       {isOperator && (
         <div className="header-approvals">

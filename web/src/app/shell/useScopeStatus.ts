@@ -1,5 +1,6 @@
 import { useClusterListStore } from '../../features/clusters/clusterListStore.ts'
 import { getLiveStatus, type LiveStatus, useLiveStatus } from '../../features/clusters/liveStatus.ts'
+import { useClusterStore } from '../../features/clusters/store.ts'
 import { useClockStore } from '../../lib/clockStore.ts'
 
 const WORST_FIRST: readonly LiveStatus[] = [
@@ -16,6 +17,12 @@ const WORST_FIRST: readonly LiveStatus[] = [
 export function useScopeStatus(scope: string): LiveStatus {
   const currentStatus = useLiveStatus()
   const clusters = useClusterListStore(({ list }) => list)
+  // `getLiveStatus` does not subscribe. This renders again as soon as any cluster's reachability changes.
+  useClusterStore((state) =>
+    Object.values(state.clusters)
+      .map(({ header }) => header.blindSince)
+      .join(),
+  )
   return useClockStore(({ now }) => {
     if (scope !== '' || !clusters) {
       return currentStatus
