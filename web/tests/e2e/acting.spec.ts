@@ -258,8 +258,10 @@ test.describe('on the real clock', () => {
     await toast.getByRole('button', { name: 'Cancel' }).click()
     await expect(toast).toContainText('admin cancelled it')
     await toast.getByRole('link', { name: 'View in audit log' }).click()
-    const rows = page.getByRole('list', { name: 'Rows of the audit' }).getByRole('listitem')
-    await expect(rows.first()).toContainText('backup_guest intent')
-    await expect(rows.filter({ hasText: 'backup_guest outcome' }).getByLabel('not known')).toBeVisible()
+    const rows = page.getByRole('list', { name: 'Audit entries' }).getByRole('listitem')
+    await expect(rows.first()).toContainText('backup_guest · intent')
+    await expect(
+      rows.filter({ hasText: 'backup_guest · outcome' }).getByText('Unknown', { exact: true }),
+    ).toBeVisible()
   })
 })

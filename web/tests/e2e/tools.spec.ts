@@ -53,12 +53,12 @@ test('a tool is found and dry-run, and a denied request appears in the verified 
   await expect(page.getByText(/Denied by admin.*not now/)).toBeVisible()
 
   await page.goto(`${server.url}/audit`)
-  await page.getByLabel('Tool', { exact: true }).selectOption('stop_vm')
+  await page.getByLabel('Action', { exact: true }).selectOption('stop_vm')
   await page.getByLabel('Verdict').selectOption('NEEDS_HUMAN')
-  await expect(page.getByRole('list', { name: /Rows of the audit/ }).getByRole('listitem')).toHaveCount(1)
-  await page.getByRole('button', { name: 'Verify the chain' }).click()
-  await expect(page.getByText(/are as they were written/)).toBeVisible()
-  await checkAccessibility(page, 'the audit')
+  await expect(page.getByRole('table', { name: 'Audit log' }).locator('tbody tr')).toHaveCount(1)
+  await page.getByRole('button', { name: 'Verify integrity' }).click()
+  await expect(page.getByText(/The audit log is intact/)).toBeVisible()
+  await checkAccessibility(page, 'the audit log')
   const [file] = await Promise.all([
     page.waitForEvent('download'),
     page.getByRole('button', { name: 'Export filtered results' }).click(),

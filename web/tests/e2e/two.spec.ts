@@ -114,5 +114,5 @@ test('two clusters that share names and ids are never mixed', async ({ page }) =
   await expect(pageStatus(page)).toHaveText('Online')
   await page.goto(`${server.url}/c/east/feed`)
   await expect(page.getByRole('list', { name: 'Events, newest first' })).toBeVisible()
-  await expect(page.locator('.feed .event', { hasText: 'offline' })).toHaveCount(0)
+  await expect(page.locator('.event-list .event', { hasText: 'offline' })).toHaveCount(0)
 })

@@ -1,13 +1,11 @@
 import type {
   ApprovalView,
-  AuditPage,
-  AuditVerification,
   DecisionRequest,
   RunView,
   ToolCallResponse,
   ToolView,
 } from '../../contract/rest.gen.ts'
-import { request, requestText } from '../../lib/request.ts'
+import { request } from '../../lib/request.ts'
 import { buildPath } from '../../lib/urlPath.ts'
 
 /** The server responds within 15 s; a longer call continues in the background. */
@@ -72,33 +70,3 @@ export const decideApproval = (
     timeoutMs: TIMEOUT_MS,
     respondAsync: true,
   })
-
-/** Which rows are meant: all that is not empty must fit. */
-export interface AuditFilter {
-  /** A part of who asked. */
-  readonly actor: string
-  readonly tool: string
-  readonly verdict: string
-  /** A part of the row's text. */
-  readonly text: string
-  /** Moments, the second no longer among them. */
-  readonly from: string
-  readonly until: string
-}
-
-const fitting = (filter: AuditFilter) =>
-  Object.fromEntries(Object.entries(filter).map(([name, value]) => [name, value || null]))
-
-/** Rows from the newest on, or from before the one that is named. */
-export const getAuditEntries = (filter: AuditFilter, before: number | null): Promise<AuditPage> =>
-  request('/api/audit', { query: { ...fitting(filter), before, limit: 100 } })
-
-export const getAuditEntriesForCall = (call: string): Promise<AuditPage> =>
-  request(buildPath('api', 'audit', call))
-
-/** All rows that fit as lines of JSON; a last line says where to go on when they are too many. */
-export const exportAudit = (filter: AuditFilter): Promise<string> =>
-  requestText('/api/audit/export', { query: fitting(filter), timeoutMs: 120_000 })
-
-export const verifyAudit = (): Promise<AuditVerification> =>
-  request('/api/audit/verify', { timeoutMs: 120_000 })

@@ -36,6 +36,12 @@ const getArgument = (source: object): string | null =>
 const isPermitted = ({ verdict }: ToolCallResponse) =>
   verdict.startsWith('ALLOW') || verdict.startsWith('NEEDS')
 
+const getPermittedPlan = (preview: ToolCallResponse | undefined) =>
+  preview && isPermitted(preview) ? preview.plan : null
+
+const toFieldError = (refusal: Refusal | null) =>
+  refusal?.argument ? { argument: refusal.argument, message: refusal.message } : null
+
 const needsPassphrase = (preview: ToolCallResponse | undefined) =>
   preview?.plan?.tier === 'orange' && preview.verdict.startsWith('NEEDS')
 
@@ -75,8 +81,8 @@ export function ActionForm({ form, request, submitLabel, danger, onClose, childr
   const submitError = isSameCall ? submit.error : null
   const planRefusal = isCurrent ? getRefusal(error, preview) : null
   const refusal = planRefusal ?? getRefusal(submitError, undefined)
-  const serverError = refusal?.argument ? { argument: refusal.argument, message: refusal.message } : null
-  const plan = preview && isPermitted(preview) ? preview.plan : null
+  const serverError = toFieldError(refusal)
+  const plan = getPermittedPlan(preview)
 
   return (
     <Form
