@@ -21,32 +21,32 @@ test.beforeEach(async ({ page }) => {
   )
 })
 
-/** What screen readers are told, for the letters themselves are painted. */
-const said = (page: Page) => page.locator('.pane .xterm-accessibility-tree')
+/** The screen reader text, because the visible text may be drawn on a canvas. */
+const screenText = (page: Page) => page.locator('.pane .xterm-accessibility-tree')
 
-const type = async (page: Page, line: string) => {
+const typeLine = async (page: Page, line: string) => {
   await page.keyboard.type(line)
   await page.keyboard.press('Enter')
 }
 
-const size = async (page: Page) => {
-  await type(page, 'clear')
-  await type(page, 'stty size')
-  await expect(said(page)).toContainText(/\d+ \d+/)
-  return /\d+ \d+/.exec((await said(page).textContent()) ?? '')?.[0]
+const readSize = async (page: Page) => {
+  await typeLine(page, 'clear')
+  await typeLine(page, 'stty size')
+  await expect(screenText(page)).toContainText(/\d+ \d+/)
+  return /\d+ \d+/.exec((await screenText(page).textContent()) ?? '')?.[0]
 }
 
-test('a virtual machine has its console, which another page takes over and gives back', async ({ page }) => {
-  const found = collectPageErrors(page)
+test('the serial console of a VM moves to another browser tab and back', async ({ page }) => {
+  const pageErrors = collectPageErrors(page)
   await signIn(page, server.url, '/c/lab/guest/104')
-  await page.getByRole('button', { name: 'Console on ci' }).click()
-  await expect(said(page)).toContainText('root@ci:~#')
+  await page.getByRole('button', { name: 'Serial console on ci' }).click()
+  await expect(screenText(page)).toContainText('root@ci:~#')
   await expect(page.getByText('Proxmox keeps the console signed in')).toBeVisible()
-  const wide = await size(page)
-  expect(wide).not.toBe('24 80')
+  const size = await readSize(page)
+  expect(size).not.toBe('24 80')
   await checkAccessibility(page, 'an open console')
 
-  // Out of sight after a reload, it keeps the size that it had.
+  // A hidden console keeps its size after a reload.
   await page.getByRole('button', { name: 'Hide', exact: true }).click()
   const resized: string[] = []
   page.on('websocket', (socket) =>
@@ -58,12 +58,12 @@ test('a virtual machine has its console, which another page takes over and gives
   )
   await page.reload()
   await expect.poll(() => resized.length).toBeGreaterThan(0)
-  const [rows = 0, columns = 0] = (wide ?? '').split(' ').map(Number)
+  const [rows = 0, columns = 0] = (size ?? '').split(' ').map(Number)
   const byte = (n: number) => (n > 127 ? 'cc' : '') + n.toString(16).padStart(2, '0')
   expect(resized[0]).toContain(byte(columns) + byte(rows))
 
-  // A window that was made from this one brings its terminals along.
-  const kept = await page.evaluate(() => sessionStorage.getItem('jarvis-terminals') ?? '')
+  // A duplicated browser tab inherits the terminals.
+  const stored = await page.evaluate(() => sessionStorage.getItem('jarvis-terminals') ?? '')
   const other = await page.context().newPage()
   await other.addInitScript(
     (text) => {
@@ -71,29 +71,27 @@ test('a virtual machine has its console, which another page takes over and gives
         sessionStorage.setItem('jarvis-terminals', text)
       }
     },
-    kept.replace('"hidden"', '"half"'),
+    stored.replace('"hidden"', '"half"'),
   )
   await other.goto(`${server.url}/c/lab/guest/104`)
-  await expect(said(other)).toContainText('root@ci:~#')
+  await expect(screenText(other)).toContainText('root@ci:~#')
 
-  await page.getByRole('button', { name: 'Console on ci' }).click()
-  await page.getByRole('button', { name: 'Take it back' }).click()
-  await expect(said(page)).toContainText('root@ci:~#')
+  await page.getByRole('button', { name: 'Serial console on ci' }).click()
+  await page.getByRole('button', { name: 'Resume here' }).click()
+  await expect(screenText(page)).toContainText('root@ci:~#')
   await expect(other.getByText('was moved to another tab')).toBeVisible()
   await page.locator('.pane-screen').click()
-  await type(page, 'hostname')
-  await expect(said(page)).toContainText('hostname')
-  expect(found).toEqual([])
+  await typeLine(page, 'hostname')
+  await expect(screenText(page)).toContainText('hostname')
+  expect(pageErrors).toEqual([])
 })
 
-test('a machine without a serial port says how it gets one, and the palette finds consoles', async ({
-  page,
-}) => {
+test('the palette opens a text console, which explains a missing serial port', async ({ page }) => {
   await signIn(page, server.url, '/c/lab')
   await page.keyboard.press('Control+k')
-  await page.keyboard.type('console of web')
-  await expect(page.getByRole('listbox', { name: 'Found' }).getByRole('option').first()).toContainText(
-    'Console of web',
+  await page.keyboard.type('text console of web')
+  await expect(page.getByRole('listbox', { name: 'Results' }).getByRole('option').first()).toContainText(
+    'Open text console of web',
   )
   await page.keyboard.press('Enter')
   await expect(page.getByRole('region', { name: 'Terminal on web' })).toContainText(

@@ -23,23 +23,23 @@ test.afterAll(async () => {
   host?.stop()
 })
 
-/** What screen readers are told, for the letters themselves are painted. */
-const said = (page: Page) => page.locator('.pane .xterm-accessibility-tree')
+/** The screen reader text, because the visible text may be drawn on a canvas. */
+const screenText = (page: Page) => page.locator('.pane .xterm-accessibility-tree')
 
-const type = async (page: Page, line: string) => {
+const typeLine = async (page: Page, line: string) => {
   await page.keyboard.type(line)
   await page.keyboard.press('Enter')
 }
 
-test('a terminal on a node runs, is resized, outlives its connection and a reload, and tells how it ended', async ({
+test('a node terminal runs commands, resizes, survives a disconnect and a reload, and shows the exit code', async ({
   page,
 }) => {
-  const found = collectPageErrors(page)
+  const pageErrors = collectPageErrors(page)
   const connections: (() => Promise<void>)[] = []
   await page.routeWebSocket(/\/hubs\/terminal/, (socket) => {
-    const beyond = socket.connectToServer()
+    const upstream = socket.connectToServer()
     connections.push(async () => {
-      await beyond.close()
+      await upstream.close()
       await socket.close()
     })
   })
@@ -48,59 +48,59 @@ test('a terminal on a node runs, is resized, outlives its connection and a reloa
   )
   await signIn(page, server.url, '/c/lab/node/pve1')
   await page.getByRole('button', { name: 'Terminal on pve1' }).click()
-  await expect(said(page)).toContainText('ready>')
-  await type(page, 'top')
-  await expect(said(page)).toContainText('Tasks:')
+  await expect(screenText(page)).toContainText('ready>')
+  await typeLine(page, 'top')
+  await expect(screenText(page)).toContainText('Tasks:')
   await page.keyboard.press('Control+c')
-  await expect(said(page)).toContainText(/ready>\s*$/)
-  await type(page, 'clear; echo small=$(stty size)')
-  await expect(said(page)).toContainText(/small=\d+ \d+/)
-  const small = /small=(\d+)/.exec((await said(page).textContent()) ?? '')?.[1]
-  await page.getByRole('button', { name: 'Larger', exact: true }).click()
+  await expect(screenText(page)).toContainText(/ready>\s*$/)
+  await typeLine(page, 'clear; echo small=$(stty size)')
+  await expect(screenText(page)).toContainText(/small=\d+ \d+/)
+  const small = /small=(\d+)/.exec((await screenText(page).textContent()) ?? '')?.[1]
+  await page.getByRole('button', { name: 'Maximize', exact: true }).click()
   await page.locator('.pane-screen').click()
-  await type(page, 'clear; echo large=$(stty size)')
+  await typeLine(page, 'clear; echo large=$(stty size)')
   await expect(async () => {
-    const large = /large=(\d+)/.exec((await said(page).textContent()) ?? '')?.[1]
+    const large = /large=(\d+)/.exec((await screenText(page).textContent()) ?? '')?.[1]
     expect(Number(large)).toBeGreaterThan(Number(small) + 10)
   }).toPass()
-  await page.getByRole('button', { name: 'Smaller', exact: true }).click()
+  await page.getByRole('button', { name: 'Restore size', exact: true }).click()
   await checkAccessibility(page, 'an open terminal')
 
   await page.locator('.pane-screen').click()
-  await type(page, "clear; echo be''fore; (sleep 1; echo mean''while) &")
-  await expect(said(page)).toContainText('before')
+  await typeLine(page, "clear; echo be''fore; (sleep 1; echo mean''while) &")
+  await expect(screenText(page)).toContainText('before')
   await connections.at(-1)?.()
   await expect.poll(() => connections.length).toBeGreaterThan(1)
-  await expect(said(page)).toContainText('meanwhile')
-  await expect(said(page)).toContainText('before')
+  await expect(screenText(page)).toContainText('meanwhile')
+  await expect(screenText(page)).toContainText('before')
 
   await page.reload()
-  await expect(said(page)).toContainText('meanwhile')
-  await expect(said(page)).toContainText('before')
+  await expect(screenText(page)).toContainText('meanwhile')
+  await expect(screenText(page)).toContainText('before')
 
-  await page.getByRole('button', { name: 'Another terminal on pve1' }).click()
+  await page.getByRole('button', { name: 'New terminal on pve1' }).click()
   const tabs = page.getByRole('list', { name: 'Open terminals' }).getByRole('listitem')
   await expect(tabs).toHaveCount(2)
-  await expect(said(page)).toContainText('ready>')
-  await type(page, 'exit 3')
-  await expect(page.getByText('Ended with exit code 3.')).toBeVisible()
+  await expect(screenText(page)).toContainText('ready>')
+  await typeLine(page, 'exit 3')
+  await expect(page.getByText('The process exited with code 3.')).toBeVisible()
   await tabs
     .first()
-    .getByRole('button', { name: /^open pve1|pve1/ })
+    .getByRole('button', { name: /^Connected pve1/ })
     .first()
     .click()
-  await expect(said(page)).toContainText('before')
-  expect(found).toEqual([])
+  await expect(screenText(page)).toContainText('before')
+  expect(pageErrors).toEqual([])
 })
 
-test('after a reload terminals out of sight are taken up, too', async ({ page }) => {
+test('hidden terminals resume after a reload', async ({ page }) => {
   await signIn(page, server.url, '/c/lab/node/pve1')
   await page.getByRole('button', { name: 'Terminal on pve1' }).click()
   const open = page
     .getByRole('list', { name: 'Open terminals' })
-    .getByRole('img', { name: 'open', exact: true })
+    .getByRole('img', { name: 'Connected', exact: true })
   await expect(open).toHaveCount(1)
-  await page.getByRole('button', { name: 'Another terminal on pve1' }).click()
+  await page.getByRole('button', { name: 'New terminal on pve1' }).click()
   await expect(open).toHaveCount(2)
   await page.getByRole('button', { name: 'Hide', exact: true }).click()
 
@@ -119,13 +119,13 @@ test('after a reload terminals out of sight are taken up, too', async ({ page })
   await expect.poll(() => attached.size).toBe(2)
 })
 
-test('what a program asked the screen before a reload is not answered again', async ({ page }) => {
+test('does not answer replayed terminal queries after a reload', async ({ page }) => {
   const typed: string[] = []
   page.on('websocket', (socket) =>
     socket.on('framesent', ({ payload }) => {
-      const words = payload.toString('latin1')
-      if (socket.url().includes('/hubs/terminal') && words.includes('Input')) {
-        typed.push(words)
+      const frame = payload.toString('latin1')
+      if (socket.url().includes('/hubs/terminal') && frame.includes('Input')) {
+        typed.push(frame)
       }
     }),
   )
@@ -134,21 +134,21 @@ test('what a program asked the screen before a reload is not answered again', as
   )
   await signIn(page, server.url, '/c/lab/node/pve1')
   await page.getByRole('button', { name: 'Terminal on pve1' }).click()
-  await expect(said(page)).toContainText('ready>')
-  await type(page, "clear; printf '\\033[c'; read -rsd c; echo an''swered")
-  await expect(said(page)).toContainText('answered')
+  await expect(screenText(page)).toContainText('ready>')
+  await typeLine(page, "clear; printf '\\033[c'; read -rsd c; echo an''swered")
+  await expect(screenText(page)).toContainText('answered')
   expect(typed.join()).toContain('\x1b[')
 
   typed.length = 0
   await page.reload()
-  await expect(said(page)).toContainText('answered')
+  await expect(screenText(page)).toContainText('answered')
   await page.locator('.pane-screen').click()
-  await type(page, "echo do''ne")
-  await expect(said(page)).toContainText('done')
+  await typeLine(page, "echo do''ne")
+  await expect(screenText(page)).toContainText('done')
   expect(typed.join()).not.toContain('\x1b[')
 })
 
-test('what is marked is copied by Ctrl-C, which interrupts otherwise, and pasted', async ({
+test('Ctrl+C copies a selection and otherwise interrupts, and Ctrl+Shift+V pastes', async ({
   page,
   context,
 }) => {
@@ -158,68 +158,66 @@ test('what is marked is copied by Ctrl-C, which interrupts otherwise, and pasted
   )
   await signIn(page, server.url, '/c/lab/node/pve1')
   await page.getByRole('button', { name: 'Terminal on pve1' }).click()
-  await expect(said(page)).toContainText('ready>')
-  await type(page, "clear; echo mar''ked; read -r; echo co''de $?")
-  await expect(said(page)).toContainText('marked')
+  await expect(screenText(page)).toContainText('ready>')
+  await typeLine(page, "clear; echo mar''ked; read -r; echo co''de $?")
+  await expect(screenText(page)).toContainText('marked')
   await page.locator('.pane-screen').dblclick({ position: { x: 20, y: 8 } })
   await page.keyboard.press('Control+c')
   await page.keyboard.press('Control+Shift+v')
-  await expect(said(page)).toContainText(/marked.*marked/)
+  await expect(screenText(page)).toContainText(/marked.*marked/)
   await page.keyboard.press('Control+c')
-  await expect(said(page)).toContainText('ready>')
+  await expect(screenText(page)).toContainText('ready>')
 })
 
-test('what a terminal said is found, its addresses lead on, and another stands beside it', async ({
-  page,
-  context,
-}) => {
+test('supports links, search, quick commands and split view', async ({ page, context }) => {
   await context.grantPermissions(['clipboard-read', 'clipboard-write'])
   await page.addInitScript(() =>
     localStorage.setItem('jarvis-terminal-look', JSON.stringify({ state: { spoken: true }, version: 0 })),
   )
   await signIn(page, server.url, '/c/lab/node/pve1')
   await page.getByRole('button', { name: 'Terminal on pve1' }).click()
-  await expect(said(page)).toContainText('ready>')
-  await type(page, `clear; echo ${server.url}/api''/health; seq 100 200 | xargs; echo e''nd`)
-  await expect(said(page)).toContainText('end')
-  const [led] = await Promise.all([
+  await expect(screenText(page)).toContainText('ready>')
+  await typeLine(page, `clear; echo ${server.url}/api''/health; seq 100 200 | xargs; echo e''nd`)
+  await expect(screenText(page)).toContainText('end')
+  const [linkedPage] = await Promise.all([
     context.waitForEvent('page'),
     page.locator('.pane-screen').click({ position: { x: 20, y: 8 } }),
   ])
-  expect(led.url()).toBe(`${server.url}/api/health`)
-  await led.close()
+  expect(linkedPage.url()).toBe(`${server.url}/api/health`)
+  await linkedPage.close()
 
   await page.getByRole('button', { name: 'Find', exact: true }).click()
-  const words = page.getByLabel('Find in the terminal')
-  await words.fill('300')
-  await words.press('Enter')
-  await expect(page.getByText('Not there')).toBeVisible()
-  await words.fill('142')
-  await words.press('Enter')
-  await expect(page.getByText('Not there')).toHaveCount(0)
-  await page.getByRole('button', { name: 'Look and clipboard' }).click()
+  const searchBox = page.getByLabel('Find in terminal')
+  await searchBox.fill('300')
+  await searchBox.press('Enter')
+  await expect(page.getByText('No matches')).toBeVisible()
+  await searchBox.fill('142')
+  await searchBox.press('Enter')
+  await expect(page.getByText('No matches')).toHaveCount(0)
+  await page.getByRole('button', { name: 'Terminal options' }).click()
   await page.getByRole('button', { name: 'Copy' }).click()
   await expect.poll(() => page.evaluate(() => navigator.clipboard.readText())).toBe('142')
 
   await page.getByRole('button', { name: 'Quick commands' }).click()
   await page.getByRole('button', { name: 'free -h', exact: true }).click()
-  await expect(said(page)).toContainText('ready> free -h')
-  await expect(said(page)).not.toContainText('Mem:')
+  await expect(screenText(page)).toContainText('ready> free -h')
+  await expect(screenText(page)).not.toContainText('Mem:')
+  await expect(page.locator('.pane textarea')).toBeFocused()
   await page.keyboard.press('Enter')
-  await expect(said(page)).toContainText('Mem:')
+  await expect(screenText(page)).toContainText('Mem:')
 
-  await page.getByRole('button', { name: 'Another terminal on pve1' }).click()
-  await expect(said(page)).not.toContainText('Mem:')
-  await page.getByRole('button', { name: 'Show beside pve1 (1)' }).click()
-  await expect(said(page)).toHaveCount(2)
-  await expect(said(page).last()).toContainText('Mem:')
+  await page.getByRole('button', { name: 'New terminal on pve1' }).click()
+  await expect(screenText(page)).not.toContainText('Mem:')
+  await page.getByRole('button', { name: 'Show pve1 (1) in split view' }).click()
+  await expect(screenText(page)).toHaveCount(2)
+  await expect(screenText(page).last()).toContainText('Mem:')
 })
 
-test('a node without SSH says what has to be done', async ({ page }) => {
+test('explains how to set up a node without SSH', async ({ page }) => {
   await signIn(page, server.url, '/c/lab/node/pve2')
   await page.getByRole('button', { name: 'Terminal on pve2' }).click()
   const pane = page.getByRole('region', { name: 'Terminal on pve2' })
   await expect(pane).toContainText('SSH is not set up for the node pve2')
-  await expect(page.getByRole('link', { name: 'Settings → SSH' })).toBeVisible()
+  await expect(page.getByRole('link', { name: 'Open SSH settings' })).toBeVisible()
   await checkAccessibility(page, 'a terminal that did not open')
 })

@@ -7,23 +7,23 @@ import { sendApiRequest } from '../support/send.ts'
 import { Sshd } from '../support/sshd.ts'
 import { admin, Server, Simulator } from '../support/stack.ts'
 
-const word = 'correct horse'
+const passphrase = 'correct horse'
 let lab: Simulator
 let host: Sshd
 let server: Server
 let folder: string
 
-/** A program of the host, which takes the place of one that would change this machine. */
-function standIn(name: string, script: string): void {
+/** Replaces a program that would modify the test machine. */
+function writeFakeProgram(name: string, script: string): void {
   writeFileSync(join(folder, name), `#!/bin/sh\n${script}\n`)
   chmodSync(join(folder, name), 0o755)
 }
 
 test.beforeAll(async () => {
   folder = mkdtempSync(join(tmpdir(), 'updates-'))
-  standIn('pct', 'shift 3; exec "$@"')
-  standIn('apt-mark', 'exit 0')
-  standIn(
+  writeFakeProgram('pct', 'shift 3; exec "$@"')
+  writeFakeProgram('apt-mark', 'exit 0')
+  writeFakeProgram(
     'apt-get',
     `case "$*" in
       *--simulate*) [ -e ${folder}/done ] || echo 'Inst openssl [3.5.1-1] (3.5.1-1+deb13u1 Debian-Security:13/stable-security [amd64])';;
@@ -37,7 +37,7 @@ test.beforeAll(async () => {
     Jarvis__Ssh__Hosts__0__Path: `${folder}:/usr/sbin:/usr/bin:/sbin:/bin`,
   })
   await host.accept(server, 'lab', 'pve1')
-  await sendApiRequest(server, 'PUT', '/api/keyword', { password: admin.password, keyword: word })
+  await sendApiRequest(server, 'PUT', '/api/keyword', { password: admin.password, keyword: passphrase })
 })
 
 test.afterAll(async () => {
@@ -47,39 +47,38 @@ test.afterAll(async () => {
   rmSync(folder, { recursive: true, force: true })
 })
 
-test('what can be upgraded is seen for nodes and containers, and upgraded with the keyword', async ({
-  page,
-}) => {
-  const found = collectPageErrors(page)
+test('lists node and container updates, and upgrades a container with the passphrase', async ({ page }) => {
+  const pageErrors = collectPageErrors(page)
   await signIn(page, server.url, '/c/lab/node/pve1')
-  await page.getByRole('link', { name: 'Updates', exact: true }).click()
+  await page.getByRole('navigation', { name: 'Node sections' }).getByRole('link', { name: 'Updates' }).click()
   await expect(page.getByText(/^\d+ packages/)).toBeVisible()
-  await page.getByText('Which').click()
   await expect(page.getByText(/ → /).first()).toBeVisible()
   const container = page.getByRole('list', { name: 'Containers on pve1' }).getByRole('listitem')
   await expect(container).toContainText('1 package')
-  await expect(container).toContainText('1 for security')
+  await expect(container).toContainText('1 security update')
   await checkAccessibility(page, 'updates of a node')
 
   await container.getByRole('button', { name: 'Upgrade' }).click()
   const dialog = page.getByRole('dialog')
   await expect(dialog).toContainText('openssl')
-  await dialog.getByRole('button', { name: 'Go on to the keyword' }).click()
+  await dialog.getByRole('button', { name: 'Upgrade container' }).click()
   expect(existsSync(join(folder, 'done'))).toBe(false)
-  await dialog.getByLabel('Approval keyword').fill(word)
+  await dialog.getByLabel('Approval passphrase').fill(passphrase)
   await dialog.getByRole('button', { name: 'Approve' }).click()
-  await expect(container).toContainText('up to date')
+  await expect(container).toContainText('Up to date')
   expect(existsSync(join(folder, 'done'))).toBe(true)
-  expect(found).toEqual([])
+  expect(pageErrors).toEqual([])
 })
 
-test('all nodes stand on one page, and say what is not known', async ({ page }) => {
+test('lists the updates of all nodes, and explains missing container data', async ({ page }) => {
   await signIn(page, server.url, '/c/lab/updates')
   for (const node of ['pve1', 'pve2', 'pve3']) {
-    await expect(page.getByRole('region', { name: node })).toContainText('packages')
+    await expect(page.getByRole('region', { name: node })).toContainText(/\d+ packages/)
   }
   await expect(page.getByRole('region', { name: 'pve2' })).toContainText(
-    'What its containers could upgrade is not known. SSH is not set up for the node pve2',
+    'Cannot check containers for updates. SSH is not set up for the node pve2',
   )
+  await page.getByRole('region', { name: 'pve1' }).getByRole('button', { name: 'Show packages' }).click()
+  await expect(page.getByRole('table', { name: 'Packages on pve1' })).toContainText(' → ')
   await checkAccessibility(page, 'updates of all nodes')
 })

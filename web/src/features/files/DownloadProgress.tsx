@@ -1,19 +1,22 @@
-import type { FileDownload } from './fileTransfer.ts'
-import { formatPercent } from '../../lib/format.ts'
-import { UsageBar } from '../../components/UsageBar.tsx'
 import { ErrorMessage } from '../../components/ErrorMessage.tsx'
+import { formatPercent } from '../../lib/format.ts'
+import type { FileDownload } from './fileTransfer.ts'
 
-/** What is on its way to the browser, and why it did not come. */
-export function DownloadProgress({ saving: { name, progress: share, error: refusal, cancel } }: { saving: FileDownload }) {
+export function DownloadProgress({
+  download: { name, progress, error, cancel },
+}: {
+  readonly download: FileDownload
+}) {
   if (name === null) {
-    return <ErrorMessage error={refusal} />
+    return <ErrorMessage error={error} />
   }
+  // The progress is infinite if the response has no length.
+  const fraction = Number.isFinite(progress) ? progress : undefined
   return (
-    <div className="files-saving" role="status">
-      <span>
-        {name}, {formatPercent(share)}
-      </span>
-      <UsageBar label={`${name} has come`} fraction={share} />
+    <div className="inline files-download" role="status">
+      <span>Downloading {name}…</span>
+      <progress className="grow" aria-label="Download progress" value={fraction} />
+      {fraction !== undefined && <span>{formatPercent(fraction)}</span>}
       <button type="button" className="btn" onClick={cancel}>
         Cancel
       </button>

@@ -1,70 +1,77 @@
+import { useMutation, useQuery } from '@tanstack/react-query'
 import { useState } from 'react'
-import { type FileInfo, type FileLocation, type TextChunk, readTextFile } from './api.ts'
-import { useFileDownload } from './fileTransfer.ts'
-import { useAnswer } from '../../hooks/useAnswer.ts'
-import { useOrder } from '../../hooks/useOrder.ts'
-import { formatBytes, formatTimestamp } from '../../lib/format.ts'
-import { useHasRole } from '../auth/store.ts'
 import { DescriptionList } from '../../components/DescriptionList.tsx'
 import { ErrorMessage } from '../../components/ErrorMessage.tsx'
 import { QueryBoundary } from '../../components/QueryBoundary.tsx'
-import { deletePath } from './FolderListing.tsx'
+import { formatBytes, formatTimestamp } from '../../lib/format.ts'
+import { useHasRole } from '../auth/store.ts'
+import { type FileInfo, type FileLocation, readTextFile, type TextChunk } from './api.ts'
 import { DownloadProgress } from './DownloadProgress.tsx'
+import { deletePath, useFileDownload } from './fileTransfer.ts'
 
-export function FileViewer({ spot, facts }: { spot: FileLocation; facts: FileInfo }) {
-  const saving = useFileDownload()
-  const may = useHasRole('operator')
-  const asked = useAnswer(`text ${spot.cluster} ${spot.node} ${spot.path}`, () => readTextFile(spot, 0))
+export function FileViewer({ file, info }: { readonly file: FileLocation; readonly info: FileInfo }) {
+  const download = useFileDownload()
+  const isOperator = useHasRole('operator')
+  const query = useQuery({
+    queryKey: ['fileText', file.cluster, file.node, file.path],
+    queryFn: () => readTextFile(file, 0),
+    refetchOnWindowFocus: false,
+    staleTime: 0,
+    gcTime: 0,
+    meta: { keepAfterAction: true },
+  })
   return (
     <>
-      <div className="files-tools">
-        <button type="button" className="btn" onClick={() => void saving.download(spot)}>
-          Download
+      <div className="inline">
+        <button type="button" className="btn" onClick={() => void download.start(file)}>
+          Download file
         </button>
-        {may && (
-          <button type="button" className="btn btn-danger" onClick={() => void deletePath(spot)}>
-            Delete
+        {isOperator && (
+          <button type="button" className="btn btn-danger" onClick={() => void deletePath(file)}>
+            Delete file
           </button>
         )}
       </div>
-      <DownloadProgress saving={saving} />
+      <DownloadProgress download={download} />
       <DescriptionList
         rows={[
-          ['Size', formatBytes(facts.size)],
-          ['Changed', formatTimestamp(facts.changedAt)],
-          ['Owner', facts.owner],
-          ['Rights', facts.mode],
-          // Where links lead.
-          ...(facts.path === spot.path ? [] : [['Lies at', facts.path] as const]),
+          ['Size', formatBytes(info.size)],
+          ['Modified', formatTimestamp(info.changedAt)],
+          ['Owner', info.owner],
+          ['Permissions', info.mode],
+          ...(info.path === file.path ? [] : [['Link target', info.path] as const]),
         ]}
       />
-      <QueryBoundary subject="its text" query={asked}>
-        {(part) => <Text key={part.text.length} spot={spot} first={part} />}
+      <QueryBoundary subject="the file content" query={query}>
+        {(chunk) => <FileText key={query.dataUpdatedAt} file={file} firstChunk={chunk} />}
       </QueryBoundary>
     </>
   )
 }
 
-/** The text as far as it was asked for. */
-function Text({ spot, first }: { spot: FileLocation; first: TextChunk }) {
-  const [{ text, next }, setRead] = useState(first)
-  const { busy, refusal, run } = useOrder()
-  const on = () =>
-    run(async () => {
-      const part = await readTextFile(spot, next ?? 0)
-      setRead({ text: text + part.text, next: part.next })
-    })
+function FileText({ file, firstChunk }: { readonly file: FileLocation; readonly firstChunk: TextChunk }) {
+  const [{ text, next }, setContent] = useState(firstChunk)
+  const loadMore = useMutation({
+    mutationFn: (offset: number) => readTextFile(file, offset),
+    onSuccess: (chunk) => setContent((previous) => ({ text: previous.text + chunk.text, next: chunk.next })),
+  })
   return (
     <>
-      {/* biome-ignore lint/a11y/noNoninteractiveTabindex: a box that scrolls must be reachable by keyboard */}
-      <section className="files-text" tabIndex={0} aria-label={`Text of ${spot.path}`}>
+      <section className="files-text" aria-label={`Content of ${file.path}`}>
         {text}
       </section>
-      <ErrorMessage error={refusal} />
+      <ErrorMessage error={loadMore.error} />
       {next !== null && (
-        <button type="button" className="btn" disabled={busy} onClick={() => void on()}>
-          {busy ? 'Reading…' : 'Read on'}
-        </button>
+        <div>
+          <button
+            type="button"
+            className="btn"
+            disabled={loadMore.isPending}
+            onClick={() => loadMore.mutate(next)}
+          >
+            {loadMore.isPending ? 'Loading…' : 'Load more'}
+          </button>
+        </div>
       )}
     </>
   )

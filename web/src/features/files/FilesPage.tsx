@@ -1,102 +1,108 @@
-import { getFileInfo, type FileLocation } from './api.ts'
-import type { PageProps } from '../../lib/pageDefinition.ts'
-import { useAnswer } from '../../hooks/useAnswer.ts'
-import { buildPath } from '../../lib/urlPath.ts'
-import { filesPath } from '../../lib/paths.ts'
-import { useDocumentTitle } from '../../hooks/useDocumentTitle.ts'
-import { NodeLayout } from '../nodes/NodeLayout.tsx'
-import { useCluster } from '../clusters/store.ts'
-import { useHasRole } from '../auth/store.ts'
+import { useQuery } from '@tanstack/react-query'
+import { Link } from '@tanstack/react-router'
+import { Folder } from 'lucide-react'
+import { Panel } from '../../components/Panel.tsx'
 import { QueryBoundary } from '../../components/QueryBoundary.tsx'
+import type { PageProps } from '../../lib/pageProps.ts'
+import { filesPath } from '../../lib/paths.ts'
+import { NodeLayout } from '../nodes/NodeLayout.tsx'
+import { SshSetupLink } from '../terminal/SshSetupLink.tsx'
+import { type FileLocation, getFileInfo } from './api.ts'
 import { FileViewer } from './FileViewer.tsx'
 import { FolderListing } from './FolderListing.tsx'
 import './files.css'
 
-/** Where one mostly begins; what else may be read the server says. */
-const starts = [
-  ['/var/lib/vz/template/iso', 'images to install from'],
-  ['/var/lib/vz/dump', 'backups'],
-  ['/var/log', 'logs'],
-  ['/etc', 'settings, to read alone'],
-  ['/root', 'the home of root'],
-  ['/home', 'other homes'],
-  ['/mnt', 'what is mounted'],
-  ['/srv', 'what is served'],
-  ['/opt', 'programs of your own'],
-  ['/tmp', 'gone after a restart'],
+/** Shortcuts only: the server decides which paths are allowed. */
+const commonLocations = [
+  ['/var/lib/vz/template/iso', 'ISO images'],
+  ['/var/lib/vz/dump', 'Backups'],
+  ['/var/log', 'Logs'],
+  ['/etc', 'Configuration (read-only)'],
+  ['/root', 'Home directory of root'],
+  ['/home', 'Home directories'],
+  ['/mnt', 'Mount points'],
+  ['/srv', 'Service data'],
+  ['/opt', 'Optional software'],
+  ['/tmp', 'Temporary files'],
 ] as const
 
 export default function FilesPage({ cluster, params }: PageProps) {
-  const { node: name = '', at } = params
-  const home = useCluster((whole) => whole.header.name)
-  useDocumentTitle(at ?? 'Files', name, home)
+  const { node = '', at: path } = params
   return (
-    <NodeLayout cluster={cluster} name={name} tab="Files">
+    <NodeLayout cluster={cluster} name={node} tab="files" subtitle={path}>
       {() =>
-        at === undefined ? (
-          <Starts cluster={cluster} node={name} />
+        path === undefined ? (
+          <CommonLocations cluster={cluster} node={node} />
         ) : (
-          <At key={at} spot={{ cluster, node: name, path: at }} />
+          <PathView key={`${cluster}/${node}/${path}`} file={{ cluster, node, path }} />
         )
       }
     </NodeLayout>
   )
 }
 
-const Starts = ({ cluster, node }: { cluster: string; node: string }) => (
-  <section className="panel detail-facts" aria-labelledby="files-title">
-    <h2 id="files-title">Files of {node}</h2>
-    <ul className="files-starts">
-      {starts.map(([at, what]) => (
-        <li key={at}>
-          <a href={filesPath(cluster, node, at)}>
-            <span className="mono">{at}</span>
-            <span className="dim">{what}</span>
-          </a>
-        </li>
-      ))}
-    </ul>
-  </section>
-)
-
-/** A folder or a file, which only the node can tell. */
-function At({ spot }: { spot: FileLocation }) {
-  const asked = useAnswer(`file ${spot.cluster} ${spot.node} ${spot.path}`, () => getFileInfo(spot))
-  const sets = useHasRole('admin')
+function CommonLocations({ cluster, node }: { readonly cluster: string; readonly node: string }) {
   return (
-    <section className="panel detail-facts" aria-labelledby="files-title">
-      <Way spot={spot} />
-      <QueryBoundary subject={spot.path} query={asked} lines={8}>
-        {(facts) =>
-          facts.kind === 'directory' ? <FolderListing spot={spot} /> : <FileViewer spot={spot} facts={facts} />
-        }
-      </QueryBoundary>
-      {asked.value === null && asked.refusal && sets && /SSH/.test(asked.refusal.words) && (
-        <p>
-          <a className="detail-link" href={buildPath('settings', 'ssh')}>
-            Set up SSH
-          </a>
-        </p>
-      )}
-    </section>
+    <Panel title="Locations">
+      <ul className="files-locations">
+        {commonLocations.map(([path, description]) => (
+          <li key={path}>
+            <Link to={filesPath(cluster, node, path)}>
+              <Folder size={16} />
+              <span className="mono">{path}</span>
+              <span className="dim">{description}</span>
+            </Link>
+          </li>
+        ))}
+      </ul>
+    </Panel>
   )
 }
 
-/** The folders above it; a part of the way may be out of bounds, and then says so. */
-function Way({ spot: { cluster, node, path: at } }: { spot: FileLocation }) {
-  const parts = at.split('/').filter(Boolean)
+/** Shows a directory or a file, depending on what the node reports for the path. */
+function PathView({ file }: { readonly file: FileLocation }) {
+  const query = useQuery({
+    queryKey: ['fileInfo', file.cluster, file.node, file.path],
+    queryFn: () => getFileInfo(file),
+    refetchOnWindowFocus: false,
+  })
   return (
-    <nav className="files-way" aria-label="The way here">
-      <a href={filesPath(cluster, node)}>{node}</a>
-      {parts.slice(0, -1).map((part, index) => {
-        const above = `/${parts.slice(0, index + 1).join('/')}`
+    <div className="stack">
+      <PathBreadcrumb file={file} />
+      <QueryBoundary subject={file.path} query={query} lines={8}>
+        {(info) =>
+          info.kind === 'directory' ? (
+            <FolderListing directory={file} />
+          ) : (
+            <FileViewer file={file} info={info} />
+          )
+        }
+      </QueryBoundary>
+      {query.data === undefined && query.error && (
+        <p>
+          <SshSetupLink error={query.error} />
+        </p>
+      )}
+    </div>
+  )
+}
+
+function PathBreadcrumb({ file: { cluster, node, path } }: { readonly file: FileLocation }) {
+  const segments = path.split('/').filter(Boolean)
+  return (
+    <nav className="files-path" aria-label="Path">
+      <Link to={filesPath(cluster, node)} activeOptions={{ exact: true }}>
+        {node}
+      </Link>
+      {segments.slice(0, -1).map((segment, index) => {
+        const ancestor = `/${segments.slice(0, index + 1).join('/')}`
         return (
-          <a key={above} href={filesPath(cluster, node, above)}>
-            {part}
-          </a>
+          <Link key={ancestor} to={filesPath(cluster, node, ancestor)} activeOptions={{ exact: true }}>
+            {segment}
+          </Link>
         )
       })}
-      <h2 id="files-title">{parts.at(-1)}</h2>
+      <h2>{segments.at(-1) ?? '/'}</h2>
     </nav>
   )
 }

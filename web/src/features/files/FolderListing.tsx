@@ -1,135 +1,213 @@
-import { type ChangeEvent, useState } from 'react'
-import { type DirectoryEntry, type DirectoryListing, listDirectory, type FileLocation } from './api.ts'
-import { runTool } from '../actions/runTool.ts'
-import { uploadFile, useFileDownload } from './fileTransfer.ts'
-import { useAnswer } from '../../hooks/useAnswer.ts'
-import { formatBytes, formatCount, formatTimestamp } from '../../lib/format.ts'
-import { filesPath } from '../../lib/paths.ts'
-import { useKillSwitchActive } from '../approvals/store.ts'
-import { useHasRole } from '../auth/store.ts'
-import { useOnToolRunFinished } from '../actions/useOnToolRunFinished.ts'
-import { Switch } from '../../components/Switch.tsx'
+import { useQuery } from '@tanstack/react-query'
+import { Link } from '@tanstack/react-router'
+import { Download, Trash2, Upload } from 'lucide-react'
+import { type ChangeEvent, useMemo, useState } from 'react'
+import { Checkbox } from '../../components/Checkbox.tsx'
+import { type Column, DataTable } from '../../components/DataTable.tsx'
 import { QueryBoundary } from '../../components/QueryBoundary.tsx'
+import { Toolbar } from '../../components/Toolbar.tsx'
+import { capitalize, formatBytes, formatCount, formatTimestamp } from '../../lib/format.ts'
+import { filesPath } from '../../lib/paths.ts'
+import { useActionsBlocked } from '../actions/useActionsBlocked.ts'
+import { useHasRole } from '../auth/store.ts'
+import { type DirectoryEntry, type DirectoryListing, type FileLocation, listDirectory } from './api.ts'
 import { DownloadProgress } from './DownloadProgress.tsx'
+import {
+  deletePath,
+  type FileDownload,
+  getChildLocation,
+  uploadFile,
+  useFileDownload,
+} from './fileTransfer.ts'
 
-export function FolderListing({ spot }: { spot: FileLocation }) {
-  const [hidden, setHidden] = useState(false)
-  const [words, setWords] = useState('')
-  const asked = useAnswer(`folder ${spot.cluster} ${spot.node} ${spot.path} ${hidden} ${words}`, () =>
-    listDirectory(spot, hidden, words),
-  )
-  useOnToolRunFinished(asked.reload)
+interface Props {
+  readonly directory: FileLocation
+}
+
+export function FolderListing({ directory }: Props) {
+  const [showHidden, setShowHidden] = useState(false)
+  const [search, setSearch] = useState('')
+  const query = useQuery({
+    queryKey: ['directory', directory.cluster, directory.node, directory.path, showHidden, search],
+    queryFn: () => listDirectory(directory, showHidden, search),
+    refetchOnWindowFocus: false,
+  })
   return (
     <>
-      <div className="files-tools">
-        <Upload folder={spot} />
-        <button type="button" className="btn" disabled={asked.busy} onClick={asked.reload}>
-          Read again
-        </button>
-        <Search onAsk={setWords} />
-        {words === '' && <Switch label="Hidden files" checked={hidden} onChange={setHidden} />}
-      </div>
-      <QueryBoundary subject={spot.path} query={asked} lines={8}>
-        {(listing) => <Entries spot={spot} listing={listing} />}
+      <Toolbar
+        end={
+          <>
+            <button
+              type="button"
+              className="btn"
+              disabled={query.isFetching}
+              onClick={() => void query.refetch()}
+            >
+              Refresh
+            </button>
+            <UploadButton directory={directory} />
+          </>
+        }
+      >
+        <SearchForm onSearch={setSearch} />
+        {search === '' && (
+          <Checkbox label="Show hidden files" checked={showHidden} onChange={setShowHidden} />
+        )}
+      </Toolbar>
+      <QueryBoundary subject={directory.path} query={query} lines={8}>
+        {(listing) => <EntryTable directory={directory} listing={listing} />}
       </QueryBoundary>
     </>
   )
 }
 
-/** Asks when Enter is pressed: the node looks through all that lies below. */
-const Search = ({ onAsk }: { onAsk: (words: string) => void }) => (
-  <search>
-    <form
-      onSubmit={(event) => {
-        event.preventDefault()
-        onAsk(String(new FormData(event.currentTarget).get('words')).trim())
-      }}
-    >
-      <input
-        type="search"
-        name="words"
-        className="field"
-        maxLength={200}
-        aria-label="Find by name, here and below"
-        placeholder="Find by name…"
-      />
-    </form>
-  </search>
-)
+/** Searches only on Enter, because the node scans all subdirectories. */
+function SearchForm({ onSearch }: { readonly onSearch: (text: string) => void }) {
+  return (
+    <search>
+      <form
+        onSubmit={(event) => {
+          event.preventDefault()
+          onSearch(String(new FormData(event.currentTarget).get('search')).trim())
+        }}
+      >
+        <input
+          type="search"
+          name="search"
+          className="field"
+          maxLength={200}
+          aria-label="Find by name, including subdirectories"
+          placeholder="Find by name…"
+        />
+      </form>
+    </search>
+  )
+}
 
-function Upload({ folder }: { folder: FileLocation }) {
-  const may = useHasRole('operator')
-  const killed = useKillSwitchActive()
-  if (!may) {
+function UploadButton({ directory }: Props) {
+  const isOperator = useHasRole('operator')
+  const blockedReason = useActionsBlocked()
+  if (!isOperator) {
     return null
   }
-  const choose = ({ target }: ChangeEvent<HTMLInputElement>) => {
+  const upload = ({ target }: ChangeEvent<HTMLInputElement>) => {
     const file = target.files?.[0]
-    // The same file can be chosen again.
+    // Lets the user choose the same file again.
     target.value = ''
     if (file) {
-      void uploadFile(folder, file)
+      void uploadFile(directory, file)
     }
   }
   return (
-    <label className="btn files-upload" data-off={killed || undefined}>
-      Upload a file
-      <input type="file" className="sr-only" disabled={killed} onChange={choose} />
+    <label className="btn files-upload" title={blockedReason ?? undefined}>
+      <Upload size={14} /> Upload file
+      <input type="file" className="sr-only" disabled={blockedReason !== null} onChange={upload} />
     </label>
   )
 }
 
-function Entries({ spot, listing }: { spot: FileLocation; listing: DirectoryListing }) {
-  const saving = useFileDownload()
-  const may = useHasRole('operator')
+function createColumns(
+  directory: FileLocation,
+  canDelete: boolean,
+  download: FileDownload['start'],
+): readonly Column<DirectoryEntry>[] {
+  const locate = ({ name }: DirectoryEntry) => getChildLocation(directory, name)
+  return [
+    {
+      id: 'name',
+      header: 'Name',
+      rowHeader: true,
+      wrap: true,
+      value: (entry) => entry.name,
+      cell: (entry) => (
+        <Link className="mono" to={filesPath(directory.cluster, directory.node, locate(entry).path)}>
+          {entry.name}
+          {entry.kind === 'folder' && '/'}
+        </Link>
+      ),
+    },
+    {
+      id: 'size',
+      header: 'Size',
+      width: 85,
+      align: 'right',
+      descFirst: true,
+      value: ({ kind, size }) => (kind === 'file' ? size : null),
+      cell: ({ kind, size }) => (kind === 'file' ? formatBytes(size) : capitalize(kind)),
+    },
+    {
+      id: 'modified',
+      header: 'Modified',
+      width: 150,
+      descFirst: true,
+      hideBelow: 'sm',
+      value: (entry) => entry.changedAt,
+      cell: (entry) => formatTimestamp(entry.changedAt),
+    },
+    {
+      id: 'actions',
+      header: 'Actions',
+      hideHeader: true,
+      width: 104,
+      align: 'right',
+      cell: (entry) => (
+        <>
+          {entry.kind === 'file' && (
+            <button
+              type="button"
+              className="btn btn-bare btn-small btn-icon"
+              title="Download"
+              aria-label={`Download ${entry.name}`}
+              onClick={() => void download(locate(entry))}
+            >
+              <Download size={14} />
+            </button>
+          )}
+          {canDelete && entry.kind !== 'other' && (
+            <button
+              type="button"
+              className="btn btn-bare btn-small btn-icon"
+              title="Delete"
+              aria-label={`Delete ${entry.name}`}
+              onClick={() => void deletePath(locate(entry))}
+            >
+              <Trash2 size={14} />
+            </button>
+          )}
+        </>
+      ),
+    },
+  ]
+}
+
+function EntryTable({
+  directory: { cluster, node, path },
+  listing,
+}: Props & { readonly listing: DirectoryListing }) {
+  const download = useFileDownload()
+  const isOperator = useHasRole('operator')
   const { entries, leftOut, thereIsMore, notRead } = listing
-  const at = ({ name }: DirectoryEntry): FileLocation => ({ ...spot, path: `${spot.path}/${name}` })
+  const columns = useMemo(
+    () => createColumns({ cluster, node, path }, isOperator, download.start),
+    [cluster, node, path, isOperator, download.start],
+  )
   return (
     <>
-      <DownloadProgress saving={saving} />
-      {entries.length === 0 && <p className="dim">There is nothing.</p>}
-      <ul className="files-list" aria-label={`What lies in ${spot.path}`}>
-        {entries.map((entry) => (
-          <li key={entry.name} data-kind={entry.kind}>
-            <a className="mono" href={filesPath(spot.cluster, spot.node, at(entry).path)}>
-              {entry.name}
-              {entry.kind === 'folder' && '/'}
-            </a>
-            <span className="files-about mono dim">
-              {entry.kind === 'file' ? formatBytes(entry.size) : entry.kind} · {formatTimestamp(entry.changedAt)}
-            </span>
-            {entry.kind === 'file' && (
-              <button
-                type="button"
-                className="btn btn-bare"
-                aria-label={`Download ${entry.name}`}
-                onClick={() => void saving.download(at(entry))}
-              >
-                Download
-              </button>
-            )}
-            {may && entry.kind !== 'other' && (
-              <button
-                type="button"
-                className="btn btn-bare"
-                aria-label={`Delete ${entry.name}`}
-                onClick={() => void deletePath(at(entry))}
-              >
-                Delete
-              </button>
-            )}
-          </li>
-        ))}
-      </ul>
+      <DownloadProgress download={download} />
+      <DataTable
+        label={`Files in ${path}`}
+        rows={entries}
+        columns={columns}
+        getRowId={(entry) => entry.name}
+        empty="No files"
+      />
       {(leftOut > 0 || thereIsMore) && (
         <p className="dim">
-          {formatCount(leftOut, 'more', 'more')} {thereIsMore && 'or still more '}not shown; find them by name.
+          {thereIsMore ? 'More entries' : formatCount(leftOut, 'more entry')} not shown. Search by name to
+          find a file.
         </p>
       )}
-      {notRead && <p className="detail-note">Not all of it could be read: {notRead}</p>}
+      {notRead && <p className="text-warn">The listing is incomplete: {notRead}</p>}
     </>
   )
 }
-
-export const deletePath = (spot: FileLocation): Promise<void> =>
-  runTool({ title: `Delete ${spot.path} on ${spot.node}`, tool: 'delete_file', args: { ...spot } })

@@ -1,16 +1,16 @@
-import { buildPath } from '../../lib/urlPath.ts'
 import { ApiError } from '../../lib/http.ts'
+import { fetchWithAuth, request, requestVoid } from '../../lib/request.ts'
+import { buildPath } from '../../lib/urlPath.ts'
 import { callReadOnlyTool } from '../tools/readApi.ts'
-import { fetchWithAuth, requestVoid, request } from '../../lib/request.ts'
 
-/** A folder or file of a node. */
+/** A directory or file on a node. */
 export interface FileLocation {
   readonly cluster: string
   readonly node: string
   readonly path: string
 }
 
-/** What `get_file_info` gives. */
+/** The result of `get_file_info`. */
 export interface FileInfo {
   readonly path: string
   readonly kind: string
@@ -27,7 +27,7 @@ export interface DirectoryEntry {
   readonly changedAt: string
 }
 
-/** What `list_directory` gives. */
+/** The result of `list_directory`. */
 export interface DirectoryListing {
   readonly path: string
   readonly entries: readonly DirectoryEntry[]
@@ -36,61 +36,75 @@ export interface DirectoryListing {
   readonly notRead: string | null
 }
 
-/** What `read_file` gives: a part of a text, and where the rest begins. */
+/** The result of `read_file`: a chunk of text and the offset of the next one. */
 export interface TextChunk {
   readonly text: string
   readonly next: number | null
 }
 
-/** As many rows as a result may have without being cut, with names as they mostly are. */
-const MOST = 400
+/** With typical names, this many entries fit in a tool result without truncation. */
+const MAX_ENTRIES = 400
 
-export const getFileInfo = (spot: FileLocation): Promise<FileInfo> => callReadOnlyTool('get_file_info', { ...spot })
+export const getFileInfo = (file: FileLocation): Promise<FileInfo> =>
+  callReadOnlyTool('get_file_info', { ...file })
 
-/** What lies in a folder; with words, what has them in its name there and further down. */
-export async function listDirectory(spot: FileLocation, hidden: boolean, words: string, limit = MOST): Promise<DirectoryListing> {
-  const listing = await (words === ''
-    ? callReadOnlyTool<DirectoryListing | string>('list_directory', { ...spot, show_hidden: hidden, limit })
-    : callReadOnlyTool<DirectoryListing | string>('search_files', { ...spot, pattern: `*${words}*`, limit }))
+/** Lists a directory or, with `search`, the matching names in it and its subdirectories. */
+export async function listDirectory(
+  file: FileLocation,
+  showHidden: boolean,
+  search: string,
+  limit = MAX_ENTRIES,
+): Promise<DirectoryListing> {
+  const listing = await (search === ''
+    ? callReadOnlyTool<DirectoryListing | string>('list_directory', {
+        ...file,
+        show_hidden: showHidden,
+        limit,
+      })
+    : callReadOnlyTool<DirectoryListing | string>('search_files', { ...file, pattern: `*${search}*`, limit }))
   if (typeof listing !== 'string') {
     return listing
   }
-  // Long names made it too long to be given whole.
-  return listDirectory(spot, hidden, words, Math.ceil(limit / 4))
+  if (limit === 1) {
+    throw new ApiError(409, { detail: 'The directory listing is too large to show.' })
+  }
+  // The gate truncated the result to a string because the names are long.
+  return listDirectory(file, showHidden, search, Math.ceil(limit / 4))
 }
 
-export const readTextFile = (spot: FileLocation, from: number): Promise<TextChunk> => callReadOnlyTool('read_file', { ...spot, from })
+export const readTextFile = (file: FileLocation, from: number): Promise<TextChunk> =>
+  callReadOnlyTool('read_file', { ...file, from })
 
-/** A whole file; `told` hears which share of it has come. */
+/** Downloads a file and reports the received fraction. */
 export async function downloadFile(
-  spot: FileLocation,
-  told: (share: number) => void,
+  file: FileLocation,
+  onProgress: (fraction: number) => void,
   signal: AbortSignal,
 ): Promise<Blob> {
-  const { headers, body } = await fetchWithAuth('/api/files/export', { method: 'POST', body: spot, signal })
+  const { headers, body } = await fetchWithAuth('/api/files/export', { method: 'POST', body: file, signal })
   const size = Number(headers.get('content-length'))
-  let come = 0
+  let receivedBytes = 0
   const counted = body?.pipeThrough(
     new TransformStream<Uint8Array, Uint8Array>({
-      transform(piece, on) {
-        come += piece.length
-        told(come / size)
-        on.enqueue(piece)
+      transform(chunk, controller) {
+        receivedBytes += chunk.length
+        onProgress(receivedBytes / size)
+        controller.enqueue(chunk)
       },
     }),
   )
   try {
-    // The browser keeps what is large on disk, not in the page.
+    // The browser stores a large blob on disk.
     return await new Response(counted ?? null).blob()
   } catch {
-    throw new ApiError(0, { detail: 'The file broke off before its end; nothing was saved.' })
+    throw new ApiError(0, { detail: 'The download was interrupted. Nothing was saved.' })
   }
 }
 
-const upload = (id: string) => buildPath('api', 'files', 'uploads', id)
+const uploadPath = (id: string) => buildPath('api', 'files', 'uploads', id)
 
-/** Whether a call that was approved waits for this file now. */
-export const isUploadExpected = (id: string): Promise<boolean> => request(upload(id))
+/** Whether an approved call is waiting for this upload. */
+export const isUploadExpected = (id: string): Promise<boolean> => request(uploadPath(id))
 
 export const uploadFileContent = (id: string, file: File): Promise<void> =>
-  requestVoid(upload(id), { method: 'PUT', file, signal: new AbortController().signal })
+  requestVoid(uploadPath(id), { method: 'PUT', file, signal: new AbortController().signal })

@@ -1,91 +1,103 @@
 import { useEffect, useRef, useState } from 'react'
-import { downloadFile, uploadFileContent, isUploadExpected, type FileLocation } from './api.ts'
 import { randomId } from '../../lib/randomId.ts'
 import { saveFile } from '../../lib/saveFile.ts'
-import { sleep } from '../../lib/sleep.ts'
-import { useToolRunStore } from '../actions/store.ts'
-import type { Refusal } from '../../hooks/answers.ts'
 import { getSessionEpoch } from '../../lib/sessionEpoch.ts'
-import { useGateStore } from '../approvals/store.ts'
+import { sleep } from '../../lib/sleep.ts'
 import { runTool } from '../actions/runTool.ts'
-import { refusalOf } from '../../hooks/useAnswer.ts'
+import { useToolRunStore } from '../actions/store.ts'
+import { useGateStore } from '../approvals/store.ts'
+import { downloadFile, type FileLocation, isUploadExpected, uploadFileContent } from './api.ts'
 
-const PAUSE = 500
-/** So long nobody has to have it before them until it is given up. */
-const PATIENCE = 30_000
-const never = new AbortController().signal
+const POLL_INTERVAL_MS = 500
+/** An upload is abandoned after this long without an open confirmation or a pending approval. */
+const UPLOAD_TIMEOUT_MS = 30_000
+const neverAborted = new AbortController().signal
 
-/** Somebody is asked about the call that names it. */
-const isAsked = (id: string): boolean =>
-  JSON.stringify([useToolRunStore.getState().dialog, useGateStore.getState().pendingApprovals]).includes(id)
+export const getChildLocation = (directory: FileLocation, name: string): FileLocation => ({
+  ...directory,
+  path: `${directory.path.replace(/\/$/, '')}/${name}`,
+})
 
-/** Sends a file once its call was approved and runs, on whatever screen that was; how it ended the run tells. */
-async function hand(id: string, file: File): Promise<void> {
-  const asker = getSessionEpoch()
-  let seen = Date.now()
-  while (getSessionEpoch() === asker && Date.now() - seen < PATIENCE) {
-    await sleep(PAUSE, never)
-    if (isAsked(id)) {
-      seen = Date.now()
+const isAwaitingDecision = (uploadId: string): boolean =>
+  JSON.stringify([useToolRunStore.getState().dialog, useGateStore.getState().pendingApprovals]).includes(
+    uploadId,
+  )
+
+/** Sends the content once the call runs, which may follow an approval on another device. The run reports errors. */
+async function sendWhenApproved(uploadId: string, file: File): Promise<void> {
+  const epoch = getSessionEpoch()
+  let lastPendingAt = Date.now()
+  while (getSessionEpoch() === epoch && Date.now() - lastPendingAt < UPLOAD_TIMEOUT_MS) {
+    await sleep(POLL_INTERVAL_MS, neverAborted)
+    if (isAwaitingDecision(uploadId)) {
+      lastPendingAt = Date.now()
     }
-    if (!(await isUploadExpected(id).catch(() => false))) {
-      continue
+    if (await isUploadExpected(uploadId).catch(() => false)) {
+      await uploadFileContent(uploadId, file).catch(() => {})
+      return
     }
-    await uploadFileContent(id, file).catch(() => {})
-    return
   }
 }
 
-/** Asks to write a file of this browser into a folder. */
-export async function uploadFile(folder: FileLocation, file: File): Promise<void> {
-  const id = randomId()
-  void hand(id, file)
+export async function uploadFile(directory: FileLocation, file: File): Promise<void> {
+  const uploadId = randomId()
+  void sendWhenApproved(uploadId, file)
   await runTool({
-    title: `Upload ${file.name} to ${folder.path} on ${folder.node}`,
+    title: `Upload ${file.name} to ${directory.path} on ${directory.node}`,
     tool: 'upload_file',
-    args: { ...folder, path: `${folder.path}/${file.name}`, upload: id, size: file.size },
+    args: { ...getChildLocation(directory, file.name), upload: uploadId, size: file.size },
   })
 }
 
-export interface FileDownload {
-  /** What is on its way; null when nothing is. */
+export const deletePath = (file: FileLocation): Promise<void> =>
+  runTool({ title: `Delete ${file.path} on ${file.node}`, tool: 'delete_file', args: { ...file } })
+
+interface DownloadState {
+  /** Null while no download runs. */
   readonly name: string | null
   readonly progress: number
-  readonly error: Refusal | null
-  readonly download: (spot: FileLocation) => Promise<void>
+  readonly error: unknown
+}
+
+export interface FileDownload extends DownloadState {
+  readonly start: (file: FileLocation) => Promise<void>
   readonly cancel: () => void
 }
 
-const IDLE = { name: null, share: 0, refusal: null }
+const IDLE: DownloadState = { name: null, progress: 0, error: null }
+const MIN_PROGRESS_STEP = 0.01
 
-/** Saves files of a node through the browser, one at a time; leaving the page ends it. */
+/** Downloads one file at a time. Leaving the page cancels the download. */
 export function useFileDownload(): FileDownload {
-  const [state, setState] = useState<Pick<FileDownload, 'name' | 'share' | 'refusal'>>(IDLE)
-  const stop = useRef<AbortController | null>(null)
-  useEffect(() => () => stop.current?.abort(), [])
-  return {
-    ...state,
-    download: async (spot) => {
-      stop.current?.abort()
-      const own = new AbortController()
-      stop.current = own
-      const name = spot.path.slice(spot.path.lastIndexOf('/') + 1)
-      setState({ name, progress: 0, error: null })
-      const told = (share: number) => setState((old) => (share - old.progress < 0.01 ? old : { ...old, progress: share }))
+  const [state, setState] = useState(IDLE)
+  const current = useRef<AbortController | null>(null)
+  useEffect(() => () => current.current?.abort(), [])
+  const [actions] = useState(() => ({
+    start: async (file: FileLocation) => {
+      current.current?.abort()
+      const controller = new AbortController()
+      current.current = controller
+      const name = file.path.slice(file.path.lastIndexOf('/') + 1)
+      setState({ ...IDLE, name })
+      const onProgress = (progress: number) =>
+        setState((previous) =>
+          progress - previous.progress < MIN_PROGRESS_STEP ? previous : { ...previous, progress },
+        )
       try {
-        saveFile(name, await downloadFile(spot, told, own.signal))
-        if (!own.signal.aborted) {
+        saveFile(name, await downloadFile(file, onProgress, controller.signal))
+        if (!controller.signal.aborted) {
           setState(IDLE)
         }
-      } catch (problem) {
-        if (!own.signal.aborted) {
-          setState({ ...IDLE, error: refusalOf(problem) })
+      } catch (error) {
+        if (!controller.signal.aborted) {
+          setState({ ...IDLE, error })
         }
       }
     },
     cancel: () => {
-      stop.current?.abort()
+      current.current?.abort()
       setState(IDLE)
     },
-  }
+  }))
+  return { ...state, ...actions }
 }

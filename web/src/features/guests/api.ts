@@ -4,7 +4,7 @@ import type {
   PendingGuestConfig,
   ProxmoxLink,
 } from '../../contract/pending-guests.ts'
-import type { SnapshotView, TaskLog, VolumePage } from '../../contract/rest.gen.ts'
+import type { SnapshotView, TaskLog } from '../../contract/rest.gen.ts'
 import { request } from '../../lib/request.ts'
 import { buildPath } from '../../lib/urlPath.ts'
 
@@ -35,16 +35,6 @@ export const getGuestAddresses = (
 
 export const getProxmoxLink = (cluster: string, vmid: number): Promise<ProxmoxLink> =>
   request(buildPath('api', 'clusters', cluster, 'proxmox-link'), { query: { target: `guest/${vmid}` } })
-
-export const getStorageContent = (
-  cluster: string,
-  storage: string,
-  node: string | null,
-): Promise<VolumePage> =>
-  request(buildPath('api', 'clusters', cluster, 'storages', storage, 'content'), {
-    query: { node },
-    timeoutMs: TIMEOUT_MS,
-  })
 
 export const getTaskLog = (cluster: string, upid: string, start: number): Promise<TaskLog> =>
   request(buildPath('api', 'clusters', cluster, 'tasks', upid, 'log'), {

@@ -1,61 +1,133 @@
 import type { ReactNode } from 'react'
-import type { NodeView } from '../../contract/hubs.gen.ts'
-import { buildPath } from '../../lib/urlPath.ts'
-import { filesPath, nodePath, updatesPath } from '../../lib/paths.ts'
-import { useCluster } from '../clusters/store.ts'
-import { StatusIcon } from '../../components/StatusIcon.tsx'
 import { NotFound } from '../../components/NotFound.tsx'
-import { Loading } from '../../components/Notice.tsx'
+import { Loading, Notice } from '../../components/Notice.tsx'
+import { Page } from '../../components/Page.tsx'
 import { PageTabs } from '../../components/PageTabs.tsx'
-import { statusAppearance } from '../../components/statusAppearance.ts'
-import '../../components/detail.css'
+import { UsageBar } from '../../components/UsageBar.tsx'
+import type { NodeView } from '../../contract/hubs.gen.ts'
+import { formatCount, formatTimestamp, formatUsage, safeRatio } from '../../lib/format.ts'
+import { scopedPath } from '../../lib/paths.ts'
+import { NodeActions } from '../actions/NodeActions.tsx'
+import { useStateChangedAt } from '../activity/events/useStateChangedAt.ts'
+import { useHasRole } from '../auth/store.ts'
+import { useClusterStore } from '../clusters/store.ts'
+import { OpenTerminalButton } from '../terminal/OpenTerminalButton.tsx'
+import { type NodeTab, nodeTabPath, nodeTabs } from './nodeTabs.ts'
+import { ProxmoxLink } from './ProxmoxLink.tsx'
+import { getResourceStatus } from './resourceStatus.ts'
+import { StatusBadge } from './StatusBadge.tsx'
+import './nodes.css'
 
 interface Props {
   readonly cluster: string
   readonly name: string
-  readonly tab: 'Overview' | 'Files' | 'Updates'
-  /** What stands between the name and the tabs. */
-  readonly renderActions?: (state: string) => ReactNode
-  readonly children: (node: NodeView, state: string) => ReactNode
+  /** Null for an unknown tab. */
+  readonly tab: NodeTab | null
+  /** Replaces the tab's title in the document title. */
+  readonly subtitle?: string | undefined
+  readonly children: (node: NodeView) => ReactNode
 }
 
-/** What all pages of a node have in common, or that there is no such node. */
-export function NodeLayout({ cluster, name, tab, renderActions: deeds, children }: Props) {
-  const node = useCluster((whole) => whole.nodes.get(name) ?? null)
-  const home = useCluster((whole) => whole.header.name)
-  if (home === null) {
-    return <Loading subject={name} lines={8} />
-  }
+/** The header, usage bars and tabs that all pages of a node share. */
+export function NodeLayout({ cluster, name, tab, subtitle, children }: Props) {
+  const node = useClusterStore(({ clusters }) => clusters[cluster]?.nodes.get(name))
+  const clusterName = useClusterStore(({ clusters }) => clusters[cluster]?.header.name)
+  const isOperator = useHasRole('operator')
+  const breadcrumb = [{ label: 'Nodes', to: scopedPath(cluster, 'nodes') }]
   if (!node) {
     return (
-      <NotFound subject="node" href={buildPath('c', cluster)}>
-        <p>
-          “{name}” is not among the nodes that {home} lists.
-        </p>
-      </NotFound>
+      <Page title={name} breadcrumb={breadcrumb}>
+        {clusterName === undefined ? (
+          <Loading subject={name} lines={8} />
+        ) : (
+          <NotFound subject="node" href={scopedPath(cluster, 'overview')}>
+            <p>
+              {clusterName} has no node named “{name}”.
+            </p>
+          </NotFound>
+        )}
+      </Page>
     )
   }
-  const state = node.missing ? 'missing' : node.status
+  const status = getResourceStatus(node)
+  const isOnline = status === 'online'
+  const tabTitle = tab === 'summary' ? undefined : nodeTabs.find(({ id }) => id === tab)?.title
   return (
-    <article className="detail">
-      <header className="detail-head">
-        <StatusIcon {...statusAppearance(state)} />
-        <h1>{node.name}</h1>
-        <span className="detail-state" data-state={state}>
-          {state}
-        </span>
-        <span className="detail-kind">node · {home}</span>
-      </header>
-      {deeds?.(state)}
+    <Page
+      title={name}
+      documentTitle={[subtitle ?? tabTitle, name, clusterName].filter(Boolean).join(' · ')}
+      className={tab === 'summary' ? 'resource-page' : 'resource-page resource-subpage'}
+      breadcrumb={breadcrumb}
+      status={<StatusBadge status={status} />}
+      actions={
+        <>
+          {isOnline && <OpenTerminalButton cluster={cluster} target={`node/${name}`} title={name} />}
+          <NodeActions cluster={cluster} node={node} />
+          <ProxmoxLink cluster={cluster} target={`node/${name}`} />
+        </>
+      }
+    >
+      <div className="resource-figures">
+        {isOnline ? <NodeUsage node={node} /> : <OfflineNotice cluster={cluster} node={node} />}
+      </div>
       <PageTabs
-        label={`About ${name}`}
-        tabs={[
-          { title: 'Overview', href: nodePath(cluster, name), current: tab === 'Overview' },
-          { title: 'Files', href: filesPath(cluster, name), current: tab === 'Files' },
-          { title: 'Updates', href: updatesPath(cluster, name), current: tab === 'Updates' },
-        ]}
+        label="Node sections"
+        tabs={nodeTabs
+          .filter(({ id }) => id !== 'shell' || isOperator)
+          .map(({ id, title }) => ({ title, href: nodeTabPath(cluster, name, id), current: id === tab }))}
       />
-      {children(node, state)}
-    </article>
+      {children(node)}
+    </Page>
+  )
+}
+
+function NodeUsage({ node }: { readonly node: NodeView }) {
+  const capacities = [
+    { label: 'Memory', used: node.memory, total: node.maxMemory },
+    { label: 'Root disk', used: node.rootUsed, total: node.rootTotal },
+    { label: 'Swap', used: node.swap, total: node.maxSwap },
+  ]
+  return (
+    <section className="card resource-usage" aria-label="Usage">
+      <UsageBar
+        showLabel
+        label={node.maxCpu === null ? 'CPU' : `CPU, ${formatCount(node.maxCpu, 'core')}`}
+        fraction={node.cpu}
+      />
+      {capacities.map(({ label, used, total }) =>
+        total === 0 ? (
+          <UsageBar key={label} showLabel label={label} fraction={0} text="None" />
+        ) : (
+          <UsageBar
+            key={label}
+            showLabel
+            label={label}
+            fraction={safeRatio(used, total)}
+            text={formatUsage(used, total)}
+          />
+        ),
+      )}
+    </section>
+  )
+}
+
+const offlineTitles: Readonly<Record<string, string>> = {
+  offline: 'Node offline',
+  missing: 'Proxmox no longer lists this node',
+}
+
+function OfflineNotice({ cluster, node }: { readonly cluster: string; readonly node: NodeView }) {
+  const status = getResourceStatus(node)
+  const since = useStateChangedAt(cluster, `node/${node.name}`, status)
+  return (
+    <Notice
+      title={offlineTitles[status] ?? 'Node status unknown'}
+      tone={status === 'offline' ? 'bad' : 'warn'}
+    >
+      <p>
+        {since === null ? `As of ${formatTimestamp(node.observedAt)}` : `Since ${formatTimestamp(since)}`}.
+        Current usage is unavailable.
+      </p>
+    </Notice>
   )
 }

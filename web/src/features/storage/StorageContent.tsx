@@ -1,117 +1,223 @@
-import { useMemo } from 'react'
-import { getStorageContent } from '../guests/api.ts'
+import { useQuery } from '@tanstack/react-query'
+import { Link } from '@tanstack/react-router'
+import { useMemo, useState } from 'react'
+import { type Column, DataTable } from '../../components/DataTable.tsx'
+import { Panel } from '../../components/Panel.tsx'
+import { QueryBoundary } from '../../components/QueryBoundary.tsx'
+import { Select } from '../../components/Select.tsx'
 import type { StorageView } from '../../contract/hubs.gen.ts'
 import type { VolumePage, VolumeView } from '../../contract/rest.gen.ts'
-import { useAnswer } from '../../hooks/useAnswer.ts'
-import { formatBytes, formatCount, formatTimestamp } from '../../lib/format.ts'
+import { formatBytes, formatCount, formatTimestamp, UNKNOWN } from '../../lib/format.ts'
 import { guestPath } from '../../lib/paths.ts'
-import { useCluster } from '../clusters/store.ts'
-import { Notice } from '../../components/Notice.tsx'
-import { QueryBoundary } from '../../components/QueryBoundary.tsx'
+import { ActionButton } from '../actions/ActionButton.tsx'
+import { useClusterStore } from '../clusters/store.ts'
+import { getStorageContent } from './api.ts'
+import { getContentName } from './storageText.ts'
+import './storage.css'
 
 interface Props {
   readonly cluster: string
   readonly storage: StorageView
 }
 
-export function StorageContent({ cluster, storage }: Props) {
-  const asked = useAnswer(`content ${cluster} ${storage.id}`, () =>
-    getStorageContent(cluster, storage.name, storage.node),
-  )
-  return (
-    <section className="panel detail-facts" aria-labelledby="content-title">
-      <h2 id="content-title">Content</h2>
-      <QueryBoundary subject="its content" query={asked} lines={8}>
-        {(page) =>
-          page.items.length === 0 ? (
-            <Notice title="Empty">
-              <p>Proxmox answered and listed nothing on it.</p>
-            </Notice>
-          ) : (
-            <>
-              <Users cluster={cluster} page={page} />
-              <Volumes cluster={cluster} page={page} />
-            </>
-          )
-        }
-      </QueryBoundary>
-    </section>
-  )
+interface GuestUsage {
+  readonly vmid: number
+  readonly bytes: number
 }
 
-/** Who takes how much of it, the largest first. */
-function Users({ cluster, page }: { cluster: string; page: VolumePage }) {
-  const guests = useCluster((whole) => whole.guests)
-  const users = useMemo(() => {
-    const sums = new Map<number, number>()
-    for (const { vmid, bytes: size } of page.items) {
-      if (vmid !== null) {
-        sums.set(vmid, (sums.get(vmid) ?? 0) + (size ?? 0))
-      }
-    }
-    return [...sums].sort(([, a], [, b]) => b - a)
-  }, [page])
-  if (users.length === 0) {
-    return null
-  }
+export function StorageContent({ cluster, storage }: Props) {
+  const query = useQuery({
+    queryKey: ['storageContent', cluster, storage.id],
+    queryFn: () => getStorageContent(cluster, storage.name, storage.node),
+  })
   return (
     <>
-      <h3 className="detail-sub">Used by {formatCount(users.length, 'guest')}</h3>
-      <ul className="detail-guests">
-        {users.map(([vmid, size]) => (
-          <li key={vmid}>
-            <a href={guestPath(cluster, vmid)}>
-              <span className="cut">{guests?.get(vmid)?.name ?? 'not in the list'}</span>
-              <span className="mono dim">
-                {vmid} · {formatBytes(size)}
-              </span>
-            </a>
-          </li>
-        ))}
-      </ul>
+      <Panel title="Content">
+        <QueryBoundary subject="storage content" query={query} lines={8}>
+          {(page) => <VolumeTable cluster={cluster} storage={storage} page={page} />}
+        </QueryBoundary>
+      </Panel>
+      {query.data && <GuestUsagePanel cluster={cluster} page={query.data} />}
     </>
   )
 }
 
-const shortName = ({ volume }: VolumeView) => volume.slice(volume.indexOf(':') + 1)
+function GuestLink({ cluster, vmid }: { readonly cluster: string; readonly vmid: number }) {
+  const name = useClusterStore(({ clusters }) => clusters[cluster]?.guests.get(vmid)?.name)
+  if (name === undefined) {
+    return <span className="dim">{vmid} (not listed)</span>
+  }
+  return (
+    <Link to={guestPath(cluster, vmid)}>
+      {name} ({vmid})
+    </Link>
+  )
+}
 
-const Volumes = ({ cluster, page }: { cluster: string; page: VolumePage }) => (
-  <>
-    <h3 className="detail-sub">{formatCount(page.items.length, 'volume')}</h3>
-    {/* biome-ignore lint/a11y/noNoninteractiveTabindex: a box that scrolls must be reachable by keyboard */}
-    <div className="table-box table-tall" tabIndex={0}>
-      <table className="table">
-        <thead>
-          <tr>
-            <th scope="col">Volume</th>
-            <th scope="col">Kind</th>
-            <th scope="col">Size</th>
-            <th scope="col">Made</th>
-            <th scope="col">Guest</th>
-          </tr>
-        </thead>
-        <tbody>
-          {page.items.map((volume) => (
-            <tr key={volume.volume}>
-              <th scope="row">{shortName(volume)}</th>
-              <td>
-                {volume.kind}
-                {volume.format && `, ${volume.format}`}
-              </td>
-              <td className="table-number">{formatBytes(volume.bytes)}</td>
-              <td>{volume.at === null ? '' : formatTimestamp(volume.at)}</td>
-              <td>
-                {volume.vmid !== null && (
-                  <a className="detail-link" href={guestPath(cluster, volume.vmid)}>
-                    {volume.vmid}
-                  </a>
-                )}
-              </td>
-            </tr>
-          ))}
-        </tbody>
-      </table>
-    </div>
-    {page.more && <p className="dim">There is more; these are the newest.</p>}
-  </>
-)
+function VolumeAction({
+  cluster,
+  node,
+  volume,
+}: {
+  readonly cluster: string
+  readonly node: string | undefined
+  readonly volume: VolumeView
+}) {
+  switch (volume.kind) {
+    case 'backup':
+      return (
+        <ActionButton
+          cluster={cluster}
+          dialog={{ kind: 'restore', cluster, node, volume: volume.volume, vmid: volume.vmid ?? undefined }}
+        >
+          Restore…
+        </ActionButton>
+      )
+    case 'vztmpl':
+      return (
+        <ActionButton
+          cluster={cluster}
+          dialog={{ kind: 'createContainer', cluster, node, volume: volume.volume }}
+        >
+          Create container…
+        </ActionButton>
+      )
+    case 'iso':
+    case 'import':
+      return (
+        <ActionButton cluster={cluster} dialog={{ kind: 'createVm', cluster, node, volume: volume.volume }}>
+          Create VM…
+        </ActionButton>
+      )
+    default:
+      return null
+  }
+}
+
+/** Removes the storage and the content directory from an ID such as `local:iso/debian.iso`. */
+const getVolumeName = ({ volume, kind }: VolumeView) => {
+  const path = volume.slice(volume.indexOf(':') + 1)
+  return path.startsWith(`${kind}/`) ? path.slice(kind.length + 1) : path
+}
+
+const createVolumeColumns = (cluster: string, node: string | undefined): readonly Column<VolumeView>[] => [
+  { id: 'name', header: 'Name', rowHeader: true, wrap: true, value: getVolumeName },
+  { id: 'kind', header: 'Type', width: 120, hideBelow: 'sm', value: (row) => getContentName(row.kind) },
+  {
+    id: 'guest',
+    header: 'Guest',
+    width: 190,
+    hideBelow: 'sm',
+    value: (row) => row.vmid,
+    cell: ({ vmid }) => (vmid === null ? UNKNOWN : <GuestLink cluster={cluster} vmid={vmid} />),
+  },
+  { id: 'format', header: 'Format', width: 90, hideBelow: 'md', value: (row) => row.format },
+  {
+    id: 'size',
+    header: 'Size',
+    width: 80,
+    align: 'right',
+    descFirst: true,
+    value: (row) => row.bytes,
+    cell: (row) => formatBytes(row.bytes),
+  },
+  {
+    id: 'created',
+    header: 'Created',
+    width: 140,
+    descFirst: true,
+    hideBelow: 'md',
+    value: (row) => row.at,
+    cell: ({ at }) => (at === null ? UNKNOWN : formatTimestamp(at)),
+  },
+  {
+    id: 'actions',
+    header: 'Actions',
+    hideHeader: true,
+    width: 160,
+    align: 'right',
+    cell: (row) => (
+      <span className="volume-action">
+        <VolumeAction cluster={cluster} node={node} volume={row} />
+      </span>
+    ),
+  },
+]
+
+function VolumeTable({ cluster, storage: { node }, page }: Props & { readonly page: VolumePage }) {
+  const [kind, setKind] = useState('')
+  const [search, setSearch] = useState('')
+  const columns = useMemo(() => createVolumeColumns(cluster, node ?? undefined), [cluster, node])
+  const kinds = useMemo(() => [...new Set(page.items.map((row) => row.kind))].sort(), [page])
+  const rows = useMemo(() => {
+    const text = search.trim().toLowerCase()
+    return page.items.filter(
+      (row) => (kind === '' || row.kind === kind) && row.volume.toLowerCase().includes(text),
+    )
+  }, [page, kind, search])
+  return (
+    <DataTable
+      label="Volumes"
+      rows={rows}
+      columns={columns}
+      getRowId={(row) => row.volume}
+      empty={page.items.length === 0 ? 'No volumes' : 'No results'}
+      toolbar={
+        <>
+          <input
+            type="search"
+            className="field"
+            aria-label="Search volumes"
+            placeholder="Search volumes"
+            maxLength={200}
+            value={search}
+            onChange={(event) => setSearch(event.target.value)}
+          />
+          <Select
+            hideLabel
+            label="Content type"
+            value={kind}
+            options={[
+              { value: '', label: 'All types' },
+              ...kinds.map((value) => ({ value, label: getContentName(value) })),
+            ]}
+            onChange={setKind}
+          />
+          <span className="dim">
+            {formatCount(rows.length, 'volume')}
+            {page.more && `; only the newest ${page.items.length.toLocaleString('en')} are loaded`}
+          </span>
+        </>
+      }
+    />
+  )
+}
+
+function sumByGuest({ items }: VolumePage): readonly GuestUsage[] {
+  const totals = new Map<number, number>()
+  for (const { vmid, bytes } of items) {
+    if (vmid !== null) {
+      totals.set(vmid, (totals.get(vmid) ?? 0) + (bytes ?? 0))
+    }
+  }
+  return [...totals].map(([vmid, bytes]) => ({ vmid, bytes })).sort((a, b) => b.bytes - a.bytes)
+}
+
+function GuestUsagePanel({ cluster, page }: { readonly cluster: string; readonly page: VolumePage }) {
+  const usages = useMemo(() => sumByGuest(page), [page])
+  if (usages.length === 0) {
+    return null
+  }
+  return (
+    <Panel title={`Used by ${formatCount(usages.length, 'guest')}`}>
+      <ul className="storage-guests">
+        {usages.map(({ vmid, bytes }) => (
+          <li key={vmid}>
+            <GuestLink cluster={cluster} vmid={vmid} />
+            <span className="dim">{formatBytes(bytes)}</span>
+          </li>
+        ))}
+      </ul>
+    </Panel>
+  )
+}

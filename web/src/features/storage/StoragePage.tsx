@@ -1,114 +1,165 @@
+import { Link } from '@tanstack/react-router'
+import { Download } from 'lucide-react'
 import { useMemo } from 'react'
-import type { PageProps } from '../../lib/pageDefinition.ts'
+import { DescriptionList } from '../../components/DescriptionList.tsx'
+import { NotFound } from '../../components/NotFound.tsx'
+import { Loading, Notice } from '../../components/Notice.tsx'
+import { Page } from '../../components/Page.tsx'
+import { Panel } from '../../components/Panel.tsx'
+import { UsageBar } from '../../components/UsageBar.tsx'
 import type { StorageView } from '../../contract/hubs.gen.ts'
-import { formatPercent, safeRatio, formatUsage } from '../../lib/format.ts'
-import { buildPath } from '../../lib/urlPath.ts'
-import { nodePath, SHARED_STORAGE_NODE } from '../../lib/paths.ts'
-import { useDocumentTitle } from '../../hooks/useDocumentTitle.ts'
+import { formatBytes, formatPercent, formatUsage, safeRatio } from '../../lib/format.ts'
+import type { PageProps } from '../../lib/pageProps.ts'
+import { nodePath, SHARED_STORAGE_NODE, scopedPath } from '../../lib/paths.ts'
+import { ActionButton } from '../actions/ActionButton.tsx'
+import { CreateButtons } from '../actions/CreateButtons.tsx'
+import { useScopedClusters } from '../clusters/useScopedClusters.ts'
 import { diskChart } from '../history/chartDefinitions.ts'
 import { MetricHistorySection } from '../history/MetricHistorySection.tsx'
-import { useCluster } from '../clusters/store.ts'
-import { Gauge } from '../../components/UsageBar.tsx'
-import { DescriptionList } from '../../components/DescriptionList.tsx'
-import { StatusIcon } from '../../components/StatusIcon.tsx'
-import { NotFound } from '../../components/NotFound.tsx'
-import { Loading } from '../../components/Notice.tsx'
-import { statusAppearance } from '../../components/statusAppearance.ts'
+import { ProxmoxLink } from '../nodes/ProxmoxLink.tsx'
+import { StatusBadge } from '../nodes/StatusBadge.tsx'
+import { ForecastLabel } from './ForecastLabel.tsx'
 import { StorageContent } from './StorageContent.tsx'
-import '../../components/detail.css'
+import type { StorageRow } from './storageRows.ts'
+import { getContentName, USAGE_THRESHOLDS } from './storageText.ts'
+import { useStorageRows } from './useStorageRows.ts'
+import '../nodes/nodes.css'
+
+const DOWNLOADABLE_CONTENT = ['iso', 'vztmpl', 'import']
+const GUEST_CONTENT = ['iso', 'vztmpl', 'import', 'images', 'rootdir']
 
 export default function StoragePage({ cluster, params }: PageProps) {
   const { node = '', id: name = '' } = params
-  const shared = node === SHARED_STORAGE_NODE
-  const storage = useCluster((whole) => whole.storages.get(shared ? name : `${node}/${name}`) ?? null)
-  const home = useCluster((whole) => whole.header.name)
-  const total = storage?.total ?? null
-  const charts = useMemo(() => [diskChart('In use', total)], [total])
-  useDocumentTitle(shared ? name : `${name} on ${node}`, home)
-  if (home === null) {
-    return <Loading subject={name} lines={8} />
-  }
-  if (!storage) {
+  const isShared = node === SHARED_STORAGE_NODE
+  const id = isShared ? name : `${node}/${name}`
+  const clusters = useScopedClusters(cluster)
+  const row = useStorageRows(clusters).rows.find(({ storage }) => storage.id === id)
+  const total = row?.storage.total ?? null
+  const charts = useMemo(() => [diskChart('Usage', total)], [total])
+  const clusterName = clusters[0]?.header.name
+  const fullName = isShared ? name : `${name} on ${node}`
+  const breadcrumb = [{ label: 'Storage', to: scopedPath(cluster, 'storage') }]
+  if (!row) {
     return (
-      <NotFound subject="storage" href={buildPath('c', cluster)}>
-        <p>
-          “{name}”{shared ? '' : ` on ${node}`} is not among the storages that {home} lists.
-        </p>
-      </NotFound>
+      <Page title={name} breadcrumb={breadcrumb}>
+        {clusterName === undefined ? (
+          <Loading subject={name} lines={8} />
+        ) : (
+          <NotFound subject="storage" href={scopedPath(cluster, 'overview')}>
+            <p>
+              {clusterName} has no storage {fullName}.
+            </p>
+          </NotFound>
+        )}
+      </Page>
     )
   }
-  const state = storage.missing ? 'missing' : storage.status
+  const { storage, status } = row
+  const fraction = safeRatio(storage.used, storage.total)
   return (
-    <article className="detail">
-      <header className="detail-head">
-        <StatusIcon {...statusAppearance(state)} />
-        <h1>{storage.name}</h1>
-        <span className="detail-state" data-state={state}>
-          {state}
-        </span>
-        <span className="detail-kind">
-          {storage.shared ? 'shared storage' : `storage on ${storage.node}`} · {home}
-        </span>
-      </header>
-      {state !== 'available' && (
-        <p className="detail-note">
-          {storage.missing
-            ? 'Proxmox no longer lists it. This is what was last seen.'
-            : storage.used === null
-              ? 'It cannot be used now, and how full it is cannot be told.'
-              : 'It cannot be used now; the numbers are the last that were known.'}
-        </p>
-      )}
-      <section className="detail-gauges panel" aria-label="In use">
-        <Gauge
-          label="In use"
-          fraction={safeRatio(storage.used, storage.total)}
-          value={
-            storage.used === null
-              ? 'unknown'
-              : `${formatUsage(storage.used, storage.total)}, ${formatPercent(safeRatio(storage.used, storage.total))}`
-          }
-          warningThreshold={0.8}
-          criticalThreshold={0.9}
-        />
-      </section>
-      <MetricHistorySection cluster={cluster} target={`storage/${storage.id}`} charts={charts} />
-      <About cluster={cluster} storage={storage} />
-      <StorageContent cluster={cluster} storage={storage} />
-    </article>
+    <Page
+      title={name}
+      documentTitle={`${fullName} · ${clusterName}`}
+      className="resource-page"
+      breadcrumb={breadcrumb}
+      status={
+        <>
+          <span className="dim">{isShared ? 'shared' : `on ${node}`}</span>
+          <StatusBadge status={status} />
+        </>
+      }
+      actions={
+        <>
+          {status === 'available' && <StorageActions cluster={cluster} storage={storage} />}
+          <ProxmoxLink cluster={cluster} target={`storage/${id}`} />
+        </>
+      }
+    >
+      <div className="resource-figures">
+        {status !== 'available' && <UnavailableNotice storage={storage} />}
+        <section className="card resource-usage" aria-label="Usage">
+          <UsageBar
+            showLabel
+            label={status === 'available' ? 'Usage' : 'Last known usage'}
+            fraction={fraction}
+            text={`${formatUsage(storage.used, storage.total)}, ${formatPercent(fraction)}`}
+            {...USAGE_THRESHOLDS}
+          />
+        </section>
+      </div>
+      <div className="panel-grid">
+        <SummaryPanel row={row} />
+        <MetricHistorySection cluster={cluster} target={`storage/${id}`} charts={charts} />
+      </div>
+      <StorageContent key={`${cluster}/${id}`} cluster={cluster} storage={storage} />
+    </Page>
   )
 }
 
-const contents: Readonly<Record<string, string>> = {
-  images: 'disks of virtual machines',
-  rootdir: 'containers',
-  backup: 'backups',
-  iso: 'ISO images',
-  vztmpl: 'container templates',
-  snippets: 'snippets',
-  import: 'imports',
+function StorageActions({ cluster, storage }: { readonly cluster: string; readonly storage: StorageView }) {
+  const node = storage.node ?? undefined
+  const holdsAny = (kinds: readonly string[]) => storage.content.some((kind) => kinds.includes(kind))
+  return (
+    <>
+      {holdsAny(DOWNLOADABLE_CONTENT) && (
+        <ActionButton cluster={cluster} dialog={{ kind: 'download', cluster, node, storage: storage.name }}>
+          <Download size={14} /> Download template or ISO…
+        </ActionButton>
+      )}
+      {holdsAny(GUEST_CONTENT) && <CreateButtons cluster={cluster} node={node} />}
+    </>
+  )
 }
 
-function About({ cluster, storage }: { cluster: string; storage: StorageView }) {
+function UnavailableNotice({ storage }: { readonly storage: StorageView }) {
+  const detail = (
+    <p>{storage.used === null ? 'Usage is unknown.' : 'The figures are the last known values.'}</p>
+  )
+  if (storage.missing) {
+    return (
+      <Notice title="Proxmox no longer lists this storage" tone="warn">
+        {detail}
+      </Notice>
+    )
+  }
+  const isUnavailable = storage.status === 'unavailable'
   return (
-    <section className="panel detail-facts">
-      <h2>Facts</h2>
-      <DescriptionList
-        rows={[
-          ['Type', storage.type],
-          ['Holds', storage.content.map((kind) => contents[kind] ?? kind).join(', ') || 'nothing'],
-          [
-            'Node',
-            storage.node === null ? (
-              'shared by the nodes'
-            ) : (
-              <a key="node" className="detail-link" href={nodePath(cluster, storage.node)}>
-                {storage.node}
-              </a>
-            ),
-          ],
-        ]}
-      />
-    </section>
+    <Notice
+      title={isUnavailable ? 'Storage unavailable' : 'Storage status unknown'}
+      tone={isUnavailable ? 'bad' : 'warn'}
+    >
+      {detail}
+    </Notice>
+  )
+}
+
+function SummaryPanel({ row: { cluster, storage, status, outlook } }: { readonly row: StorageRow }) {
+  const nodes = storage.node === null ? (outlook?.nodes ?? []) : [{ node: storage.node, status }]
+  const growth = outlook?.trend === 'growing' ? outlook.growthBytesPerDay : null
+  return (
+    <Panel title="Summary">
+      <div className="stack">
+        <DescriptionList
+          rows={[
+            ['Type', storage.type],
+            ['Content types', storage.content.map(getContentName).join(', ') || 'None'],
+            ['Forecast', <ForecastLabel key="forecast" outlook={outlook} />],
+            ...(growth === null ? [] : [['Growth', `${formatBytes(growth)} per day`] as const]),
+          ]}
+        />
+        {nodes.length > 0 && (
+          <ul className="inline" aria-label="Availability per node">
+            {nodes.map((entry) => (
+              <li key={entry.node}>
+                <Link className="link" to={nodePath(cluster, entry.node)}>
+                  {entry.node}
+                </Link>{' '}
+                <StatusBadge status={entry.status} />
+              </li>
+            ))}
+          </ul>
+        )}
+      </div>
+    </Panel>
   )
 }

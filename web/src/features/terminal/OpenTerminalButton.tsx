@@ -1,3 +1,4 @@
+import { SquareTerminal } from 'lucide-react'
 import { useHasRole } from '../auth/store.ts'
 import { focusOrOpenTerminal } from './store.ts'
 
@@ -5,19 +6,22 @@ interface Props {
   readonly cluster: string
   readonly target: string
   readonly title: string
-  /** What it is called: a console is that of Proxmox, where a guest may ask who one is. */
-  readonly label?: 'Terminal' | 'Console'
+  readonly label?: 'Terminal' | 'Serial console'
 }
 
-/** The way into a node or a guest, for who may have one. */
-export function OpenTerminalButton({ cluster, target, title, label: as = 'Terminal' }: Props) {
-  const may = useHasRole('operator')
+/** Opens a terminal in the dock. Hidden from viewers. */
+export function OpenTerminalButton({ cluster, target, title, label = 'Terminal' }: Props) {
+  if (!useHasRole('operator')) {
+    return null
+  }
   return (
-    may && (
-      <button type="button" className="btn open-terminal" onClick={() => focusOrOpenTerminal(cluster, target, title)}>
-        {as}
-        <span className="sr-only"> on {title}</span>
-      </button>
-    )
+    <button
+      type="button"
+      className="btn"
+      aria-label={`${label} on ${title}`}
+      onClick={() => focusOrOpenTerminal(cluster, target, title)}
+    >
+      <SquareTerminal size={14} /> {label}
+    </button>
   )
 }

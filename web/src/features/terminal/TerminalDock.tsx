@@ -1,41 +1,40 @@
+import { Columns2, Plus, X } from 'lucide-react'
 import { useEffect, useState } from 'react'
+import { StatusIcon } from '../../components/StatusIcon.tsx'
 import { closeTerminal, startTerminal } from './live.ts'
 import {
   isConsole,
-  terminalDisplayName,
   openTerminal,
   splitTerminal,
   type TerminalTab,
+  terminalDisplayName,
+  terminalStateLabels,
   useTerminalStore,
 } from './store.ts'
-import { StatusIcon } from '../../components/StatusIcon.tsx'
 import { TerminalPane } from './TerminalPane.tsx'
-import { getTerminalView } from './terminalView.ts'
 import { TerminalToolbar } from './TerminalToolbar.tsx'
+import { getTerminalView } from './terminalView.ts'
 import './terminal-dock.css'
 
-const marks = {
+const stateIcons = {
   opening: { shape: 'spin', tone: 'info' },
   open: { shape: 'disc', tone: 'good' },
   away: { shape: 'triangle', tone: 'warn' },
   over: { shape: 'ring', tone: 'off' },
 } as const
 
-const words = { opening: 'opening', open: 'open', away: 'connection lost', over: 'ended' } as const
-
-/** The terminals of this page, in tabs, one or two at a time in sight. */
+/** Shows the open terminals as tabs, with one or two visible. */
 export default function TerminalDock() {
   const { all, shown, dock } = useTerminalStore()
-  const [finding, setFinding] = useState(false)
-  const first = all.find(({ key }) => key === shown[0])
-  const chosen = first?.key
+  const [isSearchOpen, setSearchOpen] = useState(false)
+  const active = all.find(({ key }) => key === shown[0])
   useEffect(() => {
     document.documentElement.dataset.dock = dock
     return () => {
       delete document.documentElement.dataset.dock
     }
   }, [dock])
-  // After a reload those out of sight are taken up, too: the server closes what no page comes back for.
+  // Hidden terminals must also resume after a reload, because the server closes abandoned sessions.
   useEffect(() => {
     for (const { key, title, session } of useTerminalStore.getState().all) {
       if (session) {
@@ -43,40 +42,45 @@ export default function TerminalDock() {
       }
     }
   }, [])
-  if (!first || dock === 'hidden') {
+  if (!active || dock === 'hidden') {
     return null
   }
+  const isMaximized = dock === 'whole'
   return (
-    <section className="dock" aria-label="Terminal windows" data-size={dock}>
+    <section className="dock" aria-label="Terminal dock" data-size={dock}>
       <header className="dock-head">
         <ul className="dock-tabs" aria-label="Open terminals">
-          {all.map((each) => (
-            <Tab
-              key={each.key}
-              of={each}
-              name={terminalDisplayName(all, each)}
-              chosen={each.key === chosen}
-              beside={each.key === shown[1]}
+          {all.map((terminal) => (
+            <DockTab
+              key={terminal.key}
+              terminal={terminal}
+              name={terminalDisplayName(all, terminal)}
+              isActive={terminal === active}
+              isSplit={terminal.key === shown[1]}
             />
           ))}
         </ul>
         <button
           type="button"
           className="dock-button"
-          title="Another one there"
-          aria-label={`Another terminal on ${first.title}`}
-          onClick={() => openTerminal(first.cluster, first.target, first.title)}
+          title="New terminal"
+          aria-label={`New terminal on ${active.title}`}
+          onClick={() => openTerminal(active.cluster, active.target, active.title)}
         >
-          +
+          <Plus size={14} />
         </button>
         <span className="grow" />
-        <TerminalToolbar of={first} finding={finding} onFind={() => setFinding(!finding)} />
+        <TerminalToolbar
+          terminal={active}
+          isSearchOpen={isSearchOpen}
+          onToggleSearch={() => setSearchOpen(!isSearchOpen)}
+        />
         <button
           type="button"
           className="btn btn-bare"
-          onClick={() => useTerminalStore.setState({ dock: dock === 'whole' ? 'half' : 'whole' })}
+          onClick={() => useTerminalStore.setState({ dock: isMaximized ? 'half' : 'whole' })}
         >
-          {dock === 'whole' ? 'Smaller' : 'Larger'}
+          {isMaximized ? 'Restore size' : 'Maximize'}
         </button>
         <button
           type="button"
@@ -86,64 +90,70 @@ export default function TerminalDock() {
           Hide
         </button>
       </header>
-      {finding && <Find key={first.key} of={first} onClose={() => setFinding(false)} />}
-      <div className="dock-panes" data-split={shown.length > 1}>
+      {isSearchOpen && <SearchBar key={active.key} terminal={active} onClose={() => setSearchOpen(false)} />}
+      <div className="dock-panes">
         {shown.map((key) => {
-          const terminal = all.find((each) => each.key === key)
-          return terminal && <TerminalPane key={key} of={terminal} />
+          const terminal = all.find((tab) => tab.key === key)
+          return terminal && <TerminalPane key={key} terminal={terminal} />
         })}
       </div>
     </section>
   )
 }
 
-interface TabProps {
-  readonly of: TerminalTab
+interface DockTabProps {
+  readonly terminal: TerminalTab
   readonly name: string
-  readonly chosen: boolean
-  readonly beside: boolean
+  readonly isActive: boolean
+  readonly isSplit: boolean
 }
 
-function Tab({ of, name, chosen, beside }: TabProps) {
+function DockTab({ terminal, name, isActive, isSplit }: DockTabProps) {
+  const splitLabel = isSplit ? `Remove ${name} from split view` : `Show ${name} in split view`
   return (
-    <li className="dock-tab" data-chosen={chosen || beside}>
+    <li className="dock-tab" data-visible={isActive || isSplit}>
       <button
         type="button"
         className="dock-name"
-        aria-current={chosen}
-        onClick={() => useTerminalStore.setState({ shown: [of.key] })}
+        aria-current={isActive}
+        onClick={() => useTerminalStore.setState({ shown: [terminal.key] })}
       >
-        <StatusIcon {...marks[of.state]} label={words[of.state]} />
+        <StatusIcon {...stateIcons[terminal.state]} label={terminalStateLabels[terminal.state]} />
         {name}
       </button>
-      {!chosen && (
+      {!isActive && (
         <button
           type="button"
           className="dock-button"
-          title={beside ? 'No longer beside it' : 'Show it beside the other'}
-          aria-label={`${beside ? 'Put away' : 'Show beside'} ${name}`}
-          onClick={() => splitTerminal(of.key)}
+          title={splitLabel}
+          aria-label={splitLabel}
+          onClick={() => splitTerminal(terminal.key)}
         >
-          ◫
+          <Columns2 size={14} />
         </button>
       )}
       <button
         type="button"
         className="dock-button"
-        title={isConsole(of) ? 'Close it; what runs there goes on' : 'Close it, and what runs in it'}
-        aria-label={`Close the terminal on ${name}`}
-        onClick={() => closeTerminal(of.key)}
+        title={
+          isConsole(terminal)
+            ? 'Close the console. Its programs keep running.'
+            : 'Close the terminal and end its programs'
+        }
+        aria-label={`Close terminal ${name}`}
+        onClick={() => closeTerminal(terminal.key)}
       >
-        ×
+        <X size={14} />
       </button>
     </li>
   )
 }
 
-function Find({ of, onClose }: { of: TerminalTab; onClose: () => void }) {
-  const [typed, setTyped] = useState('')
-  const [missing, setMissing] = useState(false)
-  const find = (back: boolean) => setMissing(typed !== '' && !getTerminalView(of.key, of.title).find(typed, back))
+function SearchBar({ terminal, onClose }: { readonly terminal: TerminalTab; readonly onClose: () => void }) {
+  const [text, setText] = useState('')
+  const [notFound, setNotFound] = useState(false)
+  const find = (backward: boolean) =>
+    setNotFound(text !== '' && !getTerminalView(terminal.key, terminal.title).find(text, backward))
   return (
     <search>
       <form
@@ -161,17 +171,17 @@ function Find({ of, onClose }: { of: TerminalTab; onClose: () => void }) {
         <input
           className="field"
           type="search"
-          aria-label="Find in the terminal"
-          value={typed}
-          onChange={(event) => setTyped(event.target.value)}
+          aria-label="Find in terminal"
+          value={text}
+          onChange={(event) => setText(event.target.value)}
         />
         <button type="submit" className="btn">
-          Before
+          Previous
         </button>
         <button type="button" className="btn" onClick={() => find(false)}>
-          After
+          Next
         </button>
-        <span role="status">{missing ? 'Not there' : ''}</span>
+        <span role="status">{notFound ? 'No matches' : ''}</span>
       </form>
     </search>
   )

@@ -1,79 +1,84 @@
+import { useMutation } from '@tanstack/react-query'
+import { Link } from '@tanstack/react-router'
 import { useEffect, useRef, useState } from 'react'
-import { reopenTerminal, closeTerminal, unlockTerminal } from './live.ts'
-import { useOrder } from '../../hooks/useOrder.ts'
-import { useHasRole } from '../auth/store.ts'
-import { isConsole, openTerminal, type TerminalTab } from './store.ts'
+import { CurrentPasswordField, isPasswordError } from '../../components/CurrentPasswordField.tsx'
 import { Form } from '../../components/Form.tsx'
-import { isPasswordError, CurrentPasswordField } from '../../components/CurrentPasswordField.tsx'
+import { buildPath } from '../../lib/urlPath.ts'
+import { useHasRole } from '../auth/store.ts'
+import { closeTerminal, reopenTerminal, unlockTerminal } from './live.ts'
+import { isConsole, openTerminal, type TerminalTab } from './store.ts'
 import { getTerminalView } from './terminalView.ts'
 
-/** One terminal, and over it how it stands when it is not simply open. */
-export function TerminalPane({ of }: { of: TerminalTab }) {
-  const place = useRef<HTMLDivElement>(null)
-  const { key, title } = of
+interface Props {
+  readonly terminal: TerminalTab
+}
+
+/** One terminal, with a notice over it while it is not connected. */
+export function TerminalPane({ terminal }: Props) {
+  const container = useRef<HTMLDivElement>(null)
+  const { key, title, state, end } = terminal
   useEffect(() => {
-    const face = getTerminalView(key, title)
-    if (place.current) {
-      face.show(place.current)
+    const view = getTerminalView(key, title)
+    if (container.current) {
+      view.show(container.current)
     }
-    face.focus()
+    view.focus()
   }, [key, title])
   return (
     <section className="pane" aria-label={`Terminal on ${title}`}>
-      {isConsole(of) && (
-        <p className="pane-hint">Sign out inside before you close it: Proxmox keeps the console signed in.</p>
+      {isConsole(terminal) && (
+        <p className="pane-hint">Log out before you close this tab: Proxmox keeps the console signed in.</p>
       )}
-      <div className="pane-screen" ref={place} />
-      {of.state === 'opening' && (
+      <div className="pane-screen" ref={container} />
+      {state === 'opening' && (
         <p className="pane-note" role="status">
           Connecting to {title}…
         </p>
       )}
-      {of.state === 'away' && (
+      {state === 'away' && (
         <p className="pane-note" role="status" data-tone="warn">
-          The connection is lost; it is tried again. What runs goes on for a minute.
+          Connection lost. Reconnecting… The session stays open for one minute.
         </p>
       )}
-      {of.state === 'over' && of.end && <Over of={of} end={of.end} />}
+      {state === 'over' && end && <ClosedNotice terminal={terminal} {...end} />}
     </section>
   )
 }
 
-function Over({ of, end }: { of: TerminalTab; end: NonNullable<TerminalTab['end']> }) {
-  const admin = useHasRole('admin')
-  if (end.code === 'PASSWORD_NEEDED') {
-    return <Unlock of={of} words={end.words} />
+function ClosedNotice({ terminal, code, message }: Props & NonNullable<TerminalTab['end']>) {
+  const isAdmin = useHasRole('admin')
+  if (code === 'PASSWORD_NEEDED') {
+    return <UnlockForm terminal={terminal} message={message} />
+  }
+  const { key, cluster, target, title, session } = terminal
+  const isSshError = code.startsWith('SSH_')
+  const switchToConsole = () => {
+    closeTerminal(key)
+    openTerminal(cluster, target.replace('guest/', 'console/'), title)
   }
   return (
-    <div className="pane-note" role="status" data-tone={end.code === 'EXITED' ? undefined : 'warn'}>
-      <p>{end.words}</p>
+    <div className="pane-note" role="status" data-tone={code === 'EXITED' ? undefined : 'warn'}>
+      <p>{message}</p>
       <div className="pane-buttons">
-        {end.code.startsWith('SSH_') && end.code !== 'SSH_LOST' && admin && (
-          <a className="btn" href="/settings/ssh">
-            Settings → SSH
-          </a>
+        {isSshError && code !== 'SSH_LOST' && isAdmin && (
+          <Link className="btn" to={buildPath('settings', 'ssh')}>
+            Open SSH settings
+          </Link>
         )}
-        {end.code.startsWith('SSH_') && of.target.startsWith('guest/') && (
-          <button
-            type="button"
-            className="btn"
-            onClick={() => {
-              closeTerminal(of.key)
-              openTerminal(of.cluster, of.target.replace('guest/', 'console/'), of.title)
-            }}
-          >
-            Console in Proxmox
+        {isSshError && target.startsWith('guest/') && (
+          <button type="button" className="btn" onClick={switchToConsole}>
+            Open text console
           </button>
         )}
-        {end.code === 'TAKEN_OVER' && (
-          <button type="button" className="btn" onClick={() => reopenTerminal(of.key, of.session)}>
-            Take it back
+        {code === 'TAKEN_OVER' && (
+          <button type="button" className="btn" onClick={() => reopenTerminal(key, session)}>
+            Resume here
           </button>
         )}
-        <button type="button" className="btn" onClick={() => reopenTerminal(of.key)}>
-          {end.code === 'EXITED' || end.code === 'TAKEN_OVER' ? 'Begin anew' : 'Try again'}
+        <button type="button" className="btn" onClick={() => reopenTerminal(key)}>
+          {code === 'EXITED' || code === 'TAKEN_OVER' ? 'Start new session' : 'Retry'}
         </button>
-        <button type="button" className="btn btn-bare" onClick={() => closeTerminal(of.key)}>
+        <button type="button" className="btn btn-bare" onClick={() => closeTerminal(key)}>
           Close
         </button>
       </div>
@@ -81,19 +86,19 @@ function Over({ of, end }: { of: TerminalTab; end: NonNullable<TerminalTab['end'
   )
 }
 
-function Unlock({ of, words }: { of: TerminalTab; words: string }) {
-  const { busy, refusal, run } = useOrder()
+function UnlockForm({ terminal, message }: Props & { readonly message: string }) {
   const [password, setPassword] = useState('')
+  const unlock = useMutation({ mutationFn: () => unlockTerminal(terminal.key, password) })
   return (
     <div className="pane-note">
-      <p>{words}</p>
+      <p>{message}</p>
       <Form
-        submitLabel="Open the terminal"
-        busy={busy}
-        error={isPasswordError(refusal) ? null : refusal}
-        onSubmit={() => run(() => unlockTerminal(of.key, password))}
+        submitLabel="Open terminal"
+        busy={unlock.isPending}
+        error={isPasswordError(unlock.error) ? null : unlock.error}
+        onSubmit={() => unlock.mutate()}
       >
-        <CurrentPasswordField value={password} onChange={setPassword} error={refusal} />
+        <CurrentPasswordField value={password} onChange={setPassword} error={unlock.error} />
       </Form>
     </div>
   )

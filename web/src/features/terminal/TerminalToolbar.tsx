@@ -1,62 +1,60 @@
+import { X } from 'lucide-react'
 import { useState } from 'react'
+import { Checkbox } from '../../components/Checkbox.tsx'
+import { Popover } from '../../components/Popover.tsx'
 import { sendTerminalInput } from './live.ts'
 import { FONT_SIZE_RANGE, type TerminalTab, useTerminalPreferences } from './store.ts'
-import { Popover } from '../../components/Popover.tsx'
 import { getTerminalView } from './terminalView.ts'
 
-const MOST_COMMANDS = 50
+const MAX_COMMANDS = 50
 
 interface Props {
-  readonly of: TerminalTab
-  readonly finding: boolean
-  readonly onFind: () => void
+  readonly terminal: TerminalTab
+  readonly isSearchOpen: boolean
+  readonly onToggleSearch: () => void
 }
 
-export function TerminalToolbar({ of, finding, onFind }: Props) {
+export function TerminalToolbar({ terminal, isSearchOpen, onToggleSearch }: Props) {
   return (
     <>
-      <Popover label="Quick commands" face="Commands" className="btn btn-bare">
-        <Commands of={of} />
+      <Popover label="Quick commands" trigger="Commands" className="btn btn-bare">
+        <QuickCommands terminal={terminal} />
       </Popover>
-      <button type="button" className="btn btn-bare" aria-pressed={finding} onClick={onFind}>
+      <button type="button" className="btn btn-bare" aria-pressed={isSearchOpen} onClick={onToggleSearch}>
         Find
       </button>
-      <Popover label="Look and clipboard" face="More" className="btn btn-bare">
-        <Look of={of} />
+      <Popover label="Terminal options" trigger="Options" className="btn btn-bare">
+        <TerminalOptions terminal={terminal} />
       </Popover>
     </>
   )
 }
 
-/** Lines to choose from. They are typed and not sent: Enter is the person's. */
-function Commands({ of }: { of: TerminalTab }) {
-  const commands = useTerminalPreferences((look) => look.commands)
-  const [added, setAdded] = useState('')
-  const set = (list: readonly string[]) =>
-    useTerminalPreferences.setState({ commands: list.slice(0, MOST_COMMANDS) })
+/** A chosen command is only typed into the terminal. The user presses Enter. */
+function QuickCommands({ terminal }: Pick<Props, 'terminal'>) {
+  const commands = useTerminalPreferences((preferences) => preferences.commands)
+  const [draft, setDraft] = useState('')
+  const saveCommands = (list: readonly string[]) =>
+    useTerminalPreferences.setState({ commands: list.slice(0, MAX_COMMANDS) })
+  const typeCommand = (command: string) => {
+    sendTerminalInput(terminal.key, command)
+    getTerminalView(terminal.key, terminal.title).focus()
+  }
   return (
     <>
       <ul className="dock-commands">
-        {commands.map((line) => (
-          <li key={line}>
-            <button
-              type="button"
-              className="mono"
-              data-away
-              onClick={() => {
-                sendTerminalInput(of.key, line)
-                getTerminalView(of.key, of.title).focus()
-              }}
-            >
-              {line}
+        {commands.map((command) => (
+          <li key={command}>
+            <button type="button" className="mono" data-close onClick={() => typeCommand(command)}>
+              {command}
             </button>
             <button
               type="button"
               className="dock-button"
-              aria-label={`Remove ${line}`}
-              onClick={() => set(commands.filter((each) => each !== line))}
+              aria-label={`Remove ${command}`}
+              onClick={() => saveCommands(commands.filter((other) => other !== command))}
             >
-              ×
+              <X size={14} />
             </button>
           </li>
         ))}
@@ -65,19 +63,19 @@ function Commands({ of }: { of: TerminalTab }) {
         className="dock-find"
         onSubmit={(event) => {
           event.preventDefault()
-          if (added.trim() !== '') {
-            set([...new Set([...commands, added.trim()])])
+          if (draft.trim() !== '') {
+            saveCommands([...new Set([...commands, draft.trim()])])
           }
-          setAdded('')
+          setDraft('')
         }}
       >
         <input
           className="field"
-          aria-label="Another command"
-          placeholder="Another command"
-          value={added}
+          aria-label="New command"
+          placeholder="New command"
+          value={draft}
           maxLength={500}
-          onChange={(event) => setAdded(event.target.value)}
+          onChange={(event) => setDraft(event.target.value)}
         />
         <button type="submit" className="btn">
           Add
@@ -87,56 +85,67 @@ function Commands({ of }: { of: TerminalTab }) {
   )
 }
 
-function Look({ of }: { of: TerminalTab }) {
-  const { size, spoken } = useTerminalPreferences()
-  const [trouble, setTrouble] = useState<string | null>(null)
-  const face = getTerminalView(of.key, of.title)
-  const clip = async (work: () => Promise<void>) => {
+function TerminalOptions({ terminal }: Pick<Props, 'terminal'>) {
+  const { size: fontSize, spoken: screenReaderMode } = useTerminalPreferences()
+  const [isClipboardBlocked, setClipboardBlocked] = useState(false)
+  const view = getTerminalView(terminal.key, terminal.title)
+  const accessClipboard = async (action: () => Promise<void>) => {
     try {
-      await work()
-      setTrouble(null)
+      await action()
+      setClipboardBlocked(false)
     } catch {
-      setTrouble('The browser does not let this page do that. Ctrl Shift V and Ctrl C do.')
+      setClipboardBlocked(true)
     }
   }
-  const grow = (by: number) =>
-    useTerminalPreferences.setState({ size: Math.min(FONT_SIZE_RANGE[1], Math.max(FONT_SIZE_RANGE[0], size + by)) })
+  const changeFontSize = (step: number) => {
+    const [min, max] = FONT_SIZE_RANGE
+    useTerminalPreferences.setState({ size: Math.min(max, Math.max(min, fontSize + step)) })
+  }
   return (
-    <div className="dock-look">
-      <div className="pane-buttons">
+    <div className="dock-options">
+      <div className="inline">
         <button
           type="button"
           className="btn"
-          onClick={() => void clip(() => navigator.clipboard.writeText(face.marked()))}
+          onClick={() => void accessClipboard(() => navigator.clipboard.writeText(view.getSelection()))}
         >
           Copy
         </button>
         <button
           type="button"
           className="btn"
-          onClick={() => void clip(async () => face.paste(await navigator.clipboard.readText()))}
+          onClick={() => void accessClipboard(async () => view.paste(await navigator.clipboard.readText()))}
         >
           Paste
         </button>
       </div>
-      <div className="pane-buttons">
-        <button type="button" className="btn" aria-label="Smaller letters" onClick={() => grow(-1)}>
+      <div className="inline">
+        <button
+          type="button"
+          className="btn"
+          aria-label="Decrease font size"
+          onClick={() => changeFontSize(-1)}
+        >
           A−
         </button>
-        <span>{size} px</span>
-        <button type="button" className="btn" aria-label="Larger letters" onClick={() => grow(1)}>
+        <span>{fontSize} px</span>
+        <button
+          type="button"
+          className="btn"
+          aria-label="Increase font size"
+          onClick={() => changeFontSize(1)}
+        >
           A+
         </button>
       </div>
-      <label className="tick">
-        <input
-          type="checkbox"
-          checked={spoken}
-          onChange={(event) => useTerminalPreferences.setState({ spoken: event.target.checked })}
-        />
-        <span>Tell screen readers what it says</span>
-      </label>
-      {trouble && <p role="status">{trouble}</p>}
+      <Checkbox
+        label="Screen reader mode"
+        checked={screenReaderMode}
+        onChange={(spoken) => useTerminalPreferences.setState({ spoken })}
+      />
+      {isClipboardBlocked && (
+        <p role="status">The browser blocked clipboard access. Use Ctrl+C and Ctrl+Shift+V.</p>
+      )}
     </div>
   )
 }

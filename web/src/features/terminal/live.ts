@@ -1,235 +1,250 @@
 import { MessagePackHubProtocol } from '@microsoft/signalr-protocol-msgpack'
-import { confirmPassword } from '../auth/api.ts'
 import type { TerminalClient, TerminalHub } from '../../contract/hubs.gen.ts'
-import { useSessionStore } from '../auth/store.ts'
-import { resetTerminalStore, removeTerminal, updateTerminal, useTerminalStore } from './store.ts'
 import { createHubClient, type HubClient } from '../../lib/realtime.ts'
+import { confirmPassword } from '../auth/api.ts'
+import { useSessionStore } from '../auth/store.ts'
+import { removeTerminal, resetTerminalStore, updateTerminal, useTerminalStore } from './store.ts'
 
-/** What draws a terminal. */
 export interface TerminalRenderer {
   readonly columns: number
   readonly rows: number
-  write(bytes: Uint8Array, drawn: () => void): void
-  /** Empties it: what follows does not go on from what it shows. */
+  write(bytes: Uint8Array, onRendered: () => void): void
+  /** Clears the screen when the next output does not continue the current one. */
   reset(): void
 }
 
-interface Line {
-  readonly screen: TerminalRenderer
-  readonly ends: AbortController
+interface TerminalConnection {
+  readonly renderer: TerminalRenderer
+  readonly lifetime: AbortController
   hub: HubClient<TerminalHub, TerminalClient> | null
-  /** Typed and not sent yet, in pieces. */
-  readonly typed: Uint8Array[]
-  /** Typed bytes that the host has not taken yet. */
-  untaken: number
+  /** Input chunks that have not been sent. */
+  readonly inputQueue: Uint8Array[]
+  /** Input bytes that the host has not consumed. */
+  unacknowledgedInput: number
   received: number
-  drawn: number
-  told: number
-  /** What was said up to there is drawn again: what it asked the screen then is not answered now. */
-  past: number
+  rendered: number
+  acknowledged: number
+  /** Output up to this offset is a replay. Terminal queries in it must not be answered again. */
+  replayEnd: number
 }
 
-/** Bytes; the server keeps more than that of what is typed. */
-const MOST_UNTAKEN = 128 * 1_024
-const PIECE = 8 * 1_024
-/** So much is drawn before that is told; the server waits far later. */
-const TOLD_EVERY = 64 * 1_024
+/** Smaller than the server's input buffer. */
+const MAX_UNACKNOWLEDGED_INPUT_BYTES = 128 * 1_024
+const INPUT_CHUNK_BYTES = 8 * 1_024
+/** Well below the amount at which the server pauses the output. */
+const ACKNOWLEDGE_INTERVAL_BYTES = 64 * 1_024
 
-const lines = new Map<string, Line>()
+const connections = new Map<string, TerminalConnection>()
 const encoder = new TextEncoder()
-let session: { signal: AbortSignal; ready: (refused: boolean) => Promise<boolean> } | null = null
+let authSession: { signal: AbortSignal; beforeConnect: (refused: boolean) => Promise<boolean> } | null = null
 
-const screens = new Map<string, TerminalRenderer>()
+const renderers = new Map<string, TerminalRenderer>()
 
-/** Terminals last as long as the session under which they were opened; those from before a reload are taken up again. */
-export function subscribeToTerminals(signal: AbortSignal, ready: (refused: boolean) => Promise<boolean>): void {
+/** Terminals end with the sign-in session. Terminals from before a reload are resumed. */
+export function subscribeToTerminals(
+  signal: AbortSignal,
+  beforeConnect: (refused: boolean) => Promise<boolean>,
+): void {
   const { user } = useSessionStore.getState()
   if (useTerminalStore.getState().owner !== user) {
     resetTerminalStore(user)
-    screens.clear()
+    renderers.clear()
   }
-  session = { signal, ready }
+  authSession = { signal, beforeConnect }
   signal.addEventListener('abort', () => {
-    for (const line of lines.values()) {
-      line.ends.abort()
+    for (const connection of connections.values()) {
+      connection.lifetime.abort()
     }
-    lines.clear()
-    screens.clear()
+    connections.clear()
+    renderers.clear()
     resetTerminalStore(null)
   })
-  for (const [key, screen] of screens) {
-    startTerminal(key, screen)
+  for (const [key, renderer] of renderers) {
+    startTerminal(key, renderer)
   }
 }
 
 export function closeTerminal(key: string): void {
-  const line = lines.get(key)
-  lines.delete(key)
-  screens.delete(key)
+  const connection = connections.get(key)
+  connections.delete(key)
+  renderers.delete(key)
   removeTerminal(key)
-  if (!line) {
+  if (!connection) {
     return
   }
-  const gone = () => line.ends.abort()
-  if (line.hub) {
-    line.hub.invoke('Stop').then(gone, gone)
+  const disconnect = () => connection.lifetime.abort()
+  if (connection.hub) {
+    connection.hub.invoke('Stop').then(disconnect, disconnect)
   } else {
-    gone()
+    disconnect()
   }
 }
 
-/** Connects a terminal with what draws it. */
-export function startTerminal(key: string, screen: TerminalRenderer): void {
-  screens.set(key, screen)
-  if (lines.has(key) || !session || session.signal.aborted) {
+/** Connects a terminal to its renderer and the server. */
+export function startTerminal(key: string, renderer: TerminalRenderer): void {
+  renderers.set(key, renderer)
+  if (connections.has(key) || !authSession || authSession.signal.aborted) {
     return
   }
-  const line: Line = {
-    screen,
-    ends: new AbortController(),
+  const connection: TerminalConnection = {
+    renderer,
+    lifetime: new AbortController(),
     hub: null,
-    typed: [],
-    untaken: 0,
+    inputQueue: [],
+    unacknowledgedInput: 0,
     received: 0,
-    drawn: 0,
-    told: 0,
-    past: 0,
+    rendered: 0,
+    acknowledged: 0,
+    replayEnd: 0,
   }
-  lines.set(key, line)
-  void follow(key, line, session.ready)
+  connections.set(key, connection)
+  void connect(key, connection, authSession.beforeConnect)
 }
 
-/** The same terminal anew, after it ended or was not opened; or the one that another page has taken, back to here. */
+/** Restarts a closed terminal or, with `session`, takes one back from another browser tab. */
 export function reopenTerminal(key: string, session: string | null = null): void {
-  const line = lines.get(key)
-  if (!line) {
+  const connection = connections.get(key)
+  if (!connection) {
     return
   }
-  line.ends.abort()
-  lines.delete(key)
-  line.screen.reset()
+  connection.lifetime.abort()
+  connections.delete(key)
+  connection.renderer.reset()
   updateTerminal(key, { state: 'opening', session, end: null })
-  startTerminal(key, line.screen)
+  startTerminal(key, connection.renderer)
 }
 
-/** Gives the password once more, for which the server asks when the last time is long ago. */
+/** Confirms the password, which the server requires if the last confirmation is too old. */
 export async function unlockTerminal(key: string, password: string): Promise<void> {
   await confirmPassword(password)
-  reopenTerminal(key, useTerminalStore.getState().all.find((each) => each.key === key)?.session)
+  reopenTerminal(key, useTerminalStore.getState().all.find((tab) => tab.key === key)?.session)
 }
 
 export function sendTerminalInput(key: string, text: string | Uint8Array): void {
-  const line = lines.get(key)
-  // What is typed while nobody listens would come when nobody expects it.
-  if (!line || useTerminalStore.getState().all.find((each) => each.key === key)?.state !== 'open') {
+  const connection = connections.get(key)
+  // Input is dropped while disconnected, because it would arrive at an unexpected time.
+  if (!connection || useTerminalStore.getState().all.find((tab) => tab.key === key)?.state !== 'open') {
     return
   }
-  // xterm answers here, too, what programs ask it: a shell would take late answers for keys.
-  if (line.drawn < line.past) {
+  // xterm's replies to terminal queries also arrive here. A shell would treat late replies as keystrokes.
+  if (connection.rendered < connection.replayEnd) {
     return
   }
   const bytes = typeof text === 'string' ? encoder.encode(text) : text
-  for (let at = 0; at < bytes.length; at += PIECE) {
-    line.typed.push(bytes.subarray(at, at + PIECE))
+  for (let offset = 0; offset < bytes.length; offset += INPUT_CHUNK_BYTES) {
+    connection.inputQueue.push(bytes.subarray(offset, offset + INPUT_CHUNK_BYTES))
   }
-  sendTyped(line)
+  flushInput(connection)
 }
 
 export function resizeTerminal(key: string): void {
-  const line = lines.get(key)
-  if (!line) {
+  const connection = connections.get(key)
+  if (!connection) {
     return
   }
-  const { columns, rows } = line.screen
+  const { columns, rows } = connection.renderer
   updateTerminal(key, { size: [columns, rows] })
-  tell(line, (hub) => hub.invoke('Resize', columns, rows))
+  send(connection, (hub) => hub.invoke('Resize', columns, rows))
 }
 
-function sendTyped(line: Line): void {
-  while (line.typed.length > 0 && line.untaken < MOST_UNTAKEN) {
-    const bytes = line.typed.shift()
+function flushInput(connection: TerminalConnection): void {
+  while (
+    connection.inputQueue.length > 0 &&
+    connection.unacknowledgedInput < MAX_UNACKNOWLEDGED_INPUT_BYTES
+  ) {
+    const bytes = connection.inputQueue.shift()
     if (!bytes) {
       return
     }
-    line.untaken += bytes.length
-    tell(line, (hub) => hub.invoke('Input', bytes))
+    connection.unacknowledgedInput += bytes.length
+    send(connection, (hub) => hub.invoke('Input', bytes))
   }
 }
 
-/** What does not arrive is of a connection that is gone, which is told elsewhere. */
-function tell(line: Line, call: (hub: HubClient<TerminalHub, TerminalClient>) => Promise<unknown>): void {
-  if (line.hub) {
-    call(line.hub).catch(() => {})
+/** A call fails only if the connection is lost, which `onDisconnected` reports. */
+function send(
+  connection: TerminalConnection,
+  call: (hub: HubClient<TerminalHub, TerminalClient>) => Promise<unknown>,
+): void {
+  if (connection.hub) {
+    call(connection.hub).catch(() => {})
   }
 }
 
-async function follow(key: string, line: Line, ready: (refused: boolean) => Promise<boolean>): Promise<void> {
+async function connect(
+  key: string,
+  connection: TerminalConnection,
+  beforeConnect: (refused: boolean) => Promise<boolean>,
+): Promise<void> {
   const hub = createHubClient<TerminalHub, TerminalClient>('/hubs/terminal', new MessagePackHubProtocol())
-  const over = (code: string, words: string) => {
-    // One that was taken over goes on elsewhere, and can be taken back; another sign-in gives the password for that.
-    const gone = code === 'TAKEN_OVER' || code === 'PASSWORD_NEEDED' ? {} : { session: null }
-    updateTerminal(key, { state: 'over', ...gone, end: { code, words } })
-    line.hub = null
-    line.ends.abort()
+  const markClosed = (code: string, message: string) => {
+    // In these two cases the session is still alive and can be resumed.
+    const sessionChange = code === 'TAKEN_OVER' || code === 'PASSWORD_NEEDED' ? {} : { session: null }
+    updateTerminal(key, { state: 'over', ...sessionChange, end: { code, message } })
+    connection.hub = null
+    connection.lifetime.abort()
   }
-  hub.on('Ready', (id, title, past) => {
-    line.past = past
+  hub.on('Ready', (id, title, replayEnd) => {
+    connection.replayEnd = replayEnd
     updateTerminal(key, { state: 'open', session: id, title, end: null })
     resizeTerminal(key)
   })
-  hub.on('Output', (bytes, cursor) => output(line, bytes, cursor))
+  hub.on('Output', (bytes, cursor) => writeOutput(connection, bytes, cursor))
   hub.on('Taken', (bytes) => {
-    line.untaken = Math.max(0, line.untaken - bytes)
-    sendTyped(line)
+    connection.unacknowledgedInput = Math.max(0, connection.unacknowledgedInput - bytes)
+    flushInput(connection)
   })
   hub.on('Exited', (code) =>
-    over('EXITED', code === null ? 'A signal ended it.' : `Ended with exit code ${code}.`),
+    markClosed(
+      'EXITED',
+      code === null ? 'The process was terminated by a signal.' : `The process exited with code ${code}.`,
+    ),
   )
   hub.on('Failed', (code, message) => {
     if (code !== 'TYPED_TOO_FAST' && code !== 'BAD_SIZE') {
-      over(code, message)
+      markClosed(code, message)
     }
   })
   updateTerminal(key, { state: 'opening' })
-  await hub.keepConnected(line.ends.signal, {
-    beforeConnect: ready,
+  await hub.keepConnected(connection.lifetime.signal, {
+    beforeConnect: beforeConnect,
     onConnected: () => {
-      line.hub = hub
-      line.typed.length = 0
-      line.untaken = 0
-      line.told = line.drawn
+      connection.hub = hub
+      connection.inputQueue.length = 0
+      connection.unacknowledgedInput = 0
+      connection.acknowledged = connection.rendered
       const {
         session: id,
         cluster,
         target,
-      } = useTerminalStore.getState().all.find((each) => each.key === key) ?? {}
-      const { columns, rows } = line.screen
+      } = useTerminalStore.getState().all.find((tab) => tab.key === key) ?? {}
+      const { columns, rows } = connection.renderer
       if (id) {
-        tell(line, () => hub.invoke('Attach', id, line.received))
+        send(connection, () => hub.invoke('Attach', id, connection.received))
       } else if (cluster && target) {
-        tell(line, () => hub.invoke('Start', cluster, target, columns, rows))
+        send(connection, () => hub.invoke('Start', cluster, target, columns, rows))
       }
     },
     onDisconnected: () => {
-      line.hub = null
-      if (!line.ends.signal.aborted) {
+      connection.hub = null
+      if (!connection.lifetime.signal.aborted) {
         updateTerminal(key, { state: 'away' })
       }
     },
   })
 }
 
-function output(line: Line, bytes: Uint8Array, cursor: number): void {
-  if (cursor - bytes.length !== line.received) {
-    line.screen.reset()
+function writeOutput(connection: TerminalConnection, bytes: Uint8Array, cursor: number): void {
+  if (cursor - bytes.length !== connection.received) {
+    connection.renderer.reset()
   }
-  line.received = cursor
-  line.screen.write(bytes, () => {
-    line.drawn = cursor
-    if (cursor - line.told < TOLD_EVERY) {
+  connection.received = cursor
+  connection.renderer.write(bytes, () => {
+    connection.rendered = cursor
+    if (cursor - connection.acknowledged < ACKNOWLEDGE_INTERVAL_BYTES) {
       return
     }
-    line.told = cursor
-    tell(line, (hub) => hub.invoke('Drawn', cursor))
+    connection.acknowledged = cursor
+    send(connection, (hub) => hub.invoke('Drawn', cursor))
   })
 }

@@ -11,17 +11,13 @@ const terminal = (key: string, session: string | null): TerminalTab => ({
   end: null,
 })
 
-it('a reload shows one that goes on in the place of one that had ended', () => {
+it('stores only resumable terminals, and shows one of them instead of a closed one', () => {
   useTerminalStore.setState({
-    all: [
-      terminal('goes on', 'a'),
-      terminal('over', null),
-      { ...terminal('taken elsewhere', 'b'), state: 'over' },
-    ],
+    all: [terminal('running', 'a'), terminal('over', null), { ...terminal('moved', 'b'), state: 'over' }],
     shown: ['over'],
     dock: 'half',
   })
-  const kept = JSON.parse(sessionStorage.getItem('jarvis-terminals') ?? '').state
-  expect(kept.all.map(({ key }: TerminalTab) => key)).toEqual(['goes on'])
-  expect(kept.shown).toEqual(['goes on'])
+  const stored = JSON.parse(sessionStorage.getItem('jarvis-terminals') ?? '').state
+  expect(stored.all.map(({ key }: TerminalTab) => key)).toEqual(['running'])
+  expect(stored.shown).toEqual(['running'])
 })

@@ -2,71 +2,81 @@ import { create } from 'zustand'
 import { createJSONStorage, persist } from 'zustand/middleware'
 import { randomId } from '../../lib/randomId.ts'
 
-/** Being opened, open, cut off and tried again, or over. */
+/** These values are stored in the browser. See `terminalStateLabels` for their meaning. */
 export type TerminalState = 'opening' | 'open' | 'away' | 'over'
+
+export const terminalStateLabels: Readonly<Record<TerminalState, string>> = {
+  opening: 'Connecting',
+  open: 'Connected',
+  away: 'Reconnecting',
+  over: 'Closed',
+}
 
 export interface TerminalTab {
   readonly key: string
   readonly cluster: string
-  /** `node/NAME`, `guest/VMID`, or `console/VMID` for that in Proxmox. */
+  /** `node/NAME`, `guest/VMID`, or `console/VMID` for a text console through Proxmox. */
   readonly target: string
   readonly title: string
   readonly state: TerminalState
-  /** Under which the server knows it; null before it is open. */
+  /** The server's session ID. Null until the terminal has opened. */
   readonly session: string | null
-  /** Columns and rows when it was last in sight; absent before. */
+  /** The last visible size, as columns and rows. */
   readonly size?: readonly [number, number]
-  /** How it ended, or why it did not open. */
-  readonly end: { readonly code: string; readonly words: string } | null
+  /** Why the terminal closed or failed to open. */
+  readonly end: { readonly code: string; readonly message: string } | null
 }
 
-interface Terminals {
-  /** Whose they are. */
+interface TerminalStoreState {
+  /** The user who opened the terminals. */
   readonly owner: string | null
   readonly all: readonly TerminalTab[]
-  /** Those side by side, one or two; the first is the one of the tabs. */
+  /** The keys of the one or two visible terminals. The first is the active tab. */
   readonly shown: readonly string[]
-  /** Whether they are in sight at all, and how much of the page they take. */
   readonly dock: 'hidden' | 'half' | 'whole'
 }
 
-const none: Terminals = { owner: null, all: [], shown: [], dock: 'hidden' }
+const initialState: TerminalStoreState = { owner: null, all: [], shown: [], dock: 'hidden' }
 
-/** Of this tab of the browser: after a reload they are taken up again. */
-export const useTerminalStore = create<Terminals>()(
-  persist((): Terminals => none, {
+/** Stored per browser tab, so that terminals resume after a reload. */
+export const useTerminalStore = create<TerminalStoreState>()(
+  persist((): TerminalStoreState => initialState, {
     name: 'jarvis-terminals',
     storage: createJSONStorage(() => sessionStorage),
-    // Those that are over have nothing left to show here; another one takes their place.
+    // Closed terminals cannot resume, so an open one becomes visible instead.
     partialize: ({ all, shown, ...rest }) => {
-      const open = all.filter(({ session, state }) => session !== null && state !== 'over')
-      const still = shown.filter((key) => open.some((each) => each.key === key))
-      return { ...rest, all: open, shown: still.length > 0 ? still : open.slice(-1).map(({ key }) => key) }
+      const resumable = all.filter(({ session, state }) => session !== null && state !== 'over')
+      const visible = shown.filter((key) => resumable.some((tab) => tab.key === key))
+      return {
+        ...rest,
+        all: resumable,
+        shown: visible.length > 0 ? visible : resumable.slice(-1).map(({ key }) => key),
+      }
     },
   }),
 )
 
 export function resetTerminalStore(owner: string | null): void {
-  useTerminalStore.setState({ ...none, owner })
+  useTerminalStore.setState({ ...initialState, owner })
 }
 
-/** Whether it leads to the console of a guest, as the server calls it. */
+/** Whether this is a text console. The server names a fallback to the console in the title. */
 export const isConsole = ({ target, title }: TerminalTab): boolean =>
   target.startsWith('console/') || / \(\d+\) console$/.test(title)
 
-/** As it is told from others in the same place. */
+/** The title, numbered if several terminals share it. */
 export function terminalDisplayName(all: readonly TerminalTab[], { key, title }: TerminalTab): string {
-  const alike = all.filter((each) => each.title === title)
-  return alike.length === 1 ? title : `${title} (${alike.findIndex((each) => each.key === key) + 1})`
+  const sameTitle = all.filter((tab) => tab.title === title)
+  return sameTitle.length === 1 ? title : `${title} (${sameTitle.findIndex((tab) => tab.key === key) + 1})`
 }
 
 export function updateTerminal(key: string, change: Partial<TerminalTab>): void {
   useTerminalStore.setState(({ all }) => ({
-    all: all.map((each) => (each.key === key ? { ...each, ...change } : each)),
+    all: all.map((tab) => (tab.key === key ? { ...tab, ...change } : tab)),
   }))
 }
 
-/** Opens one more, in sight; it is connected by whoever draws it. */
+/** Adds a visible terminal. Its view connects it. */
 export function openTerminal(cluster: string, target: string, title: string): void {
   const key = randomId()
   useTerminalStore.setState(({ all, dock }) => ({
@@ -76,18 +86,16 @@ export function openTerminal(cluster: string, target: string, title: string): vo
   }))
 }
 
-/** One that is open there already, on this page or taken over by another, or a new one. */
+/** Shows an existing terminal for the target, even one that moved to another browser tab, or opens a new one. */
 export function focusOrOpenTerminal(cluster: string, target: string, title: string): void {
-  const open = useTerminalStore
+  const existing = useTerminalStore
     .getState()
     .all.find(
-      (each) =>
-        each.cluster === cluster &&
-        each.target === target &&
-        (each.state !== 'over' || each.session !== null),
+      (tab) =>
+        tab.cluster === cluster && tab.target === target && (tab.state !== 'over' || tab.session !== null),
     )
-  if (open) {
-    showTerminal(open.key)
+  if (existing) {
+    showTerminal(existing.key)
   } else {
     openTerminal(cluster, target, title)
   }
@@ -95,18 +103,17 @@ export function focusOrOpenTerminal(cluster: string, target: string, title: stri
 
 export function removeTerminal(key: string): void {
   useTerminalStore.setState(({ all, shown, dock }) => {
-    const left = all.filter((each) => each.key !== key)
-    const still = shown.filter((each) => each !== key)
-    const last = left.at(-1)
+    const remaining = all.filter((tab) => tab.key !== key)
+    const visible = shown.filter((tab) => tab !== key)
+    const last = remaining.at(-1)
     return {
-      all: left,
-      shown: still.length > 0 || !last ? still : [last.key],
+      all: remaining,
+      shown: visible.length > 0 || !last ? visible : [last.key],
       dock: last ? dock : 'hidden',
     }
   })
 }
 
-/** Brings one into sight. */
 export function showTerminal(key: string): void {
   useTerminalStore.setState(({ dock, shown }) => ({
     shown: shown.includes(key) ? shown : [key],
@@ -114,7 +121,7 @@ export function showTerminal(key: string): void {
   }))
 }
 
-/** Puts a second one beside the first; the same again puts it away. */
+/** Toggles a terminal in the second pane. */
 export function splitTerminal(key: string): void {
   useTerminalStore.setState(({ shown: [first = key, second] }) => ({
     shown: key === first || key === second ? [first] : [first, key],
@@ -122,9 +129,9 @@ export function splitTerminal(key: string): void {
 }
 
 export interface TerminalPreferences {
-  /** Pixels. */
+  /** The font size in pixels. */
   readonly size: number
-  /** Told to screen readers, line by line; that costs speed. */
+  /** Screen reader mode, which slows down rendering. */
   readonly spoken: boolean
   readonly commands: readonly string[]
 }
@@ -149,5 +156,3 @@ export const useTerminalPreferences = create<TerminalPreferences>()(
     { name: 'jarvis-terminal-look' },
   ),
 )
-
-export const useTerminalCount = (): number | null => useTerminalStore(({ all }) => all.length || null)

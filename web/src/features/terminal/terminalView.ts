@@ -3,33 +3,32 @@ import { SearchAddon } from '@xterm/addon-search'
 import { WebLinksAddon } from '@xterm/addon-web-links'
 import { WebglAddon } from '@xterm/addon-webgl'
 import { Terminal } from '@xterm/xterm'
-import { resizeTerminal, type TerminalRenderer, startTerminal, sendTerminalInput } from './live.ts'
 import { useLayoutStore } from '../appearance/layoutStore.ts'
+import { resizeTerminal, sendTerminalInput, startTerminal, type TerminalRenderer } from './live.ts'
 import { useTerminalPreferences, useTerminalStore } from './store.ts'
-import { documentForXterm, withCspSafeStyles, enableCspSafeSpans } from './xtermCsp.ts'
+import { documentForXterm, enableCspSafeSpans, withCspSafeStyles } from './xtermCsp.ts'
 import '@xterm/xterm/css/xterm.css'
 
-const SCROLLBACK = 10_000
+const SCROLLBACK_LINES = 10_000
 
 export interface TerminalView extends TerminalRenderer {
-  /** Shows it there; it is one and the same wherever it is shown. */
-  show(place: HTMLElement): void
+  /** Moves the terminal into `container`, keeping its content. */
+  show(container: HTMLElement): void
   focus(): void
-  /** What is marked. */
-  marked(): string
+  getSelection(): string
   paste(text: string): void
-  find(words: string, back: boolean): boolean
+  find(text: string, backward: boolean): boolean
   dispose(): void
 }
 
-const faces = new Map<string, TerminalView>()
+const views = new Map<string, TerminalView>()
 
-// xterm measures its letters once, and they have to be there by then.
+// xterm measures the font only once, so the font must be loaded first.
 await document.fonts.load('13px "JetBrains Mono"').catch(() => {})
 
-/** The colours of the page, where xterm needs them as values. */
-function themeOf(place: HTMLElement) {
-  const { color, backgroundColor, caretColor, outlineColor } = getComputedStyle(place)
+/** xterm needs the theme colors as values. */
+function readTheme(container: HTMLElement) {
+  const { color, backgroundColor, caretColor, outlineColor } = getComputedStyle(container)
   return {
     foreground: color,
     background: backgroundColor,
@@ -41,8 +40,8 @@ function themeOf(place: HTMLElement) {
   }
 }
 
-/** Ctrl-C copies what is marked and interrupts otherwise; with shift both keys are the clipboard's, as in terminals elsewhere. */
-function isOurs(event: KeyboardEvent, xterm: Terminal): boolean {
+/** Ctrl+C copies a selection and otherwise interrupts. Ctrl+Shift+V pastes. Shift+F6 leaves the terminal. */
+function isBrowserShortcut(event: KeyboardEvent, xterm: Terminal): boolean {
   if (event.type !== 'keydown') {
     return false
   }
@@ -55,42 +54,42 @@ function isOurs(event: KeyboardEvent, xterm: Terminal): boolean {
   if (!event.ctrlKey || event.altKey) {
     return false
   }
-  // The browser copies and pastes then, which xterm hears of.
+  // The browser then fires the copy or paste event, which xterm handles.
   return (key === 'c' && xterm.hasSelection()) || (key === 'v' && event.shiftKey)
 }
 
-/** Names of what draws where there is no card: there a frame of WebGL holds the page for longer than its own letters do. */
-const BY_PROCESSOR = /swiftshader|llvmpipe|softpipe|software|basic render/i
+/** With these renderers, WebGL blocks the page for longer than the DOM renderer. */
+const SOFTWARE_RENDERER = /swiftshader|llvmpipe|softpipe|software|basic render/i
 
-function hasCard(): boolean {
+function hasGpu(): boolean {
   const context = document.createElement('canvas').getContext('webgl2')
-  const names = context?.getExtension('WEBGL_debug_renderer_info')
-  const name = names ? String(context?.getParameter(names.UNMASKED_RENDERER_WEBGL)) : ''
+  const debugInfo = context?.getExtension('WEBGL_debug_renderer_info')
+  const name = debugInfo ? String(context?.getParameter(debugInfo.UNMASKED_RENDERER_WEBGL)) : ''
   context?.getExtension('WEBGL_lose_context')?.loseContext()
-  return context !== null && !BY_PROCESSOR.test(name)
+  return context !== null && !SOFTWARE_RENDERER.test(name)
 }
 
-/** Drawn by the graphics card where there is one; xterm does it by itself otherwise. */
-function paintByCard(xterm: Terminal): void {
-  if (!hasCard()) {
+/** Uses WebGL if there is a GPU, and the DOM renderer otherwise. */
+function enableWebgl(xterm: Terminal): void {
+  if (!hasGpu()) {
     enableCspSafeSpans()
     return
   }
   try {
-    const graphics = new WebglAddon()
-    graphics.onContextLoss(() => graphics.dispose())
-    xterm.loadAddon(graphics)
+    const webgl = new WebglAddon()
+    webgl.onContextLoss(() => webgl.dispose())
+    xterm.loadAddon(webgl)
   } catch {
-    // It is drawn all the same.
+    // xterm falls back to the DOM renderer.
   }
 }
 
-function make(key: string, title: string): TerminalView {
-  const look = useTerminalPreferences.getState()
+function createView(key: string, title: string): TerminalView {
+  const preferences = useTerminalPreferences.getState()
   const host = document.createElement('div')
   host.className = 'terminal-host'
-  // One from before a reload is out of sight perhaps, and must not make what runs in it narrower.
-  const [cols, rows] = useTerminalStore.getState().all.find((each) => each.key === key)?.size ?? [80, 24]
+  // A resumed terminal may be hidden, and must keep its size.
+  const [cols, rows] = useTerminalStore.getState().all.find((tab) => tab.key === key)?.size ?? [80, 24]
   const xterm = new Terminal({
     cols,
     rows,
@@ -98,94 +97,94 @@ function make(key: string, title: string): TerminalView {
     documentOverride: documentForXterm,
     cursorBlink: false,
     fontFamily: '"JetBrains Mono", ui-monospace, "DejaVu Sans Mono", monospace',
-    fontSize: look.size,
+    fontSize: preferences.size,
     minimumContrastRatio: 4.5,
-    screenReaderMode: look.spoken,
-    scrollback: SCROLLBACK,
+    screenReaderMode: preferences.spoken,
+    scrollback: SCROLLBACK_LINES,
   })
   const [fit, search] = [new FitAddon(), new SearchAddon()]
   xterm.loadAddon(fit)
   xterm.loadAddon(search)
-  xterm.loadAddon(new WebLinksAddon((_, address) => window.open(address, '_blank', 'noopener,noreferrer')))
-  xterm.attachCustomKeyEventHandler((event) => !isOurs(event, xterm))
+  xterm.loadAddon(new WebLinksAddon((_, url) => window.open(url, '_blank', 'noopener,noreferrer')))
+  xterm.attachCustomKeyEventHandler((event) => !isBrowserShortcut(event, xterm))
   xterm.onData((text) => sendTerminalInput(key, text))
   xterm.onBinary((text) =>
     sendTerminalInput(
       key,
-      Uint8Array.from(text, (letter) => letter.charCodeAt(0)),
+      Uint8Array.from(text, (character) => character.charCodeAt(0)),
     ),
   )
   xterm.onResize(() => resizeTerminal(key))
-  // What was copied is marked no more, so that the next Ctrl-C interrupts.
+  // Clear the selection, so that the next Ctrl+C interrupts.
   host.addEventListener('copy', () => xterm.clearSelection())
   const refit = () => {
     if (host.clientWidth > 0 && host.clientHeight > 0) {
       fit.fit()
     }
   }
-  const sized = new ResizeObserver(refit)
-  // Once the page itself has changed.
-  const themed = useLayoutStore.subscribe(() =>
+  const resizeObserver = new ResizeObserver(refit)
+  // Wait until the page has applied the theme.
+  const unsubscribeTheme = useLayoutStore.subscribe(() =>
     queueMicrotask(() => {
       if (host.isConnected) {
-        xterm.options.theme = themeOf(host)
+        xterm.options.theme = readTheme(host)
       }
     }),
   )
-  const looked = useTerminalPreferences.subscribe(({ size, spoken }) => {
+  const unsubscribePreferences = useTerminalPreferences.subscribe(({ size, spoken }) => {
     xterm.options.fontSize = size
     xterm.options.screenReaderMode = spoken
     refit()
   })
-  const face: TerminalView = {
+  const view: TerminalView = {
     get columns() {
       return xterm.cols
     },
     get rows() {
       return xterm.rows
     },
-    write: (bytes, drawn) => xterm.write(bytes, drawn),
+    write: (bytes, onRendered) => xterm.write(bytes, onRendered),
     reset: () => xterm.reset(),
-    show: (place) => {
-      place.append(host)
+    show: (container) => {
+      container.append(host)
       if (!xterm.element) {
-        xterm.options.theme = themeOf(host)
+        xterm.options.theme = readTheme(host)
         withCspSafeStyles(() => xterm.open(host))
-        xterm.textarea?.setAttribute('aria-label', `Terminal on ${title}. Shift F6 leaves it.`)
-        paintByCard(xterm)
-        sized.observe(host)
+        xterm.textarea?.setAttribute('aria-label', `Terminal on ${title}. Press Shift+F6 to leave.`)
+        enableWebgl(xterm)
+        resizeObserver.observe(host)
       }
       refit()
-      startTerminal(key, face)
+      startTerminal(key, view)
     },
     focus: () => xterm.focus(),
-    marked: () => xterm.getSelection(),
+    getSelection: () => xterm.getSelection(),
     paste: (text) => xterm.paste(text),
-    find: (words, back) => (back ? search.findPrevious(words) : search.findNext(words)),
+    find: (text, backward) => (backward ? search.findPrevious(text) : search.findNext(text)),
     dispose: () => {
-      sized.disconnect()
-      themed()
-      looked()
+      resizeObserver.disconnect()
+      unsubscribeTheme()
+      unsubscribePreferences()
       xterm.dispose()
       host.remove()
     },
   }
-  return face
+  return view
 }
 
-/** What draws a terminal, made when it is first looked at and kept until it is closed. */
+/** Returns a terminal's view, which is created on first use and kept until the terminal is removed. */
 export function getTerminalView(key: string, title: string): TerminalView {
-  const face = faces.get(key) ?? make(key, title)
-  faces.set(key, face)
-  return face
+  const view = views.get(key) ?? createView(key, title)
+  views.set(key, view)
+  return view
 }
 
 useTerminalStore.subscribe(({ all }) => {
-  for (const [key, face] of faces) {
-    if (all.some((each) => each.key === key)) {
+  for (const [key, view] of views) {
+    if (all.some((tab) => tab.key === key)) {
       continue
     }
-    faces.delete(key)
-    face.dispose()
+    views.delete(key)
+    view.dispose()
   }
 })

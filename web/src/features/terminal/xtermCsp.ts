@@ -1,21 +1,22 @@
-const make = (name: string): HTMLElement => Document.prototype.createElement.call(document, name)
+const createNativeElement = (name: string): HTMLElement =>
+  Document.prototype.createElement.call(document, name)
 
-/** xterm writes style elements and attributes, which the policy of the page refuses; a sheet made by script is no such thing. */
+/** The content security policy blocks xterm's style elements, but allows constructed style sheets. */
 function styleElement(): HTMLElement {
-  const element = make('span')
+  const element = createNativeElement('span')
   const sheet = new CSSStyleSheet()
   element.hidden = true
   document.adoptedStyleSheets.push(sheet)
   Object.defineProperty(element, 'textContent', { set: (css: string) => sheet.replaceSync(css) })
   element.remove = () => {
-    document.adoptedStyleSheets = document.adoptedStyleSheets.filter((each) => each !== sheet)
+    document.adoptedStyleSheets = document.adoptedStyleSheets.filter((adopted) => adopted !== sheet)
     Element.prototype.remove.call(element)
   }
   return element
 }
 
 function spanElement(): HTMLElement {
-  const element = make('span')
+  const element = createNativeElement('span')
   element.setAttribute = (name, value) => {
     if (name === 'style') {
       element.style.cssText = value
@@ -30,33 +31,33 @@ function createElement(name: string): HTMLElement {
   if (name === 'style') {
     return styleElement()
   }
-  return name === 'span' ? spanElement() : make(name)
+  return name === 'span' ? spanElement() : createNativeElement(name)
 }
 
-/** The document as xterm is to see it. */
+/** A document whose elements comply with the content security policy. */
 export const documentForXterm: Document = new Proxy(document, {
-  get: (real, name) => {
+  get: (target, name) => {
     if (name === 'createElement') {
       return createElement
     }
-    const value: unknown = Reflect.get(real, name, real)
-    return typeof value === 'function' ? value.bind(real) : value
+    const value: unknown = Reflect.get(target, name, target)
+    return typeof value === 'function' ? value.bind(target) : value
   },
-  set: (real, name, value) => Reflect.set(real, name, value, real),
+  set: (target, name, value) => Reflect.set(target, name, value, target),
 })
 
-/** Runs what sets xterm up, which asks the real document for one of its sheets in any case. */
-export function withCspSafeStyles(work: () => void): void {
+/** Wraps xterm's setup, which creates one style element on the real document. */
+export function withCspSafeStyles(action: () => void): void {
   Object.defineProperty(document, 'createElement', { value: createElement, configurable: true })
   try {
-    work()
+    action()
   } finally {
     Reflect.deleteProperty(document, 'createElement')
   }
 }
 
-/** Where no card draws, xterm asks the real document for the spans of each line that it writes, for as long as it lives. */
+/** xterm's DOM renderer creates the spans of each line on the real document, so this override is permanent. */
 export function enableCspSafeSpans(): void {
-  const value = (name: string) => (name === 'span' ? spanElement() : make(name))
+  const value = (name: string) => (name === 'span' ? spanElement() : createNativeElement(name))
   Object.defineProperty(document, 'createElement', { value, configurable: true })
 }

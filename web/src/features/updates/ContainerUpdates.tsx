@@ -1,81 +1,102 @@
-import { getContainerUpdates } from './api.ts'
-import { useAnswer } from '../../hooks/useAnswer.ts'
-import { buildPath } from '../../lib/urlPath.ts'
+import { useQuery } from '@tanstack/react-query'
+import { Link } from '@tanstack/react-router'
+import { QueryBoundary } from '../../components/QueryBoundary.tsx'
+import type { GuestView } from '../../contract/hubs.gen.ts'
+import { describeError } from '../../lib/errors.ts'
 import { guestPath } from '../../lib/paths.ts'
 import { ActionButtons } from '../actions/ActionButtons.tsx'
 import { getContainerUpdateActions } from '../actions/maintenanceActions.ts'
 import type { ToolRun } from '../actions/store.ts'
-import { useCluster, useClusterStore } from '../clusters/store.ts'
-import { useHasRole } from '../auth/store.ts'
 import { useOnToolRunFinished } from '../actions/useOnToolRunFinished.ts'
-import { QueryBoundary } from '../../components/QueryBoundary.tsx'
-import { UpdateCount } from './PackageUpdates.tsx'
+import { useHasRole } from '../auth/store.ts'
+import { useClusterStore } from '../clusters/store.ts'
+import { SshSetupLink } from '../terminal/SshSetupLink.tsx'
+import { type ContainerUpdate, getContainerUpdates } from './api.ts'
+import { UpdateCount } from './UpdateCount.tsx'
 
 interface Props {
   readonly cluster: string
   readonly node: string
 }
 
-const runs = (node: string) => (guest: { node: string; type: string; status: string; template: boolean }) =>
+const isRunningContainer = (guest: GuestView, node: string) =>
   guest.node === node && guest.type === 'container' && guest.status === 'running' && !guest.template
 
-/** What may have changed the answer: for it programs are run in each container, which is not done without need. */
-const changes =
-  (cluster: string, node: string) =>
-  ({ tool, args }: ToolRun): boolean =>
-    (tool === 'refresh_container_updates' || tool === 'upgrade_container') &&
-    args.cluster === cluster &&
-    useClusterStore.getState().clusters[cluster]?.guests.get(Number(args.guest))?.node === node
+const changesContainerUpdates = ({ tool, args }: ToolRun, cluster: string, node: string) =>
+  (tool === 'refresh_container_updates' || tool === 'upgrade_container') &&
+  args.cluster === cluster &&
+  useClusterStore.getState().clusters[cluster]?.guests.get(Number(args.guest))?.node === node
 
-/** The containers that run on a node; what they could upgrade only SSH to the node tells, and operators alone may ask. */
+/** The updates of a node's running containers. Reading them requires SSH and the operator role. */
 export function ContainerUpdates({ cluster, node }: Props) {
-  const any = useCluster((whole) => [...whole.guests.values()].some(runs(node)))
-  const may = useHasRole('operator')
-  return any && may ? <Running cluster={cluster} node={node} /> : null
+  const hasContainers = useClusterStore(({ clusters }) =>
+    [...(clusters[cluster]?.guests.values() ?? [])].some((guest) => isRunningContainer(guest, node)),
+  )
+  const isOperator = useHasRole('operator')
+  return hasContainers && isOperator ? <ContainerList cluster={cluster} node={node} /> : null
 }
 
-function Running({ cluster, node }: Props) {
-  const asked = useAnswer(`container updates ${cluster} ${node}`, () => getContainerUpdates(cluster, node))
-  const sets = useHasRole('admin')
-  useOnToolRunFinished(asked.reload, changes(cluster, node))
-  if (asked.value === null && asked.refusal) {
-    return (
-      <p className="dim">
-        What its containers could upgrade is not known. {asked.refusal.words}{' '}
-        {sets && /SSH is not set up/.test(asked.refusal.words) && (
-          <a className="detail-link" href={buildPath('settings', 'ssh')}>
-            Set up SSH
-          </a>
-        )}
-      </p>
-    )
-  }
+function ContainerList({ cluster, node }: Props) {
+  // The query runs a command in every container, so only a relevant action triggers a refetch.
+  const query = useQuery({
+    queryKey: ['containerUpdates', cluster, node],
+    queryFn: () => getContainerUpdates(cluster, node),
+    refetchOnWindowFocus: false,
+    meta: { keepAfterAction: true },
+  })
+  useOnToolRunFinished(
+    () => void query.refetch(),
+    (run) => changesContainerUpdates(run, cluster, node),
+  )
   return (
-    <QueryBoundary subject={`updates of the containers on ${node}`} query={asked} lines={2}>
-      {(containers) => (
-        <ul className="updates-containers" aria-label={`Containers on ${node}`}>
-          {containers.map(({ vmid, name, total, security, why }) => (
-            <li key={vmid}>
-              <a href={guestPath(cluster, vmid)}>
-                {name} <span className="mono dim">{vmid}</span>
-              </a>
-              {total === null ? (
-                <span className="dim">not known: {why}</span>
-              ) : (
-                <span className="updates-amount">
-                  <UpdateCount total={total} security={security ?? 0} />
-                </span>
-              )}
-              {total !== null && (
-                <ActionButtons
-                  label={`What can be done to the packages of ${name}`}
-                  actions={getContainerUpdateActions(cluster, vmid, name, total > 0)}
-                />
-              )}
-            </li>
-          ))}
-        </ul>
+    <div className="updates-containers">
+      <h3>Containers</h3>
+      {query.data === undefined && query.error ? (
+        <p className="dim">
+          Cannot check containers for updates. {describeError(query.error).message}{' '}
+          <SshSetupLink error={query.error} />
+        </p>
+      ) : (
+        <QueryBoundary subject={`container updates on ${node}`} query={query} lines={2}>
+          {(containers) => (
+            <ul aria-label={`Containers on ${node}`}>
+              {containers.map((container) => (
+                <ContainerRow key={container.vmid} cluster={cluster} container={container} />
+              ))}
+            </ul>
+          )}
+        </QueryBoundary>
       )}
-    </QueryBoundary>
+    </div>
+  )
+}
+
+function ContainerRow({
+  cluster,
+  container,
+}: {
+  readonly cluster: string
+  readonly container: ContainerUpdate
+}) {
+  const { vmid, name, total, security, why: reason } = container
+  return (
+    <li className="updates-row">
+      <Link to={guestPath(cluster, vmid)}>
+        {name} <span className="dim">({vmid})</span>
+      </Link>
+      {total === null ? (
+        <span className="dim grow">Unknown: {reason}</span>
+      ) : (
+        <>
+          <div className="grow">
+            <UpdateCount total={total} security={security ?? 0} />
+          </div>
+          <ActionButtons
+            label={`Update actions for ${name}`}
+            actions={getContainerUpdateActions(cluster, vmid, name, total > 0)}
+          />
+        </>
+      )}
+    </li>
   )
 }

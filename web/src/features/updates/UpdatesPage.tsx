@@ -1,68 +1,39 @@
-import type { PageProps } from '../../lib/pageDefinition.ts'
-import { useDocumentTitle } from '../../hooks/useDocumentTitle.ts'
+import { Page } from '../../components/Page.tsx'
+import type { PageProps } from '../../lib/pageProps.ts'
+import { useScopedClusters } from '../clusters/useScopedClusters.ts'
+import { AvailabilityNotices } from '../nodes/AvailabilityNotices.tsx'
 import { NodeLayout } from '../nodes/NodeLayout.tsx'
-import { useCluster } from '../clusters/store.ts'
-import { useDataAvailability } from '../clusters/useDataAvailability.ts'
-import { DataUnavailable } from '../../components/DataUnavailable.tsx'
-import { ContainerUpdates } from './ContainerUpdates.tsx'
-import { PackageUpdates } from './PackageUpdates.tsx'
-import './updates.css'
+import { compareByName } from '../nodes/resourceStatus.ts'
+import { NodeUpdatesPanel } from './NodeUpdatesPanel.tsx'
 
-/** What can be upgraded: on one node and in its containers, or on all nodes. */
-export default function UpdatesPage({ cluster, params: { node } }: PageProps) {
-  const home = useCluster((whole) => whole.header.name)
-  useDocumentTitle('Updates', node, home)
-  if (node === undefined) {
-    return <All cluster={cluster} />
+export default function UpdatesPage({ cluster, params }: PageProps) {
+  if (params.node === undefined) {
+    return <AllUpdates cluster={cluster} />
   }
   return (
-    <NodeLayout cluster={cluster} name={node} tab="Updates">
-      {(_, state) => <OfNode cluster={cluster} node={node} state={state} title={`Packages of ${node}`} />}
+    <NodeLayout cluster={cluster} name={params.node} tab="updates">
+      {(node) => <NodeUpdatesPanel cluster={cluster} node={node} title="Updates" expanded />}
     </NodeLayout>
   )
 }
 
-function All({ cluster }: { readonly cluster: string }) {
-  const nodes = useCluster((whole) => whole.nodes)
-  const { availability: sight, ...why } = useDataAvailability('canSeeNodes')
-  const sorted = [...(nodes?.values() ?? [])].sort((a, b) =>
-    a.name.localeCompare(b.name, 'en', { numeric: true }),
-  )
+function AllUpdates({ cluster }: { readonly cluster: string }) {
+  const clusters = useScopedClusters(cluster)
   return (
-    <article className="detail">
-      <header className="detail-head">
-        <h1>Updates</h1>
-      </header>
-      {sorted.length === 0 && sight !== 'seen' && <DataUnavailable subject="nodes" availability={sight} {...why} />}
-      {sorted.map(({ name, missing, status }) => (
-        <OfNode key={name} cluster={cluster} node={name} state={missing ? 'missing' : status} title={name} />
-      ))}
-    </article>
-  )
-}
-
-interface Props {
-  readonly cluster: string
-  readonly node: string
-  readonly state: string
-  readonly title: string
-}
-
-function OfNode({ cluster, node, state, title }: Props) {
-  const id = `updates-${node}`
-  return (
-    <section className="panel detail-facts" aria-labelledby={id}>
-      {state === 'online' ? (
-        <>
-          <PackageUpdates cluster={cluster} node={node} id={id} title={title} />
-          <ContainerUpdates cluster={cluster} node={node} />
-        </>
-      ) : (
-        <>
-          <h2 id={id}>{title}</h2>
-          <p className="dim">It is {state}: what it could upgrade is not known.</p>
-        </>
+    <Page title="Updates">
+      <AvailabilityNotices clusters={clusters} subject="nodes" />
+      {clusters.flatMap(({ key, header, nodes }) =>
+        [...nodes.values()]
+          .sort(compareByName)
+          .map((node) => (
+            <NodeUpdatesPanel
+              key={`${key}/${node.name}`}
+              cluster={key}
+              node={node}
+              title={clusters.length > 1 ? `${node.name} (${header.name})` : node.name}
+            />
+          )),
       )}
-    </section>
+    </Page>
   )
 }

@@ -1,6 +1,6 @@
 import { callReadOnlyTool } from '../tools/readApi.ts'
 
-/** What `get_updates` gives. */
+/** The result of `get_updates`. */
 export interface NodeUpdates {
   readonly total: number
   readonly likelySecurity: number
@@ -13,7 +13,7 @@ export interface NodeUpdates {
   readonly notShown: number
 }
 
-/** A container in what `get_container_updates` gives: counts, or why there are none. */
+/** One container in the result of `get_container_updates`. If the counts are null, `why` gives the reason. */
 export interface ContainerUpdate {
   readonly vmid: number
   readonly name: string
@@ -27,6 +27,7 @@ export const getNodeUpdates = (cluster: string, node: string): Promise<NodeUpdat
   callReadOnlyTool('get_updates', { cluster, node })
 
 export const getContainerUpdates = (cluster: string, node: string): Promise<readonly ContainerUpdate[]> =>
-  callReadOnlyTool<{ readonly containers: readonly ContainerUpdate[] }>('get_container_updates', { cluster, node }).then(
-    ({ containers }) => containers,
-  )
+  callReadOnlyTool<{ readonly containers: readonly ContainerUpdate[] }>('get_container_updates', {
+    cluster,
+    node,
+  }).then(({ containers }) => containers)

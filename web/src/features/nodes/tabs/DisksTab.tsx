@@ -1,0 +1,66 @@
+import { type Column, DataTable } from '../../../components/DataTable.tsx'
+import { UsageBar } from '../../../components/UsageBar.tsx'
+import { formatBytes, UNKNOWN } from '../../../lib/format.ts'
+import type { DiskInfo } from '../api.ts'
+import { HealthBadge } from './HealthBadge.tsx'
+import { getDiskHealth, getDiskWear, toRowTone } from './health.ts'
+import { ToolRowsBoundary } from './ToolRowsBoundary.tsx'
+import type { NodeTabProps } from './tabProps.ts'
+
+const columns: readonly Column<DiskInfo>[] = [
+  { id: 'device', header: 'Device', rowHeader: true, value: (disk) => disk.device },
+  {
+    id: 'smart',
+    header: 'SMART',
+    wrap: true,
+    value: (disk) => getDiskHealth(disk).label,
+    cell: (disk) => (
+      <>
+        <HealthBadge health={getDiskHealth(disk)} />{' '}
+        {disk.smartWarnings?.join('; ') ?? <span className="dim">Attributes unavailable</span>}
+      </>
+    ),
+  },
+  {
+    id: 'wear',
+    header: 'Wear',
+    width: 130,
+    descFirst: true,
+    value: getDiskWear,
+    cell: (disk) =>
+      disk.lifeLeftPercent == null ? (
+        UNKNOWN
+      ) : (
+        <UsageBar label={`Wear of ${disk.device}`} fraction={getDiskWear(disk)} />
+      ),
+  },
+  {
+    id: 'size',
+    header: 'Size',
+    width: 90,
+    align: 'right',
+    hideBelow: 'sm',
+    value: (disk) => disk.sizeBytes,
+    cell: (disk) => formatBytes(disk.sizeBytes),
+  },
+  { id: 'type', header: 'Type', width: 80, hideBelow: 'sm', value: (disk) => disk.type?.toUpperCase() },
+  { id: 'usage', header: 'Used for', width: 110, hideBelow: 'sm', value: (disk) => disk.usedFor },
+  { id: 'model', header: 'Model', hideBelow: 'md', value: (disk) => disk.model },
+  { id: 'serial', header: 'Serial number', hideBelow: 'md', value: (disk) => disk.serial },
+]
+
+export function DisksTab(props: NodeTabProps) {
+  return (
+    <ToolRowsBoundary<DiskInfo> {...props} tool="get_disks" subject="disks">
+      {(disks) => (
+        <DataTable
+          label="Disks"
+          rows={disks}
+          columns={columns}
+          getRowId={(disk) => disk.device}
+          rowTone={(disk) => toRowTone(getDiskHealth(disk))}
+        />
+      )}
+    </ToolRowsBoundary>
+  )
+}

@@ -1,0 +1,6 @@
+import { Badge } from '../../../components/Badge.tsx'
+import type { Health } from './health.ts'
+
+export function HealthBadge({ health }: { readonly health: Health }) {
+  return <Badge tone={health.tone}>{health.label}</Badge>
+}

@@ -1,0 +1,54 @@
+import { DescriptionList } from '../../../components/DescriptionList.tsx'
+import { Notice } from '../../../components/Notice.tsx'
+import { Panel } from '../../../components/Panel.tsx'
+import { UsageBar } from '../../../components/UsageBar.tsx'
+import { formatBytes, formatPercent, formatUsage, safeRatio } from '../../../lib/format.ts'
+import type { ZfsPoolInfo } from '../api.ts'
+import { HealthBadge } from './HealthBadge.tsx'
+import { getZfsHealth, percentToFraction } from './health.ts'
+import { ToolRowsBoundary } from './ToolRowsBoundary.tsx'
+import type { NodeTabProps } from './tabProps.ts'
+
+function PoolPanel({ pool }: { readonly pool: ZfsPoolInfo }) {
+  const failedDevices = pool.failedDevices ?? []
+  return (
+    <Panel title={pool.name} actions={<HealthBadge health={getZfsHealth(pool.health)} />}>
+      <div className="stack">
+        {failedDevices.length > 0 && <p className="text-bad">Failed devices: {failedDevices.join(', ')}</p>}
+        {pool.status && (
+          <Notice title={pool.status} tone={pool.health === 'ONLINE' ? 'calm' : 'warn'}>
+            {pool.action && <p>{pool.action}</p>}
+          </Notice>
+        )}
+        <UsageBar
+          showLabel
+          label="Allocated"
+          fraction={safeRatio(pool.allocatedBytes, pool.sizeBytes)}
+          text={formatUsage(pool.allocatedBytes, pool.sizeBytes)}
+        />
+        <DescriptionList
+          rows={[
+            ['Free', formatBytes(pool.freeBytes)],
+            ['Fragmentation', formatPercent(percentToFraction(pool.fragmentationPercent))],
+            ['Last scan', pool.scan ?? null],
+            ['Errors', pool.errors ?? null],
+          ]}
+        />
+      </div>
+    </Panel>
+  )
+}
+
+export function ZfsTab(props: NodeTabProps) {
+  return (
+    <ToolRowsBoundary<ZfsPoolInfo> {...props} tool="get_zfs_pools" subject="ZFS pools">
+      {(pools) => (
+        <div className="panel-grid">
+          {pools.map((pool) => (
+            <PoolPanel key={pool.name} pool={pool} />
+          ))}
+        </div>
+      )}
+    </ToolRowsBoundary>
+  )
+}

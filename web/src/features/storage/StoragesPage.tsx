@@ -1,0 +1,15 @@
+import { Page } from '../../components/Page.tsx'
+import type { PageProps } from '../../lib/pageProps.ts'
+import { useScopedClusters } from '../clusters/useScopedClusters.ts'
+import { AvailabilityNotices } from '../nodes/AvailabilityNotices.tsx'
+import { StorageTable } from './StorageTable.tsx'
+
+export default function StoragesPage({ cluster }: PageProps) {
+  const clusters = useScopedClusters(cluster)
+  return (
+    <Page title="Storage">
+      <AvailabilityNotices clusters={clusters} subject="storage" />
+      <StorageTable clusters={clusters} />
+    </Page>
+  )
+}

@@ -1,0 +1,50 @@
+import type { StorageView } from '../../contract/hubs.gen.ts'
+import type { StorageOutlook } from '../../contract/pending-nodes.ts'
+import { safeRatio } from '../../lib/format.ts'
+import type { Cluster } from '../clusters/clusterState.ts'
+import { compareByName, getResourceStatus } from '../nodes/resourceStatus.ts'
+
+export interface StorageRow {
+  readonly cluster: string
+  readonly clusterName: string
+  readonly storage: StorageView
+  readonly status: string
+  /** Null unless the storage is available. */
+  readonly usedFraction: number | null
+  readonly outlook: StorageOutlook | undefined
+}
+
+const sharedFirst = (a: StorageRow, b: StorageRow) =>
+  Number(b.storage.shared) - Number(a.storage.shared) ||
+  compareByName(a.storage, b.storage) ||
+  a.storage.id.localeCompare(b.storage.id, 'en', { numeric: true })
+
+/** With `node`, returns the storages that this node uses, and their status on that node. */
+export function buildStorageRows(
+  cluster: Cluster,
+  outlooks: readonly StorageOutlook[],
+  node?: string,
+): readonly StorageRow[] {
+  const outlookById = new Map(outlooks.map((outlook) => [outlook.id, outlook]))
+  const rows: StorageRow[] = []
+  for (const storage of cluster.storages.values()) {
+    const outlook = outlookById.get(storage.id)
+    const onNode = outlook?.nodes.find((entry) => entry.node === node)
+    const isSharedWithNode = storage.shared && (onNode !== undefined || !outlook?.nodes.length)
+    if (node !== undefined && storage.node !== node && !isSharedWithNode) {
+      continue
+    }
+    const clusterStatus = getResourceStatus(storage)
+    const status = clusterStatus === 'available' && onNode ? onNode.status : clusterStatus
+    const usedFraction = status === 'available' ? safeRatio(storage.used, storage.total) : null
+    rows.push({
+      cluster: cluster.key,
+      clusterName: cluster.header.name,
+      storage,
+      status,
+      usedFraction,
+      outlook,
+    })
+  }
+  return rows.sort(sharedFirst)
+}

@@ -1,0 +1,44 @@
+import type { StorageOutlook } from '../../contract/pending-nodes.ts'
+import { formatCount, UNKNOWN } from '../../lib/format.ts'
+
+export const USAGE_THRESHOLDS = { warningThreshold: 0.8, criticalThreshold: 0.9 } as const
+
+const CRITICAL_DAYS = 7
+const WARNING_DAYS = 30
+const MAX_FORECAST_DAYS = 365
+
+const contentNames: Readonly<Record<string, string>> = {
+  images: 'VM disks',
+  rootdir: 'CT volumes',
+  backup: 'Backups',
+  iso: 'ISO images',
+  vztmpl: 'CT templates',
+  snippets: 'Snippets',
+  import: 'Imports',
+}
+
+export const getContentName = (kind: string): string => contentNames[kind] ?? kind
+
+interface Forecast {
+  readonly text: string
+  readonly tone?: 'warn' | 'bad'
+}
+
+export function describeForecast(outlook: StorageOutlook | undefined): Forecast {
+  if (!outlook) {
+    return { text: UNKNOWN }
+  }
+  const { trend, daysUntilFull } = outlook
+  if (trend !== 'growing') {
+    return { text: trend === 'stable' ? 'Stable' : 'Not enough data' }
+  }
+  if (daysUntilFull === null || daysUntilFull > MAX_FORECAST_DAYS) {
+    return { text: daysUntilFull === null ? 'Growing' : 'Full in over a year' }
+  }
+  const text =
+    daysUntilFull < 1 ? 'Full within a day' : `Full in ${formatCount(Math.round(daysUntilFull), 'day')}`
+  if (daysUntilFull <= CRITICAL_DAYS) {
+    return { text, tone: 'bad' }
+  }
+  return daysUntilFull <= WARNING_DAYS ? { text, tone: 'warn' } : { text }
+}
