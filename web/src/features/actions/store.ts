@@ -53,6 +53,8 @@ export interface ProvisioningDialog {
   readonly cluster: string
   readonly node?: string | undefined
   readonly storage?: string | undefined
+  /** The template or image to preselect. */
+  readonly volume?: string | undefined
 }
 
 export interface NodeDialog {

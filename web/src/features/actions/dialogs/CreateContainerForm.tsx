@@ -37,6 +37,7 @@ export function CreateContainerForm({ cluster, onClose, ...defaults }: Provision
   const form = useFormModel({
     node: defaults.node ?? suggestNode(nodes),
     storage: defaults.storage ?? '',
+    template: defaults.volume ?? '',
     cores: '1',
     memory_mib: '0.5',
     disk_gib: '8',

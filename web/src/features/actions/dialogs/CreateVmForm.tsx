@@ -41,7 +41,8 @@ const sources = ['ISO image', 'Cloud image', 'VM template'] as const
 const AS_TEMPLATE = 'As in template'
 
 export function CreateVmForm(props: ProvisioningFormProps) {
-  const [source, setSource] = useState<(typeof sources)[number]>('ISO image')
+  const initialSource = props.volume?.includes(':import/') ? 'Cloud image' : 'ISO image'
+  const [source, setSource] = useState<(typeof sources)[number]>(initialSource)
   const mediaSource = source === 'ISO image' ? 'iso' : 'image'
   return (
     <>
@@ -92,6 +93,7 @@ function FromMediaForm({
   const form = useFormModel({
     node: defaults.node ?? suggestNode(nodes),
     storage: defaults.storage ?? '',
+    [source]: defaults.volume ?? '',
     cores: '2',
     memory_mib: '2',
     disk_gib: '32',

@@ -22,6 +22,7 @@ interface Props {
 export function ProvisioningActionDialog({ dialog, onClose }: Props) {
   const clusters = useScopedClusters(dialog.cluster)
   const [cluster, setCluster] = useState(dialog.cluster || (clusters[0]?.key ?? ''))
+  const { node, storage, volume } = dialog
   const { title, Content } = kinds[dialog.kind]
   return (
     <TitledDialog title={title} wide onClose={onClose}>

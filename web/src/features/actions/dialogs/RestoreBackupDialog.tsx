@@ -54,7 +54,8 @@ export function RestoreBackupDialog({ dialog, onClose }: Props) {
   const vmid = asksForGuest
     ? form.required(Number(form.raw('source')) || undefined, 'Select a guest.')
     : dialog.vmid
-  const backups = useBackups(cluster, vmid)
+  // A backup can outlive its guest, whose other backups then cannot be listed.
+  const backups = useBackups(cluster, guest || !dialog.volume ? vmid : undefined)
   const volumes = toOptions(backups.data?.items ?? [], dialog.volume)
   const emptyText = backups.isLoading ? 'Loading backups…' : 'No backups found.'
   const volume = form.choice(

@@ -10,5 +10,6 @@ export interface ProvisioningFormProps {
   readonly cluster: string
   readonly node?: string | undefined
   readonly storage?: string | undefined
+  readonly volume?: string | undefined
   readonly onClose: () => void
 }
