@@ -22,7 +22,6 @@ interface Props {
 export function ProvisioningActionDialog({ dialog, onClose }: Props) {
   const clusters = useScopedClusters(dialog.cluster)
   const [cluster, setCluster] = useState(dialog.cluster || (clusters[0]?.key ?? ''))
-  const { node, storage, volume } = dialog
   const { title, Content } = kinds[dialog.kind]
   return (
     <TitledDialog title={title} wide onClose={onClose}>
@@ -41,6 +40,7 @@ export function ProvisioningActionDialog({ dialog, onClose }: Props) {
         cluster={cluster}
         node={dialog.node}
         storage={dialog.storage}
+        volume={dialog.volume}
         onClose={onClose}
       />
     </TitledDialog>
