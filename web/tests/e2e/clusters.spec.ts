@@ -95,13 +95,13 @@ test('two clusters with the same node names and guest IDs are added and kept apa
   await expect(page.locator('.guest-status')).toHaveText('Running')
 
   const stopEvents = page
-    .locator('.feed .event', { hasText: crashed.name ?? '' })
+    .locator('.event-list .event', { hasText: crashed.name ?? '' })
     .filter({ hasText: /stopped/ })
   await page.goto(`${server.url}/c/west/feed`)
   await expect(stopEvents.first()).toBeVisible()
   await page.goto(`${server.url}/c/east/feed`)
   await expect(page.getByRole('heading', { name: 'Events', exact: true })).toBeVisible()
-  await expect(page.locator('.feed [aria-busy="true"]')).toHaveCount(0)
+  await expect(page.getByText('Loading events')).toHaveCount(0)
   await expect(stopEvents).toHaveCount(0)
   expect(pageErrors).toEqual([])
 })

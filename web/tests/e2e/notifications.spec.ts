@@ -1,7 +1,7 @@
 import { expect, type Page, test } from '@playwright/test'
 import { fullChromium } from '../support/chromium.ts'
-import { type Mail, type Push, Receiver } from '../support/receiver.ts'
 import { checkAccessibility, collectPageErrors, signIn } from '../support/pageHelpers.ts'
+import { type Mail, type Push, Receiver } from '../support/receiver.ts'
 import { admin, Server, Simulator } from '../support/stack.ts'
 
 test.use({ launchOptions: fullChromium })
@@ -27,84 +27,86 @@ test.afterAll(async () => {
 const press = (page: Page, name: string) => page.getByRole('button', { name, exact: true }).click()
 const field = (page: Page, name: string) => page.getByLabel(name, { exact: true })
 
-test('a channel is added, tested, and a mail leads past the sign-in to what waits', async ({
+test('adds and tests a channel, and an e-mail link opens the approval after sign-in', async ({
   page,
   browser,
 }) => {
-  const found = collectPageErrors(page)
+  const pageErrors = collectPageErrors(page)
   await signIn(page, server.url, '/settings/notifications')
-  await expect(page.getByText('Nobody is told yet')).toBeVisible()
-  await checkAccessibility(page, 'no channel yet')
+  await expect(page.getByText('No channels')).toBeVisible()
+  await checkAccessibility(page, 'no channels')
 
-  await press(page, 'Add a channel')
-  await field(page, 'Name').fill('Home mail')
+  await press(page, 'Add channel')
+  await field(page, 'Display name').fill('Home mail')
   await field(page, 'Mail server').fill('127.0.0.1')
   await field(page, 'Port').fill(String(mail.ready.port))
   await field(page, 'Encryption').selectOption('none')
-  await field(page, 'User, if it wants one').fill('jarvis')
-  await field(page, 'Password, if it wants one').fill('guessed')
+  await field(page, 'User (optional)').fill('jarvis')
+  await field(page, 'Password (optional)').fill('guessed')
   await field(page, 'From').fill('jarvis@example.com')
   await field(page, 'To').fill('you@example.com')
-  await checkAccessibility(page, 'the form of a channel')
-  await press(page, 'Add it')
+  await checkAccessibility(page, 'channel form')
+  await press(page, 'Add')
   await press(page, 'Test Home mail')
   await expect(page.getByRole('alert')).toContainText('Authentication credentials invalid')
 
   await press(page, 'Edit Home mail')
-  await field(page, 'Password, if it wants one').fill('secret')
+  await field(page, 'Password (optional)').fill('secret')
   await press(page, 'Save')
   await press(page, 'Test Home mail')
-  await expect(page.getByRole('status').filter({ hasText: 'The other side said' })).toBeVisible()
+  await expect(page.getByRole('status').filter({ hasText: 'Response:' })).toBeVisible()
   await expect
     .poll(() => mail.messages.map(({ subject }) => subject))
     .toEqual(['[Jarvis] Test notification for Home mail'])
 
-  await field(page, 'Wait for the outcome, in seconds').fill('0')
-  await press(page, 'Save the times')
-  await expect(page.getByRole('button', { name: 'Save the times' })).toBeDisabled()
+  await field(page, 'Grouping delay (seconds)').fill('0')
+  await press(page, 'Save schedule')
+  await expect(page.getByRole('button', { name: 'Save schedule' })).toBeDisabled()
   await press(page, 'Edit Everything')
   await field(page, 'Quiet from').fill('22:00')
   await field(page, 'Quiet until').fill('07:00')
-  await checkAccessibility(page, 'the form of a route')
+  await checkAccessibility(page, 'routing rule form')
   await page.getByRole('dialog').getByRole('button', { name: 'Cancel' }).click()
 
   await server.api('/api/tools/execute', { tool: 'stop_vm', args: { guest: 104 } })
   await expect.poll(() => mail.messages.length).toBe(2)
   expect(mail.messages[1]?.subject).toContain('Approval needed')
   const link = /https?:\S+\/approvals\/\S+/.exec(mail.messages[1]?.text ?? '')?.[0] ?? ''
-  await press(page, 'Look again')
+  await press(page, 'Refresh')
   await expect(page.getByRole('list', { name: 'Messages' }).getByText('Approval needed')).toBeVisible()
-  await checkAccessibility(page, 'what was sent')
+  await checkAccessibility(page, 'delivery log')
 
   const phone = await browser.newPage()
   await phone.goto(link)
   await phone.getByLabel('User').fill(admin.user)
   await phone.getByLabel('Password').fill(admin.password)
   await press(phone, 'Sign in')
-  await expect(phone.getByRole('button', { name: 'Decide' }).first()).toBeVisible()
+  await expect(phone.getByRole('button', { name: /^(Review|Approve)/ }).first()).toBeVisible()
   expect(phone.url()).toBe(link)
   await phone.close()
-  expect(found).toEqual([])
+  expect(pageErrors).toEqual([])
 })
 
-test('a browser that its push service does not take is told so', async ({ page, context }) => {
+test('reports a failed push registration', async ({ page, context }) => {
   await context.grantPermissions(['notifications'])
   await signIn(page, server.url, '/settings/notifications')
-  await press(page, 'Add a channel')
-  await field(page, 'By').selectOption('push')
-  await press(page, 'Add it')
-  await expect(page.getByRole('alert')).toContainText('did not register it with its push service')
+  await press(page, 'Add channel')
+  await field(page, 'Type').selectOption('push')
+  await press(page, 'Add')
+  await expect(page.getByRole('alert')).toContainText('could not register with its push service')
 })
 
-test('a browser is added, and shows what only it can read', async ({ page, context }) => {
+test('adds a browser and shows an encrypted push message', async ({ page, context }) => {
   const service = await Receiver.start<Push>('push')
   const { port, p256dh, auth } = service.ready
   await context.grantPermissions(['notifications'])
-  // All of it is the browser's own but for the service of its vendor, which no test may lean on.
+  // Only the subscription is faked, because tests must not depend on the browser vendor's push service.
   await page.addInitScript(
     ({ endpoint, keys }) => {
       const bytes = (text: string) =>
-        Uint8Array.from(atob(text.replaceAll('-', '+').replaceAll('_', '/')), (each) => each.charCodeAt(0))
+        Uint8Array.from(atob(text.replaceAll('-', '+').replaceAll('_', '/')), (character) =>
+          character.charCodeAt(0),
+        )
       PushManager.prototype.subscribe = () =>
         Promise.resolve({
           endpoint,
@@ -119,7 +121,7 @@ test('a browser is added, and shows what only it can read', async ({ page, conte
     workers.push(...registrations.map(({ registrationId }) => registrationId)),
   )
   await devtools.send('ServiceWorker.enable')
-  // Asking the page for its notifications would take away one that is just about to be shown.
+  // Calling getNotifications() in the page would discard a notification that is about to be shown.
   const shown: Record<string, string>[] = []
   devtools.on('BackgroundService.backgroundServiceEventReceived', ({ backgroundServiceEvent: event }) => {
     shown.push(Object.fromEntries(event.eventMetadata.map(({ key, value }) => [key, value])))
@@ -127,10 +129,10 @@ test('a browser is added, and shows what only it can read', async ({ page, conte
   await devtools.send('BackgroundService.startObserving', { service: 'notifications' })
   await devtools.send('BackgroundService.setRecording', { service: 'notifications', shouldRecord: true })
   await signIn(page, server.url, '/settings/notifications')
-  await press(page, 'Add a channel')
-  await field(page, 'By').selectOption('push')
-  await field(page, 'Name').fill('This laptop')
-  await press(page, 'Add it')
+  await press(page, 'Add channel')
+  await field(page, 'Type').selectOption('push')
+  await field(page, 'Display name').fill('This laptop')
+  await press(page, 'Add')
   await press(page, 'Test This laptop')
   await expect.poll(() => service.messages.length).toBe(1)
 

@@ -1,74 +1,70 @@
-import { acknowledgeItem, silenceItem } from './api.ts'
-import { useOrder } from '../../hooks/useOrder.ts'
-import { formatTimestamp } from '../../lib/format.ts'
-import { useClockStore } from '../../lib/clockStore.ts'
-import { useHasRole } from '../auth/store.ts'
+import { useMutation, useQueryClient } from '@tanstack/react-query'
 import { ErrorMessage } from '../../components/ErrorMessage.tsx'
+import { Menu } from '../../components/Menu.tsx'
+import type { Alert } from '../../contract/rest.gen.ts'
+import { useClockStore } from '../../lib/clockStore.ts'
+import { formatCount, formatTimestamp } from '../../lib/format.ts'
+import { useHasRole } from '../auth/store.ts'
+import { acknowledgeItem, type ProblemCollection, silenceItem } from './api.ts'
 
 interface Props {
-  readonly what: 'alerts' | 'incidents'
-  readonly id: string
-  readonly name: string
-  readonly acknowledgedBy: string | null
-  readonly silencedUntil: string | null
-  readonly onDone: () => void
+  readonly collection: ProblemCollection
+  readonly item: Pick<Alert, 'id' | 'name' | 'acknowledgedBy' | 'silencedUntil'>
 }
 
-const HOURS = [1, 8, 24] as const
+const SILENCE_HOURS = [1, 8, 24]
 
-/** Who looks after an alert or incident, and for how long nobody is told of it. */
-export function AlertControls({ what, id, name, acknowledgedBy, silencedUntil, onDone }: Props) {
-  const may = useHasRole('operator')
-  const { busy, refusal, run } = useOrder()
-  const quiet = useClockStore(({ now }) => silencedUntil !== null && Date.parse(silencedUntil) > now)
-  const send = (work: () => Promise<unknown>) =>
-    run(async () => {
-      await work()
-      onDone()
-    })
+/** Acknowledges or silences an alert or incident. */
+export function AlertControls({ collection, item: { id, name, acknowledgedBy, silencedUntil } }: Props) {
+  const isOperator = useHasRole('operator')
+  const client = useQueryClient()
+  const isSilenced = useClockStore(({ now }) => silencedUntil !== null && Date.parse(silencedUntil) > now)
+  const update = useMutation({
+    mutationFn: (send: () => Promise<unknown>) => send(),
+    onSuccess: () => client.invalidateQueries({ queryKey: [collection] }),
+  })
+  const silence = (minutes: number | null) => update.mutate(() => silenceItem(collection, id, minutes))
   return (
-    <div className="handling">
-      {acknowledgedBy && <span className="dim">{acknowledgedBy} looks after it.</span>}
-      {quiet && silencedUntil && <span className="dim">Silent until {formatTimestamp(silencedUntil)}.</span>}
-      {may && acknowledgedBy === null && (
+    <div className="inline">
+      {acknowledgedBy && <span className="dim">Acknowledged by {acknowledgedBy}</span>}
+      {isSilenced && silencedUntil && (
+        <span className="dim">Silenced until {formatTimestamp(silencedUntil)}</span>
+      )}
+      {isOperator && acknowledgedBy === null && (
         <button
           type="button"
           className="btn"
-          disabled={busy}
-          aria-label={`I look after it: ${name}`}
-          onClick={() => void send(() => acknowledgeItem(what, id))}
+          disabled={update.isPending}
+          aria-label={`Acknowledge ${name}`}
+          onClick={() => update.mutate(() => acknowledgeItem(collection, id))}
         >
-          I look after it
+          Acknowledge
         </button>
       )}
-      {may && quiet && (
+      {isOperator && isSilenced && (
         <button
           type="button"
           className="btn"
-          disabled={busy}
-          aria-label={`End the silence of ${name}`}
-          onClick={() => void send(() => silenceItem(what, id, null))}
+          disabled={update.isPending}
+          aria-label={`End silence for ${name}`}
+          onClick={() => silence(null)}
         >
-          End the silence
+          End silence
         </button>
       )}
-      {may && !quiet && (
-        <select
-          className="field handling-quiet"
-          aria-label={`Silence ${name}`}
-          disabled={busy}
-          value=""
-          onChange={(event) => void send(() => silenceItem(what, id, Number(event.target.value) * 60))}
-        >
-          <option value="">Silence…</option>
-          {HOURS.map((hours) => (
-            <option key={hours} value={hours}>
-              for {hours} h
-            </option>
-          ))}
-        </select>
+      {isOperator && !isSilenced && (
+        <Menu
+          label={`Silence ${name}`}
+          trigger="Silence…"
+          className="btn"
+          items={SILENCE_HOURS.map((hours) => ({
+            label: `Silence for ${formatCount(hours, 'hour')}`,
+            disabled: update.isPending,
+            onSelect: () => silence(hours * 60),
+          }))}
+        />
       )}
-      <ErrorMessage error={refusal} />
+      <ErrorMessage error={update.error} />
     </div>
   )
 }

@@ -1,33 +1,55 @@
-import { getMonitorStatus } from './api.ts'
-import { useAnswer } from '../../hooks/useAnswer.ts'
-import { AUTONOMY_LEVELS } from './incidentDisplay.ts'
-import { useOnEvent } from '../activity/events/useOnEvent.ts'
+import { Link } from '@tanstack/react-router'
 import { StatusIcon } from '../../components/StatusIcon.tsx'
+import type { MonitoredCluster } from '../../contract/rest.gen.ts'
+import { useLiveQuery } from '../activity/events/useLiveQuery.ts'
+import { getMonitorStatus } from './api.ts'
+import { AUTONOMY_LEVELS } from './incidentDisplay.ts'
+import { useClusterLabel } from './useClusterLabel.ts'
 
-/** How far the monitor goes in this cluster, and why it does nothing where it does. */
+/** Shows each cluster's autonomy level and anything that prevents fixes. */
 export function AutonomyStatus({ cluster }: { readonly cluster: string }) {
-  const { value, reload } = useAnswer('monitor status', getMonitorStatus)
-  useOnEvent(cluster, ['monitor.'], reload)
-  const here = value?.clusters.find((each) => each.cluster === cluster)
-  if (!value || !here) {
+  const { data: status } = useLiveQuery({
+    queryKey: ['monitorStatus'],
+    queryFn: getMonitorStatus,
+    cluster,
+    refreshOn: ['monitor.'],
+  })
+  if (!status) {
     return null
   }
-  const level = AUTONOMY_LEVELS[here.level]
-  const held = value.trouble ?? (value.stopped ? 'The kill switch is on: nothing is cured.' : null)
+  const warning =
+    status.trouble ?? (status.stopped ? 'The kill switch is on: automatic fixes are paused.' : null)
   return (
-    <p className="incidents-standing">
-      <a className="detail-link" href="/settings/monitoring" title={level?.words}>
-        Autonomy: {level?.name.toLowerCase()}
-      </a>
-      {here.mayAct === false && <span>Monitor only: the API token cannot apply fixes.</span>}
-      {held !== null && (
+    <div className="inline">
+      {status.clusters
+        .filter((monitored) => cluster === '' || monitored.cluster === cluster)
+        .map((monitored) => (
+          <ClusterAutonomy key={monitored.cluster} scope={cluster} monitored={monitored} />
+        ))}
+      {warning !== null && (
         <span>
-          <StatusIcon shape="triangle" tone="warn" /> {held}
+          <StatusIcon shape="triangle" tone="warn" /> {warning}
         </span>
       )}
-      <a className="detail-link" href={`/c/${encodeURIComponent(cluster)}/runbooks`}>
-        Runbooks
-      </a>
-    </p>
+    </div>
+  )
+}
+
+function ClusterAutonomy({
+  scope,
+  monitored,
+}: {
+  readonly scope: string
+  readonly monitored: MonitoredCluster
+}) {
+  const clusterLabel = useClusterLabel(scope, monitored.cluster)
+  const level = AUTONOMY_LEVELS[monitored.level]
+  return (
+    <>
+      <Link className="link" to="/settings/monitoring" title={level?.description}>
+        {clusterLabel ? `Autonomy in ${clusterLabel}` : 'Autonomy'}: {level?.name}
+      </Link>
+      {monitored.mayAct === false && <span>Monitor only: the API token cannot apply fixes.</span>}
+    </>
   )
 }

@@ -1,23 +1,23 @@
-import { getLatestDigest } from './api.ts'
-import { useAnswer } from '../../hooks/useAnswer.ts'
+import { useQuery } from '@tanstack/react-query'
+import { Panel } from '../../components/Panel.tsx'
 import { formatTimestamp } from '../../lib/format.ts'
+import { getLatestDigest } from './api.ts'
 
-const textOf = (data: unknown): string =>
+const getDigestText = (data: unknown): string =>
   typeof data === 'object' && data !== null && 'text' in data ? String(data.text) : ''
 
-/** What the last daily digest said, for whoever has no channel that brings it. */
+/** The latest daily digest, for users without a notification channel. */
 export function DailyDigest() {
-  const last = useAnswer('digest', getLatestDigest).value?.items[0]
-  if (!last) {
+  const digest = useQuery({ queryKey: ['digest'], queryFn: getLatestDigest }).data?.items[0]
+  if (!digest) {
     return null
   }
   return (
-    <section className="panel detail-facts" aria-labelledby="incidents-digest">
-      <h2 id="incidents-digest">The last day</h2>
+    <Panel title="Daily digest">
       <p>
-        {last.summary} <span className="dim">({formatTimestamp(last.at)})</span>
+        {digest.summary} <span className="dim">({formatTimestamp(digest.at)})</span>
       </p>
-      <p className="incidents-digest">{textOf(last.data)}</p>
-    </section>
+      <p className="incident-digest">{getDigestText(digest.data)}</p>
+    </Panel>
   )
 }

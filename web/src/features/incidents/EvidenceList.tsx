@@ -1,19 +1,25 @@
 import type { Evidence } from '../../contract/rest.gen.ts'
-import { formatTime } from '../../lib/format.ts'
+import { capitalize, formatTimestamp } from '../../lib/format.ts'
+import './incidents.css'
 
-/** A limit is a numeric threshold or an expected state. Matches the server's `EvidenceText`. */
-const describeLimit = (limit: string) => (/\d/.test(limit) ? `threshold ${limit}` : `expected ${limit}`)
+/** A limit is a numeric threshold or an expected state. */
+const describeLimit = (limit: string) => (/\d/.test(limit) ? `threshold: ${limit}` : `expected: ${limit}`)
 
-/** The numbers and facts that something was judged by. */
-export const EvidenceList = ({ all }: { readonly all: readonly Evidence[] }) => (
-  <dl className="reasons">
-    {all.map(({ what, seen, limit, at }) => (
-      <div key={`${what} ${at} ${seen}`}>
-        <dt>{what}</dt>
+/** The measurements behind an alert, incident or finding. */
+export const EvidenceList = ({ items }: { readonly items: readonly Evidence[] }) => (
+  <dl className="evidence">
+    {items.map(({ what: label, seen: value, limit, at }) => (
+      <div key={`${label} ${at} ${value}`}>
+        <dt>{capitalize(label)}</dt>
         <dd>
-          {seen}
+          {value}
           {limit !== null && <span className="dim"> ({describeLimit(limit)})</span>}
-          {at !== null && <time dateTime={at}> {formatTime(at)}</time>}
+          {at !== null && (
+            <time className="dim" dateTime={at}>
+              {' · '}
+              {formatTimestamp(at)}
+            </time>
+          )}
         </dd>
       </div>
     ))}

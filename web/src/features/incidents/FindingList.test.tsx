@@ -1,37 +1,50 @@
-import { cleanup, fireEvent, render, screen } from '@testing-library/react'
+import { fireEvent, screen } from '@testing-library/react'
 import { afterEach, beforeEach, expect, it, vi } from 'vitest'
 import { mockFetch } from '../../../tests/support/mockFetch.ts'
-import { forgetAnswers } from '../../hooks/answers.ts'
+import { renderWithProviders } from '../../../tests/support/render.tsx'
 import { useSessionStore } from '../auth/store.ts'
 import { DailyDigest } from './DailyDigest.tsx'
 import { FindingList } from './FindingList.tsx'
 
 const summary = 'ci has no backup.'
-const found = (state: string) => ({
+const finding = {
+  id: 'f1',
+  cluster: 'lab',
+  target: 'guest/104',
+  summary,
+  why: [],
+  by: 'admin',
+  foundAt: '2026-06-01T07:00:00Z',
+}
+const findings = (changes: object) => ({
   status: 200,
-  body: { reports: [], items: [{ id: 'f1', target: 'guest/104', summary, why: [], state, by: 'admin' }] },
+  body: { reports: [], items: [{ ...finding, ...changes }] },
 })
 
-beforeEach(() => forgetAnswers())
-afterEach(() => {
-  cleanup()
-  vi.unstubAllGlobals()
-})
+beforeEach(() => useSessionStore.setState({ role: 'operator' }))
+afterEach(() => vi.unstubAllGlobals())
 
-it('a finding that somebody takes on says who sees to it', async () => {
-  useSessionStore.setState({ role: 'operator' })
+it('shows who acknowledged a finding', async () => {
   mockFetch({
-    'GET /api/findings?cluster=lab': [found('new'), found('accepted')],
+    'GET /api/findings?cluster=lab': [findings({ state: 'new' }), findings({ state: 'accepted' })],
     'POST /api/findings/f1/decide': { status: 200, body: {} },
   })
-  render(<FindingList cluster="lab" />)
-  fireEvent.click(await screen.findByRole('button', { name: 'I see to it' }))
-  expect(await screen.findByText('admin sees to it')).toBeTruthy()
+  renderWithProviders(<FindingList cluster="lab" />)
+  fireEvent.click(await screen.findByRole('button', { name: 'Acknowledge' }))
+  expect(await screen.findByText('Acknowledged by admin')).toBeTruthy()
 })
 
-it('the last digest is shown with its text', async () => {
+it('labels a fix with its action and links to the cluster of the finding', async () => {
+  const proposal = { tool: 'backup_guest', arguments: '{"guest":104}', inWords: 'ci (104) is backed up.' }
+  mockFetch({ 'GET /api/findings': findings({ state: 'new', proposal }) })
+  renderWithProviders(<FindingList cluster="" />)
+  expect(await screen.findByRole('button', { name: 'Back up now' })).toBeTruthy()
+  expect(screen.getByRole('link', { name: summary }).getAttribute('href')).toBe('/c/lab/guest/104')
+})
+
+it('shows the text of the latest digest', async () => {
   const items = [{ summary: 'One incident.', at: '2026-06-01T07:00:00Z', data: { text: summary } }]
   mockFetch({ 'GET /api/events?type=digest.ready&limit=1': { status: 200, body: { items } } })
-  render(<DailyDigest />)
-  expect((await screen.findByRole('region', { name: 'The last day' })).textContent).toContain(summary)
+  renderWithProviders(<DailyDigest />)
+  expect((await screen.findByRole('region', { name: 'Daily digest' })).textContent).toContain(summary)
 })

@@ -1,18 +1,23 @@
 import type { ProposedCall } from '../../contract/rest.gen.ts'
-import { runTool } from '../actions/runTool.ts'
+import { ActionButton } from '../actions/ActionButton.tsx'
 
 interface Props {
   readonly cluster: string
   readonly offer: ProposedCall
+  /** Replaces the server's description where the row already names the target. */
+  readonly label?: string | undefined
 }
 
-/** A call that would help, made in the name of whoever presses it; what needs consent asks for it. */
-export const ProposedFixButton = ({ cluster, offer: { inWords, tool, arguments: args } }: Props) => (
-  <button
-    type="button"
-    className="btn"
-    onClick={() => void runTool({ title: inWords, tool, args: { ...JSON.parse(args), cluster } })}
-  >
-    {inWords}
-  </button>
-)
+/** Runs a proposed call through the safety gate as the signed-in user. */
+export function ProposedFixButton({ cluster, offer, label }: Props) {
+  const request = {
+    title: offer.inWords,
+    tool: offer.tool,
+    args: { ...JSON.parse(offer.arguments), cluster },
+  }
+  return (
+    <ActionButton cluster={cluster} request={request}>
+      {label ?? offer.inWords}
+    </ActionButton>
+  )
+}

@@ -1,7 +1,7 @@
-import { cleanup, render, screen } from '@testing-library/react'
+import { screen } from '@testing-library/react'
 import { afterEach, expect, it, vi } from 'vitest'
 import { mockFetch } from '../../../tests/support/mockFetch.ts'
-import { forgetAnswers } from '../../hooks/answers.ts'
+import { renderWithProviders } from '../../../tests/support/render.tsx'
 import { UncheckedList } from './UncheckedList.tsx'
 
 const item = (cluster: string, check: string, isError: boolean) => ({
@@ -15,15 +15,13 @@ const item = (cluster: string, check: string, isError: boolean) => ({
 })
 
 afterEach(() => {
-  cleanup()
-  forgetAnswers()
   vi.unstubAllGlobals()
 })
 
 it("lists this cluster's unchecked items with their reasons, errors first", async () => {
   const items = [item('a', 'disks', false), item('a', 'ZFS pools', true), item('b', 'services', true)]
   mockFetch({ 'GET /api/monitor/unchecked': { status: 200, body: { items } } })
-  render(<UncheckedList cluster="a" />)
+  renderWithProviders(<UncheckedList cluster="a" />)
   const links = await screen.findAllByRole('link')
   expect(links.map((link) => link.textContent)).toEqual(['node pve1', 'node pve1'])
   const checks = screen.getAllByRole('listitem').map((row) => row.querySelector('b')?.textContent)
@@ -45,7 +43,7 @@ it('groups targets by check and cause, and offers the commands once for copying'
     guest(vmid, `The token lacks VM.Monitor on /vms/${vmid}. Run this: \`${commands.join(' ; ')}\``)
   const items = [denied(100), guest(101, 'No guest agent is configured.'), denied(105)]
   mockFetch({ 'GET /api/monitor/unchecked': { status: 200, body: { items } } })
-  const { container } = render(<UncheckedList cluster="a" />)
+  const { container } = renderWithProviders(<UncheckedList cluster="a" />)
   const links = await screen.findAllByRole('link')
   expect(links.map((link) => link.textContent)).toEqual(['guest 100', 'guest 105', 'guest 101'])
   expect(screen.getAllByRole('listitem')).toHaveLength(2)

@@ -1,61 +1,87 @@
+import { useQuery } from '@tanstack/react-query'
+import { Link } from '@tanstack/react-router'
 import { Fragment, useEffect, useRef } from 'react'
-import { getUncheckedItems } from './api.ts'
-import { useAnswer } from '../../hooks/useAnswer.ts'
-import { formatTimestamp } from '../../lib/format.ts'
-import { useHealthStore } from '../clusters/healthStore.ts'
-import { targetHref } from './incidentDisplay.ts'
+import { useShallow } from 'zustand/react/shallow'
 import { CommandSnippet } from '../../components/CommandSnippet.tsx'
+import { Panel } from '../../components/Panel.tsx'
+import { QueryBoundary } from '../../components/QueryBoundary.tsx'
 import { StatusIcon } from '../../components/StatusIcon.tsx'
 import { statusAppearance } from '../../components/statusAppearance.ts'
-import { QueryBoundary } from '../../components/QueryBoundary.tsx'
-import { groupUnchecked } from './groupUnchecked.ts'
+import { formatTimestamp } from '../../lib/format.ts'
+import { useHealthStore } from '../clusters/healthStore.ts'
+import { getUncheckedItems } from './api.ts'
+import { groupUnchecked, type UncheckedGroup } from './groupUnchecked.ts'
+import { targetHref } from './incidentDisplay.ts'
+import { useClusterLabel } from './useClusterLabel.ts'
 
 /** Lists what monitoring could not check, grouped by check and cause. */
 export function UncheckedList({ cluster }: { readonly cluster: string }) {
-  const asked = useAnswer('unchecked', getUncheckedItems)
-  const state = useHealthStore(({ all }) => all[cluster]?.state)
-  const loadedFor = useRef(state)
+  const unchecked = useQuery({ queryKey: ['unchecked'], queryFn: getUncheckedItems, staleTime: 0 })
+  const states = useHealthStore(
+    useShallow(({ all }) =>
+      Object.entries(all).flatMap(([key, health]) =>
+        cluster === '' || key === cluster ? [health.state] : [],
+      ),
+    ),
+  )
+  const loadedFor = useRef(states)
+  const { refetch } = unchecked
   useEffect(() => {
-    if (loadedFor.current !== state) {
-      loadedFor.current = state
-      asked.reload()
+    if (loadedFor.current !== states) {
+      loadedFor.current = states
+      void refetch()
     }
-  }, [state, asked.reload])
+  }, [states, refetch])
+  const isStarting = states.some((state) => !state.firstChecksFinished)
   return (
-    <section className="panel detail-facts" aria-labelledby="incidents-unchecked">
-      <h2 id="incidents-unchecked">Not checked</h2>
-      {state?.firstChecksFinished === false && <p className="dim">The first checks have not finished yet.</p>}
-      <QueryBoundary subject="unchecked items" query={asked} lines={2}>
+    <Panel title="Not checked">
+      {isStarting && <p className="dim">The first checks have not finished yet.</p>}
+      <QueryBoundary subject="unchecked items" query={unchecked} lines={2}>
         {({ items }) => {
-          const groups = groupUnchecked(items.filter((item) => item.cluster === cluster))
+          const groups = groupUnchecked(items.filter((item) => cluster === '' || item.cluster === cluster))
           if (groups.length === 0) {
-            return state?.firstChecksFinished && <p className="dim">No failed or skipped checks</p>
+            return states.length > 0 && !isStarting && <p className="dim">No failed or skipped checks</p>
           }
           return (
             <ul>
-              {groups.map(({ key, targets, check, reason, commands, since, isError }) => (
-                <li key={key} className="matter">
-                  <p className="matter-line">
-                    <StatusIcon {...statusAppearance(isError ? 'warning' : 'info')} label={isError ? 'failed' : 'skipped'} />
-                    <b>{check}</b>
-                    <span className="matter-about">since {formatTimestamp(since)}</span>
-                  </p>
-                  <p>
-                    {targets.map((target, index) => (
-                      <Fragment key={target}>
-                        {index > 0 && ', '}
-                        <a href={targetHref(cluster, target)}>{target.replace('/', ' ')}</a>
-                      </Fragment>
-                    ))}
-                  </p>
-                  <p className="matter-about">{reason}</p>
-                  <CommandSnippet lines={commands} />
-                </li>
+              {groups.map((group) => (
+                <GroupRow key={group.key} scope={cluster} group={group} />
               ))}
             </ul>
           )
         }}
       </QueryBoundary>
-    </section>
+    </Panel>
+  )
+}
+
+function GroupRow({ scope, group }: { readonly scope: string; readonly group: UncheckedGroup }) {
+  const { cluster, targets, check, reason, commands, since, isError } = group
+  const clusterLabel = useClusterLabel(scope, cluster)
+  return (
+    <li className="problem">
+      <div className="problem-text">
+        <p className="problem-title">
+          <StatusIcon
+            {...statusAppearance(isError ? 'warning' : 'info')}
+            label={isError ? 'failed' : 'skipped'}
+          />
+          <b>{check}</b>
+        </p>
+        <p className="problem-meta">
+          {clusterLabel && `${clusterLabel} · `}Since {formatTimestamp(since)} ·{' '}
+          {targets.map((target, index) => (
+            <Fragment key={target}>
+              {index > 0 && ', '}
+              <Link className="link" to={targetHref(cluster, target)}>
+                {target.replace('/', ' ')}
+              </Link>
+            </Fragment>
+          ))}
+        </p>
+        <p>{reason}</p>
+        <CommandSnippet commands={commands} />
+      </div>
+    </li>
   )
 }

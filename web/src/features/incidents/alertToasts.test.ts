@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
 import type { EventView, Severity } from '../../contract/hubs.gen.ts'
-import { deriveAlertToasts, type ActiveAlerts } from './alertToasts.ts'
+import { type ActiveAlerts, deriveAlertToasts } from './alertToasts.ts'
 
 const now = Date.parse('2026-01-31T12:00:00Z')
 let id = 0
@@ -20,79 +20,90 @@ const event = (type: string, severity: Severity, change: Partial<EventView> = {}
   correlation: null,
   ...change,
 })
-const judge = (events: readonly EventView[], counts: ActiveAlerts = new Map()) =>
-  deriveAlertToasts(events, counts, (key) => key.toUpperCase(), now)
+const derive = (events: readonly EventView[], active: ActiveAlerts = new Map()) =>
+  deriveAlertToasts(events, active, (key) => key.toUpperCase(), now)
 
-it('routine and warnings need no eyes, errors do', () => {
-  const { shown } = judge([
+it('shows errors, but not warnings or information', () => {
+  const { shown } = derive([
     event('guest.started', 'info'),
     event('guest.stopped', 'warning'),
     event('task.failed', 'error', { node: 'pve1' }),
   ])
-  expect(shown).toMatchObject([{ text: 'task.failed', severity: 'error', about: 'A · pve1', count: 1 }])
+  expect(shown).toMatchObject([{ text: 'task.failed', severity: 'error', subject: 'A · pve1', count: 1 }])
 })
 
-it('many of one kind are one, with their number', () => {
-  const counts: ActiveAlerts = new Map()
+it('merges problems of one kind and counts them', () => {
+  const active: ActiveAlerts = new Map()
   const offline = (n: number) => event('node.offline', 'critical', { target: `node/pve${n}` })
-  judge([offline(0)], counts)
-  const { shown } = judge(
+  derive([offline(0)], active)
+  const { shown } = derive(
     Array.from({ length: 39 }, (_, i) => offline(i + 1)),
-    counts,
+    active,
   )
   expect(shown).toMatchObject([{ id: 'node.offline a', count: 40 }])
 })
 
-it('the same kind in another cluster is another', () => {
-  const { shown } = judge([
+it('keeps clusters apart', () => {
+  const { shown } = derive([
     event('cluster.blind', 'critical'),
     event('cluster.blind', 'critical', { cluster: 'b' }),
   ])
   expect(shown.map((alert) => alert.id)).toEqual(['cluster.blind a', 'cluster.blind b'])
 })
 
-it('what is over is put away, once all of its kind are', () => {
-  const counts: ActiveAlerts = new Map()
+it('dismisses a toast when all its problems have ended', () => {
+  const active: ActiveAlerts = new Map()
   const node = (type: string, severity: Severity, name: string) =>
     event(type, severity, { node: name, target: `node/${name}` })
-  judge([node('node.offline', 'critical', 'pve1'), node('node.offline', 'critical', 'pve2')], counts)
-  // The return of a third, of which nothing was said, puts away nothing.
-  expect(judge([node('node.online', 'info', 'pve3')], counts)).toEqual({ shown: [], over: [] })
-  const one = judge([node('node.online', 'info', 'pve2')], counts)
-  expect(one.resolvedIds).toEqual([])
-  expect(one.shown).toMatchObject([{ about: 'A · pve1', count: 1 }])
-  expect(judge([node('node.online', 'info', 'pve2')], counts).resolvedIds).toEqual([])
-  expect(judge([node('node.online', 'info', 'pve1')], counts).resolvedIds).toEqual(['node.offline a'])
+  derive([node('node.offline', 'critical', 'pve1'), node('node.offline', 'critical', 'pve2')], active)
+  // A node that had no toast dismisses nothing when it returns.
+  expect(derive([node('node.online', 'info', 'pve3')], active)).toEqual({ shown: [], resolvedIds: [] })
+  const partial = derive([node('node.online', 'info', 'pve2')], active)
+  expect(partial.resolvedIds).toEqual([])
+  expect(partial.shown).toMatchObject([{ subject: 'A · pve1', count: 1 }])
+  expect(derive([node('node.online', 'info', 'pve2')], active).resolvedIds).toEqual([])
+  expect(derive([node('node.online', 'info', 'pve1')], active).resolvedIds).toEqual(['node.offline a'])
 })
 
-it('what a reconnect brings from before is left to the feed', () => {
-  expect(judge([event('task.failed', 'error', { at: '2026-01-31T11:00:00Z' })]).shown).toEqual([])
+it('ignores old events replayed after a reconnect', () => {
+  expect(derive([event('task.failed', 'error', { at: '2026-01-31T11:00:00Z' })]).shown).toEqual([])
 })
 
-it('leads to the guest or the node it is about', () => {
-  const { shown } = judge([
+it('links to the guest or node', () => {
+  const { shown } = derive([
     event('guest.ha', 'error', { node: 'pve1', target: 'guest/100' }),
     event('node.offline', 'critical', { node: 'pve 1', target: 'node/pve 1' }),
     event('cluster.blind', 'critical'),
     event('events.damaged', 'critical', { cluster: null }),
   ])
-  expect(shown.map((alert) => alert.href)).toEqual(['/c/a/guest/100', '/c/a/node/pve%201', '/c/a/feed', null])
+  expect(shown.map((alert) => alert.href)).toEqual([
+    '/c/a/guest/100',
+    '/c/a/node/pve%201',
+    '/c/a/activity',
+    null,
+  ])
 })
 
-it('the monitor’s word on a trouble takes its place, and leads to the incident', () => {
-  const counts: ActiveAlerts = new Map()
-  const about = { target: 'node/pve1', node: 'pve1' }
-  judge([event('node.offline', 'critical', about)], counts)
+it('replaces a cluster event with its incident and links to it', () => {
+  const active: ActiveAlerts = new Map()
+  const source = { target: 'node/pve1', node: 'pve1' }
+  derive([event('node.offline', 'critical', source)], active)
   const data = { kind: 'node-offline', cause: null }
-  const opened = judge([event('incident.opened', 'critical', { ...about, data, correlation: 'i1' })], counts)
+  const opened = derive(
+    [event('incident.opened', 'critical', { ...source, data, correlation: 'i1' })],
+    active,
+  )
   expect(opened.shown).toMatchObject([{ id: 'node.offline a', count: 1, href: '/c/a/incidents/i1' }])
-  const over = judge([event('incident.resolved', 'info', { ...about, data, correlation: 'i1' })], counts)
-  expect(over).toEqual({ shown: [], over: ['node.offline a'] })
+  const resolved = derive(
+    [event('incident.resolved', 'info', { ...source, data, correlation: 'i1' })],
+    active,
+  )
+  expect(resolved).toEqual({ shown: [], resolvedIds: ['node.offline a'] })
 })
 
-it('an incident needs eyes though it be a warning, and what follows from another does not', () => {
+it('shows an incident with warning severity, but not an alert caused by another', () => {
   const crash = { kind: 'guest-crashed', cause: null }
-  const { shown } = judge([
+  const { shown } = derive([
     event('incident.opened', 'warning', { target: 'guest/104', data: crash, correlation: 'i2' }),
     event('alert.raised', 'critical', { target: 'guest/105', data: { ...crash, cause: 'a1' } }),
   ])

@@ -2,19 +2,28 @@ import type { EventView } from '../../contract/hubs.gen.ts'
 import { buildPath } from '../../lib/urlPath.ts'
 
 export interface AlertToast {
-  /** Things of one kind in one cluster share it, so that one takes the place of another. */
+  /** Shared by problems of one kind in one cluster, so that their toasts replace each other. */
   readonly id: string
   readonly severity: 'error' | 'critical'
   readonly text: string
-  /** What it is about, such as the cluster and the node. */
+  /** The cluster and node. */
   readonly subject: string
-  /** How many of its kind have come, itself included. */
+  /** The number of problems of this kind, including this one. */
   readonly count: number
   readonly href: string | null
 }
 
-/** What says that a trouble is over, by the type of event that told of it. */
-const ends: Readonly<Record<string, string>> = {
+export interface AlertToastChanges {
+  readonly shown: readonly AlertToast[]
+  /** The ids of toasts whose problems have ended. */
+  readonly resolvedIds: readonly string[]
+}
+
+/** Toasts whose problems have not ended, by toast id and then by problem key. */
+export type ActiveAlerts = Map<string, Map<string, AlertToast>>
+
+/** Maps a recovery event to the event that reported the problem. */
+const PROBLEM_BY_RECOVERY: Readonly<Record<string, string>> = {
   'cluster.sighted': 'cluster.blind',
   'quorum.regained': 'quorum.lost',
   'node.online': 'node.offline',
@@ -22,39 +31,41 @@ const ends: Readonly<Record<string, string>> = {
   'storage.available': 'storage.unavailable',
 }
 
-/** The monitor's word on a trouble takes the place of what told of it before, by its kind. */
-const same: Readonly<Record<string, string>> = {
+/** Maps an alert kind to the cluster event whose toast the alert replaces. */
+const EVENT_BY_ALERT_KIND: Readonly<Record<string, string>> = {
   'cluster-blind': 'cluster.blind',
   'quorum-lost': 'quorum.lost',
   'node-offline': 'node.offline',
   'node-missing': 'node.missing',
   'storage-offline': 'storage.unavailable',
 }
-const begins = ['alert.raised', 'incident.opened', 'incident.escalated']
-const finishes = ['alert.cleared', 'incident.resolved']
 
-interface Told {
+const OPENING_TYPES = ['alert.raised', 'incident.opened', 'incident.escalated']
+const CLOSING_TYPES = ['alert.cleared', 'incident.resolved']
+const RECOVERABLE_TYPES = new Set(Object.values(PROBLEM_BY_RECOVERY))
+
+/** Older events, such as those replayed after a reconnect, get no toast. */
+const MAX_AGE_MS = 120_000
+const MAX_ACTIVE_TOASTS = 20
+
+interface MonitorProblem {
   readonly kind: string
-  /** What it follows from is told of already. */
+  /** The id of the alert that caused this one. */
   readonly cause: string | null
 }
 
-/** What an event of the monitor is about; null for any other. */
-function toldBy({ type, data }: EventView): Told | null {
-  if (!begins.includes(type) && !finishes.includes(type)) {
+/** Returns null unless the event opens or closes an alert or incident. */
+function getMonitorProblem({ type, data }: EventView): MonitorProblem | null {
+  if (!OPENING_TYPES.includes(type) && !CLOSING_TYPES.includes(type)) {
     return null
   }
-  const { kind = '', cause = null } = (data ?? {}) as Partial<Told>
-  return { kind: same[kind] ?? `monitor ${kind}`, cause }
+  const { kind = '', cause = null } = (data ?? {}) as Partial<MonitorProblem>
+  return { kind: EVENT_BY_ALERT_KIND[kind] ?? `monitor ${kind}`, cause }
 }
 
-/** Older than this it is history, such as what a reconnect brings, and belongs in the feed. */
-const FRESH = 120_000
-const KEPT = 20
+const getToastId = (type: string, cluster: string | null) => `${type} ${cluster ?? ''}`
 
-const idOf = (type: string, cluster: string | null) => `${type} ${cluster ?? ''}`
-
-function hrefOf({ type, cluster, node, target, correlation }: EventView): string | null {
+function getHref({ type, cluster, node, target, correlation }: EventView): string | null {
   if (cluster === null) {
     return null
   }
@@ -64,22 +75,20 @@ function hrefOf({ type, cluster, node, target, correlation }: EventView): string
   if (type.startsWith('alert.')) {
     return buildPath('c', cluster, 'incidents')
   }
-  const guest = /^guest\/(\d+)$/.exec(target ?? '')?.[1]
-  if (guest) {
-    return buildPath('c', cluster, 'guest', guest)
+  const vmid = /^guest\/(\d+)$/.exec(target ?? '')?.[1]
+  if (vmid) {
+    return buildPath('c', cluster, 'guest', vmid)
   }
-  return node === null ? buildPath('c', cluster, 'feed') : buildPath('c', cluster, 'node', node)
+  return node === null ? buildPath('c', cluster, 'activity') : buildPath('c', cluster, 'node', node)
 }
 
-export interface AlertToastChanges {
-  readonly shown: readonly AlertToast[]
-  /** Ids of those whose trouble is over. */
-  readonly resolvedIds: readonly string[]
-}
-
-/** How grave it is for whoever looks; null when it can wait in the feed. An incident cannot, though it be a warning. */
-function gravity(event: EventView, told: Told | null, now: number): AlertToast['severity'] | null {
-  if (now - Date.parse(event.at) > FRESH || (told && told.cause !== null)) {
+/** Returns null if the event needs no toast. An incident gets one even if it is only a warning. */
+function getSeverity(
+  event: EventView,
+  problem: MonitorProblem | null,
+  now: number,
+): AlertToast['severity'] | null {
+  if (now - Date.parse(event.at) > MAX_AGE_MS || (problem && problem.cause !== null)) {
     return null
   }
   if (event.severity === 'critical' || event.severity === 'error') {
@@ -88,76 +97,71 @@ function gravity(event: EventView, told: Told | null, now: number): AlertToast['
   return event.type === 'incident.opened' || event.type === 'incident.escalated' ? 'error' : null
 }
 
-const withEnd = new Set(Object.values(ends))
+/** Problems that can end are counted per target, all others per event. */
+const getProblemKey = (type: string, event: EventView) =>
+  RECOVERABLE_TYPES.has(type) || type.startsWith('monitor ')
+    ? (event.target ?? event.node ?? '')
+    : String(event.id)
 
-/** What of a kind is in trouble; of what never ends, each event counts. */
-const markOf = (type: string, event: EventView) =>
-  withEnd.has(type) || type.startsWith('monitor ') ? (event.target ?? event.node ?? '') : String(event.id)
-
-/** What has been shown and not yet put away: by the alert's id, and within it by what is in trouble. */
-export type ActiveAlerts = Map<string, Map<string, AlertToast>>
-
-/** Takes away the trouble that this event ends; null when it ends none. */
-function ending(event: EventView, troubles: ActiveAlerts): { id: string; left: AlertToast | null } | null {
-  const begun = finishes.includes(event.type) ? toldBy(event)?.kind : ends[event.type]
-  if (begun === undefined) {
+/** Removes the problem that the event ends. Returns null if it ends none. */
+function resolveProblem(
+  event: EventView,
+  active: ActiveAlerts,
+): { id: string; remaining: AlertToast | null } | null {
+  const type = CLOSING_TYPES.includes(event.type)
+    ? getMonitorProblem(event)?.kind
+    : PROBLEM_BY_RECOVERY[event.type]
+  if (type === undefined) {
     return null
   }
-  const id = idOf(begun, event.cluster)
-  const open = troubles.get(id)
-  if (!open?.delete(markOf(begun, event))) {
+  const id = getToastId(type, event.cluster)
+  const problems = active.get(id)
+  if (!problems?.delete(getProblemKey(type, event))) {
     return null
   }
-  const last = [...open.values()].at(-1)
-  if (last) {
-    return { id, left: { ...last, count: open.size } }
+  const latest = [...problems.values()].at(-1)
+  if (latest) {
+    return { id, remaining: { ...latest, count: problems.size } }
   }
-  troubles.delete(id)
-  return { id, left: null }
+  active.delete(id)
+  return { id, remaining: null }
 }
 
-/** Which events need eyes. */
+/** Returns the toasts to show and to dismiss for new events, and updates `active`. */
 export function deriveAlertToasts(
   events: readonly EventView[],
-  troubles: ActiveAlerts,
-  nameOf: (cluster: string) => string,
+  active: ActiveAlerts,
+  getClusterName: (cluster: string) => string,
   now: number,
 ): AlertToastChanges {
   const shown = new Map<string, AlertToast>()
-  const over = new Set<string>()
+  const resolvedIds = new Set<string>()
   for (const event of events) {
-    const ended = ending(event, troubles)
-    if (ended?.left) {
-      shown.set(ended.id, ended.left)
-    } else if (ended) {
-      shown.delete(ended.id)
-      over.add(ended.id)
+    const resolved = resolveProblem(event, active)
+    if (resolved?.remaining) {
+      shown.set(resolved.id, resolved.remaining)
+    } else if (resolved) {
+      shown.delete(resolved.id)
+      resolvedIds.add(resolved.id)
     }
-    const told = toldBy(event)
-    const severity = gravity(event, told, now)
+    const problem = getMonitorProblem(event)
+    const severity = getSeverity(event, problem, now)
     if (severity === null) {
       continue
     }
     const { summary: text, cluster, node } = event
-    const type = told?.kind ?? event.type
-    const id = idOf(type, cluster)
-    const open = troubles.get(id) ?? new Map<string, AlertToast>()
-    const mark = markOf(type, event)
-    const about = [cluster === null ? null : nameOf(cluster), node].filter(Boolean).join(' · ')
-    const alert = {
-      id,
-      severity,
-      text,
-      about,
-      count: open.size + (open.has(mark) ? 0 : 1),
-      href: hrefOf(event),
-    }
-    open.delete(mark)
-    troubles.set(id, open.set(mark, alert))
-    shown.set(id, alert)
+    const type = problem?.kind ?? event.type
+    const id = getToastId(type, cluster)
+    const problems = active.get(id) ?? new Map<string, AlertToast>()
+    const key = getProblemKey(type, event)
+    const subject = [cluster === null ? null : getClusterName(cluster), node].filter(Boolean).join(' · ')
+    problems.delete(key)
+    const toast = { id, severity, text, subject, count: problems.size + 1, href: getHref(event) }
+    active.set(id, problems.set(key, toast))
+    shown.set(id, toast)
   }
-  if (troubles.size > KEPT) {
-    troubles.clear()
+  if (active.size > MAX_ACTIVE_TOASTS) {
+    active.clear()
   }
-  return { shown: [...shown.values()], resolvedIds: [...over] }
+  return { shown: [...shown.values()], resolvedIds: [...resolvedIds] }
 }

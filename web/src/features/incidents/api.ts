@@ -7,8 +7,6 @@ import type {
   EventPageView,
   Finding,
   FindingPage,
-  HealthPage,
-  HistoricalClusterState,
   Incident,
   IncidentDetails,
   IncidentPage,
@@ -24,44 +22,48 @@ import type {
   UncheckedPage,
   WindowRequest,
 } from '../../contract/rest.gen.ts'
+import { request, requestVoid } from '../../lib/request.ts'
 import { buildPath } from '../../lib/urlPath.ts'
-import { requestVoid, request } from '../../lib/request.ts'
 
 export const getMonitorStatus = (): Promise<MonitorStatus> => request('/api/monitor/status')
 
-export const getClusterHealth = (): Promise<HealthPage> => request('/api/monitor/health')
-
 export const getUncheckedItems = (): Promise<UncheckedPage> => request('/api/monitor/unchecked')
 
-/** Null for the level takes back what stands over the cluster's. */
-export const updateAutonomy = (to: Partial<AutonomyRequest>): Promise<AutonomyRules> =>
-  request('/api/monitor/autonomy', { method: 'PUT', body: to })
+/** A null level removes a runbook's or tag's override. */
+export const updateAutonomy = (change: Partial<AutonomyRequest>): Promise<AutonomyRules> =>
+  request('/api/monitor/autonomy', { method: 'PUT', body: change })
 
-/** What is wrong now. */
+/** The active alerts. In all lists, an empty `cluster` selects all clusters. */
 export const getAlerts = (cluster: string): Promise<AlertPage> =>
-  request('/api/alerts', { query: { cluster, active: true, limit: 200 } })
+  request('/api/alerts', { query: { cluster: cluster || null, active: true, limit: 200 } })
 
-/** Newest first; `before` is what the page before gave as its next. */
+/** Newest first. `before` is the previous page's `next`. */
 export const getIncidents = (
   cluster: string,
   state: 'open' | 'resolved',
   before: string | null = null,
 ): Promise<IncidentPage> =>
-  request('/api/incidents', { query: { cluster, state, before, limit: state === 'open' ? 200 : 30 } })
+  request('/api/incidents', {
+    query: { cluster: cluster || null, state, before, limit: state === 'open' ? 200 : 30 },
+  })
 
-export const getIncident = (id: string): Promise<IncidentDetails> => request(buildPath('api', 'incidents', id))
+export const getIncident = (id: string): Promise<IncidentDetails> =>
+  request(buildPath('api', 'incidents', id))
 
-type Matter = 'alerts' | 'incidents'
+export type ProblemCollection = 'alerts' | 'incidents'
 
-/** Somebody looks after it. */
-export const acknowledgeItem = (what: Matter, id: string): Promise<Alert | Incident> =>
-  request(buildPath('api', what, id, 'acknowledge'), { method: 'POST' })
+export const acknowledgeItem = (collection: ProblemCollection, id: string): Promise<Alert | Incident> =>
+  request(buildPath('api', collection, id, 'acknowledge'), { method: 'POST' })
 
-/** For so many minutes nobody is told of it; null ends that. */
-export const silenceItem = (what: Matter, id: string, minutes: number | null): Promise<Alert | Incident> =>
-  request(buildPath('api', what, id, 'silence'), { method: 'POST', body: { minutes } })
+/** Suppresses notifications. Null ends the silence. */
+export const silenceItem = (
+  collection: ProblemCollection,
+  id: string,
+  minutes: number | null,
+): Promise<Alert | Incident> =>
+  request(buildPath('api', collection, id, 'silence'), { method: 'POST', body: { minutes } })
 
-/** Plans the cure on the state of the moment and asks for its approval. */
+/** Plans the fix on the current state and requests approval. */
 export const planFix = (id: string): Promise<PlannedFix> =>
   request(buildPath('api', 'incidents', id, 'plan'), { method: 'POST' })
 
@@ -71,14 +73,15 @@ export const getRunbooks = (cluster: string): Promise<readonly RunbookView[]> =>
 export const setRunbookEnabled = (name: string, cluster: string, enabled: boolean): Promise<void> =>
   requestVoid(buildPath('api', 'runbooks', name), { method: 'PUT', body: { enabled, cluster } })
 
-/** What it would do to a target now. */
+/** Plans a run without changing anything. */
 export const dryRunRunbook = (name: string, cluster: string, target: string): Promise<RunbookPlan> =>
   request(buildPath('api', 'runbooks', name, 'dry-run'), { method: 'POST', body: { target, cluster } })
 
 export const runRunbook = (name: string, cluster: string, target: string): Promise<RunbookStarted> =>
   request(buildPath('api', 'runbooks', name, 'run'), { method: 'POST', body: { target, cluster } })
 
-export const getMaintenanceWindows = (): Promise<readonly MaintenanceWindow[]> => request('/api/monitor/windows')
+export const getMaintenanceWindows = (): Promise<readonly MaintenanceWindow[]> =>
+  request('/api/monitor/windows')
 
 export const createMaintenanceWindow = (window: Partial<WindowRequest>): Promise<MaintenanceWindow> =>
   request('/api/monitor/windows', { method: 'POST', body: window })
@@ -91,7 +94,7 @@ export const getMonitorSettings = (): Promise<SettingsPage> => request('/api/mon
 export const updateMonitorSettings = (settings: MonitorSettings): Promise<SettingsPage> =>
   request('/api/monitor/settings', { method: 'PUT', body: settings })
 
-/** How often such a limit would have raised an alert in the last month. */
+/** The alerts that a threshold would have raised in the last 30 days. */
 export const replayThreshold = (
   cluster: string,
   target: string,
@@ -100,15 +103,10 @@ export const replayThreshold = (
 ): Promise<ThresholdReplayResult> =>
   request('/api/monitor/replay', { method: 'POST', body: { cluster, target, measure, limit, days: 30 } })
 
-/** How the cluster was at a time in the past. */
-export const getClusterStateAt = (cluster: string, time: string): Promise<HistoricalClusterState> =>
-  request(buildPath('api', 'clusters', cluster, 'at'), { query: { time } })
-
-/** What the last rounds found that is not broken, but should not stay so. */
 export const getFindings = (cluster: string): Promise<FindingPage> =>
-  request('/api/findings', { query: { cluster } })
+  request('/api/findings', { query: { cluster: cluster || null } })
 
-/** A reason is needed to dismiss one, and is remembered. */
+/** Dismissing a finding requires a reason. */
 export const decideFinding = (
   id: string,
   state: 'accepted' | 'dismissed',
@@ -118,6 +116,5 @@ export const decideFinding = (
 
 export const runHealthCheck = (): Promise<void> => requestVoid('/api/findings/round', { method: 'POST' })
 
-/** The last daily digest, when there was one. */
 export const getLatestDigest = (): Promise<EventPageView> =>
   request('/api/events', { query: { type: 'digest.ready', limit: 1 } })

@@ -3,6 +3,7 @@ import { splitCommands } from '../../lib/commands.ts'
 
 export interface UncheckedGroup {
   readonly key: string
+  readonly cluster: string
   readonly check: string
   readonly isError: boolean
   readonly reason: string
@@ -15,16 +16,17 @@ export interface UncheckedGroup {
 // One missing privilege is reported with each target's own path, such as /vms/100.
 const TARGET_PATH = / on (\/(?:vms|nodes|storage))\/[\w.-]*\w/g
 
-/** Groups items by check and cause, errors first. */
+/** Groups items by cluster, check and cause, errors first. */
 export function groupUnchecked(items: readonly UncheckedItem[]): UncheckedGroup[] {
   const groups = new Map<string, UncheckedGroup>()
-  for (const { target, check, reason, since, isError } of items) {
+  for (const { cluster, target, check, reason, since, isError } of items) {
     const { text, commands } = splitCommands(reason)
     const cause = commands.length > 0 ? text.replace(TARGET_PATH, ' on $1') : text
-    const key = JSON.stringify([check, isError, cause, commands])
+    const key = JSON.stringify([cluster, check, isError, cause, commands])
     const group = groups.get(key)
     groups.set(key, {
       key,
+      cluster,
       check,
       isError,
       commands,

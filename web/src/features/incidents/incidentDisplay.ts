@@ -1,31 +1,37 @@
-import type { IncidentState } from '../../contract/rest.gen.ts'
-import { buildPath } from '../../lib/urlPath.ts'
+import type { Incident, IncidentState } from '../../contract/rest.gen.ts'
 import { storagePath } from '../../lib/paths.ts'
+import { buildPath } from '../../lib/urlPath.ts'
 
-/** What an incident's state says of what is done about it. */
 export const INCIDENT_STATE_LABELS: Readonly<Record<IncidentState, string>> = {
-  open: 'seen',
-  diagnosing: 'is looked into',
-  proposed: 'fix awaiting approval',
-  acting: 'is being cured',
-  verifying: 'was cured, is being checked',
-  resolved: 'over',
-  escalated: 'needs you',
+  open: 'Open',
+  diagnosing: 'Investigating',
+  proposed: 'Awaiting approval',
+  acting: 'Applying fix',
+  verifying: 'Verifying fix',
+  resolved: 'Resolved',
+  escalated: 'Needs attention',
 }
 
-export const AUTONOMY_LEVELS: readonly { readonly name: string; readonly words: string }[] = [
-  { name: 'Record', words: 'It notes what happens and tells nobody.' },
-  { name: 'Tell', words: 'It tells you what is wrong, and does nothing about it.' },
-  { name: 'Ask', words: 'It proposes a cure, and you approve it with a click.' },
-  { name: 'Act', words: 'It cures what is harmless to cure, and tells you.' },
-  { name: 'Act quietly', words: 'It cures what is harmless to cure, and tells you once a day.' },
+/** Indexed by level. */
+export const AUTONOMY_LEVELS: readonly { readonly name: string; readonly description: string }[] = [
+  { name: 'Record only', description: 'Records problems without sending notifications.' },
+  { name: 'Notify', description: 'Sends notifications and applies no fixes.' },
+  { name: 'Ask first', description: 'Proposes a fix and waits for approval.' },
+  { name: 'Fix and notify', description: 'Applies non-destructive fixes automatically and notifies you.' },
+  {
+    name: 'Fix and report daily',
+    description: 'Applies non-destructive fixes and lists them in the daily digest.',
+  },
 ]
 
-/** The page of a target; that of the cluster where it has none. */
+export const incidentPath = ({ cluster, id }: Pick<Incident, 'cluster' | 'id'>): string =>
+  buildPath('c', cluster, 'incidents', id)
+
+/** The path of a target's page, or of its cluster if the target has no page. */
 export function targetHref(cluster: string, target: string): string {
-  const [kind = '', name = '', rest] = target.split('/')
+  const [kind = '', name = '', storage] = target.split('/')
   if (kind === 'storage') {
-    return storagePath(cluster, rest === undefined ? { node: null, name } : { node: name, name: rest })
+    return storagePath(cluster, storage === undefined ? { node: null, name } : { node: name, name: storage })
   }
   return kind === 'node' || kind === 'guest' ? buildPath('c', cluster, kind, name) : buildPath('c', cluster)
 }

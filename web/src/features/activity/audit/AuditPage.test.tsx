@@ -1,39 +1,43 @@
-import { act, cleanup, fireEvent, render, screen } from '@testing-library/react'
+import { act, cleanup, fireEvent, screen } from '@testing-library/react'
 import { afterEach, beforeEach, expect, it, vi } from 'vitest'
 import { mockFetch } from '../../../../tests/support/mockFetch.ts'
+import { renderWithProviders } from '../../../../tests/support/render.tsx'
 import { buildAuditRow, buildTool } from '../../../../tests/support/toolFixtures.ts'
-import { useAnswers } from '../../../hooks/answers.ts'
 import Audit from './AuditPage.tsx'
 
 const save = vi.hoisted(() => vi.fn())
-vi.mock('../../../lib/saveFile.ts', () => ({ saveAs: save }))
+vi.mock('../../../lib/saveFile.ts', () => ({ saveTextFile: save }))
 
 const page = (seqs: readonly number[], next: number | null = null) => ({
   status: 200,
-  body: { items: seqs.map((seq) => buildAuditRow(seq)), next },
+  body: { items: seqs.map((seq) => buildAuditRow(seq, { actor: `person:user#${seq}` })), next },
 })
-const open = (replies: Parameters<typeof mockFetch>[0], call = '') => {
-  const asked = mockFetch({
+const renderPage = (replies: Parameters<typeof mockFetch>[0], call = '') => {
+  const requests = mockFetch({
     'GET /api/tools': { status: 200, body: [buildTool('stop_vm', 'red', [])] },
     'GET /api/audit?limit=100': page([9, 8], 8),
     ...replies,
   })
-  render(<Audit cluster="" params={call ? { call } : {}} />)
-  return asked
+  renderWithProviders(<Audit cluster="" params={call ? { call } : {}} />)
+  return requests
 }
-const pass = (milliseconds = 1_000) => act(() => vi.advanceTimersByTimeAsync(milliseconds))
+/** Waits for the debounce, then for the request that it starts. */
+async function settle() {
+  await act(() => vi.advanceTimersByTimeAsync(1_000))
+  await act(() => vi.advanceTimersByTimeAsync(1_000))
+}
 const choose = (label: string, value: string) =>
   fireEvent.change(screen.getByLabelText(label), { target: { value } })
 const press = async (name: string) => {
   fireEvent.click(screen.getByRole('button', { name }))
-  await pass()
+  await settle()
 }
-const seqs = () => screen.queryAllByText(/#\d+/).map((each) => /#(\d+)/.exec(each.textContent)?.[1])
+const seqs = () =>
+  screen.queryAllByText(/^(?:user|Entry )#\d+$/).map((element) => /#(\d+)/.exec(element.textContent)?.[1])
 
 beforeEach(() => {
   vi.useFakeTimers()
   save.mockClear()
-  useAnswers.setState({ all: {} })
 })
 afterEach(() => {
   cleanup()
@@ -41,51 +45,51 @@ afterEach(() => {
   vi.unstubAllGlobals()
 })
 
-it('the server looks for what is wanted, among all rows, once the typing has paused', async () => {
-  const fits = 'actor=ann&tool=stop_vm&verdict=NEEDS_HUMAN&limit=100'
-  const asked = open({
-    [`GET /api/audit?${fits}`]: page([3], 3),
-    [`GET /api/audit?${fits.replace('limit', 'before=3&limit')}`]: page([1]),
+it('filters on the server after typing pauses, and loads older pages', async () => {
+  const query = 'actor=ann&tool=stop_vm&verdict=NEEDS_HUMAN&limit=100'
+  const requests = renderPage({
+    [`GET /api/audit?${query}`]: page([3], 3),
+    [`GET /api/audit?${query.replace('limit', 'before=3&limit')}`]: page([1]),
   })
-  await pass()
+  await settle()
   expect(seqs()).toEqual(['9', '8'])
   for (const text of ['a', 'an', 'ann']) {
-    choose('Who asked', text)
+    choose('User', text)
   }
-  choose('Tool', 'stop_vm')
+  choose('Action', 'stop_vm')
   choose('Verdict', 'NEEDS_HUMAN')
-  await pass()
+  await settle()
   expect(seqs()).toEqual(['3'])
-  await press('Older rows')
+  await press('Load older entries')
   expect(seqs()).toEqual(['3', '1'])
-  expect(asked.filter(({ url }) => url.startsWith('/api/audit'))).toHaveLength(3)
+  expect(requests.filter(({ url }) => url.startsWith('/api/audit'))).toHaveLength(3)
 })
 
-it('what is exported is what fits, also where it was not loaded', async () => {
+it('exports all matching entries, including those not loaded', async () => {
   const lines = '{"seq":9}\n{"seq":1}\n'
-  open({ 'GET /api/audit?text=db&limit=100': page([9], 9) })
-  const fetched = fetch
+  renderPage({ 'GET /api/audit?text=db&limit=100': page([9], 9) })
+  const mockedFetch = fetch
   vi.stubGlobal('fetch', (url: string, init: RequestInit) =>
-    url === '/api/audit/export?text=db' ? Promise.resolve(new Response(lines)) : fetched(url, init),
+    url === '/api/audit/export?text=db' ? Promise.resolve(new Response(lines)) : mockedFetch(url, init),
   )
-  await pass()
-  choose('Part of the text', 'db')
-  await press('Export all that fit')
+  await settle()
+  choose('Search details', 'db')
+  await press('Export filtered results')
   expect(save.mock.calls).toEqual([['jarvis-audit.jsonl', lines, 'application/x-ndjson']])
 })
 
-it('the rows of one call are shown by its link', async () => {
-  const asked = open({ 'GET /api/audit/id-4': page([4, 5]) }, 'id-4')
-  await pass()
+it('shows the entries of the call in the URL', async () => {
+  const requests = renderPage({ 'GET /api/audit/id-4': page([4, 5]) }, 'id-4')
+  await settle()
   expect(seqs()).toEqual(['4', '5'])
-  expect(asked).toHaveLength(1)
+  expect(requests).toHaveLength(1)
 })
 
-it('an empty audit is told from a filter that nothing fits', async () => {
-  open({ 'GET /api/audit?limit=100': page([]), 'GET /api/audit?text=x&limit=100': page([]) })
-  await pass()
-  expect(screen.getByText('Nothing was asked for yet')).toBeTruthy()
-  choose('Part of the text', 'x')
-  await pass()
-  expect(screen.getByText('Nothing fits')).toBeTruthy()
+it('distinguishes an empty log from a filter without results', async () => {
+  renderPage({ 'GET /api/audit?limit=100': page([]), 'GET /api/audit?text=x&limit=100': page([]) })
+  await settle()
+  expect(screen.getByText('No audit entries')).toBeTruthy()
+  choose('Search details', 'x')
+  await settle()
+  expect(screen.getByText('No results')).toBeTruthy()
 })

@@ -1,190 +1,121 @@
+import { useInfiniteQuery, useMutation, useQuery } from '@tanstack/react-query'
 import { useState } from 'react'
-import { getAuditEntries, getAuditEntriesForCall, exportAudit, verifyAudit } from '../../actions/api.ts'
-import type { PageProps } from '../../../lib/pageDefinition.ts'
-import type { AuditRowView, AuditVerification, AuditPage as Page } from '../../../contract/rest.gen.ts'
-import { type Asked, useAnswer } from '../../../hooks/useAnswer.ts'
-import { useOrder } from '../../../hooks/useOrder.ts'
-import { formatTime, formatCount, formatDate } from '../../../lib/format.ts'
-import { buildPath } from '../../../lib/urlPath.ts'
-import { saveTextFile } from '../../../lib/saveFile.ts'
-import { useDebouncedValue } from '../../../hooks/useDebouncedValue.ts'
-import { useDocumentTitle } from '../../../hooks/useDocumentTitle.ts'
-import { StatusIcon } from '../../../components/StatusIcon.tsx'
-import { Notice } from '../../../components/Notice.tsx'
+import { EmptyState } from '../../../components/EmptyState.tsx'
 import { ErrorMessage } from '../../../components/ErrorMessage.tsx'
+import { Panel } from '../../../components/Panel.tsx'
 import { QueryBoundary } from '../../../components/QueryBoundary.tsx'
-import { emptyAuditFilters, toAuditFilter, isExportTruncated, getAuditRowIcon } from './auditRows.ts'
-import { AuditFilters } from './AuditFilters.tsx'
-import './audit.css'
+import { StatusIcon } from '../../../components/StatusIcon.tsx'
+import type { AuditVerification } from '../../../contract/rest.gen.ts'
+import { useDebouncedValue } from '../../../hooks/useDebouncedValue.ts'
+import { formatCount } from '../../../lib/format.ts'
+import type { PageProps } from '../../../lib/pageProps.ts'
+import { saveTextFile } from '../../../lib/saveFile.ts'
+import { useClusterKey } from '../../clusters/store.ts'
+import { ActivityPage } from '../ActivityPage.tsx'
+import { AuditEntries } from './AuditEntries.tsx'
+import { AuditTable } from './AuditTable.tsx'
+import { AuditToolbar } from './AuditToolbar.tsx'
+import { exportAudit, getAuditEntries, getAuditEntriesForCall, verifyAudit } from './api.ts'
+import { EMPTY_AUDIT_FILTER, isExportTruncated, toAuditFilter } from './auditFilter.ts'
 
-/** What was asked for, by whom, how it was judged and what became of it; of all calls, or of one. */
-export default function AuditPage({ params }: PageProps) {
-  useDocumentTitle('Audit')
+export default function AuditPage({ params: { call } }: PageProps) {
+  // The audit log covers all clusters. The other tabs return to the selected one.
+  const cluster = useClusterKey() ?? ''
+  return call ? <CallEntries cluster={cluster} call={call} /> : <AuditLog cluster={cluster} />
+}
+
+function CallEntries({ cluster, call }: { readonly cluster: string; readonly call: string }) {
+  const entries = useQuery({ queryKey: ['auditCall', '', call], queryFn: () => getAuditEntriesForCall(call) })
   return (
-    <article className="audit">
-      <h1>Audit</h1>
-      {params.call ? <OfCall key={params.call} call={params.call} /> : <All />}
-    </article>
+    <ActivityPage cluster={cluster} tab="Audit">
+      <Panel title="Call details" link={{ label: 'View the full audit log', to: '/audit' }}>
+        <QueryBoundary subject="the call" query={entries}>
+          {({ items }) =>
+            items.length > 0 ? <AuditEntries entries={items} /> : <EmptyState title="Call not found" />
+          }
+        </QueryBoundary>
+      </Panel>
+    </ActivityPage>
   )
 }
 
-function OfCall({ call }: { call: string }) {
-  const asked = useAnswer(`audit of ${call}`, () => getAuditEntriesForCall(call))
-  return (
-    <>
-      <a className="detail-link" href="/audit">
-        The whole audit
-      </a>
-      <QueryBoundary subject="the rows of this call" query={asked}>
-        {({ items }) =>
-          items.length > 0 ? <Rows rows={items} /> : <Notice title="No call of this id was ever made" />
-        }
-      </QueryBoundary>
-    </>
-  )
-}
-
-function All() {
-  const [wish, setWish] = useState(emptyAuditFilters)
-  const filter = toAuditFilter(useDebouncedValue(wish))
-  const asked = useAnswer(`audit ${JSON.stringify(filter)}`, () => getAuditEntries(filter, null))
-  return (
-    <>
-      <Verify />
-      <AuditFilters wish={wish} onWish={setWish} />
-      <Take busy={asked.busy} reload={asked.reload} load={() => exportAudit(toAuditFilter(wish))} />
-      <QueryBoundary subject="the audit" query={asked} lines={8}>
-        {(newest) => (
-          <Pages
-            newest={newest}
-            older={(before) => getAuditEntries(filter, before)}
-            any={Object.values(filter).some(Boolean)}
-          />
-        )}
-      </QueryBoundary>
-    </>
-  )
-}
-
-interface Taking extends Pick<Asked<Page>, 'busy' | 'reload'> {
-  readonly load: () => Promise<string>
-}
-
-function Take({ busy: reading, reload, load }: Taking) {
-  const { busy, refusal, run } = useOrder()
-  const [cut, setCut] = useState(false)
-  const take = async () => {
-    const lines = await load()
-    saveTextFile('jarvis-audit.jsonl', lines, 'application/x-ndjson')
-    setCut(isExportTruncated(lines))
-  }
-  return (
-    <div className="audit-verify">
-      <button type="button" className="btn" disabled={reading} onClick={reload}>
-        Reload
-      </button>
-      <button type="button" className="btn" disabled={busy} onClick={() => void run(take)}>
-        {busy ? 'Reading…' : 'Export all that fit'}
-      </button>
-      <ErrorMessage error={refusal} />
-      {cut && (
-        <p role="status">The file has the newest 100 000 that fit; choose earlier days for the others.</p>
-      )}
-    </div>
-  )
-}
-
-interface Paging {
-  readonly newest: Page
-  readonly older: (before: number) => Promise<Page>
-  /** Whether something was chosen. */
-  readonly any: boolean
-}
-
-function Pages({ newest, older, any }: Paging) {
-  const { busy, refusal, run } = useOrder()
-  const [more, setMore] = useState<Page & { readonly below: Page }>({
-    below: newest,
-    items: [],
-    next: newest.next,
+function AuditLog({ cluster }: { readonly cluster: string }) {
+  const [values, setValues] = useState(EMPTY_AUDIT_FILTER)
+  const filter = toAuditFilter(useDebouncedValue(values))
+  const log = useInfiniteQuery({
+    queryKey: ['audit', '', filter],
+    queryFn: ({ pageParam }) => getAuditEntries(filter, pageParam),
+    initialPageParam: null as number | null,
+    getNextPageParam: (page) => page.next,
+    staleTime: 0,
   })
-  // What was read below other rows is no part of these.
-  const { items, next } = more.below === newest ? more : { items: [], next: newest.next }
-  const rows = [...newest.items, ...items]
-  const read = async (before: number) => {
-    const page = await older(before)
-    setMore({ below: newest, items: [...items, ...page.items], next: page.next })
-  }
-  if (rows.length === 0) {
-    return <Notice title={any ? 'Nothing fits' : 'Nothing was asked for yet'} />
-  }
-  return (
+  const verification = useMutation({ mutationFn: () => verifyAudit() })
+  const download = useMutation({
+    mutationFn: async () => {
+      const lines = await exportAudit(toAuditFilter(values))
+      saveTextFile('jarvis-audit.jsonl', lines, 'application/x-ndjson')
+      return { isTruncated: isExportTruncated(lines) }
+    },
+  })
+  const actions = (
     <>
-      <Rows rows={rows} />
-      <ErrorMessage error={refusal} />
-      {next !== null && (
-        <button type="button" className="btn" disabled={busy} onClick={() => void run(() => read(next))}>
-          {busy ? 'Reading…' : 'Older rows'}
-        </button>
-      )}
-    </>
-  )
-}
-
-const Rows = ({ rows }: { rows: readonly AuditRowView[] }) => (
-  <ul className="audit-rows" aria-label="Rows of the audit">
-    {rows.map((row) => (
-      <li key={row.seq}>
-        <details>
-          <summary>
-            <StatusIcon {...getAuditRowIcon(row)} />
-            <span className="audit-what">
-              {row.tool} <span className="dim">{row.part}</span>
-            </span>
-            <span className="audit-who">
-              {row.actor} · {row.channel}
-            </span>
-            <span className="audit-verdict">{row.verdict}</span>
-            <time dateTime={row.at}>
-              {formatDate(row.at)} {formatTime(row.at)}
-            </time>
-          </summary>
-          <pre>
-            {row.text ?? 'Its text was deleted.'}
-            {`\n#${row.seq} · ${row.id} · ${row.tier} · ${row.digest}`}
-          </pre>
-          <a className="detail-link" href={buildPath('audit', row.id)}>
-            All rows of this call
-          </a>
-        </details>
-      </li>
-    ))}
-  </ul>
-)
-
-function Verify() {
-  const { busy, refusal, run } = useOrder()
-  const [told, setTold] = useState<AuditVerification | null>(null)
-  return (
-    <section className="audit-verify" aria-label="Whether it is whole">
+      <button type="button" className="btn" disabled={log.isFetching} onClick={() => void log.refetch()}>
+        Refresh
+      </button>
       <button
         type="button"
         className="btn"
-        disabled={busy}
-        onClick={() => void run(async () => setTold(await verifyAudit()))}
+        disabled={verification.isPending}
+        onClick={() => verification.mutate()}
       >
-        {busy ? 'Checking each row…' : 'Verify the chain'}
+        {verification.isPending ? 'Verifying…' : 'Verify integrity'}
       </button>
-      <ErrorMessage error={refusal} />
-      {told && (
+      <button type="button" className="btn" disabled={download.isPending} onClick={() => download.mutate()}>
+        {download.isPending ? 'Exporting…' : 'Export filtered results'}
+      </button>
+    </>
+  )
+  const isFiltered = Object.values(filter).some(Boolean)
+  return (
+    <ActivityPage cluster={cluster} tab="Audit" actions={actions}>
+      <ErrorMessage error={verification.error} />
+      <ErrorMessage error={download.error} />
+      {verification.data && <VerificationResult result={verification.data} />}
+      {download.data?.isTruncated && (
         <p role="status">
-          <StatusIcon shape={told.whole ? 'disc' : 'cross'} tone={told.whole ? 'good' : 'bad'} />{' '}
-          {told.whole
-            ? `${told.rows === 1 ? 'The one row is as it was' : `All ${formatCount(told.rows, 'row')} are as they were`} written.`
-            : `Damaged${told.firstBad === null ? '' : ` from row ${told.firstBad}`}: ${told.why ?? 'the chain does not hold'}.`}
-          {told.removed > 0 && ` The text of ${formatCount(told.removed, 'row')} was deleted on purpose.`}
+          The file holds the newest 100,000 matching entries. Select earlier dates to export the rest.
         </p>
       )}
-    </section>
+      <AuditToolbar values={values} onChange={setValues} />
+      <QueryBoundary subject="the audit log" query={log} lines={8}>
+        {({ pages }) => <AuditTable pages={pages} empty={isFiltered ? 'No results' : 'No audit entries'} />}
+      </QueryBoundary>
+      {log.hasNextPage && (
+        <div className="inline">
+          <button
+            type="button"
+            className="btn"
+            disabled={log.isFetching}
+            onClick={() => void log.fetchNextPage()}
+          >
+            {log.isFetchingNextPage ? 'Loading…' : 'Load older entries'}
+          </button>
+        </div>
+      )}
+    </ActivityPage>
+  )
+}
+
+function VerificationResult({ result }: { readonly result: AuditVerification }) {
+  const { whole: isIntact, rows, firstBad, why: reason, removed } = result
+  const position = firstBad === null ? '' : ` from entry ${firstBad}`
+  return (
+    <p role="status">
+      <StatusIcon shape={isIntact ? 'disc' : 'cross'} tone={isIntact ? 'good' : 'bad'} />{' '}
+      {isIntact
+        ? `The audit log is intact: ${formatCount(rows, 'entry')} verified.`
+        : `The audit log is damaged${position}: ${reason ?? 'the hash chain is broken'}.`}
+      {removed > 0 && ` The details of ${formatCount(removed, 'entry')} were deleted intentionally.`}
+    </p>
   )
 }

@@ -1,29 +1,46 @@
 import { expect, it } from 'vitest'
 import { buildAuditRow } from '../../../../tests/support/toolFixtures.ts'
-import { emptyAuditFilters, toAuditFilter, isExportTruncated, getAuditRowIcon } from './auditRows.ts'
+import { EMPTY_AUDIT_FILTER, isExportTruncated, toAuditFilter } from './auditFilter.ts'
+import { getEntryResult, groupAuditEntries } from './auditRows.ts'
 
 it.each([
-  [{ verdict: 'ALLOW_LOGGED', part: 'intent' }, 'allowed', 'good'],
-  [{ verdict: 'DENY_KILL' }, 'refused', 'bad'],
-  [{ verdict: 'NEEDS_HUMAN' }, 'waits', 'warn'],
-  [{ verdict: 'KILL_ON', part: 'decision' }, 'decided', 'info'],
-  [{ part: 'outcome', text: '{"outcome":"Completed","milliseconds":3}' }, 'completed', 'good'],
-  [{ part: 'outcome', text: '{"outcome":"Failed","text":"It is locked."}' }, 'failed', 'bad'],
-  [{ part: 'outcome', text: '{"outcome":"Unknown"}' }, 'not known', 'warn'],
-  [{ part: 'reconciled', text: '{"outcome":"Failed"}' }, 'failed', 'bad'],
-  [{ part: 'outcome', text: null }, 'ended', 'off'],
-  [{ part: 'outcome', text: '{"outcome":' }, 'ended', 'off'],
-] as const)('%o is marked as %s', (change, label, tone) => {
-  expect(getAuditRowIcon(buildAuditRow(1, change))).toMatchObject({ label, tone })
+  [{ verdict: 'ALLOW_LOGGED', part: 'intent' }, 'Allowed', 'info'],
+  [{ verdict: 'DENY_KILL' }, 'Refused: kill switch', 'bad'],
+  [{ verdict: 'NEEDS_HUMAN' }, 'Confirmation requested', 'warn'],
+  [{ verdict: 'KILL_ON', part: 'decision' }, 'Kill switch turned on', 'info'],
+  [{ part: 'outcome', text: '{"outcome":"Completed","milliseconds":3}' }, 'Completed', 'ok'],
+  [{ part: 'outcome', text: '{"outcome":"Failed","text":"The guest is locked."}' }, 'Failed', 'bad'],
+  [{ part: 'outcome', text: '{"outcome":"Unknown"}' }, 'Unknown', 'warn'],
+  [{ part: 'reconciled', text: '{"outcome":"Failed"}' }, 'Failed', 'bad'],
+  [{ part: 'outcome', text: null }, 'Ended', 'neutral'],
+  [{ part: 'outcome', text: '{"outcome":' }, 'Ended', 'neutral'],
+] as const)('%o has the result %s', (change, label, tone) => {
+  expect(getEntryResult(buildAuditRow(1, change))).toEqual({ label, tone })
 })
 
-it('days are meant whole, where the person is', () => {
-  const { from, until } = toAuditFilter({ ...emptyAuditFilters, from: '2026-03-01', until: '2026-03-01' })
+it('merges a request, its approval and its run, but not another request', () => {
+  const actions = groupAuditEntries([
+    buildAuditRow(5, { id: 'run', part: 'outcome', text: '{"outcome":"Completed"}' }),
+    buildAuditRow(4, { id: 'run', part: 'intent', text: '{"approvedBy":"bob","targets":["db (102)"]}' }),
+    buildAuditRow(3, { part: 'decision', verdict: 'APPROVED', actor: 'person:bob', digest: '' }),
+    buildAuditRow(2, { verdict: 'NEEDS_HUMAN', digest: 'other' }),
+    buildAuditRow(1, { verdict: 'NEEDS_HUMAN' }),
+  ])
+  expect(
+    actions.map(({ entries, target, result }) => [entries.map(({ seq }) => seq), target, result.label]),
+  ).toEqual([
+    [[2], null, 'Confirmation requested'],
+    [[1, 3, 4, 5], 'db (102)', 'Completed'],
+  ])
+})
+
+it('includes both dates in full, in local time', () => {
+  const { from, until } = toAuditFilter({ ...EMPTY_AUDIT_FILTER, from: '2026-03-01', until: '2026-03-01' })
   expect([from, until]).toEqual([new Date(2026, 2, 1).toISOString(), new Date(2026, 2, 2).toISOString()])
-  expect(toAuditFilter(emptyAuditFilters)).toEqual(emptyAuditFilters)
+  expect(toAuditFilter(EMPTY_AUDIT_FILTER)).toEqual(EMPTY_AUDIT_FILTER)
 })
 
-it('a file says in its last line that it does not hold all', () => {
+it('detects a truncated export by its last line', () => {
   expect(isExportTruncated('{"seq":2}\n{"seq":1}\n{"next":1}\n')).toBe(true)
   expect(isExportTruncated('{"seq":2}\n{"seq":1}\n')).toBe(false)
   expect(isExportTruncated('')).toBe(false)

@@ -1,102 +1,112 @@
-import type { AuditFilter } from '../../actions/api.ts'
+import type { BadgeTone } from '../../../components/Badge.tsx'
 import type { AuditRowView } from '../../../contract/rest.gen.ts'
-import type { StatusShape, StatusTone } from '../../../components/StatusIcon.tsx'
+import { formatVerdict } from './auditLabels.ts'
 
-/** As somebody fills them in: days rather than moments. */
-export type AuditFilterValues = AuditFilter
-
-export const emptyAuditFilters: AuditFilterValues = { actor: '', tool: '', verdict: '', text: '', from: '', until: '' }
-
-/** How calls are judged, and what people decide. */
-export const verdicts = [
-  'ALLOW',
-  'ALLOW_LOGGED',
-  'NEEDS_HUMAN',
-  'NEEDS_FACTOR',
-  'DENY_ARGS',
-  'DENY_BLACK',
-  'DENY_BUDGET',
-  'DENY_EXPIRED',
-  'DENY_KILL',
-  'DENY_PATH',
-  'DENY_PROTECTED',
-  'DENY_QUESTION',
-  'DENY_REPLAY',
-  'DENY_ROLE',
-  'DENY_SSRF',
-  'DENY_STATE',
-  'DENY_TAINT',
-  'APPROVED',
-  'DENIED',
-  'EDITED',
-  'UNDENIED',
-  'KILL_ON',
-  'KILL_OFF',
-  'BREAK_GLASS',
-  'BREAK_GLASS_ENDED',
-  'KEYWORD_SET',
-  'KEYWORD_CLEARED',
-  'POLICY_SET',
-] as const
-
-/** Both days are meant whole, as this clock has them. */
-export function toAuditFilter({ from, until, ...rest }: AuditFilterValues): AuditFilter {
-  const start = (day: string, later: number) => {
-    const moment = new Date(`${day}T00:00`)
-    if (Number.isNaN(moment.getTime())) {
-      return ''
-    }
-    moment.setDate(moment.getDate() + later)
-    return moment.toISOString()
-  }
-  return { ...rest, from: start(from, 0), until: start(until, 1) }
+export interface AuditResult {
+  readonly label: string
+  readonly tone: BadgeTone
 }
 
-/** What an exported file says of itself in its last line when not all fitted into it. */
-export const isExportTruncated = (lines: string): boolean =>
-  /^\{"next":\d+\}$/.test(lines.slice(lines.trimEnd().lastIndexOf('\n') + 1).trim())
-
-const marks = {
-  allowed: { shape: 'disc', tone: 'good' },
-  waits: { shape: 'question', tone: 'warn' },
-  refused: { shape: 'cross', tone: 'bad' },
-  decided: { shape: 'ring', tone: 'info' },
-  completed: { shape: 'disc', tone: 'good' },
-  failed: { shape: 'cross', tone: 'bad' },
-  'not known': { shape: 'question', tone: 'warn' },
-  ended: { shape: 'ring', tone: 'off' },
-} as const satisfies Record<string, { shape: StatusShape; tone: StatusTone }>
-
-const endings: Readonly<Record<string, keyof typeof marks>> = {
-  Completed: 'completed',
-  Failed: 'failed',
-  Unknown: 'not known',
+/** One action with all its loaded audit entries. */
+export interface AuditAction {
+  /** The earliest entry, which names the actor, tool and channel. */
+  readonly first: AuditRowView
+  /** Oldest first. */
+  readonly entries: readonly AuditRowView[]
+  readonly target: string | null
+  readonly result: AuditResult
 }
 
-/** How a run ended stands in its text, which may have been deleted. */
-function endingOf(text: string | null): keyof typeof marks {
+const OUTCOMES: Readonly<Record<string, AuditResult>> = {
+  Completed: { label: 'Completed', tone: 'ok' },
+  Failed: { label: 'Failed', tone: 'bad' },
+  Unknown: { label: 'Unknown', tone: 'warn' },
+}
+
+/** Returns an empty object if the payload was deleted or is not valid JSON. */
+export function parsePayload({ text }: AuditRowView): Readonly<Record<string, unknown>> {
   try {
-    return endings[JSON.parse(text ?? 'null')?.outcome] ?? 'ended'
+    return JSON.parse(text ?? '{}') ?? {}
   } catch {
-    return 'ended'
+    return {}
   }
 }
 
-function kindOf({ part, verdict, text }: AuditRowView): keyof typeof marks {
+/** A verdict only says that a call was allowed to run. Its success is in the outcome entry. */
+export function getEntryResult(entry: AuditRowView): AuditResult {
+  const { part, verdict } = entry
   if (part === 'outcome' || part === 'reconciled') {
-    return endingOf(text)
+    return OUTCOMES[String(parsePayload(entry).outcome)] ?? { label: 'Ended', tone: 'neutral' }
   }
-  if (part === 'decision') {
-    return 'decided'
-  }
+  const label = formatVerdict(verdict)
   if (verdict.startsWith('DENY')) {
-    return 'refused'
+    return { label, tone: 'bad' }
   }
-  return verdict.startsWith('NEEDS') ? 'waits' : 'allowed'
+  return { label, tone: verdict.startsWith('NEEDS') ? 'warn' : 'info' }
 }
 
-/** What a row shows besides its words. A verdict says that a call might run, and not that it went well. */
-export function getAuditRowIcon(row: AuditRowView) {
-  const label = kindOf(row)
-  return { ...marks[label], label }
+function findTarget(entries: readonly AuditRowView[]): string | null {
+  for (const entry of entries) {
+    const { targets } = parsePayload(entry)
+    if (Array.isArray(targets) && targets.length > 0) {
+      return targets.join(', ')
+    }
+  }
+  return null
+}
+
+/**
+ * The request, approval and run of a confirmed call have three different ids. Finds the request by its
+ * digest, and the approval if exactly one by that approver lies between the request and the run.
+ */
+function findApprovalEntries(
+  run: AuditRowView,
+  candidates: readonly AuditRowView[],
+): readonly AuditRowView[] {
+  const { approvedBy } = parsePayload(run)
+  if (run.part !== 'intent' || typeof approvedBy !== 'string') {
+    return []
+  }
+  const sameTool = candidates.filter(({ tool }) => tool === run.tool)
+  const request = sameTool.findLast(
+    ({ verdict, digest, actor }) =>
+      verdict.startsWith('NEEDS') && digest === run.digest && actor === run.actor,
+  )
+  if (!request) {
+    return []
+  }
+  const approvals = sameTool.filter(
+    ({ verdict, actor, seq }) =>
+      verdict === 'APPROVED' && actor === `person:${approvedBy}` && seq > request.seq,
+  )
+  return approvals.length === 1 ? [request, ...approvals] : [request]
+}
+
+/** Groups audit entries into actions, newest first. */
+export function groupAuditEntries(entries: readonly AuditRowView[]): AuditAction[] {
+  const groups = new Map<string, AuditRowView[]>()
+  let unmatched: AuditRowView[] = []
+  for (const entry of [...entries].sort((left, right) => left.seq - right.seq)) {
+    const related = findApprovalEntries(entry, unmatched)
+    if (related.length > 0) {
+      unmatched = unmatched.filter((candidate) => !related.includes(candidate))
+    }
+    const adopted = related.flatMap(({ id }) => groups.get(id) ?? [])
+    for (const { id } of related) {
+      groups.delete(id)
+    }
+    groups.set(entry.id, [...adopted, ...(groups.get(entry.id) ?? []), entry])
+    if (entry.verdict === 'APPROVED' || entry.verdict.startsWith('NEEDS')) {
+      unmatched.push(entry)
+    }
+  }
+  return [...groups.values()]
+    .flatMap((group) => {
+      const first = group[0]
+      const last = group.at(-1)
+      return first && last
+        ? [{ first, entries: group, target: findTarget(group), result: getEntryResult(last) }]
+        : []
+    })
+    .sort((left, right) => right.first.seq - left.first.seq)
 }

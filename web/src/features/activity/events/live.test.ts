@@ -1,23 +1,23 @@
 import { beforeEach, expect, it, vi } from 'vitest'
 import type { EventView } from '../../../contract/hubs.gen.ts'
+import { loadEvents, subscribeToEvents } from './live.ts'
 import { feedKey, updateFeed, useEventStore } from './store.ts'
-import { subscribeToEvents, loadEvents } from './live.ts'
 
-const wire = vi.hoisted(() => ({
+const hub = vi.hoisted(() => ({
   handlers: new Map<string, (...args: never[]) => void>(),
   call: vi.fn(),
   connected: () => {},
 }))
 
-const page = vi.hoisted(() => ({ events: vi.fn() }))
-vi.mock('./api.ts', () => page)
+const api = vi.hoisted(() => ({ getEvents: vi.fn() }))
+vi.mock('./api.ts', () => api)
 
 vi.mock('../../../lib/realtime.ts', () => ({
-  connect: () => ({
-    on: (method: string, handler: (...args: never[]) => void) => wire.handlers.set(method, handler),
-    call: wire.call,
-    keep: (_signal: AbortSignal, watch: { connected(): void }) => {
-      wire.connected = watch.connected
+  createHubClient: () => ({
+    on: (method: string, handler: (...args: never[]) => void) => hub.handlers.set(method, handler),
+    invoke: hub.call,
+    keepConnected: (_signal: AbortSignal, callbacks: { onConnected(): void }) => {
+      hub.connected = callbacks.onConnected
       return new Promise(() => {})
     },
   }),
@@ -37,78 +37,80 @@ const event = (id: number): EventView => ({
   data: null,
   correlation: null,
 })
-const say = (method: string, ...args: unknown[]) => wire.handlers.get(method)?.(...(args as never[]))
-const ids = () => useEventStore.getState().feeds[feedKey('a', null)]?.items.map((each) => each.id)
+const emit = (method: string, ...args: unknown[]) => hub.handlers.get(method)?.(...(args as never[]))
+const ids = () => useEventStore.getState().feeds[feedKey('a', null)]?.items.map((item) => item.id)
 
 beforeEach(() => {
-  wire.call.mockReset()
+  hub.call.mockReset()
   useEventStore.setState({ feeds: {}, lastId: 10 })
   updateFeed(feedKey('a', null), (feed) => ({ ...feed, status: 'idle' }))
   void subscribeToEvents(new AbortController().signal, () => Promise.resolve(true))
 })
 
-it('an event that follows the last one is simply shown', () => {
-  say('Happened', event(11))
+it('adds an event that follows the last one', () => {
+  emit('Happened', event(11))
   expect(ids()).toEqual([11])
-  expect(wire.call).not.toHaveBeenCalled()
+  expect(hub.call).not.toHaveBeenCalled()
   expect(useEventStore.getState().lastId).toBe(11)
 })
 
-it('a burst is taken at once for the first and together for the others', () => {
+it('adds the first event of a burst at once and batches the rest', () => {
   vi.useFakeTimers()
-  const takings: number[][] = []
-  const unsubscribe = useEventStore.subscribe(({ latestEvents: fresh }) => takings.push(fresh.map(({ id }) => id)))
+  const batches: number[][] = []
+  const unsubscribe = useEventStore.subscribe(({ latestEvents }) =>
+    batches.push(latestEvents.map(({ id }) => id)),
+  )
   for (const id of [11, 12, 13, 14]) {
-    say('Happened', event(id))
+    emit('Happened', event(id))
   }
   vi.advanceTimersByTime(1_000)
-  say('Happened', event(15))
+  emit('Happened', event(15))
   unsubscribe()
   vi.useRealTimers()
-  expect(takings).toEqual([[11], [12, 13, 14], [15]])
+  expect(batches).toEqual([[11], [12, 13, 14], [15]])
 })
 
-it('a page that nobody sees takes each at once, for its timers are late', () => {
+it('does not batch on a hidden page', () => {
   const hidden = vi.spyOn(document, 'hidden', 'get').mockReturnValue(true)
   for (const id of [11, 12]) {
-    say('Happened', event(id))
+    emit('Happened', event(id))
   }
   hidden.mockRestore()
   expect(ids()).toEqual([12, 11])
 })
 
-it('a gap is filled from the server, from the last event before it', async () => {
-  wire.call.mockResolvedValue({ events: [event(11), event(12), event(13)], more: false })
-  say('Happened', event(13))
-  expect(wire.call).toHaveBeenCalledExactlyOnceWith('Since', 10)
+it('fills a gap from the last event before it', async () => {
+  hub.call.mockResolvedValue({ events: [event(11), event(12), event(13)], more: false })
+  emit('Happened', event(13))
+  expect(hub.call).toHaveBeenCalledExactlyOnceWith('Since', 10)
   await vi.waitFor(() => expect(ids()).toEqual([13, 12, 11]))
   expect(useEventStore.getState().lastId).toBe(13)
 })
 
-it('a catch-up that fails is tried again from the same place', async () => {
+it('retries a failed catch-up from the same event', async () => {
   vi.useFakeTimers()
-  wire.call.mockRejectedValueOnce(new Error('gone')).mockResolvedValue({ events: [event(11)], more: false })
-  wire.connected()
+  hub.call.mockRejectedValueOnce(new Error('gone')).mockResolvedValue({ events: [event(11)], more: false })
+  hub.connected()
   await vi.advanceTimersByTimeAsync(10_000)
   vi.useRealTimers()
-  expect(wire.call.mock.calls).toEqual([
+  expect(hub.call.mock.calls).toEqual([
     ['Since', 10],
     ['Since', 10],
   ])
   expect(ids()).toEqual([11])
 })
 
-it('what a page leaves out of other clusters and lesser severities was not missed for it', async () => {
+it('does not treat events that a filter left out as missed', async () => {
   useEventStore.setState({ lastId: null })
-  page.events.mockResolvedValue({ items: [event(2)], next: null, newest: 90 })
+  api.getEvents.mockResolvedValue({ items: [event(2)], next: null, newest: 90 })
   await loadEvents('a', 'error', false)
-  say('Happened', event(91))
-  expect(wire.call).not.toHaveBeenCalled()
+  emit('Happened', event(91))
+  expect(hub.call).not.toHaveBeenCalled()
   expect(ids()).toEqual([91])
 })
 
-it('a page tells no newer end than the first, from which nothing was missed', async () => {
-  page.events.mockResolvedValue({ items: [event(2)], next: null, newest: 90 })
+it('keeps the catch-up position when a later page reports a newer event', async () => {
+  api.getEvents.mockResolvedValue({ items: [event(2)], next: null, newest: 90 })
   await loadEvents('a', 'error', false)
   expect(useEventStore.getState().lastId).toBe(10)
 })

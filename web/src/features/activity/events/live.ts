@@ -1,87 +1,87 @@
-import { getEvents as fetchEvents } from './api.ts'
 import type { EventsClient, EventsHub, EventView } from '../../../contract/hubs.gen.ts'
-import { sleep } from '../../../lib/sleep.ts'
+import { useConnectionStore } from '../../../lib/connectionStore.ts'
+import { createHubClient } from '../../../lib/realtime.ts'
 import { getSessionEpoch } from '../../../lib/sessionEpoch.ts'
+import { sleep } from '../../../lib/sleep.ts'
+import { getEvents } from './api.ts'
 import {
-  type SeverityFilter,
-  feedKey,
   addEvents,
-  mergeEvents,
-  MAX_FEED_EVENTS,
   type EventFilters,
+  feedKey,
+  MAX_FEED_EVENTS,
+  mergeEvents,
   nodeNameFromTarget,
+  type SeverityFilter,
   updateFeed,
   useEventStore,
 } from './store.ts'
-import { useConnectionStore } from '../../../lib/connectionStore.ts'
-import { createHubClient } from '../../../lib/realtime.ts'
 
-const PAUSE = 3_000
-/** What follows within so many milliseconds is taken together: each taking has the page drawn anew. */
-const BURST = 50
+const RETRY_DELAY_MS = 3_000
+/** Events that arrive within this window are added together, because each store update renders the page. */
+const BATCH_WINDOW_MS = 50
 
 export async function subscribeToEvents(
   signal: AbortSignal,
-  ready: (refused: boolean) => Promise<boolean>,
+  beforeConnect: (unauthorized: boolean) => Promise<boolean>,
 ): Promise<void> {
   const hub = createHubClient<EventsHub, EventsClient>('/hubs/events')
-  let catching = false
+  let isCatchingUp = false
   const catchUp = async () => {
-    if (catching) {
+    if (isCatchingUp) {
       return
     }
-    catching = true
+    isCatchingUp = true
     try {
       for (let id = useEventStore.getState().lastId; id !== null && !signal.aborted; ) {
         const { events, more } = await hub.invoke('Since', id)
         if (events.length > 0) {
           addEvents(events)
         } else if (more) {
-          await sleep(PAUSE, signal)
+          await sleep(RETRY_DELAY_MS, signal)
         }
         id = more ? useEventStore.getState().lastId : null
       }
     } finally {
-      catching = false
+      isCatchingUp = false
     }
   }
-  // The connection may be gone again; the next one catches up from the same place.
-  const caughtUp = () =>
-    void catchUp().catch(() => sleep(PAUSE, signal).then(() => signal.aborted || caughtUp()))
+  // The connection can drop during a catch-up. The retry starts from the same event id.
+  const startCatchUp = () =>
+    void catchUp().catch(() => sleep(RETRY_DELAY_MS, signal).then(() => signal.aborted || startCatchUp()))
 
-  let burst: EventView[] = []
-  let resting = false
-  const take = () => {
-    const events = burst
-    burst = []
-    resting = events.length > 0 && !signal.aborted
-    if (!resting) {
+  let pending: EventView[] = []
+  let isBatching = false
+  const flush = () => {
+    const events = pending
+    pending = []
+    isBatching = events.length > 0 && !signal.aborted
+    if (!isBatching) {
       return
     }
-    setTimeout(take, BURST)
+    setTimeout(flush, BATCH_WINDOW_MS)
     let last = useEventStore.getState().lastId
-    const whole = events.every(({ id }) => {
+    const contiguous = events.every(({ id }) => {
       const follows = last === null || id <= last + 1
       last = Math.max(last ?? 0, id)
       return follows
     })
-    addEvents(events, whole)
-    if (!whole) {
-      caughtUp()
+    addEvents(events, contiguous)
+    if (!contiguous) {
+      startCatchUp()
     }
   }
   hub.on('Happened', (event) => {
-    burst.push(event)
-    // A page that nobody sees draws nothing, and its timers are late.
-    if (!resting || document.hidden) {
-      take()
+    pending.push(event)
+    // A hidden page does not render and its timers are throttled, so batching would only delay events.
+    if (!isBatching || document.hidden) {
+      flush()
     }
   })
   hub.on('Failed', (_code, message) => useConnectionStore.setState({ error: message }))
-  await hub.keepConnected(signal, { beforeConnect: ready, onConnected: caughtUp, onDisconnected: () => {} })
+  await hub.keepConnected(signal, { beforeConnect, onConnected: startCatchUp, onDisconnected: () => {} })
 }
 
-function asked({ kind, target, from, to }: EventFilters) {
+function toQuery({ kind, target, from, to }: EventFilters) {
   const node = nodeNameFromTarget(target)
   return {
     type: kind ?? null,
@@ -92,24 +92,24 @@ function asked({ kind, target, from, to }: EventFilters) {
   }
 }
 
-/** Loads the newest page, or with what is there already the next older one. */
+/** Loads the newest page, or the next older page if `older` is true. */
 export async function loadEvents(
   cluster: string,
   severity: SeverityFilter,
   older: boolean,
-  more: EventFilters = {},
+  filters: EventFilters = {},
 ): Promise<void> {
-  const key = feedKey(cluster, severity, more)
-  const old = useEventStore.getState().feeds[key]
-  if (old?.status === 'loading' || (older && !old?.next)) {
+  const key = feedKey(cluster, severity, filters)
+  const existing = useEventStore.getState().feeds[key]
+  if (existing?.status === 'loading' || (older && !existing?.next)) {
     return
   }
-  const before = older ? (old?.next ?? null) : null
-  const asker = getSessionEpoch()
+  const before = older ? (existing?.next ?? null) : null
+  const epoch = getSessionEpoch()
   updateFeed(key, (feed) => ({ ...feed, status: 'loading', error: null }))
   try {
-    const page = await fetchEvents(more.allClusters ? null : cluster, severity, before, asked(more))
-    if (getSessionEpoch() !== asker) {
+    const page = await getEvents(filters.allClusters ? null : cluster, severity, before, toQuery(filters))
+    if (getSessionEpoch() !== epoch) {
       return
     }
     updateFeed(key, (feed) => {
@@ -117,11 +117,11 @@ export async function loadEvents(
       return { ...feed, items, next: items.length < MAX_FEED_EVENTS ? page.next : null, status: 'idle' }
     })
     useEventStore.setState(({ lastId }) => ({ lastId: lastId ?? page.newest }))
-  } catch (problem) {
-    if (getSessionEpoch() !== asker) {
+  } catch (error) {
+    if (getSessionEpoch() !== epoch) {
       return
     }
-    const words = problem instanceof Error ? problem.message : 'The events could not be read'
-    updateFeed(key, (feed) => ({ ...feed, status: 'failed', error: words }))
+    const message = error instanceof Error ? error.message : 'An unexpected error occurred.'
+    updateFeed(key, (feed) => ({ ...feed, status: 'failed', error: message }))
   }
 }

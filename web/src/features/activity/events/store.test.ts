@@ -1,6 +1,6 @@
 import { beforeEach, expect, it } from 'vitest'
 import type { EventView, Severity } from '../../../contract/hubs.gen.ts'
-import { feedKey, addEvents, mergeEvents, updateFeed, useEventStore } from './store.ts'
+import { addEvents, feedKey, mergeEvents, updateFeed, useEventStore } from './store.ts'
 
 const event = (id: number, cluster: string | null, severity: Severity = 'info'): EventView => ({
   id,
@@ -18,7 +18,7 @@ const event = (id: number, cluster: string | null, severity: Severity = 'info'):
 })
 
 const ids = (cluster: string, severity: Severity | null = null) =>
-  useEventStore.getState().feeds[feedKey(cluster, severity)]?.items.map((each) => each.id)
+  useEventStore.getState().feeds[feedKey(cluster, severity)]?.items.map((item) => item.id)
 
 beforeEach(() => {
   useEventStore.setState({ feeds: {}, lastId: null })
@@ -28,24 +28,24 @@ beforeEach(() => {
   updateFeed(feedKey('east', 'warning'), (feed) => feed)
 })
 
-it('an event reaches the feed of its cluster alone', () => {
+it('adds an event only to the feed of its cluster', () => {
   addEvents([event(1, 'east'), event(2, 'west')])
   expect(ids('east')).toEqual([1])
   expect(ids('west')).toEqual([2])
 })
 
-it('what belongs to no cluster reaches all', () => {
+it('adds an event without a cluster to every feed', () => {
   addEvents([event(3, null)])
   expect(ids('east')).toEqual([3])
   expect(ids('west')).toEqual([3])
 })
 
-it('a filtered feed takes its severity and worse', () => {
+it('filters by minimum severity', () => {
   addEvents([event(1, 'east', 'info'), event(2, 'east', 'warning'), event(3, 'east', 'critical')])
   expect(ids('east', 'warning')).toEqual([3, 2])
 })
 
-it('a narrowed feed takes what is of its kind, its target and its time', () => {
+it('filters by type, target and time', () => {
   const feeds = [
     { kind: 'guest' },
     { kind: 'gues' },
@@ -53,30 +53,30 @@ it('a narrowed feed takes what is of its kind, its target and its time', () => {
     { target: 'node/pve1' },
     { from: '2026-01-31T12:00:00Z', to: '2026-01-31T13:00:00Z' },
     { from: '2026-01-31T12:00:01Z' },
-    { everywhere: true },
+    { allClusters: true },
   ] as const
-  for (const more of feeds) {
-    updateFeed(feedKey('east', null, more), (feed) => feed)
+  for (const filters of feeds) {
+    updateFeed(feedKey('east', null, filters), (feed) => feed)
   }
   addEvents([
     { ...event(1, 'east'), target: 'guest/104', node: 'pve1' },
     { ...event(2, 'east'), type: 'node.online', node: 'pve1', at: '2026-01-31T11:59:59Z' },
     event(3, 'west'),
   ])
-  const seen = feeds.map((more) =>
-    useEventStore.getState().feeds[feedKey('east', null, more)]?.items.map(({ id }) => id),
+  const seen = feeds.map((filters) =>
+    useEventStore.getState().feeds[feedKey('east', null, filters)]?.items.map(({ id }) => id),
   )
   expect(seen).toEqual([[1], [], [1], [2, 1], [1], [], [3, 2, 1]])
 })
 
-it('replayed events are not doubled, and the newest id is kept to catch up from', () => {
+it('deduplicates replayed events and tracks the newest id', () => {
   addEvents([event(4, 'east'), event(5, 'east')])
   addEvents([event(5, 'east'), event(6, 'east')])
   expect(ids('east')).toEqual([6, 5, 4])
   expect(useEventStore.getState().lastId).toBe(6)
 })
 
-it('is bounded', () => {
+it('limits the size of a feed', () => {
   const many = Array.from({ length: 6_000 }, (_, i) => event(i, 'east'))
   expect(mergeEvents(many, [])).toHaveLength(5_000)
   expect(mergeEvents(many, [])[0]?.id).toBe(5_999)

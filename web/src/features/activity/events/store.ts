@@ -1,53 +1,53 @@
-import { create } from 'zustand'
 import type { EventView, Severity } from '../../../contract/hubs.gen.ts'
+import { createStore } from '../../../lib/createStore.ts'
 
 export interface EventFeed {
   /** Newest first. */
   readonly items: readonly EventView[]
-  /** Where the next older page begins; null at the end of history. */
+  /** The cursor of the next older page, or null after the last page. */
   readonly next: number | null
   readonly status: 'idle' | 'loading' | 'failed'
   readonly error: string | null
 }
 
-/** Up to `lastId` nothing was missed here, in any cluster: from there a reconnect catches up. */
-export const useEventStore = create<{
+export const useEventStore = createStore<{
   readonly feeds: Readonly<Record<string, EventFeed>>
+  /** No event up to this id was missed, in any cluster. A reconnect catches up from here. */
   readonly lastId: number | null
-  /** What came last by itself, as opposed to what was asked for. */
+  /** The most recent batch of live events. */
   readonly latestEvents: readonly EventView[]
-}>(() => ({ feeds: {}, lastId: null, latestEvents: [] }))
+}>('events', () => ({ feeds: {}, lastId: null, latestEvents: [] }))
 
 export const MAX_FEED_EVENTS = 5_000
 export const EMPTY_FEED: EventFeed = { items: [], next: null, status: 'loading', error: null }
 
-/** This severity and worse; null for all. */
+/** The minimum severity, or null for all events. */
 export type SeverityFilter = Severity | null
 
-/** What else is asked of events; what is left out matches all. */
+/** An omitted filter matches all events. */
 export interface EventFilters {
-  /** How their type begins, as `guest`. */
+  /** A prefix of the event type, such as `guest`. */
   readonly kind?: string
-  /** `guest/104`; of a node all that happens on it. */
+  /** Such as `guest/104`. A node matches all events on that node. */
   readonly target?: string
   readonly from?: string
   readonly to?: string
-  /** Of all clusters. */
   readonly allClusters?: true
 }
 
-export const feedKey = (cluster: string, severity: SeverityFilter, more: EventFilters = {}): string =>
+export const feedKey = (cluster: string, severity: SeverityFilter, filters: EventFilters = {}): string =>
   [
     severity ?? 'all',
     encodeURIComponent(cluster),
-    ...(Object.keys(more).length > 0 ? [encodeURIComponent(JSON.stringify(more))] : []),
+    ...(Object.keys(filters).length > 0 ? [encodeURIComponent(JSON.stringify(filters))] : []),
   ].join(' ')
 
 export const nodeNameFromTarget = (target: string | undefined): string | null =>
   target?.startsWith('node/') ? target.slice('node/'.length) : null
 
-function isWithin(event: EventView, { kind, target, from, to }: EventFilters): boolean {
-  const [at, node] = [Date.parse(event.at), nodeNameFromTarget(target)]
+function matchesFilters(event: EventView, { kind, target, from, to }: EventFilters): boolean {
+  const at = Date.parse(event.at)
+  const node = nodeNameFromTarget(target)
   return (
     (!kind || event.type === kind || event.type.startsWith(`${kind}.`)) &&
     (!target || (node === null ? event.target === target : event.node === node)) &&
@@ -56,51 +56,55 @@ function isWithin(event: EventView, { kind, target, from, to }: EventFilters): b
   )
 }
 
-const ranks: Readonly<Record<Severity, number>> = { info: 0, warning: 1, error: 2, critical: 3 }
+const SEVERITY_RANKS: Readonly<Record<Severity, number>> = { info: 0, warning: 1, error: 2, critical: 3 }
 
-/** What belongs to no cluster, such as a sign-in, belongs to every feed. */
+/** Events without a cluster, such as sign-ins, match every cluster's feed. */
 export function eventMatchesFeed(event: EventView, key: string): boolean {
-  const [severity, cluster, narrowed] = key.split(' ', 3)
-  const more: EventFilters = narrowed ? JSON.parse(decodeURIComponent(narrowed)) : {}
-  if (!more.allClusters && event.cluster !== null && encodeURIComponent(event.cluster) !== cluster) {
+  const [severity, cluster, encodedFilters] = key.split(' ', 3)
+  const filters: EventFilters = encodedFilters ? JSON.parse(decodeURIComponent(encodedFilters)) : {}
+  if (!filters.allClusters && event.cluster !== null && encodeURIComponent(event.cluster) !== cluster) {
     return false
   }
-  if (narrowed && !isWithin(event, more)) {
+  if (encodedFilters && !matchesFilters(event, filters)) {
     return false
   }
-  return severity === 'all' || ranks[event.severity] >= ranks[severity as Severity]
+  return severity === 'all' || SEVERITY_RANKS[event.severity] >= SEVERITY_RANKS[severity as Severity]
 }
 
-export function mergeEvents(one: readonly EventView[], other: readonly EventView[]): readonly EventView[] {
-  const byId = new Map([...one, ...other].map((event) => [event.id, event]))
+export function mergeEvents(first: readonly EventView[], second: readonly EventView[]): readonly EventView[] {
+  const byId = new Map([...first, ...second].map((event) => [event.id, event]))
   return [...byId.values()].sort((a, b) => b.id - a.id).slice(0, MAX_FEED_EVENTS)
 }
 
-/** `whole` says that nothing lies between these and what came before. */
-export function addEvents(events: readonly EventView[], whole = true): void {
+/** `contiguous` means that no event is missing between the previous batch and this one. */
+export function addEvents(events: readonly EventView[], contiguous = true): void {
   useEventStore.setState(({ feeds, lastId }) => {
     const next: Record<string, EventFeed> = { ...feeds }
     for (const [key, feed] of Object.entries(feeds)) {
-      const mine = events.filter((event) => eventMatchesFeed(event, key))
-      if (mine.length === 0) {
+      const matching = events.filter((event) => eventMatchesFeed(event, key))
+      if (matching.length === 0) {
         continue
       }
-      const items = mergeEvents(mine, feed.items)
-      // Where the oldest made room, the next older page begins at what is left.
-      next[key] = { ...feed, items, next: items.length < MAX_FEED_EVENTS ? feed.next : (items.at(-1)?.id ?? null) }
+      const items = mergeEvents(matching, feed.items)
+      // If old events were evicted, the next page starts after the oldest remaining one.
+      next[key] = {
+        ...feed,
+        items,
+        next: items.length < MAX_FEED_EVENTS ? feed.next : (items.at(-1)?.id ?? null),
+      }
     }
     return {
       feeds: next,
-      // With a gap before them, the catch-up brings them again.
-      latestEvents: whole ? events.filter((event) => event.id > (lastId ?? 0)) : [],
-      lastId: whole
+      // After a gap, the catch-up delivers these events again.
+      latestEvents: contiguous ? events.filter((event) => event.id > (lastId ?? 0)) : [],
+      lastId: contiguous
         ? events.reduce<number | null>((id, event) => Math.max(id ?? 0, event.id), lastId)
         : lastId,
     }
   })
 }
 
-/** Lets go of what was narrowed to a kind, a target or a time once nobody looks at it. */
+/** Removes a feed that has filters besides severity. Other feeds stay cached. */
 export const removeFilteredFeed = (key: string): void => {
   if (key.split(' ').length < 3) {
     return

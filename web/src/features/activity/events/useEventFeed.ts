@@ -1,4 +1,11 @@
-import { type EventFeed, type SeverityFilter, feedKey, type EventFilters, EMPTY_FEED, useEventStore } from './store.ts'
+import {
+  EMPTY_FEED,
+  type EventFeed,
+  type EventFilters,
+  feedKey,
+  type SeverityFilter,
+  useEventStore,
+} from './store.ts'
 
-export const useEventFeed = (cluster: string, severity: SeverityFilter, more?: EventFilters): EventFeed =>
-  useEventStore((state) => state.feeds[feedKey(cluster, severity, more)] ?? EMPTY_FEED)
+export const useEventFeed = (cluster: string, severity: SeverityFilter, filters?: EventFilters): EventFeed =>
+  useEventStore((state) => state.feeds[feedKey(cluster, severity, filters)] ?? EMPTY_FEED)

@@ -19,13 +19,13 @@ const event = (id: number, type: string, cluster = 'lab'): EventView => ({
   correlation: null,
 })
 
-it('hears of what came among others in the same moment', () => {
-  const tell = vi.fn()
-  renderHook(() => useOnEvent('lab', ['incident.'], tell))
+it('detects a matching event among synchronous updates', () => {
+  const callback = vi.fn()
+  renderHook(() => useOnEvent('lab', ['incident.'], callback))
   act(() => {
     addEvents([event(1, 'incident.resolved')])
     addEvents([event(2, 'guest.started')])
     addEvents([event(3, 'incident.opened', 'other')])
   })
-  expect(tell).toHaveBeenCalledOnce()
+  expect(callback).toHaveBeenCalledOnce()
 })

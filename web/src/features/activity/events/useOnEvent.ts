@@ -2,25 +2,27 @@ import { useEffect, useRef } from 'react'
 import type { EventView } from '../../../contract/hubs.gen.ts'
 import { useEventStore } from './store.ts'
 
-/** Calls back when something of these kinds has happened in a cluster, or in none, named as types of events begin: `incident.`. */
-export function useOnEvent(cluster: string | null, kinds: readonly string[], then: () => void): void {
-  const latest = useRef({ kinds, then })
-  latest.current = { kinds, then }
+/**
+ * Calls `callback` after events whose type starts with one of `prefixes`, such as `incident.`.
+ * `cluster` is a key, null for events that belong to no cluster, or empty for all events.
+ */
+export function useOnEvent(cluster: string | null, prefixes: readonly string[], callback: () => void): void {
+  const latest = useRef({ prefixes, callback })
+  latest.current = { prefixes, callback }
   useEffect(() => {
-    const hear = (fresh: readonly EventView[]) => {
-      const { kinds: wanted, then: tell } = latest.current
-      const mine = fresh.some(
-        (event) => event.cluster === cluster && wanted.some((kind) => event.type.startsWith(kind)),
-      )
-      if (mine) {
-        tell()
+    const matches = (event: EventView) =>
+      (cluster === '' || event.cluster === cluster) &&
+      latest.current.prefixes.some((prefix) => event.type.startsWith(prefix))
+    const handle = (events: readonly EventView[]) => {
+      if (events.some(matches)) {
+        latest.current.callback()
       }
     }
-    hear(useEventStore.getState().latestEvents)
-    // Told by the store itself: of several that come at once a render would see the last alone.
-    return useEventStore.subscribe(({ latestEvents: fresh }, before) => {
-      if (fresh !== before.latestEvents) {
-        hear(fresh)
+    handle(useEventStore.getState().latestEvents)
+    // A selector would miss batches: React renders only the last of several synchronous updates.
+    return useEventStore.subscribe(({ latestEvents }, previous) => {
+      if (latestEvents !== previous.latestEvents) {
+        handle(latestEvents)
       }
     })
   }, [cluster])

@@ -1,13 +1,16 @@
-import { create } from 'zustand'
+import { createStore } from '../../../lib/createStore.ts'
 
 export interface TaskProgressState {
   readonly percent: number | null
   readonly line: string
 }
 
-const KEPT = 200
+const MAX_TASKS = 200
 
-export const useTaskProgressStore = create<{ readonly all: ReadonlyMap<string, TaskProgressState> }>(() => ({ all: new Map() }))
+export const useTaskProgressStore = createStore<{ readonly all: ReadonlyMap<string, TaskProgressState> }>(
+  'taskProgress',
+  () => ({ all: new Map() }),
+)
 
 export const taskProgressKey = (cluster: string, upid: string): string => `${cluster} ${upid}`
 
@@ -17,7 +20,7 @@ export function setTaskProgress(cluster: string, upid: string, progress: TaskPro
   next.delete(key)
   next.set(key, progress)
   const oldest = next.keys().next().value
-  if (next.size > KEPT && oldest !== undefined) {
+  if (next.size > MAX_TASKS && oldest !== undefined) {
     next.delete(oldest)
   }
   useTaskProgressStore.setState({ all: next })

@@ -1,50 +1,67 @@
-const names: Readonly<Record<string, string>> = {
+const TASK_NAMES: Readonly<Record<string, string>> = {
+  acmenewcert: 'Order certificate',
+  acmerenew: 'Renew certificate',
   aptupdate: 'Update package lists',
-  imgcopy: 'Copy an image',
+  download: 'Download',
+  hamigrate: 'HA migrate',
+  harelocate: 'HA relocate',
+  hastart: 'HA start',
+  hastop: 'HA stop',
+  imgcopy: 'Copy image',
+  imgdel: 'Delete volume',
+  migrateall: 'Migrate all guests',
+  move_volume: 'Move volume',
+  prunebackups: 'Prune backups',
   qmclone: 'Clone',
   qmconfig: 'Configure',
   qmcreate: 'Create',
+  qmdelsnapshot: 'Delete snapshot',
   qmdestroy: 'Destroy',
   qmigrate: 'Migrate',
+  qmmigrate: 'Migrate',
+  qmmove: 'Move disk',
   qmpause: 'Pause',
   qmreboot: 'Reboot',
   qmreset: 'Reset',
-  qmresume: 'Resume',
   qmrestore: 'Restore',
+  qmresume: 'Resume',
   qmrollback: 'Roll back',
   qmshutdown: 'Shut down',
   qmsnapshot: 'Snapshot',
   qmstart: 'Start',
   qmstop: 'Stop',
   qmsuspend: 'Suspend',
-  srvreload: 'Reload a service',
-  srvrestart: 'Restart a service',
+  qmtemplate: 'Convert to template',
+  resize: 'Resize disk',
+  spiceproxy: 'SPICE console',
+  spiceshell: 'SPICE shell',
+  srvreload: 'Reload service',
+  srvrestart: 'Restart service',
+  srvstart: 'Start service',
+  srvstop: 'Stop service',
   startall: 'Start all guests',
   stopall: 'Stop all guests',
+  suspendall: 'Suspend all guests',
+  termproxy: 'Terminal',
   vncproxy: 'Console',
+  vncshell: 'Shell',
   vzclone: 'Clone',
   vzcreate: 'Create',
+  vzdelsnapshot: 'Delete snapshot',
   vzdestroy: 'Destroy',
-  vncshell: 'Shell',
   vzdump: 'Backup',
   vzmigrate: 'Migrate',
   vzreboot: 'Reboot',
   vzrestore: 'Restore',
+  vzresume: 'Resume',
   vzrollback: 'Roll back',
   vzshutdown: 'Shut down',
   vzsnapshot: 'Snapshot',
   vzstart: 'Start',
   vzstop: 'Stop',
+  vzsuspend: 'Suspend',
+  vztemplate: 'Convert to template',
 }
 
-/** The same as things that can fail, one and several. */
-const nouns: Readonly<Record<string, readonly [string, string]>> = { vzdump: ['Backup', 'Backups'] }
-
-/** As the subject of a sentence: "Backup on pve1 failed". */
-export const formatTaskSubject = (type: string): string => nouns[type]?.[0] ?? `“${formatTaskType(type)}”`
-
-/** The same for several of one type. */
-export const formatTaskSubjectPlural = (type: string): string => nouns[type]?.[1] ?? `“${formatTaskType(type)}” tasks`
-
-/** What people call a type of task; Proxmox's own word where there is none. */
-export const formatTaskType = (type: string): string => names[type] ?? type
+/** Returns a readable name for a Proxmox task type, or the type itself if it is unknown. */
+export const formatTaskType = (type: string): string => TASK_NAMES[type] ?? type

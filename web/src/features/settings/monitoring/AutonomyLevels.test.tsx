@@ -1,11 +1,11 @@
-import { cleanup, fireEvent, render, screen } from '@testing-library/react'
+import { cleanup, fireEvent, screen } from '@testing-library/react'
 import { afterEach, beforeEach, expect, it, vi } from 'vitest'
+import { buildClusterView, buildGuest } from '../../../../tests/support/clusterFixtures.ts'
 import { mockFetch, problemResponse } from '../../../../tests/support/mockFetch.ts'
-import { buildGuest, buildClusterView } from '../../../../tests/support/clusterFixtures.ts'
-import { forgetAnswers } from '../../../hooks/answers.ts'
-import { setCluster, useClusterStore } from '../../clusters/store.ts'
-import { clusterFromView } from '../../clusters/clusterState.ts'
+import { renderWithProviders } from '../../../../tests/support/render.tsx'
 import { useSessionStore } from '../../auth/store.ts'
+import { clusterFromView } from '../../clusters/clusterState.ts'
+import { setCluster, useClusterStore } from '../../clusters/store.ts'
 import { AutonomyLevels } from './AutonomyLevels.tsx'
 
 const rules = (tags = {}) => ({ level: 2, runbooks: {}, tags, disabled: [] })
@@ -31,9 +31,13 @@ const status = (tags = {}) => ({
 })
 
 beforeEach(() => {
-  forgetAnswers()
   useSessionStore.setState({ status: 'signedIn', role: 'admin' })
-  setCluster(clusterFromView(buildClusterView('lab', [buildGuest(100, { tags: ['web'] }), buildGuest(101, { tags: ['db', 'web'] })]), 1))
+  setCluster(
+    clusterFromView(
+      buildClusterView('lab', [buildGuest(100, { tags: ['web'] }), buildGuest(101, { tags: ['db', 'web'] })]),
+      1,
+    ),
+  )
 })
 afterEach(() => {
   cleanup()
@@ -41,16 +45,16 @@ afterEach(() => {
   useClusterStore.setState({ clusters: {} })
 })
 
-it('sets levels for the tags of guests, and takes them back', async () => {
-  const asked = mockFetch({
+it('sets and removes overrides for guest tags', async () => {
+  const requests = mockFetch({
     'GET /api/monitor/status': [status({ old: 4 }), status({ old: 4, web: 3 }), status({ web: 3 })],
     'GET /api/runbooks?cluster=lab': { status: 200, body: [] },
     'PUT /api/monitor/autonomy': [
-      problemResponse(503, 'NO_MEMORY', 'Nothing can be remembered now.'),
+      problemResponse(503, 'NO_MEMORY', 'The database is unavailable.'),
       { status: 200, body: rules() },
     ],
   })
-  render(<AutonomyLevels />)
+  renderWithProviders(<AutonomyLevels />)
   const web = await screen.findByLabelText<HTMLSelectElement>('web')
   const levels = screen.getAllByRole<HTMLSelectElement>('combobox', { hidden: true })
   expect(levels.map(({ labels, value }) => [labels[0]?.textContent, value])).toEqual([
@@ -59,13 +63,13 @@ it('sets levels for the tags of guests, and takes them back', async () => {
     ['web', ''],
   ])
   fireEvent.change(web, { target: { value: '3' } })
-  expect((await screen.findByRole('alert')).textContent).toContain('Nothing can be remembered')
+  expect((await screen.findByRole('alert')).textContent).toContain('The database is unavailable')
   expect(web.value).toBe('')
   fireEvent.change(web, { target: { value: '3' } })
   await vi.waitFor(() => expect(screen.getByLabelText<HTMLSelectElement>('web').value).toBe('3'))
   fireEvent.change(screen.getByLabelText('old'), { target: { value: '' } })
   await vi.waitFor(() => expect(screen.queryByLabelText('old')).toBeNull())
-  expect(asked.filter(({ method }) => method === 'PUT').map(({ body }) => body)).toEqual([
+  expect(requests.filter(({ method }) => method === 'PUT').map(({ body }) => body)).toEqual([
     { cluster: 'lab', tag: 'web', level: 3 },
     { cluster: 'lab', tag: 'web', level: 3 },
     { cluster: 'lab', tag: 'old', level: null },

@@ -1,113 +1,109 @@
-import { getMonitorStatus, getRunbooks, updateAutonomy } from '../../incidents/api.ts'
-import type { GuestView } from '../../../contract/hubs.gen.ts'
-import type { AutonomyRequest, AutonomyRules, MonitoredCluster } from '../../../contract/rest.gen.ts'
-import { useAnswer } from '../../../hooks/useAnswer.ts'
-import { useOrder } from '../../../hooks/useOrder.ts'
-import { useClusterStore } from '../../clusters/store.ts'
-import { AUTONOMY_LEVELS } from '../../incidents/incidentDisplay.ts'
-import { useHasRole } from '../../auth/store.ts'
+import { useMutation, useQuery, useQueryClient } from '@tanstack/react-query'
+import { useShallow } from 'zustand/react/shallow'
 import { ErrorMessage } from '../../../components/ErrorMessage.tsx'
-import { Select } from '../../../components/Select.tsx'
+import { OptionList } from '../../../components/OptionList.tsx'
 import { QueryBoundary } from '../../../components/QueryBoundary.tsx'
+import { Select } from '../../../components/Select.tsx'
+import type { AutonomyRequest, MonitoredCluster } from '../../../contract/rest.gen.ts'
+import { useHasRole } from '../../auth/store.ts'
+import { formatRunbookName } from '../../automation/runbookDisplay.ts'
+import { useRunbooks } from '../../automation/useRunbooks.ts'
+import { useClusterStore } from '../../clusters/store.ts'
+import { getMonitorStatus, updateAutonomy } from '../../incidents/api.ts'
+import { AUTONOMY_LEVELS } from '../../incidents/incidentDisplay.ts'
+import './monitoring-settings.css'
 
-const names = AUTONOMY_LEVELS.map(({ name }) => name)
+const LEVEL_OPTIONS = AUTONOMY_LEVELS.map(({ name, description }, level) => ({
+  value: String(level),
+  label: name,
+  detail: description,
+}))
+const OVERRIDE_OPTIONS = [{ value: '', label: 'Same as cluster' }, ...LEVEL_OPTIONS]
 
 export function AutonomyLevels() {
-  const asked = useAnswer('monitor status', getMonitorStatus)
+  const status = useQuery({ queryKey: ['monitorStatus'], queryFn: getMonitorStatus })
   return (
-    <QueryBoundary subject="the autonomy" query={asked}>
-      {({ clusters }) => clusters.map((each) => <One key={each.cluster} of={each} onDone={asked.reload} />)}
+    <QueryBoundary subject="autonomy levels" query={status}>
+      {({ clusters }) =>
+        clusters.map((monitored) => <ClusterAutonomy key={monitored.cluster} monitored={monitored} />)
+      }
     </QueryBoundary>
   )
 }
 
-/** One cluster, and over it single runbooks and tags. */
-function One({ of, onDone }: { readonly of: MonitoredCluster; readonly onDone: () => void }) {
-  const { cluster, level, mayAct, rules } = of
-  const admin = useHasRole('admin')
-  const { busy, refusal, run } = useOrder()
-  const title = useClusterStore(({ clusters: all }) => all[cluster]?.header.name ?? cluster)
-  const { value: all } = useAnswer(`runbooks ${cluster}`, () => getRunbooks(cluster))
-  const tags = useClusterStore(({ clusters: every }) => tagsOf(every[cluster]?.guests.values() ?? [], rules))
-  const set = (to: Pick<AutonomyRequest, 'level'> & Partial<AutonomyRequest>) =>
-    run(async () => {
-      await updateAutonomy({ cluster, ...to })
-      onDone()
-    })
+function ClusterAutonomy({
+  monitored: { cluster, level, mayAct, rules },
+}: {
+  readonly monitored: MonitoredCluster
+}) {
+  const isAdmin = useHasRole('admin')
+  const client = useQueryClient()
+  const clusterName = useClusterStore(({ clusters }) => clusters[cluster]?.header.name ?? cluster)
+  const runbooks = useRunbooks(cluster).data
+  const tags = useClusterStore(
+    useShallow(({ clusters }) => {
+      const guestTags = [...(clusters[cluster]?.guests.values() ?? [])].flatMap((guest) => guest.tags)
+      return [...new Set([...guestTags, ...Object.keys(rules.tags)])].sort()
+    }),
+  )
+  const update = useMutation({
+    mutationFn: (change: Partial<AutonomyRequest>) => updateAutonomy({ cluster, ...change }),
+    onSuccess: () => client.invalidateQueries({ queryKey: ['monitorStatus'] }),
+  })
   return (
-    <div className="monitoring-cluster">
-      <h3>{title}</h3>
-      <fieldset className="monitoring-levels" disabled={!admin || busy}>
-        <legend className="sr-only">What Jarvis may do in {title}</legend>
-        {AUTONOMY_LEVELS.map(({ name, words }, i) => (
-          <label key={name}>
-            <input
-              type="radio"
-              name={`autonomy ${cluster}`}
-              checked={level === i}
-              onChange={() => void set({ level: i })}
-            />
-            <span>
-              <b>{name}</b> {words}
-            </span>
-          </label>
-        ))}
+    <div className="stack">
+      <fieldset className="autonomy-levels" disabled={!isAdmin || update.isPending}>
+        <OptionList
+          label={`Autonomy level in ${clusterName}`}
+          value={String(level)}
+          options={LEVEL_OPTIONS}
+          onChange={(value) => update.mutate({ level: Number(value) })}
+        />
       </fieldset>
       {mayAct === false && (
         <p className="dim">The API token is monitor-only, so Jarvis only sends alerts at any level.</p>
       )}
-      <ErrorMessage error={refusal} />
-      {admin && all && (
-        <Over
-          title="Other levels for single runbooks"
-          names={all.map(({ name }) => [name, name.replaceAll('-', ' ')] as const)}
+      <ErrorMessage error={update.error} />
+      {isAdmin && runbooks && (
+        <Overrides
+          title="Overrides by runbook"
+          items={runbooks.map(({ name }) => [name, formatRunbookName(name)] as const)}
           levels={rules.runbooks}
-          onChange={(runbook, to) => void set({ runbook, level: to })}
+          onChange={(runbook, override) => update.mutate({ runbook, level: override })}
         />
       )}
-      {admin && tags !== '' && (
-        <Over
-          title="Other levels for guests with a tag"
-          names={tags.split(' ').map((tag) => [tag, tag] as const)}
+      {isAdmin && tags.length > 0 && (
+        <Overrides
+          title="Overrides by guest tag"
+          items={tags.map((tag) => [tag, tag] as const)}
           levels={rules.tags}
-          onChange={(tag, to) => void set({ tag, level: to })}
+          onChange={(tag, override) => update.mutate({ tag, level: override })}
         />
       )}
     </div>
   )
 }
 
-/** The tags that guests have, or for which something is set, in one text: that is the same as long as they are. */
-const tagsOf = (guests: Iterable<GuestView>, { tags }: AutonomyRules) =>
-  [...new Set([...[...guests].flatMap((guest) => guest.tags), ...Object.keys(tags)])].sort().join(' ')
-
-interface OverProps {
+interface OverridesProps {
   readonly title: string
-  /** Each with its words. */
-  readonly names: readonly (readonly [string, string])[]
+  readonly items: readonly (readonly [name: string, label: string])[]
   readonly levels: Readonly<Record<string, number>>
-  readonly onChange: (name: string, to: number | null) => void
+  readonly onChange: (name: string, level: number | null) => void
 }
 
-/** Levels in place of the cluster's, by their names. */
-function Over({ title, names: all, levels: set, onChange }: OverProps) {
-  return (
-    <details>
-      <summary>{title}</summary>
-      <div className="monitoring-over">
-        {all.map(([name, words]) => (
-          <Select
-            key={name}
-            label={words}
-            value={String(set[name] ?? '')}
-            options={[
-              ['', 'as the cluster'],
-              ...names.map((each, i) => [String(i), each.toLowerCase()] as const),
-            ]}
-            onChange={(to) => onChange(name, to === '' ? null : Number(to))}
-          />
-        ))}
-      </div>
-    </details>
-  )
-}
+const Overrides = ({ title, items, levels, onChange }: OverridesProps) => (
+  <details className="autonomy-overrides">
+    <summary>{title}</summary>
+    <div>
+      {items.map(([name, label]) => (
+        <Select
+          key={name}
+          label={label}
+          value={String(levels[name] ?? '')}
+          options={OVERRIDE_OPTIONS}
+          onChange={(value) => onChange(name, value === '' ? null : Number(value))}
+        />
+      ))}
+    </div>
+  </details>
+)

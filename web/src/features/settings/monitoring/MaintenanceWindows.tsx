@@ -1,146 +1,125 @@
+import { useMutation, useQuery } from '@tanstack/react-query'
 import { useState } from 'react'
-import { createMaintenanceWindow, endMaintenanceWindow, getMaintenanceWindows } from '../../incidents/api.ts'
-import type { MaintenanceWindow } from '../../../contract/rest.gen.ts'
-import { useAnswer } from '../../../hooks/useAnswer.ts'
-import { useOrder } from '../../../hooks/useOrder.ts'
-import { formatTimestamp } from '../../../lib/format.ts'
-import { useClockStore } from '../../../lib/clockStore.ts'
-import { useClusterStore } from '../../clusters/store.ts'
-import { useHasRole } from '../../auth/store.ts'
-import { TitledDialog } from '../../../components/TitledDialog.tsx'
+import { ErrorMessage } from '../../../components/ErrorMessage.tsx'
 import { Field } from '../../../components/Field.tsx'
 import { Form } from '../../../components/Form.tsx'
-import { ErrorMessage } from '../../../components/ErrorMessage.tsx'
-import { Select } from '../../../components/Select.tsx'
+import { Panel } from '../../../components/Panel.tsx'
 import { QueryBoundary } from '../../../components/QueryBoundary.tsx'
+import { Select } from '../../../components/Select.tsx'
+import { TitledDialog } from '../../../components/TitledDialog.tsx'
+import type { MaintenanceWindow } from '../../../contract/rest.gen.ts'
+import { useClockStore } from '../../../lib/clockStore.ts'
+import { formatTimestamp } from '../../../lib/format.ts'
+import { useHasRole } from '../../auth/store.ts'
+import { createMaintenanceWindow, endMaintenanceWindow, getMaintenanceWindows } from '../../incidents/api.ts'
+import { RowButton } from '../RowButton.tsx'
+import { getDefaultScope, ScopeFields } from './ScopeFields.tsx'
 
-/** What is worked on or off on purpose: it is neither alarmed about nor cured. */
+const DURATION_OPTIONS = [
+  ['60', '1 hour'],
+  ['240', '4 hours'],
+  ['1440', '1 day'],
+  ['', 'Until ended manually'],
+] as const
+
 export function MaintenanceWindows() {
-  const asked = useAnswer('maintenance windows', getMaintenanceWindows)
-  const now = useClockStore((state) => state.now)
-  const may = useHasRole('operator')
-  const [adding, setAdding] = useState(false)
+  const windows = useQuery({ queryKey: ['maintenanceWindows'], queryFn: getMaintenanceWindows })
+  const now = useClockStore((clock) => clock.now)
+  const isOperator = useHasRole('operator')
+  const [isAdding, setAdding] = useState(false)
   // An ended window gets the server's time as its end, which may be ahead of the browser's clock.
   const [endedIds, setEndedIds] = useState<readonly string[]>([])
-  const onEnded = (id: string) => {
-    setEndedIds((ids) => [...ids, id])
-    asked.reload()
-  }
-  const done = () => {
-    setAdding(false)
-    asked.reload()
-  }
+  const end = useMutation({
+    mutationFn: (id: string) => endMaintenanceWindow(id),
+    onSuccess: (_, id) => {
+      setEndedIds((ids) => [...ids, id])
+      void windows.refetch()
+    },
+  })
+  const isCurrent = ({ id, until }: MaintenanceWindow) =>
+    !endedIds.includes(id) && (until === null || Date.parse(until) > now)
+  const addButton = (
+    <button type="button" className="btn btn-small" onClick={() => setAdding(true)}>
+      Add window
+    </button>
+  )
   return (
-    <>
-      <p className="dim">
-        What is worked on, or is off on purpose, is neither alarmed about nor cured as long as its window
-        lasts.
-      </p>
-      <QueryBoundary subject="maintenance windows" query={asked} lines={2}>
-        {(all) => (
+    <Panel title="Maintenance windows" actions={isOperator && addButton}>
+      <p className="dim">Alerts and automatic fixes pause during maintenance.</p>
+      <QueryBoundary subject="maintenance windows" query={windows} lines={2}>
+        {(items) => (
           <ul className="rows">
-            {all
-              .filter(
-                ({ id, until }) => !endedIds.includes(id) && (until === null || Date.parse(until) > now),
-              )
-              .map((each) => (
-                <One key={each.id} window={each} may={may} onDone={() => onEnded(each.id)} />
-              ))}
+            {!items.some(isCurrent) && <li className="dim">No maintenance windows</li>}
+            {items.filter(isCurrent).map(({ id, cluster, target, from, until, reason, by }) => (
+              <li key={id}>
+                <span className="row-main">
+                  <b>
+                    {cluster}: {target === 'cluster' ? 'entire cluster' : target}
+                  </b>
+                  <span className="row-about">
+                    From {formatTimestamp(from)} until{' '}
+                    {until === null ? 'ended manually' : formatTimestamp(until)} ·{' '}
+                    {reason ?? 'No reason given'} · {by}
+                  </span>
+                </span>
+                {isOperator && (
+                  <RowButton
+                    label="End window"
+                    subject={`for ${target} in ${cluster}`}
+                    disabled={end.isPending}
+                    onClick={() => end.mutate(id)}
+                  />
+                )}
+              </li>
+            ))}
           </ul>
         )}
       </QueryBoundary>
-      {may && (
-        <button type="button" className="btn monitoring-add" onClick={() => setAdding(true)}>
-          Add a window
-        </button>
+      <ErrorMessage error={end.error} />
+      {isAdding && (
+        <AddWindowDialog onAdded={() => void windows.refetch()} onClose={() => setAdding(false)} />
       )}
-      {adding && <Add onClose={() => setAdding(false)} onDone={done} />}
-    </>
+    </Panel>
   )
 }
 
-interface OneProps {
-  readonly window: MaintenanceWindow
-  readonly may: boolean
-  readonly onDone: () => void
-}
-
-function One({ window: { id, cluster, target, from, until, reason, by }, may, onDone }: OneProps) {
-  const { busy, refusal, run } = useOrder()
-  const end = () =>
-    run(async () => {
-      await endMaintenanceWindow(id)
-      onDone()
-    })
-  return (
-    <li>
-      <span className="row-main">
-        <b>
-          {cluster}: {target === 'cluster' ? 'all of it' : target}
-        </b>
-        <span className="row-about">
-          {formatTimestamp(from)} to {until === null ? 'its end by hand' : formatTimestamp(until)} ·{' '}
-          {reason ?? 'no reason given'} · {by}
-        </span>
-      </span>
-      {may && (
-        <button
-          type="button"
-          className="btn"
-          disabled={busy}
-          aria-label={`End the window of ${target} in ${cluster}`}
-          onClick={() => void end()}
-        >
-          End it
-        </button>
-      )}
-      <ErrorMessage error={refusal} />
-    </li>
-  )
-}
-
-const lengths = [
-  ['60', 'an hour'],
-  ['240', 'four hours'],
-  ['1440', 'a day'],
-  ['', 'until I end it'],
-] as const
-
-function Add({ onClose, onDone }: { readonly onClose: () => void; readonly onDone: () => void }) {
-  const all = useClusterStore((clusters) => clusters.clusters)
-  const { busy, refusal, run } = useOrder()
-  const [cluster, setCluster] = useState(Object.keys(all)[0] ?? '')
-  const [target, setTarget] = useState('')
+function AddWindowDialog({
+  onAdded,
+  onClose,
+}: {
+  readonly onAdded: () => void
+  readonly onClose: () => void
+}) {
+  const [scope, setScope] = useState(getDefaultScope)
   const [minutes, setMinutes] = useState('60')
   const [reason, setReason] = useState('')
-  const send = () =>
-    run(async () => {
-      const until = minutes === '' ? null : new Date(Date.now() + Number(minutes) * 60_000).toISOString()
-      await createMaintenanceWindow({ cluster, target: target.trim() || null, until, reason: reason.trim() || null })
-      onDone()
-    })
+  const add = useMutation({
+    mutationFn: () =>
+      createMaintenanceWindow({
+        cluster: scope.cluster,
+        target: scope.target || null,
+        until: minutes === '' ? null : new Date(Date.now() + Number(minutes) * 60_000).toISOString(),
+        reason: reason.trim() || null,
+      }),
+    onSuccess: () => {
+      onAdded()
+      onClose()
+    },
+  })
   return (
-    <TitledDialog title="A maintenance window, from now on" onClose={onClose}>
-      <Form submitLabel="Add" busyLabel="Adding…" busy={busy} error={refusal} onSubmit={send} onCancel={onClose}>
-        <Select
-          label="In"
-          value={cluster}
-          options={Object.values(all).map(({ key, header }) => [key, header.name] as const)}
-          onChange={setCluster}
-        />
+    <TitledDialog title="Add maintenance window" onClose={onClose}>
+      <Form
+        submitLabel="Start maintenance"
+        busyLabel="Starting…"
+        busy={add.isPending}
+        error={add.error}
+        onSubmit={() => add.mutate()}
+        onCancel={onClose}
+      >
+        <ScopeFields scope={scope} emptyLabel="Entire cluster" onChange={setScope} />
+        <Select label="Duration" value={minutes} options={DURATION_OPTIONS} onChange={setMinutes} />
         <Field
-          label="What (optional)"
-          value={target}
-          placeholder="node/pve2"
-          hint="node/NAME, guest/NUMBER or storage/ID; all of the cluster when empty."
-          maxLength={300}
-          autoCapitalize="none"
-          spellCheck={false}
-          onChange={(event) => setTarget(event.target.value)}
-        />
-        <Select label="For" value={minutes} options={lengths} onChange={setMinutes} />
-        <Field
-          label="Why (optional)"
+          label="Reason (optional)"
           value={reason}
           maxLength={300}
           onChange={(event) => setReason(event.target.value)}

@@ -1,23 +1,18 @@
+import { Panel } from '../../../components/Panel.tsx'
 import { AutonomyLevels } from './AutonomyLevels.tsx'
-import { ThresholdList } from './ThresholdList.tsx'
 import { MaintenanceWindows } from './MaintenanceWindows.tsx'
+import { ThresholdList } from './ThresholdList.tsx'
 
-/** How much the monitor may do, when it leaves things alone, and from which numbers on it tells. */
 export default function MonitoringSettings() {
   return (
     <>
-      <section className="settings-block" aria-labelledby="autonomy-title">
-        <h2 id="autonomy-title">Autonomy</h2>
+      <Panel title="Autonomy">
         <AutonomyLevels />
-      </section>
-      <section className="settings-block" aria-labelledby="windows-title">
-        <h2 id="windows-title">Maintenance</h2>
-        <MaintenanceWindows />
-      </section>
-      <section className="settings-block" aria-labelledby="monitor-limits-title">
-        <h2 id="monitor-limits-title">Limits</h2>
+      </Panel>
+      <MaintenanceWindows />
+      <Panel title="Thresholds">
         <ThresholdList />
-      </section>
+      </Panel>
     </>
   )
 }

@@ -1,139 +1,124 @@
-import { type ComponentProps, useState } from 'react'
-import { replayThreshold } from '../../incidents/api.ts'
-import type { AlertThreshold, MeasureSettings, ThresholdReplayResult } from '../../../contract/rest.gen.ts'
-import { useOrder } from '../../../hooks/useOrder.ts'
-import { formatCount, formatTimestamp } from '../../../lib/format.ts'
-import { useClusterStore } from '../../clusters/store.ts'
-import { TitledDialog } from '../../../components/TitledDialog.tsx'
+import { useMutation } from '@tanstack/react-query'
+import { useState } from 'react'
+import { ErrorMessage } from '../../../components/ErrorMessage.tsx'
 import { Field } from '../../../components/Field.tsx'
 import { Form } from '../../../components/Form.tsx'
-import { ErrorMessage } from '../../../components/ErrorMessage.tsx'
-import { Select } from '../../../components/Select.tsx'
-import { getClearThreshold, parseThreshold } from './thresholds.ts'
+import { TitledDialog } from '../../../components/TitledDialog.tsx'
+import type { AlertThreshold, MeasureSettings } from '../../../contract/rest.gen.ts'
+import { formatCount, formatTimestamp } from '../../../lib/format.ts'
+import { replayThreshold } from '../../incidents/api.ts'
+import { getDefaultScope, type Scope, ScopeFields } from './ScopeFields.tsx'
+import { formatMeasureName, getClearThreshold, parseThreshold, type ThresholdChange } from './thresholds.ts'
 
 interface Props {
   readonly measure: MeasureSettings
   readonly busy: boolean
-  readonly refusal: ComponentProps<typeof ErrorMessage>['error']
+  readonly error: unknown
+  readonly onSave: (change: ThresholdChange) => void
   readonly onClose: () => void
-  /** For `CLUSTER TARGET`, or for all where that is null. */
-  readonly onSave: (target: string | null, limit: AlertThreshold) => unknown
 }
 
-const text = (value: number | null) => (value === null ? '' : String(value))
+const MAX_LISTED_ALERTS = 5
 
-/** Other limits for a measure, tried on the last month before they are kept. */
-export function ThresholdDialog({ measure, busy, refusal, onClose, onSave }: Props) {
-  const { name, unit, now, hasPast } = measure
-  const all = useClusterStore((clusters) => clusters.clusters)
-  const [cluster, setCluster] = useState(Object.keys(all)[0] ?? '')
-  const [target, setTarget] = useState('')
-  const [warning, setWarning] = useState(text(now.warning))
-  const [critical, setCritical] = useState(text(now.critical))
-  const [minutes, setMinutes] = useState(text(now.forMinutes))
-  const read = [warning, critical, minutes].map(parseThreshold)
-  const limit: AlertThreshold = {
-    warning: read[0] ?? null,
-    critical: read[1] ?? null,
-    warningEnds: getClearThreshold(read[0] ?? null, now.warning, now.warningEnds),
-    criticalEnds: getClearThreshold(read[1] ?? null, now.critical, now.criticalEnds),
-    forMinutes: read[2] ?? null,
+export function ThresholdDialog({ measure, busy, error, onSave, onClose }: Props) {
+  const { name, unit, now: current, hasPast: hasHistory } = measure
+  const [scope, setScope] = useState(getDefaultScope)
+  const [inputs, setInputs] = useState({
+    warning: String(current.warning ?? ''),
+    critical: String(current.critical ?? ''),
+    minutes: String(current.forMinutes ?? ''),
+  })
+  const warning = parseThreshold(inputs.warning) ?? null
+  const critical = parseThreshold(inputs.critical) ?? null
+  const threshold: AlertThreshold = {
+    warning,
+    critical,
+    warningEnds: getClearThreshold(warning, current.warning, current.warningEnds),
+    criticalEnds: getClearThreshold(critical, current.critical, current.criticalEnds),
+    forMinutes: parseThreshold(inputs.minutes) ?? null,
   }
-  const wrong = (i: number) => (read[i] === null ? 'This is no number.' : null)
-  const of = target.trim()
+  const numberField = (key: keyof typeof inputs, label: string, hint?: string) => (
+    <Field
+      label={label}
+      hint={hint}
+      value={inputs[key]}
+      inputMode="decimal"
+      error={parseThreshold(inputs[key]) === null ? 'Enter a number.' : null}
+      onChange={(event) => setInputs({ ...inputs, [key]: event.target.value })}
+    />
+  )
   return (
-    <TitledDialog title={`${name.replaceAll('-', ' ')}: from when on?`} onClose={onClose}>
+    <TitledDialog title={`${formatMeasureName(name)} thresholds`} onClose={onClose}>
       <Form
         submitLabel="Save"
         busyLabel="Saving…"
         busy={busy}
-        canSubmit={!read.includes(null)}
-        error={refusal}
-        onSubmit={() => onSave(of === '' ? null : `${cluster} ${of}`, limit)}
+        canSubmit={Object.values(inputs).every((text) => parseThreshold(text) !== null)}
+        error={error}
+        onSubmit={() =>
+          onSave({
+            measure: name,
+            target: scope.target ? `${scope.cluster} ${scope.target}` : null,
+            threshold,
+          })
+        }
         onCancel={onClose}
       >
-        <div className="entry-pair">
-          <Field
-            label={`Warning (${unit})`}
-            value={warning}
-            inputMode="decimal"
-            error={wrong(0)}
-            onChange={(event) => setWarning(event.target.value)}
-          />
-          <Field
-            label={`Critical (${unit})`}
-            value={critical}
-            inputMode="decimal"
-            error={wrong(1)}
-            onChange={(event) => setCritical(event.target.value)}
-          />
+        <div className="field-row">
+          {numberField('warning', `Warning (${unit})`)}
+          {numberField('critical', `Critical (${unit})`)}
         </div>
-        <Field
-          label="When it lasts (minutes)"
-          value={minutes}
-          inputMode="decimal"
-          error={wrong(2)}
-          hint="Two looks when empty."
-          onChange={(event) => setMinutes(event.target.value)}
+        {numberField('minutes', 'Minimum duration (minutes)', 'If empty: two consecutive checks.')}
+        <ScopeFields
+          scope={scope}
+          emptyLabel="All targets in all clusters"
+          prefix={/^(?:node|guest|storage)/.exec(name)?.[0] ?? ''}
+          onChange={setScope}
         />
-        <div className="entry-pair">
-          <Select
-            label="In"
-            value={cluster}
-            options={Object.values(all).map(({ key, header }) => [key, header.name] as const)}
-            onChange={setCluster}
+        {hasHistory && scope.target !== '' && (
+          <Replay
+            key={JSON.stringify([scope, threshold])}
+            scope={scope}
+            measure={name}
+            threshold={threshold}
           />
-          <Field
-            label="Only for (optional)"
-            value={target}
-            placeholder={`${name.split('-')[0]}/…`}
-            hint="All of them when empty."
-            maxLength={256}
-            autoCapitalize="none"
-            spellCheck={false}
-            onChange={(event) => setTarget(event.target.value)}
-          />
-        </div>
-        {hasPast && of !== '' && <Past cluster={cluster} target={of} measure={name} limit={limit} />}
+        )}
       </Form>
     </TitledDialog>
   )
 }
 
-interface PastProps {
-  readonly cluster: string
-  readonly target: string
+interface ReplayProps {
+  readonly scope: Scope
   readonly measure: string
-  readonly limit: AlertThreshold
+  readonly threshold: AlertThreshold
 }
 
-const SHOWN = 5
-
-/** How often it would have told in the last month. */
-function Past({ cluster, target, measure, limit }: PastProps) {
-  const { busy, refusal, run } = useOrder()
-  const [found, setFound] = useState<ThresholdReplayResult | null>(null)
-  const look = () =>
-    run(async () => {
-      setFound(await replayThreshold(cluster, target, measure, limit))
-    })
+/** Shows the alerts that the thresholds would have raised. */
+function Replay({ scope, measure, threshold }: ReplayProps) {
+  const replay = useMutation({
+    mutationFn: () => replayThreshold(scope.cluster, scope.target, measure, threshold),
+  })
+  const result = replay.data
   return (
-    <div className="monitoring-past">
-      <button type="button" className="btn" disabled={busy} onClick={() => void look()}>
-        {busy ? 'Looking…' : 'How often last month?'}
-      </button>
-      <ErrorMessage error={refusal} />
-      {found && (
+    <div className="stack">
+      <div className="inline">
+        <button type="button" className="btn" disabled={replay.isPending} onClick={() => replay.mutate()}>
+          {replay.isPending ? 'Testing…' : 'Test on the last 30 days'}
+        </button>
+      </div>
+      <ErrorMessage error={replay.error} />
+      {result && (
         <div role="status">
           <p>
-            {found.knownFrom === null
-              ? 'Nothing is known of its past.'
-              : `It would have told ${formatCount(found.alerts.length, 'time')} since ${formatTimestamp(found.knownFrom)}.`}
+            {result.knownFrom === null
+              ? 'This target has no history.'
+              : `These thresholds would have raised ${formatCount(result.alerts.length, 'alert')} since ${formatTimestamp(result.knownFrom)}.`}
           </p>
           <ul className="dim">
-            {found.alerts.slice(-SHOWN).map(({ from, severity, worst }) => (
+            {result.alerts.slice(-MAX_LISTED_ALERTS).map(({ from, severity, worst }) => (
               <li key={from}>
-                {formatTimestamp(from)}: {severity}, at worst {Math.round(worst * 10) / 10}
+                {formatTimestamp(from)}: {severity}, worst value {Math.round(worst * 10) / 10}
               </li>
             ))}
           </ul>

@@ -1,55 +1,51 @@
+import { useMutation, useQuery, useQueryClient } from '@tanstack/react-query'
 import { useState } from 'react'
-import { getMonitorSettings, updateMonitorSettings } from '../../incidents/api.ts'
-import type { AlertThreshold, MeasureSettings, SettingsPage } from '../../../contract/rest.gen.ts'
-import { useAnswer } from '../../../hooks/useAnswer.ts'
-import { useOrder } from '../../../hooks/useOrder.ts'
-import { capitalize } from '../../../lib/format.ts'
-import { useHasRole } from '../../auth/store.ts'
+import { ErrorMessage } from '../../../components/ErrorMessage.tsx'
 import { QueryBoundary } from '../../../components/QueryBoundary.tsx'
+import type { MeasureSettings, SettingsPage } from '../../../contract/rest.gen.ts'
+import { useHasRole } from '../../auth/store.ts'
+import { getMonitorSettings, updateMonitorSettings } from '../../incidents/api.ts'
+import { RowButton } from '../RowButton.tsx'
 import { ThresholdDialog } from './ThresholdDialog.tsx'
-import { formatThreshold } from './thresholds.ts'
-import './monitoring-settings.css'
+import {
+  applyThresholdChange,
+  formatMeasureName,
+  formatThreshold,
+  type ThresholdChange,
+} from './thresholds.ts'
 
-interface Chosen {
-  readonly measure: MeasureSettings
-  /** `CLUSTER TARGET`; null is for all. */
-  readonly target: string | null
-}
+const QUERY_KEY = ['monitorSettings']
 
-/** From which numbers on there is an alert: for all, and for single targets. */
+/** The alert thresholds and their overrides for single targets. */
 export function ThresholdList() {
-  const asked = useAnswer('monitor settings', getMonitorSettings)
+  const settings = useQuery({ queryKey: QUERY_KEY, queryFn: getMonitorSettings })
   return (
-    <QueryBoundary subject="the limits" query={asked} lines={8}>
-      {(page) => <All page={page} onChanged={asked.reload} />}
+    <QueryBoundary subject="thresholds" query={settings} lines={8}>
+      {(page) => <Thresholds {...page} />}
     </QueryBoundary>
   )
 }
 
-function All({ page: { measures, settings }, onChanged }: { page: SettingsPage; onChanged: () => void }) {
-  const admin = useHasRole('admin')
-  const [chosen, setChosen] = useState<Chosen | null>(null)
-  const { busy, refusal, run, clear } = useOrder()
-  const close = () => {
-    clear()
-    setChosen(null)
+function Thresholds({ measures, settings }: SettingsPage) {
+  const isAdmin = useHasRole('admin')
+  const client = useQueryClient()
+  const [edited, setEdited] = useState<MeasureSettings | null>(null)
+  const save = useMutation({
+    mutationFn: (change: ThresholdChange) => updateMonitorSettings(applyThresholdChange(settings, change)),
+    onSuccess: (page) => {
+      client.setQueryData(QUERY_KEY, page)
+      setEdited(null)
+    },
+  })
+  const edit = (measure: MeasureSettings | null) => {
+    save.reset()
+    setEdited(measure)
   }
-  const save = (name: string, target: string | null, limit: AlertThreshold | null) =>
-    run(async () => {
-      const of = target === null ? settings.limits : (settings.targets[target] ?? {})
-      const { [name]: _, ...others } = of
-      const next = limit === null ? others : { ...others, [name]: limit }
-      const { [target ?? '']: __, ...targets } = settings.targets
-      await updateMonitorSettings(
-        target === null
-          ? { ...settings, limits: next }
-          : { ...settings, targets: Object.keys(next).length > 0 ? { ...targets, [target]: next } : targets },
-      )
-      onChanged()
-      close()
-    })
-  const own = Object.entries(settings.targets).flatMap(([target, of]) =>
-    Object.entries(of).map(([name, limit]) => ({ target, name, limit })),
+  const overrides = Object.entries(settings.targets).flatMap(([target, thresholds]) =>
+    measures.flatMap((measure) => {
+      const threshold = thresholds[measure.name]
+      return threshold ? [{ target, measure, threshold }] : []
+    }),
   )
   return (
     <>
@@ -57,67 +53,57 @@ function All({ page: { measures, settings }, onChanged }: { page: SettingsPage; 
         {measures.map((measure) => (
           <li key={measure.name}>
             <span className="row-main">
-              <b>{capitalize(measure.name.replaceAll('-', ' '))}</b>
+              <b>{formatMeasureName(measure.name)}</b>
               <span className="row-about">
                 {formatThreshold(measure.now, measure)}
-                {settings.limits[measure.name] && ' · changed'}
+                {settings.limits[measure.name] && ' · Customized'}
               </span>
             </span>
-            {admin && (
-              <button
-                type="button"
-                className="btn"
-                aria-label={`Change the limits of ${measure.name}`}
-                onClick={() => setChosen({ measure, target: null })}
-              >
-                Change
-              </button>
+            {isAdmin && (
+              <RowButton
+                label="Edit"
+                subject={formatMeasureName(measure.name)}
+                onClick={() => edit(measure)}
+              />
             )}
           </li>
         ))}
       </ul>
-      {own.length > 0 && (
+      {overrides.length > 0 && (
         <>
-          <h3>For single targets</h3>
+          <h3>Overrides</h3>
           <ul className="rows">
-            {own.map(({ target, name, limit }) => {
-              const measure = measures.find((each) => each.name === name)
-              if (!measure) {
-                return null
-              }
-              return (
-                <li key={`${target} ${name}`}>
-                  <span className="row-main">
-                    <b>{target}</b>
-                    <span className="row-about">
-                      {name.replaceAll('-', ' ')}: {formatThreshold(limit, measure)}
-                    </span>
+            {overrides.map(({ target, measure, threshold }) => (
+              <li key={`${target} ${measure.name}`}>
+                <span className="row-main">
+                  <b>{target}</b>
+                  <span className="row-about">
+                    {formatMeasureName(measure.name)} · {formatThreshold(threshold, measure)}
                   </span>
-                  {admin && (
-                    <button
-                      type="button"
-                      className="btn"
-                      disabled={busy}
-                      aria-label={`Take back the limits of ${name} for ${target}`}
-                      onClick={() => void save(name, target, null)}
-                    >
-                      Take back
-                    </button>
-                  )}
-                </li>
-              )
-            })}
+                </span>
+                {isAdmin && (
+                  <RowButton
+                    label="Remove override"
+                    subject={`of ${formatMeasureName(measure.name)} for ${target}`}
+                    disabled={save.isPending}
+                    onClick={() => save.mutate({ measure: measure.name, target, threshold: null })}
+                  />
+                )}
+              </li>
+            ))}
           </ul>
         </>
       )}
-      {chosen && (
+      {edited ? (
         <ThresholdDialog
-          measure={chosen.measure}
-          busy={busy}
-          refusal={refusal}
-          onClose={close}
-          onSave={(target, limit) => save(chosen.measure.name, target, limit)}
+          measure={edited}
+          busy={save.isPending}
+          error={save.error}
+          onSave={save.mutate}
+          onClose={() => edit(null)}
         />
+      ) : (
+        <ErrorMessage error={save.error} />
       )}
     </>
   )

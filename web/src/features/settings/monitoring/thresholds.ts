@@ -1,18 +1,48 @@
-import type { AlertThreshold, MeasureSettings } from '../../../contract/rest.gen.ts'
+import type { AlertThreshold, MeasureSettings, MonitorSettings } from '../../../contract/rest.gen.ts'
+import { capitalize, formatCount } from '../../../lib/format.ts'
 
-const at = (value: number | null, unit: string) => (value === null ? 'never' : `${value} ${unit}`)
-
-/** A limit as people say it. */
-export function formatThreshold(
-  limit: AlertThreshold,
-  { unit, usual }: Pick<MeasureSettings, 'unit' | 'usual'>,
-): string {
-  const lasts = limit.forMinutes ?? usual.forMinutes
-  const held = lasts ? ` for ${lasts} min` : ''
-  return `warns at ${at(limit.warning ?? usual.warning, unit)}, critical at ${at(limit.critical ?? usual.critical, unit)}${held}`
+export interface ThresholdChange {
+  readonly measure: string
+  /** `CLUSTER TARGET`, or null for the default of all targets. */
+  readonly target: string | null
+  /** Null removes the threshold. */
+  readonly threshold: AlertThreshold | null
 }
 
-/** An empty field leaves the usual value; null is what cannot be read as a number. */
+const MEASURE_NAMES: Readonly<Record<string, string>> = {
+  'node-processor': 'Node CPU',
+  'node-load': 'Node load per core',
+  storage: 'Storage usage',
+  certificate: 'Certificate expiry',
+  'storage-days-left': 'Time until storage is full',
+  'guest-disk-days-left': 'Time until guest disk is full',
+  'task-hours': 'Task duration',
+}
+
+export const formatMeasureName = (name: string): string =>
+  MEASURE_NAMES[name] ?? capitalize(name.replaceAll('-', ' '))
+
+function formatValue(value: number | null, unit: string): string {
+  if (value === null) {
+    return 'off'
+  }
+  if (unit === 'days' || unit === 'hours') {
+    return formatCount(value, unit.slice(0, -1))
+  }
+  return unit === '%' ? `${value}%` : `${value} ${unit}`
+}
+
+export function formatThreshold(
+  threshold: AlertThreshold,
+  { unit, usual: defaults }: Pick<MeasureSettings, 'unit' | 'usual'>,
+): string {
+  const minutes = threshold.forMinutes ?? defaults.forMinutes
+  const warning = formatValue(threshold.warning ?? defaults.warning, unit)
+  const critical = formatValue(threshold.critical ?? defaults.critical, unit)
+  return `Warning: ${warning} · Critical: ${critical}${minutes ? ` · After ${minutes} min` : ''}`
+}
+
+/** Returns undefined for an empty field, which keeps the default, and null for text that is not a number. */
 export function parseThreshold(text: string): number | null | undefined {
   if (text.trim() === '') {
     return undefined
@@ -21,10 +51,33 @@ export function parseThreshold(text: string): number | null | undefined {
   return Number.isFinite(value) ? value : null
 }
 
-/** Where an alert ends again: as far from its beginning as before, so that it does not come and go. */
-export function getClearThreshold(value: number | null, was: number | null, end: number | null): number | null {
-  if (value === null || was === null || end === null) {
+/** Moves the clear threshold together with the alert threshold, so that the hysteresis stays the same. */
+export function getClearThreshold(
+  value: number | null,
+  previous: number | null,
+  previousClear: number | null,
+): number | null {
+  if (value === null || previous === null || previousClear === null) {
     return null
   }
-  return Math.max(0, Math.round((value + end - was) * 100) / 100)
+  return Math.max(0, Math.round((value + previousClear - previous) * 100) / 100)
+}
+
+function withEntry<T>(record: Readonly<Record<string, T>>, key: string, value: T | null): Record<string, T> {
+  const { [key]: _, ...others } = record
+  return value === null ? others : { ...others, [key]: value }
+}
+
+export function applyThresholdChange(
+  settings: MonitorSettings,
+  { measure, target, threshold }: ThresholdChange,
+): MonitorSettings {
+  if (target === null) {
+    return { ...settings, limits: withEntry(settings.limits, measure, threshold) }
+  }
+  const overrides = withEntry(settings.targets[target] ?? {}, measure, threshold)
+  return {
+    ...settings,
+    targets: withEntry(settings.targets, target, Object.keys(overrides).length > 0 ? overrides : null),
+  }
 }

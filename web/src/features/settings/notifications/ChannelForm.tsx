@@ -1,80 +1,89 @@
+import { useMutation } from '@tanstack/react-query'
 import { useState } from 'react'
-import { saveChannel } from './api.ts'
-import type { ChannelField, ChannelView, NotificationsView } from '../../../contract/rest.gen.ts'
-import { useOrder } from '../../../hooks/useOrder.ts'
-import { subscribeToPush } from './webPush.ts'
+import { Checkbox } from '../../../components/Checkbox.tsx'
 import { Field } from '../../../components/Field.tsx'
 import { Form } from '../../../components/Form.tsx'
 import { Select } from '../../../components/Select.tsx'
+import type { ChannelField, ChannelView, NotificationsView } from '../../../contract/rest.gen.ts'
+import { saveChannel } from './api.ts'
+import { subscribeToPush } from './webPush.ts'
 
 interface Props {
   readonly view: NotificationsView
-  /** The one that is changed; null adds one. */
+  /** The channel to edit, or null to add one. */
   readonly before: ChannelView | null
   readonly onDone: () => void
   readonly onCancel: () => void
 }
 
-/** Its fields are the browser's own business. */
-const BROWSER = 'push'
-const USUAL = 'email'
+/** The browser supplies the values of a push channel. */
+const PUSH_KIND = 'push'
+const DEFAULT_KIND = 'email'
 
-/** A channel by the fields that its kind wants. */
+/** Shows the fields that the server defines for the channel type. */
 export function ChannelForm({ view, before, onDone, onCancel }: Props) {
-  const { busy, refusal, run } = useOrder()
-  const [kind, setKind] = useState(before?.kind ?? USUAL)
+  const [kind, setKind] = useState(before?.kind ?? DEFAULT_KIND)
   const [name, setName] = useState(before?.name ?? '')
   const [values, setValues] = useState<Readonly<Record<string, string>>>(before?.values ?? {})
-  const [forget, setForget] = useState<readonly string[]>([])
-  const { title = '', fields = [] } = view.kinds.find((each) => each.kind === kind) ?? {}
-  const browser = kind === BROWSER
-  const send = () =>
-    run(async () => {
-      const own = fields.flatMap(({ id }) => (values[id] ? [[id, values[id]] as const] : []))
-      const given = browser && !before ? await subscribeToPush(view.pushKey) : Object.fromEntries(own)
-      await saveChannel(before?.id ?? null, { kind, name: name.trim() || title, values: given, forget })
-    }).then((ok) => ok && onDone())
+  const [deletedSecrets, setDeletedSecrets] = useState<readonly string[]>([])
+  const { title = '', fields = [] } = view.kinds.find((option) => option.kind === kind) ?? {}
+  const isPush = kind === PUSH_KIND
+  const save = useMutation({
+    mutationFn: async () => {
+      const entered = fields.flatMap(({ id }) => (values[id] ? [[id, values[id]] as const] : []))
+      const channelValues =
+        isPush && !before ? await subscribeToPush(view.pushKey) : Object.fromEntries(entered)
+      await saveChannel(before?.id ?? null, {
+        kind,
+        name: name.trim() || title,
+        values: channelValues,
+        forget: deletedSecrets,
+      })
+    },
+    onSuccess: () => onDone(),
+  })
   return (
     <Form
-      submitLabel={before ? 'Save' : 'Add it'}
+      submitLabel={before ? 'Save' : 'Add'}
       busyLabel="Saving…"
-      busy={busy}
-      error={refusal}
-      onSubmit={send}
+      busy={save.isPending}
+      error={save.error}
+      onSubmit={() => save.mutate()}
       onCancel={onCancel}
     >
       {!before && (
         <Select
-          label="By"
+          label="Type"
           value={kind}
-          options={view.kinds.map((each) => [each.kind, each.title] as const)}
+          options={view.kinds.map((option) => [option.kind, option.title] as const)}
           onChange={setKind}
         />
       )}
       <Field
-        label="Name"
+        label="Display name"
         value={name}
         onChange={(event) => setName(event.target.value)}
         placeholder={title}
-        hint="By which you know it here."
         maxLength={40}
       />
-      {browser ? (
+      {isPush ? (
         <p className="entry-hint">
-          The browser that you are using now shows messages, also while no page of Jarvis is open. Add each
-          phone and computer from itself.
+          This browser will show notifications even when Jarvis is closed. To add another device, open this
+          page on that device.
         </p>
       ) : (
         fields.map((field) => (
-          <Value
+          <ChannelInput
             key={field.id}
             field={field}
-            kept={before?.secrets.includes(field.id) ?? false}
+            hasSavedSecret={before?.secrets.includes(field.id) ?? false}
             value={values[field.id] ?? ''}
-            onChange={(value) => setValues((now) => ({ ...now, [field.id]: value }))}
-            dropped={forget.includes(field.id)}
-            onDrop={(drop) =>
-              setForget((now) => (drop ? [...now, field.id] : now.filter((id) => id !== field.id)))
+            onChange={(value) => setValues((current) => ({ ...current, [field.id]: value }))}
+            isDeleted={deletedSecrets.includes(field.id)}
+            onDeleteChange={(isDeleted) =>
+              setDeletedSecrets((current) =>
+                isDeleted ? [...current, field.id] : current.filter((id) => id !== field.id),
+              )
             }
           />
         ))
@@ -83,24 +92,24 @@ export function ChannelForm({ view, before, onDone, onCancel }: Props) {
   )
 }
 
-interface ValueProps {
+interface InputProps {
   readonly field: ChannelField
-  /** The server has one, and does not tell it. */
-  readonly kept: boolean
+  /** The server has a secret for this field and does not return it. */
+  readonly hasSavedSecret: boolean
   readonly value: string
-  readonly dropped: boolean
+  readonly isDeleted: boolean
   readonly onChange: (value: string) => void
-  readonly onDrop: (drop: boolean) => void
+  readonly onDeleteChange: (isDeleted: boolean) => void
 }
 
-function Value({ field, kept, value, dropped, onChange, onDrop }: ValueProps) {
+function ChannelInput({ field, hasSavedSecret, value, isDeleted, onChange, onDeleteChange }: InputProps) {
   const { label, choices, secret, optional, hint, example } = field
   if (choices) {
     return (
       <Select
         label={label}
         value={value || (choices[0] ?? '')}
-        options={choices.map((each) => [each, each] as const)}
+        options={choices.map((option) => [option, option] as const)}
         onChange={onChange}
       />
     )
@@ -108,24 +117,21 @@ function Value({ field, kept, value, dropped, onChange, onDrop }: ValueProps) {
   return (
     <>
       <Field
-        label={optional ? `${label}, if it wants one` : label}
+        label={optional ? `${label} (optional)` : label}
         type={secret ? 'password' : 'text'}
         value={value}
         onChange={(event) => onChange(event.target.value)}
         className="mono-field"
         placeholder={example ?? undefined}
-        hint={kept ? 'Empty keeps the one that is there.' : hint}
+        hint={hasSavedSecret ? 'Leave empty to keep the saved value.' : hint}
         maxLength={1_000}
         autoComplete="off"
         autoCapitalize="none"
         spellCheck={false}
-        required={!optional && !kept}
+        required={!optional && !hasSavedSecret}
       />
-      {kept && optional && (
-        <label className="tick">
-          <input type="checkbox" checked={dropped} onChange={(event) => onDrop(event.target.checked)} />
-          <span>Delete the one that is there.</span>
-        </label>
+      {hasSavedSecret && optional && (
+        <Checkbox label="Delete the saved value" checked={isDeleted} onChange={onDeleteChange} />
       )}
     </>
   )

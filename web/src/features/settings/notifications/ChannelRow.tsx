@@ -1,47 +1,47 @@
-import { testChannel } from './api.ts'
 import type { ChannelView } from '../../../contract/rest.gen.ts'
 import { formatMilliseconds, formatTimestamp } from '../../../lib/format.ts'
 import { IntegrationRow } from '../IntegrationRow.tsx'
+import { testChannel } from './api.ts'
 
 interface Props {
   readonly channel: ChannelView
   readonly title: string
-  readonly admin: boolean
+  readonly isAdmin: boolean
   readonly onEdit: () => void
   readonly onRemove: () => void
-  readonly onTried: () => void
+  readonly onTested: () => void
 }
 
-const faceOf = ({ last }: ChannelView) => {
+const getStatusIcon = ({ last }: ChannelView) => {
   if (last === null) {
-    return { shape: 'ring', tone: 'off', label: 'not used yet' } as const
+    return { shape: 'ring', tone: 'off', label: 'Not used yet' } as const
   }
   return last.taken
-    ? ({ shape: 'disc', tone: 'good', label: 'works' } as const)
-    : ({ shape: 'triangle', tone: 'warn', label: 'does not work' } as const)
+    ? ({ shape: 'disc', tone: 'good', label: 'Working' } as const)
+    : ({ shape: 'triangle', tone: 'warn', label: 'Failing' } as const)
 }
 
-async function test(id: number): Promise<string> {
-  const answer = await testChannel(id)
-  return `Sent in ${formatMilliseconds(answer.milliseconds)}. The other side said: ${answer.said}`
+async function sendTest(id: number): Promise<string> {
+  const result = await testChannel(id)
+  return `Sent in ${formatMilliseconds(result.milliseconds)}. Response: ${result.said}`
 }
 
-export function ChannelRow({ channel, title, admin, onEdit, onRemove, onTried }: Props) {
+export function ChannelRow({ channel, title, isAdmin, onEdit, onRemove, onTested }: Props) {
   const { id, name, values, last } = channel
   return (
     <IntegrationRow
       name={name}
-      icon={faceOf(channel)}
+      icon={getStatusIcon(channel)}
       tag={title}
       description={[values.to ?? values.topic ?? values.chat, values.host ?? values.url]
         .filter(Boolean)
         .join(' · ')}
       lastError={last && !last.taken ? `${formatTimestamp(last.at)}: ${last.said}` : null}
       busyLabel="Sending…"
-      onTest={admin ? async () => ({ text: await test(id), hasWarnings: false }) : undefined}
-      onEdit={admin ? onEdit : undefined}
-      onRemove={admin ? onRemove : undefined}
-      onTested={onTried}
+      onTest={isAdmin ? async () => ({ text: await sendTest(id), hasWarnings: false }) : undefined}
+      onEdit={isAdmin ? onEdit : undefined}
+      onRemove={isAdmin ? onRemove : undefined}
+      onTested={onTested}
     />
   )
 }

@@ -1,45 +1,42 @@
+import { useMutation, useQueryClient } from '@tanstack/react-query'
 import { useState } from 'react'
-import { updateHeartbeat, updateNotificationSettings } from './api.ts'
-import type { HeartbeatView, NotificationSettings } from '../../../contract/rest.gen.ts'
-import { useOrder } from '../../../hooks/useOrder.ts'
-import { formatTimestamp } from '../../../lib/format.ts'
 import { Field } from '../../../components/Field.tsx'
 import { Form } from '../../../components/Form.tsx'
+import { Panel } from '../../../components/Panel.tsx'
 import { StatusIcon } from '../../../components/StatusIcon.tsx'
+import type { HeartbeatView, NotificationSettings } from '../../../contract/rest.gen.ts'
+import { formatTimestamp } from '../../../lib/format.ts'
+import { updateHeartbeat, updateNotificationSettings } from './api.ts'
 
 interface Props {
   readonly heartbeat: HeartbeatView
   readonly settings: NotificationSettings
-  readonly onChange: () => void
 }
 
-/** Somebody outside notices when this server itself is dead. */
-export function HeartbeatForm({ heartbeat, settings, onChange }: Props) {
-  const { busy, refusal, run } = useOrder()
+/** Configures the heartbeat that lets an external service detect a Jarvis outage. */
+export function HeartbeatForm({ heartbeat, settings }: Props) {
+  const client = useQueryClient()
   const [address, setAddress] = useState('')
   const [minutes, setMinutes] = useState(String(settings.heartbeatMinutes))
   const { isSet, last } = heartbeat
-  const save = (to: string | null | undefined) =>
-    run(async () => {
+  const save = useMutation({
+    // Undefined keeps the saved URL and null removes it.
+    mutationFn: async (url: string | null | undefined) => {
       if (Number(minutes) !== settings.heartbeatMinutes) {
         await updateNotificationSettings({ ...settings, heartbeatMinutes: Number(minutes) })
       }
-      if (to !== undefined) {
-        await updateHeartbeat(to)
+      if (url !== undefined) {
+        await updateHeartbeat(url)
       }
-    }).then((ok) => {
-      if (!ok) {
-        return
-      }
-      setAddress('')
-      onChange()
-    })
+    },
+    onSuccess: () => setAddress(''),
+    onSettled: () => client.invalidateQueries({ queryKey: ['notifications'] }),
+  })
   return (
-    <section className="settings-block">
-      <h2>Heartbeat (dead-man’s switch)</h2>
-      <p>
-        A service such as Healthchecks or Uptime Kuma gives you an address that has to be called every few
-        minutes, and tells you when nobody calls any more.
+    <Panel title="Heartbeat (dead-man’s switch)">
+      <p className="dim">
+        Jarvis calls a URL from a service such as Healthchecks or Uptime Kuma. The service alerts you when the
+        calls stop.
       </p>
       {last && (
         <p role="status">
@@ -48,34 +45,39 @@ export function HeartbeatForm({ heartbeat, settings, onChange }: Props) {
         </p>
       )}
       <Form
-        submitLabel="Save the address"
+        submitLabel="Save heartbeat"
         busyLabel="Saving…"
-        busy={busy}
+        busy={save.isPending}
         canSubmit={address !== '' || Number(minutes) !== settings.heartbeatMinutes}
-        error={refusal}
-        onSubmit={() => save(address.trim() || undefined)}
+        error={save.error}
+        onSubmit={() => save.mutate(address.trim() || undefined)}
         extraActions={
           isSet && (
-            <button type="button" className="btn btn-danger" disabled={busy} onClick={() => void save(null)}>
-              Stop calling it
+            <button
+              type="button"
+              className="btn btn-danger"
+              disabled={save.isPending}
+              onClick={() => save.mutate(null)}
+            >
+              Disable heartbeat
             </button>
           )
         }
       >
-        <div className="entry-pair">
+        <div className="field-row">
           <Field
-            label="Address to call"
+            label="Heartbeat URL"
             type="password"
             value={address}
             onChange={(event) => setAddress(event.target.value)}
             className="mono-field"
             placeholder="https://hc-ping.com/…"
-            hint={isSet ? 'Empty keeps the one that is there.' : 'Whoever knows it could call it too.'}
+            hint={isSet ? 'Leave empty to keep the saved URL.' : 'Keep this URL secret.'}
             autoComplete="off"
             spellCheck={false}
           />
           <Field
-            label="Every, in minutes"
+            label="Interval (minutes)"
             type="number"
             min={1}
             max={1_440}
@@ -85,6 +87,6 @@ export function HeartbeatForm({ heartbeat, settings, onChange }: Props) {
           />
         </div>
       </Form>
-    </section>
+    </Panel>
   )
 }

@@ -1,11 +1,11 @@
-import { cleanup, fireEvent, render, screen, within } from '@testing-library/react'
+import { cleanup, fireEvent, screen, within } from '@testing-library/react'
 import { afterEach, beforeEach, expect, it, vi } from 'vitest'
 import { mockFetch, problemResponse } from '../../../../tests/support/mockFetch.ts'
-import { forgetAnswers } from '../../../hooks/answers.ts'
+import { renderWithProviders } from '../../../../tests/support/render.tsx'
 import { useSessionStore } from '../../auth/store.ts'
 import NotificationSettings from './NotificationSettings.tsx'
 
-const field = (id: string, label: string, more = {}) => ({
+const field = (id: string, label: string, overrides = {}) => ({
   id,
   label,
   secret: false,
@@ -14,7 +14,7 @@ const field = (id: string, label: string, more = {}) => ({
   hint: null,
   example: null,
   choices: null,
-  ...more,
+  ...overrides,
 })
 const gotify = {
   id: 3,
@@ -66,7 +66,6 @@ const type = (label: string, value: string) =>
   fireEvent.change(screen.getByLabelText(label), { target: { value } })
 
 beforeEach(() => {
-  forgetAnswers()
   useSessionStore.setState({ role: 'admin' })
 })
 afterEach(() => {
@@ -74,23 +73,27 @@ afterEach(() => {
   vi.unstubAllGlobals()
 })
 
-it('a channel is asked for what its kind wants, and a kept secret need not be given again', async () => {
-  const asked = mockFetch({
+it('edits a channel without asking for its saved secret', async () => {
+  const requests = mockFetch({
     'GET /api/notifications': { status: 200, body: view(gotify) },
     'GET /api/notifications/deliveries': { status: 200, body: [] },
     'PUT /api/notifications/channels/3': { status: 200, body: view(gotify) },
-    'POST /api/notifications/channels/3/test': problemResponse(422, 'CHANNEL_REFUSED', 'gotify.lan refused it.'),
+    'POST /api/notifications/channels/3/test': problemResponse(
+      422,
+      'CHANNEL_REFUSED',
+      'gotify.lan refused it.',
+    ),
   })
-  render(<NotificationSettings />)
+  renderWithProviders(<NotificationSettings />)
   expect(await screen.findByText(/HTTP 401 Unauthorized/)).toBeTruthy()
   press('Test Phone')
   expect((await screen.findByRole('alert')).textContent).toContain('gotify.lan refused it.')
   press('Edit Phone')
   expect(screen.getByLabelText<HTMLInputElement>('Application token').required).toBe(false)
-  type('Name', 'Old phone')
+  type('Display name', 'Old phone')
   fireEvent.click(within(screen.getByRole('dialog')).getByRole('button', { name: 'Save' }))
   await vi.waitFor(() => expect(screen.queryByRole('dialog')).toBeNull())
-  expect(asked.find(({ method }) => method === 'PUT')?.body).toEqual({
+  expect(requests.find(({ method }) => method === 'PUT')?.body).toEqual({
     kind: 'gotify',
     name: 'Old phone',
     values: { url: 'https://gotify.lan' },
@@ -98,29 +101,29 @@ it('a channel is asked for what its kind wants, and a kept secret need not be gi
   })
 })
 
-it('a route gets its quiet hours and channels in the order in which they were ticked', async () => {
-  const asked = mockFetch({
+it('saves quiet hours and the channels in the order of selection', async () => {
+  const requests = mockFetch({
     'GET /api/notifications': { status: 200, body: view(gotify, { ...gotify, id: 4, name: 'Mail' }) },
     'GET /api/notifications/deliveries': { status: 200, body: [] },
     'PUT /api/notifications/settings': { status: 200, body: view(gotify) },
   })
-  render(<NotificationSettings />)
+  renderWithProviders(<NotificationSettings />)
   fireEvent.click(await screen.findByRole('button', { name: 'Edit Everything' }))
   fireEvent.click(screen.getByRole('checkbox', { name: 'Mail' }))
   fireEvent.click(screen.getByRole('checkbox', { name: 'Phone' }))
-  fireEvent.click(screen.getByRole('checkbox', { name: /Only the first/ }))
+  fireEvent.click(screen.getByRole('checkbox', { name: /first working channel/ }))
   type('Quiet from', '22:00')
   type('Quiet until', '07:00')
   fireEvent.click(within(screen.getByRole('dialog')).getByRole('button', { name: 'Save' }))
   await vi.waitFor(() => expect(screen.queryByRole('dialog')).toBeNull())
   const changed = { channels: [4, 3], firstOnly: true, quietFrom: '22:00:00', quietTo: '07:00:00' }
-  expect(asked.find(({ method }) => method === 'PUT')?.body).toEqual({
+  expect(requests.find(({ method }) => method === 'PUT')?.body).toEqual({
     ...settings,
     routes: [{ ...route, ...changed }],
   })
 })
 
-it('an operator sees what was sent, and changes nothing', async () => {
+it('shows an operator the delivery log without edit buttons', async () => {
   useSessionStore.setState({ role: 'operator' })
   mockFetch({
     'GET /api/notifications': { status: 200, body: view(gotify) },
@@ -141,9 +144,9 @@ it('an operator sees what was sent, and changes nothing', async () => {
       ],
     },
   })
-  render(<NotificationSettings />)
+  renderWithProviders(<NotificationSettings />)
   const link = await screen.findByRole('link', { name: 'Critical: web crashed' })
   expect(link.getAttribute('href')).toBe('/incidents/i1')
-  expect(screen.getByRole('img', { name: 'sent' })).toBeTruthy()
+  expect(screen.getByRole('img', { name: 'Sent' })).toBeTruthy()
   expect(screen.queryByRole('button', { name: /Test|Edit|Remove|Add|Save/ })).toBeNull()
 })

@@ -1,130 +1,124 @@
-import { type ComponentProps, useState } from 'react'
-import type { NotificationRoute, NotificationsView } from '../../../contract/rest.gen.ts'
+import { useState } from 'react'
+import { Checkbox } from '../../../components/Checkbox.tsx'
 import { Field } from '../../../components/Field.tsx'
 import { Form } from '../../../components/Form.tsx'
 import { Select } from '../../../components/Select.tsx'
+import type { NotificationRoute, NotificationsView } from '../../../contract/rest.gen.ts'
 import { toTimeOfDay } from './timeOfDay.ts'
 
 interface Props {
   readonly view: NotificationsView
-  readonly before: NotificationRoute
+  readonly initialRoute: NotificationRoute
   readonly busy: boolean
-  readonly refusal: ComponentProps<typeof Form>['error']
+  readonly error: unknown
   readonly onSave: (route: NotificationRoute) => void
   readonly onCancel: () => void
 }
 
-const listOf = (text: string) => text.split(/[\s,;]+/).filter(Boolean)
+const MESSAGE_TYPES = [
+  ['approvals', 'Approval requests'],
+  ['digest', 'Daily digest'],
+  ['visitors', 'Recognized visitors'],
+] as const
 
-export function RouteForm({ view, before, busy, refusal, onSave, onCancel }: Props) {
-  const [route, setRoute] = useState(before)
-  const [clusters, setClusters] = useState(before.clusters.join(', '))
-  const [tags, setTags] = useState(before.tags.join(', '))
-  const set = (change: Partial<NotificationRoute>) => setRoute((now) => ({ ...now, ...change }))
-  const ticks = [
-    ['approvals', 'What waits for a person'],
-    ['digest', 'The daily digest'],
-    ['visitors', 'Visitors whom a camera recognizes'],
-  ] as const
-  const toggle = (id: number, on: boolean) =>
-    set({ channels: on ? [...route.channels, id] : route.channels.filter((each) => each !== id) })
+const parseList = (text: string) => text.split(/[\s,;]+/).filter(Boolean)
+
+export function RouteForm({ view, initialRoute, busy, error, onSave, onCancel }: Props) {
+  const [route, setRoute] = useState(initialRoute)
+  const [clusters, setClusters] = useState(initialRoute.clusters.join(', '))
+  const [tags, setTags] = useState(initialRoute.tags.join(', '))
+  const updateRoute = (change: Partial<NotificationRoute>) =>
+    setRoute((current) => ({ ...current, ...change }))
+  const toggleChannel = (id: number, checked: boolean) =>
+    updateRoute({
+      channels: checked ? [...route.channels, id] : route.channels.filter((channelId) => channelId !== id),
+    })
   return (
     <Form
       submitLabel="Save"
       busyLabel="Saving…"
       busy={busy}
-      error={refusal ?? null}
-      onSubmit={() => onSave({ ...route, clusters: listOf(clusters), tags: listOf(tags) })}
+      error={error}
+      onSubmit={() => onSave({ ...route, clusters: parseList(clusters), tags: parseList(tags) })}
       onCancel={onCancel}
     >
       <Field
         label="Name"
         value={route.name}
-        onChange={(event) => set({ name: event.target.value })}
+        onChange={(event) => updateRoute({ name: event.target.value })}
         maxLength={60}
         required
       />
       <Select
-        label="Problems"
+        label="Severity"
         value={route.atLeast}
         options={[
-          ['warning', 'warnings and what is critical'],
-          ['critical', 'only what is critical'],
+          ['warning', 'Warning and critical'],
+          ['critical', 'Critical only'],
         ]}
-        onChange={(atLeast) => set({ atLeast: atLeast === 'critical' ? 'critical' : 'warning' })}
+        onChange={(atLeast) => updateRoute({ atLeast: atLeast === 'critical' ? 'critical' : 'warning' })}
       />
-      {ticks.map(([id, words]) => (
-        <label key={id} className="tick">
-          <input
-            type="checkbox"
-            checked={route[id]}
-            onChange={(event) => set({ [id]: event.target.checked })}
-          />
-          <span>{words}</span>
-        </label>
+      {MESSAGE_TYPES.map(([id, label]) => (
+        <Checkbox
+          key={id}
+          label={label}
+          checked={route[id]}
+          onChange={(checked) => updateRoute({ [id]: checked })}
+        />
       ))}
-      <div className="entry-pair">
+      <div className="field-row">
         <Field
-          label="Only clusters"
+          label="Cluster IDs"
           value={clusters}
           onChange={(event) => setClusters(event.target.value)}
-          placeholder="all"
-          hint="By their keys."
+          placeholder="All clusters"
+          hint="Comma-separated"
         />
         <Field
-          label="Only guests with a tag"
+          label="Guest tags"
           value={tags}
           onChange={(event) => setTags(event.target.value)}
-          placeholder="any"
+          placeholder="Any tag"
+          hint="Comma-separated"
         />
       </div>
       <fieldset className="route-channels">
-        <legend>To</legend>
-        <p className="entry-hint">In the order in which you tick them; none means every channel.</p>
-        {view.channels.map(({ id, name }) => (
-          <label key={id} className="tick">
-            <input
-              type="checkbox"
-              checked={route.channels.includes(id)}
-              onChange={(event) => toggle(id, event.target.checked)}
+        <legend>Channels</legend>
+        <p className="entry-hint">Channels are used in the order you select them. Select none to use all.</p>
+        {view.channels.map(({ id, name }) => {
+          const position = route.channels.indexOf(id) + 1
+          return (
+            <Checkbox
+              key={id}
+              label={position > 0 && route.channels.length > 1 ? `${name} (${position})` : name}
+              checked={position > 0}
+              onChange={(checked) => toggleChannel(id, checked)}
             />
-            <span>
-              {name}
-              {route.channels.length > 1 &&
-                route.channels.includes(id) &&
-                ` (${route.channels.indexOf(id) + 1})`}
-            </span>
-          </label>
-        ))}
-        <label className="tick">
-          <input
-            type="checkbox"
-            checked={route.firstOnly}
-            onChange={(event) => set({ firstOnly: event.target.checked })}
-          />
-          <span>Only the first, and the next ones while it fails.</span>
-        </label>
+          )
+        })}
+        <Checkbox
+          label="Use only the first working channel"
+          checked={route.firstOnly}
+          onChange={(firstOnly) => updateRoute({ firstOnly })}
+        />
       </fieldset>
-      <div className="entry-pair">
+      <div className="field-row">
         {(['quietFrom', 'quietTo'] as const).map((end) => (
           <Field
             key={end}
             label={end === 'quietFrom' ? 'Quiet from' : 'Quiet until'}
             type="time"
             value={route[end]?.slice(0, 5) ?? ''}
-            onChange={(event) => set({ [end]: toTimeOfDay(event.target.value) })}
+            onChange={(event) => updateRoute({ [end]: toTimeOfDay(event.target.value) })}
             required={route.quietFrom !== null || route.quietTo !== null}
           />
         ))}
       </div>
-      <label className="tick">
-        <input
-          type="checkbox"
-          checked={route.criticalPasses}
-          onChange={(event) => set({ criticalPasses: event.target.checked })}
-        />
-        <span>What is critical is told in quiet hours too.</span>
-      </label>
+      <Checkbox
+        label="Send critical alerts during quiet hours"
+        checked={route.criticalPasses}
+        onChange={(criticalPasses) => updateRoute({ criticalPasses })}
+      />
     </Form>
   )
 }

@@ -1,17 +1,13 @@
-import { updateNotificationSettings } from './api.ts'
-import type { NotificationRoute, NotificationsView } from '../../../contract/rest.gen.ts'
-import { useOrder } from '../../../hooks/useOrder.ts'
-import { useDraft } from '../../auth/useDraft.ts'
-import { TitledDialog } from '../../../components/TitledDialog.tsx'
 import { ErrorMessage } from '../../../components/ErrorMessage.tsx'
+import { Panel } from '../../../components/Panel.tsx'
+import { TitledDialog } from '../../../components/TitledDialog.tsx'
+import type { NotificationRoute, NotificationsView } from '../../../contract/rest.gen.ts'
+import { useDraft } from '../../auth/useDraft.ts'
+import { RowButton } from '../RowButton.tsx'
 import { RouteForm } from './RouteForm.tsx'
+import { useSaveSettings } from './useSaveSettings.ts'
 
-interface Props {
-  readonly view: NotificationsView
-  readonly onChange: () => void
-}
-
-const blank: NotificationRoute = {
+const NEW_ROUTE: NotificationRoute = {
   name: '',
   atLeast: 'warning',
   approvals: true,
@@ -26,82 +22,86 @@ const blank: NotificationRoute = {
   criticalPasses: true,
 }
 
-/** What a route does, in one line. */
-function wordsOf(route: NotificationRoute, { channels }: NotificationsView): string {
-  const names = route.channels.flatMap((id) => channels.find((each) => each.id === id)?.name ?? [])
-  const what = [
-    route.atLeast === 'critical' ? 'critical problems' : 'problems',
+function describeRoute(route: NotificationRoute, { channels }: NotificationsView): string {
+  const names = route.channels.flatMap((id) => channels.find((channel) => channel.id === id)?.name ?? [])
+  const messageTypes = [
+    route.atLeast === 'critical' ? 'Critical problems' : 'Problems',
     ...(route.approvals ? ['approvals'] : []),
-    ...(route.digest ? ['the digest'] : []),
+    ...(route.digest ? ['daily digest'] : []),
     ...(route.visitors ? ['visitors'] : []),
   ]
+  const separator = route.firstOnly ? ', failover to ' : ', '
   return [
-    what.join(', '),
-    ...(route.clusters.length > 0 ? [`of ${route.clusters.join(', ')}`] : []),
+    messageTypes.join(', '),
+    ...(route.clusters.length > 0 ? [`in ${route.clusters.join(', ')}`] : []),
     ...(route.tags.length > 0 ? [`tagged ${route.tags.join(', ')}`] : []),
-    `to ${names.length > 0 ? names.join(route.firstOnly ? ', else ' : ', ') : 'every channel'}`,
-    ...(route.quietFrom ? [`quiet ${route.quietFrom.slice(0, 5)}–${route.quietTo?.slice(0, 5)}`] : []),
+    `to ${names.length > 0 ? names.join(separator) : 'all channels'}`,
+    ...(route.quietFrom ? [`quiet hours ${route.quietFrom.slice(0, 5)}–${route.quietTo?.slice(0, 5)}`] : []),
   ].join(' · ')
 }
 
-/** Which channels hear of what, and when they are left in peace. */
-export function RouteList({ view, onChange }: Props) {
-  const [asking, setAsking] = useDraft<number | null>('route', null)
-  const { busy, refusal, run } = useOrder()
+export function RouteList({ view }: { readonly view: NotificationsView }) {
+  const [editedIndex, setEditedIndex] = useDraft<number | null>('route', null)
+  const save = useSaveSettings()
   const { routes } = view.settings
-  const save = (next: readonly NotificationRoute[]) =>
-    run(async () => void (await updateNotificationSettings({ ...view.settings, routes: next }))).then((ok) => {
-      if (!ok) {
-        return
-      }
-      setAsking(null)
-      onChange()
-    })
+  const edit = (index: number | null) => {
+    save.reset()
+    setEditedIndex(index)
+  }
+  const saveRoutes = (changed: readonly NotificationRoute[]) =>
+    save.mutate({ ...view.settings, routes: changed }, { onSuccess: () => setEditedIndex(null) })
+  const addButton = (
+    <button type="button" className="btn btn-small" onClick={() => edit(routes.length)}>
+      Add rule
+    </button>
+  )
   return (
-    <section className="settings-block">
-      <h2>Who hears of what</h2>
-      <ul className="rows" aria-label="Routes">
-        {routes.map((route, i) => (
+    <Panel title="Routing rules" actions={addButton}>
+      <ul className="rows" aria-label="Routing rules">
+        {routes.map((route, index) => (
           <li key={route.name}>
             <div className="row-main">
               <b>{route.name}</b>
-              <span className="row-about">{wordsOf(route, view)}</span>
+              <span className="row-about">{describeRoute(route, view)}</span>
             </div>
             <div className="row-buttons">
-              <button type="button" className="btn" disabled={busy} onClick={() => setAsking(i)}>
-                Edit<span className="sr-only"> {route.name}</span>
-              </button>
-              <button
-                type="button"
-                className="btn btn-danger"
-                disabled={busy}
-                onClick={() => void save(routes.filter((_, each) => each !== i))}
-              >
-                Remove<span className="sr-only"> {route.name}</span>
-              </button>
+              <RowButton
+                label="Edit"
+                subject={route.name}
+                disabled={save.isPending}
+                onClick={() => edit(index)}
+              />
+              <RowButton
+                label="Remove"
+                subject={route.name}
+                danger
+                disabled={save.isPending}
+                onClick={() => saveRoutes(routes.filter((other) => other !== route))}
+              />
             </div>
           </li>
         ))}
       </ul>
-      {routes.length === 0 && <p className="row-about">Nobody hears of anything.</p>}
-      <div className="form-buttons">
-        <button type="button" className="btn" onClick={() => setAsking(routes.length)}>
-          Add a route
-        </button>
-      </div>
-      {asking === null && <ErrorMessage error={refusal} />}
-      {asking !== null && (
-        <TitledDialog title={routes[asking]?.name ?? 'Add a route'} onClose={() => setAsking(null)}>
+      {routes.length === 0 && <p className="text-warn">No routing rules. No notifications are sent.</p>}
+      {editedIndex === null ? (
+        <ErrorMessage error={save.error} />
+      ) : (
+        <TitledDialog
+          title={routes[editedIndex] ? 'Edit routing rule' : 'Add routing rule'}
+          onClose={() => edit(null)}
+        >
           <RouteForm
             view={view}
-            before={routes[asking] ?? blank}
-            busy={busy}
-            refusal={refusal}
-            onSave={(route) => void save([...routes.slice(0, asking), route, ...routes.slice(asking + 1)])}
-            onCancel={() => setAsking(null)}
+            initialRoute={routes[editedIndex] ?? NEW_ROUTE}
+            busy={save.isPending}
+            error={save.error}
+            onSave={(route) =>
+              saveRoutes([...routes.slice(0, editedIndex), route, ...routes.slice(editedIndex + 1)])
+            }
+            onCancel={() => edit(null)}
           />
         </TitledDialog>
       )}
-    </section>
+    </Panel>
   )
 }

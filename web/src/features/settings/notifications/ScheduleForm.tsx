@@ -1,88 +1,86 @@
 import { useState } from 'react'
-import { updateNotificationSettings } from './api.ts'
-import type { NotificationSettings } from '../../../contract/rest.gen.ts'
-import { useOrder } from '../../../hooks/useOrder.ts'
 import { Field } from '../../../components/Field.tsx'
 import { Form } from '../../../components/Form.tsx'
+import { Panel } from '../../../components/Panel.tsx'
+import type { NotificationSettings } from '../../../contract/rest.gen.ts'
 import { toTimeOfDay } from './timeOfDay.ts'
+import { useSaveSettings } from './useSaveSettings.ts'
 
 interface Props {
   readonly settings: NotificationSettings
-  readonly onChange: () => void
 }
 
-/** When people hear of things, and where the links in messages lead. */
-export function ScheduleForm({ settings, onChange }: Props) {
-  const { busy, refusal, run } = useOrder()
+/** Notification timing and the base URL of links in messages. */
+export function ScheduleForm({ settings }: Props) {
+  const save = useSaveSettings()
   const [draft, setDraft] = useState(settings)
-  const set = (change: Partial<NotificationSettings>) => setDraft((now) => ({ ...now, ...change }))
+  const updateDraft = (change: Partial<NotificationSettings>) =>
+    setDraft((current) => ({ ...current, ...change }))
   const zone = Intl.DateTimeFormat().resolvedOptions().timeZone
-  const send = () => run(async () => void (await updateNotificationSettings(draft))).then((ok) => ok && onChange())
   return (
-    <section className="settings-block">
-      <h2>Times and links</h2>
+    <Panel title="Schedule and links">
       <Form
-        submitLabel="Save the times"
+        submitLabel="Save schedule"
         busyLabel="Saving…"
-        busy={busy}
+        busy={save.isPending}
         canSubmit={JSON.stringify(draft) !== JSON.stringify(settings)}
-        error={refusal}
-        onSubmit={send}
+        error={save.error}
+        onSubmit={() => save.mutate(draft)}
       >
-        <div className="entry-pair">
+        <div className="field-row">
           <Field
-            label="Daily digest at"
+            label="Daily digest time"
             type="time"
             value={draft.digestAt?.slice(0, 5) ?? ''}
-            onChange={(event) => set({ digestAt: toTimeOfDay(event.target.value) })}
-            hint="Empty for none."
+            onChange={(event) => updateDraft({ digestAt: toTimeOfDay(event.target.value) })}
+            hint="Leave empty to send no digest."
           />
           <Field
             label="Time zone"
             value={draft.timeZone ?? ''}
-            onChange={(event) => set({ timeZone: event.target.value || null })}
+            onChange={(event) => updateDraft({ timeZone: event.target.value || null })}
             placeholder={zone}
-            hint={`Yours is ${zone}. Empty for that of the server.`}
+            hint={`Your browser uses ${zone}. Leave empty to use the server’s time zone.`}
             maxLength={64}
             autoComplete="off"
             spellCheck={false}
           />
         </div>
-        <div className="entry-pair">
+        <div className="field-row">
           <Field
-            label="Wait for the outcome, in seconds"
+            label="Grouping delay (seconds)"
             type="number"
             min={0}
             max={600}
             value={draft.groupSeconds}
-            onChange={(event) => set({ groupSeconds: Number(event.target.value) })}
-            hint="So that one mail tells of a crash and its end."
+            onChange={(event) => updateDraft({ groupSeconds: Number(event.target.value) })}
+            hint="Lets one e-mail report both a problem and its resolution."
             required
           />
           <Field
-            label="Remind after, in hours"
+            label="Reminder interval (hours)"
             type="number"
             min={0}
             max={168}
             value={draft.reminderHours}
-            onChange={(event) => set({ reminderHours: Number(event.target.value) })}
-            hint="Of what lasts and nobody has taken on; 0 for never."
+            onChange={(event) => updateDraft({ reminderHours: Number(event.target.value) })}
+            hint="Repeat unacknowledged alerts (0 = never)"
             required
           />
         </div>
         <Field
-          label="Address of this server"
+          label="Jarvis URL"
           value={draft.address ?? ''}
-          onChange={(event) => set({ address: event.target.value || null })}
+          onChange={(event) => updateDraft({ address: event.target.value || null })}
           className="mono-field"
           placeholder={location.origin}
-          hint="Where the links in messages lead: as your phone reaches it."
+          hint="Used for links in messages. Enter a URL that your phone can reach."
           inputMode="url"
           autoComplete="off"
           autoCapitalize="none"
           spellCheck={false}
         />
       </Form>
-    </section>
+    </Panel>
   )
 }

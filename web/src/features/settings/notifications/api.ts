@@ -4,11 +4,11 @@ import type {
   NotificationSettings,
   NotificationsView,
 } from '../../../contract/rest.gen.ts'
-import { buildPath } from '../../../lib/urlPath.ts'
 import { request } from '../../../lib/request.ts'
+import { buildPath } from '../../../lib/urlPath.ts'
 
-/** Another server may think for a while before it refuses. */
-const PATIENCE = 45_000
+/** A mail or chat service can take a long time to reject a message. */
+const TEST_TIMEOUT_MS = 45_000
 
 export interface ChannelDraft {
   readonly kind: string
@@ -21,7 +21,7 @@ export const getNotifications = (): Promise<NotificationsView> => request('/api/
 
 export const getDeliveries = (): Promise<readonly DeliveryView[]> => request('/api/notifications/deliveries')
 
-/** Adds the channel, or changes the one of that id. */
+/** Creates a channel if `id` is null, otherwise updates it. */
 export const saveChannel = (id: number | null, channel: ChannelDraft): Promise<NotificationsView> =>
   id === null
     ? request('/api/notifications/channels', { method: 'POST', body: channel })
@@ -33,7 +33,7 @@ export const deleteChannel = (id: number): Promise<NotificationsView> =>
 export const testChannel = (id: number): Promise<ChannelTestResult> =>
   request(buildPath('api', 'notifications', 'channels', String(id), 'test'), {
     method: 'POST',
-    timeoutMs: PATIENCE,
+    timeoutMs: TEST_TIMEOUT_MS,
   })
 
 export const updateNotificationSettings = (settings: NotificationSettings): Promise<NotificationsView> =>

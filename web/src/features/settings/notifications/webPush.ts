@@ -4,31 +4,31 @@ const base64url = (bytes: ArrayBuffer | null): string =>
     .replaceAll('/', '_')
     .replaceAll('=', '')
 
-/** Browsers offer it only to pages that came safely. */
+/** Browsers offer Web Push only in a secure context. */
 export const isPushSupported = (): boolean => 'PushManager' in globalThis && 'serviceWorker' in navigator
 
-/** Lets the server of that key write to this browser; asks the person's leave, so it has to come from a press. */
+/** Subscribes this browser with the server's VAPID key. The permission prompt requires a user gesture. */
 export async function subscribeToPush(key: string): Promise<Record<string, string>> {
   if (!isPushSupported()) {
-    throw new Error('This browser takes messages only from a page that came over HTTPS.')
+    throw new Error(
+      'Push notifications are unavailable. They require HTTPS and a browser that supports Web Push.',
+    )
   }
   if ((await Notification.requestPermission()) !== 'granted') {
-    throw new Error('The browser does not allow notifications of this page; its site settings change that.')
+    throw new Error('Notifications are blocked. Allow them in the browser’s site settings.')
   }
   const worker = await navigator.serviceWorker.ready
-  // One made for another key would be refused.
+  // Subscribing fails while a subscription for another key exists.
   await (await worker.pushManager.getSubscription())?.unsubscribe()
-  const made = await worker.pushManager
+  const subscription = await worker.pushManager
     .subscribe({ userVisibleOnly: true, applicationServerKey: key })
-    .catch((problem: unknown) => {
-      const why = problem instanceof Error ? problem.message : String(problem)
-      throw new Error(
-        `The browser did not register it with its push service, without which nothing reaches it: ${why}`,
-      )
+    .catch((error: unknown) => {
+      const reason = error instanceof Error ? error.message : String(error)
+      throw new Error(`The browser could not register with its push service: ${reason}`)
     })
   return {
-    endpoint: made.endpoint,
-    p256dh: base64url(made.getKey('p256dh')),
-    auth: base64url(made.getKey('auth')),
+    endpoint: subscription.endpoint,
+    p256dh: base64url(subscription.getKey('p256dh')),
+    auth: base64url(subscription.getKey('auth')),
   }
 }

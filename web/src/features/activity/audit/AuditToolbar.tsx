@@ -1,0 +1,62 @@
+import type { ChangeEvent } from 'react'
+import { Field } from '../../../components/Field.tsx'
+import { Select } from '../../../components/Select.tsx'
+import { Toolbar } from '../../../components/Toolbar.tsx'
+import { useTools } from '../../actions/useTools.ts'
+import type { AuditFilter } from './api.ts'
+import { formatToolName, VERDICT_LABELS } from './auditLabels.ts'
+
+interface Props {
+  readonly values: AuditFilter
+  readonly onChange: (values: AuditFilter) => void
+}
+
+const MAX_TEXT_LENGTH = 200
+const VERDICT_OPTIONS = [['', 'All verdicts'] as const, ...Object.entries(VERDICT_LABELS)]
+
+export function AuditToolbar({ values, onChange }: Props) {
+  const toolNames =
+    useTools()
+      .data?.map(({ name }) => name)
+      .sort() ?? []
+  const bind = (name: keyof AuditFilter) => ({
+    value: values[name],
+    onChange: (event: ChangeEvent<HTMLInputElement>) => onChange({ ...values, [name]: event.target.value }),
+  })
+  return (
+    <Toolbar label="Audit filters">
+      <input
+        className="field"
+        type="search"
+        aria-label="User"
+        placeholder="User, key or runbook"
+        maxLength={MAX_TEXT_LENGTH}
+        {...bind('actor')}
+      />
+      <input
+        className="field"
+        type="search"
+        aria-label="Search details"
+        placeholder="Search details"
+        maxLength={MAX_TEXT_LENGTH}
+        {...bind('text')}
+      />
+      <Select
+        label="Action"
+        hideLabel
+        value={values.tool}
+        options={[['', 'All actions'], ...toolNames.map((name) => [name, formatToolName(name)] as const)]}
+        onChange={(tool) => onChange({ ...values, tool })}
+      />
+      <Select
+        label="Verdict"
+        hideLabel
+        value={values.verdict}
+        options={VERDICT_OPTIONS}
+        onChange={(verdict) => onChange({ ...values, verdict })}
+      />
+      <Field label="From" type="date" {...bind('from')} />
+      <Field label="Until" type="date" {...bind('until')} />
+    </Toolbar>
+  )
+}

@@ -1,0 +1,39 @@
+import { cleanup, fireEvent, screen } from '@testing-library/react'
+import { afterEach, beforeEach, expect, it, vi } from 'vitest'
+import { mockFetch } from '../../../../tests/support/mockFetch.ts'
+import { renderWithProviders } from '../../../../tests/support/render.tsx'
+import EventsPage from './EventsPage.tsx'
+import { useEventStore } from './store.ts'
+
+const page = { status: 200, body: { items: [], next: null, newest: 1 } }
+const first = '/api/events?limit=100&cluster=lab&general=true'
+
+beforeEach(() => {
+  useEventStore.setState({ feeds: {}, lastId: null })
+})
+afterEach(() => {
+  cleanup()
+  vi.unstubAllGlobals()
+})
+
+it('requests the selected filters and keeps them in the URL', async () => {
+  const requests = mockFetch({
+    [`GET ${first}`]: page,
+    [`GET ${first}&type=guest`]: page,
+    [`GET ${first}&severity=error&type=guest`]: page,
+  })
+  renderWithProviders(<EventsPage cluster="lab" params={{}} />, { path: '/c/lab/feed' })
+  expect(await screen.findByText('No events')).toBeTruthy()
+  fireEvent.change(screen.getByLabelText('Type'), { target: { value: 'guest' } })
+  expect(await screen.findByText('No matching events')).toBeTruthy()
+  fireEvent.change(screen.getByLabelText('Severity'), { target: { value: 'error' } })
+  await vi.waitFor(() => expect(requests).toHaveLength(3))
+  expect(Object.fromEntries(new URLSearchParams(location.search))).toEqual({
+    severity: 'error',
+    kind: 'guest',
+  })
+  cleanup()
+  renderWithProviders(<EventsPage cluster="lab" params={{}} />)
+  expect(screen.getByLabelText<HTMLSelectElement>('Type').value).toBe('guest')
+  expect(screen.getByLabelText<HTMLSelectElement>('Severity').value).toBe('error')
+})

@@ -1,0 +1,10 @@
+import { useLiveQuery } from '../activity/events/useLiveQuery.ts'
+import { getRunbooks } from '../incidents/api.ts'
+
+export const useRunbooks = (cluster: string) =>
+  useLiveQuery({
+    queryKey: ['runbooks', cluster],
+    queryFn: () => getRunbooks(cluster),
+    cluster,
+    refreshOn: ['incident.', 'monitor.'],
+  })

@@ -1,0 +1,78 @@
+import { Notice } from '../../components/Notice.tsx'
+import { Panel } from '../../components/Panel.tsx'
+import { QueryBoundary } from '../../components/QueryBoundary.tsx'
+import type { Alert } from '../../contract/rest.gen.ts'
+import { formatCount } from '../../lib/format.ts'
+import { useLiveQuery } from '../activity/events/useLiveQuery.ts'
+import { AlertControls } from './AlertControls.tsx'
+import { getAlerts } from './api.ts'
+import { ElapsedTime } from './ElapsedTime.tsx'
+import { targetHref } from './incidentDisplay.ts'
+import { ProblemRow } from './ProblemRow.tsx'
+import { TruncationNote } from './TruncationNote.tsx'
+
+interface Props {
+  readonly cluster: string
+  /** Alerts that are already shown as an open incident. */
+  readonly hiddenIds: ReadonlySet<string>
+}
+
+export function AlertList({ cluster, hiddenIds }: Props) {
+  const alerts = useLiveQuery({
+    queryKey: ['alerts', cluster],
+    queryFn: () => getAlerts(cluster),
+    cluster,
+    refreshOn: ['alert.'],
+  })
+  return (
+    <Panel title="Alerts">
+      <QueryBoundary subject="alerts" query={alerts} lines={2}>
+        {(page) => (
+          <>
+            <TruncationNote cluster={cluster} page={page} counter="alertCount" />
+            {page.trouble !== null && (
+              <Notice title="Alerting is unavailable" tone="bad">
+                <p>{page.trouble}</p>
+              </Notice>
+            )}
+            <RootAlerts scope={cluster} alerts={page.items.filter(({ id }) => !hiddenIds.has(id))} />
+          </>
+        )}
+      </QueryBoundary>
+    </Panel>
+  )
+}
+
+/** Alerts that another alert caused are counted in its row. */
+function RootAlerts({ scope, alerts }: { readonly scope: string; readonly alerts: readonly Alert[] }) {
+  const roots = alerts.filter(({ cause }) => cause === null)
+  if (roots.length === 0) {
+    return <p className="dim">No other alerts</p>
+  }
+  return (
+    <ul>
+      {roots.map((alert) => {
+        const relatedCount = alerts.filter(({ cause }) => cause === alert.id).length
+        return (
+          <ProblemRow
+            key={alert.id}
+            scope={scope}
+            cluster={alert.cluster}
+            severity={alert.severity}
+            summary={alert.summary}
+            href={targetHref(alert.cluster, alert.target)}
+            evidence={alert.why}
+            meta={
+              <>
+                Active for <ElapsedTime since={alert.raisedAt} />
+                {relatedCount > 0 && ` · ${formatCount(relatedCount, 'related alert')}`}
+              </>
+            }
+          >
+            <AlertControls collection="alerts" item={alert} />
+          </ProblemRow>
+        )
+      })}
+    </ul>
+  )
+}

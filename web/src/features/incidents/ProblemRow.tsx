@@ -1,0 +1,57 @@
+import { Link } from '@tanstack/react-router'
+import type { ReactNode } from 'react'
+import { StatusIcon } from '../../components/StatusIcon.tsx'
+import { statusAppearance } from '../../components/statusAppearance.ts'
+import type { Evidence } from '../../contract/rest.gen.ts'
+import { EvidenceList } from './EvidenceList.tsx'
+import { useClusterLabel } from './useClusterLabel.ts'
+
+interface Props {
+  /** The page's cluster. Empty for all clusters. */
+  readonly scope: string
+  readonly cluster: string
+  readonly severity: string
+  readonly summary: string
+  readonly href: string
+  readonly meta: ReactNode
+  readonly evidence?: readonly Evidence[]
+  /** The row's buttons. */
+  readonly children?: ReactNode
+}
+
+/** An incident, alert or finding in a list. */
+export function ProblemRow({
+  scope,
+  cluster,
+  severity,
+  summary,
+  href,
+  meta,
+  evidence = [],
+  children,
+}: Props) {
+  const clusterLabel = useClusterLabel(scope, cluster)
+  return (
+    <li className="problem">
+      <div className="problem-text">
+        <p className="problem-title">
+          <StatusIcon {...statusAppearance(severity)} label={severity} />
+          <Link className="link" to={href}>
+            {summary}
+          </Link>
+        </p>
+        <p className="problem-meta">
+          {clusterLabel && `${clusterLabel} · `}
+          {meta}
+        </p>
+        {evidence.length > 0 && (
+          <details>
+            <summary>Details</summary>
+            <EvidenceList items={evidence} />
+          </details>
+        )}
+      </div>
+      {children && <div className="inline">{children}</div>}
+    </li>
+  )
+}

@@ -1,0 +1,7 @@
+import { useClusterStore } from '../clusters/store.ts'
+
+/** The cluster's name if the page's `scope` covers several clusters, otherwise null. */
+export const useClusterLabel = (scope: string, cluster: string): string | null =>
+  useClusterStore(({ clusters }) =>
+    scope === '' && Object.keys(clusters).length > 1 ? (clusters[cluster]?.header.name ?? cluster) : null,
+  )
