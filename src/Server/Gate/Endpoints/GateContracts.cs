@@ -61,6 +61,9 @@ public sealed record ToolCallResponse
 
     /// <summary>The reason why the call failed, needs approval or has an unknown outcome.</summary>
     public string? Why { get; init; }
+
+    /// <summary>The argument that caused the refusal of a dry run, in snake_case.</summary>
+    public string? Argument { get; init; }
     public ApprovalView? Approval { get; init; }
 
     /// <summary>The progress of a running call, if the tool reports any.</summary>
@@ -230,6 +233,7 @@ public sealed record AuditPage(IReadOnlyList<AuditRowView> Items, long? Next);
 [JsonSerializable(typeof(KillSwitchView))]
 [JsonSerializable(typeof(KillSwitchRequest))]
 [JsonSerializable(typeof(AuditPage))]
+[JsonSerializable(typeof(AuditActionPage))]
 [JsonSerializable(typeof(AuditRowView))]
 [JsonSerializable(typeof(AuditExportEnd))]
 [JsonSerializable(typeof(KeywordView))]
