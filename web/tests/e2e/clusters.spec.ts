@@ -1,8 +1,8 @@
 import { expect, type Page, test } from '@playwright/test'
 import { FastClock } from '../support/clock.ts'
-import { connectCluster, press } from '../support/connect.ts'
-import { ask, resources } from '../support/proxmox.ts'
-import { complaints, live, shownGuests, signIn } from '../support/screen.ts'
+import { clickButton, connectCluster } from '../support/connect.ts'
+import { collectPageErrors, liveIndicator, readGuestList, signIn } from '../support/pageHelpers.ts'
+import { getClusterResources, proxmoxRequest } from '../support/proxmox.ts'
 import { Server, Simulator } from '../support/stack.ts'
 
 test.describe.configure({ mode: 'serial' })
@@ -25,114 +25,117 @@ test.afterAll(async () => {
 })
 
 const NAME = 'only-in-the-west'
-const found = (page: Page) => page.getByRole('listbox', { name: 'Found' }).getByRole('option')
+const searchResults = (page: Page) => page.getByRole('listbox', { name: 'Results' }).getByRole('option')
 
-async function seek(page: Page, words: string) {
+async function search(page: Page, text: string) {
   await page.keyboard.press('Control+k')
-  await expect(page.getByRole('combobox', { name: 'Go to or do' })).toBeFocused()
-  await page.keyboard.type(words)
+  await expect(page.getByRole('combobox', { name: 'Search' })).toBeFocused()
+  await page.keyboard.type(text)
 }
 
-async function same(page: Page, simulator: Simulator) {
-  const truth = (await resources(simulator)).filter(({ type }) => type === 'qemu' || type === 'lxc')
+async function expectGuestsToMatch(page: Page, simulator: Simulator) {
+  const expected = (await getClusterResources(simulator)).filter(
+    ({ type }) => type === 'qemu' || type === 'lxc',
+  )
   await expect(async () => {
-    const shown = [...(await shownGuests(page)).values()]
+    const shown = [...(await readGuestList(page)).values()]
     expect(shown.map(({ vmid, state }) => `${vmid} ${state}`).sort()).toEqual(
-      truth.map(({ vmid, template, status }) => `${vmid} ${template === 1 ? 'template' : status}`).sort(),
+      expected.map(({ vmid, template, status }) => `${vmid} ${template === 1 ? 'template' : status}`).sort(),
     )
-    for (const { vmid, name } of truth) {
+    for (const { vmid, name } of expected) {
       expect(shown.find((row) => row.vmid === String(vmid))?.text).toContain(name)
     }
   }).toPass()
 }
 
-test('two clusters of the same names and numbers are added in the settings and never mixed', async ({
-  page,
-}) => {
-  const wrong = complaints(page)
+test('two clusters with the same node names and guest IDs are added and kept apart', async ({ page }) => {
+  const pageErrors = collectPageErrors(page)
   await signIn(page, server.url, '/settings/clusters')
-  await expect(live(page)).toHaveText('Nothing watched')
+  await expect(liveIndicator(page)).toHaveText('No clusters')
   await connectCluster(page, east, 'East')
   await connectCluster(page, west, 'West')
   expect(Object.keys(east.ready.fingerprints)).toEqual(Object.keys(west.ready.fingerprints))
 
-  const both = (await resources(west)).filter((row) => row.type === 'qemu' && row.template !== 1)
-  const [renamed] = both
-  const crashed = both.find((row) => row !== renamed && row.status === 'running' && !row.hastate)
+  const vms = (await getClusterResources(west)).filter((row) => row.type === 'qemu' && row.template !== 1)
+  const [renamed] = vms
+  const crashed = vms.find((row) => row !== renamed && row.status === 'running' && !row.hastate)
   if (!renamed || !crashed) {
     throw new Error('the cluster has too few guests')
   }
-  await ask(west, 'PUT', `/nodes/${renamed.node}/qemu/${renamed.vmid}/config`, { name: NAME })
-  await west.fault('guest-crash', String(crashed.vmid))
+  await proxmoxRequest(west, 'PUT', `/nodes/${renamed.node}/qemu/${renamed.vmid}/config`, { name: NAME })
+  await west.injectFault('guest-crash', String(crashed.vmid))
 
-  await page.goto(`${server.url}/c/west`)
-  await expect(page.getByRole('listbox', { name: 'Guests' })).toContainText(NAME)
-  await same(page, west)
-  await page.goto(`${server.url}/c/east`)
-  await same(page, east)
-  await expect(page.getByRole('listbox', { name: 'Guests' })).not.toContainText(NAME)
+  await page.goto(`${server.url}/c/west/guests`)
+  await expect(page.getByRole('table', { name: 'Guests' })).toContainText(NAME)
+  await expectGuestsToMatch(page, west)
+  await page.goto(`${server.url}/c/east/guests`)
+  await expectGuestsToMatch(page, east)
+  await expect(page.getByRole('table', { name: 'Guests' })).not.toContainText(NAME)
 
   await page.goto(`${server.url}/c/west/guest/${renamed.vmid}`)
-  await expect(page.locator('.detail h1')).toHaveText(NAME)
+  await expect(page.getByRole('heading', { level: 1 })).toHaveText(NAME)
   await expect(page).toHaveTitle(`${NAME} · West · Jarvis`)
   await page.goto(`${server.url}/c/east/guest/${renamed.vmid}`)
-  await expect(page.locator('.detail h1')).toHaveText(renamed.name ?? '')
+  await expect(page.getByRole('heading', { level: 1 })).toHaveText(renamed.name ?? '')
   await expect(page).toHaveTitle(`${renamed.name} · East · Jarvis`)
 
-  await seek(page, String(crashed.vmid))
-  await expect(found(page).filter({ hasText: `${crashed.vmid} · ${crashed.node} · East` })).toHaveCount(1)
-  await expect(found(page).filter({ hasText: `${crashed.vmid} · ${crashed.node} · West` })).toHaveCount(1)
-  await found(page)
+  await search(page, String(crashed.vmid))
+  await expect(
+    searchResults(page).filter({ hasText: `${crashed.vmid} · ${crashed.node} · East` }),
+  ).toHaveCount(1)
+  await expect(
+    searchResults(page).filter({ hasText: `${crashed.vmid} · ${crashed.node} · West` }),
+  ).toHaveCount(1)
+  await searchResults(page)
     .filter({ hasText: `${crashed.vmid} · ${crashed.node} · West` })
     .click()
   await expect(page).toHaveURL(`${server.url}/c/west/guest/${crashed.vmid}`)
-  await expect(page.locator('.detail-state')).toHaveText('stopped')
+  await expect(page.locator('.guest-status')).toHaveText('Stopped')
   await page.goto(`${server.url}/c/east/guest/${crashed.vmid}`)
-  await expect(page.locator('.detail-state')).toHaveText('running')
+  await expect(page.locator('.guest-status')).toHaveText('Running')
 
-  const told = page.locator('.feed .event', { hasText: crashed.name ?? '' }).filter({ hasText: /stopped/ })
+  const stopEvents = page
+    .locator('.event-list .event', { hasText: crashed.name ?? '' })
+    .filter({ hasText: /stopped/ })
   await page.goto(`${server.url}/c/west/feed`)
-  await expect(told.first()).toBeVisible()
+  await expect(stopEvents.first()).toBeVisible()
   await page.goto(`${server.url}/c/east/feed`)
   await expect(page.getByRole('heading', { name: 'Events', exact: true })).toBeVisible()
-  await expect(page.locator('.feed [aria-busy="true"]')).toHaveCount(0)
-  await expect(told).toHaveCount(0)
-  expect(wrong).toEqual([])
+  await expect(page.getByText('Loading events')).toHaveCount(0)
+  await expect(stopEvents).toHaveCount(0)
+  expect(pageErrors).toEqual([])
 })
 
-test('a cluster is paused, resumed and removed before the eyes of another screen', async ({
-  page,
-  browser,
-}) => {
+test('pausing, resuming and removing a cluster updates other browsers', async ({ page, browser }) => {
   await signIn(page, server.url, '/settings/clusters')
-  const others = await browser.newContext()
-  const [onWest, onEast] = [await others.newPage(), await others.newPage()]
-  const wrong = [page, onWest, onEast].map(complaints)
+  const otherContext = await browser.newContext()
+  const [onWest, onEast] = [await otherContext.newPage(), await otherContext.newPage()]
+  const pageErrors = [page, onWest, onEast].map(collectPageErrors)
   await signIn(onWest, server.url, '/c/west')
   await onEast.goto(`${server.url}/c/east`)
-  await expect(live(onWest)).toHaveText('Live')
-  await expect(live(onEast)).toHaveText('Live')
+  await expect(liveIndicator(onWest)).toHaveText('Live')
+  await expect(liveIndicator(onEast)).toHaveText('Live')
 
-  await press(page, 'Pause West')
-  await expect(live(onWest)).toHaveText('Paused')
-  await expect(onWest.locator('.banner').filter({ hasText: 'Paused' })).toBeVisible()
-  await expect(live(onEast)).toHaveText('Live')
-  await press(page, 'Resume West')
-  await expect(live(onWest)).toHaveText('Live')
+  await clickButton(page, 'Pause West')
+  await expect(liveIndicator(onWest)).toHaveText('Paused')
+  await expect(onWest.locator('.banner').filter({ hasText: 'Monitoring is paused.' })).toBeVisible()
+  await expect(liveIndicator(onEast)).toHaveText('Live')
+  await clickButton(page, 'Resume West')
+  await expect(liveIndicator(onWest)).toHaveText('Live')
 
-  await press(page, 'Remove West')
+  await clickButton(page, 'Remove West')
   await page.getByRole('dialog').getByRole('button', { name: 'Remove' }).click()
   await expect(page.getByRole('list', { name: 'Clusters' })).not.toContainText('West')
-  await expect(onWest.getByText('No such cluster')).toBeVisible()
-  await expect(live(onEast)).toHaveText('Live')
-  await expect(onEast.getByRole('navigation', { name: 'Clusters' })).toHaveCount(0)
+  await expect(onWest.getByText('Cluster not found')).toBeVisible()
+  await expect(liveIndicator(onEast)).toHaveText('Live')
+  await expect(onEast.getByRole('button', { name: /^Cluster:/ })).toHaveCount(0)
   await onWest.reload()
-  await expect(onWest.getByText('No such cluster')).toBeVisible()
-  await expect(live(onWest)).toHaveText('Nothing watched')
-  await expect(onWest.locator('.loading, .panel')).toHaveCount(0)
-  await onWest.getByRole('link', { name: 'To the first cluster' }).click()
+  await expect(onWest.getByText('Cluster not found')).toBeVisible()
+  await expect(liveIndicator(onWest)).toHaveText('No clusters')
+  await expect(onWest.locator('.loading, .card')).toHaveCount(0)
+  await onWest.getByRole('link', { name: 'Go to the overview' }).click()
   await expect(onWest).toHaveURL(`${server.url}/c/east`)
-  await same(onWest, east)
-  expect(wrong).toEqual([[], [], []])
-  await others.close()
+  await expectGuestsToMatch(onWest, east)
+  expect(pageErrors).toEqual([[], [], []])
+  await otherContext.close()
 })

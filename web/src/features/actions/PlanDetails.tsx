@@ -1,0 +1,68 @@
+import { Camera, TriangleAlert } from 'lucide-react'
+import type { ShownPlan } from '../../contract/rest.gen.ts'
+import { capitalize } from '../../lib/format.ts'
+import { useTools } from './useTools.ts'
+import './plan.css'
+
+/** The gate's plan for a call. Only the row "Assistant's reason" contains text from a language model. */
+export function PlanDetails({ plan }: { readonly plan: ShownPlan }) {
+  const { changes, targets, warnings, undo } = plan
+  const takesSnapshot = useTools().data?.find(({ name }) => name === plan.tool)?.snapshotFirst
+  return (
+    <div className="plan">
+      <p className="plan-summary">{plan.summary}</p>
+      {changes.length > 0 && (
+        <table className="plan-changes">
+          <thead className="sr-only">
+            <tr>
+              <th>Item</th>
+              <th>Before and after</th>
+            </tr>
+          </thead>
+          <tbody>
+            {changes.map(({ what, before, after }) => (
+              <tr key={what}>
+                <th scope="row">{what}</th>
+                <td>
+                  {before !== null && <span className="dim">{before} → </span>}
+                  {after ?? 'none'}
+                </td>
+              </tr>
+            ))}
+          </tbody>
+        </table>
+      )}
+      {warnings.map((warning) => (
+        <p key={warning} className="plan-note text-warn">
+          <TriangleAlert size={15} role="img" aria-label="Warning" /> {warning}
+        </p>
+      ))}
+      {takesSnapshot && (
+        <p className="plan-note">
+          <Camera size={15} /> Jarvis first takes a safety snapshot named jarvis-…, if the storage allows it.
+          You can delete the snapshot afterwards.
+        </p>
+      )}
+      <dl className="plan-facts">
+        <Fact name="Affects" text={targets.map(({ text }) => text).join(', ')} />
+        <Fact name="Dependent guests" text={targets.flatMap(({ holds }) => holds).join(', ')} />
+        <Fact name="Duration" text={plan.duration} />
+        <Fact name="How to undo" text={undo && capitalize(undo)} />
+        <Fact name="Escalated because" text={plan.raisedBecause} />
+        <Fact name="Requested after reading" text={plan.askedAfterReading.join(', ')} />
+        <Fact name="Assistant’s reason" text={plan.modelSays} />
+      </dl>
+    </div>
+  )
+}
+
+function Fact({ name, text }: { readonly name: string; readonly text: string | null }) {
+  return (
+    text && (
+      <div>
+        <dt>{name}</dt>
+        <dd>{text}</dd>
+      </div>
+    )
+  )
+}

@@ -1,0 +1,26 @@
+import { splitCommands } from '../../lib/commands.ts'
+
+/** The next step for each error code. The server's message names the target and the cause. */
+const advice: Readonly<Record<string, string>> = {
+  DENY_BLACK: 'Jarvis never runs this destructive action. Use Proxmox instead.',
+  DENY_BUDGET: 'Nothing was changed. Try again later.',
+  DENY_EXPIRED: 'Nothing was changed. Request the action again.',
+  DENY_KILL: 'Nothing was changed. An administrator can turn off the kill switch.',
+  DENY_PATH: 'Nothing was changed.',
+  DENY_PROTECTED: 'An administrator manages protected targets under Settings → Safety.',
+  DENY_REPLAY: 'A request runs only once.',
+  DENY_ROLE: 'An administrator can change your role.',
+  DENY_STATE: 'Nothing was changed.',
+  DENY_TAINT: 'Nothing was changed, because the request came from untrusted text.',
+  NEEDS_FACTOR: 'Nothing was changed. Enter the approval passphrase again.',
+  NEEDS_HUMAN: 'Nothing changes until a user approves the request.',
+  SAFETY_UNAVAILABLE: 'No action runs while the audit log is unavailable.',
+}
+
+/** The server's message, followed by the next step. A missing privilege already names its next step. */
+export function formatDenial(code: string, message: string): string {
+  if (splitCommands(message).commands.length > 0) {
+    return message
+  }
+  return [message, advice[code]].filter(Boolean).join(' ')
+}

@@ -1,0 +1,38 @@
+import type { ResourceAction } from './store.ts'
+
+export const getMaintenanceAction = (cluster: string, node: string): ResourceAction => ({
+  label: 'Update and reboot…',
+  title: `Update and reboot ${node}`,
+  tool: 'maintain_node',
+  args: { node, cluster },
+  danger: false,
+  dialog: { kind: 'maintenance', cluster, node },
+})
+
+export function getNodeUpdateActions(
+  cluster: string,
+  node: string,
+  hasUpdates: boolean,
+): readonly ResourceAction[] {
+  const common = { args: { node, cluster }, danger: false }
+  return [
+    { ...common, label: 'Refresh', title: `Check ${node} for updates`, tool: 'refresh_updates' },
+    ...(hasUpdates ? [{ ...common, label: 'Upgrade', title: `Upgrade ${node}`, tool: 'upgrade_node' }] : []),
+    getMaintenanceAction(cluster, node),
+  ]
+}
+
+export function getContainerUpdateActions(
+  cluster: string,
+  guest: number,
+  name: string,
+  hasUpdates: boolean,
+): readonly ResourceAction[] {
+  const common = { args: { guest, cluster }, danger: false }
+  return [
+    { ...common, label: 'Refresh', title: `Check ${name} for updates`, tool: 'refresh_container_updates' },
+    ...(hasUpdates
+      ? [{ ...common, label: 'Upgrade', title: `Upgrade ${name}`, tool: 'upgrade_container' }]
+      : []),
+  ]
+}

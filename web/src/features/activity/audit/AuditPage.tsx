@@ -1,0 +1,121 @@
+import { useInfiniteQuery, useMutation, useQuery } from '@tanstack/react-query'
+import { useState } from 'react'
+import { EmptyState } from '../../../components/EmptyState.tsx'
+import { ErrorMessage } from '../../../components/ErrorMessage.tsx'
+import { Panel } from '../../../components/Panel.tsx'
+import { QueryBoundary } from '../../../components/QueryBoundary.tsx'
+import { StatusIcon } from '../../../components/StatusIcon.tsx'
+import type { AuditVerification } from '../../../contract/rest.gen.ts'
+import { useDebouncedValue } from '../../../hooks/useDebouncedValue.ts'
+import { formatCount } from '../../../lib/format.ts'
+import type { PageProps } from '../../../lib/pageProps.ts'
+import { saveTextFile } from '../../../lib/saveFile.ts'
+import { useClusterKey } from '../../clusters/store.ts'
+import { ActivityPage } from '../ActivityPage.tsx'
+import { AuditEntries } from './AuditEntries.tsx'
+import { AuditTable } from './AuditTable.tsx'
+import { AuditToolbar } from './AuditToolbar.tsx'
+import { exportAudit, getAuditEntries, getAuditEntriesForCall, verifyAudit } from './api.ts'
+import { EMPTY_AUDIT_FILTER, isExportTruncated, toAuditFilter } from './auditFilter.ts'
+
+export default function AuditPage({ params: { call } }: PageProps) {
+  // The audit log covers all clusters. The other tabs return to the selected one.
+  const cluster = useClusterKey() ?? ''
+  return call ? <CallEntries cluster={cluster} call={call} /> : <AuditLog cluster={cluster} />
+}
+
+function CallEntries({ cluster, call }: { readonly cluster: string; readonly call: string }) {
+  const entries = useQuery({ queryKey: ['auditCall', '', call], queryFn: () => getAuditEntriesForCall(call) })
+  return (
+    <ActivityPage cluster={cluster} tab="Audit">
+      <Panel title="Call details" link={{ label: 'View the full audit log', to: '/audit' }}>
+        <QueryBoundary subject="the call" query={entries}>
+          {({ items }) =>
+            items.length > 0 ? <AuditEntries entries={items} /> : <EmptyState title="Call not found" />
+          }
+        </QueryBoundary>
+      </Panel>
+    </ActivityPage>
+  )
+}
+
+function AuditLog({ cluster }: { readonly cluster: string }) {
+  const [values, setValues] = useState(EMPTY_AUDIT_FILTER)
+  const filter = toAuditFilter(useDebouncedValue(values))
+  const log = useInfiniteQuery({
+    queryKey: ['audit', '', filter],
+    queryFn: ({ pageParam }) => getAuditEntries(filter, pageParam),
+    initialPageParam: null as number | null,
+    getNextPageParam: (page) => page.next,
+    staleTime: 0,
+  })
+  const verification = useMutation({ mutationFn: () => verifyAudit() })
+  const download = useMutation({
+    mutationFn: async () => {
+      const lines = await exportAudit(toAuditFilter(values))
+      saveTextFile('jarvis-audit.jsonl', lines, 'application/x-ndjson')
+      return { isTruncated: isExportTruncated(lines) }
+    },
+  })
+  const actions = (
+    <>
+      <button type="button" className="btn" disabled={log.isFetching} onClick={() => void log.refetch()}>
+        Refresh
+      </button>
+      <button
+        type="button"
+        className="btn"
+        disabled={verification.isPending}
+        onClick={() => verification.mutate()}
+      >
+        {verification.isPending ? 'Verifying…' : 'Verify integrity'}
+      </button>
+      <button type="button" className="btn" disabled={download.isPending} onClick={() => download.mutate()}>
+        {download.isPending ? 'Exporting…' : 'Export filtered results'}
+      </button>
+    </>
+  )
+  const isFiltered = Object.values(filter).some(Boolean)
+  return (
+    <ActivityPage cluster={cluster} tab="Audit" actions={actions}>
+      <ErrorMessage error={verification.error} />
+      <ErrorMessage error={download.error} />
+      {verification.data && <VerificationResult result={verification.data} />}
+      {download.data?.isTruncated && (
+        <p role="status">
+          The file holds the newest 100,000 matching entries. Select earlier dates to export the rest.
+        </p>
+      )}
+      <AuditToolbar values={values} onChange={setValues} />
+      <QueryBoundary subject="the audit log" query={log} lines={8}>
+        {({ pages }) => <AuditTable pages={pages} empty={isFiltered ? 'No results' : 'No audit entries'} />}
+      </QueryBoundary>
+      {log.hasNextPage && (
+        <div className="inline">
+          <button
+            type="button"
+            className="btn"
+            disabled={log.isFetching}
+            onClick={() => void log.fetchNextPage()}
+          >
+            {log.isFetchingNextPage ? 'Loading…' : 'Load older entries'}
+          </button>
+        </div>
+      )}
+    </ActivityPage>
+  )
+}
+
+function VerificationResult({ result }: { readonly result: AuditVerification }) {
+  const { whole: isIntact, rows, firstBad, why: reason, removed } = result
+  const position = firstBad === null ? '' : ` from entry ${firstBad}`
+  return (
+    <p role="status">
+      <StatusIcon shape={isIntact ? 'disc' : 'cross'} tone={isIntact ? 'good' : 'bad'} />{' '}
+      {isIntact
+        ? `The audit log is intact: ${formatCount(rows, 'entry')} verified.`
+        : `The audit log is damaged${position}: ${reason ?? 'the hash chain is broken'}.`}
+      {removed > 0 && ` The details of ${formatCount(removed, 'entry')} were deleted intentionally.`}
+    </p>
+  )
+}

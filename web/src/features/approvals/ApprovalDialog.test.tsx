@@ -1,0 +1,144 @@
+import { act, cleanup, fireEvent, screen, waitFor } from '@testing-library/react'
+import { afterEach, beforeEach, expect, it, vi } from 'vitest'
+import { mockFetch, problemResponse } from '../../../tests/support/mockFetch.ts'
+import { renderWithProviders } from '../../../tests/support/render.tsx'
+import { buildApproval, buildPlan } from '../../../tests/support/toolFixtures.ts'
+import type { ApprovalView } from '../../contract/rest.gen.ts'
+import { useClockStore } from '../../lib/clockStore.ts'
+import ActionHost from '../actions/ActionHost.tsx'
+import { openApprovalDialog, useToolRunStore } from '../actions/store.ts'
+import { useSessionStore } from '../auth/store.ts'
+import { useGateStore } from './store.ts'
+import '../actions/DialogSwitch.tsx'
+
+const completed = { outcome: 'completed', verdict: 'ALLOW_LOGGED', auditId: 'run', why: null, approval: null }
+const gateRoutes = {
+  'GET /api/monitor/killswitch': { status: 200, body: { active: false, by: null, at: null } },
+  'GET /api/break-glass': { status: 200, body: [] },
+}
+
+const open = async (approval: ApprovalView) => {
+  useGateStore.setState({ pendingApprovals: [approval] })
+  openApprovalDialog(approval)
+  renderWithProviders(<ActionHost />)
+  await screen.findByRole('dialog')
+}
+const press = (name: string) => act(async () => void fireEvent.click(screen.getByRole('button', { name })))
+const enter = (name: string, value: string) =>
+  fireEvent.change(screen.getByLabelText(name), { target: { value } })
+
+beforeEach(() => {
+  mockFetch({ 'GET /api/tools': { status: 200, body: [] } })
+  useSessionStore.setState({ role: 'operator', wall: false })
+  useToolRunStore.setState({ runs: new Map(), dialog: null })
+  useGateStore.setState({ pendingApprovals: null, error: null, killSwitch: null })
+  useClockStore.setState({ now: Date.now() })
+})
+
+afterEach(() => {
+  cleanup()
+  vi.unstubAllGlobals()
+})
+
+it('clears a wrong passphrase, allows a retry and sends the plan’s digest', async () => {
+  const approval = buildApproval({ tier: 'orange', keywordRequired: true })
+  const requests = mockFetch({
+    ...gateRoutes,
+    'GET /api/approvals?all=false': { status: 200, body: [approval] },
+    'POST /api/approvals/one/decide': [
+      problemResponse(403, 'NEEDS_FACTOR', 'That is not the approval keyword.'),
+      { status: 200, body: completed },
+    ],
+  })
+  await open(approval)
+  expect(screen.getByRole('button', { name: 'Approve' })).toHaveProperty('disabled', true)
+  enter('Approval passphrase', 'wrong')
+  await press('Approve')
+  await waitFor(() =>
+    expect(screen.getByRole('alert').textContent).toContain('Enter the approval passphrase again'),
+  )
+  expect(screen.getByLabelText('Approval passphrase')).toHaveProperty('value', '')
+  enter('Approval passphrase', 'right')
+  await press('Approve')
+  await waitFor(() => expect(useToolRunStore.getState().dialog).toBeNull())
+  const sent = requests.filter(({ method }) => method === 'POST').map(({ body }) => body)
+  expect(sent).toEqual([
+    { decision: 'approve', seen: 'digest', keyword: 'wrong' },
+    { decision: 'approve', seen: 'digest', keyword: 'right' },
+  ])
+  expect([...useToolRunStore.getState().runs.values()]).toMatchObject([{ outcome: 'completed' }])
+})
+
+it('cannot approve a request that expires while open', async () => {
+  const approval = buildApproval()
+  await open(approval)
+  expect(screen.getByRole('button', { name: 'Approve' })).toBeTruthy()
+  act(() => useClockStore.setState({ now: Date.parse(approval.expiresAt) }))
+  expect(screen.queryByRole('button', { name: 'Approve' })).toBeNull()
+  expect(screen.getByRole('status').textContent).toContain('Nothing was changed')
+})
+
+it('cannot approve a request that another user has decided', async () => {
+  await open(buildApproval())
+  act(() => useGateStore.setState({ pendingApprovals: [] }))
+  expect(screen.queryByRole('button', { name: 'Approve' })).toBeNull()
+  expect(screen.getByRole('status').textContent).toContain('no longer pending')
+})
+
+it('names the kill switch when it denied the request', async () => {
+  await open(buildApproval())
+  act(() =>
+    useGateStore.setState({ pendingApprovals: [], killSwitch: { active: true, by: 'bob', at: null } }),
+  )
+  expect(screen.queryByRole('button', { name: 'Approve' })).toBeNull()
+  expect(screen.getByRole('status').textContent).toContain('kill switch')
+})
+
+it('shows the server’s expiry error when the local clock is behind', async () => {
+  const approval = buildApproval()
+  const requests = mockFetch({
+    ...gateRoutes,
+    'GET /api/approvals?all=false': { status: 200, body: [approval] },
+    'POST /api/approvals/one/decide': problemResponse(409, 'DENY_EXPIRED', 'It expired at 10:00:00.'),
+  })
+  await open(approval)
+  await press('Approve')
+  await waitFor(() => expect(screen.getByRole('alert').textContent).toContain('Request the action again'))
+  expect(screen.getByText(/It expired at 10:00:00/)).toBeTruthy()
+  expect(requests.filter(({ method }) => method === 'POST')).toHaveLength(1)
+})
+
+it('explains that the target changed, with the server’s message', async () => {
+  const approval = buildApproval()
+  mockFetch({
+    ...gateRoutes,
+    'GET /api/approvals?all=false': { status: 200, body: [approval] },
+    'POST /api/approvals/one/decide': problemResponse(409, 'DENY_STATE', 'web (101) is stopped.'),
+  })
+  await open(approval)
+  await press('Approve')
+  await waitFor(() => expect(screen.getByRole('alert').textContent).toContain('Nothing was changed'))
+  expect(screen.getByText(/web \(101\) is stopped\./)).toBeTruthy()
+})
+
+it('shows the new plan after the arguments are edited', async () => {
+  const approval = buildApproval()
+  const edited = buildApproval({ id: 'two', plan: buildPlan({ summary: 'Force stop db (102).' }) })
+  const requests = mockFetch({
+    ...gateRoutes,
+    'GET /api/approvals?all=false': { status: 200, body: [approval, edited] },
+    'POST /api/approvals/one/decide': {
+      status: 202,
+      body: { ...completed, outcome: 'waiting', verdict: 'NEEDS_HUMAN', approval: edited },
+    },
+  })
+  await open(approval)
+  await press('Edit arguments')
+  fireEvent.change(screen.getByRole('textbox'), { target: { value: '{"guest":102}' } })
+  await press('Review new plan')
+  await waitFor(() => expect(screen.getByText('Force stop db (102).')).toBeTruthy())
+  expect(requests.find(({ method }) => method === 'POST')?.body).toEqual({
+    decision: 'approve',
+    args: { guest: 102 },
+  })
+})

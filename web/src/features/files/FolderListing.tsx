@@ -1,0 +1,213 @@
+import { useQuery } from '@tanstack/react-query'
+import { Link } from '@tanstack/react-router'
+import { Download, Trash2, Upload } from 'lucide-react'
+import { type ChangeEvent, useMemo, useState } from 'react'
+import { Checkbox } from '../../components/Checkbox.tsx'
+import { type Column, DataTable } from '../../components/DataTable.tsx'
+import { QueryBoundary } from '../../components/QueryBoundary.tsx'
+import { Toolbar } from '../../components/Toolbar.tsx'
+import { capitalize, formatBytes, formatCount, formatTimestamp } from '../../lib/format.ts'
+import { filesPath } from '../../lib/paths.ts'
+import { useActionsBlocked } from '../actions/useActionsBlocked.ts'
+import { useHasRole } from '../auth/store.ts'
+import { type DirectoryEntry, type DirectoryListing, type FileLocation, listDirectory } from './api.ts'
+import { DownloadProgress } from './DownloadProgress.tsx'
+import {
+  deletePath,
+  type FileDownload,
+  getChildLocation,
+  uploadFile,
+  useFileDownload,
+} from './fileTransfer.ts'
+
+interface Props {
+  readonly directory: FileLocation
+}
+
+export function FolderListing({ directory }: Props) {
+  const [showHidden, setShowHidden] = useState(false)
+  const [search, setSearch] = useState('')
+  const query = useQuery({
+    queryKey: ['directory', directory.cluster, directory.node, directory.path, showHidden, search],
+    queryFn: () => listDirectory(directory, showHidden, search),
+    refetchOnWindowFocus: false,
+  })
+  return (
+    <>
+      <Toolbar
+        end={
+          <>
+            <button
+              type="button"
+              className="btn"
+              disabled={query.isFetching}
+              onClick={() => void query.refetch()}
+            >
+              Refresh
+            </button>
+            <UploadButton directory={directory} />
+          </>
+        }
+      >
+        <SearchForm onSearch={setSearch} />
+        {search === '' && (
+          <Checkbox label="Show hidden files" checked={showHidden} onChange={setShowHidden} />
+        )}
+      </Toolbar>
+      <QueryBoundary subject={directory.path} query={query} lines={8}>
+        {(listing) => <EntryTable directory={directory} listing={listing} />}
+      </QueryBoundary>
+    </>
+  )
+}
+
+/** Searches only on Enter, because the node scans all subdirectories. */
+function SearchForm({ onSearch }: { readonly onSearch: (text: string) => void }) {
+  return (
+    <search>
+      <form
+        onSubmit={(event) => {
+          event.preventDefault()
+          onSearch(String(new FormData(event.currentTarget).get('search')).trim())
+        }}
+      >
+        <input
+          type="search"
+          name="search"
+          className="field"
+          maxLength={200}
+          aria-label="Find by name, including subdirectories"
+          placeholder="Find by name…"
+        />
+      </form>
+    </search>
+  )
+}
+
+function UploadButton({ directory }: Props) {
+  const isOperator = useHasRole('operator')
+  const blockedReason = useActionsBlocked()
+  if (!isOperator) {
+    return null
+  }
+  const upload = ({ target }: ChangeEvent<HTMLInputElement>) => {
+    const file = target.files?.[0]
+    // Lets the user choose the same file again.
+    target.value = ''
+    if (file) {
+      void uploadFile(directory, file)
+    }
+  }
+  return (
+    <label className="btn files-upload" title={blockedReason ?? undefined}>
+      <Upload size={14} /> Upload file
+      <input type="file" className="sr-only" disabled={blockedReason !== null} onChange={upload} />
+    </label>
+  )
+}
+
+function createColumns(
+  directory: FileLocation,
+  canDelete: boolean,
+  download: FileDownload['start'],
+): readonly Column<DirectoryEntry>[] {
+  const locate = ({ name }: DirectoryEntry) => getChildLocation(directory, name)
+  return [
+    {
+      id: 'name',
+      header: 'Name',
+      rowHeader: true,
+      wrap: true,
+      value: (entry) => entry.name,
+      cell: (entry) => (
+        <Link className="mono" to={filesPath(directory.cluster, directory.node, locate(entry).path)}>
+          {entry.name}
+          {entry.kind === 'folder' && '/'}
+        </Link>
+      ),
+    },
+    {
+      id: 'size',
+      header: 'Size',
+      width: 85,
+      align: 'right',
+      descFirst: true,
+      value: ({ kind, size }) => (kind === 'file' ? size : null),
+      cell: ({ kind, size }) => (kind === 'file' ? formatBytes(size) : capitalize(kind)),
+    },
+    {
+      id: 'modified',
+      header: 'Modified',
+      width: 150,
+      descFirst: true,
+      hideBelow: 'sm',
+      value: (entry) => entry.changedAt,
+      cell: (entry) => formatTimestamp(entry.changedAt),
+    },
+    {
+      id: 'actions',
+      header: 'Actions',
+      hideHeader: true,
+      width: 104,
+      align: 'right',
+      cell: (entry) => (
+        <>
+          {entry.kind === 'file' && (
+            <button
+              type="button"
+              className="btn btn-bare btn-small btn-icon"
+              title="Download"
+              aria-label={`Download ${entry.name}`}
+              onClick={() => void download(locate(entry))}
+            >
+              <Download size={14} />
+            </button>
+          )}
+          {canDelete && entry.kind !== 'other' && (
+            <button
+              type="button"
+              className="btn btn-bare btn-small btn-icon"
+              title="Delete"
+              aria-label={`Delete ${entry.name}`}
+              onClick={() => void deletePath(locate(entry))}
+            >
+              <Trash2 size={14} />
+            </button>
+          )}
+        </>
+      ),
+    },
+  ]
+}
+
+function EntryTable({
+  directory: { cluster, node, path },
+  listing,
+}: Props & { readonly listing: DirectoryListing }) {
+  const download = useFileDownload()
+  const isOperator = useHasRole('operator')
+  const { entries, leftOut, thereIsMore, notRead } = listing
+  const columns = useMemo(
+    () => createColumns({ cluster, node, path }, isOperator, download.start),
+    [cluster, node, path, isOperator, download.start],
+  )
+  return (
+    <>
+      <DownloadProgress download={download} />
+      <DataTable
+        label={`Files in ${path}`}
+        rows={entries}
+        columns={columns}
+        getRowId={(entry) => entry.name}
+        empty="No files"
+      />
+      {(leftOut > 0 || thereIsMore) && (
+        <p className="dim">
+          {thereIsMore ? 'More entries' : formatCount(leftOut, 'more entry')} not shown. Search by name to
+          find a file.
+        </p>
+      )}
+      {notRead && <p className="text-warn">The listing is incomplete: {notRead}</p>}
+    </>
+  )
+}

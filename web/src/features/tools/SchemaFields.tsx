@@ -1,0 +1,88 @@
+import { Checkbox } from '../../components/Checkbox.tsx'
+import { Field } from '../../components/Field.tsx'
+import { Select } from '../../components/Select.tsx'
+import { capitalize } from '../../lib/format.ts'
+import { type FormValues, formatFieldLabel, type JsonSchema } from './schema.ts'
+
+interface Props {
+  readonly schema: JsonSchema
+  readonly values: FormValues
+  readonly onChange: (values: FormValues) => void
+}
+
+/** One field for each argument in a tool's schema. */
+export const SchemaFields = ({ schema, values, onChange }: Props) =>
+  Object.entries(schema.properties ?? {}).map(([name, property]) => (
+    <SchemaField
+      key={name}
+      name={name}
+      schema={property}
+      required={schema.required?.includes(name) ?? false}
+      value={values[name]}
+      onChange={(value) => onChange({ ...values, [name]: value })}
+    />
+  ))
+
+interface FieldProps {
+  readonly name: string
+  readonly schema: JsonSchema
+  readonly required: boolean
+  readonly value: unknown
+  readonly onChange: (value: unknown) => void
+}
+
+function SchemaField({ name, schema, required, value, onChange }: FieldProps) {
+  const title = formatFieldLabel(name)
+  const label = required ? title : `${title} (optional)`
+  if (schema.type === 'object') {
+    return (
+      <fieldset className="schema-group">
+        <legend>{title}</legend>
+        <SchemaFields schema={schema} values={(value ?? {}) as FormValues} onChange={onChange} />
+      </fieldset>
+    )
+  }
+  if (schema.type === 'boolean') {
+    const hint = schema.description && capitalize(schema.description)
+    return (
+      <Checkbox label={title} hint={hint} checked={(value ?? schema.default) === true} onChange={onChange} />
+    )
+  }
+  if (schema.enum) {
+    const options = schema.enum.map((option) => ({ value: option, label: option }))
+    return (
+      <Select
+        label={label}
+        required={required}
+        options={[{ value: '', label: required ? 'Select a value' : 'Default' }, ...options]}
+        value={String(value ?? '')}
+        onChange={onChange}
+      />
+    )
+  }
+  return (
+    <Field
+      label={label}
+      type={name === 'password' ? 'password' : 'text'}
+      value={String(value ?? '')}
+      onChange={(event) => onChange(event.target.value)}
+      hint={getHint(schema)}
+      required={required}
+      autoComplete={name === 'password' ? 'new-password' : 'off'}
+      autoCapitalize="none"
+      spellCheck={false}
+      inputMode={schema.type === 'integer' ? 'numeric' : undefined}
+    />
+  )
+}
+
+function getHint({ type, description, minimum, maximum, default: defaultValue }: JsonSchema): string {
+  return [
+    description && `${capitalize(description).replace(/\.$/, '')}.`,
+    minimum !== undefined && maximum !== undefined && `Range: ${minimum} to ${maximum}.`,
+    type === 'array' && 'Comma-separated.',
+    defaultValue !== undefined && defaultValue !== null && `Default: ${String(defaultValue)}.`,
+  ]
+    .filter(Boolean)
+    .join(' ')
+}

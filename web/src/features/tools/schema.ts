@@ -1,0 +1,91 @@
+/** The subset of JSON Schema that the server's tools use. */
+export interface JsonSchema {
+  readonly type?: string
+  readonly description?: string
+  readonly properties?: Readonly<Record<string, JsonSchema>>
+  readonly required?: readonly string[]
+  readonly enum?: readonly string[]
+  readonly anyOf?: readonly JsonSchema[]
+  readonly items?: JsonSchema
+  readonly default?: unknown
+  readonly minimum?: number
+  readonly maximum?: number
+  readonly minLength?: number
+  readonly maxLength?: number
+}
+
+/** Field values by argument name, nested for objects. */
+export type FormValues = Readonly<Record<string, unknown>>
+
+export const asSchema = (value: unknown): JsonSchema => (value ?? {}) as JsonSchema
+
+const isInteger = (text: string) => /^-?\d+$/.test(text)
+
+/** A guest can be an ID or a name. Digits are an ID. */
+const acceptsInteger = (schema: JsonSchema) => schema.anyOf?.some(({ type }) => type === 'integer') ?? false
+
+function parseValue(schema: JsonSchema, input: unknown): unknown {
+  if (schema.type === 'object') {
+    const value = toToolArguments(schema, (input ?? {}) as FormValues)
+    return Object.keys(value).length > 0 ? value : undefined
+  }
+  if (typeof input === 'boolean') {
+    return input
+  }
+  const text = String(input ?? '').trim()
+  if (text === '') {
+    return undefined
+  }
+  if (schema.type === 'array') {
+    return text
+      .split(/[\n,]/)
+      .map((item) => parseValue(schema.items ?? {}, item))
+      .filter((item) => item !== undefined)
+  }
+  const isNumeric = schema.type === 'integer' || schema.type === 'number' || acceptsInteger(schema)
+  // Other text is sent unchanged, so that the server reports the error.
+  if (isNumeric && isInteger(text)) {
+    return Number(text)
+  }
+  if (schema.type === 'number' && Number.isFinite(Number(text))) {
+    return Number(text)
+  }
+  return text
+}
+
+/** Converts field values to arguments. Empty fields are omitted. */
+export function toToolArguments(schema: JsonSchema, fields: FormValues): Record<string, unknown> {
+  const values = Object.entries(schema.properties ?? {}).map(
+    ([name, property]) => [name, parseValue(property, fields[name])] as const,
+  )
+  return Object.fromEntries(values.filter(([, value]) => value !== undefined))
+}
+
+/** Converts arguments to field values. */
+export function toFormValues(schema: JsonSchema, args: Readonly<Record<string, unknown>>): FormValues {
+  const fields = Object.entries(schema.properties ?? {}).map(([name, property]) => {
+    const value = args[name]
+    if (property.type === 'object') {
+      return [name, toFormValues(property, (value ?? {}) as Record<string, unknown>)] as const
+    }
+    if (typeof value === 'boolean' || value === undefined || value === null) {
+      return [name, value] as const
+    }
+    return [name, Array.isArray(value) ? value.join(', ') : String(value)] as const
+  })
+  return Object.fromEntries(fields.filter(([, value]) => value !== undefined && value !== null))
+}
+
+const units: Readonly<Record<string, string>> = { s: 'seconds', mib: 'MiB', gib: 'GiB' }
+
+/** An argument's name in words: `timeout_s` is "Timeout (seconds)". */
+export const formatFieldLabel = (name: string): string => {
+  const words = name
+    .replaceAll(/([a-z])([A-Z])/g, '$1_$2')
+    .toLowerCase()
+    .split('_')
+  const last = words.at(-1) ?? ''
+  const unit = words.length > 1 ? units[last] : undefined
+  const label = unit ? [...words.slice(0, -1), `(${unit})`].join(' ') : words.join(' ')
+  return label.charAt(0).toUpperCase() + label.slice(1)
+}

@@ -1,0 +1,43 @@
+import { buildPath } from './urlPath.ts'
+
+/** Stands for the node in the path of a shared storage. It is not a valid node name. */
+export const SHARED_STORAGE_NODE = '-'
+
+export const storagePath = (
+  cluster: string,
+  { node, name }: { readonly node: string | null; readonly name: string },
+): string => buildPath('c', cluster, 'storage', node ?? SHARED_STORAGE_NODE, name)
+
+export const nodePath = (cluster: string, node: string): string => buildPath('c', cluster, 'node', node)
+
+export const guestPath = (cluster: string, vmid: number): string => buildPath('c', cluster, 'guest', vmid)
+
+/** The path of a file or directory on a node, or of the file browser’s start page. */
+export const filesPath = (cluster: string, node: string, at?: string): string =>
+  at === undefined
+    ? buildPath('c', cluster, 'node', node, 'files')
+    : buildPath('c', cluster, 'node', node, 'files', at)
+
+/** The path of a node’s available updates. */
+export const updatesPath = (cluster: string, node: string): string => buildPath('c', cluster, 'updates', node)
+
+/** The pages that exist both for one cluster and for all clusters. */
+export type ScopedPage =
+  | 'overview'
+  | 'guests'
+  | 'nodes'
+  | 'storage'
+  | 'backups'
+  | 'updates'
+  | 'incidents'
+  | 'activity'
+  | 'tasks'
+  | 'automation'
+
+/** The path of a page for one cluster, or for all clusters when `cluster` is empty. */
+export function scopedPath(cluster: string, page: ScopedPage): string {
+  if (cluster === '') {
+    return buildPath(page)
+  }
+  return page === 'overview' ? buildPath('c', cluster) : buildPath('c', cluster, page)
+}
