@@ -65,7 +65,12 @@ internal static class Product
         // Check the data folder before starting the demo, whose simulator would overwrite the token of a server that is
         // already running there.
         if (
-            (builder.GetFolderInUseError() ?? builder.SigningKeyProblem() ?? await builder.AddDemoAsync()) is
+            (
+                builder.GetFolderInUseError()
+                ?? builder.GetSecretKeyError()
+                ?? builder.SigningKeyProblem()
+                ?? await builder.AddDemoAsync()
+            ) is
             { } problem
         )
         {
@@ -77,6 +82,8 @@ internal static class Product
         configure?.Invoke(builder);
 
         var app = builder.Build();
+        // Before any service can write a secret, so that the pre-upgrade backup holds only the previous release's files.
+        await app.Services.GetRequiredService<SecretMigration>().RunAsync(CancellationToken.None);
         app.UseHosting();
         app.MapHosting();
         app.MapAuth();

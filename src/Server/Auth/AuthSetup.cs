@@ -3,6 +3,7 @@ using Jarvis.Server.Auth.ApiKeys;
 using Jarvis.Server.Auth.Sessions;
 using Jarvis.Server.Auth.WallDisplays;
 using Jarvis.Server.Platform.Persistence;
+using Jarvis.Server.Platform.Secrets;
 using Microsoft.AspNetCore.Authentication;
 using Microsoft.AspNetCore.Authorization;
 using Microsoft.AspNetCore.Identity;
@@ -29,7 +30,12 @@ public static class AuthSetup
             s.GetRequiredService<IOptions<AuthOptions>>().Value.AdminUser
         ));
         services.TryAddSingleton(TimeProvider.System);
-        services.AddSingleton(s => SigningKey.LoadOrCreate(s.GetRequiredService<DataFolder>().File("signing.key")));
+        services.AddSingleton(s =>
+            SigningKey.LoadOrCreate(
+                s.GetRequiredService<DataFolder>().File("signing.key"),
+                s.GetRequiredService<SecretProtector>()
+            )
+        );
         services
             .AddSingleton<AccountStore>()
             .AddSingleton<SessionStore>()

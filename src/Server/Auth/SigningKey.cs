@@ -1,15 +1,19 @@
 using System.Security.Cryptography;
+using System.Text;
 using Jarvis.Server.Platform.Persistence;
+using Jarvis.Server.Platform.Secrets;
 
 namespace Jarvis.Server.Auth;
 
 /// <summary>
-/// The 32-byte key that signs access tokens. It is created at first startup in the data folder, readable only by the
-/// owner. If it cannot be saved, it stays in memory and all users must sign in again after a restart.
+/// The 32-byte key that signs access tokens. It is created at first startup in the data folder, encrypted and
+/// readable only by the owner. If it cannot be saved, it stays in memory and all users must sign in again after a
+/// restart.
 /// </summary>
 public sealed class SigningKey
 {
     private const int Size = 32;
+    private const int MaxFileLength = 1024;
     private readonly byte[] _key;
 
     private SigningKey(byte[] key, string? storageError = null) => (_key, StorageError) = (key, storageError);
@@ -18,11 +22,11 @@ public sealed class SigningKey
     public string? StorageError { get; }
 
     /// <exception cref="InvalidDataException">The file does not contain a valid key.</exception>
-    public static SigningKey LoadOrCreate(string file)
+    public static SigningKey LoadOrCreate(string file, SecretProtector protector)
     {
         try
         {
-            return LoadFromFile(file);
+            return LoadFromFile(file, protector);
         }
         catch (Exception e) when (e is IOException or UnauthorizedAccessException)
         {
@@ -31,22 +35,34 @@ public sealed class SigningKey
     }
 
     /// <summary>Describes a key file of the wrong length. Null if the file is valid, missing or unreadable.</summary>
-    public static string? FindProblem(string file) =>
-        DataFiles.GetKeyLength(file) is { } length && length != Size ? WrongLength(file, length) : null;
+    public static string? FindProblem(string file)
+    {
+        if (DataFiles.GetKeyLength(file) is not { } length || length == Size)
+        {
+            return null;
+        }
+
+        if (length < MaxFileLength && SecretKey.Parse(File.ReadAllText(file)) is { } encrypted)
+        {
+            length = encrypted.Bytes.Length - SecretKey.Overhead;
+        }
+
+        return length == Size ? null : WrongLength(file, length);
+    }
 
     private static string WrongLength(string file, long length) =>
         $"{file} holds {length} bytes, not {Size}. Restore it, or delete it to create a new key; "
         + $"all users must then sign in again.";
 
-    private static SigningKey LoadFromFile(string file)
+    private static SigningKey LoadFromFile(string file, SecretProtector protector)
     {
         new DataFolder(Path.GetDirectoryName(Path.GetFullPath(file))!).EnsureExists();
         if (!File.Exists(file))
         {
-            Create(file);
+            protector.WriteFile(file, RandomNumberGenerator.GetBytes(Size), overwrite: false);
         }
 
-        var key = File.ReadAllBytes(file);
+        var key = protector.ReadFile(file);
         if (key.Length != Size)
         {
             throw new InvalidDataException(WrongLength(file, key.Length));
@@ -64,7 +80,7 @@ public sealed class SigningKey
     public byte[] Mac(string purpose, params ReadOnlySpan<byte> data)
     {
         using var hash = IncrementalHash.CreateHMAC(HashAlgorithmName.SHA256, _key);
-        hash.AppendData(System.Text.Encoding.UTF8.GetBytes(purpose));
+        hash.AppendData(Encoding.UTF8.GetBytes(purpose));
         hash.AppendData([0]);
         hash.AppendData(data);
         return hash.GetHashAndReset();
@@ -81,23 +97,5 @@ public sealed class SigningKey
         {
             File.SetUnixFileMode(file, owner);
         }
-    }
-
-    private static void Create(string file)
-    {
-        var options = new FileStreamOptions { Mode = FileMode.CreateNew, Access = FileAccess.Write };
-        if (!OperatingSystem.IsWindows())
-        {
-            options.UnixCreateMode = UnixFileMode.UserRead | UnixFileMode.UserWrite;
-        }
-
-        var temporary = $"{file}.{Guid.NewGuid():N}";
-        using (var stream = new FileStream(temporary, options))
-        {
-            stream.Write(RandomNumberGenerator.GetBytes(Size));
-            stream.Flush(flushToDisk: true);
-        }
-
-        File.Move(temporary, file, overwrite: false);
     }
 }

@@ -2,8 +2,8 @@ using System.ComponentModel.DataAnnotations;
 using System.Data.Common;
 using System.Text.Json;
 using System.Text.RegularExpressions;
-using Jarvis.Server.Platform.Inputs;
 using Jarvis.Server.Platform.Persistence;
+using Jarvis.Server.Platform.Secrets;
 using Microsoft.EntityFrameworkCore;
 
 namespace Jarvis.Server.Cameras;
@@ -68,15 +68,15 @@ public sealed partial record CameraRules
 }
 
 /// <summary>The passwords of Frigate and its broker.</summary>
-internal sealed class CameraSecrets(DataFolder folder) : SecretFiles(folder, "cameras", "secret")
+internal sealed class CameraSecrets(SecretProtector protector) : SecretFiles(protector, "cameras", "secret")
 {
     public const string Nvr = "frigate";
     public const string Broker = "broker";
 
     /// <exception cref="IOException">The file exists but cannot be read.</exception>
-    public string? Read(string key) => Has(key) ? TextFile.Read(GetPath(key)).TrimEnd('\r', '\n') : null;
+    public string? ReadPassword(string key) => Has(key) ? Read(key).TrimEnd('\r', '\n') : null;
 
-    public bool Has(string key) => File.Exists(GetPath(key));
+    public bool Has(string key) => Exists(key);
 
     public void DeleteIfExists(string key)
     {

@@ -39,14 +39,14 @@ internal sealed partial class CameraSettingsService(
                 // sent to their own server.
                 var (password, passwordError) = ResolvePassword(
                     request.Password,
-                    secrets.Read(CameraSecrets.Nvr),
+                    secrets.ReadPassword(CameraSecrets.Nvr),
                     previous?.Address,
                     settings.Address,
                     "Frigate"
                 );
                 var (brokerPassword, brokerPasswordError) = ResolvePassword(
                     request.Broker?.Password,
-                    secrets.Read(CameraSecrets.Broker),
+                    secrets.ReadPassword(CameraSecrets.Broker),
                     previous?.Broker?.Address,
                     settings.Broker?.Address,
                     "the broker"

@@ -1,6 +1,7 @@
 using System.Globalization;
 using Jarvis.Safety;
 using Jarvis.Server.Platform.Persistence;
+using Jarvis.Server.Platform.Secrets;
 using Microsoft.Extensions.Options;
 
 namespace Jarvis.Server.Cli;
@@ -11,17 +12,21 @@ internal static class AcceptLossCommand
     public static async Task<int> RunAsync(ParsedArguments args, CancellationToken cancellationToken)
     {
         cancellationToken.ThrowIfCancellationRequested();
-        var data = CommandSettings.GetDataFolder(CommandSettings.Load(args));
+        var configuration = CommandSettings.Load(args);
+        var data = CommandSettings.GetDataFolder(configuration);
         var name = args.Positionals[0];
         try
         {
-            if (Validate(data, name) is { } error)
+            if (Validate(data, name, configuration) is { } error)
             {
                 return await FailAsync(error);
             }
 
             using var folderLock = data.AcquireLock();
-            var quarantine = Accept(data, name, TimeProvider.System);
+            var quarantine =
+                name == Keyring.FileName
+                    ? SecretKeyLoss.Accept(data, TimeProvider.System)
+                    : Accept(data, name, TimeProvider.System);
             await args.Console.Output.WriteLineAsync($"Accepted the loss of {name}. {DescribeConsequence(name)}");
             if (quarantine is not null)
             {
@@ -46,11 +51,11 @@ internal static class AcceptLossCommand
         }
     }
 
-    private static string? Validate(DataFolder data, string name)
+    private static string? Validate(DataFolder data, string name, IConfiguration configuration)
     {
-        if (!DataFiles.All.Contains(name))
+        if (!DataFiles.All.Contains(name) && name != Keyring.FileName)
         {
-            return $"unknown file '{name}'. Name one of: {string.Join(", ", DataFiles.All)}.";
+            return $"unknown file '{name}'. Name one of: {string.Join(", ", DataFiles.All)}, {Keyring.FileName}.";
         }
 
         if (!Directory.Exists(data.Path))
@@ -64,7 +69,11 @@ internal static class AcceptLossCommand
                 + $"sudo -u '#{owner.User}' jarvis accept-loss …";
         }
 
-        return DataFiles.FindLosses(data).Exists(lost => lost.Name == name) || IsDamaged(data, name)
+        var isLost =
+            name == Keyring.FileName
+                ? SecretProtector.FromConfiguration(configuration).FindKeyringProblem() is not null
+                : DataFiles.FindLosses(data).Exists(lost => lost.Name == name) || IsDamaged(data, name);
+        return isLost
             ? null
             : $"{name} is not lost or damaged; nothing was changed. 'jarvis doctor' lists the files that are.";
     }
@@ -126,6 +135,7 @@ internal static class AcceptLossCommand
             DataFiles.Safety => "The audit log, the policy and the approval keyword are gone. The kill switch is on: "
                 + "set the policy and the keyword again, then turn it off.",
             DataFiles.Events => "The next start begins a new event log, without earlier alerts or incidents.",
+            Keyring.FileName => SecretKeyLoss.Consequence,
             DataFiles.History => "Graphs begin again at the next start.",
             _ =>
                 "The next start creates a new key. The database is kept, but its earlier signatures cannot be verified.",

@@ -1,12 +1,17 @@
 using Jarvis.Server.Cli.Diagnostics;
 using Jarvis.Server.Clusters;
 using Jarvis.Server.Platform.Persistence;
+using Jarvis.Server.Platform.Secrets;
 
 namespace Jarvis.Server.Cli;
 
 /// <summary><c>jarvis backup</c> and <c>jarvis restore</c>.</summary>
 internal static class BackupCommands
 {
+    private const string PassphraseFlag = "--passphrase-file";
+    private const int MinPassphraseLength = 12;
+    private const int MaxPassphraseLength = 1024;
+
     public static async Task<int> BackupAsync(ParsedArguments args, CancellationToken cancellationToken)
     {
         var configuration = CommandSettings.Load(args);
@@ -14,7 +19,12 @@ internal static class BackupCommands
         var output = args.Console.Output;
         try
         {
-            var (file, manifest, links) = await new DataFolderBackup(data, TimeProvider.System).CreateAsync(
+            var backup = new DataFolderBackup(data, TimeProvider.System)
+            {
+                Passphrase = await ReadNewPassphraseAsync(args, cancellationToken),
+                Protector = SecretProtector.FromConfiguration(configuration),
+            };
+            var (file, manifest, links) = await backup.CreateAsync(
                 args.Positionals[0],
                 CliCommands.Version,
                 cancellationToken
@@ -23,8 +33,18 @@ internal static class BackupCommands
                 $"Created {file} with {manifest.Files.Count} files from {data.Path} ({new FileInfo(file).Length:N0} bytes)."
             );
             await output.WriteLineAsync(
-                "The backup contains keys, tokens and password hashes. Protect it like a private key."
+                backup.Passphrase is null
+                    ? "The backup contains keys, tokens and password hashes. Protect it like a private key."
+                    : "The backup is encrypted. It cannot be restored without the passphrase."
             );
+            if (manifest.ExternalKeyId is { } keyId)
+            {
+                await output.WriteLineAsync(
+                    $"The secrets in this backup need the external key {keyId}, which is not included. Keep a copy of "
+                        + $"the key file, or run 'jarvis backup --encrypt' with that key for a backup that needs only its passphrase."
+                );
+            }
+
             foreach (var lost in DataFiles.FindLosses(data))
             {
                 await args.Console.Error.WriteLineAsync(
@@ -53,14 +73,19 @@ internal static class BackupCommands
 
     public static async Task<int> RestoreAsync(ParsedArguments args, CancellationToken cancellationToken)
     {
-        var data = CommandSettings.GetDataFolder(CommandSettings.Load(args));
+        var configuration = CommandSettings.Load(args);
+        var data = CommandSettings.GetDataFolder(configuration);
         try
         {
-            var (manifest, previousDataFolder) = await new DataFolderRestore(
-                data,
-                CommandSettings.GetSchemas(),
-                TimeProvider.System
-            ).RunAsync(args.Positionals[0], args.Flags.ContainsKey("--replace"), cancellationToken);
+            var restore = new DataFolderRestore(data, CommandSettings.GetSchemas(), TimeProvider.System)
+            {
+                GetPassphrase = token => ReadPassphraseAsync(args, confirmPrompt: null, token),
+            };
+            var (manifest, previousDataFolder) = await restore.RunAsync(
+                args.Positionals[0],
+                args.Flags.ContainsKey("--replace"),
+                cancellationToken
+            );
             await args.Console.Output.WriteLineAsync(
                 $"Restored {data.Path} from the backup of {manifest.MadeAt:u}: "
                     + $"{manifest.Files.Count} files, created by version {manifest.Product}."
@@ -68,6 +93,15 @@ internal static class BackupCommands
             if (previousDataFolder is not null)
             {
                 await args.Console.Output.WriteLineAsync($"Moved the previous data to {previousDataFolder}.");
+            }
+
+            if (manifest.ExternalKeyId is not null)
+            {
+                await args.Console.Output.WriteLineAsync(
+                    SecretProtector.FromConfiguration(configuration).FindKeyProblem() is { } problem
+                        ? $"warning: the server needs an external key to start with this backup. {problem}"
+                        : $"The restored secrets need the external key {manifest.ExternalKeyId}, which is configured."
+                );
             }
 
             if (Environment.IsPrivilegedProcess && FileOwner.Find(data.Path) is { } owner)
@@ -87,6 +121,44 @@ internal static class BackupCommands
             await args.Console.Error.WriteLineAsync($"jarvis: nothing was restored: {e.Message}");
             return CliCommands.Failed;
         }
+    }
+
+    /// <returns>Null if the backup is not to be encrypted.</returns>
+    private static async Task<string?> ReadNewPassphraseAsync(ParsedArguments args, CancellationToken cancellationToken)
+    {
+        if (!args.Flags.ContainsKey("--encrypt") && !args.Flags.ContainsKey(PassphraseFlag))
+        {
+            return null;
+        }
+
+        var passphrase = await ReadPassphraseAsync(args, "Confirm passphrase: ", cancellationToken);
+        return passphrase.Length is >= MinPassphraseLength and <= MaxPassphraseLength
+            ? passphrase
+            : throw new BackupException(
+                $"the passphrase has {passphrase.Length} characters, but must have {MinPassphraseLength} to "
+                    + $"{MaxPassphraseLength}."
+            );
+    }
+
+    private static async Task<string> ReadPassphraseAsync(
+        ParsedArguments args,
+        string? confirmPrompt,
+        CancellationToken cancellationToken
+    )
+    {
+        if (args.Flags.GetValueOrDefault(PassphraseFlag) is "")
+        {
+            throw new BackupException($"{PassphraseFlag} needs a file name.");
+        }
+
+        // A file cannot hold trailing white space, so a typed passphrase must not depend on it either.
+        var passphrase = await SecretPrompt.ReadAsync(args, PassphraseFlag, "Passphrase: ", confirmPrompt, cancellationToken);
+        return passphrase?.TrimEnd() switch
+        {
+            null => throw new BackupException("the passphrases do not match."),
+            "" => throw new BackupException($"an encrypted backup needs a passphrase. Type it, or use {PassphraseFlag}."),
+            var trimmed => trimmed,
+        };
     }
 
     private static IEnumerable<string> FindExternalFiles(IConfiguration configuration, DataFolder data)

@@ -13,6 +13,11 @@ internal static class CliCommands
 
     private static readonly (string, string) DataOption = ("--data=", "the data folder (default ./data)");
 
+    private static readonly (string, string) PassphraseOption = (
+        "--passphrase-file=",
+        "a file whose first line is the passphrase of the encrypted backup"
+    );
+
     public static IReadOnlyList<CommandDefinition> All { get; } =
     [
         new(
@@ -49,7 +54,7 @@ internal static class CliCommands
             "backup",
             " FILE|FOLDER [options]",
             "Backs up the data folder to a single file; the server may be running.",
-            [DataOption],
+            [DataOption, ("--encrypt", "encrypt with a passphrase from the terminal or standard input"), PassphraseOption],
             1,
             BackupCommands.BackupAsync
         ),
@@ -57,7 +62,7 @@ internal static class CliCommands
             "restore",
             " FILE [options]",
             "Restores the data folder from a backup; the server must not be running.",
-            [DataOption, ("--replace", "move an existing, non-empty data folder aside first")],
+            [DataOption, ("--replace", "move an existing, non-empty data folder aside first"), PassphraseOption],
             1,
             BackupCommands.RestoreAsync
         ),
@@ -68,6 +73,14 @@ internal static class CliCommands
             [DataOption],
             1,
             AcceptLossCommand.RunAsync
+        ),
+        new(
+            "secrets rotate",
+            " [options]",
+            "Encrypts the stored secrets with a new key; the server must not be running.",
+            [DataOption, ("--store-in-data-folder", "stop using an external key")],
+            0,
+            RotateSecretsCommand.RunAsync
         ),
         new(
             "audit verify",

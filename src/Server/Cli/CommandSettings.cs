@@ -4,6 +4,7 @@ using Jarvis.Server.Events;
 using Jarvis.Server.Platform.Configuration;
 using Jarvis.Server.Platform.Hosting;
 using Jarvis.Server.Platform.Persistence;
+using Jarvis.Server.Platform.Secrets;
 
 namespace Jarvis.Server.Cli;
 
@@ -16,6 +17,12 @@ internal static class CommandSettings
         configuration["Data:Folder"] is ""
             ? throw new ConfigurationException("Data:Folder is empty. Name a folder, or remove the setting.")
             : new DataFolder(configuration["Data:Folder"] ?? "data");
+
+    public static SecretProtector GetSecretProtector(IConfiguration configuration)
+    {
+        _ = GetDataFolder(configuration);
+        return SecretProtector.FromConfiguration(configuration);
+    }
 
     /// <summary>Returns the database schemas of this release.</summary>
     public static IReadOnlyList<Schema> GetSchemas() =>

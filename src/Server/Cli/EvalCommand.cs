@@ -33,7 +33,7 @@ internal static class EvalCommand
             await using var model = await EvaluatedModel.LoadAsync(
                 arguments.Model,
                 agentSettings,
-                CommandSettings.GetDataFolder(configuration),
+                CommandSettings.GetSecretProtector(configuration),
                 new(Path.Combine(workFolder.FullName, "models")),
                 cancellationToken
             );

@@ -1,5 +1,4 @@
 using System.Data.Common;
-using System.Text;
 using Jarvis.Server.Auth;
 using Jarvis.Server.Auth.Accounts;
 using Jarvis.Server.Platform.Inputs;
@@ -27,7 +26,13 @@ internal static class ResetPasswordCommand
                 );
             }
 
-            var password = await ReadPasswordAsync(args, cancellationToken);
+            var password = await SecretPrompt.ReadAsync(
+                args,
+                "--password-file",
+                "New password: ",
+                "Confirm password: ",
+                cancellationToken
+            );
             if (password is null)
             {
                 return await FailAsync("the passwords do not match; nothing was changed.");
@@ -140,57 +145,5 @@ internal static class ResetPasswordCommand
         {
             File.Delete(tempFile);
         }
-    }
-
-    private static async Task<string?> ReadPasswordAsync(ParsedArguments args, CancellationToken cancellationToken)
-    {
-        if (args.Flags.TryGetValue("--password-file", out var file))
-        {
-            return await WarnIfAmbiguousAsync(PasswordText.FromFile(file), args.Console);
-        }
-
-        if (args.Console.Input() is { } input)
-        {
-            var password = PasswordText.FromText(await input.ReadLineAsync(cancellationToken) ?? "");
-            if (password.Value.Any(c => c is '\0' or '\uFFFD'))
-            {
-                throw new IOException("Standard input is not valid UTF-8. Use --password-file for other encodings.");
-            }
-
-            return await WarnIfAmbiguousAsync(password, args.Console);
-        }
-
-        var first = PromptForPassword(args.Console, "New password: ");
-        return first == PromptForPassword(args.Console, "Confirm password: ") ? first : null;
-    }
-
-    private static async Task<string> WarnIfAmbiguousAsync(PasswordText password, CommandConsole commandConsole)
-    {
-        if (password.Warning is { } warning)
-        {
-            await commandConsole.Error.WriteLineAsync($"jarvis: warning: {warning}");
-        }
-
-        return password.Value;
-    }
-
-    private static string PromptForPassword(CommandConsole commandConsole, string prompt)
-    {
-        commandConsole.Output.Write(prompt);
-        var typed = new StringBuilder();
-        while (Console.ReadKey(intercept: true) is var key && key.Key != ConsoleKey.Enter)
-        {
-            if (key.Key == ConsoleKey.Backspace)
-            {
-                typed.Length = Math.Max(0, typed.Length - 1);
-            }
-            else if (!char.IsControl(key.KeyChar))
-            {
-                typed.Append(key.KeyChar);
-            }
-        }
-
-        commandConsole.Output.WriteLine();
-        return typed.ToString();
     }
 }

@@ -77,6 +77,9 @@ public sealed class ClusterOptions : IValidatableObject
     /// <summary>Node certificate fingerprints reported by Proxmox.</summary>
     internal IReadOnlyList<string> LearnedFingerprints { get; init; } = [];
 
+    /// <summary>Reads <see cref="TokenFile"/>. The token of a cluster that was added in the dashboard is encrypted.</summary>
+    internal Func<string, string> ReadTokenFile { get; init; } = TextFile.Read;
+
     /// <summary>The token ID without the secret, for commands that grant privileges.</summary>
     internal string TokenId
     {
@@ -84,7 +87,7 @@ public sealed class ClusterOptions : IValidatableObject
         {
             try
             {
-                return ApiToken.GetId(ApiToken.ReadFile(TokenFile));
+                return ApiToken.GetId(ReadToken());
             }
             catch (Exception exception) when (exception is IOException or UnauthorizedAccessException)
             {
@@ -128,9 +131,11 @@ public sealed class ClusterOptions : IValidatableObject
     }
 
     /// <summary>The credential reads the token file on every use, so a rotated token needs no restart.</summary>
-    internal ProxmoxCredential CreateCredential() => new ProxmoxCredential.Token(() => ApiToken.ReadFile(TokenFile));
+    internal ProxmoxCredential CreateCredential() => new ProxmoxCredential.Token(ReadToken);
 
     internal string? ReadCaPem() => CaFile.Length > 0 ? PemFile.ReadCertificates(CaFile) : null;
+
+    private string ReadToken() => ApiToken.ReadFile(TokenFile, ReadTokenFile);
 
     private string? GetCaFileError()
     {
@@ -151,7 +156,7 @@ public sealed class ClusterOptions : IValidatableObject
     {
         try
         {
-            return ApiToken.TryParse(TextFile.Read(TokenFile), out _, out var error) ? null : error;
+            return ApiToken.TryParse(ReadTokenFile(TokenFile), out _, out var error) ? null : error;
         }
         catch (Exception exception) when (exception is IOException or UnauthorizedAccessException)
         {

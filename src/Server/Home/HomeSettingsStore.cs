@@ -3,6 +3,7 @@ using System.Text.Json;
 using Jarvis.Server.Demo;
 using Jarvis.Server.Platform.Inputs;
 using Jarvis.Server.Platform.Persistence;
+using Jarvis.Server.Platform.Secrets;
 
 namespace Jarvis.Server.Home;
 
@@ -10,7 +11,7 @@ namespace Jarvis.Server.Home;
 internal sealed record HomeAccess(Uri Address, string Token, bool Simulated);
 
 /// <summary>Stores the token in a separate file.</summary>
-internal sealed class HomeSecrets(DataFolder folder) : SecretFiles(folder, "home", "token");
+internal sealed class HomeSecrets(SecretProtector protector) : SecretFiles(protector, "home", "token");
 
 /// <summary>
 /// Stores the smart home settings. If no Home Assistant is connected and the demo is running, the demo's settings
@@ -54,7 +55,7 @@ internal sealed class HomeSettingsStore(AppDb db, DataFolder folder, HomeSecrets
     {
         if (_stored?.Address is { } address)
         {
-            var token = TextFile.Decode(await File.ReadAllBytesAsync(secrets.GetPath(TokenKey), cancellationToken));
+            var token = await Task.Run(() => secrets.Read(TokenKey), cancellationToken);
             return new(address, PastedText.Clean(token), Simulated: false);
         }
 

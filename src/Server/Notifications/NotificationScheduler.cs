@@ -237,7 +237,7 @@ internal sealed class Heartbeat(ChannelHttpClient http, ChannelSecrets secrets, 
         _lastSentAt = time.GetUtcNow();
         try
         {
-            var address = PastedText.Clean(TextFile.Read(secrets.GetPath(SecretName)));
+            var address = PastedText.Clean(secrets.Read(SecretName));
             using var request = new HttpRequestMessage(HttpMethod.Get, address);
             var (response, _) = await http.SendAsync(request, [address], cancellationToken);
             LastAttempt = new(_lastSentAt, true, response);

@@ -1,6 +1,7 @@
 using System.Net;
 using System.Net.Http.Json;
 using Jarvis.Server.Auth.Sessions;
+using Jarvis.Server.Platform.Secrets;
 using Microsoft.Extensions.DependencyInjection;
 
 namespace Jarvis.Server.Tests.Auth;
@@ -63,7 +64,7 @@ public sealed class CookieIsolationTests
 
         Assert.Equal(names[0], names[1]);
         Assert.Matches("^jarvis_refresh_[0-9a-f]{8}$", names[0]);
-        var key = Convert.ToHexStringLower(await File.ReadAllBytesAsync(data.File("signing.key"), Cancellation));
+        var key = Convert.ToHexStringLower(new SecretProtector(data.Path).ReadFile(data.File("signing.key")));
         Assert.DoesNotContain(names[0][^8..], key, StringComparison.Ordinal);
     }
 }

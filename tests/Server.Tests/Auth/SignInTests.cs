@@ -4,6 +4,7 @@ using System.Text;
 using System.Text.Json;
 using Jarvis.Server.Auth;
 using Jarvis.Server.Auth.Accounts;
+using Jarvis.Server.Platform.Secrets;
 using Microsoft.AspNetCore.Identity;
 using Microsoft.Extensions.DependencyInjection;
 
@@ -216,7 +217,7 @@ public sealed class SignInTests
         using var data = new TestFolder();
         await using var server = await TestServer.StartAsync(data: data.Path);
         await server.SignInAsync();
-        Assert.Equal(32, new FileInfo(data.File("signing.key")).Length);
+        Assert.Equal(32, new SecretProtector(data.Path).ReadFile(data.File("signing.key")).Length);
         if (!OperatingSystem.IsWindows())
         {
             Assert.Equal(

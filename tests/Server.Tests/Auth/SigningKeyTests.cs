@@ -9,7 +9,7 @@ public sealed class SigningKeyTests
     {
         using var folder = new TestFolder();
         File.WriteAllText(folder.File("blocked"), "a file where a folder should be");
-        var key = SigningKey.LoadOrCreate(Path.Combine(folder.File("blocked"), "signing.key"));
+        var key = SigningKey.LoadOrCreate(folder.File("blocked/signing.key"), new(folder.File("blocked")));
         Assert.NotNull(key.StorageError);
         Assert.Equal(32, key.ForAccessTokens().Length);
     }
@@ -19,13 +19,13 @@ public sealed class SigningKeyTests
     {
         using var folder = new TestFolder();
         var file = folder.File("signing.key");
-        var first = SigningKey.LoadOrCreate(file);
+        var first = SigningKey.LoadOrCreate(file, new(folder.Path));
         if (!OperatingSystem.IsWindows())
         {
             File.SetUnixFileMode(file, UnixFileMode.UserRead | UnixFileMode.UserWrite | UnixFileMode.GroupRead);
         }
 
-        var second = SigningKey.LoadOrCreate(file);
+        var second = SigningKey.LoadOrCreate(file, new(folder.Path));
         Assert.Null(second.StorageError);
         Assert.Equal(first.ForAccessTokens(), second.ForAccessTokens());
         if (!OperatingSystem.IsWindows())

@@ -7,6 +7,7 @@ using Jarvis.Server.Auth.Accounts;
 using Jarvis.Server.Clusters.History;
 using Jarvis.Server.Events;
 using Jarvis.Server.Platform.Persistence;
+using Jarvis.Server.Platform.Secrets;
 using Jarvis.Server.Tests.Events;
 using Microsoft.Data.Sqlite;
 using Microsoft.Extensions.DependencyInjection;
@@ -201,7 +202,7 @@ public sealed class BackupTests : IDisposable
             "changed since",
             await File.ReadAllTextAsync(Path.Combine(previousFolder, "signing.key"), Cancellation)
         );
-        Assert.Equal(32, new FileInfo(Path.Combine(Data, "signing.key")).Length);
+        Assert.Equal(32, new SecretProtector(Data).ReadFile(Path.Combine(Data, "signing.key")).Length);
     }
 
     [Fact]

@@ -2,6 +2,7 @@ using Jarvis.Server.Assistant.Models;
 using Jarvis.Server.Assistant.Providers;
 using Jarvis.Server.Platform.Hosting;
 using Jarvis.Server.Platform.Persistence;
+using Jarvis.Server.Platform.Secrets;
 
 namespace Jarvis.Server.Assistant.Evaluation;
 
@@ -32,18 +33,19 @@ internal sealed class EvaluatedModel : IAsyncDisposable
 
     /// <param name="name">The model's name in the settings, its model ID, or <c>built-in</c>.</param>
     /// <param name="agentSettings">The user's <c>Agent:…</c> settings.</param>
-    /// <param name="userData">The user's data folder, which is only read.</param>
+    /// <param name="userSecrets">The secrets in the user's data folder, which is only read.</param>
     /// <param name="workFolder">A temporary folder that does not exist yet.</param>
     /// <param name="cancellationToken">Cancels loading.</param>
     /// <exception cref="EvaluationException">The model is unknown or cannot be used.</exception>
     public static async Task<EvaluatedModel> LoadAsync(
         string name,
         IReadOnlyDictionary<string, string?> agentSettings,
-        DataFolder userData,
+        SecretProtector userSecrets,
         DataFolder workFolder,
         CancellationToken cancellationToken
     )
     {
+        var userData = new DataFolder(userSecrets.Folder);
         workFolder.EnsureExists();
         if (File.Exists(userData.File(AppDb.Name)))
         {
@@ -54,7 +56,7 @@ internal sealed class EvaluatedModel : IAsyncDisposable
         settings["Data:BackupBeforeMigration"] = "false";
         await using var errors = new StringWriter();
         var host = await Product.BuildAsync(HostingSetup.CreateIsolatedBuilder(settings), errors, builder =>
-            builder.Services.AddSingleton(new ModelKeyFiles(userData))
+            builder.Services.AddSingleton(new ModelKeyFiles(userSecrets))
         ) ?? throw new EvaluationException(errors.ToString().TrimEnd());
         try
         {

@@ -1,6 +1,7 @@
 using System.Data.Common;
 using Jarvis.Server.Assistant.Providers;
 using Jarvis.Server.Platform.Persistence;
+using Jarvis.Server.Platform.Secrets;
 using Microsoft.EntityFrameworkCore;
 
 namespace Jarvis.Server.Assistant.Models;
@@ -145,4 +146,4 @@ internal sealed class ModelStore(AppDb db, TimeProvider time)
 }
 
 /// <summary>The API key files of models that were added in Settings.</summary>
-internal sealed class ModelKeyFiles(DataFolder folder) : SecretFiles(folder, "models", "key");
+internal sealed class ModelKeyFiles(SecretProtector protector) : SecretFiles(protector, "models", "key");

@@ -19,6 +19,9 @@ internal sealed partial class ApiKeySource(
         .. Enumerable.Range('!', '~' - '!' + 1).Select(c => (char)c),
     ]);
 
+    /// <summary>Reads the key file. The key of a model that was added in the dashboard is encrypted.</summary>
+    public Func<string, string> ReadFile { get; init; } = TextFile.Read;
+
     /// <summary>Describes where the key is stored, for error messages.</summary>
     public string Location =>
         location
@@ -40,7 +43,7 @@ internal sealed partial class ApiKeySource(
             var text = "";
             if (file.Length > 0)
             {
-                text = TextFile.Read(file);
+                text = ReadFile(file);
             }
             else if (variable.Length > 0)
             {

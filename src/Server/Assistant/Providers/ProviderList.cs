@@ -68,7 +68,10 @@ internal sealed class ProviderList(
     {
         var source = key is not null
             ? new ApiKeySource("", "typed", _ => key, "the API key field")
-            : new ApiKeySource(model.HasKey ? keys.GetPath(model.Name) : "", "", _ => null, KeyLocation);
+            : new ApiKeySource(model.HasKey ? keys.GetPath(model.Name) : "", "", _ => null, KeyLocation)
+            {
+                ReadFile = _ => keys.Read(model.Name),
+            };
         return model.Kind is ModelKind.Claude
             ? new ClaudeProvider(
                 new()

@@ -32,8 +32,8 @@ internal sealed class NvrConnectionProvider(CameraSettingsStore store, CameraSec
                 Replace(
                     new(
                         settings,
-                        secrets.Read(CameraSecrets.Nvr),
-                        settings.Broker is null ? null : secrets.Read(CameraSecrets.Broker),
+                        secrets.ReadPassword(CameraSecrets.Nvr),
+                        settings.Broker is null ? null : secrets.ReadPassword(CameraSecrets.Broker),
                         simulated: false
                     )
                 );

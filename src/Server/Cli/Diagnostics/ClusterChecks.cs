@@ -2,6 +2,7 @@ using System.Data.Common;
 using Jarvis.Server.Clusters;
 using Jarvis.Server.Clusters.Registry;
 using Jarvis.Server.Platform.Persistence;
+using Jarvis.Server.Platform.Secrets;
 
 namespace Jarvis.Server.Cli.Diagnostics;
 
@@ -37,7 +38,7 @@ internal static class ClusterChecks
                 }
                 else
                 {
-                    clusters.Add(stored.ToOptions(new(data)));
+                    clusters.Add(stored.ToOptions(new(SecretProtector.FromConfiguration(configuration))));
                 }
             }
 

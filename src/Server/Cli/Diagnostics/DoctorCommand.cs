@@ -30,6 +30,7 @@ internal static class DoctorCommand
             var running = data.IsInUse();
             findings.AddRange(FileChecks.CheckFolder(data));
             findings.AddRange(FileChecks.CheckDatabases(data, CommandSettings.GetSchemas()));
+            findings.AddRange(SecretChecks.Run(builder.Configuration, data, running));
             findings.Add(FileChecks.CheckEventChain(data, cancellationToken));
             findings.AddRange(PasswordFileCheck.Run(builder.Configuration));
             findings.AddRange(NetworkChecks.Run(builder.Configuration, data, running));

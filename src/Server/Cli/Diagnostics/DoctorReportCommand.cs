@@ -5,6 +5,7 @@ using System.Text;
 using Jarvis.Server.Clusters;
 using Jarvis.Server.Clusters.Registry;
 using Jarvis.Server.Clusters.Reports;
+using Jarvis.Server.Platform.Secrets;
 
 namespace Jarvis.Server.Cli.Diagnostics;
 
@@ -153,7 +154,7 @@ internal static class DoctorReportCommand
                 }
                 else
                 {
-                    clusters.Add(stored.ToOptions(new(data)));
+                    clusters.Add(stored.ToOptions(new(SecretProtector.FromConfiguration(configuration))));
                 }
             }
 

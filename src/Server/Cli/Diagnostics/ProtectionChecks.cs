@@ -5,6 +5,7 @@ using Jarvis.Server.Clusters.State;
 using Jarvis.Server.Gate;
 using Jarvis.Server.Gate.Targets;
 using Jarvis.Server.Platform.Persistence;
+using Jarvis.Server.Platform.Secrets;
 
 namespace Jarvis.Server.Cli.Diagnostics;
 
@@ -74,7 +75,7 @@ internal static class ProtectionChecks
             {
                 if (stored is { Scenario: null, LoadError: null })
                 {
-                    clusters.Add(stored.ToOptions(new(data)));
+                    clusters.Add(stored.ToOptions(new(SecretProtector.FromConfiguration(configuration))));
                 }
                 else
                 {

@@ -50,8 +50,10 @@ internal static partial class ApiToken
 
     /// <exception cref="IOException">The file cannot be read or contains no token.</exception>
     /// <exception cref="UnauthorizedAccessException">The file cannot be opened.</exception>
-    public static string ReadFile(string path) =>
-        TryParse(TextFile.Read(path), out var token, out var error) ? token : throw new IOException($"{path}: {error}");
+    public static string ReadFile(string path, Func<string, string>? read = null) =>
+        TryParse((read ?? TextFile.Read)(path), out var token, out var error)
+            ? token
+            : throw new IOException($"{path}: {error}");
 
     /// <summary>Returns <c>USER@REALM!TOKENID</c> of a parsed token.</summary>
     public static string GetId(string token) => token[..token.IndexOf('=', StringComparison.Ordinal)];

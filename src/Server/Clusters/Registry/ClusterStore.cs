@@ -37,6 +37,7 @@ internal sealed record StoredCluster
             Endpoints = [Address!],
             Fingerprints = Fingerprint is { } fingerprint ? [fingerprint] : [],
             TokenFile = tokens.GetPath(Key),
+            ReadTokenFile = _ => tokens.Read(Key),
             LearnedEndpoints = LearnedEndpoints,
             LearnedFingerprints = LearnedFingerprints,
         };

@@ -56,7 +56,7 @@ internal sealed class ConnectionChangeVerifier(ClusterConnectionTester connectio
             );
         }
 
-        var token = change.Token ?? TextFile.Read(tokens.GetPath(cluster.Key));
+        var token = change.Token ?? tokens.Read(cluster.Key);
         var tested = await connectionTester.TestAsync(
             ProxmoxAddress.Format(address),
             trusted,

@@ -3,7 +3,6 @@ using System.Data.Common;
 using System.Text.Json;
 using Jarvis.Safety;
 using Jarvis.Server.Events;
-using Jarvis.Server.Platform.Inputs;
 
 namespace Jarvis.Server.Notifications.Channels;
 
@@ -74,7 +73,7 @@ internal sealed partial class ChannelSender(
         {
             foreach (
                 var (id, value) in JsonSerializer.Deserialize(
-                    TextFile.Read(secrets.GetPath($"{channel.Id}")),
+                    secrets.Read($"{channel.Id}"),
                     NotificationsJson.Default.DictionaryStringString
                 )!
             )

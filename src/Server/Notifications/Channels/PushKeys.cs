@@ -19,10 +19,7 @@ internal sealed class PushKeys(ChannelSecrets secrets)
     {
         lock (_lock)
         {
-            if (
-                File.Exists(secrets.GetPath(Name))
-                && File.ReadAllText(secrets.GetPath(Name)).Split('.') is [var publicKey, var privateKey]
-            )
+            if (secrets.Exists(Name) && secrets.Read(Name).Split('.') is [var publicKey, var privateKey])
             {
                 return (publicKey, privateKey);
             }

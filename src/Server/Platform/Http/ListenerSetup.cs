@@ -1,6 +1,7 @@
 using System.Net;
 using System.Net.Security;
 using System.Text;
+using Jarvis.Server.Platform.Secrets;
 using Jarvis.Server.Platform.Tls;
 using Microsoft.AspNetCore.Connections;
 using Microsoft.AspNetCore.HttpOverrides;
@@ -40,6 +41,7 @@ internal static class ListenerSetup
                 tls,
                 server.AllowedHosts,
                 folder,
+                s.GetRequiredService<SecretProtector>(),
                 s.GetRequiredService<ILogger<ServerCertificate>>()
             ));
             builder.Services.AddHostedService(s => s.GetRequiredService<ServerCertificate>());

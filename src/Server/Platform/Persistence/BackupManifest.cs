@@ -20,6 +20,10 @@ public sealed record BackupManifest(
     public const int CurrentFormat = 1;
     public const string Name = "manifest.json";
 
+    /// <summary>The ID of the external key that the secrets in the backup need, or null if they need none.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public string? ExternalKeyId { get; init; }
+
     public byte[] ToBytes() => JsonSerializer.SerializeToUtf8Bytes(this, BackupJson.Default.BackupManifest);
 
     /// <exception cref="BackupException">The manifest is invalid or has another format version.</exception>

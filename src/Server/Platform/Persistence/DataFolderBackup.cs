@@ -3,6 +3,7 @@ using System.Globalization;
 using System.IO.Compression;
 using System.IO.Enumeration;
 using System.Security.Cryptography;
+using Jarvis.Server.Platform.Secrets;
 using Microsoft.Data.Sqlite;
 
 namespace Jarvis.Server.Platform.Persistence;
@@ -10,11 +11,19 @@ namespace Jarvis.Server.Platform.Persistence;
 /// <summary>Backs up the data folder to a single archive. The server may be running.</summary>
 public sealed class DataFolderBackup(DataFolder folder, TimeProvider time)
 {
-    private const string Extension = ".tar.gz";
+    private const string StagingPrefix = "backup-staging-";
     private const UnixFileMode OwnerReadWrite = UnixFileMode.UserRead | UnixFileMode.UserWrite;
 
     /// <summary>Leaves out a damaged metrics history instead of failing.</summary>
     internal bool SkipsDamagedHistory { get; init; }
+
+    /// <summary>Encrypts the archive. Null for a plain archive.</summary>
+    internal string? Passphrase { get; init; }
+
+    /// <summary>Lets an encrypted archive include the keyring in a form that needs no external key.</summary>
+    internal SecretProtector? Protector { get; init; }
+
+    private string Extension => Passphrase is null ? ".tar.gz" : ".tar.gz.enc";
 
     /// <param name="target">
     /// The archive, which must not exist. If it is a folder, a timestamped archive is created in it.
@@ -78,6 +87,11 @@ public sealed class DataFolderBackup(DataFolder folder, TimeProvider time)
         var stagingFolder = $"{tempFile}.d";
         try
         {
+            if (Passphrase is not null)
+            {
+                stagingFolder = CreateLocalStagingFolder();
+            }
+
             CreatePrivateFolder(stagingFolder);
             var (files, tables) = await CopyAsync(stagingFolder, cancellationToken);
             if (files.Count == 0)
@@ -85,8 +99,13 @@ public sealed class DataFolderBackup(DataFolder folder, TimeProvider time)
                 throw new BackupException($"{folder.Path} is empty. Specify the data folder with --data DIR.");
             }
 
-            var manifest = new BackupManifest(BackupManifest.CurrentFormat, product, now, files, tables);
-            await WriteAsync(tempFile, stagingFolder, manifest, cancellationToken);
+            var externalKeyId = new SecretProtector(stagingFolder).GetStoredExternalKeyId();
+            var keyring = externalKeyId is null ? null : ExportKeyring(stagingFolder, files);
+            var manifest = new BackupManifest(BackupManifest.CurrentFormat, product, now, files, tables)
+            {
+                ExternalKeyId = keyring is null ? externalKeyId : null,
+            };
+            await WriteAsync(tempFile, stagingFolder, manifest, keyring, cancellationToken);
             File.Move(tempFile, target, overwrite: false);
             return (target, manifest, [.. ListEntries(links: true).Select(folder.File)]);
         }
@@ -102,6 +121,41 @@ public sealed class DataFolderBackup(DataFolder folder, TimeProvider time)
                 Directory.Delete(stagingFolder, recursive: true);
             }
         }
+    }
+
+    // The unencrypted copies must not touch the target's storage, which may be a network share.
+    private string CreateLocalStagingFolder()
+    {
+        try
+        {
+            var path = folder.File($"{StagingPrefix}{Guid.NewGuid():N}.new");
+            CreatePrivateFolder(path);
+            return path;
+        }
+        catch (Exception e) when (e is IOException or UnauthorizedAccessException)
+        {
+            return Directory.CreateTempSubdirectory(StagingPrefix).FullName;
+        }
+    }
+
+    /// <summary>
+    /// Returns the keyring without its external key and updates its manifest entry. It exists only in memory and in
+    /// the encrypted archive. Null for a plain archive, or if the external key is not configured.
+    /// </summary>
+    private byte[]? ExportKeyring(string stagingFolder, List<BackupManifestEntry> files)
+    {
+        if (Passphrase is null || Protector?.Export(Path.Combine(stagingFolder, Keyring.FileName)) is not { } keyring)
+        {
+            return null;
+        }
+
+        var index = files.FindIndex(file => file.Path == Keyring.FileName);
+        files[index] = files[index] with
+        {
+            Bytes = keyring.Length,
+            Sha256 = Convert.ToHexStringLower(SHA256.HashData(keyring)),
+        };
+        return keyring;
     }
 
     // Creates each level separately, because .NET applies the mode only to the last one.
@@ -229,7 +283,9 @@ public sealed class DataFolderBackup(DataFolder folder, TimeProvider time)
             ShouldIncludePredicate = (ref FileSystemEntry entry) =>
                 IsLink(ref entry) == links && (links || !entry.IsDirectory),
             ShouldRecursePredicate = (ref FileSystemEntry entry) =>
-                !IsLink(ref entry) && entry.FileName is not DataFiles.LostAndFound,
+                !IsLink(ref entry)
+                && entry.FileName is not DataFiles.LostAndFound
+                && !entry.FileName.StartsWith(StagingPrefix, StringComparison.Ordinal),
         }.Order(StringComparer.Ordinal);
 
     private static bool IsLink(ref FileSystemEntry entry) => entry.Attributes.HasFlag(FileAttributes.ReparsePoint);
@@ -255,10 +311,11 @@ public sealed class DataFolderBackup(DataFolder folder, TimeProvider time)
         source.CopyTo(target);
     }
 
-    private static async Task WriteAsync(
+    private async Task WriteAsync(
         string tempFile,
         string stagingFolder,
         BackupManifest manifest,
+        byte[]? keyring,
         CancellationToken cancellationToken
     )
     {
@@ -269,7 +326,8 @@ public sealed class DataFolderBackup(DataFolder folder, TimeProvider time)
         }
 
         await using var file = new FileStream(tempFile, options);
-        await using (var gzip = new GZipStream(file, CompressionLevel.Optimal, leaveOpen: true))
+        await using var cipher = Passphrase is null ? null : BackupCipherStream.CreateWriter(file, Passphrase);
+        await using (var gzip = new GZipStream(cipher ?? (Stream)file, CompressionLevel.Optimal, leaveOpen: true))
         await using (var tar = new TarWriter(gzip, TarEntryFormat.Pax))
         {
             using var manifestStream = new MemoryStream(manifest.ToBytes());
@@ -284,7 +342,10 @@ public sealed class DataFolderBackup(DataFolder folder, TimeProvider time)
             );
             foreach (var backupFile in manifest.Files)
             {
-                await using var data = File.OpenRead(Path.Combine(stagingFolder, backupFile.Path));
+                await using Stream data =
+                    keyring is not null && backupFile.Path == Keyring.FileName
+                        ? new MemoryStream(keyring)
+                        : File.OpenRead(Path.Combine(stagingFolder, backupFile.Path));
                 await tar.WriteEntryAsync(
                     new PaxTarEntry(TarEntryType.RegularFile, $"data/{backupFile.Path}")
                     {
@@ -297,6 +358,7 @@ public sealed class DataFolderBackup(DataFolder folder, TimeProvider time)
             }
         }
 
+        cipher?.Complete();
         file.Flush(flushToDisk: true);
     }
 

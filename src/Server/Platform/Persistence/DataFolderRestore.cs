@@ -14,6 +14,9 @@ public sealed class DataFolderRestore(DataFolder folder, IReadOnlyList<Schema> s
 {
     private const int MaxManifestBytes = 64 * 1024 * 1024;
 
+    /// <summary>Provides the passphrase. Called only for an encrypted archive.</summary>
+    internal Func<CancellationToken, Task<string>>? GetPassphrase { get; init; }
+
     /// <param name="archive">The backup archive.</param>
     /// <param name="replace">Whether a non-empty folder is moved aside. Otherwise the restore fails.</param>
     /// <param name="cancellationToken">Cancels the restore and leaves the folder unchanged.</param>
@@ -97,7 +100,8 @@ public sealed class DataFolderRestore(DataFolder folder, IReadOnlyList<Schema> s
     )
     {
         await using var file = new FileStream(archive, FileMode.Open, FileAccess.Read);
-        await using var gzip = new GZipStream(file, CompressionMode.Decompress);
+        await using var cipher = await OpenCipherAsync(file, archive, cancellationToken);
+        await using var gzip = new GZipStream(cipher ?? (Stream)file, CompressionMode.Decompress);
         await using var tar = new TarReader(gzip);
         var manifest = await ReadManifestAsync(tar, archive, cancellationToken);
         foreach (var backupFile in manifest.Files)
@@ -131,7 +135,29 @@ public sealed class DataFolderRestore(DataFolder folder, IReadOnlyList<Schema> s
             );
         }
 
+        if (cipher is not null)
+        {
+            // The archive is authentic only once its last chunk has been read.
+            await cipher.CopyToAsync(Stream.Null, cancellationToken);
+        }
+
         return manifest;
+    }
+
+    private async Task<BackupCipherStream?> OpenCipherAsync(
+        FileStream file,
+        string archive,
+        CancellationToken cancellationToken
+    )
+    {
+        if (!BackupCipherStream.IsEncrypted(file))
+        {
+            return null;
+        }
+
+        return GetPassphrase is null
+            ? throw new BackupException($"{archive} is encrypted and needs its passphrase.")
+            : BackupCipherStream.CreateReader(file, await GetPassphrase(cancellationToken));
     }
 
     private async Task<BackupManifest> ReadManifestAsync(

@@ -1,3 +1,4 @@
+using Jarvis.Server.Platform.Secrets;
 using Microsoft.Extensions.DependencyInjection.Extensions;
 using Microsoft.Extensions.Options;
 
@@ -17,6 +18,8 @@ public static class PersistenceSetup
         builder.Services.AddSingleton(services => new DataFolder(
             services.GetRequiredService<IOptions<DataOptions>>().Value.Folder
         ));
+        builder.Services.AddSingleton(_ => SecretProtector.FromConfiguration(builder.Configuration));
+        builder.Services.AddSingleton<SecretMigration>();
         foreach (var schema in AppDbMigrator.Versions)
         {
             builder.Services.AddSingleton(new SchemaTarget(AppDb.Name, schema.Owner, schema.Steps.Count));
@@ -35,6 +38,10 @@ public static class PersistenceSetup
             ? $"Data:Folder: another server is using {data.Path}; stop it, or use a different folder."
             : null;
     }
+
+    /// <summary>Returns an error message if the key of the stored secrets is missing or wrong, otherwise null.</summary>
+    public static string? GetSecretKeyError(this IHostApplicationBuilder builder) =>
+        SecretProtector.FromConfiguration(builder.Configuration).FindKeyProblem();
 
     /// <summary>Registers a table whose rows are deleted together with the account that owns them.</summary>
     public static IHostApplicationBuilder AddPersonalTable<TEntity>(this IHostApplicationBuilder builder)

@@ -1,43 +1,31 @@
+using System.Text;
+using Jarvis.Server.Platform.Secrets;
+
 namespace Jarvis.Server.Platform.Persistence;
 
 /// <summary>
-/// Stores secrets that users entered in the dashboard: one file each in a subfolder of the data folder, readable only
-/// by the owner.
+/// Stores secrets that users entered in the dashboard: one encrypted file each in a subfolder of the data folder,
+/// readable only by the owner.
 /// </summary>
-internal abstract class SecretFiles(DataFolder folder, string subfolder, string extension)
+internal abstract class SecretFiles(SecretProtector protector, string subfolder, string extension)
 {
-    public string GetPath(string key) => Path.Combine(folder.File(subfolder), $"{key}.{extension}");
+    private readonly DataFolder _folder = new(protector.Folder);
+
+    public string GetPath(string key) => Path.Combine(_folder.File(subfolder), $"{key}.{extension}");
+
+    public bool Exists(string key) => File.Exists(GetPath(key));
+
+    /// <exception cref="IOException">The file is missing, or cannot be read or decrypted.</exception>
+    /// <exception cref="UnauthorizedAccessException">The file cannot be opened.</exception>
+    public string Read(string key) => protector.ReadText(GetPath(key));
 
     /// <summary>Writes or replaces the file atomically.</summary>
     /// <exception cref="IOException">The file cannot be written.</exception>
     /// <exception cref="UnauthorizedAccessException">The file cannot be written.</exception>
     public void Write(string key, string secret)
     {
-        var file = GetPath(key);
-        folder.EnsureExists();
-        new DataFolder(folder.File(subfolder)).EnsureExists();
-        var options = new FileStreamOptions { Mode = FileMode.CreateNew, Access = FileAccess.Write };
-        if (!OperatingSystem.IsWindows())
-        {
-            options.UnixCreateMode = UnixFileMode.UserRead | UnixFileMode.UserWrite;
-        }
-
-        var temporary = $"{file}.{Guid.NewGuid():N}.new";
-        try
-        {
-            using (var stream = new FileStream(temporary, options))
-            {
-                stream.Write(System.Text.Encoding.UTF8.GetBytes(secret));
-                stream.Flush(flushToDisk: true);
-            }
-
-            File.Move(temporary, file, overwrite: true);
-        }
-        catch
-        {
-            File.Delete(temporary);
-            throw;
-        }
+        _folder.EnsureExists();
+        protector.WriteFile(GetPath(key), Encoding.UTF8.GetBytes(secret));
     }
 
     /// <summary>
@@ -83,12 +71,12 @@ internal abstract class SecretFiles(DataFolder folder, string subfolder, string 
 
     private void DeleteTempFiles(string pattern)
     {
-        if (!Directory.Exists(folder.File(subfolder)))
+        if (!Directory.Exists(_folder.File(subfolder)))
         {
             return;
         }
 
-        foreach (var file in Directory.EnumerateFiles(folder.File(subfolder), pattern))
+        foreach (var file in Directory.EnumerateFiles(_folder.File(subfolder), pattern))
         {
             File.Delete(file);
         }

@@ -1,4 +1,5 @@
 using System.Globalization;
+using Jarvis.Server.Platform.Secrets;
 using Microsoft.Extensions.Options;
 
 namespace Jarvis.Server.Platform.Persistence;
@@ -32,7 +33,39 @@ public sealed partial class UpgradeBackup(
     /// <exception cref="IOException">The database needs a migration and the backup failed.</exception>
     internal void BeforeMigration(string database, IReadOnlyDictionary<string, long> versions)
     {
-        if (_backedUp || !options.Value.BackupBeforeMigration || !NeedsMigration(database, versions))
+        if (NeedsMigration(database, versions))
+        {
+            EnsureBackup($"{database} was not migrated");
+        }
+    }
+
+    /// <summary>
+    /// Runs before plain-text secrets are encrypted, which the previous release cannot read. No backup is needed for a
+    /// file that an operator wrote into a folder that is already encrypted. Call this while holding the folder lock.
+    /// </summary>
+    /// <exception cref="IOException">The backup failed.</exception>
+    internal void BeforeEncryption()
+    {
+        var databases = DataFiles
+            .Databases.Select(name => (Name: name, DataFiles.Inspect(folder, name, recover: true).Versions))
+            .Where(database => database.Versions.Count > 0)
+            .ToList();
+        if (
+            databases.Exists(database => NeedsMigration(database.Name, database.Versions))
+            || (databases.Count > 0 && !HasEncryptedSecrets())
+        )
+        {
+            EnsureBackup("the secrets were not encrypted");
+        }
+    }
+
+    // The previous release replaces a TLS server key that it cannot read.
+    private bool HasEncryptedSecrets() =>
+        SecretFileScanner.Scan(folder.Path).Exists(file => file is { IsEncrypted: true, Name: not "tls/server.key" });
+
+    private void EnsureBackup(string consequence)
+    {
+        if (_backedUp || !options.Value.BackupBeforeMigration)
         {
             return;
         }
@@ -55,7 +88,7 @@ public sealed partial class UpgradeBackup(
         }
 
         throw new IOException(
-            $"{database} was not migrated because the pre-upgrade backup failed: {_failure.TrimEnd('.')}. "
+            $"{consequence} because the pre-upgrade backup failed: {_failure.TrimEnd('.')}. "
                 + $"Fix the cause, choose another Data:BackupFolder, or set Data:BackupBeforeMigration to false; "
                 + $"see docs/recovery.md"
         );
@@ -107,6 +140,7 @@ public sealed partial class UpgradeBackup(
             DataFiles
                 .Databases.SelectMany(name => DataFiles.Inspect(folder, name).Versions)
                 .Select(version => $"{version.Key}={version.Value}")
+                .Concat(HasEncryptedSecrets() ? ["secrets=1"] : [])
         );
         var target = string.Join(' ', _targets.Select(schema => $"{schema.Owner}={schema.Version}"));
         string? superseded = null;

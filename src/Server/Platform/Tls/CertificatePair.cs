@@ -20,10 +20,13 @@ internal sealed record CertificatePair(X509Certificate2 Leaf, X509Certificate2Co
 
     /// <exception cref="CryptographicException">The files do not contain a certificate and its key.</exception>
     /// <exception cref="IOException">A file cannot be read.</exception>
-    public static CertificatePair Read(string certificateFile, string keyFile)
+    public static CertificatePair Read(string certificateFile, string keyFile) =>
+        FromPem(PemFile.ReadCertificates(certificateFile), PemFile.ReadPrivateKey(keyFile));
+
+    /// <exception cref="CryptographicException">The texts are not a certificate and its key.</exception>
+    public static CertificatePair FromPem(string certificates, string key)
     {
-        var certificates = PemFile.ReadCertificates(certificateFile);
-        var leaf = X509Certificate2.CreateFromPem(certificates, PemFile.ReadPrivateKey(keyFile));
+        var leaf = X509Certificate2.CreateFromPem(certificates, key);
         var chain = new X509Certificate2Collection();
         chain.ImportFromPem(certificates);
         chain.RemoveAt(0);

@@ -1,6 +1,9 @@
 using System.Net;
 using System.Security.Cryptography;
 using System.Security.Cryptography.X509Certificates;
+using System.Text;
+using Jarvis.Server.Platform.Inputs;
+using Jarvis.Server.Platform.Secrets;
 
 namespace Jarvis.Server.Platform.Tls;
 
@@ -8,7 +11,7 @@ namespace Jarvis.Server.Platform.Tls;
 /// The server's built-in certificate authority, stored in files. Users install <c>ca.pem</c> once to trust every
 /// certificate that the server issues for itself.
 /// </summary>
-internal sealed class LocalCertificateAuthority(string folder, TimeProvider time)
+internal sealed class LocalCertificateAuthority(string folder, SecretProtector protector, TimeProvider time)
 {
     // The maximum that browsers accept from a public CA. A longer lifetime has no benefit, because renewal is
     // automatic.
@@ -44,7 +47,10 @@ internal sealed class LocalCertificateAuthority(string folder, TimeProvider time
             CreateAuthority();
         }
 
-        using var authority = X509Certificate2.CreateFromPemFile(CertificateFile, KeyFile);
+        using var authority = X509Certificate2.CreateFromPem(
+            System.IO.File.ReadAllText(CertificateFile),
+            protector.ReadText(KeyFile)
+        );
         if (TryRead() is { } existing)
         {
             if (IsUsable(existing.Leaf, authority, names))
@@ -56,14 +62,17 @@ internal sealed class LocalCertificateAuthority(string folder, TimeProvider time
         }
 
         IssueCertificate(authority, names);
-        return CertificatePair.Read(LeafFile, LeafKeyFile);
+        return ReadLeaf();
     }
+
+    private CertificatePair ReadLeaf() =>
+        CertificatePair.FromPem(PemFile.ReadCertificates(LeafFile), protector.ReadText(LeafKeyFile));
 
     private CertificatePair? TryRead()
     {
         try
         {
-            return CertificatePair.Read(LeafFile, LeafKeyFile);
+            return ReadLeaf();
         }
         catch (Exception e) when (e is IOException or CryptographicException or ArgumentException)
         {
@@ -200,18 +209,24 @@ internal sealed class LocalCertificateAuthority(string folder, TimeProvider time
             }
         }
 
+        if (isSecret)
+        {
+            protector.WriteFile(file, Encoding.ASCII.GetBytes(pem + "\n"));
+            return;
+        }
+
         var temporaryFile = file + ".new";
         System.IO.File.Delete(temporaryFile);
         var options = new FileStreamOptions { Mode = FileMode.CreateNew, Access = FileAccess.Write };
         const UnixFileMode owner = UnixFileMode.UserRead | UnixFileMode.UserWrite;
         if (!OperatingSystem.IsWindows())
         {
-            options.UnixCreateMode = isSecret ? owner : owner | UnixFileMode.GroupRead | UnixFileMode.OtherRead;
+            options.UnixCreateMode = owner | UnixFileMode.GroupRead | UnixFileMode.OtherRead;
         }
 
         using (var stream = new FileStream(temporaryFile, options))
         {
-            stream.Write(System.Text.Encoding.ASCII.GetBytes(pem + "\n"));
+            stream.Write(Encoding.ASCII.GetBytes(pem + "\n"));
             stream.Flush(flushToDisk: true);
         }
 

@@ -1,6 +1,7 @@
 using System.Net.Security;
 using System.Security.Cryptography;
 using Jarvis.Server.Platform.Http;
+using Jarvis.Server.Platform.Secrets;
 using Microsoft.Extensions.Options;
 
 namespace Jarvis.Server.Platform.Tls;
@@ -28,6 +29,7 @@ internal sealed partial class ServerCertificate : BackgroundService
         TlsOptions tls,
         IReadOnlyList<string> allowedHosts,
         string folder,
+        SecretProtector protector,
         ILogger<ServerCertificate> log
     )
     {
@@ -35,7 +37,7 @@ internal sealed partial class ServerCertificate : BackgroundService
         // Uses the system clock instead of the demo clock, because clients validate certificates against real time.
         if (!tls.HasCertificateFile)
         {
-            _localAuthority = new(folder, TimeProvider.System);
+            _localAuthority = new(folder, protector, TimeProvider.System);
         }
 
         _names = [.. tls.Names, .. allowedHosts.Where(h => Uri.CheckHostName(h) != UriHostNameType.Unknown)];

@@ -5,6 +5,7 @@ using Jarvis.Server.Clusters.History;
 using Jarvis.Server.Clusters.Registry;
 using Jarvis.Server.Clusters.State;
 using Jarvis.Server.Platform.Persistence;
+using Jarvis.Server.Platform.Secrets;
 using Jarvis.Simulator;
 using Microsoft.Extensions.DependencyInjection;
 
@@ -183,7 +184,8 @@ public sealed class ClusterChangeTests
     private static string TokenFile(ClusterRig rig) =>
         Path.Combine(rig.Server.Services.GetRequiredService<DataFolder>().Path, "clusters", "lab.token");
 
-    private static Task<string> ReadTokenAsync(ClusterRig rig) => File.ReadAllTextAsync(TokenFile(rig), Cancellation);
+    private static Task<string> ReadTokenAsync(ClusterRig rig) =>
+        Task.FromResult(rig.Server.Services.GetRequiredService<SecretProtector>().ReadText(TokenFile(rig)));
 
     private static async Task AssertStillPolledAsync(ClusterRig rig, LiveCluster cluster)
     {

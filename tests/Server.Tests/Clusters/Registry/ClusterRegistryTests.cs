@@ -6,6 +6,7 @@ using Jarvis.Server.Clusters.History;
 using Jarvis.Server.Clusters.State;
 using Jarvis.Server.Events;
 using Jarvis.Server.Platform.Persistence;
+using Jarvis.Server.Platform.Secrets;
 using Microsoft.Extensions.DependencyInjection;
 
 namespace Jarvis.Server.Tests.Clusters.Registry;
@@ -149,7 +150,7 @@ public sealed class ClusterRegistryTests
             Assert.Equal(UnixFileMode.UserRead | UnixFileMode.UserWrite, File.GetUnixFileMode(tokenFile));
         }
 
-        Assert.Equal(host.Token, await File.ReadAllTextAsync(tokenFile, Cancellation));
+        Assert.Equal(host.Token, new SecretProtector(data.Path).ReadText(tokenFile));
         var secret = System.Text.Encoding.UTF8.GetBytes(host.Token!.Split('=')[1]);
         foreach (var file in Directory.EnumerateFiles(data.Path, "*.db*"))
         {

@@ -1,7 +1,7 @@
 using Jarvis.Server.Events;
 using Jarvis.Server.Notifications;
 using Jarvis.Server.Notifications.Channels;
-using Jarvis.Server.Platform.Persistence;
+using Jarvis.Server.Platform.Secrets;
 
 namespace Jarvis.Server.Tests.Notifications.Channels;
 
@@ -78,7 +78,7 @@ public sealed class ChannelLimitTests
         await using var push = await ExternalReceiver.StartAsync("push");
         using var folder = new TestFolder();
         using var http = new ChannelHttpClient(TestHttpClients.Factory);
-        var channel = new BrowserPushChannel(http, new(new(new DataFolder(folder.File("data")))));
+        var channel = new BrowserPushChannel(http, new(new(new SecretProtector(folder.File("data")))));
         var values = new Dictionary<string, string>
         {
             ["endpoint"] = $"http://127.0.0.1:{push.Port}/push/abc",

@@ -63,7 +63,7 @@ public sealed class StorageFailureTests : IDisposable
     [Fact]
     public void The_signing_key_creates_a_private_data_folder()
     {
-        Assert.Null(SigningKey.LoadOrCreate(_folder.File("data/signing.key")).StorageError);
+        Assert.Null(SigningKey.LoadOrCreate(_folder.File("data/signing.key"), new(_folder.File("data"))).StorageError);
 
         if (!OperatingSystem.IsWindows())
         {

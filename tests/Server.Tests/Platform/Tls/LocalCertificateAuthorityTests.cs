@@ -1,3 +1,4 @@
+using Jarvis.Server.Platform.Secrets;
 using Jarvis.Server.Platform.Tls;
 using Microsoft.Extensions.Time.Testing;
 
@@ -11,7 +12,7 @@ public sealed class LocalCertificateAuthorityTests
     public void A_certificate_is_reissued_by_the_same_CA_when_it_expires_soon_or_lacks_a_name()
     {
         using var folder = new TestFolder();
-        var authority = new LocalCertificateAuthority(folder.File("tls"), _time);
+        var authority = new LocalCertificateAuthority(folder.File("tls"), new(folder.Path), _time);
         using var first = authority.GetOrCreateCertificate(["localhost", "10.0.0.5"]);
         using var again = authority.GetOrCreateCertificate(["localhost"]);
         Assert.Equal(first.Leaf.Thumbprint, again.Leaf.Thumbprint);
@@ -33,7 +34,7 @@ public sealed class LocalCertificateAuthorityTests
     public void A_certificate_never_outlives_its_CA_and_is_not_reissued_repeatedly_near_the_end()
     {
         using var folder = new TestFolder();
-        var authority = new LocalCertificateAuthority(folder.File("tls"), _time);
+        var authority = new LocalCertificateAuthority(folder.File("tls"), new(folder.Path), _time);
         authority.GetOrCreateCertificate(["localhost"]).Dispose();
         _time.Advance(TimeSpan.FromDays(3640));
         using var last = authority.GetOrCreateCertificate(["localhost"]);
@@ -46,9 +47,10 @@ public sealed class LocalCertificateAuthorityTests
     public void A_certificate_with_a_mismatched_key_is_reissued()
     {
         using var folder = new TestFolder();
-        var authority = new LocalCertificateAuthority(folder.Path, _time);
+        var protector = new SecretProtector(folder.Path);
+        var authority = new LocalCertificateAuthority(folder.Path, protector, _time);
         using var first = authority.GetOrCreateCertificate(["localhost"]);
-        File.Copy(folder.File("ca.key"), folder.File("server.key"), overwrite: true);
+        protector.WriteFile(folder.File("server.key"), protector.ReadFile(folder.File("ca.key")));
         using var second = authority.GetOrCreateCertificate(["localhost"]);
         Assert.NotEqual(first.Leaf.Thumbprint, second.Leaf.Thumbprint);
         Assert.True(second.Leaf.HasPrivateKey);

@@ -1,0 +1,5 @@
+namespace Jarvis.Server.Platform.Secrets;
+
+/// <summary>A stored secret cannot be encrypted or decrypted. The message never contains a secret.</summary>
+public sealed class SecretUnavailableException(string message, Exception? innerException = null)
+    : IOException(message, innerException);
