@@ -1,0 +1,150 @@
+import { type KeyboardEvent, useDeferredValue, useMemo, useRef, useState } from 'react'
+import { Dialog } from '../../components/Dialog.tsx'
+import { StatusIcon } from '../../components/StatusIcon.tsx'
+import { statusAppearance } from '../../components/statusAppearance.ts'
+import { useSessionStore } from '../../features/auth/store.ts'
+import { useClusterStore } from '../../features/clusters/store.ts'
+import { capitalize } from '../../lib/format.ts'
+import { navigate } from '../../lib/navigation.ts'
+import { closeOverlay, useOverlayStore } from '../overlayStore.ts'
+import { getScope } from '../routing/scope.ts'
+import { createPaletteSearch } from './entries.ts'
+import type { PaletteEntry } from './paletteEntry.ts'
+import './command-palette.css'
+
+const MAX_RESULTS = 30
+const PAGE_SIZE = 8
+
+const KEY_MOVES: Readonly<Record<string, (index: number, lastIndex: number) => number>> = {
+  ArrowDown: (index, lastIndex) => (index >= lastIndex ? 0 : index + 1),
+  ArrowUp: (index, lastIndex) => (index <= 0 ? lastIndex : index - 1),
+  PageDown: (index, lastIndex) => Math.min(lastIndex, index + PAGE_SIZE),
+  PageUp: (index) => Math.max(0, index - PAGE_SIZE),
+}
+
+/** The selected cluster comes first, so that it wins among equal matches. */
+function createSearch() {
+  const scope = getScope()
+  const clusters = Object.values(useClusterStore.getState().clusters).sort(
+    (a, b) => Number(b.key === scope) - Number(a.key === scope) || a.key.localeCompare(b.key),
+  )
+  return createPaletteSearch(clusters, useSessionStore.getState().role)
+}
+
+function runEntry({ action }: PaletteEntry): void {
+  closeOverlay()
+  if (typeof action === 'string') {
+    navigate(action)
+  } else {
+    action()
+  }
+}
+
+function getFooterText(query: string | null, resultCount: number): string {
+  if (query === null) {
+    return ''
+  }
+  if (resultCount === 0) {
+    return 'No results'
+  }
+  if (resultCount === MAX_RESULTS && query !== '') {
+    return `Showing the best ${MAX_RESULTS} results. Keep typing to narrow them.`
+  }
+  return '↑ ↓ to select · Enter to open · Esc to close'
+}
+
+export default function CommandPalette() {
+  const [search] = useState(createSearch)
+  const [query, setQuery] = useState(() => useOverlayStore.getState().typed)
+  // The input renders before the results, which take longer with thousands of guests.
+  const deferredQuery = useDeferredValue<string | null>(query, null)
+  const results = useMemo(
+    () => (deferredQuery === null ? [] : search(deferredQuery, MAX_RESULTS)),
+    [search, deferredQuery],
+  )
+  const [selectedIndex, setSelectedIndex] = useState(0)
+  const list = useRef<HTMLDivElement>(null)
+  const activeIndex = Math.min(selectedIndex, results.length - 1)
+
+  function select(index: number) {
+    setSelectedIndex(index)
+    list.current?.children[index]?.scrollIntoView({ block: 'nearest' })
+  }
+
+  function handleKeyDown(event: KeyboardEvent) {
+    const move = KEY_MOVES[event.key]
+    if (move && results.length > 0) {
+      event.preventDefault()
+      select(move(activeIndex, results.length - 1))
+    } else if (event.key === 'Enter') {
+      // Otherwise the same key press would submit the dialog that the entry opens.
+      event.preventDefault()
+      // The visible results can lag behind the input.
+      const entry = deferredQuery === query ? results[activeIndex] : search(query, 1)[0]
+      if (entry) {
+        runEntry(entry)
+      }
+    }
+  }
+
+  return (
+    <Dialog label="Command palette" className="palette" light onClose={closeOverlay}>
+      <input
+        className="palette-input"
+        autoFocus
+        role="combobox"
+        aria-label="Search"
+        aria-expanded="true"
+        aria-controls="palette-list"
+        aria-autocomplete="list"
+        aria-activedescendant={results.length > 0 ? `palette-${activeIndex}` : undefined}
+        placeholder="Search guests, nodes, pages and commands"
+        autoComplete="off"
+        autoCapitalize="none"
+        spellCheck={false}
+        maxLength={100}
+        value={query}
+        onChange={(event) => {
+          setQuery(event.target.value)
+          select(0)
+        }}
+        onKeyDown={handleKeyDown}
+      />
+      <div ref={list} className="palette-list" id="palette-list" role="listbox" aria-label="Results">
+        {results.map((entry, index) => (
+          <ResultRow key={entry.id} entry={entry} index={index} active={index === activeIndex} />
+        ))}
+      </div>
+      <p className="palette-footer" role="status">
+        {getFooterText(deferredQuery, results.length)}
+      </p>
+    </Dialog>
+  )
+}
+
+interface ResultRowProps {
+  readonly entry: PaletteEntry
+  readonly index: number
+  readonly active: boolean
+}
+
+const ResultRow = ({ entry, index, active }: ResultRowProps) => (
+  // biome-ignore lint/a11y/useKeyWithClickEvents: the focus stays in the input, which handles the keys
+  <div
+    id={`palette-${index}`}
+    className="palette-row"
+    role="option"
+    tabIndex={-1}
+    aria-selected={active}
+    onClick={() => runEntry(entry)}
+  >
+    {entry.status === null || entry.status === 'template' ? (
+      <StatusIcon shape="ring" tone="off" />
+    ) : (
+      <StatusIcon {...statusAppearance(entry.status)} label={entry.status} />
+    )}
+    <span className="palette-title cut">{entry.title}</span>
+    <span className="palette-detail cut">{entry.detail}</span>
+    <span className="palette-kind">{capitalize(entry.kind)}</span>
+  </div>
+)

@@ -1,0 +1,72 @@
+import type {
+  ApprovalView,
+  DecisionRequest,
+  RunView,
+  ToolCallResponse,
+  ToolView,
+} from '../../contract/rest.gen.ts'
+import { request } from '../../lib/request.ts'
+import { buildPath } from '../../lib/urlPath.ts'
+
+/** The server responds within 15 s; a longer call continues in the background. */
+const TIMEOUT_MS = 30_000
+
+export interface ToolCallRequest {
+  readonly tool: string
+  readonly args: Readonly<Record<string, unknown>>
+}
+
+export const getTools = (): Promise<readonly ToolView[]> => request('/api/tools')
+
+/** A dry run: returns the plan and the gate's verdict, and changes nothing. */
+export const planToolCall = ({ tool, args }: ToolCallRequest): Promise<ToolCallResponse> =>
+  request('/api/tools/execute', { method: 'POST', body: { tool, args, dryRun: true }, timeoutMs: TIMEOUT_MS })
+
+interface ExecuteOptions {
+  /** The user has seen the plan for these arguments. */
+  readonly confirmed: boolean
+  /** The digest of that plan's targets. The gate refuses the call if they have changed since. */
+  readonly seen: string | null
+  readonly idempotencyKey: string
+}
+
+export const executeToolCall = (
+  { tool, args }: ToolCallRequest,
+  { confirmed, seen, idempotencyKey }: ExecuteOptions,
+): Promise<ToolCallResponse> =>
+  request('/api/tools/execute', {
+    method: 'POST',
+    body: { tool, args, confirmed, ...(seen === null ? {} : { seen }) },
+    timeoutMs: TIMEOUT_MS,
+    idempotencyKey,
+    respondAsync: true,
+  })
+
+export const getRun = (auditId: string): Promise<ToolCallResponse> =>
+  request(buildPath('api', 'tools', 'runs', auditId))
+
+/** The calls in progress. Operators also see those of other users. */
+export const getRuns = (): Promise<readonly RunView[]> => request('/api/tools/runs')
+
+export const cancelRun = (auditId: string): Promise<unknown> =>
+  request(buildPath('api', 'tools', 'runs', auditId, 'cancel'), { method: 'POST' })
+
+/** Leaves out proposed fixes, which the dashboard lists from the health state. */
+export async function getApprovals(all = false): Promise<readonly ApprovalView[]> {
+  const listed: readonly ApprovalView[] = await request('/api/approvals', { query: { all } })
+  return listed.filter(({ id }) => !id.startsWith('fix-'))
+}
+
+export const getApproval = (id: string): Promise<ApprovalView> => request(buildPath('api', 'approvals', id))
+
+/** Returns null for a denial. */
+export const decideApproval = (
+  id: string,
+  decision: Partial<DecisionRequest>,
+): Promise<ToolCallResponse | null> =>
+  request(buildPath('api', 'approvals', id, 'decide'), {
+    method: 'POST',
+    body: decision,
+    timeoutMs: TIMEOUT_MS,
+    respondAsync: true,
+  })

@@ -1,0 +1,188 @@
+import { afterEach, beforeEach, expect, it, vi } from 'vitest'
+import { mockFetch, problemResponse } from '../../../tests/support/mockFetch.ts'
+import { queryClient } from '../../lib/queryClient.ts'
+import { useSessionStore } from '../auth/store.ts'
+import { resumeToolRuns, runTool } from './runTool.ts'
+import { useToolRunStore } from './store.ts'
+
+const request = { title: 'Change web (101)', tool: 'update_guest', args: { guest: 101 } }
+const gateRoutes = {
+  'GET /api/approvals?all=false': { status: 200, body: [] },
+  'GET /api/monitor/killswitch': { status: 200, body: { active: false, by: null, at: null } },
+  'GET /api/break-glass': { status: 200, body: [] },
+}
+const runResponse = (outcome: string, overrides: object = {}) => ({
+  status: 200,
+  body: {
+    outcome,
+    verdict: 'ALLOW_LOGGED',
+    auditId: 'run',
+    result: null,
+    why: null,
+    progress: null,
+    ...overrides,
+  },
+})
+const firstRun = () => [...useToolRunStore.getState().runs.values()][0]
+const mockRun = (...runs: Parameters<typeof mockFetch>[0][string][]) =>
+  mockFetch({
+    ...gateRoutes,
+    'POST /api/tools/execute': [runResponse('planned'), runResponse('running')],
+    'GET /api/tools/runs/run': runs.flat(),
+  })
+const mockResult = (result: unknown) => mockRun(runResponse('completed', { result }))
+const finishedTask = { upid: 'UPID:x', outcome: 'ok', exitStatus: 'OK', durationSeconds: 1, lastLogLines: [] }
+
+beforeEach(() => {
+  vi.useFakeTimers()
+  useToolRunStore.setState({ runs: new Map(), dialog: null })
+})
+afterEach(() => {
+  vi.useRealTimers()
+  vi.unstubAllGlobals()
+})
+
+async function runToEnd(): Promise<ReturnType<typeof firstRun>> {
+  const done = runTool(request)
+  await vi.runAllTimersAsync()
+  await done
+  return firstRun()
+}
+
+it('warns about changes that are pending until the next start', async () => {
+  mockResult({ changed: ['memory', 'cores'], waitForNextStart: ['memory'], snapshot: null })
+  expect(await runToEnd()).toMatchObject({
+    outcome: 'completed',
+    message: 'Takes effect at the next start: memory.',
+    hasWarning: true,
+  })
+})
+
+it('adds no message when every change took effect', async () => {
+  mockResult({ changed: ['cores'], waitForNextStart: [], snapshot: null })
+  expect(await runToEnd()).toMatchObject({
+    outcome: 'completed',
+    message: null,
+    hasWarning: false,
+    steps: [],
+  })
+})
+
+it('reports a task’s warnings, also when it created a guest', async () => {
+  mockResult({ ...finishedTask, outcome: 'warnings', exitStatus: 'WARNINGS: 2' })
+  expect(await runToEnd()).toMatchObject({
+    message: 'The task ended with WARNINGS: 2; see its log.',
+    hasWarning: true,
+  })
+  useToolRunStore.setState({ runs: new Map() })
+  mockResult({ vmid: 120, task: { ...finishedTask, outcome: 'warnings', exitStatus: 'WARNINGS: 1' } })
+  expect(await runToEnd()).toMatchObject({
+    message: 'The new guest has ID 120. The task ended with WARNINGS: 1; see its log.',
+    hasWarning: true,
+  })
+})
+
+it('reports a new guest’s ID', async () => {
+  mockResult({ vmid: 120, task: finishedTask })
+  expect(await runToEnd()).toMatchObject({ message: 'The new guest has ID 120.', hasWarning: false })
+})
+
+it('counts a bulk action’s results and names the guests that failed', async () => {
+  const step = (vmid: number, outcome: string, text: string) => ({
+    vmid,
+    name: `g${vmid}`,
+    outcome,
+    told: text,
+  })
+  const steps = [step(1, 'done', 'UPID:a'), step(2, 'failed', 'It is locked.'), step(3, 'done', 'UPID:b')]
+  mockResult({ guests: steps })
+  expect(await runToEnd()).toMatchObject({ message: '2 done. 1 failed: g2 (2).', hasWarning: true, steps })
+  useToolRunStore.setState({ runs: new Map() })
+  mockResult({ guests: steps.filter(({ outcome }) => outcome === 'done') })
+  expect(await runToEnd()).toMatchObject({ message: '2 guests.', hasWarning: false })
+})
+
+it('treats a truncated result as completed', async () => {
+  mockResult('{"guests":[{"vm')
+  expect(await runToEnd()).toMatchObject({
+    outcome: 'completed',
+    message: null,
+    hasWarning: false,
+    steps: [],
+  })
+})
+
+it('stops polling a run that the server does not know', async () => {
+  const calls = mockRun(
+    problemResponse(404, 'RUN_UNKNOWN', 'No run of this id is known, or it is not yours.'),
+  )
+  expect(await runToEnd()).toMatchObject({
+    outcome: 'unknown',
+    message: expect.stringContaining('no longer knows this run'),
+  })
+  expect(calls.filter(({ url }) => url.endsWith('/runs/run'))).toHaveLength(1)
+})
+
+it('keeps polling while the server is unavailable', async () => {
+  mockRun(problemResponse(503, 'DOWN', 'Starting.'), runResponse('completed'))
+  expect(await runToEnd()).toMatchObject({ outcome: 'completed' })
+})
+
+it('resumes only the user’s own runs', async () => {
+  useSessionStore.setState({ role: 'operator', wall: false })
+  const runs = [
+    {
+      auditId: 'run',
+      tool: 'evacuate_node',
+      targets: 'node pve1',
+      progress: { text: '1 of 3', share: null },
+      mine: true,
+    },
+    { auditId: 'other', tool: 'stop_vm', targets: 'guest 101', progress: null, mine: false },
+  ]
+  mockFetch({
+    ...gateRoutes,
+    'GET /api/tools/runs': { status: 200, body: runs },
+    'GET /api/tools/runs/run': [runResponse('running'), runResponse('completed')],
+  })
+  await resumeToolRuns()
+  expect(firstRun()).toMatchObject({
+    title: 'Evacuate node: node pve1',
+    outcome: 'running',
+    auditId: 'run',
+    message: '1 of 3',
+  })
+  await vi.runAllTimersAsync()
+  expect(firstRun()).toMatchObject({ outcome: 'completed' })
+  expect(useToolRunStore.getState().runs.size).toBe(1)
+})
+
+it('invalidates the queries of the action’s cluster, except those that opt out', async () => {
+  const keys = [['backups', 'lab'], ['backups', ''], ['backups', 'other'], ['users'], ['updates', 'lab']]
+  queryClient.setQueryDefaults(['updates'], { meta: { keepAfterAction: true } })
+  for (const key of keys) {
+    queryClient.setQueryData(key, [])
+  }
+  mockResult(null)
+  const done = runTool({ ...request, args: { guest: 101, cluster: 'lab' } })
+  await vi.advanceTimersByTimeAsync(1_000)
+  await done
+  expect(keys.map((key) => queryClient.getQueryState(key)?.isInvalidated)).toEqual([
+    true,
+    true,
+    false,
+    false,
+    false,
+  ])
+})
+
+it('reports an unknown result when the connection fails after sending', async () => {
+  mockFetch({
+    ...gateRoutes,
+    'POST /api/tools/execute': [runResponse('planned'), problemResponse(502, 'DOWN', 'Bad gateway.')],
+  })
+  expect(await runToEnd()).toMatchObject({
+    outcome: 'unknown',
+    message: expect.stringContaining('before you retry'),
+  })
+})

@@ -1,0 +1,259 @@
+import type { ApprovalView, DecisionRequest, ToolCallResponse } from '../../contract/rest.gen.ts'
+import { describeError } from '../../lib/errors.ts'
+import { ApiError } from '../../lib/http.ts'
+import { randomId } from '../../lib/randomId.ts'
+import { getSessionEpoch } from '../../lib/sessionEpoch.ts'
+import { sleep } from '../../lib/sleep.ts'
+import { refreshGateState } from '../approvals/live.ts'
+import { hasRole, useSessionStore } from '../auth/store.ts'
+import { formatToolName } from '../tools/formatTool.ts'
+import { cancelRun, decideApproval, executeToolCall, getRun, getRuns, planToolCall } from './api.ts'
+import { formatDenial } from './denialMessages.ts'
+import { invalidateCluster } from './invalidateCluster.ts'
+import { formatProgress, parseRunReport } from './runReport.ts'
+import {
+  openApprovalDialog,
+  setActionDialog,
+  setToolRun,
+  type ToolRequest,
+  type ToolRun,
+  useToolRunStore,
+} from './store.ts'
+
+const MIN_POLL_MS = 250
+const MAX_POLL_MS = 1_000
+const neverAborted = new AbortController().signal
+
+type RunStatus = Pick<ToolCallResponse, 'outcome' | 'auditId'> & Partial<ToolCallResponse>
+
+/** The plan that the user has seen for exactly these arguments. Null for a call that needs no confirmation. */
+export type Confirmation = { readonly seen: string | null } | null
+
+function createRun({ title, tool, args }: ToolRequest): ToolRun {
+  const { password: _, ...publicArgs } = args
+  return {
+    id: randomId(),
+    title,
+    tool,
+    args: publicArgs,
+    outcome: 'sent',
+    auditId: null,
+    message: null,
+    hasWarning: false,
+    steps: [],
+    snapshot: null,
+  }
+}
+
+/** Parses a plan's arguments. The server truncates long ones, which then do not parse. */
+function parseArguments(json: string): ToolRequest['args'] {
+  try {
+    return JSON.parse(json)
+  } catch {
+    return {}
+  }
+}
+
+/** Keeps quoted commands in the text, where the toast finds them. */
+const formatError = (error: unknown): string =>
+  error instanceof ApiError ? formatDenial(error.code, error.message) : describeError(error).message
+
+function reportRefusal(run: ToolRun, error: unknown): void {
+  setToolRun({ ...run, outcome: 'refused', message: formatError(error) })
+}
+
+/** Keeps the previous status while the server is unreachable. */
+async function readStatus(auditId: string, previous: RunStatus): Promise<RunStatus> {
+  try {
+    return await getRun(auditId)
+  } catch (error) {
+    if (error instanceof ApiError && error.status === 404) {
+      const why = 'The server no longer knows this run. Check the tasks and the audit log.'
+      return { ...previous, outcome: 'unknown', progress: null, why }
+    }
+    return previous
+  }
+}
+
+function showStatus(
+  run: ToolRun,
+  { outcome, auditId, why, progress, result, snapshot, approval }: RunStatus,
+): void {
+  if (outcome === 'waiting' && approval?.twoPersons) {
+    setToolRun({
+      ...run,
+      outcome,
+      auditId: approval.auditId,
+      message: 'A second user must approve this action.',
+    })
+    return
+  }
+  const { summary, hasWarning, steps } = parseRunReport(result)
+  const message = progress ? formatProgress(progress) : (why ?? summary)
+  setToolRun({ ...run, outcome, auditId, message, hasWarning, steps, snapshot: snapshot ?? null })
+  if (outcome === 'waiting' && approval) {
+    openApprovalDialog(approval)
+  }
+}
+
+/** Polls a run until it ends or the user signs out. */
+async function followRun(run: ToolRun, initial: RunStatus): Promise<void> {
+  const epoch = getSessionEpoch()
+  let status = initial
+  let delay = MIN_POLL_MS
+  showStatus(run, status)
+  while (status.outcome === 'running' && status.auditId !== null) {
+    await sleep(delay, neverAborted)
+    delay = Math.min(2 * delay, MAX_POLL_MS)
+    status = await readStatus(status.auditId, status)
+    if (getSessionEpoch() !== epoch) {
+      return
+    }
+    showStatus(run, status)
+  }
+  if (status.outcome !== 'waiting') {
+    invalidateCluster(run.args.cluster)
+  }
+  void refreshGateState()
+}
+
+/** Sends the call and throws if the gate refuses it. Returns null if there is no run to follow. */
+async function sendCall(
+  run: ToolRun,
+  request: ToolRequest,
+  confirmation: Confirmation,
+): Promise<RunStatus | null> {
+  const epoch = getSessionEpoch()
+  let status: RunStatus
+  try {
+    const options = {
+      confirmed: confirmation !== null,
+      seen: confirmation?.seen ?? null,
+      idempotencyKey: run.id,
+    }
+    status = await executeToolCall(request, options)
+  } catch (error) {
+    const mayHaveRun = error instanceof ApiError && (error.status === 0 || error.status >= 500)
+    if (!mayHaveRun && getSessionEpoch() === epoch) {
+      throw error
+    }
+    const cause = describeError(error).message.replace(/\.$/, '')
+    status = {
+      outcome: 'unknown',
+      auditId: null,
+      why: `${cause}. Check the tasks and the audit log before you retry.`,
+    }
+  }
+  return getSessionEpoch() === epoch ? status : null
+}
+
+async function sendAndFollow(request: ToolRequest, confirmation: Confirmation): Promise<void> {
+  const run = createRun(request)
+  setToolRun(run)
+  try {
+    const status = await sendCall(run, request, confirmation)
+    if (status) {
+      await followRun(run, status)
+    }
+  } catch (error) {
+    reportRefusal(run, error)
+  }
+}
+
+/** Runs a tool, after showing its plan if the gate requires confirmation. The result appears in a toast. */
+export async function runTool(request: ToolRequest): Promise<void> {
+  const epoch = getSessionEpoch()
+  let preview: ToolCallResponse
+  try {
+    preview = await planToolCall(request)
+  } catch (error) {
+    if (getSessionEpoch() === epoch) {
+      reportRefusal(createRun(request), error)
+    }
+    return
+  }
+  if (getSessionEpoch() !== epoch) {
+    return
+  }
+  const { verdict, plan, seen, why } = preview
+  if (verdict.startsWith('NEEDS') && plan) {
+    setActionDialog({ kind: 'confirm', request, plan, seen })
+  } else if (verdict.startsWith('ALLOW')) {
+    await sendAndFollow(request, null)
+  } else {
+    setToolRun({ ...createRun(request), outcome: 'refused', message: formatDenial(verdict, why ?? '') })
+  }
+}
+
+/** Runs a tool whose plan the user has confirmed. */
+export const runConfirmedTool = (request: ToolRequest, seen: string | null): Promise<void> =>
+  sendAndFollow(request, { seen })
+
+/** Starts a dialog's call and follows it in a toast. Throws a refusal, so that the dialog can show it. */
+export async function submitToolCall(request: ToolRequest, confirmation: Confirmation): Promise<void> {
+  const run = createRun(request)
+  const status = await sendCall(run, request, confirmation)
+  if (status) {
+    void followRun(run, status)
+  }
+}
+
+/** Approves, denies or edits a pending call. Throws a refusal, such as a wrong passphrase, and leaves the dialog open. */
+export async function submitApprovalDecision(
+  approval: ApprovalView,
+  decision: Partial<DecisionRequest>,
+): Promise<void> {
+  const epoch = getSessionEpoch()
+  try {
+    const response = await decideApproval(approval.id, decision)
+    if (getSessionEpoch() !== epoch) {
+      return
+    }
+    if (response?.outcome === 'waiting' && response.approval) {
+      openApprovalDialog(response.approval)
+      return
+    }
+    setActionDialog(null)
+    if (response) {
+      const { plan, tool } = approval
+      void followRun(createRun({ title: plan.summary, tool, args: parseArguments(plan.arguments) }), response)
+    }
+  } finally {
+    void refreshGateState()
+  }
+}
+
+/** Follows the runs that this user started before the page was loaded. */
+export async function resumeToolRuns(): Promise<void> {
+  const epoch = getSessionEpoch()
+  const { role, wall } = useSessionStore.getState()
+  if (wall || !hasRole(role, 'operator')) {
+    return
+  }
+  // An error costs only the toasts: the audit log lists the same runs.
+  const activeRuns = await getRuns().catch(() => [])
+  if (getSessionEpoch() !== epoch) {
+    return
+  }
+  const known = new Set([...useToolRunStore.getState().runs.values()].map(({ auditId }) => auditId))
+  for (const { auditId, tool, targets, progress, mine } of activeRuns) {
+    if (mine && !known.has(auditId)) {
+      const run = createRun({ title: `${formatToolName(tool)}: ${targets}`, tool, args: {} })
+      void followRun(run, { outcome: 'running', auditId, progress })
+    }
+  }
+}
+
+export async function cancelToolRun({ id, auditId }: ToolRun): Promise<void> {
+  if (auditId === null) {
+    return
+  }
+  try {
+    await cancelRun(auditId)
+  } catch (error) {
+    const run = useToolRunStore.getState().runs.get(id)
+    if (run?.outcome === 'running') {
+      setToolRun({ ...run, message: formatError(error) })
+    }
+  }
+}

@@ -1,0 +1,22 @@
+import type { Severity } from '../../../contract/hubs.gen.ts'
+import type { EventFilters, SeverityFilter } from './store.ts'
+
+const SEVERITIES: readonly Severity[] = ['warning', 'error', 'critical']
+const PARAMETERS = ['kind', 'target', 'from', 'to'] as const
+
+/** Reads the event filters from a query string. Invalid values are ignored. */
+export function readFiltersFromUrl(search = location.search): {
+  readonly severity: SeverityFilter
+  readonly more: EventFilters
+} {
+  const query = new URLSearchParams(search)
+  const entries = PARAMETERS.flatMap((name) => {
+    const value = query.get(name)
+    const isInvalidDate = (name === 'from' || name === 'to') && Number.isNaN(Date.parse(value ?? ''))
+    return value && !isInvalidDate ? [[name, value] as const] : []
+  })
+  return {
+    severity: SEVERITIES.find((severity) => severity === query.get('severity')) ?? null,
+    more: { ...Object.fromEntries(entries), ...(query.has('everywhere') ? { allClusters: true } : {}) },
+  }
+}

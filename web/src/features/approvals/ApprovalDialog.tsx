@@ -1,0 +1,198 @@
+import { useMutation } from '@tanstack/react-query'
+import { useState } from 'react'
+import { Field } from '../../components/Field.tsx'
+import { Form } from '../../components/Form.tsx'
+import { TextArea } from '../../components/TextArea.tsx'
+import { TitledDialog } from '../../components/TitledDialog.tsx'
+import type { ApprovalView, DecisionRequest } from '../../contract/rest.gen.ts'
+import { formatDuration } from '../../lib/format.ts'
+import { ActionError } from '../actions/ActionError.tsx'
+import { PlanDetails } from '../actions/PlanDetails.tsx'
+import { submitApprovalDecision } from '../actions/runTool.ts'
+import { TierBadge } from '../actions/TierBadge.tsx'
+import { formatToolName } from '../tools/formatTool.ts'
+import { formatRequester } from './formatActor.ts'
+import { useGateStore, useKillSwitchActive } from './store.ts'
+import { useSecondsLeft } from './useSecondsLeft.ts'
+
+const modes = {
+  approve: { title: 'Approve', DecisionForm: ApproveForm },
+  deny: { title: 'Deny', DecisionForm: DenyForm },
+  edit: { title: 'Edit', DecisionForm: EditForm },
+} as const
+
+type Mode = 'approve' | 'deny' | 'edit'
+
+interface Props {
+  readonly approval: ApprovalView
+  readonly onClose: () => void
+}
+
+/** Shows a pending call's plan and requester, and lets the user approve, deny or edit it. */
+export function ApprovalDialog({ approval, onClose }: Props) {
+  const [mode, setMode] = useState<Mode>('approve')
+  const decide = useMutation({
+    mutationFn: (decision: Partial<DecisionRequest>) => submitApprovalDecision(approval, decision),
+  })
+  const secondsLeft = useSecondsLeft(approval.expiresAt)
+  const isDecided = useGateStore(({ pendingApprovals }) =>
+    pendingApprovals?.every(({ id }) => id !== approval.id),
+  )
+  const isClosed = !decide.isPending && (secondsLeft === 0 || isDecided)
+  const { title, DecisionForm } = modes[mode]
+  return (
+    <TitledDialog title={`${title} request: ${formatToolName(approval.tool)}`} onClose={onClose}>
+      <div className="stack">
+        <p className="inline">
+          <TierBadge tier={approval.tier} />
+          <span className="dim">{secondsLeft > 0 ? `${formatDuration(secondsLeft)} left` : 'Expired'}</span>
+        </p>
+        <p>
+          {formatRequester(approval)}. {approval.why}
+        </p>
+        <PlanDetails plan={approval.plan} />
+        {approval.twoPersons && (
+          <p className="dim">Two-person approval: the requester cannot approve this request.</p>
+        )}
+        <ActionError error={decide.error} />
+        {isClosed ? (
+          <ClosedNotice expired={secondsLeft === 0} onClose={onClose} />
+        ) : (
+          <DecisionForm
+            approval={approval}
+            busy={decide.isPending}
+            onDecide={decide.mutate}
+            onMode={(next) => {
+              decide.reset()
+              setMode(next)
+            }}
+          />
+        )}
+      </div>
+    </TitledDialog>
+  )
+}
+
+function ClosedNotice({ expired, onClose }: { readonly expired: boolean; readonly onClose: () => void }) {
+  const killSwitchActive = useKillSwitchActive()
+  const decidedText = killSwitchActive
+    ? 'The kill switch denied this request. Nothing was changed.'
+    : 'This request is no longer pending.'
+  return (
+    <>
+      <p className="text-warn" role="status">
+        {expired ? 'This request expired. Nothing was changed.' : decidedText}
+      </p>
+      <div className="dialog-actions">
+        <button type="button" className="btn" onClick={onClose}>
+          Close
+        </button>
+      </div>
+    </>
+  )
+}
+
+interface DecisionFormProps {
+  readonly approval: ApprovalView
+  readonly busy: boolean
+  readonly onDecide: (decision: Partial<DecisionRequest>) => void
+  readonly onMode: (mode: Mode) => void
+}
+
+function ApproveForm({ approval: { seen, keywordRequired }, busy, onDecide, onMode }: DecisionFormProps) {
+  const [passphrase, setPassphrase] = useState('')
+  // Approve comes last, so that it never has the initial focus.
+  return (
+    <form
+      className="stack"
+      onSubmit={(event) => {
+        event.preventDefault()
+        onDecide({ decision: 'approve', seen, ...(keywordRequired && { keyword: passphrase }) })
+        setPassphrase('')
+      }}
+    >
+      {keywordRequired && (
+        <Field
+          label="Approval passphrase"
+          type="password"
+          autoComplete="off"
+          autoFocus
+          value={passphrase}
+          onChange={(event) => setPassphrase(event.target.value)}
+        />
+      )}
+      <div className="dialog-actions">
+        <button type="button" className="btn btn-bare" disabled={busy} onClick={() => onMode('edit')}>
+          Edit arguments
+        </button>
+        <button type="button" className="btn" disabled={busy} onClick={() => onMode('deny')}>
+          Deny…
+        </button>
+        <button
+          type="submit"
+          className="btn btn-danger"
+          disabled={busy || (keywordRequired && passphrase === '')}
+        >
+          {busy ? 'Approving…' : 'Approve'}
+        </button>
+      </div>
+    </form>
+  )
+}
+
+function DenyForm({ busy, onDecide, onMode }: DecisionFormProps) {
+  const [reason, setReason] = useState('')
+  return (
+    <Form
+      submitLabel="Deny request"
+      busyLabel="Denying…"
+      busy={busy}
+      onBack={() => onMode('approve')}
+      onSubmit={() => onDecide({ decision: 'deny', ...(reason.trim() && { reason: reason.trim() }) })}
+    >
+      <Field
+        label="Reason (optional)"
+        autoFocus
+        maxLength={500}
+        value={reason}
+        onChange={(event) => setReason(event.target.value)}
+        hint="The requester sees this reason."
+      />
+    </Form>
+  )
+}
+
+function EditForm({ approval, busy, onDecide, onMode }: DecisionFormProps) {
+  const [json, setJson] = useState(approval.plan.arguments)
+  const args = parseObject(json)
+  return (
+    <Form
+      submitLabel="Review new plan"
+      busyLabel="Planning…"
+      busy={busy}
+      canSubmit={args !== null}
+      onBack={() => onMode('approve')}
+      onSubmit={() => args && onDecide({ decision: 'approve', args })}
+    >
+      <TextArea
+        label="Arguments (JSON)"
+        className="mono"
+        rows={5}
+        spellCheck={false}
+        value={json}
+        onChange={(event) => setJson(event.target.value)}
+        hint="The edited call gets a new plan and needs a new approval."
+        error={args === null ? 'Enter a JSON object.' : null}
+      />
+    </Form>
+  )
+}
+
+function parseObject(json: string): Readonly<Record<string, unknown>> | null {
+  try {
+    const value = JSON.parse(json)
+    return typeof value === 'object' && !Array.isArray(value) ? value : null
+  } catch {
+    return null
+  }
+}

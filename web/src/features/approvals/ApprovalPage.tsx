@@ -1,0 +1,122 @@
+import { useQuery } from '@tanstack/react-query'
+import { useEffect } from 'react'
+import { EmptyState } from '../../components/EmptyState.tsx'
+import { Page } from '../../components/Page.tsx'
+import { Panel } from '../../components/Panel.tsx'
+import { QueryBoundary } from '../../components/QueryBoundary.tsx'
+import type { ApprovalView, ToolCallResponse } from '../../contract/rest.gen.ts'
+import { describeError } from '../../lib/errors.ts'
+import { formatDuration, formatTimestamp } from '../../lib/format.ts'
+import type { PageProps } from '../../lib/pageProps.ts'
+import { getApproval } from '../actions/api.ts'
+import { PlanDetails } from '../actions/PlanDetails.tsx'
+import { formatProgress, parseRunReport } from '../actions/runReport.ts'
+import { openApprovalDialog } from '../actions/store.ts'
+import { TierBadge } from '../actions/TierBadge.tsx'
+import { useRunStatus } from '../actions/useRunStatus.ts'
+import { formatToolName } from '../tools/formatTool.ts'
+import { formatRequester } from './formatActor.ts'
+import { useGateStore } from './store.ts'
+import { useSecondsLeft } from './useSecondsLeft.ts'
+import './approvals.css'
+
+/** One approval request, pending or decided. Notifications and MCP clients link here. */
+export default function ApprovalPage({ params }: PageProps) {
+  const id = params.id ?? ''
+  const query = useQuery({ queryKey: ['approval', id], queryFn: () => getApproval(id) })
+  const { data, refetch } = query
+  // A decision made anywhere changes the list of pending approvals.
+  useEffect(
+    () =>
+      useGateStore.subscribe(({ pendingApprovals }, previous) => {
+        if (pendingApprovals !== previous.pendingApprovals) {
+          void refetch()
+        }
+      }),
+    [refetch],
+  )
+  return (
+    <Page
+      title={data ? `Approval: ${formatToolName(data.tool)}` : 'Approval'}
+      status={data && <TierBadge tier={data.tier} />}
+    >
+      {describeError(query.error).status === 404 ? (
+        <EmptyState title="Approval not found">The link is wrong, or the request is too old.</EmptyState>
+      ) : (
+        <QueryBoundary subject="the approval" query={query}>
+          {(approval) => <ApprovalDetails approval={approval} />}
+        </QueryBoundary>
+      )}
+    </Page>
+  )
+}
+
+function ApprovalDetails({ approval }: { readonly approval: ApprovalView }) {
+  const secondsLeft = useSecondsLeft(approval.expiresAt)
+  return (
+    <Panel title="Request" className="approval-details">
+      <div className="stack">
+        <p>
+          {formatRequester(approval)}. {approval.why}
+        </p>
+        <PlanDetails plan={approval.plan} />
+        {approval.state === 'requested' && secondsLeft > 0 ? (
+          <p className="inline">
+            <button type="button" className="btn btn-strong" onClick={() => openApprovalDialog(approval)}>
+              Approve or deny…
+            </button>
+            <span className="dim">{formatDuration(secondsLeft)} left</span>
+          </p>
+        ) : (
+          <p role="status">
+            <Decision approval={approval} />
+          </p>
+        )}
+      </div>
+    </Panel>
+  )
+}
+
+function Decision({
+  approval: { state, decidedBy, decidedAt, reason, run },
+}: {
+  readonly approval: ApprovalView
+}) {
+  if (state === 'requested' || state === 'expired') {
+    return 'This request expired. Nothing was changed.'
+  }
+  return (
+    <>
+      {state === 'denied' ? 'Denied' : 'Approved'}
+      {decidedBy && ` by ${decidedBy}`}
+      {decidedAt && `, ${formatTimestamp(decidedAt)}`}.{reason && ` Reason: ${reason}`}{' '}
+      {run !== null && <RunResult auditId={run} />}
+      {run === null && state === 'unknown' && 'The result is unknown.'}
+    </>
+  )
+}
+
+function RunResult({ auditId }: { readonly auditId: string }) {
+  const { data, error } = useRunStatus(auditId)
+  if (describeError(error).status === 404) {
+    return 'The result is no longer available.'
+  }
+  if (data) {
+    return describeRun(data)
+  }
+  return error && `Cannot load the result: ${describeError(error).message}`
+}
+
+function describeRun({ outcome, why, progress, result }: ToolCallResponse): string {
+  const withDetail = (text: string, detail: string | null) => (detail ? `${text}: ${detail}` : `${text}.`)
+  switch (outcome) {
+    case 'completed':
+      return ['Done.', parseRunReport(result).summary].filter(Boolean).join(' ')
+    case 'failed':
+      return withDetail('Failed', why)
+    case 'running':
+      return withDetail('Running', progress && formatProgress(progress))
+    default:
+      return withDetail('The result is unknown', why)
+  }
+}

@@ -1,0 +1,182 @@
+import type { TaskView } from '../../contract/hubs.gen.ts'
+import type {
+  ApprovalView,
+  HealthDetails,
+  HealthLevel,
+  HealthProblem,
+  PendingFix,
+} from '../../contract/rest.gen.ts'
+import { createStore } from '../../lib/createStore.ts'
+import { formatCount, formatShortTime } from '../../lib/format.ts'
+import { scopedPath } from '../../lib/paths.ts'
+import { buildPath } from '../../lib/urlPath.ts'
+import { formatTaskType } from '../activity/tasks/taskNames.ts'
+import { targetHref } from '../incidents/incidentDisplay.ts'
+import type { Cluster } from './clusterState.ts'
+import type { LiveStatus } from './liveStatus.ts'
+
+export interface HealthFinding {
+  readonly level: 'critical' | 'warning' | 'notice'
+  /** A short statement. */
+  readonly title: string
+  /** The most specific description. */
+  readonly text: string
+  readonly href: string | null
+  /** `node/NAME`, `guest/VMID`, `storage/ID` or `cluster`. Null for a notice. */
+  readonly target: string | null
+  readonly incidentId: string | null
+}
+
+export interface HealthSummary {
+  readonly level: 'good' | 'warning' | 'critical' | 'unknown'
+  readonly summary: string
+  /** The problem that the summary names; also the first of the findings. */
+  readonly headline: HealthFinding | null
+  readonly findings: readonly HealthFinding[]
+  /** Problems beyond those that the server lists. */
+  readonly unlistedCount: number
+}
+
+interface HealthStore {
+  /** The server's health state by cluster key. */
+  readonly all: Readonly<Record<string, HealthDetails>>
+  /** The last request failed, so `all` may be outdated. */
+  readonly failed: boolean
+}
+
+export const useHealthStore = createStore<HealthStore>('health', () => ({ all: {}, failed: false }))
+
+/** Null until loaded. */
+export type ServerHealth = HealthDetails | 'failed' | null
+
+export const selectHealth = ({ all, failed }: HealthStore, cluster: string | undefined): ServerHealth =>
+  failed ? 'failed' : (all[cluster ?? ''] ?? null)
+
+export const useServerHealth = (cluster: string | undefined): ServerHealth =>
+  useHealthStore((store) => selectHealth(store, cluster))
+
+export interface ProposedFixes {
+  readonly cluster: string
+  readonly fixes: readonly PendingFix[]
+  readonly unlistedCount: number
+}
+
+/** Proposed fixes by cluster, without those that are already listed as an approval. */
+export const proposedFixes = (all: HealthStore['all'], approvals: readonly ApprovalView[]): ProposedFixes[] =>
+  Object.values(all)
+    .map(({ state, pendingFixes }) => ({
+      cluster: state.cluster,
+      fixes: pendingFixes.filter((fix) => !approvals.some(({ id }) => id === fix.approvalId)),
+      unlistedCount: state.pendingFixCount - pendingFixes.length,
+    }))
+    .filter(({ fixes, unlistedCount }) => fixes.length + unlistedCount > 0)
+
+const RECENT_TASK_MS = 24 * 3_600_000
+
+export const taskLogPath = (cluster: string, upid: string): string =>
+  `${scopedPath(cluster, 'tasks')}?${new URLSearchParams({ upid })}`
+
+const getEndTime = (task: TaskView) => Date.parse(task.endedAt ?? task.startedAt)
+
+const createNotice = (text: string, href: string): HealthFinding => ({
+  level: 'notice',
+  title: text,
+  text,
+  href,
+  target: null,
+  incidentId: null,
+})
+
+/** The tasks that failed in the last day, grouped by type and node. */
+function listFailedTasks({ key, tasks, header }: Cluster): HealthFinding[] {
+  const now = Date.parse(header.observedAt ?? '')
+  const groups = new Map<string, { readonly count: number; readonly latest: TaskView }>()
+  for (const task of tasks.values()) {
+    if (task.state === 'failed' && now - getEndTime(task) < RECENT_TASK_MS) {
+      const groupKey = `${task.type} ${task.node}`
+      const { count, latest } = groups.get(groupKey) ?? { count: 0, latest: task }
+      groups.set(groupKey, {
+        count: count + 1,
+        latest: getEndTime(task) > getEndTime(latest) ? task : latest,
+      })
+    }
+  }
+  return [...groups.values()]
+    .sort((a, b) => b.count - a.count || getEndTime(b.latest) - getEndTime(a.latest))
+    .map(({ count, latest }) => {
+      const time = formatShortTime(getEndTime(latest))
+      const when = count === 1 ? `at ${time}` : `${count} times, last at ${time}`
+      return createNotice(
+        `${formatTaskType(latest.type)} on ${latest.node} failed ${when}`,
+        taskLogPath(key, latest.upid),
+      )
+    })
+}
+
+const toFinding = (
+  cluster: string,
+  { level, target, title, detail, incidentId }: HealthProblem,
+): HealthFinding => ({
+  level: level === 'critical' ? 'critical' : 'warning',
+  title,
+  text: detail ?? title,
+  href: incidentId === null ? targetHref(cluster, target) : buildPath('c', cluster, 'incidents', incidentId),
+  target,
+  incidentId,
+})
+
+/** The server's problems, followed by notices that do not affect the level. */
+function listFindings(cluster: Cluster, details: HealthDetails | null): HealthFinding[] {
+  const findings = details?.problems.map((problem) => toFinding(cluster.key, problem)) ?? []
+  findings.push(...listFailedTasks(cluster))
+  const uncheckedCount = details?.state.uncheckedCount ?? 0
+  if (uncheckedCount > 0) {
+    const text = `${formatCount(uncheckedCount, 'item')} could not be checked`
+    findings.push(createNotice(text, scopedPath(cluster.key, 'incidents')))
+  }
+  return findings
+}
+
+const LEVELS: Readonly<Record<HealthLevel, HealthSummary['level']>> = {
+  unknown: 'unknown',
+  checking: 'unknown',
+  healthy: 'good',
+  warning: 'warning',
+  critical: 'critical',
+}
+
+const NOT_LIVE_SUMMARIES: Partial<Record<LiveStatus, string>> = {
+  connecting: 'Connecting to the cluster…',
+  idle: 'No cluster is monitored.',
+  paused: 'Monitoring is paused. Showing the last known state.',
+  waiting: 'Waiting for the first response from Proxmox…',
+  stale: 'No recent updates. Showing the last known state, which may be out of date.',
+  blind: 'The cluster is unreachable. Showing the last known state, which may be out of date.',
+  reconnecting: 'The connection to Jarvis was lost. Showing the last known state.',
+}
+
+function getNotLiveSummary(cluster: Cluster | null, live: LiveStatus): string | undefined {
+  if (live === 'blind' && cluster?.header.observedAt === null) {
+    return 'The cluster is unreachable. No data has been received yet.'
+  }
+  return NOT_LIVE_SUMMARIES[live]
+}
+
+/** Presents the server's health state. The state is unknown while this page has no current data. */
+export function summarizeHealth(
+  cluster: Cluster | null,
+  live: LiveStatus,
+  server: ServerHealth,
+): HealthSummary {
+  const details = server === 'failed' ? null : server
+  const findings = cluster ? listFindings(cluster, details) : []
+  const unlistedCount = details ? details.state.problemCount - details.problems.length : 0
+  const notLiveSummary = getNotLiveSummary(cluster, live)
+  if (!cluster || notLiveSummary || !details) {
+    const fallback = server === 'failed' ? 'Cannot load the health state.' : 'Loading the health state…'
+    return { level: 'unknown', summary: notLiveSummary ?? fallback, headline: null, findings, unlistedCount }
+  }
+  const level = LEVELS[details.state.level]
+  const headline = level === 'warning' || level === 'critical' ? (findings[0] ?? null) : null
+  return { level, summary: details.state.summary, headline, findings, unlistedCount }
+}

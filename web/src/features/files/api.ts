@@ -1,0 +1,110 @@
+import { ApiError } from '../../lib/http.ts'
+import { fetchWithAuth, request, requestVoid } from '../../lib/request.ts'
+import { buildPath } from '../../lib/urlPath.ts'
+import { callReadOnlyTool } from '../tools/readApi.ts'
+
+/** A directory or file on a node. */
+export interface FileLocation {
+  readonly cluster: string
+  readonly node: string
+  readonly path: string
+}
+
+/** The result of `get_file_info`. */
+export interface FileInfo {
+  readonly path: string
+  readonly kind: string
+  readonly size: number
+  readonly mode: string
+  readonly owner: string
+  readonly changedAt: string
+}
+
+export interface DirectoryEntry {
+  readonly name: string
+  readonly kind: 'file' | 'folder' | 'link' | 'other'
+  readonly size: number
+  readonly changedAt: string
+}
+
+/** The result of `list_directory`. */
+export interface DirectoryListing {
+  readonly path: string
+  readonly entries: readonly DirectoryEntry[]
+  readonly leftOut: number
+  readonly thereIsMore: boolean
+  readonly notRead: string | null
+}
+
+/** The result of `read_file`: a chunk of text and the offset of the next one. */
+export interface TextChunk {
+  readonly text: string
+  readonly next: number | null
+}
+
+/** With typical names, this many entries fit in a tool result without truncation. */
+const MAX_ENTRIES = 400
+
+export const getFileInfo = (file: FileLocation): Promise<FileInfo> =>
+  callReadOnlyTool('get_file_info', { ...file })
+
+/** Lists a directory or, with `search`, the matching names in it and its subdirectories. */
+export async function listDirectory(
+  file: FileLocation,
+  showHidden: boolean,
+  search: string,
+  limit = MAX_ENTRIES,
+): Promise<DirectoryListing> {
+  const listing = await (search === ''
+    ? callReadOnlyTool<DirectoryListing | string>('list_directory', {
+        ...file,
+        show_hidden: showHidden,
+        limit,
+      })
+    : callReadOnlyTool<DirectoryListing | string>('search_files', { ...file, pattern: `*${search}*`, limit }))
+  if (typeof listing !== 'string') {
+    return listing
+  }
+  if (limit === 1) {
+    throw new ApiError(409, { detail: 'The directory listing is too large to show.' })
+  }
+  // The gate truncated the result to a string because the names are long.
+  return listDirectory(file, showHidden, search, Math.ceil(limit / 4))
+}
+
+export const readTextFile = (file: FileLocation, from: number): Promise<TextChunk> =>
+  callReadOnlyTool('read_file', { ...file, from })
+
+/** Downloads a file and reports the received fraction. */
+export async function downloadFile(
+  file: FileLocation,
+  onProgress: (fraction: number) => void,
+  signal: AbortSignal,
+): Promise<Blob> {
+  const { headers, body } = await fetchWithAuth('/api/files/export', { method: 'POST', body: file, signal })
+  const size = Number(headers.get('content-length'))
+  let receivedBytes = 0
+  const counted = body?.pipeThrough(
+    new TransformStream<Uint8Array, Uint8Array>({
+      transform(chunk, controller) {
+        receivedBytes += chunk.length
+        onProgress(receivedBytes / size)
+        controller.enqueue(chunk)
+      },
+    }),
+  )
+  try {
+    // The browser stores a large blob on disk.
+    return await new Response(counted ?? null).blob()
+  } catch {
+    throw new ApiError(0, { detail: 'The download was interrupted. Nothing was saved.' })
+  }
+}
+
+const uploadPath = (id: string) => buildPath('api', 'files', 'uploads', id)
+
+/** Whether an approved call is waiting for this upload. */
+export const isUploadExpected = (id: string): Promise<boolean> => request(uploadPath(id))
+
+export const uploadFileContent = (id: string, file: File): Promise<void> =>
+  requestVoid(uploadPath(id), { method: 'PUT', file, signal: new AbortController().signal })

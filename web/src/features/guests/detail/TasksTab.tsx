@@ -1,0 +1,21 @@
+import { useMemo } from 'react'
+import { Panel } from '../../../components/Panel.tsx'
+import { TaskList } from '../../activity/tasks/TaskList.tsx'
+import { useClusterStore } from '../../clusters/store.ts'
+import type { GuestProps } from './guestProps.ts'
+
+export function TasksTab({ cluster, guest }: GuestProps) {
+  const clusterTasks = useClusterStore(({ clusters }) => clusters[cluster]?.tasks)
+  const tasks = useMemo(
+    () =>
+      [...(clusterTasks?.values() ?? [])]
+        .filter((task) => task.target === String(guest.vmid))
+        .sort((left, right) => right.startedAt.localeCompare(left.startedAt)),
+    [clusterTasks, guest.vmid],
+  )
+  return (
+    <Panel title="Tasks" flush>
+      <TaskList cluster={cluster} tasks={tasks} />
+    </Panel>
+  )
+}

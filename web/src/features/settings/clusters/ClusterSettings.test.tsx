@@ -1,0 +1,66 @@
+import { cleanup, fireEvent, screen } from '@testing-library/react'
+import { afterEach, expect, it, vi } from 'vitest'
+import { mockFetch, problemResponse } from '../../../../tests/support/mockFetch.ts'
+import { renderWithProviders } from '../../../../tests/support/render.tsx'
+import type { ClusterOrigin } from '../../../contract/hubs.gen.ts'
+import ClusterSettings from './ClusterSettings.tsx'
+
+const listing = (key: string, origin: ClusterOrigin) => ({ key, name: key, origin, paused: false })
+const settings = {
+  key: 'lab',
+  name: 'Lab',
+  origin: 'added',
+  paused: false,
+  endpoints: ['https://10.0.0.1:8006'],
+  fingerprints: [],
+  tokenId: 'jarvis@pve!screen',
+  cadenceSeconds: 10,
+}
+const button = (name: string) => screen.queryByRole('button', { name })
+const fill = (label: string, value: string) =>
+  fireEvent.change(screen.getByLabelText(label), { target: { value } })
+
+afterEach(() => {
+  cleanup()
+  vi.unstubAllGlobals()
+})
+
+it.each(['configuration', 'demo'] as const)(
+  'does not offer a second demo when the origin of the first is %s',
+  async (origin) => {
+    mockFetch({ 'GET /api/clusters': { status: 200, body: [listing('demo', origin)] } })
+    renderWithProviders(<ClusterSettings />)
+    expect(await screen.findByRole('button', { name: 'Pause demo' })).toBeTruthy()
+    expect(button('Start demo')).toBeNull()
+  },
+)
+
+it('offers a demo when only a real cluster exists', async () => {
+  mockFetch({ 'GET /api/clusters': { status: 200, body: [listing('lab', 'added')] } })
+  renderWithProviders(<ClusterSettings />)
+  expect(await screen.findByRole('button', { name: 'Start demo' })).toBeTruthy()
+})
+
+it('sends only the changed fields and keeps the input after an error', async () => {
+  const requests = mockFetch({
+    'GET /api/clusters': { status: 200, body: [listing('lab', 'added')] },
+    'GET /api/clusters/lab/settings': { status: 200, body: settings },
+    'PATCH /api/clusters/lab': [
+      problemResponse(422, 'PROXMOX_REFUSED', 'The token is invalid.'),
+      { status: 200, body: { ...settings, name: 'Home' } },
+    ],
+  })
+  renderWithProviders(<ClusterSettings />)
+  fireEvent.click(await screen.findByRole('button', { name: 'Edit lab' }))
+  await screen.findByText('https://10.0.0.1:8006')
+  fill('Name', ' Home ')
+  fill('New token', 'jarvis@pve!screen=0a1b2c3d-1111-2222-3333-0123456789ab')
+  fireEvent.click(screen.getByText('Save'))
+  expect((await screen.findByRole('alert')).textContent).toContain('The token is invalid')
+  expect(screen.getByLabelText<HTMLInputElement>('Name').value).toBe(' Home ')
+  fireEvent.click(screen.getByText('Save'))
+  await vi.waitFor(() => expect(screen.queryByLabelText('New token')).toBeNull())
+  const sent = requests.filter(({ method }) => method === 'PATCH').map(({ body }) => body)
+  const change = { name: 'Home', token: 'jarvis@pve!screen=0a1b2c3d-1111-2222-3333-0123456789ab' }
+  expect(sent).toEqual([change, change])
+})

@@ -1,0 +1,56 @@
+import { expect, it } from 'vitest'
+import { formatFieldLabel, type JsonSchema, toFormValues, toToolArguments } from './schema.ts'
+
+const guest: JsonSchema = { anyOf: [{ type: 'integer', minimum: 100 }, { type: 'string' }] }
+const bulk: JsonSchema = {
+  type: 'object',
+  properties: {
+    action: { type: 'string', enum: ['start', 'stop'] },
+    selector: {
+      type: 'object',
+      properties: { tag: { type: 'string' }, names: { type: 'array', items: guest } },
+    },
+    timeoutS: { type: 'integer' },
+    force: { type: 'boolean' },
+    size: { type: 'number' },
+  },
+}
+
+it('reads digits as a guest ID and other text as a name', () => {
+  const schema = { properties: { guest } }
+  expect(toToolArguments(schema, { guest: ' 101 ' })).toEqual({ guest: 101 })
+  expect(toToolArguments(schema, { guest: 'web-1' })).toEqual({ guest: 'web-1' })
+})
+
+it('omits empty fields, including nested ones', () => {
+  expect(toToolArguments(bulk, { action: 'start', selector: { tag: '', names: '' }, timeoutS: '' })).toEqual({
+    action: 'start',
+  })
+})
+
+it('converts lists, numbers and checkboxes, and keeps false', () => {
+  const draft = { selector: { names: '101, web\n102' }, timeoutS: '30', force: false, size: '1.5' }
+  expect(toToolArguments(bulk, draft)).toEqual({
+    selector: { names: [101, 'web', 102] },
+    timeoutS: 30,
+    force: false,
+    size: 1.5,
+  })
+})
+
+it('sends an invalid number unchanged', () => {
+  expect(toToolArguments(bulk, { timeoutS: 'soon' })).toEqual({ timeoutS: 'soon' })
+})
+
+it('round-trips arguments', () => {
+  const args = { action: 'stop', selector: { names: [101, 'web'] }, timeoutS: 60, force: true }
+  expect(toToolArguments(bulk, toFormValues(bulk, args))).toEqual(args)
+})
+
+it('formats argument names as labels', () => {
+  expect(formatFieldLabel('force_after_timeout')).toBe('Force after timeout')
+  expect(formatFieldLabel('target_node')).toBe('Target node')
+  expect(formatFieldLabel('memory_mib')).toBe('Memory (MiB)')
+  expect(formatFieldLabel('timeout_s')).toBe('Timeout (seconds)')
+  expect(formatFieldLabel('s')).toBe('S')
+})
