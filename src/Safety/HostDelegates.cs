@@ -9,6 +9,13 @@ public sealed record HostDelegates
     /// <summary>Returns the user's current role, or null if the account was deleted or disabled.</summary>
     public required Func<string, CancellationToken, ValueTask<Role?>> RoleOf { get; init; }
 
+    /// <summary>Returns the user's current scope, or null for unrestricted access.</summary>
+    public Func<string, CancellationToken, ValueTask<AccessScope?>> ScopeOf { get; init; } =
+        static (_, _) => ValueTask.FromResult<AccessScope?>(null);
+
+    /// <summary>Whether callers with this scope can use the named tool. By default, they can use none.</summary>
+    public Func<string, AccessScope, bool> AllowsScoped { get; init; } = static (_, _) => false;
+
     /// <summary>Predicts the side effects of a call, such as loss of quorum.</summary>
     public Func<Intended, CancellationToken, ValueTask<IReadOnlyList<Consequence>>> Foresee { get; init; } =
         static (_, _) => ValueTask.FromResult<IReadOnlyList<Consequence>>([]);

@@ -14,6 +14,7 @@ using Jarvis.Server.Demo;
 using Jarvis.Server.Events;
 using Jarvis.Server.Events.Hubs;
 using Jarvis.Server.Gate;
+using Jarvis.Server.Gate.Scopes;
 using Jarvis.Server.Home;
 using Jarvis.Server.Hosts;
 using Jarvis.Server.Hosts.Hubs;
@@ -78,6 +79,7 @@ internal static class Product
 
         var app = builder.Build();
         app.UseHosting();
+        app.UseScopes();
         app.MapHosting();
         app.MapAuth();
         app.MapGroup("/api").MapEvents();

@@ -19,6 +19,7 @@ internal sealed class ApprovalExecutor(KernelContext context, CallAuthorizer aut
         CancellationToken cancellationToken
     )
     {
+        using var scope = AmbientScope.Enter(caller.Access);
         var id = context.AuditEntries.NewId();
         Approval? approval;
         try
@@ -62,6 +63,7 @@ internal sealed class ApprovalExecutor(KernelContext context, CallAuthorizer aut
         var id = context.AuditEntries.NewId();
         var turn = new Turn(approval.Channel, approval.Conversation) { AnswerAtOnce = answerAtOnce };
         var caller = JsonSerializer.Deserialize(approval.Caller, SafetyJson.Default.Caller)!;
+        using var scope = AmbientScope.Enter(caller.Access);
         var activeRun = context.Executor.Register(id, caller, writes: true);
         var started = false;
         try

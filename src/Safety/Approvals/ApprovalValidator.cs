@@ -159,7 +159,9 @@ internal sealed class ApprovalValidator(KernelContext context, CallAuthorizer au
                 );
             }
 
-            return (call, null);
+            return await CheckScopesAsync(approval, caller, cancellationToken) is { } narrowed
+                ? (null, narrowed)
+                : (call, null);
         }
         catch (InvalidArgumentsException e)
         {
@@ -205,6 +207,28 @@ internal sealed class ApprovalValidator(KernelContext context, CallAuthorizer au
         if (verdict.Code == VerdictCode.NeedsFactor && approval.Verdict != VerdictCode.NeedsFactor)
         {
             return Outdated("the call now requires the approval keyword");
+        }
+
+        return null;
+    }
+
+    /// <summary>Checks that a user with a scope can access the request. Other requests do not exist for them.</summary>
+    public Verdict? CheckAccess(string id, Caller by) =>
+        by.Access is null
+        || context.Store.Write(transaction => transaction.Approvals.Find(id)) is { } approval
+            && ScopeRules.CanAccess(approval, by.Access)
+            ? null
+            : new(VerdictCode.DenyReplay, "The approval request was not found.");
+
+    // The call runs with the scope that its caller had when it was requested.
+    private async Task<Verdict?> CheckScopesAsync(Approval approval, Caller caller, CancellationToken cancellationToken)
+    {
+        foreach (var user in new[] { caller.Person, approval.DecidedBy }.OfType<string>().Distinct())
+        {
+            if (await context.Host.ScopeOf(user, cancellationToken) is { } scope && !scope.Contains(caller.Access))
+            {
+                return new(VerdictCode.DenyRole, $"The scope of {user} has changed. Request the call again.");
+            }
         }
 
         return null;

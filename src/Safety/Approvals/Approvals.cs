@@ -23,20 +23,28 @@ public sealed class Approvals
         ApprovalExecutor approvalExecutor
     ) => (_context, _authorizer, _validator, _approvalExecutor) = (context, authorizer, validator, approvalExecutor);
 
-    /// <summary>Lists the open requests, or all requests, newest first.</summary>
-    public IReadOnlyList<Approval> List(bool openOnly = true, int limit = 100) =>
-        _context.Store.Write(transaction =>
+    /// <summary>Lists the open requests, or all requests, in the <see cref="AmbientScope"/>, newest first.</summary>
+    public IReadOnlyList<Approval> List(bool openOnly = true, int limit = 100)
+    {
+        var (scope, count) = (AmbientScope.Current, Math.Clamp(limit, 1, MaxListed));
+        var approvals = _context.Store.Write(transaction =>
         {
             transaction.Approvals.Expire(_context.Clock.Now);
-            return transaction.Approvals.List(openOnly, Math.Clamp(limit, 1, MaxListed));
+            return transaction.Approvals.List(openOnly, scope is null ? count : MaxListed);
         });
+        return [.. approvals.Where(approval => ScopeRules.CanAccess(approval, scope)).Take(count)];
+    }
 
-    public Approval? Find(string id) =>
-        _context.Store.Write(transaction =>
+    /// <summary>Returns null if the request does not exist or is outside the <see cref="AmbientScope"/>.</summary>
+    public Approval? Find(string id)
+    {
+        var approval = _context.Store.Write(transaction =>
         {
             transaction.Approvals.Expire(_context.Clock.Now);
             return transaction.Approvals.Find(id);
         });
+        return approval is not null && ScopeRules.CanAccess(approval, AmbientScope.Current) ? approval : null;
+    }
 
     public async Task<ToolOutcome> DecideAsync(
         string id,
@@ -54,6 +62,11 @@ public sealed class Approvals
         try
         {
             _context.InjectFault(FaultPoint.Decide);
+            if (_validator.CheckAccess(id, by) is { } outOfScope)
+            {
+                return Refuse(auditId, by, "", outOfScope);
+            }
+
             if (decision is Decision.Edit edit)
             {
                 return await EditAsync(id, edit, by, auditId, cancellationToken);
@@ -101,6 +114,7 @@ public sealed class Approvals
     /// <summary>Restarts the expiry period of a pending request.</summary>
     public async Task<Verdict> ExtendAsync(string id, Caller by, CancellationToken cancellationToken) =>
         await _validator.AuthorizeApproverAsync(by, cancellationToken)
+        ?? _validator.CheckAccess(id, by)
         ?? _context.Store.Write(transaction =>
         {
             if (_validator.CheckPending(transaction, id) is { } refusal)
@@ -115,6 +129,7 @@ public sealed class Approvals
     /// <summary>Lifts a denial, so that the same call can be requested again.</summary>
     public async Task<Verdict> UndoDenialAsync(string id, Caller by, CancellationToken cancellationToken) =>
         await _validator.AuthorizeApproverAsync(by, cancellationToken)
+        ?? _validator.CheckAccess(id, by)
         ?? _context.Store.Write(transaction =>
         {
             if (!transaction.Limits.RemoveDenial(id))
@@ -275,6 +290,8 @@ public sealed class Approvals
             );
         }
 
+        var caller = JsonSerializer.Deserialize(original.Caller, SafetyJson.Default.Caller)!;
+        using var scope = AmbientScope.Enter(caller.Access);
         PreparedToolCall call;
         try
         {
@@ -289,7 +306,6 @@ public sealed class Approvals
             return Refuse(auditId, by, id, ToolCallPreparer.TargetsUnreadable(e, _context.Rules.Output));
         }
 
-        var caller = JsonSerializer.Deserialize(original.Caller, SafetyJson.Default.Caller)!;
         // The edited call inherits the taint of the original call.
         var turn = new Turn(original.Channel, original.Conversation) { Reason = original.Plan.ModelSays };
         foreach (var source in original.Plan.AskedAfterReading)

@@ -132,6 +132,15 @@ public sealed record AccessScope
     /// <summary>Whether the scope lists only clusters, and so contains everything in them.</summary>
     public bool HasWholeClusters() => Clusters.Count > 0 && Nodes.Count + Pools.Count + Tags.Count == 0;
 
+    /// <summary>Whether everything in the other scope is also in this one. Null means unrestricted.</summary>
+    public bool Contains(AccessScope? other) =>
+        other is not null
+        && !IsEmpty()
+        && Contains(Clusters, other.Clusters, IsSame)
+        && Contains(Nodes, other.Nodes, IsSame)
+        && Contains(Pools, other.Pools, IsInPool)
+        && Contains(Tags, other.Tags, IsSame);
+
     public bool Equals(AccessScope? other) =>
         other is not null
         && GetLists().Zip(other.GetLists()).All(pair => pair.First.Entries.SequenceEqual(pair.Second.Entries));
@@ -165,6 +174,12 @@ public sealed record AccessScope
 
     private static bool Matches(IReadOnlyList<string> entries, string? value, Func<string, string, bool> matches) =>
         entries.Count == 0 || (value is not null && entries.Any(entry => matches(value, entry)));
+
+    private static bool Contains(
+        IReadOnlyList<string> outer,
+        IReadOnlyList<string> inner,
+        Func<string, string, bool> matches
+    ) => outer.Count == 0 || (inner.Count > 0 && inner.All(entry => Matches(outer, entry, matches)));
 
     // Returns null if the lists exclude each other, because an empty list would mean no limit.
     private static IReadOnlyList<string>? Intersect(

@@ -5,6 +5,7 @@ namespace Jarvis.Safety;
 
 /// <summary>
 /// Binds arguments, resolves targets, escalates the tier, builds the plan and predicts side effects. Changes nothing.
+/// Tools and targets outside the <see cref="AmbientScope"/> are refused before a plan can describe them.
 /// </summary>
 internal sealed class ToolCallPreparer(ToolCatalogue catalog, HostDelegates host, TimeSpan timeout, TimeProvider time)
 {
@@ -49,6 +50,7 @@ internal sealed class ToolCallPreparer(ToolCatalogue catalog, HostDelegates host
         CancellationToken cancellationToken
     )
     {
+        ScopeRules.RequireTool(host, tool, AmbientScope.Current);
         using var timeoutSource = new CancellationTokenSource(timeout, time);
         using var linkedSource = CancellationTokenSource.CreateLinkedTokenSource(
             cancellationToken,
@@ -195,6 +197,7 @@ internal sealed class ToolCallPreparer(ToolCatalogue catalog, HostDelegates host
         IReadOnlyList<TargetState> matches
     )
     {
+        matches = ScopeRules.Filter(matches, AmbientScope.Current);
         var label = $"{query.Kind.ToString().ToLowerInvariant()} {PlainText.Shown(query.Text, 100)}";
         if (matches.Count == 0)
         {
@@ -222,6 +225,7 @@ internal sealed class ToolCallPreparer(ToolCatalogue catalog, HostDelegates host
             throw new InvalidArgumentsException($"A call can have at most {MaxTargets} targets.");
         }
 
+        ScopeRules.RequireEffect(state, effect, AmbientScope.Current);
         var existingIndex = targets.FindIndex(t => t.State.Target == state.Target);
         if (existingIndex < 0)
         {

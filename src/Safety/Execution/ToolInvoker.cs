@@ -27,6 +27,7 @@ public sealed class ToolInvoker
         CancellationToken cancellationToken
     )
     {
+        using var scope = AmbientScope.Enter(caller.Access);
         var id = _context.AuditEntries.NewId();
         if (_context.Catalogue.Find(tool) is not { } definition)
         {
@@ -120,6 +121,7 @@ public sealed class ToolInvoker
         CancellationToken cancellationToken
     )
     {
+        using var scope = AmbientScope.Enter(caller.Access);
         if (_context.Catalogue.Find(tool) is not { } definition)
         {
             return new(
@@ -187,7 +189,7 @@ public sealed class ToolInvoker
 
     /// <summary>
     /// Returns the status or outcome of a run if the caller may see it. A run is visible to its own caller and to
-    /// operators.
+    /// operators without a scope.
     /// </summary>
     public ToolOutcome? Find(string auditId, Caller by)
     {
@@ -255,7 +257,9 @@ public sealed class ToolInvoker
         string.Join(", ", JsonSerializer.Deserialize(targets, SafetyJson.Default.ListTarget)!);
 
     private static bool CanAccess(Caller by, string actor) =>
-        actor == by.Actor || by is Caller.Operator { Role: >= Role.Operator };
+        actor == by.Actor
+        || by is Caller.Operator { Role: >= Role.Operator } user
+            && (user.Access is null || actor == $"model:{user.User}");
 
     /// <summary>
     /// Returns another part of a truncated result, or null if it has expired or belongs to another caller.

@@ -8,6 +8,7 @@ using Jarvis.Server.Clusters.Queries.Guests;
 using Jarvis.Server.Clusters.Registry;
 using Jarvis.Server.Clusters.State;
 using Jarvis.Server.Demo;
+using Jarvis.Server.Platform.Callers;
 using Jarvis.Server.Platform.Persistence;
 using Microsoft.Extensions.Options;
 
@@ -41,6 +42,7 @@ internal static class ClusterSetup
         builder.Services.AddOptions<DemoOptions>().BindConfiguration("Demo");
         builder
             .Services.AddSingleton<LiveClusters>()
+            .AddSingleton<IRecordVisibility, RecordVisibility>()
             .AddSingleton<ClusterStore>()
             .AddSingleton<TokenFiles>()
             .AddSingleton<ClusterConnectionTester>();

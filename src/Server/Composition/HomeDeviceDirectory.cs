@@ -13,9 +13,13 @@ internal sealed class HomeDeviceDirectory(
     CameraQueryService cameras
 ) : IHomeDeviceDirectory
 {
-    public IReadOnlyList<Target> Find(string text) => [.. devices.Find(text).Select(device => device.Target)];
+    public IReadOnlyList<Target> Find(string text) =>
+        AmbientScope.Current is null ? [.. devices.Find(text).Select(device => device.Target)] : [];
 
-    public HomeEntityNames GetNames() =>
+    // The smart home is not part of any scope.
+    public HomeEntityNames GetNames() => AmbientScope.Current is null ? GetAllNames() : HomeEntityNames.None;
+
+    private HomeEntityNames GetAllNames() =>
         new(
             [.. cameras.Status.Cameras.Select(camera => new HomeEntityName(camera.Name, camera.Title))],
             [.. homeSettings.Settings.Entities.Select(entity => new HomeEntityName(entity.Id, entity.Name))]

@@ -1,6 +1,7 @@
 using System.Data.Common;
 using System.Diagnostics;
 using System.Threading.Channels;
+using Jarvis.Server.Platform.Callers;
 using Jarvis.Server.Platform.Persistence;
 
 namespace Jarvis.Server.Events;
@@ -15,7 +16,8 @@ public sealed partial class EventLog(
     EventMeters meters,
     TimeProvider time,
     ILogger<EventLog> log,
-    StorageGuard? guard = null
+    StorageGuard? guard = null,
+    IRecordVisibility? recordVisibility = null
 ) : BackgroundService
 {
     private const int MaxQueued = 16_384;
@@ -127,8 +129,12 @@ public sealed partial class EventLog(
             cancellationToken
         );
 
+    /// <summary>Queries the events in the current caller's scope.</summary>
     public Task<EventPage> ReadAsync(EventQuery query, CancellationToken cancellationToken) =>
-        RunReadAsync(() => new EventReader(_file).Read(query), cancellationToken);
+        RunReadAsync(() => Visibility.Read(query, new EventReader(_file).Read), cancellationToken);
+
+    /// <summary>Subscriptions and replays are not filtered. Apply this before their events reach a caller.</summary>
+    internal EventVisibility Visibility { get; } = new(recordVisibility);
 
     /// <summary>Verifies the whole hash chain. Takes about a second for 300,000 rows.</summary>
     public Task<VerifyResult> VerifyAsync(CancellationToken cancellationToken) =>

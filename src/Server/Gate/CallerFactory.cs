@@ -30,6 +30,10 @@ internal sealed class CallerFactory(AccountStore accounts, SessionService sessio
     public async ValueTask<Jarvis.Safety.Role?> GetCurrentRoleAsync(string user, CancellationToken cancellationToken) =>
         (await GetCurrentAccessAsync(user, cancellationToken))?.Role;
 
+    /// <summary>Returns the account's current scope. A deleted account can access nothing.</summary>
+    public async ValueTask<AccessScope?> GetCurrentScopeAsync(string user, CancellationToken cancellationToken) =>
+        await GetCurrentAccessAsync(user, cancellationToken) is { } access ? access.Scope : AccessScope.Nothing;
+
     /// <summary>Like <see cref="GetCurrentRoleAsync"/>, with the account's current scope.</summary>
     public async ValueTask<(Jarvis.Safety.Role Role, AccessScope? Scope)?> GetCurrentAccessAsync(
         string user,

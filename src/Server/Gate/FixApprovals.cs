@@ -23,12 +23,15 @@ internal sealed class FixApprovals(
     private const int MaxRequestsSearched = 500;
     private const int MaxTextLength = 500;
 
+    // A fix runs as its runbook, which has no scope, so a user with a scope cannot approve it.
+    private IEnumerable<ProposedFix> Fixes => AmbientScope.Current is null ? source.List() : [];
+
     /// <summary>Leaves out fixes that a user has opened: their real request is listed instead.</summary>
-    public IEnumerable<ApprovalView> List() => source.List().Where(fix => fix.ApprovalId is null).Select(CreateView);
+    public IEnumerable<ApprovalView> List() => Fixes.Where(fix => fix.ApprovalId is null).Select(CreateView);
 
     public ProposedFix? Find(string id) =>
         id.StartsWith(Prefix, StringComparison.Ordinal)
-            ? source.List().FirstOrDefault(fix => fix.IncidentId == id[Prefix.Length..])
+            ? Fixes.FirstOrDefault(fix => fix.IncidentId == id[Prefix.Length..])
             : null;
 
     /// <summary>Returns the incident's latest approval request, also after its fix has left the list.</summary>

@@ -46,6 +46,8 @@ internal static class GateSetup
                 {
                     Find = targets.FindAsync,
                     RoleOf = callers.GetCurrentRoleAsync,
+                    ScopeOf = callers.GetCurrentScopeAsync,
+                    AllowsScoped = ScopedTools.Allows,
                     Foresee = services.GetRequiredService<ImpactAnalyzer>().AnalyzeAsync,
                     Snapshot = targets.SnapshotAsync,
                     Reconcile = targets.ReconcileAsync,

@@ -2,6 +2,7 @@ using System.Runtime.InteropServices;
 using System.Text.Json;
 using System.Text.Json.Nodes;
 using Jarvis.Safety;
+using Jarvis.Server.Platform.Callers;
 using Jarvis.Server.Platform.ToolSchemas;
 using ModelContextProtocol.Protocol;
 using ModelContextProtocol.Server;
@@ -53,7 +54,9 @@ internal static class McpFacade
 
     /// <summary>Whether a tool is listed to a client: it must be within the client's scope and not forbidden.</summary>
     public static bool IsVisible(Jarvis.Safety.Tool tool, Caller.McpClient client) =>
-        tool.Tier != Tier.Black && (client.Scope is null || client.Scope.Contains(tool.Name));
+        tool.Tier != Tier.Black
+        && (client.Scope is null || client.Scope.Contains(tool.Name))
+        && ScopedTools.Allows(tool.Name, client.Access);
 
     private static CallToolResult Search(McpToolCallHandler handler, Caller.McpClient client, string query)
     {

@@ -217,6 +217,7 @@ public static partial class McpSetup
 
             body.Position = 0;
             context.Request.Body = body;
+            using var scope = AmbientScope.Enter(call.Client is { } client ? client.Access : AccessScope.Nothing);
             await next(context);
             if (call is { Tool: not null, IsHandled: false })
             {

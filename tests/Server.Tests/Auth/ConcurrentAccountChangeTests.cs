@@ -93,7 +93,7 @@ public sealed class ConcurrentAccountChangeTests
         hasher.AfterNextVerification = () =>
             server
                 .Services.GetRequiredService<UserService>()
-                .UpdateAsync("vera", null, "what admin says", "admin", Cancellation)
+                .UpdateAsync("vera", null, "what admin says", null, "admin", Cancellation)
                 .GetAwaiter()
                 .GetResult();
 

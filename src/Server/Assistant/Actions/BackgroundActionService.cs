@@ -315,6 +315,7 @@ internal sealed partial class BackgroundActionService(
         {
             try
             {
+                using var scope = AmbientScope.Enter(request.Caller.Access);
                 return runs.Start(request.Session, request.Caller.User, run =>
                     continuations.ResumeAsync(request, results, run)
                 );

@@ -2,6 +2,7 @@ using Jarvis.Server.Assistant.Conversations;
 using Jarvis.Server.Assistant.Loop;
 using Jarvis.Server.Assistant.Prompting;
 using Microsoft.Extensions.AI;
+using AmbientScope = Jarvis.Safety.AmbientScope;
 
 namespace Jarvis.Server.Assistant.Chat;
 
@@ -19,6 +20,8 @@ internal sealed class AgentTurnFactory(
         CancellationToken cancellationToken
     )
     {
+        // A continuation starts in the background, where no request has set the scope.
+        using var scope = AmbientScope.Enter(chat.Caller.Access);
         var summary = await summarizer.GetSummaryAsync(
             chat.Providers,
             chat.SummaryProvider,

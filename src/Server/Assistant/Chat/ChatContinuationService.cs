@@ -2,6 +2,7 @@ using Jarvis.Safety;
 using Jarvis.Server.Assistant.Actions;
 using Jarvis.Server.Assistant.Conversations;
 using Jarvis.Server.Assistant.Loop;
+using Jarvis.Server.Platform.Callers;
 using Microsoft.Extensions.AI;
 
 namespace Jarvis.Server.Assistant.Chat;
@@ -14,6 +15,7 @@ internal sealed class ChatContinuationService(
     ChatTurnRunner runner,
     ChatRecorder recorder,
     ActionSequenceFactory actionSequences,
+    ICallerResolver callerResolver,
     TimeProvider time
 )
 {
@@ -22,6 +24,7 @@ internal sealed class ChatContinuationService(
     {
         try
         {
+            using var scope = AmbientScope.Enter(caller.Access);
             runs.Start(id, caller.User, run => CommentAsync(caller, channel, id, provider, run));
         }
         catch (ChatBusyException)
@@ -41,6 +44,13 @@ internal sealed class ChatContinuationService(
         var previous = request.Origin;
         var actions = previous.Actions.Next();
         if (await conversationStore.GetOwnerAsync(id, run.CancellationToken) is null)
+        {
+            yield break;
+        }
+
+        // The request was made with the access that the user had then.
+        var current = await callerResolver.ResolveByNameAsync(previous.Caller.User, run.CancellationToken);
+        if (current?.Access is { } scope && !scope.Contains(previous.Caller.Access))
         {
             yield break;
         }

@@ -67,6 +67,7 @@ internal sealed class ChatOrchestrator(
 
         try
         {
+            using var scope = AmbientScope.Enter(request.Caller.Access);
             return runs.Start(id, request.Caller.User, run => AnswerAsync(request, id, run));
         }
         catch (ChatBusyException) when (request.SessionId is null)

@@ -1,4 +1,5 @@
 using Jarvis.Server.Assistant.Chat;
+using Jarvis.Server.Platform.Callers;
 using Jarvis.Server.Platform.Realtime;
 using Microsoft.AspNetCore.Authorization;
 using Microsoft.AspNetCore.SignalR;
@@ -8,7 +9,7 @@ namespace Jarvis.Server.Assistant.Hubs;
 /// <summary>
 /// <c>/hubs/chat</c>: live conversations. Answers run on the server, so they survive a lost connection.
 /// </summary>
-[Authorize("viewer")]
+[Authorize("viewer"), AllowScoped]
 internal sealed class ChatHub(ChatRequestHandler handler, ChatBroadcaster broadcaster) : Hub<IChatClient>, IChatHub
 {
     private const string RateLimitMessage = "Too many requests. The limit is ten at once, then two per second.";
@@ -33,6 +34,7 @@ internal sealed class ChatHub(ChatRequestHandler handler, ChatBroadcaster broadc
         return Task.CompletedTask;
     }
 
+    [AllowScoped]
     public async Task<ChatSendResult> Send(ChatRequest request)
     {
         if (!HubRateLimit.TryAcquire(Context))
@@ -44,6 +46,7 @@ internal sealed class ChatHub(ChatRequestHandler handler, ChatBroadcaster broadc
         return new(run?.Session, run?.Id, error?.Detail);
     }
 
+    [AllowScoped]
     public async Task<bool> Attach(string runId, long cursor)
     {
         if (!await CheckRateLimitAsync() || handler.FindRun(runId, Context.User) is not { } run)
@@ -60,6 +63,7 @@ internal sealed class ChatHub(ChatRequestHandler handler, ChatBroadcaster broadc
         return false;
     }
 
+    [AllowScoped]
     public async Task<bool> Cancel(string runId) =>
         await CheckRateLimitAsync() && handler.FindRun(runId, Context.User)?.Cancel() is true;
 

@@ -1,5 +1,7 @@
 using Jarvis.Server.Assistant.Conversations;
 using Jarvis.Server.Events;
+using Jarvis.Server.Platform.Callers;
+using AmbientScope = Jarvis.Safety.AmbientScope;
 
 namespace Jarvis.Server.Assistant.Memory;
 
@@ -11,6 +13,7 @@ internal sealed partial class IncidentMemoryWorker(
     EventLog events,
     ConversationStore conversationStore,
     MemoryStore memoryStore,
+    ICallerResolver callerResolver,
     TimeProvider time,
     ILogger<IncidentMemoryWorker> log
 ) : BackgroundService
@@ -78,6 +81,13 @@ internal sealed partial class IncidentMemoryWorker(
             )
         )
         {
+            var user = await callerResolver.ResolveByNameAsync(userName, cancellationToken);
+            using var scope = AmbientScope.Enter(user?.Access);
+            if (!events.Visibility.CanSee(resolved.Cluster, resolved.Target))
+            {
+                continue;
+            }
+
             await memoryStore.AddAsync(
                 new(userName, MemoryTier.Episodic, text, Source) { ReplacementKey = resolved.Correlation },
                 cancellationToken

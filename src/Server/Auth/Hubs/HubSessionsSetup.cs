@@ -4,9 +4,14 @@ namespace Jarvis.Server.Auth.Hubs;
 
 internal static class HubSessionsSetup
 {
-    /// <summary>Closes the connections of every hub when their session ends.</summary>
+    /// <summary>Ties the connections of every hub to the lifetime and the scope of their session.</summary>
     public static void AddHubSessions(this IHostApplicationBuilder builder) =>
         builder
             .Services.AddSingleton<SessionLifetimeHubFilter>()
-            .Configure<HubOptions>(o => o.AddFilter<SessionLifetimeHubFilter>());
+            .AddSingleton<ScopeHubFilter>()
+            .Configure<HubOptions>(o =>
+            {
+                o.AddFilter<SessionLifetimeHubFilter>();
+                o.AddFilter<ScopeHubFilter>();
+            });
 }

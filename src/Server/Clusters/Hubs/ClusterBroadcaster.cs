@@ -4,6 +4,7 @@ using Jarvis.Server.Clusters.State;
 using Jarvis.Server.Platform.Realtime;
 using Microsoft.AspNetCore.SignalR;
 using Microsoft.Extensions.Options;
+using AmbientScope = Jarvis.Safety.AmbientScope;
 
 namespace Jarvis.Server.Clusters.Hubs;
 
@@ -128,6 +129,8 @@ internal sealed partial class ClusterBroadcaster(
         Func<LiveCluster, IDisposable> subscribe
     )
     {
+        // The subscriptions serve all connections, not only the one that is connecting.
+        using var unscoped = AmbientScope.Enter(null);
         lock (subscriptions)
         {
             var current = getClusters();

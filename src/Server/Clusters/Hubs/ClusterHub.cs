@@ -1,5 +1,6 @@
 using System.Diagnostics;
 using Jarvis.Server.Clusters.State;
+using Jarvis.Server.Platform.Callers;
 using Jarvis.Server.Platform.Realtime;
 using Microsoft.AspNetCore.Authorization;
 using Microsoft.AspNetCore.SignalR;
@@ -7,7 +8,7 @@ using Microsoft.AspNetCore.SignalR;
 namespace Jarvis.Server.Clusters.Hubs;
 
 /// <summary><c>/hubs/cluster</c>: the live state of the clusters.</summary>
-[Authorize]
+[Authorize, AllowScoped]
 internal sealed class ClusterHub(ClusterBroadcaster broadcaster, LiveClusters clusters)
     : Hub<IClusterClient>,
         IClusterHub
@@ -42,6 +43,7 @@ internal sealed class ClusterHub(ClusterBroadcaster broadcaster, LiveClusters cl
         return Task.CompletedTask;
     }
 
+    [AllowScoped]
     public async Task Subscribe(string? cluster, string scope)
     {
         if (!await CheckRateLimitAsync(1, "Too many subscriptions. The limit is 60 at once, then six per second."))
@@ -69,6 +71,7 @@ internal sealed class ClusterHub(ClusterBroadcaster broadcaster, LiveClusters cl
         }
     }
 
+    [AllowScoped]
     public async Task Resync()
     {
         if (await CheckRateLimitAsync(ResyncTokens, HubRateLimit.DefaultMessage))

@@ -3,6 +3,7 @@ using Jarvis.Server.Clusters.Polling;
 using Jarvis.Server.Clusters.Registry;
 using Jarvis.Server.Clusters.State;
 using Jarvis.Server.Platform.Realtime;
+using AmbientScope = Jarvis.Safety.AmbientScope;
 
 namespace Jarvis.Server.Clusters.Hubs;
 
@@ -83,6 +84,7 @@ internal sealed class ClusterHubConnection(
         }
     }
 
+    /// <summary>Sends the queue. Start it in the user's <see cref="AmbientScope"/>, which filters all messages.</summary>
     public async Task PumpAsync()
     {
         var activeScope = _scope;
@@ -123,7 +125,7 @@ internal sealed class ClusterHubConnection(
                         cluster.Current.View.Header.BlindSince
                     );
                     break;
-                case Message.Task({ } task):
+                case Message.Task({ } task) when clusters.Find(task.Cluster)?.CanSeeTask(task.Upid) is true:
                     await client.TaskProgress(task.Cluster, task.Upid, task.Percent, task.Line);
                     break;
             }
@@ -145,7 +147,7 @@ internal sealed class ClusterHubConnection(
             return;
         }
 
-        await client.Delta(change.Cluster.Key, sequence, scope.Filter(change));
+        await client.Delta(change.Cluster.Key, sequence, scope.Filter(ScopedState.Filter(change, AmbientScope.Current)));
         _lastSentSequence[change.Cluster] = sequence;
     }
 

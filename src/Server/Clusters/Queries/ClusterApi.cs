@@ -54,6 +54,12 @@ internal static class ClusterApi
             return problem!;
         }
 
+        // The response cache is shared by all callers.
+        if (!cluster.CanSeeAll())
+        {
+            return TypedResults.Ok(ClusterResponse.From(cluster.Current));
+        }
+
         await pages.WriteAsync(cluster, http);
         return Results.Empty;
     }

@@ -166,9 +166,16 @@ internal static class LookupApi
                 CacheDuration,
                 1,
                 async client =>
-                    ToVolumePage(
-                        await client.GetStorageContentAsync(queryNode, storage, null, null, CancellationToken.None)
-                    ),
+                {
+                    var rows = await client.GetStorageContentAsync(
+                        queryNode,
+                        storage,
+                        null,
+                        null,
+                        CancellationToken.None
+                    );
+                    return ToVolumePage([.. rows.Where(row => BackupOwner.IsVisible(row, cluster))]);
+                },
                 cancellationToken
             )
         );
@@ -202,6 +209,11 @@ internal static class LookupApi
             return ApiError
                 .BadRequest("TASK_FORM", "A task ID must have the format UPID:NODE:PID:PSTART:STARTTIME:TYPE:ID:USER:.")
                 .ToProblem();
+        }
+
+        if (!cluster.CanSeeTask(upid))
+        {
+            return ApiError.NotFound("TASK_UNKNOWN", "The task does not belong to a guest in your scope.").ToProblem();
         }
 
         if (cluster.Current.Node(task.Node) is null)

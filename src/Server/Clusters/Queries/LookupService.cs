@@ -4,6 +4,7 @@ using Jarvis.Server.Clusters.Privileges;
 using Jarvis.Server.Clusters.Registry;
 using Jarvis.Server.Clusters.State;
 using Jarvis.Server.Platform.Http;
+using AmbientScope = Jarvis.Safety.AmbientScope;
 using GuestType = Jarvis.Server.Clusters.State.GuestType;
 
 namespace Jarvis.Server.Clusters.Queries;
@@ -84,6 +85,12 @@ internal sealed class LookupService(ClusterClients clients, TimeProvider clock)
             return ClusterChangedError(cluster);
         }
 
+        // A query runs in its caller's scope, so its result is shared only with callers that have the same scope.
+        if (!cluster.CanSeeAll())
+        {
+            cacheKey = $"[{AmbientScope.Current}] {cacheKey}";
+        }
+
         Task<T> pending;
         lock (_lock)
         {
@@ -104,7 +111,7 @@ internal sealed class LookupService(ClusterClients clients, TimeProvider clock)
                     $"{cluster.Entry.Name} is paused, so it is not queried. Resume it first."
                 );
             }
-            else if (!connection.Budget.AllowsCalls(cluster.Current.View.Nodes.Count, calls))
+            else if (!connection.Budget.AllowsCalls(cluster.Unfiltered.View.Nodes.Count, calls))
             {
                 return new ApiError(
                     StatusCodes.Status429TooManyRequests,

@@ -1,5 +1,6 @@
 using System.Collections.Immutable;
 using Jarvis.Server.Clusters.Polling;
+using AmbientScope = Jarvis.Safety.AmbientScope;
 
 namespace Jarvis.Server.Clusters.State;
 
@@ -46,7 +47,11 @@ public sealed class LiveCluster
 
     public string Key { get; }
 
-    public ClusterSnapshot Current => _current;
+    /// <summary>The latest snapshot, without anything that is outside the current caller's scope.</summary>
+    public ClusterSnapshot Current => ScopedState.Filter(_current, AmbientScope.Current);
+
+    /// <summary>The whole snapshot, for maintaining caches that all callers share. Never return it to a caller.</summary>
+    internal ClusterSnapshot Unfiltered => _current;
 
     /// <summary>The cluster's name, paused state and origin.</summary>
     public ClusterEntry Entry => _entry;
@@ -79,7 +84,11 @@ public sealed class LiveCluster
     /// Requests an immediate poll, for example after an action. Completes when the result is published, or if the
     /// poller is not running.
     /// </summary>
-    internal Task RefreshAsync() => _refreshHandler?.Invoke() ?? Task.CompletedTask;
+    internal Task RefreshAsync()
+    {
+        using var unscoped = AmbientScope.Enter(null);
+        return _refreshHandler?.Invoke() ?? Task.CompletedTask;
+    }
 
     /// <summary>Set by the poller while it runs.</summary>
     internal void SetRefreshHandler(Func<Task>? handler) => _refreshHandler = handler;

@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using AmbientScope = Jarvis.Safety.AmbientScope;
 
 namespace Jarvis.Server.Clusters.State;
 
@@ -23,12 +24,14 @@ public sealed class LiveClusters
     private ImmutableArray<Action<IReadOnlyList<LiveCluster>>> _subscribers = [];
     private volatile IReadOnlyList<LiveCluster> _all = [];
 
-    public IReadOnlyList<LiveCluster> All => _all;
+    /// <summary>The clusters in the current caller's scope.</summary>
+    public IReadOnlyList<LiveCluster> All =>
+        AmbientScope.Current is { } scope ? [.. _all.Where(c => scope.IncludesCluster(c.Key))] : _all;
 
     /// <summary>The only cluster, or null unless there is exactly one.</summary>
-    public LiveCluster? Only => _all is [var cluster] ? cluster : null;
+    public LiveCluster? Only => All is [var cluster] ? cluster : null;
 
-    public LiveCluster? Find(string key) => _all.FirstOrDefault(c => c.Key == key);
+    public LiveCluster? Find(string key) => All.FirstOrDefault(c => c.Key == key);
 
     /// <summary>
     /// Calls <paramref name="subscriber"/> after each change of the list or of an entry. The callback must be fast and

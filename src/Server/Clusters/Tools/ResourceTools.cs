@@ -116,6 +116,7 @@ internal sealed class ResourceTools(TargetResolver resolver)
                     rows.AddRange(
                         pools
                             .Where(p => p.PoolId is not null)
+                            .Where(p => liveCluster.CanSeeAll() || view.Guests.Any(g => g.Pool == p.PoolId))
                             .OrderBy(p => p.PoolId, StringComparer.Ordinal)
                             .Select(p => new ResourceRow(
                                 liveCluster.Key,

@@ -139,6 +139,7 @@ internal sealed class StorageTools(TargetResolver resolver, BackupLister backupL
                 ),
             cancellationToken
         );
+        rows = [.. rows.Where(row => BackupOwner.IsVisible(row, liveCluster))];
         return new(
             liveCluster.Key,
             storageView.Id,

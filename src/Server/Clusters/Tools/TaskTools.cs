@@ -9,7 +9,7 @@ using Jarvis.Server.Operations;
 namespace Jarvis.Server.Clusters.Tools;
 
 /// <summary>Read-only tools for Proxmox tasks and their logs.</summary>
-internal sealed class TaskTools(FanOutQuery fanOut)
+internal sealed class TaskTools(FanOutQuery fanOut, LiveClusters clusters)
 {
     [
         Tool(Tier.Green, Outside = true),
@@ -49,8 +49,9 @@ internal sealed class TaskTools(FanOutQuery fanOut)
             cancellationToken
         );
         var limitReached = rows.Items.GroupBy(t => (t.Cluster, t.Node)).Any(g => g.Count() >= limit);
-        var newest = rows.Items.OrderByDescending(t => t.StartedAt).Take(limit).ToList();
-        return new(newest, limitReached || rows.Items.Count > newest.Count, rows.Unread);
+        var visible = rows.Items.Where(t => clusters.Find(t.Cluster)?.CanSeeTask(t.Upid) is true).ToList();
+        var newest = visible.OrderByDescending(t => t.StartedAt).Take(limit).ToList();
+        return new(newest, limitReached || visible.Count > newest.Count, rows.Unread);
     }
 
     [Tool(Tier.Green, Outside = true), Description("The last lines of a task's log, and its exit status.")]
@@ -69,6 +70,11 @@ internal sealed class TaskTools(FanOutQuery fanOut)
                 $"log {limit} {upid}",
                 async (client, target) =>
                 {
+                    if (clusters.Find(target.Key)?.CanSeeTask(upid.Value) is not true)
+                    {
+                        throw new ReadFailedException("The task does not belong to a guest in your scope.");
+                    }
+
                     // Read the state before the log, or the last lines of a task that ends in between would be missing.
                     var state = await client.GetTaskStateAsync(task, CancellationToken.None);
                     var lines = (await client.GetTaskLogTailAsync(task, limit, CancellationToken.None))

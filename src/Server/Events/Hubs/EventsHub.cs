@@ -1,3 +1,4 @@
+using Jarvis.Server.Platform.Callers;
 using Jarvis.Server.Platform.Realtime;
 using Microsoft.AspNetCore.Authorization;
 using Microsoft.AspNetCore.SignalR;
@@ -5,7 +6,7 @@ using Microsoft.AspNetCore.SignalR;
 namespace Jarvis.Server.Events.Hubs;
 
 /// <summary><c>/hubs/events</c>: streams events as they are stored.</summary>
-[Authorize]
+[Authorize, AllowScoped]
 internal sealed class EventsHub(EventBroadcaster broadcaster, EventLog events) : Hub<IEventsClient>, IEventsHub
 {
     private const int MaxRows = 1_000;
@@ -29,6 +30,7 @@ internal sealed class EventsHub(EventBroadcaster broadcaster, EventLog events) :
         return Task.CompletedTask;
     }
 
+    [AllowScoped]
     public async Task<MissedEvents> Since(long eventId)
     {
         if (!HubRateLimit.TryAcquire(Context))
@@ -40,7 +42,15 @@ internal sealed class EventsHub(EventBroadcaster broadcaster, EventLog events) :
         try
         {
             var rows = await events.ReadAfterAsync(Math.Max(0, eventId), MaxRows, Context.ConnectionAborted);
-            return new([.. rows.Select(EventView.From)], rows.Count == MaxRows);
+            var visible = rows.Select(events.Visibility.Filter).OfType<EventRow>().ToList();
+            // The client continues after the last event that it received, so it must receive one to make progress.
+            while (visible.Count == 0 && rows.Count == MaxRows)
+            {
+                rows = await events.ReadAfterAsync(rows[^1].Id, MaxRows, Context.ConnectionAborted);
+                visible.AddRange(rows.Select(events.Visibility.Filter).OfType<EventRow>());
+            }
+
+            return new([.. visible.Select(EventView.From)], rows.Count == MaxRows);
         }
         catch (EventLogUnavailableException unavailable)
         {

@@ -2,6 +2,7 @@ using System.ComponentModel.DataAnnotations;
 using Jarvis.Safety;
 using Jarvis.Server.Auth;
 using Jarvis.Server.Auth.ApiKeys;
+using Jarvis.Server.Platform.Callers;
 using Jarvis.Server.Platform.Http;
 using Jarvis.Server.Platform.ToolSchemas;
 using Microsoft.AspNetCore.Http.HttpResults;
@@ -54,7 +55,8 @@ internal static class ToolsApi
             .WithSummary("Requests cancellation of a run.");
     }
 
-    private static IReadOnlyList<ToolView> List(ToolCatalogue catalog) => [.. catalog.Tools.Select(ToolView.From)];
+    private static IReadOnlyList<ToolView> List(ToolCatalogue catalog) =>
+        [.. catalog.Tools.Where(tool => ScopedTools.Allows(tool.Name, AmbientScope.Current)).Select(ToolView.From)];
 
     private static async Task<
         Results<Ok<ToolCallResponse>, Accepted<ToolCallResponse>, ProblemHttpResult>

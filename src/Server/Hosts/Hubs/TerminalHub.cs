@@ -1,6 +1,7 @@
 using Jarvis.Server.Auth;
 using Jarvis.Server.Auth.Accounts;
 using Jarvis.Server.Hosts.Terminals;
+using Jarvis.Server.Platform.Callers;
 using Jarvis.Server.Platform.Realtime;
 using Microsoft.AspNetCore.Authorization;
 using Microsoft.AspNetCore.SignalR;
@@ -8,7 +9,7 @@ using Microsoft.AspNetCore.SignalR;
 namespace Jarvis.Server.Hosts.Hubs;
 
 /// <summary><c>/hubs/terminal</c>: terminals on nodes and in guests.</summary>
-[Authorize(Policies.Operator)]
+[Authorize(Policies.Operator), AllowScoped]
 internal sealed class TerminalHub(TerminalSessionRegistry sessions, TerminalOutputForwarder forwarder)
     : Hub<ITerminalClient>,
         ITerminalHub
@@ -34,6 +35,7 @@ internal sealed class TerminalHub(TerminalSessionRegistry sessions, TerminalOutp
         return Task.CompletedTask;
     }
 
+    [AllowScoped]
     public async Task Start(string cluster, string target, int columns, int rows)
     {
         if (!await CheckCanOpenAsync())
@@ -59,6 +61,7 @@ internal sealed class TerminalHub(TerminalSessionRegistry sessions, TerminalOutp
         }
     }
 
+    [AllowScoped]
     public async Task Attach(string sessionId, long cursor)
     {
         if (!await CheckCanOpenAsync())
@@ -77,6 +80,7 @@ internal sealed class TerminalHub(TerminalSessionRegistry sessions, TerminalOutp
         }
     }
 
+    [AllowScoped]
     public async Task Input(byte[] bytes)
     {
         if (AttachedTerminal?.SendInput(bytes) is not false)
@@ -87,6 +91,7 @@ internal sealed class TerminalHub(TerminalSessionRegistry sessions, TerminalOutp
         await FailAsync("TYPED_TOO_FAST", "Some input was dropped, because the host is not accepting it fast enough.");
     }
 
+    [AllowScoped]
     public async Task Resize(int columns, int rows)
     {
         if (TerminalSessionRegistry.IsValidSize(columns, rows))
@@ -102,12 +107,14 @@ internal sealed class TerminalHub(TerminalSessionRegistry sessions, TerminalOutp
         }
     }
 
+    [AllowScoped]
     public Task Drawn(long cursor)
     {
         AttachedTerminal?.AcknowledgeOutput(cursor);
         return Task.CompletedTask;
     }
 
+    [AllowScoped]
     public Task Stop()
     {
         AttachedTerminal?.Close("Closed by the user.");

@@ -2,6 +2,7 @@ using System.Globalization;
 using Jarvis.Server.Clusters.State;
 using Jarvis.Server.Hosts.Commands;
 using Jarvis.Server.Hosts.Ssh;
+using AmbientScope = Jarvis.Safety.AmbientScope;
 
 namespace Jarvis.Server.Hosts.Terminals;
 
@@ -40,6 +41,10 @@ internal sealed class TerminalConnector(
 
         return target.Split('/') switch
         {
+            ["node", _] when AmbientScope.Current is not null => (
+                null,
+                new("OUT_OF_SCOPE", "An account with a limited scope cannot open a shell on a node.")
+            ),
             ["node", var name] when cluster.Current.Node(name) is { } node => (
                 new(clusterKey, node.Name, null, node.Name),
                 null

@@ -59,7 +59,7 @@ internal static class FindingsApi
         // Loads the stored findings if no health check has run since the start.
         await scanWorker.Findings.TryCatchUpAsync(cancellationToken);
         List<HealthScanReport> latestReports = [];
-        foreach (var liveCluster in clusters.All.Where(c => cluster is null || c.Key == cluster))
+        foreach (var liveCluster in clusters.All.Where(c => (cluster is null || c.Key == cluster) && c.CanSeeAll()))
         {
             if (await reports.GetLatestAsync(liveCluster.Key, cancellationToken) is { } report)
             {

@@ -64,6 +64,17 @@ public sealed record Incident : IProjectedEntry<Incident>
     [JsonIgnore]
     public bool IsOpen => ResolvedAt is null;
 
+    Incident IProjectedEntry<Incident>.WithoutDiagnosis() =>
+        this with
+        {
+            Evidence = [],
+            Guess = null,
+            Proposal = null,
+            Offers = [],
+            Approval = null,
+            Blocked = null,
+        };
+
     /// <summary>Drops evidence first, then alternative calls, then related alerts, then the oldest attempts.</summary>
     public Incident? Shrink()
     {

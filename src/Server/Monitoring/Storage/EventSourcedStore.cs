@@ -3,6 +3,7 @@ using System.Text;
 using System.Text.Json;
 using Jarvis.Server.Events;
 using Jarvis.Server.Platform.Persistence;
+using AmbientScope = Jarvis.Safety.AmbientScope;
 
 namespace Jarvis.Server.Monitoring.Storage;
 
@@ -16,14 +17,15 @@ namespace Jarvis.Server.Monitoring.Storage;
 internal sealed class EventSourcedStore<T>(Projection<T> projection, AppDb db, EventLog events) : IDisposable
     where T : class, IProjectedEntry<T>
 {
+    private const int ScopedPageSize = 500;
     private static readonly TimeSpan MinLogSpan = TimeSpan.FromDays(7);
     private readonly SemaphoreSlim _lock = new(1, 1);
     private volatile IReadOnlyList<T> _open = [];
     private volatile string? _loadError = "the stored records have not been loaded yet";
     private volatile bool _needsCatchUp = true;
 
-    /// <summary>The open records, oldest first. The list is replaced on every change.</summary>
-    public IReadOnlyList<T> Open => _open;
+    /// <summary>The open records, oldest first. Like every read, it is limited to the caller's scope.</summary>
+    public IReadOnlyList<T> Open => AmbientScope.Current is null ? _open : [.. _open.Select(Filter).OfType<T>()];
 
     /// <summary>The reason why the store is unavailable, or null if it is available.</summary>
     public string? Error =>
@@ -69,8 +71,10 @@ internal sealed class EventSourcedStore<T>(Projection<T> projection, AppDb db, E
     ) =>
         RunLockedAsync(
             async () =>
-                _open.FirstOrDefault(e => e.Id == id) is { } current && change(current) is var (newEvent, updated)
-                    ? await WriteAsync(newEvent, updated)
+                _open.FirstOrDefault(e => e.Id == id) is { } current
+                && Filter(current) is not null
+                && change(current) is var (newEvent, updated)
+                    ? Filter(await WriteAsync(newEvent, updated))
                     : null,
             cancellationToken
         );
@@ -86,23 +90,36 @@ internal sealed class EventSourcedStore<T>(Projection<T> projection, AppDb db, E
     )
     {
         await WaitForWritesAsync(cancellationToken);
-        return await db.ReadAsync<IReadOnlyList<T>>(
-            context =>
-                ProjectionTable
-                    .List(context, projection.Family, cluster, open, before, limit)
-                    .ConvertAll(projection.Parse),
-            cancellationToken
-        );
+        var pageSize = AmbientScope.Current is null ? limit : Math.Max(limit, ScopedPageSize);
+        List<T> visible = [];
+        while (true)
+        {
+            var page = await db.ReadAsync(
+                context =>
+                    ProjectionTable
+                        .List(context, projection.Family, cluster, open, before, pageSize)
+                        .ConvertAll(projection.Parse),
+                cancellationToken
+            );
+            visible.AddRange(page.Select(Filter).OfType<T>());
+            if (visible.Count >= limit || page.Count < pageSize)
+            {
+                return [.. visible.Take(limit)];
+            }
+
+            before = page[^1].Id;
+        }
     }
 
     /// <exception cref="DbException">The database cannot be read.</exception>
     public async Task<T?> FindAsync(string id, CancellationToken cancellationToken)
     {
         await WaitForWritesAsync(cancellationToken);
-        return await db.ReadAsync(
+        var entry = await db.ReadAsync(
             context => ProjectionTable.Find(context, projection.Family, id) is { } data ? projection.Parse(data) : null,
             cancellationToken
         );
+        return Filter(entry);
     }
 
     /// <summary>
@@ -170,6 +187,17 @@ internal sealed class EventSourcedStore<T>(Projection<T> projection, AppDb db, E
 
     public void Dispose() => _lock.Dispose();
 
+    /// <summary>Returns the record as the current caller may see it, or null.</summary>
+    private T? Filter(T? entry)
+    {
+        if (entry is null || !events.Visibility.CanSee(entry.Cluster, entry.Target))
+        {
+            return null;
+        }
+
+        return EventVisibility.CanSeeDiagnosis ? entry : entry.WithoutDiagnosis();
+    }
+
     private async Task<T?> RunLockedAsync(Func<Task<T?>> action, CancellationToken cancellationToken)
     {
         await _lock.WaitAsync(cancellationToken);
@@ -235,6 +263,8 @@ internal sealed class EventSourcedStore<T>(Projection<T> projection, AppDb db, E
 
     private async Task<bool> CatchUpAsync(CancellationToken cancellationToken)
     {
+        // The projection must see all events, whichever caller triggers the catch-up.
+        using var unscoped = AmbientScope.Enter(null);
         try
         {
             await ApplyNewEventsAsync(cancellationToken);

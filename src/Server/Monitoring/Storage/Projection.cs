@@ -14,6 +14,9 @@ internal interface IProjectedEntry<T>
     string Summary { get; }
     bool IsOpen { get; }
 
+    /// <summary>Returns the record without the details that can name other targets, for a caller with a scope.</summary>
+    T WithoutDiagnosis() => (T)this;
+
     /// <summary>
     /// Returns a copy with less optional data, for an event that would exceed the size limit. Returns null if nothing
     /// more can be dropped.

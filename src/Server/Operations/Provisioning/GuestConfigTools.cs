@@ -179,6 +179,12 @@ internal sealed class GuestConfigTools(TargetResolver resolver, ProxmoxTaskRunne
             },
             tags
         );
+        // Tags decide which scopes contain a guest.
+        if (AmbientScope.Current?.HasWholeClusters() is false && changes.Any(change => change.What is "tags"))
+        {
+            throw new WrongStateException("Tags cannot be changed with a scope that lists nodes, pools or tags.", "tags");
+        }
+
         if (changes.Count == 0)
         {
             throw new WrongStateException(

@@ -1,3 +1,4 @@
+using Jarvis.Server.Platform.Callers;
 using Jarvis.Server.Platform.Realtime;
 using Jarvis.Server.Voice.Sessions;
 using Microsoft.AspNetCore.Authorization;
@@ -6,7 +7,7 @@ using Microsoft.AspNetCore.SignalR;
 namespace Jarvis.Server.Voice.Hubs;
 
 /// <summary><c>/hubs/voice</c>: receives speech and streams the spoken answer.</summary>
-[Authorize("device")]
+[Authorize("device"), AllowScoped]
 internal sealed class VoiceHub(VoiceService sessionFactory, VoiceEventForwarder forwarder)
     : Hub<IVoiceClient>,
         IVoiceHub
@@ -41,12 +42,14 @@ internal sealed class VoiceHub(VoiceService sessionFactory, VoiceEventForwarder 
         }
     }
 
+    [AllowScoped]
     public async Task Start(VoiceMode mode, AudioFormat format)
     {
         Context.Items[NextSequenceKey] = 0;
         await RunRateLimitedAsync(session => session.Start(mode, format));
     }
 
+    [AllowScoped]
     public async Task Audio(byte[] bytes, int seq)
     {
         if (bytes.Length is 0 or > MaxAudioBytes || bytes.Length % 2 != 0)
@@ -69,10 +72,13 @@ internal sealed class VoiceHub(VoiceService sessionFactory, VoiceEventForwarder 
         }
     }
 
+    [AllowScoped]
     public Task End() => FailIfRejectedAsync(Session?.End());
 
+    [AllowScoped]
     public Task Cancel() => FailIfRejectedAsync(Session?.Cancel());
 
+    [AllowScoped]
     public async Task Wish(AudioFormat format, bool alerts, string? voice, double speed)
     {
         if (speed is not (>= 0.5 and <= 2))
@@ -92,6 +98,7 @@ internal sealed class VoiceHub(VoiceService sessionFactory, VoiceEventForwarder 
         }
     }
 
+    [AllowScoped]
     public async Task Read(string text)
     {
         if (text.Length > MaxTextLength)
@@ -104,8 +111,10 @@ internal sealed class VoiceHub(VoiceService sessionFactory, VoiceEventForwarder 
         }
     }
 
+    [AllowScoped]
     public Task ReadAnswer(string runId) => RunRateLimitedAsync(session => session.ReadAnswerAloud(runId));
 
+    [AllowScoped]
     public Task Hush() => FailIfRejectedAsync(Session?.StopSpeaking());
 
     private VoiceSession? Session =>

@@ -5,6 +5,7 @@ using Jarvis.Server.Notifications;
 using Jarvis.Server.Voice.Audio;
 using Jarvis.Server.Voice.Recognition;
 using Jarvis.Server.Voice.Synthesis;
+using AmbientScope = Jarvis.Safety.AmbientScope;
 
 namespace Jarvis.Server.Voice.Sessions;
 
@@ -31,6 +32,9 @@ internal sealed class VoiceSession : IAsyncDisposable
     private readonly AnnouncementQueue _announcements;
     private readonly Queue<short[]> _preRoll = new();
     private readonly Task _running;
+
+    // A notification can name any guest, so a user with a scope hears none.
+    private readonly bool _hearsAlerts = AmbientScope.Current is null;
     private VoiceActivityDetector? _activity;
     private VoiceMode _mode;
     private bool _isMicrophoneOpen;
@@ -351,7 +355,7 @@ internal sealed class VoiceSession : IAsyncDisposable
 
     private void OnAlert(Notification notification)
     {
-        if (_output.Preferences.Alerts && _announcements.TryAddAlert(notification))
+        if (_hearsAlerts && _output.Preferences.Alerts && _announcements.TryAddAlert(notification))
         {
             RequestQueueCheck();
         }

@@ -18,6 +18,13 @@ internal static class BackupOwner
             _ => null,
         };
 
+    /// <summary>Whether the volume is in the current caller's scope: it is a disk or backup of a guest in it.</summary>
+    public static bool IsVisible(StorageVolume volume, LiveCluster cluster) =>
+        cluster.CanSeeAll()
+        || volume.VmId is { } vmid
+            && cluster.Current.Guest(vmid) is { } guest
+            && (volume.Content is not "backup" || BelongsTo(volume, guest));
+
     public static bool BelongsTo(StorageVolume backup, GuestView guest) =>
         backup.VmId == guest.Vmid && (GetGuestType(backup) ?? guest.Type) == guest.Type;
 }

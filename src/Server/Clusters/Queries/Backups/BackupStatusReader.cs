@@ -3,6 +3,7 @@ using Jarvis.Server.Clusters.Polling;
 using Jarvis.Server.Clusters.Queries.Checks;
 using Jarvis.Server.Clusters.Registry;
 using Jarvis.Server.Clusters.State;
+using AmbientScope = Jarvis.Safety.AmbientScope;
 
 namespace Jarvis.Server.Clusters.Queries.Backups;
 
@@ -51,6 +52,8 @@ internal sealed class BackupStatusReader(
             return BackupStatus.Unknown($"{cluster.Entry.Name} is not connected.");
         }
 
+        // The cache is shared by all callers. They must return only the part that is in their scope.
+        using var unscoped = AmbientScope.Enter(null);
         Entry? entry;
         lock (_lock)
         {

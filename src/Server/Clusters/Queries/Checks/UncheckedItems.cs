@@ -41,6 +41,7 @@ internal sealed class UncheckedItems(TimeProvider clock)
             .. _items
                 .GetOrCreateValue(cluster)
                 .Values.Where(item => IsChecked(cluster.Current, item.Target, item.Check))
+                .Where(item => cluster.CanSeeRecordsOf(item.Target))
                 .OrderBy(item => item.Target, StringComparer.Ordinal)
                 .ThenBy(item => item.Check, StringComparer.Ordinal),
         ];

@@ -46,7 +46,10 @@ internal sealed class GuestAddressCache(GuestSystemReader reader, ClusterClients
         var cache = _caches.GetValue(connection, _ => new(new(clock)));
         foreach (var (vmid, entry) in cache.Entries)
         {
-            if (snapshot.Guest(vmid) is not { Status: GuestStatus.Running } guest || guest.StartedAt != entry.StartedAt)
+            if (
+                cluster.Unfiltered.Guest(vmid) is not { Status: GuestStatus.Running } guest
+                || guest.StartedAt != entry.StartedAt
+            )
             {
                 cache.Entries.TryRemove(vmid, out _);
             }

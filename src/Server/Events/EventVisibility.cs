@@ -1,0 +1,58 @@
+using Jarvis.Server.Platform.Callers;
+using AmbientScope = Jarvis.Safety.AmbientScope;
+
+namespace Jarvis.Server.Events;
+
+/// <summary>Applies the current caller's scope to events and to the records that are derived from them.</summary>
+internal sealed class EventVisibility(IRecordVisibility? records)
+{
+    /// <summary>Limits the work for a caller who can see few events. The cursor continues after the last page.</summary>
+    private const int MaxPagesSearched = 20;
+
+    /// <summary>Records that belong to no cluster, such as sign-ins, are outside every scope.</summary>
+    public bool CanSee(string? cluster, string? target) =>
+        AmbientScope.Current is null || (cluster is not null && records?.CanSee(cluster, target) is true);
+
+    /// <summary>Whether the caller can see the details of an incident, which can name guests of any cluster.</summary>
+    public static bool CanSeeDiagnosis => AmbientScope.Current is null;
+
+    /// <summary>Returns the event as the caller may see it, or null.</summary>
+    public EventRow? Filter(EventRow row)
+    {
+        if (!CanSee(row.Event.Cluster, row.Event.Target))
+        {
+            return null;
+        }
+
+        if (CanSeeDiagnosis || !row.Event.Type.StartsWith("incident.", StringComparison.Ordinal))
+        {
+            return row;
+        }
+
+        var summary = row.Event.Type is "incident.opened" or "incident.resolved"
+            ? row.Event.Summary
+            : "The incident was updated.";
+        return row with { Event = row.Event with { Summary = summary, Data = null } };
+    }
+
+    /// <summary>Reads a page of the events that the caller can see.</summary>
+    public EventPage Read(EventQuery query, Func<EventQuery, EventPage> read)
+    {
+        if (AmbientScope.Current is null)
+        {
+            return read(query);
+        }
+
+        var limit = Math.Clamp(query.Limit, 1, EventQuery.MaxLimit);
+        var page = read(query with { Limit = EventQuery.MaxLimit });
+        var newest = page.Newest;
+        var rows = page.Items.Select(Filter).OfType<EventRow>().ToList();
+        for (var pages = 1; pages < MaxPagesSearched && rows.Count <= limit && page.Next is not null; pages++)
+        {
+            page = read(query with { Limit = EventQuery.MaxLimit, Before = page.Next });
+            rows.AddRange(page.Items.Select(Filter).OfType<EventRow>());
+        }
+
+        return rows.Count > limit ? new(rows[..limit], rows[limit - 1].Id, newest) : new(rows, page.Next, newest);
+    }
+}
