@@ -32,6 +32,8 @@ internal sealed class FakeCluster
             ["vera"] = Role.Viewer,
         };
 
+    public ConcurrentDictionary<string, AccessScope> Scopes { get; } = new();
+
     public ConcurrentQueue<Notice> Notices { get; } = new();
 
     public ImmutableList<Consequence> Consequences { get; set; } = [];
@@ -58,6 +60,8 @@ internal sealed class FakeCluster
                     ? throw e
                     : ValueTask.FromResult<IReadOnlyList<TargetState>>([.. Find(query)]),
             RoleOf = (user, _) => ValueTask.FromResult<Role?>(Roles.TryGetValue(user, out var role) ? role : null),
+            ScopeOf = (user, _) => ValueTask.FromResult<AccessScope?>(Scopes.GetValueOrDefault(user)),
+            AllowsScoped = (tool, _) => tool is not "get_status",
             Foresee = (_, _) => ValueTask.FromResult<IReadOnlyList<Consequence>>(Consequences),
             Snapshot = (guest, name, _) =>
             {

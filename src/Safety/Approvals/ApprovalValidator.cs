@@ -159,9 +159,12 @@ internal sealed class ApprovalValidator(KernelContext context, CallAuthorizer au
                 );
             }
 
-            return await CheckScopesAsync(approval, caller, cancellationToken) is { } narrowed
-                ? (null, narrowed)
-                : (call, null);
+            if (await CheckScopesAsync(approval, caller, cancellationToken) is { } narrowed)
+            {
+                return (null, narrowed);
+            }
+
+            return (call, null);
         }
         catch (InvalidArgumentsException e)
         {

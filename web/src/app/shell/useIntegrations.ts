@@ -1,5 +1,6 @@
 import { useQuery, useQueryClient } from '@tanstack/react-query'
 import { useEffect } from 'react'
+import { useIsScopedUser } from '../../features/auth/store.ts'
 import { getCameras } from '../../features/cameras/api.ts'
 import { useClusterListStore } from '../../features/clusters/clusterListStore.ts'
 import { getHome } from '../../features/home/api.ts'
@@ -18,15 +19,18 @@ const areCamerasConfigured = async (): Promise<boolean> => (await getCameras()).
 /** Which optional integrations are configured. Checked again after a setting is saved or the clusters change. */
 export function useIntegrations(): { readonly home: boolean; readonly cameras: boolean } {
   const client = useQueryClient()
+  const enabled = !useIsScopedUser()
   const home = useQuery({
     queryKey: [QUERY_NAME, '', 'home'],
     queryFn: isHomeConfigured,
     staleTime: STALE_TIME_MS,
+    enabled,
   })
   const cameras = useQuery({
     queryKey: [QUERY_NAME, '', 'cameras'],
     queryFn: areCamerasConfigured,
     staleTime: STALE_TIME_MS,
+    enabled,
   })
   useEffect(() => {
     const refresh = () => void client.invalidateQueries({ queryKey: [QUERY_NAME] })

@@ -14,6 +14,7 @@ import {
   Workflow,
 } from 'lucide-react'
 import { useShallow } from 'zustand/react/shallow'
+import { useHasWholeClusters, useIsScopedUser } from '../../features/auth/store.ts'
 import type { Cluster } from '../../features/clusters/clusterState.ts'
 import { useClusterStore } from '../../features/clusters/store.ts'
 import { useIncidentCount } from '../../features/incidents/useIncidentCount.ts'
@@ -100,7 +101,11 @@ function useBadges(scope: string): Partial<Record<SectionId, NavigationBadge>> {
 export function useNavigationItems(): readonly NavigationItem[] {
   const scope = useScope()
   const section = usePathname(({ path }) => getSection(path))
-  const configured: Partial<Record<SectionId, boolean>> = useIntegrations()
+  const configured: Partial<Record<SectionId, boolean>> = {
+    ...useIntegrations(),
+    updates: useHasWholeClusters(),
+    automation: !useIsScopedUser(),
+  }
   const badges = useBadges(scope)
   return SECTIONS.filter(([id]) => configured[id] !== false || id === section).map(([id, icon]) => ({
     id,

@@ -1,7 +1,7 @@
 import { ChevronDown } from 'lucide-react'
 import { Menu } from '../../components/Menu.tsx'
 import type { NodeView } from '../../contract/hubs.gen.ts'
-import { useHasRole } from '../auth/store.ts'
+import { useHasRole, useHasWholeClusters } from '../auth/store.ts'
 import { ActionButtons } from './ActionButtons.tsx'
 import { getBulkActions, getNodeActions, getOfflineNodeActions } from './resourceActions.ts'
 import { startAction } from './startAction.ts'
@@ -10,9 +10,10 @@ import { useActionsBlocked } from './useActionsBlocked.ts'
 /** The node's own actions, followed by a menu of actions on all its guests. */
 export function NodeActions({ cluster, node }: { readonly cluster: string; readonly node: NodeView }) {
   const isOperator = useHasRole('operator')
+  const hasWholeClusters = useHasWholeClusters()
   const blockedReason = useActionsBlocked()
   const label = `Actions for ${node.name}`
-  if (!isOperator || node.missing || node.status === 'unknown') {
+  if (!isOperator || !hasWholeClusters || node.missing || node.status === 'unknown') {
     return null
   }
   if (node.status === 'offline') {

@@ -5,7 +5,7 @@ import { Popover } from '../../components/Popover.tsx'
 import type { KillSwitchView } from '../../contract/rest.gen.ts'
 import { useLongPress } from '../../hooks/useLongPress.ts'
 import { formatTimestamp } from '../../lib/format.ts'
-import { useHasRole, useSessionStore } from '../auth/store.ts'
+import { useHasRole, useIsScopedUser, useSessionStore } from '../auth/store.ts'
 import { setKillSwitch } from './api.ts'
 import { refreshGateState } from './live.ts'
 import { useGateStore } from './store.ts'
@@ -18,7 +18,8 @@ export function KillSwitch() {
   const killSwitch = useGateStore((gate) => gate.killSwitch)
   const isOperator = useHasRole('operator')
   const isWallDisplay = useSessionStore((session) => session.wall)
-  if (!killSwitch || isWallDisplay || !isOperator) {
+  const isScoped = useIsScopedUser()
+  if (!killSwitch || isWallDisplay || !isOperator || (isScoped && !killSwitch.active)) {
     return null
   }
   return (

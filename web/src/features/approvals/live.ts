@@ -4,11 +4,13 @@ import { getSessionEpoch } from '../../lib/sessionEpoch.ts'
 import { sleep } from '../../lib/sleep.ts'
 import { getApprovals } from '../actions/api.ts'
 import { useEventStore } from '../activity/events/store.ts'
-import { hasRole, useSessionStore } from '../auth/store.ts'
+import { hasRole, isScopedUser, useSessionStore } from '../auth/store.ts'
 import { getBreakGlassSessions, getKillSwitch } from './api.ts'
 import { useGateStore } from './store.ts'
 
 const POLL_MS = 10_000
+/** A user with a scope does not receive the gate's events. */
+const SCOPED_POLL_MS = 3_000
 
 let isLoading = false
 let isStale = false
@@ -39,7 +41,7 @@ async function loadGateState(): Promise<void> {
       getKillSwitch(),
       canApprove ? getApprovals() : null,
       // This request also reads the account store. Approvals must stay visible when that fails.
-      getBreakGlassSessions().catch(() => useGateStore.getState().breakGlassSessions),
+      isScopedUser() ? [] : getBreakGlassSessions().catch(() => useGateStore.getState().breakGlassSessions),
     ])
     if (getSessionEpoch() === epoch) {
       useGateStore.setState({ killSwitch, pendingApprovals, breakGlassSessions, error: null })
@@ -71,10 +73,10 @@ export async function subscribeToGate(signal: AbortSignal): Promise<void> {
   })
   await refreshGateState()
   while (!signal.aborted) {
-    await sleep(POLL_MS, signal)
+    await sleep(isScopedUser() ? SCOPED_POLL_MS : POLL_MS, signal)
     const { error, breakGlassSessions } = useGateStore.getState()
     // Break-glass ends with its sign-in session, which raises no event.
-    if (!signal.aborted && (error !== null || breakGlassSessions.length > 0)) {
+    if (!signal.aborted && (isScopedUser() || error !== null || breakGlassSessions.length > 0)) {
       await refreshGateState()
     }
   }

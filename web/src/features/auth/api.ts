@@ -1,3 +1,4 @@
+import type { AccessScope, HasScope } from '../../contract/pending-scope.ts'
 import type { NewWallToken, Role, SessionView, UserView, WallTokenView } from '../../contract/rest.gen.ts'
 import { request, requestVoid } from '../../lib/request.ts'
 import { buildPath } from '../../lib/urlPath.ts'
@@ -18,13 +19,20 @@ export const changePassword = (current: string, next: string): Promise<void> =>
 export const confirmPassword = (password: string): Promise<void> =>
   requestVoid('/api/auth/confirm', { method: 'POST', body: { password } })
 
-export const getUsers = (): Promise<readonly UserView[]> => request('/api/users')
+export const getUsers = (): Promise<readonly (UserView & HasScope)[]> => request('/api/users')
 
-export const createUser = (name: string, role: Role, password: string): Promise<UserView> =>
-  request('/api/users', { method: 'POST', body: { name, role, password } })
+export const createUser = (
+  name: string,
+  role: Role,
+  password: string,
+  scope: AccessScope | null,
+): Promise<UserView> =>
+  request('/api/users', { method: 'POST', body: { name, role, password, ...(scope && { scope }) } })
 
-export const updateUser = (name: string, change: { role?: Role; password?: string }): Promise<UserView> =>
-  request(buildPath('api', 'users', name), { method: 'PATCH', body: change })
+export const updateUser = (
+  name: string,
+  change: { role?: Role; password?: string } & HasScope,
+): Promise<UserView> => request(buildPath('api', 'users', name), { method: 'PATCH', body: change })
 
 export const deleteUser = (name: string): Promise<void> =>
   requestVoid(buildPath('api', 'users', name), { method: 'DELETE' })

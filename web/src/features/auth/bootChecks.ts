@@ -7,6 +7,7 @@ import { getServerHealth } from '../activity/events/api.ts'
 import { formatResourceCounts } from '../clusters/formatResourceCounts.ts'
 import { useClusterStore } from '../clusters/store.ts'
 import { type BootCheck, setBootCheck, useBootStore } from './bootStore.ts'
+import { isScopedUser } from './store.ts'
 
 /** A slower connection is reported as failed, although it can still succeed. */
 const CONNECTION_TIMEOUT_MS = 4_000
@@ -31,7 +32,8 @@ export function finishBoot(): void {
 async function checkServer(startedAt: number): Promise<boolean> {
   setBootCheck({ id: 'server', name: 'Server', state: 'running', message: 'Checking…', durationMs: null })
   try {
-    const report = await getServerHealth()
+    // The health report covers the whole server, so a user with a scope cannot read it.
+    const report = isScopedUser() ? { checks: [] } : await getServerHealth()
     setBootCheck({
       id: 'server',
       name: 'Server',

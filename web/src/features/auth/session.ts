@@ -1,3 +1,4 @@
+import type { HasScope } from '../../contract/pending-scope.ts'
 import type { SignInResponse } from '../../contract/rest.gen.ts'
 import { useConnectionStore } from '../../lib/connectionStore.ts'
 import { ApiError } from '../../lib/http.ts'
@@ -37,14 +38,15 @@ let activeSession: AbortController | null = null
 let activeAttempt: AbortController | null = null
 let unsubscribeFromWallToken = () => {}
 
-/** Whether the response is for a different user or role than the current session. */
-function isDifferentUser({ user, role, wall = false }: SignInResponse): boolean {
+/** Whether the response is for a different user, role or scope than the current session. */
+function isDifferentUser({ user, role, wall = false, scope = null }: SignInResponse & HasScope): boolean {
   const current = useSessionStore.getState()
-  return current.user !== user || current.role !== role || current.wall !== wall
+  const hasSameScope = JSON.stringify(current.scope) === JSON.stringify(scope)
+  return current.user !== user || current.role !== role || current.wall !== wall || !hasSameScope
 }
 
-function startSession(response: SignInResponse): void {
-  const { user, role, emergency, wall = false } = response
+function startSession(response: SignInResponse & HasScope): void {
+  const { user, role, emergency, wall = false, scope = null } = response
   activeSession?.abort()
   activeSession = new AbortController()
   const { signal } = activeSession
@@ -57,6 +59,7 @@ function startSession(response: SignInResponse): void {
     status: 'signedIn',
     user,
     role,
+    scope,
     emergency,
     wall,
     expired: false,
@@ -103,6 +106,7 @@ function endSession(expired: boolean): void {
     status: 'signedOut',
     user: null,
     role: null,
+    scope: null,
     wall: false,
     expired,
     signOutReason: expired ? getSessionEndReason() : null,

@@ -1,3 +1,4 @@
+import type { AccessScope } from '../../contract/pending-scope.ts'
 import type { Role } from '../../contract/rest.gen.ts'
 import { createStore } from '../../lib/createStore.ts'
 
@@ -7,6 +8,8 @@ export interface Session {
   readonly status: 'starting' | 'signedOut' | 'signedIn' | 'unreachable'
   readonly user: string | null
   readonly role: Role | null
+  /** Null for unrestricted access. */
+  readonly scope: AccessScope | null
   /** The database is unavailable, and the administrator signed in with the password file. */
   readonly emergency: boolean
   /** The session belongs to a read-only wall display. */
@@ -23,6 +26,7 @@ export const useSessionStore = createStore<Session>('session', () => ({
   status: 'starting',
   user: null,
   role: null,
+  scope: null,
   emergency: false,
   wall: false,
   expired: false,
@@ -38,3 +42,11 @@ export const hasRole = (role: Role | null, required: Role | undefined): boolean 
 
 export const useHasRole = (required: Role | undefined): boolean =>
   useSessionStore((session) => hasRole(session.role, required))
+
+export const isScopedUser = (): boolean => useSessionStore.getState().scope !== null
+
+export const useIsScopedUser = (): boolean => useSessionStore((session) => session.scope !== null)
+
+/** Whether the user can manage nodes and create guests: they have no scope, or one of whole clusters. */
+export const useHasWholeClusters = (): boolean =>
+  useSessionStore(({ scope }) => !scope || scope.nodes.length + scope.pools.length + scope.tags.length === 0)

@@ -1,16 +1,17 @@
 import { useMutation, useQueryClient } from '@tanstack/react-query'
 import { ErrorMessage } from '../../components/ErrorMessage.tsx'
-import { useHasRole } from '../auth/store.ts'
+import { useHasRole, useIsScopedUser } from '../auth/store.ts'
 import { reviewFix } from './useOpenIncidents.ts'
 
 export function ReviewFixButton({ incidentId }: { readonly incidentId: string }) {
   const isOperator = useHasRole('operator')
+  const isScoped = useIsScopedUser()
   const client = useQueryClient()
   const review = useMutation({
     mutationFn: () => reviewFix(incidentId),
     onSuccess: () => client.invalidateQueries({ queryKey: ['incidents'] }),
   })
-  if (!isOperator) {
+  if (!isOperator || isScoped) {
     return null
   }
   return (

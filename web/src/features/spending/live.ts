@@ -3,7 +3,7 @@ import { sleep } from '../../lib/sleep.ts'
 import { useChatStore } from '../chat/store.ts'
 import { getSessionEpoch } from '../../lib/sessionEpoch.ts'
 import { useEventStore } from '../activity/events/store.ts'
-import { hasRole, useSessionStore } from '../auth/store.ts'
+import { hasRole, isScopedUser, useSessionStore } from '../auth/store.ts'
 import { useSpendStore } from './store.ts'
 
 /** What others ask and what programs ask costs as well, and no event tells of that. */
@@ -12,7 +12,7 @@ const AGAIN = 60_000
 export async function refreshSpending(): Promise<void> {
   const asker = getSessionEpoch()
   const { role, wall } = useSessionStore.getState()
-  if (wall || !hasRole(role, 'operator')) {
+  if (wall || isScopedUser() || !hasRole(role, 'operator')) {
     return
   }
   try {

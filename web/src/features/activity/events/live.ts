@@ -3,6 +3,7 @@ import { useConnectionStore } from '../../../lib/connectionStore.ts'
 import { createHubClient } from '../../../lib/realtime.ts'
 import { getSessionEpoch } from '../../../lib/sessionEpoch.ts'
 import { sleep } from '../../../lib/sleep.ts'
+import { isScopedUser } from '../../auth/store.ts'
 import { getEvents } from './api.ts'
 import {
   addEvents,
@@ -60,8 +61,10 @@ export async function subscribeToEvents(
     }
     setTimeout(flush, BATCH_WINDOW_MS)
     let last = useEventStore.getState().lastId
+    // A user with a scope receives only some events, so a gap in the ids does not mean that one was lost.
+    const expectsGaps = isScopedUser() && !isCatchingUp
     const contiguous = events.every(({ id }) => {
-      const follows = last === null || id <= last + 1
+      const follows = last === null || expectsGaps || id <= last + 1
       last = Math.max(last ?? 0, id)
       return follows
     })

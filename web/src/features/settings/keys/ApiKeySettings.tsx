@@ -5,6 +5,8 @@ import { CommandSnippet } from '../../../components/CommandSnippet.tsx'
 import { EmptyState } from '../../../components/EmptyState.tsx'
 import { Panel } from '../../../components/Panel.tsx'
 import { QueryBoundary } from '../../../components/QueryBoundary.tsx'
+import { describeScope } from '../../../components/ScopeFields.tsx'
+import type { HasScope } from '../../../contract/pending-scope.ts'
 import type { ApiKeyView, NewApiKey } from '../../../contract/rest.gen.ts'
 import { useClockStore } from '../../../lib/clockStore.ts'
 import { capitalize } from '../../../lib/format.ts'
@@ -72,7 +74,7 @@ export default function ApiKeySettings() {
   )
 }
 
-function ApiKeyRow({ apiKey, onRevoke }: { apiKey: ApiKeyView; onRevoke: () => void }) {
+function ApiKeyRow({ apiKey, onRevoke }: { apiKey: ApiKeyView & HasScope; onRevoke: () => void }) {
   const clusters = useClusterStore((state) => state.clusters)
   const currentMinute = useClockStore(({ now }) => now - (now % 60_000))
   return (
@@ -84,6 +86,7 @@ function ApiKeyRow({ apiKey, onRevoke }: { apiKey: ApiKeyView; onRevoke: () => v
           Ceiling: <TierBadge tier={apiKey.ceiling} />
         </span>
         <span className="row-about">{describeApiKey(apiKey, currentMinute)}</span>
+        {apiKey.scope && <span className="row-about">Scope: {describeScope(apiKey.scope)}</span>}
         {apiKey.grants.map((grant) => (
           <span key={JSON.stringify(grant)} className="row-about">
             Grant: {formatGrant(grant, (key) => clusters[key]?.header.name ?? key)}

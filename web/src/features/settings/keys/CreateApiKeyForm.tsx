@@ -3,6 +3,7 @@ import { ErrorMessage } from '../../../components/ErrorMessage.tsx'
 import { Field } from '../../../components/Field.tsx'
 import { Form } from '../../../components/Form.tsx'
 import { OptionList } from '../../../components/OptionList.tsx'
+import { ScopeFields } from '../../../components/ScopeFields.tsx'
 import { Select } from '../../../components/Select.tsx'
 import type { NewApiKey } from '../../../contract/rest.gen.ts'
 import { messageForCode } from '../../../lib/messageForCode.ts'
@@ -95,6 +96,7 @@ export function CreateApiKeyForm({ onCreated }: { onCreated: (key: NewApiKey) =>
         options={expiryOptions}
         onChange={(days) => setDraft({ ...draft, days })}
       />
+      <ScopeFields value={draft.scope ?? null} onChange={(scope) => setDraft({ ...draft, scope })} />
       {isOperator && <GrantList draft={draft} onChange={setDraft} />}
     </Form>
   )

@@ -1,3 +1,4 @@
+import type { HasScope } from '../../../contract/pending-scope.ts'
 import type { ApiKeyRequest, ApiKeyView, Grant, Target, ToolView } from '../../../contract/rest.gen.ts'
 import { formatTimestamp } from '../../../lib/format.ts'
 import { formatToolName } from '../../tools/formatTool.ts'
@@ -16,7 +17,7 @@ export interface GrantDraft {
   readonly nodes: string
 }
 
-export interface ApiKeyDraft {
+export interface ApiKeyDraft extends HasScope {
   readonly name: string
   readonly role: ApiKeyRole
   readonly ceiling: MaxTier
@@ -41,7 +42,8 @@ function getTargets({ cluster, guests, nodes }: GrantDraft): readonly Target[] {
 }
 
 /** A viewer key is read-only, so the form's ceiling and grants are ignored for it. */
-export function toApiKeyRequest({ name, role, ceiling, days, grants }: ApiKeyDraft): ApiKeyRequest {
+export function toApiKeyRequest(draft: ApiKeyDraft): ApiKeyRequest & HasScope {
+  const { name, role, ceiling, days, grants, scope } = draft
   const isOperator = role === 'operator'
   return {
     name: name.trim(),
@@ -49,6 +51,7 @@ export function toApiKeyRequest({ name, role, ceiling, days, grants }: ApiKeyDra
     ceiling: isOperator ? ceiling : 'green',
     days: days === '' ? null : Number(days),
     grants: isOperator ? grants.map((grant) => ({ tool: grant.tool, targets: getTargets(grant) })) : [],
+    ...(scope && { scope }),
   }
 }
 

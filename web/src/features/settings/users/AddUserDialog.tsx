@@ -4,7 +4,9 @@ import { Field } from '../../../components/Field.tsx'
 import { Form } from '../../../components/Form.tsx'
 import { NewPasswordField } from '../../../components/NewPasswordField.tsx'
 import { OptionList } from '../../../components/OptionList.tsx'
+import { ScopeFields } from '../../../components/ScopeFields.tsx'
 import { TitledDialog } from '../../../components/TitledDialog.tsx'
+import type { AccessScope } from '../../../contract/pending-scope.ts'
 import type { Role } from '../../../contract/rest.gen.ts'
 import { messageForCode } from '../../../lib/messageForCode.ts'
 import { createUser } from '../../auth/api.ts'
@@ -15,7 +17,12 @@ export function AddUserDialog({ onClose, onDone }: { onClose: () => void; onDone
   const [name, setName] = useDraft('account name', '')
   const [role, setRole] = useDraft<Role>('account role', 'viewer')
   const [password, setPassword] = useState('')
-  const create = useMutation({ mutationFn: () => createUser(name, role, password), onSuccess: onDone })
+  const [scope, setScope] = useDraft<AccessScope | null>('account scope', null)
+  const isAdmin = role === 'admin'
+  const create = useMutation({
+    mutationFn: () => createUser(name, role, password, isAdmin ? null : scope),
+    onSuccess: onDone,
+  })
   const nameError = messageForCode(create.error, 'USER_EXISTS')
   return (
     <TitledDialog title="Add user" onClose={onClose}>
@@ -41,6 +48,7 @@ export function AddUserDialog({ onClose, onDone }: { onClose: () => void; onDone
           required
         />
         <OptionList label="Role" value={role} options={roleOptions} onChange={setRole} />
+        {!isAdmin && <ScopeFields value={scope} onChange={setScope} />}
         <NewPasswordField user={name} value={password} onChange={setPassword} />
       </Form>
     </TitledDialog>

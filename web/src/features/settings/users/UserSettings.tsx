@@ -3,7 +3,9 @@ import { Badge } from '../../../components/Badge.tsx'
 import { ErrorMessage } from '../../../components/ErrorMessage.tsx'
 import { Panel } from '../../../components/Panel.tsx'
 import { QueryBoundary } from '../../../components/QueryBoundary.tsx'
+import { describeScope } from '../../../components/ScopeFields.tsx'
 import { Select } from '../../../components/Select.tsx'
+import type { HasScope } from '../../../contract/pending-scope.ts'
 import type { Role, UserView } from '../../../contract/rest.gen.ts'
 import { formatCount, formatTimestamp } from '../../../lib/format.ts'
 import { deleteUser, getUsers, updateUser } from '../../auth/api.ts'
@@ -12,10 +14,13 @@ import { SessionPanel } from '../account/SessionPanel.tsx'
 import { RemoveDialog } from '../RemoveDialog.tsx'
 import { RowButton } from '../RowButton.tsx'
 import { AddUserDialog } from './AddUserDialog.tsx'
+import { EditScopeDialog } from './EditScopeDialog.tsx'
 import { ResetPasswordDialog } from './ResetPasswordDialog.tsx'
 import { roleOptions } from './roles.ts'
 
-type UserDialog = { readonly kind: 'add' } | { readonly kind: 'reset' | 'remove'; readonly user: UserView }
+type UserDialog =
+  | { readonly kind: 'add' }
+  | { readonly kind: 'reset' | 'scope' | 'remove'; readonly user: UserView }
 
 export default function UserSettings() {
   const queryClient = useQueryClient()
@@ -66,6 +71,9 @@ export default function UserSettings() {
       {dialog?.kind === 'reset' && (
         <ResetPasswordDialog user={dialog.user.name} onClose={close} onDone={closeAndRefresh} />
       )}
+      {dialog?.kind === 'scope' && (
+        <EditScopeDialog user={dialog.user} onClose={close} onDone={closeAndRefresh} />
+      )}
       {dialog?.kind === 'remove' && (
         <RemoveDialog
           title={`Remove ${dialog.user.name}?`}
@@ -86,7 +94,7 @@ export default function UserSettings() {
 }
 
 interface UserRowProps {
-  readonly user: UserView
+  readonly user: UserView & HasScope
   readonly busy: boolean
   readonly onOpenDialog: (dialog: UserDialog) => void
   readonly onRoleChange: (role: Role) => void
@@ -101,6 +109,7 @@ const UserRow = ({ user, busy, onOpenDialog, onRoleChange }: UserRowProps) => (
         {user.seenAt === null ? 'Never signed in' : `Last active ${formatTimestamp(user.seenAt)}`} ·{' '}
         {formatCount(user.sessions, 'session')} · Password set {formatTimestamp(user.passwordAt)}
       </span>
+      {user.scope && <span className="row-about">Scope: {describeScope(user.scope)}</span>}
     </div>
     <div className="row-buttons">
       <Select
@@ -111,6 +120,14 @@ const UserRow = ({ user, busy, onOpenDialog, onRoleChange }: UserRowProps) => (
         disabled={busy || user.you}
         onChange={(role) => onRoleChange(role as Role)}
       />
+      {user.role !== 'admin' && (
+        <RowButton
+          label="Edit scope"
+          subject={`of ${user.name}`}
+          disabled={busy}
+          onClick={() => onOpenDialog({ kind: 'scope', user })}
+        />
+      )}
       <RowButton
         label="Reset password"
         subject={`of ${user.name}`}

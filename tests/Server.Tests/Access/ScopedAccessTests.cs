@@ -1,0 +1,395 @@
+using System.Globalization;
+using System.Net;
+using System.Reflection;
+using System.Text.Json;
+using System.Text.Json.Nodes;
+using System.Text.RegularExpressions;
+using Jarvis.Safety;
+using Jarvis.Server.Clusters.Hubs;
+using Jarvis.Server.Events;
+using Jarvis.Server.Events.Hubs;
+using Jarvis.Server.Gate.Scopes;
+using Jarvis.Server.Platform.Callers;
+using Jarvis.Server.Tests.Auth;
+using Jarvis.Server.Tests.Gate;
+using Jarvis.Server.Tests.Operations;
+using Microsoft.AspNetCore.Authorization;
+using Microsoft.AspNetCore.Routing;
+using Microsoft.AspNetCore.SignalR;
+using Microsoft.Extensions.DependencyInjection;
+
+namespace Jarvis.Server.Tests.Access;
+
+/// <summary>
+/// A user scoped to one pool never receives the name of a guest outside it. The requests are generated from the route
+/// table, the hubs and the tool catalogue.
+/// </summary>
+public sealed partial class ScopedAccessTests(ScopeFixture fixture) : IClassFixture<ScopeFixture>
+{
+    private const int InsideVm = 100;
+    private static readonly int[] Vmids = [InsideVm, 101, 104];
+    private static readonly AccessScope Pool = new() { Pools = ["prod"] };
+    private static readonly AccessScope WholeCluster = new() { Clusters = [ScopeFixture.Cluster] };
+
+    private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
+
+    private ToolRig Rig => fixture.Rig;
+
+    private List<RouteEndpoint> Endpoints =>
+        [.. fixture.Server.Services.GetRequiredService<EndpointDataSource>().Endpoints.OfType<RouteEndpoint>()];
+
+    [Fact]
+    public async Task No_route_returns_a_guest_outside_the_scope()
+    {
+        var routes = (
+            from endpoint in Endpoints
+            where endpoint.Metadata.GetMetadata<IAllowAnonymous>() is null
+            from name in ScopedRoutes.GetNames(endpoint)
+            select (Name: name, Endpoint: endpoint)
+        ).ToList();
+        var coverage = ScopeCoverage.Require(
+            "route",
+            routes.Select(r =>
+                (
+                    r.Name,
+                    ScopeCoverage.Describe(
+                        ScopedRoutes.Allows(r.Endpoint, Pool),
+                        ScopedRoutes.Allows(r.Endpoint, WholeCluster)
+                    )
+                )
+            )
+        );
+        var user = (await fixture.SignInAsync()).Access;
+        HashSet<string> routesWithHiddenNames = [];
+        foreach (var (name, endpoint) in routes.Where(r => r.Name is not "POST /mcp"))
+        {
+            var method = new HttpMethod(name.Split(' ')[0].Replace("ANY", "GET", StringComparison.Ordinal));
+            var paths = ExpandPath("/" + endpoint.RoutePattern.RawText!.Trim('/'));
+            if (coverage[name] is not ScopeCoverage.Any)
+            {
+                var (status, _) = await SendAsync(method, paths.First(), user, body: null);
+                Assert.Equal((name, HttpStatusCode.Forbidden), (name, status));
+                continue;
+            }
+
+            foreach (var path in paths)
+            {
+                // The administrator goes first, so that a cache shared with the scoped user would be filled.
+                if (method == HttpMethod.Get && HiddenName.IsMatch((await SendAsync(method, path, null, null)).Text))
+                {
+                    routesWithHiddenNames.Add(name);
+                }
+
+                var body = method == HttpMethod.Get ? null : new { decision = "approve" };
+                var (status, text) = await SendAsync(method, path, user, body);
+                Assert.True(status is not HttpStatusCode.Unauthorized, $"{method} {path}: {text}");
+                Assert.DoesNotContain("OUT_OF_SCOPE", text, StringComparison.Ordinal);
+                AssertNothingHidden($"{method} {path}", text);
+            }
+        }
+
+        Assert.Superset(
+            new HashSet<string>(["GET /api/cluster", "GET /api/events", "GET /api/alerts", "GET /api/incidents/{}"]),
+            routesWithHiddenNames
+        );
+    }
+
+    [Fact]
+    public async Task No_tool_returns_or_accepts_a_guest_outside_the_scope()
+    {
+        var tools = fixture.Server.Services.GetRequiredService<ToolCatalogue>().Tools;
+        var coverage = ScopeCoverage.Require(
+            "tool",
+            tools.Select(t =>
+                (
+                    t.Name,
+                    ScopeCoverage.Describe(ScopedTools.Allows(t.Name, Pool), ScopedTools.Allows(t.Name, WholeCluster))
+                )
+            )
+        );
+        var user = (await fixture.SignInAsync()).Access;
+        foreach (var tool in tools)
+        {
+            if (coverage[tool.Name] is not ScopeCoverage.Any)
+            {
+                var (_, refusal) = await Rig.CallAsync(tool.Name, new { }, bearer: user);
+                Assert.Contains("not available with this scope", refusal.ToString(), StringComparison.Ordinal);
+                continue;
+            }
+
+            // Web tools are only planned, because tests must not reach the internet.
+            var runs = tool.Tier is Tier.Green && tool.Name is not ("web_search" or "open_url");
+            var calls = Vmids.Select(vmid => CreateArguments(tool, vmid)).DistinctBy(args => args.ToJsonString());
+            foreach (var args in calls)
+            {
+                var (_, answer) = await Rig.CallAsync(tool.Name, args, bearer: user, dryRun: !runs);
+                AssertNothingHidden($"{tool.Name} {args}", answer.ToString());
+                if (args["guest"] is { } guest && guest.GetValue<int>() is not InsideVm)
+                {
+                    Assert.Contains($"There is no guest {guest}", answer.ToString(), StringComparison.Ordinal);
+                }
+
+                if (runs)
+                {
+                    var call = $$"""{"name":"{{tool.Name}}","arguments":{{args.ToJsonString()}}}""";
+                    AssertNothingHidden($"MCP {call}", await SendMcpAsync("tools/call", call));
+                }
+            }
+        }
+    }
+
+    [Fact]
+    public async Task No_hub_method_returns_a_guest_outside_the_scope()
+    {
+        var hubs = (
+            from endpoint in Endpoints
+            let type = endpoint.Metadata.GetMetadata<HubMetadata>()?.HubType
+            where type is not null && !endpoint.RoutePattern.RawText!.EndsWith("/negotiate", StringComparison.Ordinal)
+            from method in type.GetMethods(BindingFlags.Public | BindingFlags.Instance | BindingFlags.DeclaredOnly)
+            where !method.IsSpecialName && method.GetBaseDefinition().DeclaringType == type
+            select (Path: endpoint.RoutePattern.RawText!, Type: type, Method: method)
+        ).ToList();
+        ScopeCoverage.Require(
+            "hub",
+            hubs.Select(h =>
+                (
+                    $"{h.Type.Name}.{h.Method.Name}",
+                    ScopeCoverage.Describe(h.Method.IsDefined(typeof(AllowScopedAttribute)), allowsCluster: false)
+                )
+            )
+        );
+        var user = await fixture.SignInAsync();
+        foreach (var (path, type, method) in hubs)
+        {
+            await using var hub = await HubRecorder.ConnectAsync(fixture.Server, user, path, type);
+            await Rig.WithClockAsync(hub.InvokeAsync(method, [.. method.GetParameters().Select(CreateHubArgument)]));
+            if (type == typeof(ClusterHub))
+            {
+                await hub.WaitForAsync("\"web\"");
+            }
+
+            AssertNothingHidden($"{type.Name}.{method.Name}", hub.Text);
+        }
+    }
+
+    [Fact]
+    public async Task Live_updates_contain_only_guests_in_the_scope()
+    {
+        var user = await fixture.SignInAsync();
+        await using var cluster = await HubRecorder.ConnectAsync(
+            fixture.Server,
+            user,
+            "/hubs/cluster",
+            typeof(ClusterHub)
+        );
+        await using var events = await HubRecorder.ConnectAsync(fixture.Server, user, "/hubs/events", typeof(EventsHub));
+        await cluster.WaitForAsync("Snapshot");
+        await events.InvokeAsync(typeof(EventsHub).GetMethod(nameof(EventsHub.Since))!, [0]);
+
+        await Rig.PutToProxmoxAsync("/nodes/pve3/qemu/104/config", ("tags", "changed"));
+        await Rig.PutToProxmoxAsync("/nodes/pve2/qemu/102/config", ("tags", "updated-live"));
+        await Rig.Cluster.WaitForViewAsync(Rig.Cluster.Clusters.All[0], view =>
+            view.Guests.Any(g => g.Tags.Contains("updated-live"))
+        );
+        await AppendEventAsync("guest/104", "hidden-104 stopped");
+        await AppendEventAsync("guest/102", "db stopped live");
+
+        await cluster.WaitForAsync("updated-live");
+        await events.WaitForAsync("db stopped live");
+        AssertNothingHidden("the cluster hub", cluster.Text);
+        AssertNothingHidden("the events hub", events.Text);
+    }
+
+    [Fact]
+    public async Task Chat_its_prompt_and_MCP_resources_show_only_guests_in_the_scope()
+    {
+        var user = (await fixture.SignInAsync()).Access;
+        foreach (var message in (string[])["list the containers", "how is hiden-104", "what is wrong", "is 104 running"])
+        {
+            AssertNothingHidden(message, await ChatAsync(new { message }, user));
+        }
+
+        Assert.Contains("web", await ChatAsync(new { message = "list the vms" }, user), StringComparison.Ordinal);
+        await ChatAsync(new { message = "Write a poem", provider = "Mock" }, user);
+        Assert.Contains(fixture.Model.Requests, r => r.PromptText.Contains("100 web", StringComparison.Ordinal));
+        Assert.All(fixture.Model.Requests, r => AssertNothingHidden("the prompt", r.PromptText));
+
+        foreach (var uri in (string[])[$"jarvis://cluster/{ScopeFixture.Cluster}", "jarvis://events"])
+        {
+            var resource = await SendMcpAsync("resources/read", $$"""{"uri":"{{uri}}"}""");
+            Assert.Contains("web", resource, StringComparison.Ordinal);
+            AssertNothingHidden(uri, resource);
+        }
+
+        Assert.DoesNotContain("\"name\":\"execute_command\"", await SendMcpAsync("tools/list"), StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task A_scoped_user_can_operate_their_guests_but_not_their_tags_or_other_backups()
+    {
+        var user = (await fixture.SignInAsync()).Access;
+        await Rig.RunAsync("create_snapshot", new { guest = "web", name = "mine" }, bearer: user);
+
+        var (_, retagged) = await Rig.CallAsync(
+            "update_guest",
+            new { guest = InsideVm, tags = (string[])["other"] },
+            confirmed: true,
+            user
+        );
+        Assert.Contains("Tags cannot be changed", retagged.ToString(), StringComparison.Ordinal);
+
+        var content = $"/api/clusters/{ScopeFixture.Cluster}/storages/nfs/content";
+        Assert.Contains("lxc-101", (await SendAsync(HttpMethod.Get, content, null, null)).Text, StringComparison.Ordinal);
+        var (status, text) = await SendAsync(HttpMethod.Get, content, user, null);
+        Assert.Equal(HttpStatusCode.OK, status);
+        Assert.DoesNotContain("lxc-101", text, StringComparison.Ordinal);
+
+        var log = $"/api/clusters/{ScopeFixture.Cluster}/tasks/{Uri.EscapeDataString(fixture.HiddenTask)}/log";
+        Assert.Equal(HttpStatusCode.NotFound, (await SendAsync(HttpMethod.Get, log, user, null)).Status);
+    }
+
+    [Fact]
+    public async Task A_scope_change_closes_connections_and_cannot_create_a_scoped_administrator()
+    {
+        const string path = "/api/users/sam";
+        await fixture.AddUserAsync("sam");
+        foreach (var body in (string[])["""{"role":"admin"}""", """{"scope":{}}""", """{"scope":{"pool":["a"]}}"""])
+        {
+            var (status, _) = await SendAsync(HttpMethod.Patch, path, null, JsonElement.Parse(body));
+            Assert.Equal((body, HttpStatusCode.BadRequest), (body, status));
+        }
+
+        var (_, demoted) = await SendAsync(HttpMethod.Patch, path, null, new { role = "viewer" });
+        Assert.Contains("prod", demoted, StringComparison.Ordinal);
+
+        var user = await fixture.SignInAsync("sam");
+        await using var hub = await HubSocket.OpenAsync(fixture.Server, user.HubCookie);
+        await SendAsync(HttpMethod.Patch, path, null, JsonElement.Parse("""{"scope":null}"""));
+        await hub.ClosesImmediatelyAsync();
+        Assert.Equal(
+            HttpStatusCode.Unauthorized,
+            (await SendAsync(HttpMethod.Get, "/api/cluster", user.Access, null)).Status
+        );
+        var unrestricted = (await fixture.SignInAsync("sam")).Access;
+        Assert.Matches(HiddenName, (await SendAsync(HttpMethod.Get, "/api/cluster", unrestricted, null)).Text);
+    }
+
+    private static void AssertNothingHidden(string source, string text) =>
+        Assert.False(HiddenName.IsMatch(text), $"{source} returned {HiddenName.Match(text).Value}: {text}");
+
+    private static object? CreateHubArgument(ParameterInfo parameter) =>
+        parameter.Name switch
+        {
+            "cluster" => ScopeFixture.Cluster,
+            "scope" => "node/pve1",
+            "target" => "guest/101",
+            "columns" or "rows" => 80,
+            "request" => new { message = "list the containers" },
+            _ when parameter.ParameterType.IsValueType => Activator.CreateInstance(parameter.ParameterType),
+            _ => "",
+        };
+
+    /// <summary>Returns the required arguments, and the guest unless it is optional and in the scope.</summary>
+    private JsonObject CreateArguments(Tool tool, int vmid)
+    {
+        var names = tool.Schema.GetProperty("required").EnumerateArray().Select(name => name.GetString()!).ToHashSet();
+        if (vmid is not InsideVm && tool.Schema.GetProperty("properties").TryGetProperty("guest", out _))
+        {
+            names.Add("guest");
+        }
+
+        return new(names.Select(name => KeyValuePair.Create(name, CreateArgument(tool, name, vmid))));
+    }
+
+    private JsonNode? CreateArgument(Tool tool, string name, int vmid) =>
+        name switch
+        {
+            "guest" => vmid,
+            "node" => "pve1",
+            "target_node" => "pve2",
+            "storage" => "nfs",
+            "upid" => fixture.HiddenTask,
+            "target" => string.Create(CultureInfo.InvariantCulture, $"guest/{vmid}"),
+            "query" => vmid is InsideVm ? "hidden" : vmid.ToString(CultureInfo.InvariantCulture),
+            "metric" => "cpu",
+            "action" => "stop",
+            "selector" => new JsonObject { ["node"] = vmid is InsideVm ? "pve1" : "pve3" },
+            "command" => "uptime",
+            "disk" => "scsi0",
+            "size_gib" or "add_gib" or "minutes" => 1,
+            "id" when tool.Name is "silence_alert" => fixture.HiddenIds[2],
+            "id" when tool.Name is "acknowledge_incident" => fixture.HiddenIds[3],
+            _ => "sample",
+        };
+
+    private IEnumerable<string> ExpandPath(string pattern)
+    {
+        if (RouteParameter.Match(pattern) is not { Success: true } parameter)
+        {
+            return [pattern];
+        }
+
+        IEnumerable<string> values = parameter.Groups[1].Value switch
+        {
+            "key" or "cluster" => [ScopeFixture.Cluster],
+            "vmid:int" => Vmids.Select(vmid => vmid.ToString(CultureInfo.InvariantCulture)),
+            "node" => ["pve1", "pve3"],
+            "storage" => ["nfs"],
+            "upid" => [Uri.EscapeDataString(fixture.HiddenTask)],
+            "**target" => ["guest/100", "guest/101", "node/pve1"],
+            "id" or "auditId" => fixture.HiddenIds,
+            "id:guid" => [Guid.Empty.ToString()],
+            _ => ["1"],
+        };
+        return values.SelectMany(value => ExpandPath(RouteParameter.Replace(pattern, value, 1)));
+    }
+
+    /// <summary>Sends a request as the administrator if <paramref name="bearer"/> is null.</summary>
+    private async Task<(HttpStatusCode Status, string Text)> SendAsync(
+        HttpMethod method,
+        string path,
+        string? bearer,
+        object? body
+    )
+    {
+        using var response = await Rig.WithClockAsync(Rig.Cluster.RequestAsync(method, path, body, bearer));
+        return (response.StatusCode, await response.Content.ReadAsStringAsync(Cancellation));
+    }
+
+    // The clock stands still, so that the model cannot time out.
+    private async Task<string> ChatAsync(object request, string bearer)
+    {
+        using var response = await Rig.Cluster.RequestAsync(HttpMethod.Post, "/api/chat", request, bearer);
+        Assert.Equal(HttpStatusCode.OK, response.StatusCode);
+        return await response.Content.ReadAsStringAsync(Cancellation);
+    }
+
+    private async Task<string> SendMcpAsync(string method, string parameters = "{}")
+    {
+        var text = await Rig.WithClockAsync(ApiKeyTests.SendMcpAsync(Rig, fixture.Key, method, parameters));
+        Assert.Contains("jsonrpc", text, StringComparison.Ordinal);
+        return text;
+    }
+
+    private async Task AppendEventAsync(string target, string summary) =>
+        await fixture
+            .Server.Services.GetRequiredService<EventLog>()
+            .AppendAsync(
+                new()
+                {
+                    Type = "guest.stopped",
+                    Severity = Severity.Info,
+                    Source = Source.Monitor,
+                    Cluster = ScopeFixture.Cluster,
+                    Target = target,
+                    Summary = summary,
+                },
+                Cancellation
+            );
+
+    [GeneratedRegex(@"hidden-\d+|debian-template")]
+    private static partial Regex HiddenName { get; }
+
+    [GeneratedRegex(@"\{([^}]+)\}")]
+    private static partial Regex RouteParameter { get; }
+}

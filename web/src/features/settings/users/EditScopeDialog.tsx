@@ -1,0 +1,34 @@
+import { useMutation } from '@tanstack/react-query'
+import { useState } from 'react'
+import { Form } from '../../../components/Form.tsx'
+import { ScopeFields } from '../../../components/ScopeFields.tsx'
+import { TitledDialog } from '../../../components/TitledDialog.tsx'
+import type { HasScope } from '../../../contract/pending-scope.ts'
+import type { UserView } from '../../../contract/rest.gen.ts'
+import { updateUser } from '../../auth/api.ts'
+
+interface Props {
+  readonly user: UserView & HasScope
+  readonly onClose: () => void
+  readonly onDone: () => void
+}
+
+export function EditScopeDialog({ user, onClose, onDone }: Props) {
+  const [scope, setScope] = useState(user.scope ?? null)
+  const save = useMutation({ mutationFn: () => updateUser(user.name, { scope }), onSuccess: onDone })
+  return (
+    <TitledDialog title={`Scope of ${user.name}`} onClose={onClose}>
+      <Form
+        submitLabel="Save scope"
+        busyLabel="Saving…"
+        busy={save.isPending}
+        error={save.error}
+        onSubmit={() => save.mutate()}
+        onCancel={onClose}
+      >
+        <p>Changing the scope ends all sessions of {user.name} immediately.</p>
+        <ScopeFields value={scope} onChange={setScope} />
+      </Form>
+    </TitledDialog>
+  )
+}
