@@ -14,6 +14,7 @@ using Jarvis.Server.Demo;
 using Jarvis.Server.Events;
 using Jarvis.Server.Events.Hubs;
 using Jarvis.Server.Gate;
+using Jarvis.Server.Gate.Scopes;
 using Jarvis.Server.Home;
 using Jarvis.Server.Hosts;
 using Jarvis.Server.Hosts.Hubs;
@@ -85,6 +86,7 @@ internal static class Product
         // Before any service can write a secret, so that the pre-upgrade backup holds only the previous release's files.
         await app.Services.GetRequiredService<SecretMigration>().RunAsync(CancellationToken.None);
         app.UseHosting();
+        app.UseScopes();
         app.MapHosting();
         app.MapAuth();
         app.MapGroup("/api").MapEvents();
