@@ -139,7 +139,7 @@ internal static class AuthApi
             : TypedResults.NoContent();
 
     // The previous session's cookie is about to be replaced, after which nobody could use or end that session.
-    private static async Task EndPreviousSessionAsync(
+    internal static async Task EndPreviousSessionAsync(
         HttpContext context,
         AuthCookies cookies,
         SessionService sessionService,
@@ -382,6 +382,9 @@ public sealed record SignInResponse(
     /// <summary>The part of the infrastructure that the account can access, or null for all of it.</summary>
     public AccessScope? Scope { get; init; }
 
+    /// <summary>True if the user signed in through single sign-on, and confirms actions at the provider.</summary>
+    public bool Sso { get; init; }
+
     internal static SignInResponse For(ActiveSession session, SessionService sessionService) =>
         new(
             sessionService.CreateAccessToken(session),
@@ -393,6 +396,7 @@ public sealed record SignInResponse(
         )
         {
             Scope = session.Scope,
+            Sso = session.IsSso,
         };
 }
 

@@ -1,5 +1,6 @@
 using Jarvis.Server.Auth.Accounts;
 using Jarvis.Server.Auth.ApiKeys;
+using Jarvis.Server.Auth.Oidc;
 using Jarvis.Server.Auth.Sessions;
 using Jarvis.Server.Auth.WallDisplays;
 using Jarvis.Server.Platform.Persistence;
@@ -60,6 +61,7 @@ public static class AuthSetup
         services.AddHealthChecks().AddCheck<AccountsHealthCheck>("accounts");
         services.ConfigureHttpJsonOptions(o => o.SerializerOptions.TypeInfoResolverChain.Insert(0, AuthJson.Default));
 
+        services.AddSingleton<ReauthenticationProofs>().AddOidc();
         services.AddHttpContextAccessor();
         services.AddScoped(s =>
             CurrentUser.From(s.GetRequiredService<IHttpContextAccessor>().HttpContext?.User)
@@ -106,6 +108,7 @@ public static class AuthSetup
     {
         app.MapAuthApi();
         app.MapSessionsApi();
+        app.MapOidc();
         app.MapUsersApi();
         app.MapWallTokensApi();
         return app;

@@ -50,6 +50,9 @@ public sealed record Account
     public required DateTimeOffset CreatedAt { get; init; }
     public required DateTimeOffset PasswordChangedAt { get; set; }
 
+    /// <summary>False for an account that single sign-on created.</summary>
+    public bool HasPassword => PasswordHash.Length > 0;
+
     /// <summary>When a session of this account was last started or renewed, or null if never.</summary>
     public DateTimeOffset? LastSeenAt { get; init; }
 

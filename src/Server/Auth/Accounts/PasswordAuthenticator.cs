@@ -239,11 +239,11 @@ public sealed partial class PasswordAuthenticator(
     )
     {
         var account = await store.FindAccountAsync(name, cancellationToken);
-        if (account is null)
+        if (account is not { HasPassword: true })
         {
             hasher.HashPassword(DummyAccount, password);
             return await store.HasAccountsAsync(cancellationToken)
-                ? PasswordCheckResult.Invalid(accountExists: false)
+                ? PasswordCheckResult.Invalid(accountExists: account is not null)
                 : PasswordCheckResult.NoAccount(GetNoAccountInstructions());
         }
 

@@ -11,6 +11,7 @@ public sealed class ReauthenticationService(
     SessionService sessionService,
     DeviceCookieService deviceCookies,
     AuthCookies cookies,
+    ReauthenticationProofs proofs,
     TimeProvider time
 )
 {
@@ -25,6 +26,11 @@ public sealed class ReauthenticationService(
         CancellationToken cancellationToken
     )
     {
+        if (await sessionService.FindAsync(user.Session, cancellationToken) is { IsSso: true } ssoSession)
+        {
+            return VerifyProof(ssoSession, password);
+        }
+
         var client = AuthApi.GetClientInfo(context) with
         {
             DeviceId = deviceCookies.Read(context.Request.Cookies[cookies.DeviceName], user.Name),
@@ -59,5 +65,21 @@ public sealed class ReauthenticationService(
                 "The current password is incorrect."
             ),
         };
+    }
+
+    private ProblemHttpResult? VerifyProof(ActiveSession session, string proof)
+    {
+        if (!proofs.TryConsume(session.Id, proof))
+        {
+            return AuthApi.Problem(
+                403,
+                "PASSWORD_WRONG",
+                "Confirmation required",
+                "The confirmation has expired or was already used. Confirm your identity again."
+            );
+        }
+
+        session.MarkReauthenticated(time.GetUtcNow());
+        return null;
     }
 }

@@ -111,6 +111,12 @@ public sealed class UserService(
             return UserChangeResult.NotFound;
         }
 
+        // A password would keep working after the provider has withdrawn access.
+        if (password is not null && !existing.HasPassword)
+        {
+            return UserChangeResult.SsoAccount;
+        }
+
         if (role == existing.Role)
         {
             role = null;
@@ -259,6 +265,7 @@ public sealed class UserService(
         )
         {
             Scope = account.Scope,
+            Sso = !account.HasPassword,
         };
     }
 }
@@ -268,6 +275,7 @@ public enum UserChangeResult
     Success,
     NotFound,
     NameTaken,
+    SsoAccount,
     LastAdmin,
     ScopedAdmin,
 }
@@ -290,6 +298,9 @@ public sealed record UserView(
     bool You
 )
 {
+    /// <summary>Whether the account has no password and signs in only through single sign-on.</summary>
+    public bool Sso { get; init; }
+
     /// <summary>The part of the infrastructure that the account can access, or null for all of it.</summary>
     public AccessScope? Scope { get; init; }
 }

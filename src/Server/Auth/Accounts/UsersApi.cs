@@ -112,11 +112,14 @@ internal static class UsersApi
                 "The name is taken",
                 $"An account named {name} already exists."
             ),
+            UserChangeResult.SsoAccount => ApiError
+                .Conflict("SSO_ACCOUNT", $"{name} signs in through single sign-on and cannot have a password.")
+                .ToProblem(),
             UserChangeResult.LastAdmin => AuthApi.Problem(
                 409,
                 "LAST_ADMIN",
                 "At least one administrator is required",
-                $"{name} is the only administrator. Add another administrator first."
+                $"{name} is the only administrator with a password. Add another administrator first."
             ),
             UserChangeResult.ScopedAdmin => ApiError
                 .BadRequest("SCOPE_INVALID", "An administrator cannot have a scope. Remove it or choose another role.")

@@ -17,7 +17,8 @@ public sealed class ActiveSession : IDisposable
         IsPersisted = isPersisted;
         Ended = _ended.Token;
         _lastSeenTicks = row.RotatedAt.UtcTicks;
-        _authenticatedTicks = row.CreatedAt.UtcTicks;
+        // A provider can sign a user in without asking for credentials.
+        _authenticatedTicks = IsSso ? 0 : row.CreatedAt.UtcTicks;
     }
 
     public Guid Id => Row.Id;
@@ -36,6 +37,9 @@ public sealed class ActiveSession : IDisposable
 
     /// <summary>Whether the session belongs to a read-only wall display.</summary>
     public bool IsWall => Row.Wall is not null;
+
+    /// <summary>Whether the session was started through single sign-on.</summary>
+    public bool IsSso => Row.SsoEndsAt is not null;
 
     /// <summary>False if the session exists only in memory.</summary>
     public bool IsPersisted { get; }

@@ -11,6 +11,7 @@ public sealed class AuthCookies(SigningKey key)
     public string RefreshName => $"jarvis_refresh_{_serverId}";
     public string HubName => $"jarvis_access_{_serverId}";
     public string DeviceName => $"jarvis_device_{_serverId}";
+    public string SsoName => $"jarvis_sso_{_serverId}";
 
     public const string RefreshPath = "/api/auth";
     public const string HubPath = "/hubs";
@@ -33,6 +34,10 @@ public sealed class AuthCookies(SigningKey key)
 
     internal void SetDevice(HttpContext context, string cookie) =>
         context.Response.Cookies.Append(DeviceName, cookie, CreateOptions(context, RefreshPath, DeviceLifetime));
+
+    /// <summary>Sets the cookie that ties a single sign-on flow to the browser that started it.</summary>
+    internal void SetSso(HttpContext context, string browserId, TimeSpan lifetime) =>
+        context.Response.Cookies.Append(SsoName, browserId, CreateOptions(context, RefreshPath, lifetime));
 
     internal void Clear(HttpContext context)
     {

@@ -15,6 +15,7 @@ internal sealed class SessionEntity
     public required DateTimeOffset CreatedAt { get; set; }
     public required string Address { get; set; }
     public required string UserAgent { get; set; }
+    public DateTimeOffset? SsoEndsAt { get; set; }
     public required int Generation { get; set; }
     public required DateTimeOffset RotatedAt { get; set; }
     public required DateTimeOffset ExpiresAt { get; set; }

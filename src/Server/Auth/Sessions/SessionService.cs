@@ -97,7 +97,16 @@ public sealed partial class SessionService(
         SignInClient client,
         bool persist,
         CancellationToken cancellationToken
-    ) => StartAsync(user, role, null, client, persist, cancellationToken);
+    ) => StartAsync(user, role, null, client, persist, ssoEndsAt: null, cancellationToken);
+
+    /// <summary>Starts a single sign-on session, which cannot be renewed beyond <paramref name="endsAt"/>.</summary>
+    public Task<ActiveSession> StartSsoAsync(
+        string user,
+        Role role,
+        DateTimeOffset endsAt,
+        SignInClient client,
+        CancellationToken cancellationToken
+    ) => StartAsync(user, role, null, client, persist: true, endsAt, cancellationToken);
 
     /// <summary>Starts a session for a wall display.</summary>
     public Task<ActiveSession> StartWallAsync(
@@ -105,7 +114,7 @@ public sealed partial class SessionService(
         WallTokenReference wall,
         SignInClient client,
         CancellationToken cancellationToken
-    ) => StartAsync($"wall:{name}", Role.Viewer, wall, client, persist: true, cancellationToken);
+    ) => StartAsync($"wall:{name}", Role.Viewer, wall, client, persist: true, ssoEndsAt: null, cancellationToken);
 
     /// <summary>
     /// Rotates a refresh token. During the grace period, the previous token returns the same successor. Any older token
@@ -165,7 +174,7 @@ public sealed partial class SessionService(
             {
                 Generation = generation + 1,
                 RotatedAt = now,
-                ExpiresAt = session.IsEmergency ? row.ExpiresAt : GetExpiry(row.Wall, now),
+                ExpiresAt = session.IsEmergency ? row.ExpiresAt : GetExpiry(row.SsoEndsAt ?? row.Wall?.ExpiresAt, now),
             };
             if (session.IsPersisted)
             {
@@ -259,6 +268,7 @@ public sealed partial class SessionService(
         WallTokenReference? wall,
         SignInClient client,
         bool persist,
+        DateTimeOffset? ssoEndsAt,
         CancellationToken cancellationToken
     )
     {
@@ -287,7 +297,8 @@ public sealed partial class SessionService(
                 CreatedAt = now,
                 RotatedAt = now,
                 Wall = wall,
-                ExpiresAt = persist ? GetExpiry(wall, now) : now + EmergencyLifetime,
+                SsoEndsAt = ssoEndsAt,
+                ExpiresAt = persist ? GetExpiry(ssoEndsAt ?? wall?.ExpiresAt, now) : now + EmergencyLifetime,
                 Address = client.Address,
                 UserAgent = client.UserAgent.Length > 200 ? client.UserAgent[..200] : client.UserAgent,
             };
@@ -311,8 +322,8 @@ public sealed partial class SessionService(
         }
     }
 
-    private DateTimeOffset GetExpiry(WallTokenReference? wall, DateTimeOffset now) =>
-        wall?.ExpiresAt is { } tokenExpiry && tokenExpiry < now + SessionLifetime ? tokenExpiry : now + SessionLifetime;
+    private DateTimeOffset GetExpiry(DateTimeOffset? limit, DateTimeOffset now) =>
+        limit < now + SessionLifetime ? limit.Value : now + SessionLifetime;
 
     private async Task<int> EndLockedAsync(Func<ActiveSession[]> selectSessions, string reason)
     {

@@ -20,6 +20,9 @@ public sealed record StoredSession
     /// <summary>The wall token that started the session, or null for a user session.</summary>
     public WallTokenReference? Wall { get; init; }
 
+    /// <summary>The fixed end of a single sign-on session, or null for any other session.</summary>
+    public DateTimeOffset? SsoEndsAt { get; init; }
+
     /// <summary>The number of times that the refresh token was rotated.</summary>
     public int Generation { get; set; }
     public DateTimeOffset RotatedAt { get; set; }

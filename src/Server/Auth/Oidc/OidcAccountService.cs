@@ -1,0 +1,170 @@
+using Jarvis.Server.Auth.Accounts;
+using Jarvis.Server.Auth.Sessions;
+using Jarvis.Server.Events;
+using AccessScope = Jarvis.Safety.AccessScope;
+
+namespace Jarvis.Server.Auth.Oidc;
+
+/// <summary>Creates linked accounts and keeps their role and scope in line with the group mappings.</summary>
+internal sealed class OidcAccountService(
+    OidcStore store,
+    UserService users,
+    SessionService sessions,
+    AdminPasswordFile adminFile,
+    EventLog events,
+    TimeProvider time
+) : IDisposable
+{
+    private const string Actor = "oidc";
+
+    // Keeps a sign-in from applying mappings that an administrator is replacing.
+    private readonly SemaphoreSlim _lock = new(1, 1);
+
+    public Task<ActiveSession> SignInAsync(OidcProvider provider, OidcIdentity identity, SignInClient client) =>
+        RunLockedAsync(async () =>
+        {
+            await RequireCurrentAsync(provider);
+            var settings = provider.Settings;
+            var mapping = settings.FindMapping(identity.Groups);
+            var name = await SynchronizeAsync(identity, mapping);
+            if (mapping is null)
+            {
+                var user = name ?? OidcAccountNames.GetCandidates(identity.UserName).First();
+                events.PostUserEvent(
+                    "session.refused",
+                    Severity.Warning,
+                    name,
+                    $"Refused the {settings.Name} user {user} from {client.Address}: no group is mapped to a role"
+                );
+                throw NoAccess();
+            }
+
+            name ??= await CreateAccountAsync(identity, mapping);
+            var endsAt = time.GetUtcNow().AddHours(settings.SessionHours);
+            var session = await sessions.StartSsoAsync(name, mapping.ParseRole(), endsAt, client, CancellationToken.None);
+            if (identity.AuthenticatedAt is { } authenticatedAt)
+            {
+                session.MarkReauthenticated(authenticatedAt);
+            }
+
+            events.PostUserEvent(
+                "session.started",
+                Severity.Info,
+                name,
+                $"{name} signed in from {client.Address} with {settings.Name}"
+            );
+            return session;
+        });
+
+    /// <summary>Applies the user's current groups. Returns the linked account's name, or null if there is none.</summary>
+    public Task<string?> RefreshAsync(OidcProvider provider, OidcIdentity identity) =>
+        RunLockedAsync(async () =>
+        {
+            await RequireCurrentAsync(provider);
+            var mapping = provider.Settings.FindMapping(identity.Groups);
+            var name = await SynchronizeAsync(identity, mapping);
+            return mapping is null ? throw NoAccess() : name;
+        });
+
+    /// <summary>Saves or removes the provider, and applies the mappings to all linked accounts.</summary>
+    public async Task SetProviderAsync(OidcProvider? provider)
+    {
+        await _lock.WaitAsync(CancellationToken.None);
+        try
+        {
+            await store.SetProviderAsync(provider, CancellationToken.None);
+            foreach (var link in await store.ListLinksAsync(CancellationToken.None))
+            {
+                var mapping =
+                    provider?.Settings is { Enabled: true } settings && settings.Issuer == link.Issuer
+                        ? settings.FindMapping(link.Groups)
+                        : null;
+                await TryApplyAsync(link.UserName, mapping);
+            }
+        }
+        finally
+        {
+            _lock.Release();
+        }
+    }
+
+    public void Dispose() => _lock.Dispose();
+
+    private static OidcException NoAccess() =>
+        OidcException.Refused(
+            "OIDC_NO_ACCESS",
+            "None of your groups has access to Jarvis. Ask an administrator to add you to a mapped group."
+        );
+
+    private async Task RequireCurrentAsync(OidcProvider provider)
+    {
+        if ((await store.GetProviderAsync(CancellationToken.None))?.Revision != provider.Revision)
+        {
+            throw OidcException.Refused("OIDC_STATE", "The single sign-on settings have changed. Try again.");
+        }
+    }
+
+    private async Task<string?> SynchronizeAsync(OidcIdentity identity, OidcGroupMapping? mapping)
+    {
+        var name = await store.UpdateGroupsAsync(identity, CancellationToken.None);
+        if (name is not null && !await TryApplyAsync(name, mapping))
+        {
+            throw OidcException.Refused(
+                "OIDC_ACCOUNT",
+                $"The account {name} cannot be updated: it was deleted, or is the only administrator with a password."
+            );
+        }
+
+        return name;
+    }
+
+    // Without a mapping, the account keeps its data but can access nothing. This also applies to its API keys.
+    private async Task<bool> TryApplyAsync(string name, OidcGroupMapping? mapping)
+    {
+        var result = await users.SetAccessAsync(
+            name,
+            mapping?.ParseRole() ?? Role.Viewer,
+            mapping is null ? AccessScope.Nothing : mapping.Scope,
+            Actor,
+            CancellationToken.None
+        );
+        if (mapping is null || result is not UserChangeResult.Success)
+        {
+            await sessions.EndWhereAsync(s => s.User == name && s.IsSso, "single sign-on no longer grants access");
+        }
+
+        return result is UserChangeResult.Success;
+    }
+
+    private async Task<string> CreateAccountAsync(OidcIdentity identity, OidcGroupMapping mapping)
+    {
+        // The password file would turn an account with its name into an administrator.
+        var names = OidcAccountNames
+            .GetCandidates(identity.UserName)
+            .Where(candidate => candidate != adminFile.User && candidate != Actor);
+        var name =
+            await store.AddAccountAsync(identity, mapping, names, time.GetUtcNow(), CancellationToken.None)
+            ?? throw OidcException.Refused("OIDC_ACCOUNT", "No account name is free. Change your name at the provider.");
+        events.PostUserEvent(
+            "user.added",
+            Severity.Warning,
+            name,
+            $"Single sign-on added the account {name} ({mapping.Role}) as a member of {mapping.Group}"
+        );
+        return name;
+    }
+
+    // Not cancellable: a client must not be able to keep its access by disconnecting at the right moment.
+    private async Task<T> RunLockedAsync<T>(Func<Task<T>> work)
+    {
+        await _lock.WaitAsync(CancellationToken.None);
+        try
+        {
+            return await work();
+        }
+        finally
+        {
+            _lock.Release();
+        }
+    }
+}

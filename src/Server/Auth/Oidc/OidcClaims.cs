@@ -1,0 +1,51 @@
+using System.Text.Json;
+
+namespace Jarvis.Server.Auth.Oidc;
+
+/// <summary>Reads values from the JSON objects that a provider returns.</summary>
+internal static class OidcClaims
+{
+    private const int MaxGroups = 1000;
+
+    public static string? GetString(JsonElement claims, string name) =>
+        claims.TryGetProperty(name, out var value) && value.ValueKind is JsonValueKind.String
+            ? value.GetString()
+            : null;
+
+    /// <summary>Returns null if the claim is absent. Some providers send a single group as a string.</summary>
+    public static IReadOnlyList<string>? GetGroups(JsonElement claims, string name)
+    {
+        if (!claims.TryGetProperty(name, out var value))
+        {
+            return null;
+        }
+
+        return value.ValueKind switch
+        {
+            JsonValueKind.String => [value.GetString()!],
+            JsonValueKind.Array when value.GetArrayLength() > MaxGroups => throw OidcException.Refused(
+                "OIDC_GROUPS",
+                $"The provider sent more than {MaxGroups} groups. Configure it to send only the mapped groups."
+            ),
+            JsonValueKind.Array =>
+            [
+                .. value.EnumerateArray().Where(g => g.ValueKind is JsonValueKind.String).Select(g => g.GetString()!),
+            ],
+            _ => [],
+        };
+    }
+
+    /// <summary>Whether the claim was replaced by a reference, as Entra ID does for more than 200 groups.</summary>
+    public static bool IsDistributed(JsonElement claims, string name) =>
+        claims.TryGetProperty("_claim_names", out var names)
+        && names.ValueKind is JsonValueKind.Object
+        && names.TryGetProperty(name, out _);
+
+    public static DateTimeOffset? GetAuthenticationTime(JsonElement claims) =>
+        claims.TryGetProperty("auth_time", out var value)
+        && value.ValueKind is JsonValueKind.Number
+        && value.TryGetDouble(out var seconds)
+        && seconds is > 0 and <= uint.MaxValue
+            ? DateTimeOffset.FromUnixTimeSeconds((long)seconds)
+            : null;
+}

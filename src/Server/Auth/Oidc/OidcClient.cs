@@ -1,0 +1,256 @@
+using System.Net;
+using System.Security.Cryptography;
+using System.Text;
+using System.Text.Json;
+using Microsoft.IdentityModel.Protocols;
+using Microsoft.IdentityModel.Protocols.OpenIdConnect;
+
+namespace Jarvis.Server.Auth.Oidc;
+
+/// <summary>Sends the requests to the provider. Every failure is an <see cref="OidcException"/>.</summary>
+internal sealed class OidcClient(IHttpClientFactory clients)
+{
+    public const string HttpClientName = "oidc";
+    private const int MaxResponseBytes = 1024 * 1024;
+    private static readonly TimeSpan RequestTimeout = TimeSpan.FromSeconds(10);
+
+    /// <summary>
+    /// Reads the discovery document and the signing keys. Nothing is cached, because sign-ins are rare and a withdrawn
+    /// key must stop working at once.
+    /// </summary>
+    public async Task<OpenIdConnectConfiguration> DiscoverAsync(
+        OidcSettings settings,
+        CancellationToken cancellationToken
+    )
+    {
+        var address = $"{settings.Issuer.TrimEnd('/')}/.well-known/openid-configuration";
+        OpenIdConnectConfiguration configuration;
+        try
+        {
+            configuration = await OpenIdConnectConfigurationRetriever.GetAsync(
+                address,
+                new DocumentRetriever(this),
+                cancellationToken
+            );
+        }
+        catch (Exception e) when (e is ArgumentException or JsonException or InvalidOperationException)
+        {
+            throw OidcException.ProviderFailed($"{address} is not a valid discovery document. Check the issuer URL.");
+        }
+
+        if (configuration.Issuer != settings.Issuer)
+        {
+            var reported = IsPrintableUrl(configuration.Issuer) ? configuration.Issuer : "another value";
+            throw OidcException.ProviderFailed(
+                $"The provider reports its issuer as {reported}, not {settings.Issuer}. The issuer URL must match exactly."
+            );
+        }
+
+        if (!OidcSettings.IsSecureUrl(configuration.AuthorizationEndpoint))
+        {
+            throw OidcException.ProviderFailed("The provider's authorization endpoint is missing or does not use HTTPS.");
+        }
+
+        if (configuration.SigningKeys.Count == 0)
+        {
+            throw OidcException.ProviderFailed(
+                "The provider publishes no signing key. Select an RSA or ECDSA signing key at the provider."
+            );
+        }
+
+        return configuration;
+    }
+
+    public async Task<OpenIdConnectMessage> RedeemCodeAsync(
+        OpenIdConnectConfiguration configuration,
+        OidcCodeGrant grant,
+        CancellationToken cancellationToken
+    )
+    {
+        var (status, body) = await RequestTokensAsync(configuration, grant, cancellationToken);
+        if (status is not HttpStatusCode.OK)
+        {
+            var error = OidcException.SanitizeErrorCode(OidcClaims.GetString(body, "error"));
+            throw OidcException.Refused("OIDC_REFUSED", $"The provider rejected the sign-in ({error}). Try again.");
+        }
+
+        if (
+            OidcClaims.GetString(body, "id_token") is not { Length: > 0 } idToken
+            || OidcClaims.GetString(body, "access_token") is not { Length: > 0 } accessToken
+            || !accessToken.All(c => c is > ' ' and <= '~')
+        )
+        {
+            throw OidcException.ProviderFailed("The provider's response lacks a valid ID token or access token.");
+        }
+
+        return new() { IdToken = idToken, AccessToken = accessToken };
+    }
+
+    /// <summary>Checks the client credentials with a random code. Most providers authenticate the client first.</summary>
+    public async Task CheckClientAsync(
+        OpenIdConnectConfiguration configuration,
+        string clientId,
+        string? clientSecret,
+        string redirectUri,
+        CancellationToken cancellationToken
+    )
+    {
+        var random = RandomNumberGenerator.GetHexString(64);
+        await RequestTokensAsync(configuration, new(clientId, clientSecret, random, random, redirectUri), cancellationToken);
+    }
+
+    public async Task<JsonElement> GetUserInfoAsync(
+        OpenIdConnectConfiguration configuration,
+        string accessToken,
+        CancellationToken cancellationToken
+    )
+    {
+        using var request = CreateRequest(HttpMethod.Get, configuration.UserInfoEndpoint, "UserInfo endpoint");
+        request.Headers.Authorization = new("Bearer", accessToken);
+        return ParseObject(await GetTextAsync(request, cancellationToken), "UserInfo endpoint");
+    }
+
+    private static bool IsPrintableUrl(string? text) =>
+        text is { Length: <= OidcSettings.MaxTextLength }
+        && Uri.IsWellFormedUriString(text, UriKind.Absolute)
+        && !text.Any(char.IsControl);
+
+    private static HttpRequestMessage CreateRequest(HttpMethod method, string? address, string description)
+    {
+        if (!OidcSettings.IsSecureUrl(address))
+        {
+            throw OidcException.ProviderFailed($"The provider's {description} is missing or does not use HTTPS.");
+        }
+
+        return new(method, address) { Headers = { Accept = { new("application/json") } } };
+    }
+
+    private static JsonElement ParseObject(string text, string description)
+    {
+        try
+        {
+            using var document = JsonDocument.Parse(text);
+            return document.RootElement.ValueKind is JsonValueKind.Object
+                ? document.RootElement.Clone()
+                : throw new JsonException();
+        }
+        catch (JsonException)
+        {
+            throw OidcException.ProviderFailed($"The provider's {description} did not return a JSON object.");
+        }
+    }
+
+    private async Task<(HttpStatusCode Status, JsonElement Body)> RequestTokensAsync(
+        OpenIdConnectConfiguration configuration,
+        OidcCodeGrant grant,
+        CancellationToken cancellationToken
+    )
+    {
+        using var request = CreateRequest(HttpMethod.Post, configuration.TokenEndpoint, "token endpoint");
+        Dictionary<string, string> form = new()
+        {
+            ["grant_type"] = "authorization_code",
+            ["client_id"] = grant.ClientId,
+            ["code"] = grant.Code,
+            ["code_verifier"] = grant.CodeVerifier,
+            ["redirect_uri"] = grant.RedirectUri,
+        };
+        if (grant.ClientSecret is { } secret)
+        {
+            var methods = configuration.TokenEndpointAuthMethodsSupported;
+            if (methods.Contains("client_secret_post") && !methods.Contains("client_secret_basic"))
+            {
+                form["client_secret"] = secret;
+            }
+            else
+            {
+                var credentials = $"{Uri.EscapeDataString(grant.ClientId)}:{Uri.EscapeDataString(secret)}";
+                request.Headers.Authorization = new("Basic", Convert.ToBase64String(Encoding.UTF8.GetBytes(credentials)));
+            }
+        }
+
+        request.Content = new FormUrlEncodedContent(form);
+        var (status, text) = await SendAsync(request, cancellationToken);
+        if (status is not (HttpStatusCode.OK or HttpStatusCode.BadRequest or HttpStatusCode.Unauthorized))
+        {
+            throw OidcException.ProviderFailed($"The provider's token endpoint returned HTTP {(int)status}.");
+        }
+
+        var body = ParseObject(text, "token endpoint");
+        if (OidcClaims.GetString(body, "error") is "invalid_client" or "unauthorized_client")
+        {
+            throw OidcException.ProviderFailed(
+                "The provider rejected the client. Check the client ID, the client secret and the redirect URI."
+            );
+        }
+
+        return (status, body);
+    }
+
+    private async Task<string> GetTextAsync(HttpRequestMessage request, CancellationToken cancellationToken)
+    {
+        var (status, text) = await SendAsync(request, cancellationToken);
+        return status is HttpStatusCode.OK
+            ? text
+            : throw OidcException.ProviderFailed(
+                $"{request.RequestUri!.GetLeftPart(UriPartial.Path)} returned HTTP {(int)status}."
+            );
+    }
+
+    private async Task<(HttpStatusCode Status, string Text)> SendAsync(
+        HttpRequestMessage request,
+        CancellationToken cancellationToken
+    )
+    {
+        using var http = clients.CreateClient(HttpClientName);
+        http.Timeout = RequestTimeout;
+        http.MaxResponseContentBufferSize = MaxResponseBytes;
+        string reason;
+        try
+        {
+            using var response = await http.SendAsync(request, cancellationToken);
+            var bytes = await response.Content.ReadAsByteArrayAsync(cancellationToken);
+            return (response.StatusCode, Encoding.UTF8.GetString(bytes));
+        }
+        catch (OperationCanceledException) when (!cancellationToken.IsCancellationRequested)
+        {
+            reason = $"it did not respond within {RequestTimeout.Seconds} s";
+        }
+        catch (HttpRequestException e)
+        {
+            reason = e.HttpRequestError switch
+            {
+                HttpRequestError.NameResolutionError => "the host name cannot be resolved",
+                HttpRequestError.SecureConnectionError =>
+                    "the TLS handshake failed. Check that this server trusts the provider's certificate",
+                HttpRequestError.ConfigurationLimitExceeded => "its response is larger than 1 MiB",
+                _ => "the connection failed",
+            };
+        }
+
+        throw OidcException.ProviderFailed(
+            $"Cannot reach the provider at {request.RequestUri!.Authority}: {reason}. Local accounts can still sign in."
+        );
+    }
+
+    private sealed class DocumentRetriever(OidcClient client) : IDocumentRetriever
+    {
+        public async Task<string> GetDocumentAsync(string address, CancellationToken cancel)
+        {
+            using var request = CreateRequest(HttpMethod.Get, address, "key set URL");
+            return await client.GetTextAsync(request, cancel);
+        }
+    }
+}
+
+/// <summary>The parameters of a token request.</summary>
+internal sealed record OidcCodeGrant(
+    string ClientId,
+    string? ClientSecret,
+    string Code,
+    string CodeVerifier,
+    string RedirectUri
+)
+{
+    public override string ToString() => nameof(OidcCodeGrant);
+}
