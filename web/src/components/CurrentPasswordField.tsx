@@ -1,5 +1,7 @@
 import { describeError } from '../lib/errors.ts'
+import { isSsoSession } from '../lib/tokens.ts'
 import { Field } from './Field.tsx'
+import { SsoConfirmation } from './SsoConfirmation.tsx'
 
 interface Props {
   readonly value: string
@@ -13,15 +15,21 @@ const PASSWORD_ERROR_CODES = ['PASSWORD_WRONG', 'EMERGENCY_CODE']
 export const isPasswordError = (error: unknown): boolean =>
   PASSWORD_ERROR_CODES.includes(describeError(error).code)
 
-/** Asks for the user's password again before a sensitive change. */
-export const CurrentPasswordField = ({ value, onChange, error }: Props) => (
-  <Field
-    label="Your password"
-    type="password"
-    autoComplete="current-password"
-    value={value}
-    onChange={(event) => onChange(event.target.value)}
-    error={isPasswordError(error) ? describeError(error).message : null}
-    required
-  />
-)
+/** Asks for the user's password again before a sensitive change, or for a fresh single sign-on. */
+export function CurrentPasswordField({ value, onChange, error }: Props) {
+  const errorMessage = isPasswordError(error) ? describeError(error).message : null
+  if (isSsoSession()) {
+    return <SsoConfirmation value={value} onChange={onChange} error={error} errorMessage={errorMessage} />
+  }
+  return (
+    <Field
+      label="Your password"
+      type="password"
+      autoComplete="current-password"
+      value={value}
+      onChange={(event) => onChange(event.target.value)}
+      error={errorMessage}
+      required
+    />
+  )
+}

@@ -3,7 +3,7 @@ import { ApiError, sendRequest } from './http.ts'
 
 const NO_CONTENT = 204
 
-let access: { token: string; expiresAt: number; owner: string } | null = null
+let access: { token: string; expiresAt: number; owner: string; sso: boolean } | null = null
 let refreshing: Promise<SignInResponse | null> | null = null
 
 let sessionEndReason: string | null = null
@@ -21,8 +21,9 @@ export function onTokenRefreshed(listener: (session: SignInResponse) => void): v
 export async function storeAccessToken(response: Response): Promise<SignInResponse> {
   const session = (await response.json()) as SignInResponse
   const { accessToken: token, expiresIn, user, wall } = session
+  const sso = 'sso' in session && session.sso === true
   sessionEndReason = null
-  access = { token, expiresAt: Date.now() + expiresIn * 1_000, owner: `${user} ${wall}` }
+  access = { token, expiresAt: Date.now() + expiresIn * 1_000, owner: `${user} ${wall}`, sso }
   return session
 }
 
@@ -80,6 +81,9 @@ export const getSecondsUntilExpiry = (): number => (access ? (access.expiresAt -
 
 /** Identifies the user of the access token. Null without a session. */
 export const getTokenOwner = (): string | null => access?.owner ?? null
+
+/** Whether the user signed in through single sign-on, and confirms actions at the provider. */
+export const isSsoSession = (): boolean => access?.sso ?? false
 
 export const getAuthHeaders = (): Record<string, string> =>
   access ? { authorization: `Bearer ${access.token}` } : {}

@@ -1,6 +1,7 @@
 import { type FormEvent, useId, useState } from 'react'
 import { StatusIcon } from '../../components/StatusIcon.tsx'
 import { Wordmark } from '../../components/Wordmark.tsx'
+import { SsoSignIn } from './SsoSignIn.tsx'
 import { signIn } from './session.ts'
 import { useSessionStore } from './store.ts'
 
@@ -63,6 +64,7 @@ export function LoginPage() {
         <button type="submit" className="btn btn-strong" disabled={busy}>
           {busy ? 'Signing in…' : 'Sign in'}
         </button>
+        <SsoSignIn />
       </form>
     </main>
   )

@@ -1,9 +1,11 @@
 import type { HasScope } from '../../contract/pending-scope.ts'
+import type { OidcCallbackRequest } from '../../contract/pending-oidc.ts'
 import type { SignInResponse } from '../../contract/rest.gen.ts'
 import { useConnectionStore } from '../../lib/connectionStore.ts'
-import { ApiError } from '../../lib/http.ts'
+import { ApiError, sendRequest } from '../../lib/http.ts'
 import { navigate } from '../../lib/navigation.ts'
 import { sleep } from '../../lib/sleep.ts'
+import { PROVIDER_TIMEOUT_MS } from '../../lib/sso.ts'
 import { startClock } from '../../lib/startClock.ts'
 import {
   getSecondsUntilExpiry,
@@ -12,6 +14,7 @@ import {
   logout,
   onTokenRefreshed,
   refreshAccessToken,
+  storeAccessToken,
 } from '../../lib/tokens.ts'
 import { createAdmin } from '../setup/api.ts'
 import { signInWithWallToken } from '../wall/api.ts'
@@ -264,6 +267,17 @@ export const signIn = (user: string, password: string): Promise<void> => complet
 /** Creates the first account of a new server and signs in. */
 export const signUp = (token: string, user: string, password: string): Promise<void> =>
   completeSignIn(createAdmin(token, user, password))
+
+/** Signs in with the response of the single sign-on provider. */
+export const signInWithSso = (response: OidcCallbackRequest): Promise<void> =>
+  completeSignIn(
+    sendRequest('/api/auth/oidc/callback', {
+      method: 'POST',
+      headers: { 'content-type': 'application/json' },
+      body: JSON.stringify(response),
+      signal: AbortSignal.timeout(PROVIDER_TIMEOUT_MS),
+    }).then(storeAccessToken),
+  )
 
 export async function signOut(): Promise<void> {
   useConnectionStore.setState({ error: null })

@@ -1,6 +1,6 @@
 import { useMutation } from '@tanstack/react-query'
 import { useState } from 'react'
-import { Field } from '../../components/Field.tsx'
+import { CurrentPasswordField, isPasswordError } from '../../components/CurrentPasswordField.tsx'
 import { Form } from '../../components/Form.tsx'
 import { confirmPassword } from '../auth/api.ts'
 import type { ConsoleState } from './useConsole.ts'
@@ -43,17 +43,10 @@ function PasswordForm({ onConfirmed }: { readonly onConfirmed: () => void }) {
     <Form
       submitLabel="Open console"
       busy={confirmation.isPending}
-      error={confirmation.error}
+      error={isPasswordError(confirmation.error) ? null : confirmation.error}
       onSubmit={() => confirmation.mutate()}
     >
-      <Field
-        label="Your password"
-        type="password"
-        autoComplete="current-password"
-        required
-        value={password}
-        onChange={(event) => setPassword(event.target.value)}
-      />
+      <CurrentPasswordField value={password} onChange={setPassword} error={confirmation.error} />
     </Form>
   )
 }

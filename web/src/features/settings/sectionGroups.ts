@@ -21,7 +21,7 @@ const DEFAULT_GROUP = 'System'
 const groups: readonly (SettingsGroup & { readonly sectionIds: readonly string[] })[] = [
   { title: 'Personal', sectionIds: ['account', 'appearance'], links: [] },
   { title: 'Infrastructure', sectionIds: ['clusters', 'ssh', 'monitoring', 'notifications'], links: [] },
-  { title: 'Access', sectionIds: ['users', 'safety', 'keys', 'wall'], links: [] },
+  { title: 'Access', sectionIds: ['users', 'sso', 'safety', 'keys', 'wall'], links: [] },
   {
     title: 'Assistant',
     sectionIds: ['models', 'memory', 'voice'],

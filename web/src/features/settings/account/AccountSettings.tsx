@@ -8,6 +8,7 @@ import { Panel } from '../../../components/Panel.tsx'
 import { StatusIcon } from '../../../components/StatusIcon.tsx'
 import { capitalize } from '../../../lib/format.ts'
 import { messageForCode } from '../../../lib/messageForCode.ts'
+import { isSsoSession } from '../../../lib/tokens.ts'
 import { changePassword } from '../../auth/api.ts'
 import { useSessionStore } from '../../auth/store.ts'
 import { SessionPanel } from './SessionPanel.tsx'
@@ -28,7 +29,11 @@ export default function AccountSettings() {
         </div>
       </Panel>
       <Panel title="Password">
-        <PasswordForm user={user} />
+        {isSsoSession() ? (
+          <p>You sign in through single sign-on. Change your password at your provider.</p>
+        ) : (
+          <PasswordForm user={user} />
+        )}
       </Panel>
       <SessionPanel allUsers={false} />
     </>

@@ -100,6 +100,9 @@ interface UserRowProps {
   readonly onRoleChange: (role: Role) => void
 }
 
+/** Such an account has no password, and its role follows the group mappings. */
+const isSsoAccount = (user: UserView): boolean => 'sso' in user && user.sso === true
+
 const UserRow = ({ user, busy, onOpenDialog, onRoleChange }: UserRowProps) => (
   <li>
     <div className="row-main">
@@ -107,7 +110,8 @@ const UserRow = ({ user, busy, onOpenDialog, onRoleChange }: UserRowProps) => (
       {user.you && <Badge tone="accent">You</Badge>}
       <span className="row-about">
         {user.seenAt === null ? 'Never signed in' : `Last active ${formatTimestamp(user.seenAt)}`} ·{' '}
-        {formatCount(user.sessions, 'session')} · Password set {formatTimestamp(user.passwordAt)}
+        {formatCount(user.sessions, 'session')} ·{' '}
+        {isSsoAccount(user) ? 'Single sign-on' : `Password set ${formatTimestamp(user.passwordAt)}`}
       </span>
       {user.scope && <span className="row-about">Scope: {describeScope(user.scope)}</span>}
     </div>
@@ -117,7 +121,7 @@ const UserRow = ({ user, busy, onOpenDialog, onRoleChange }: UserRowProps) => (
         hideLabel
         value={user.role}
         options={roleOptions}
-        disabled={busy || user.you}
+        disabled={busy || user.you || isSsoAccount(user)}
         onChange={(role) => onRoleChange(role as Role)}
       />
       {user.role !== 'admin' && (
@@ -131,7 +135,7 @@ const UserRow = ({ user, busy, onOpenDialog, onRoleChange }: UserRowProps) => (
       <RowButton
         label="Reset password"
         subject={`of ${user.name}`}
-        disabled={busy}
+        disabled={busy || isSsoAccount(user)}
         onClick={() => onOpenDialog({ kind: 'reset', user })}
       />
       <RowButton

@@ -1,0 +1,52 @@
+import { useState } from 'react'
+import { DescriptionList } from '../../../components/DescriptionList.tsx'
+import { ErrorMessage } from '../../../components/ErrorMessage.tsx'
+import { Panel } from '../../../components/Panel.tsx'
+import { describeScope } from '../../../components/ScopeFields.tsx'
+import type { OidcSignInTest } from '../../../contract/pending-oidc.ts'
+import { useSsoPopup } from '../../../hooks/useSsoPopup.ts'
+
+export function SignInTest() {
+  const [result, setResult] = useState<OidcSignInTest | null>(null)
+  const popup = useSsoPopup<OidcSignInTest>('/api/oidc/test', setResult)
+  return (
+    <Panel title="Sign-in test">
+      <div className="stack">
+        <p className="dim">Shows the groups and role of a user with the saved settings. No account is created.</p>
+        <div className="inline">
+          <button
+            type="button"
+            className="btn"
+            onClick={() => {
+              setResult(null)
+              void popup.start()
+            }}
+          >
+            Test sign-in
+          </button>
+          {popup.waiting && <span role="status">Waiting for the sign-in window…</span>}
+        </div>
+        <ErrorMessage error={popup.error} />
+        {result && (
+          <div className="settings-facts" role="status">
+            <DescriptionList
+              rows={[
+                ['User name', result.userName],
+                ['Subject', result.subject],
+                ['Groups', result.groups.join(', ') || 'None. Check the OAuth scopes and the groups claim.'],
+                ['Role', result.mapping?.role ?? 'None. This user cannot sign in.'],
+                ['Scope', result.mapping ? describeScope(result.mapping.scope) : 'Nothing'],
+                [
+                  'Identity confirmation',
+                  result.canReauthenticate
+                    ? 'Works'
+                    : 'Does not work. The provider must support prompt=login and send the auth_time claim.',
+                ],
+              ]}
+            />
+          </div>
+        )}
+      </div>
+    </Panel>
+  )
+}
