@@ -26,7 +26,7 @@ internal static class ProtectionChecks
         }
 
         var clusters = configuration.GetSection("Clusters").Get<List<ClusterOptions>>() ?? [];
-        var skippedClusters = AddStoredClusters(clusters, data);
+        var skippedClusters = AddStoredClusters(clusters, configuration, data);
         if (clusters.Count + skippedClusters.Count == 0)
         {
             return [];
@@ -65,7 +65,11 @@ internal static class ProtectionChecks
 
     /// <summary>Adds the clusters from the database and removes the paused ones.</summary>
     /// <returns>The keys of the clusters that are not queried: paused, simulated or damaged ones.</returns>
-    private static List<string> AddStoredClusters(List<ClusterOptions> clusters, DataFolder data)
+    private static List<string> AddStoredClusters(
+        List<ClusterOptions> clusters,
+        IConfiguration configuration,
+        DataFolder data
+    )
     {
         var skipped = new List<string>();
         try

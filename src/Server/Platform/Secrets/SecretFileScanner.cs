@@ -86,7 +86,7 @@ internal static class SecretFileScanner
     private static bool IsTemporary(string file)
     {
         var name = file.EndsWith(".new", StringComparison.Ordinal) ? file[..^".new".Length] : file;
-        return name.EndsWith(".key", StringComparison.Ordinal) && name != file
+        return Path.GetFileName(file) is "ca.key.new" or "server.key.new"
             || Guid.TryParseExact(Path.GetExtension(name).TrimStart('.'), "N", out _);
     }
 

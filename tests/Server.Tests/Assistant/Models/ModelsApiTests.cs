@@ -1,6 +1,7 @@
 using System.Text;
 using System.Text.Json;
 using Jarvis.Server.Events;
+using Jarvis.Server.Platform.Secrets;
 using Jarvis.Server.Tests.Assistant.Support;
 using Microsoft.Extensions.DependencyInjection;
 
@@ -153,6 +154,7 @@ public sealed class ModelsApiTests
         Assert.DoesNotContain(outputs, t => t.Contains(FakeLlm.Key, StringComparison.Ordinal));
         var file = Assert.Single(FindFilesContaining(data, FakeLlm.Key));
         Assert.Equal(data.File("data/models/Qwen 2.5.key"), file);
+        Assert.DoesNotContain(FakeLlm.Key, await File.ReadAllTextAsync(file, Cancellation), StringComparison.Ordinal);
         if (!OperatingSystem.IsWindows())
         {
             Assert.Equal(UnixFileMode.UserRead | UnixFileMode.UserWrite, File.GetUnixFileMode(file));
@@ -361,6 +363,11 @@ public sealed class ModelsApiTests
         [
             .. TestFolder
                 .Read(data.File("data"))
+                .Select(f =>
+                    SecretKey.IsEncrypted(f.Bytes)
+                        ? (f.File, Bytes: new SecretProtector(data.File("data")).ReadFile(f.File))
+                        : f
+                )
                 .Where(f => f.Bytes.AsSpan().IndexOf(Encoding.UTF8.GetBytes(text)) >= 0)
                 .Select(f => f.File),
         ];

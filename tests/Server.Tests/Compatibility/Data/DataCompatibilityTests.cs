@@ -45,6 +45,7 @@ public sealed class DataCompatibilityTests : IDisposable
     private async Task VerifyAsync(ReleasedData data)
     {
         var expected = data.ReadExpected();
+        var secrets = new StoredSecrets(DataFolder, expected);
         var time = new TestClock(expected["now"]!.GetValue<DateTimeOffset>());
         var mockAddress = new Uri($"{expected["mockAddress"]}");
         await using var mock = await RecordingService.StartAsync(
@@ -102,6 +103,7 @@ public sealed class DataCompatibilityTests : IDisposable
         await VerifyFilesAsync(expected, admin);
         await VerifyFindingAsync(expected["finding"]!, admin);
         await VerifyHashChainsAsync(expected, admin);
+        await secrets.AssertHiddenAsync(server.Log);
     }
 
     private static async Task VerifyRecordsAsync(JsonNode expected, Dictionary<string, JsonClient> users)

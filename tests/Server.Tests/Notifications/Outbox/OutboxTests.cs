@@ -1,6 +1,7 @@
 using System.Net;
 using System.Text.Json;
 using Jarvis.Server.Events;
+using Jarvis.Server.Platform.Secrets;
 using Jarvis.Server.Tests.Cameras;
 
 namespace Jarvis.Server.Tests.Notifications.Outbox;
@@ -500,7 +501,9 @@ public sealed class OutboxTests
             $"{await rig.SendAsync(HttpMethod.Get, "/")}",
             StringComparison.Ordinal
         );
-        var file = TestFolder.Read(data.Path).Single(f => f.Bytes.AsSpan().IndexOf("app-secret-token"u8) >= 0).File;
+        Assert.DoesNotContain(TestFolder.Read(data.Path), f => f.Bytes.AsSpan().IndexOf("app-secret-token"u8) >= 0);
+        var file = data.File($"notifications/{id}.secret");
+        Assert.Contains("app-secret-token", new SecretProtector(data.Path).ReadText(file), StringComparison.Ordinal);
         Assert.Equal(UnixFileMode.UserRead | UnixFileMode.UserWrite, File.GetUnixFileMode(file));
         var moved = await rig.SendAsync(
             HttpMethod.Put,

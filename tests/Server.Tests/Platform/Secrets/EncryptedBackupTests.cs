@@ -1,0 +1,110 @@
+using System.Security.Cryptography;
+using Jarvis.Server.Platform.Persistence;
+using Jarvis.Server.Tests.Cli;
+
+namespace Jarvis.Server.Tests.Platform.Secrets;
+
+public sealed class EncryptedBackupTests : IDisposable
+{
+    private const string Passphrase = "a passphrase for tests";
+    private readonly SecretRig _rig = new();
+
+    private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
+
+    private string NewMachine => _rig.Root.File("restored");
+
+    public void Dispose() => _rig.Dispose();
+
+    [Theory]
+    [InlineData(false)]
+    [InlineData(true)]
+    public async Task A_plain_backup_restores_on_a_new_machine_or_names_the_key_that_it_needs(bool externalKey)
+    {
+        if (externalKey)
+        {
+            _rig.Settings["Secrets:KeyFile"] = _rig.CreateKeyFile("key");
+        }
+
+        await _rig.MigrateAsync();
+        var archive = _rig.Root.File("plain.tar.gz");
+
+        var backup = await _rig.RunAsync("backup", archive);
+        var restore = await CliRun.ExecuteAsync("restore", archive, "--data", NewMachine);
+
+        Assert.Equal((0, 0), (backup.Code, restore.Code));
+        Assert.Equal(externalKey, backup.Output.Contains("external key", StringComparison.Ordinal));
+        Assert.Equal(externalKey, restore.Output.Contains("needs an external key", StringComparison.Ordinal));
+        SecretRig.AssertReadable(new(NewMachine, new() { KeyFile = externalKey ? _rig.Root.File("key") : null }));
+    }
+
+    [Fact]
+    public async Task An_encrypted_backup_needs_its_passphrase_and_no_external_key()
+    {
+        _rig.Settings["Secrets:KeyFile"] = _rig.CreateKeyFile("key");
+        await _rig.MigrateAsync();
+        await File.WriteAllTextAsync(_rig.Root.File("passphrase"), Passphrase + "\r\n", Cancellation);
+        var archive = _rig.Root.File("copy.tar.gz.enc");
+        var before = _rig.Describe();
+
+        var backup = await _rig.RunAsync("backup", archive, "--passphrase-file", _rig.Root.File("passphrase"));
+        var wrong = await CliRun.ExecuteWithInputAsync("another passphrase", "restore", archive, "--data", NewMachine);
+
+        Assert.Equal((0, 1), (backup.Code, wrong.Code));
+        Assert.Equal(before, _rig.Describe());
+        Assert.Contains("the passphrase is wrong", wrong.Error, StringComparison.Ordinal);
+        Assert.False(Directory.Exists(NewMachine));
+
+        var restore = await CliRun.ExecuteWithInputAsync(Passphrase, "restore", archive, "--data", NewMachine);
+
+        Assert.Equal((0, ""), (restore.Code, restore.Error));
+        SecretRig.AssertReadable(new(NewMachine));
+    }
+
+    [Theory]
+    [InlineData("", "needs a passphrase")]
+    [InlineData("too short", "has 9 characters")]
+    public async Task A_weak_passphrase_writes_no_backup(string passphrase, string expected)
+    {
+        var archive = _rig.Root.File("copy.tar.gz.enc");
+
+        var run = await CliRun.ExecuteWithInputAsync(passphrase, "backup", archive, "--encrypt", "--data", _rig.Data.Path);
+
+        Assert.Equal(1, run.Code);
+        Assert.Contains(expected, run.Error, StringComparison.Ordinal);
+        Assert.False(File.Exists(archive));
+    }
+
+    [Fact]
+    public void Dropped_reordered_and_appended_data_is_detected()
+    {
+        const int Header = BackupCipherStream.HeaderLength;
+        const int Second = Header + BackupCipherStream.ChunkLength + BackupCipherStream.TagLength;
+        var content = RandomNumberGenerator.GetBytes(2 * BackupCipherStream.ChunkLength);
+        using var target = new MemoryStream();
+        using (var writer = BackupCipherStream.CreateWriter(target, Passphrase))
+        {
+            writer.Write(content);
+            writer.Complete();
+        }
+
+        var bytes = target.ToArray();
+        var last = bytes.Length - BackupCipherStream.TagLength;
+
+        Assert.Equal(content, Decrypt(bytes));
+        Assert.Equal(-1, bytes.AsSpan().IndexOf(content.AsSpan(0, 16)));
+        Assert.Throws<BackupException>(() => Decrypt(bytes[..last]));
+        Assert.Throws<BackupException>(() => Decrypt([.. bytes, 0]));
+        Assert.Throws<BackupException>(() =>
+            Decrypt([.. bytes[..Header], .. bytes[Second..last], .. bytes[Header..Second], .. bytes[last..]])
+        );
+    }
+
+    private static byte[] Decrypt(byte[] bytes)
+    {
+        using var source = new MemoryStream(bytes);
+        using var reader = BackupCipherStream.CreateReader(source, Passphrase);
+        using var content = new MemoryStream();
+        reader.CopyTo(content);
+        return content.ToArray();
+    }
+}
