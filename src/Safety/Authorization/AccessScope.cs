@@ -49,7 +49,7 @@ public sealed record AccessScope
         init;
     }
 
-    /// <summary>Reads a stored scope. Unreadable text yields <see cref="Nothing"/>, never unrestricted access.</summary>
+    /// <summary>Reads a stored scope. Unreadable text yields <see cref="Nothing"/>, never full access.</summary>
     [return: NotNullIfNotNull(nameof(json))]
     public static AccessScope? FromJson(string? json)
     {

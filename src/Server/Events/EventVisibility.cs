@@ -6,7 +6,7 @@ namespace Jarvis.Server.Events;
 /// <summary>Applies the current caller's scope to events and to the records that are derived from them.</summary>
 internal sealed class EventVisibility(IRecordVisibility? records)
 {
-    /// <summary>Limits the work for a caller who can see few events. The cursor continues after the last page.</summary>
+    /// <summary>Limits the work for a caller who can see few events. The cursor continues from there.</summary>
     private const int MaxPagesSearched = 20;
 
     /// <summary>Records that belong to no cluster, such as sign-ins, are outside every scope.</summary>

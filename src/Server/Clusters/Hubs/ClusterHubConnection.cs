@@ -84,7 +84,7 @@ internal sealed class ClusterHubConnection(
         }
     }
 
-    /// <summary>Sends the queue. Start it in the user's <see cref="AmbientScope"/>, which filters all messages.</summary>
+    /// <summary>Sends the queue. Start it in the user's <see cref="AmbientScope"/>, which filters it.</summary>
     public async Task PumpAsync()
     {
         var activeScope = _scope;

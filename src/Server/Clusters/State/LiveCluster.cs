@@ -50,7 +50,7 @@ public sealed class LiveCluster
     /// <summary>The latest snapshot, without anything that is outside the current caller's scope.</summary>
     public ClusterSnapshot Current => ScopedState.Filter(_current, AmbientScope.Current);
 
-    /// <summary>The whole snapshot, for maintaining caches that all callers share. Never return it to a caller.</summary>
+    /// <summary>The whole snapshot, for totals and shared caches. Never return its rows to a caller.</summary>
     internal ClusterSnapshot Unfiltered => _current;
 
     /// <summary>The cluster's name, paused state and origin.</summary>

@@ -21,19 +21,14 @@ internal static class ScopeMiddleware
 
     private static async Task InvokeAsync(HttpContext context, RequestDelegate next)
     {
-        if (
-            context.GetEndpoint() is not { } endpoint
-            || endpoint.Metadata.GetMetadata<IAllowAnonymous>() is not null
-            || await GetScopeAsync(context) is not { } scope
-            // Routing answers 405 and 415 with endpoints of its own, which have no route.
-            || endpoint is not RouteEndpoint
-        )
+        // Without a route, no handler runs: routing itself answers 404, 405 or 415.
+        if (context.GetEndpoint() is not RouteEndpoint endpoint || await GetScopeAsync(context) is not { } scope)
         {
             await next(context);
             return;
         }
 
-        if (!ScopedRoutes.Allows(endpoint, scope))
+        if (endpoint.Metadata.GetMetadata<IAllowAnonymous>() is null && !ScopedRoutes.Allows(endpoint, scope))
         {
             await OutOfScope.ToProblem().ExecuteAsync(context);
             return;

@@ -103,11 +103,10 @@ internal static partial class ScopedRoutes
             "GET /api/clusters/{}/nodes/{}/provisioning-options"
         );
 
-    public static bool Allows(Endpoint endpoint, AccessScope scope) =>
+    public static bool Allows(RouteEndpoint endpoint, AccessScope scope) =>
         endpoint.Metadata.GetMetadata<AllowScopedAttribute>() is not null
-        || endpoint is RouteEndpoint route
-            && GetNames(route)
-                .All(name => ForAnyScope.Contains(name) || (scope.HasWholeClusters() && ForWholeClusters.Contains(name)));
+        || GetNames(endpoint)
+            .All(name => ForAnyScope.Contains(name) || (scope.HasWholeClusters() && ForWholeClusters.Contains(name)));
 
     /// <summary>Returns one name per HTTP method, such as <c>GET /api/guests/{}</c>.</summary>
     public static IEnumerable<string> GetNames(RouteEndpoint route)

@@ -14,7 +14,7 @@ internal interface IProjectedEntry<T>
     string Summary { get; }
     bool IsOpen { get; }
 
-    /// <summary>Returns the record without the details that can name other targets, for a caller with a scope.</summary>
+    /// <summary>Drops the details that can name other targets, for a caller with a scope.</summary>
     T WithoutDiagnosis() => (T)this;
 
     /// <summary>

@@ -23,7 +23,8 @@ internal sealed record MemoryHeadroom(long? Bytes, bool IsEstimate)
             return new(free, false);
         }
 
-        var view = cluster.Current.View;
+        // All guests use the node's memory, including those outside the caller's scope.
+        var view = cluster.Unfiltered.View;
         return Calculate(
             node,
             await ReadArcSizeAsync(client, node.Name, cancellationToken),

@@ -2,6 +2,7 @@ import { useQuery } from '@tanstack/react-query'
 import type { DeniedAction, DeniedActions } from '../../contract/pending-actions.ts'
 import { request } from '../../lib/request.ts'
 import { buildPath } from '../../lib/urlPath.ts'
+import { useHasWholeClusters } from '../auth/store.ts'
 import { useClusterStore } from '../clusters/store.ts'
 
 const STALE_TIME_MS = 60_000
@@ -20,6 +21,14 @@ const nodeTools = new Set([
   'wake_node',
 ])
 
+/** The tools that a scope with nodes, pools or tags excludes. */
+const scopeDenials: readonly DeniedAction[] = [...nodeTools, 'clone_guest', 'maintain_node'].map((tool) => ({
+  tool,
+  reason: 'Not available with your scope.',
+  missing: [],
+  commands: [],
+}))
+
 /** These run over SSH and do not depend on the API token. */
 const sshTools = new Set(['refresh_container_updates', 'upgrade_container'])
 
@@ -29,6 +38,7 @@ const sshTools = new Set(['refresh_container_updates', 'upgrade_container'])
  */
 export function useDeniedActions(cluster: string, target: number | string | null): readonly DeniedAction[] {
   const collection = typeof target === 'number' ? 'guests' : 'nodes'
+  const hasWholeClusters = useHasWholeClusters()
   const query = useQuery({
     queryKey: ['denied-actions', cluster, collection, target],
     queryFn: () =>
@@ -40,7 +50,8 @@ export function useDeniedActions(cluster: string, target: number | string | null
     retry: false,
     meta: { keepAfterAction: true },
   })
-  return query.data?.actions ?? none
+  const denied = query.data?.actions ?? none
+  return hasWholeClusters ? denied : [...scopeDenials, ...denied]
 }
 
 interface Target {
@@ -63,7 +74,8 @@ export function useDenial(cluster: string, tool: string, { guest, node }: Target
   }
   const denial = useDeniedActions(cluster, target).find((denied) => denied.tool === tool) ?? null
   // A privilege that is missing on one node or storage may be granted on another.
-  if (needsAnyNode && denial?.missing.every(({ path }) => /^\/(nodes|storage)\//.test(path))) {
+  const isLocal = denial?.missing.every(({ path }) => /^\/(nodes|storage)\//.test(path))
+  if (needsAnyNode && denial && isLocal && !scopeDenials.includes(denial)) {
     return null
   }
   return denial

@@ -5,14 +5,15 @@ import { QueryBoundary } from '../../components/QueryBoundary.tsx'
 import type { HealthScanReport } from '../../contract/rest.gen.ts'
 import { formatTimestamp, formatUsd } from '../../lib/format.ts'
 import { useLiveQuery } from '../activity/events/useLiveQuery.ts'
-import { useHasRole } from '../auth/store.ts'
+import { useHasRole, useIsScopedUser } from '../auth/store.ts'
 import { getFindings, runHealthCheck } from './api.ts'
 import { FindingRow } from './FindingRow.tsx'
 import { useClusterLabel } from './useClusterLabel.ts'
 
 /** Lists the risks that health checks found. */
 export function FindingList({ cluster }: { readonly cluster: string }) {
-  const isOperator = useHasRole('operator')
+  const isScoped = useIsScopedUser()
+  const canManage = useHasRole('operator') && !isScoped
   const findings = useLiveQuery({
     queryKey: ['findings', cluster],
     queryFn: () => getFindings(cluster),
@@ -33,7 +34,7 @@ export function FindingList({ cluster }: { readonly cluster: string }) {
     </button>
   )
   return (
-    <Panel title="Health check findings" actions={isOperator && runButton}>
+    <Panel title="Health check findings" actions={canManage && runButton}>
       <ErrorMessage error={check.error} />
       {check.isSuccess && check.variables === reportVersion && (
         <p role="status">The health check is running…</p>

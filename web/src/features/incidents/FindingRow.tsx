@@ -6,7 +6,7 @@ import { Form } from '../../components/Form.tsx'
 import { TitledDialog } from '../../components/TitledDialog.tsx'
 import type { Finding } from '../../contract/rest.gen.ts'
 import { formatTimestamp } from '../../lib/format.ts'
-import { useHasRole } from '../auth/store.ts'
+import { useHasRole, useIsScopedUser } from '../auth/store.ts'
 import { decideFinding } from './api.ts'
 import { targetHref } from './incidentDisplay.ts'
 import { ProblemRow } from './ProblemRow.tsx'
@@ -27,7 +27,8 @@ function useFindingDecision(id: string, state: 'accepted' | 'dismissed') {
 
 export function FindingRow({ scope, finding }: { readonly scope: string; readonly finding: Finding }) {
   const { id, cluster, summary, target, proposal, state } = finding
-  const isOperator = useHasRole('operator')
+  const isScoped = useIsScopedUser()
+  const canManage = useHasRole('operator') && !isScoped
   const acknowledge = useFindingDecision(id, 'accepted')
   const [isIgnoring, setIgnoring] = useState(false)
   return (
@@ -42,7 +43,7 @@ export function FindingRow({ scope, finding }: { readonly scope: string; readonl
       }
       evidence={finding.why}
     >
-      {isOperator && (
+      {canManage && (
         <>
           {proposal && (
             <ProposedFixButton cluster={cluster} offer={proposal} label={FIX_LABELS[proposal.tool]} />

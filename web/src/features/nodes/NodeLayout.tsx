@@ -9,7 +9,7 @@ import { formatCount, formatTimestamp, formatUsage, safeRatio } from '../../lib/
 import { scopedPath } from '../../lib/paths.ts'
 import { NodeActions } from '../actions/NodeActions.tsx'
 import { useStateChangedAt } from '../activity/events/useStateChangedAt.ts'
-import { useHasRole } from '../auth/store.ts'
+import { useHasRole, useHasWholeClusters, useIsScopedUser } from '../auth/store.ts'
 import { useClusterStore } from '../clusters/store.ts'
 import { OpenTerminalButton } from '../terminal/OpenTerminalButton.tsx'
 import { type NodeTab, nodeTabPath, nodeTabs } from './nodeTabs.ts'
@@ -33,6 +33,10 @@ export function NodeLayout({ cluster, name, tab, subtitle, children }: Props) {
   const node = useClusterStore(({ clusters }) => clusters[cluster]?.nodes.get(name))
   const clusterName = useClusterStore(({ clusters }) => clusters[cluster]?.header.name)
   const isOperator = useHasRole('operator')
+  const isScoped = useIsScopedUser()
+  const hasWholeClusters = useHasWholeClusters()
+  const isTabInScope = (id: NodeTab) =>
+    id === 'shell' || id === 'files' ? !isScoped : hasWholeClusters || id === 'summary' || id === 'guests'
   const breadcrumb = [{ label: 'Nodes', to: scopedPath(cluster, 'nodes') }]
   if (!node) {
     return (
@@ -73,7 +77,7 @@ export function NodeLayout({ cluster, name, tab, subtitle, children }: Props) {
       <PageTabs
         label="Node sections"
         tabs={nodeTabs
-          .filter(({ id }) => id !== 'shell' || isOperator)
+          .filter(({ id }) => isTabInScope(id) && (id !== 'shell' || isOperator))
           .map(({ id, title }) => ({ title, href: nodeTabPath(cluster, name, id), current: id === tab }))}
       />
       {children(node)}

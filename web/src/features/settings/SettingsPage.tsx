@@ -4,7 +4,7 @@ import { ErrorBoundary } from '../../components/ErrorBoundary.tsx'
 import { Loading } from '../../components/Notice.tsx'
 import { Page } from '../../components/Page.tsx'
 import type { PageProps } from '../../lib/pageProps.ts'
-import { hasRole, useSessionStore } from '../auth/store.ts'
+import { hasRole, useIsScopedUser, useSessionStore } from '../auth/store.ts'
 import { SettingsNavigation } from './SettingsNavigation.tsx'
 import type { SettingsSection } from './section.ts'
 import { groupSections } from './sectionGroups.ts'
@@ -13,6 +13,7 @@ import './settings.css'
 
 export default function SettingsPage({ params }: PageProps) {
   const role = useSessionStore((session) => session.role)
+  const isScoped = useIsScopedUser()
   const section =
     params.section === undefined
       ? sections.find((candidate) => hasRole(role, candidate.role))
@@ -25,7 +26,7 @@ export default function SettingsPage({ params }: PageProps) {
     >
       <div className="settings">
         <SettingsNavigation
-          groups={groupSections(sections, role)}
+          groups={groupSections(sections, role, isScoped)}
           currentPath={section ? `/settings/${section.id}` : null}
         />
         <div className="settings-section">

@@ -39,6 +39,15 @@ const groups: readonly (SettingsGroup & { readonly sectionIds: readonly string[]
   { title: DEFAULT_GROUP, sectionIds: [], links: [{ title: 'Setup wizard', path: '/setup', role: 'admin' }] },
 ]
 
+/** These pages cover the whole server, so a user with a scope cannot open them. */
+const UNSCOPED_PATHS = new Set([
+  '/settings/monitoring',
+  '/settings/notifications',
+  '/settings/safety',
+  '/settings/home',
+  '/spend',
+])
+
 const findGroupTitle = (sectionId: string) =>
   groups.find((group) => group.sectionIds.includes(sectionId))?.title ?? DEFAULT_GROUP
 
@@ -46,6 +55,7 @@ const findGroupTitle = (sectionId: string) =>
 export function groupSections(
   sections: readonly SettingsSection[],
   role: Role | null,
+  isScoped = false,
 ): readonly SettingsGroup[] {
   return groups
     .map((group) => {
@@ -54,7 +64,9 @@ export function groupSections(
         .map((section) => ({ title: section.title, path: `/settings/${section.id}`, role: section.role }))
       return {
         title: group.title,
-        links: [...sectionLinks, ...group.links].filter((link) => hasRole(role, link.role)),
+        links: [...sectionLinks, ...group.links].filter(
+          (link) => hasRole(role, link.role) && !(isScoped && UNSCOPED_PATHS.has(link.path)),
+        ),
       }
     })
     .filter((group) => group.links.length > 0)

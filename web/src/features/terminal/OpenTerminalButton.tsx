@@ -1,5 +1,5 @@
 import { SquareTerminal } from 'lucide-react'
-import { useHasRole } from '../auth/store.ts'
+import { useHasRole, useIsScopedUser } from '../auth/store.ts'
 import { focusOrOpenTerminal } from './store.ts'
 
 interface Props {
@@ -11,7 +11,9 @@ interface Props {
 
 /** Opens a terminal in the dock. Hidden from viewers. */
 export function OpenTerminalButton({ cluster, target, title, label = 'Terminal' }: Props) {
-  if (!useHasRole('operator')) {
+  const isOperator = useHasRole('operator')
+  const isScoped = useIsScopedUser()
+  if (!isOperator || (isScoped && target.startsWith('node/'))) {
     return null
   }
   return (
