@@ -17,12 +17,13 @@ interface Props {
 export function SsoConfirmation({ value, onChange, error, errorMessage }: Props) {
   const popup = useSsoPopup<OidcConfirmation>('/api/auth/oidc/confirm', ({ proof }) => onChange(proof))
   const discardProof = useEffectEvent(() => onChange(''))
+  const failed = Boolean(error)
   // A proof is valid once, and the failed request may have used it.
   useEffect(() => {
-    if (error) {
+    if (failed) {
       discardProof()
     }
-  }, [error])
+  }, [failed])
 
   if (value !== '') {
     return (
