@@ -1,17 +1,8 @@
-import './theme/index.css'
-import './ui/ui.css'
-import './app/app.css'
-import { start } from './hub/session.ts'
-import { followVersion } from './hub/version.ts'
-import { wear } from './stores/look.ts'
+import './app/startup.ts'
 
-wear()
-followVersion()
-// The session is asked for while the screen is still on its way.
-void start()
 import('./app/mount.tsx').catch(() => {
-  const words = document.querySelector('#root [role="status"]')
-  if (words) {
-    words.textContent = 'The page did not come whole. Load it again.'
+  const status = document.querySelector('#root [role="status"]')
+  if (status) {
+    status.textContent = 'Cannot load the dashboard. Reload the page.'
   }
 })

@@ -1,37 +1,39 @@
 export const UNKNOWN = '—'
 
-type Maybe = number | null | undefined
+type OptionalNumber = number | null | undefined
 
-const units = ['B', 'KiB', 'MiB', 'GiB', 'TiB', 'PiB']
+const BYTE_UNITS = ['B', 'KiB', 'MiB', 'GiB', 'TiB', 'PiB']
 
-export function bytes(value: Maybe): string {
+export function formatBytes(value: OptionalNumber): string {
   if (value == null) {
     return UNKNOWN
   }
   let size = value
   let unit = 0
-  while (size >= 1024 && unit < units.length - 1) {
+  while (size >= 1024 && unit < BYTE_UNITS.length - 1) {
     size /= 1024
     unit++
   }
-  return `${size >= 100 || unit === 0 ? Math.round(size) : size.toFixed(1)} ${units[unit]}`
+  return `${size >= 100 || unit === 0 ? Math.round(size) : size.toFixed(1)} ${BYTE_UNITS[unit]}`
 }
 
-export const rate = (value: Maybe): string => (value == null ? UNKNOWN : `${bytes(value)}/s`)
+export const formatByteRate = (value: OptionalNumber): string =>
+  value == null ? UNKNOWN : `${formatBytes(value)}/s`
 
-/** Of what stands in whole degrees Celsius. */
-export const degrees = (celsius: Maybe): string => (celsius == null ? UNKNOWN : `${celsius} °C`)
+export const formatCelsius = (celsius: OptionalNumber): string =>
+  celsius == null ? UNKNOWN : `${celsius} °C`
 
-export const percent = (fraction: Maybe): string => {
+/** Formats a fraction: "0.4%" below 10%, otherwise "44%". */
+export const formatPercent = (fraction: OptionalNumber): string => {
   if (fraction == null) {
     return UNKNOWN
   }
   const value = fraction * 100
-  return `${value > 0 && value < 10 ? value.toFixed(1) : Math.round(value)}%`
+  return `${value > 0 && value < 9.95 ? value.toFixed(1) : Math.round(value)}%`
 }
 
-/** Millionths of a US dollar; what is less than a cent keeps its first digits. */
-export function usd(micros: number): string {
+/** Formats millionths of a US dollar. Amounts below one cent have four decimals. */
+export function formatUsd(micros: number): string {
   const dollars = micros / 1_000_000
   if (dollars === 0 || dollars >= 0.01) {
     return `$${dollars.toLocaleString('en', { minimumFractionDigits: 2, maximumFractionDigits: 2 })}`
@@ -39,11 +41,11 @@ export function usd(micros: number): string {
   return dollars < 0.0001 ? '< $0.0001' : `$${dollars.toFixed(4)}`
 }
 
-export const share = (part: Maybe, whole: Maybe): number | null =>
-  part == null || whole == null || whole <= 0 ? null : part / whole
+export const safeRatio = (part: OptionalNumber, total: OptionalNumber): number | null =>
+  part == null || total == null || total <= 0 ? null : part / total
 
 /** The two largest units: "12d 4h", "3h 20m", "42s". */
-export function duration(seconds: Maybe): string {
+export function formatDuration(seconds: OptionalNumber): string {
   if (seconds == null || seconds < 0) {
     return UNKNOWN
   }
@@ -64,18 +66,20 @@ export function duration(seconds: Maybe): string {
     .join(' ')
 }
 
-export const since = (iso: string | null | undefined, now: number): number | null =>
+export const secondsSince = (iso: string | null | undefined, now: number): number | null =>
   iso == null ? null : Math.max(0, (now - Date.parse(iso)) / 1_000)
 
-/** What is used of what there is; either may be unknown. */
-export function usedOf(used: Maybe, total: Maybe): string {
+/** Formats "1.0 GiB of 4.0 GiB". Either value can be unknown. */
+export function formatUsage(used: OptionalNumber, total: OptionalNumber): string {
   if (total == null) {
-    return bytes(used)
+    return formatBytes(used)
   }
-  return used == null ? `${bytes(total)}, use unknown` : `${bytes(used)} of ${bytes(total)}`
+  return used == null
+    ? `${formatBytes(total)}, usage unknown`
+    : `${formatBytes(used)} of ${formatBytes(total)}`
 }
 
-export function milliseconds(value: number): string {
+export function formatMilliseconds(value: number): string {
   if (value < 0.1) {
     return '< 0.1 ms'
   }
@@ -84,25 +88,51 @@ export function milliseconds(value: number): string {
 
 const pad = (value: number) => String(value).padStart(2, '0')
 
-export function clock(at: number | string): string {
+export function formatTime(at: number | string): string {
   const date = new Date(at)
   return `${pad(date.getHours())}:${pad(date.getMinutes())}:${pad(date.getSeconds())}`
 }
 
-export function day(at: number | string): string {
+export function formatDate(at: number | string): string {
   const date = new Date(at)
   return `${date.getFullYear()}-${pad(date.getMonth() + 1)}-${pad(date.getDate())}`
 }
 
-/** The time, with the day before it when that is not today. */
-export const moment = (at: string): string =>
-  day(at) === day(Date.now()) ? clock(at) : `${day(at).slice(5)} ${clock(at).slice(0, 5)}`
+/** Formats "14:30". */
+export const formatShortTime = (at: number | string): string => formatTime(at).slice(0, 5)
 
-export const capital = (word: string): string => word.charAt(0).toUpperCase() + word.slice(1)
+const MONTHS = ['Jan', 'Feb', 'Mar', 'Apr', 'May', 'Jun', 'Jul', 'Aug', 'Sep', 'Oct', 'Nov', 'Dec']
 
-export const count = (value: number, one: string, many = `${one}s`): string =>
-  `${value.toLocaleString('en')} ${value === 1 ? one : many}`
+/** Formats "25 Dec", with the year if it is not the current one. */
+export function formatShortDate(at: number | string): string {
+  const date = new Date(at)
+  const dayAndMonth = `${date.getDate()} ${MONTHS[date.getMonth()]}`
+  return date.getFullYear() === new Date().getFullYear()
+    ? dayAndMonth
+    : `${dayAndMonth} ${date.getFullYear()}`
+}
 
-/** How long something took that is over. */
-export const took = (milliseconds: number): string =>
+/** Formats "14:30:05" for today and "25 Dec 14:30" for any other day. */
+export function formatTimestamp(at: number | string): string {
+  if (formatDate(at) === formatDate(Date.now())) {
+    return formatTime(at)
+  }
+  return `${formatShortDate(at)} ${formatShortTime(at)}`
+}
+
+export const capitalize = (word: string): string => word.charAt(0).toUpperCase() + word.slice(1)
+
+function pluralize(noun: string): string {
+  if (/[^aeiou]y$/.test(noun)) {
+    return `${noun.slice(0, -1)}ies`
+  }
+  return /(?:s|x|ch|sh)$/.test(noun) ? `${noun}es` : `${noun}s`
+}
+
+/** Formats "1 node" or "5,000 guests". Pass `plural` for an irregular noun. */
+export const formatCount = (count: number, singular: string, plural = pluralize(singular)): string =>
+  `${count.toLocaleString('en')} ${count === 1 ? singular : plural}`
+
+/** Formats the duration of a finished operation. */
+export const formatElapsed = (milliseconds: number): string =>
   milliseconds < 1_000 ? `${Math.round(milliseconds)} ms` : `${(milliseconds / 1_000).toFixed(1)} s`

@@ -1,0 +1,127 @@
+import type { DeniedAction } from '../../contract/pending-actions.ts'
+import type { ApprovalView, CallOutcome, ShownPlan } from '../../contract/rest.gen.ts'
+import { createStore } from '../../lib/createStore.ts'
+import type { GuestStep } from './runReport.ts'
+
+export interface ToolRequest {
+  /** An imperative phrase, such as "Start web (101)". */
+  readonly title: string
+  readonly tool: string
+  readonly args: Readonly<Record<string, unknown>>
+  /** The confirmation button's label. Defaults to the tool's name in words. */
+  readonly confirmLabel?: string
+}
+
+/** A tool call made in this browser. Its id is also the id of its toast and its idempotency key. */
+export interface ToolRun {
+  readonly id: string
+  readonly title: string
+  readonly tool: string
+  /** Without the password. Empty for a run that started before the page was loaded. */
+  readonly args: ToolRequest['args']
+  readonly outcome: CallOutcome | 'sent' | 'refused'
+  /** Null until the server has responded. */
+  readonly auditId: string | null
+  /** The progress, the summary of the result, or the reason for a refusal or failure. */
+  readonly message: string | null
+  /** The run completed, but part of it was skipped or has not taken effect. */
+  readonly hasWarning: boolean
+  /** The result for each guest of a bulk action. */
+  readonly steps: readonly GuestStep[]
+  /** The safety snapshot that was taken before the change. */
+  readonly snapshot: string | null
+}
+
+export interface GuestDialog {
+  readonly kind: 'migrate' | 'edit' | 'resize' | 'clone' | 'snapshot' | 'backup' | 'rollback'
+  readonly cluster: string
+  readonly vmid: number
+  /** The snapshot to preselect for a rollback. */
+  readonly snapshot?: string | undefined
+}
+
+export interface RestoreDialog {
+  readonly kind: 'restore'
+  readonly cluster: string
+  readonly vmid?: number | undefined
+  readonly volume?: string | undefined
+  readonly node?: string | undefined
+}
+
+export interface ProvisioningDialog {
+  readonly kind: 'createContainer' | 'createVm' | 'download'
+  readonly cluster: string
+  readonly node?: string | undefined
+  readonly storage?: string | undefined
+  /** The template or image to preselect. */
+  readonly volume?: string | undefined
+}
+
+export interface NodeDialog {
+  readonly kind: 'evacuate' | 'maintenance'
+  readonly cluster: string
+  readonly node: string
+}
+
+export type ActionDialog = GuestDialog | RestoreDialog | ProvisioningDialog | NodeDialog
+
+export interface ResourceAction extends ToolRequest {
+  readonly label: string
+  readonly danger: boolean
+  /** Opens this dialog instead of running the tool. */
+  readonly dialog?: ActionDialog
+}
+
+export type ActionDialogState =
+  | ActionDialog
+  | {
+      readonly kind: 'confirm'
+      readonly request: ToolRequest
+      readonly plan: ShownPlan
+      readonly seen: string | null
+    }
+  | { readonly kind: 'approval'; readonly approval: ApprovalView }
+  | { readonly kind: 'privileges'; readonly denials: readonly DeniedAction[] }
+  | { readonly kind: 'breakGlass' }
+
+interface ToolRunState {
+  readonly runs: ReadonlyMap<string, ToolRun>
+  readonly dialog: ActionDialogState | null
+}
+
+export const useToolRunStore = createStore<ToolRunState>('toolRuns', () => ({
+  runs: new Map(),
+  dialog: null,
+}))
+
+const MAX_RUNS = 50
+
+export function setToolRun(run: ToolRun): void {
+  const runs = new Map(useToolRunStore.getState().runs).set(run.id, run)
+  for (const id of runs.keys()) {
+    if (runs.size > MAX_RUNS) {
+      runs.delete(id)
+    }
+  }
+  useToolRunStore.setState({ runs })
+}
+
+export const setActionDialog = (dialog: ActionDialogState | null): void =>
+  useToolRunStore.setState({ dialog })
+
+/** Closes `dialog`, unless another dialog has replaced it. */
+export function closeActionDialog(dialog: ActionDialogState): void {
+  if (useToolRunStore.getState().dialog === dialog) {
+    setActionDialog(null)
+  }
+}
+
+export const openApprovalDialog = (approval: ApprovalView): void =>
+  setActionDialog({ kind: 'approval', approval })
+
+export const openBreakGlassDialog = (): void => setActionDialog({ kind: 'breakGlass' })
+
+export const openPrivilegesDialog = (denials: readonly DeniedAction[]): void =>
+  setActionDialog({ kind: 'privileges', denials })
+
+export const isRunFinished = ({ outcome }: ToolRun): boolean => outcome !== 'sent' && outcome !== 'running'

@@ -1,0 +1,40 @@
+import type { Role } from '../../contract/rest.gen.ts'
+import { createStore } from '../../lib/createStore.ts'
+
+export type { Role }
+
+export interface Session {
+  readonly status: 'starting' | 'signedOut' | 'signedIn' | 'unreachable'
+  readonly user: string | null
+  readonly role: Role | null
+  /** The database is unavailable, and the administrator signed in with the password file. */
+  readonly emergency: boolean
+  /** The session belongs to a read-only wall display. */
+  readonly wall: boolean
+  /** The session ended without the user signing out. */
+  readonly expired: boolean
+  /** The server’s reason for ending the session. */
+  readonly signOutReason: string | null
+  /** The server’s error while restoring the session. Null if the server was unreachable. */
+  readonly error: string | null
+}
+
+export const useSessionStore = createStore<Session>('session', () => ({
+  status: 'starting',
+  user: null,
+  role: null,
+  emergency: false,
+  wall: false,
+  expired: false,
+  signOutReason: null,
+  error: null,
+}))
+
+const ROLE_RANKS: Readonly<Record<Role, number>> = { device: 0, viewer: 1, operator: 2, admin: 3 }
+
+/** Only decides what the UI shows. The server enforces roles itself. */
+export const hasRole = (role: Role | null, required: Role | undefined): boolean =>
+  required === undefined || (role !== null && ROLE_RANKS[role] >= ROLE_RANKS[required])
+
+export const useHasRole = (required: Role | undefined): boolean =>
+  useSessionStore((session) => hasRole(session.role, required))

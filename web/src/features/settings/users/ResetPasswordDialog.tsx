@@ -1,0 +1,32 @@
+import { useMutation } from '@tanstack/react-query'
+import { useState } from 'react'
+import { Form } from '../../../components/Form.tsx'
+import { NewPasswordField } from '../../../components/NewPasswordField.tsx'
+import { TitledDialog } from '../../../components/TitledDialog.tsx'
+import { updateUser } from '../../auth/api.ts'
+
+interface Props {
+  readonly user: string
+  readonly onClose: () => void
+  readonly onDone: () => void
+}
+
+export function ResetPasswordDialog({ user, onClose, onDone }: Props) {
+  const [password, setPassword] = useState('')
+  const reset = useMutation({ mutationFn: () => updateUser(user, { password }), onSuccess: onDone })
+  return (
+    <TitledDialog title={`Reset password of ${user}`} onClose={onClose}>
+      <Form
+        submitLabel="Reset password"
+        busyLabel="Saving…"
+        busy={reset.isPending}
+        error={reset.error}
+        onSubmit={() => reset.mutate()}
+        onCancel={onClose}
+      >
+        <p>All sessions of {user} will end immediately.</p>
+        <NewPasswordField user={user} value={password} onChange={setPassword} />
+      </Form>
+    </TitledDialog>
+  )
+}
