@@ -1,0 +1,139 @@
+using Jarvis.Server.Auth;
+using Jarvis.Server.Auth.Accounts;
+using Jarvis.Server.Gate.Endpoints;
+using Jarvis.Server.Platform.Callers;
+using Jarvis.Server.Platform.Http;
+using Microsoft.AspNetCore.Http.HttpResults;
+using Microsoft.AspNetCore.Mvc;
+
+namespace Jarvis.Server.Gate.OAuth;
+
+/// <summary>The endpoints with which signed-in users consent to apps and manage grants and clients.</summary>
+internal static class OAuthManagementApi
+{
+    public static void MapOAuthManagementApi(this IEndpointRouteBuilder app)
+    {
+        var oauth = app.MapGroup("/api/oauth")
+            .WithTags("OAuth")
+            .AddEndpointFilter(DatabaseErrorFilter.InvokeAsync)
+            .AddEndpointFilter(VerdictResults.HandleStoreUnavailableAsync)
+            .WithMetadata(new RequestSizeLimitAttribute(64 * 1024));
+
+        var consent = oauth.MapGroup("/consent").RequireAuthorization(Policies.Viewer).AllowScoped();
+        consent
+            .MapGet("", DescribeAsync)
+            .ProducesProblem(400)
+            .WithSummary("Validates and describes the OAuth authorization request in the query string.");
+        consent
+            .MapPost("", ApproveAsync)
+            .ProducesProblem(400)
+            .ProducesProblem(409)
+            .WithSummary("Approves the OAuth authorization request in the query string with the given permissions.");
+
+        var grants = oauth.MapGroup("/grants").RequireAuthorization(Policies.Viewer).AllowScoped();
+        grants.MapGet("", ListGrantsAsync).WithSummary("Lists your connected apps. Administrators see all users' apps.");
+        grants
+            .MapDelete("/{id:guid}", RevokeGrantAsync)
+            .ProducesProblem(404)
+            .WithSummary("Revokes a connected app immediately and withdraws its approval requests.");
+
+        var clients = oauth.MapGroup("/clients").RequireAuthorization(Policies.Admin);
+        clients.MapGet("", ListClientsAsync).WithSummary("Lists all OAuth clients, without their secrets.");
+        clients
+            .MapPost("", AddClientAsync)
+            .ProducesProblem(400)
+            .ProducesProblem(409)
+            .WithSummary("Adds an OAuth client. Its secret is returned only in this response.");
+        clients
+            .MapDelete("/{id:guid}", RemoveClientAsync)
+            .ProducesProblem(404)
+            .WithSummary("Deletes an OAuth client and revokes its grants.");
+    }
+
+    private static async Task<Results<Ok<OAuthConsentView>, ProblemHttpResult>> DescribeAsync(
+        HttpRequest request,
+        OAuthConsentService consents,
+        CancellationToken cancellationToken
+    )
+    {
+        var (view, error) = await consents.DescribeAsync(ReadQuery(request), cancellationToken);
+        return error is null ? TypedResults.Ok(view) : error.ToProblem();
+    }
+
+    private static async Task<Results<Ok<OAuthRedirect>, ProblemHttpResult>> ApproveAsync(
+        OAuthConsentRequest consent,
+        HttpRequest request,
+        OAuthConsentService consents,
+        CurrentUser user,
+        CancellationToken cancellationToken
+    )
+    {
+        var (redirect, error) = await consents.ApproveAsync(ReadQuery(request), consent, user, cancellationToken);
+        return error is null ? TypedResults.Ok(redirect) : error.ToProblem();
+    }
+
+    private static async Task<IReadOnlyList<OAuthGrantView>> ListGrantsAsync(
+        OAuthGrantStore grants,
+        OAuthClientStore clients,
+        CurrentUser user,
+        CancellationToken cancellationToken
+    ) =>
+        [
+            .. (await grants.ListActiveAsync(cancellationToken))
+                .Where(grant => CanManage(user, grant))
+                .Join(await clients.ListAsync(cancellationToken), g => g.ClientId, c => c.Id, OAuthGrantView.From),
+        ];
+
+    private static async Task<Results<NoContent, ProblemHttpResult>> RevokeGrantAsync(
+        Guid id,
+        OAuthGrantStore grants,
+        OAuthRevocationService revocations,
+        CurrentUser user,
+        CancellationToken cancellationToken
+    )
+    {
+        if (await grants.FindAsync(id, cancellationToken) is not { } grant || !CanManage(user, grant))
+        {
+            return ApiError
+                .NotFound("OAUTH_GRANT_UNKNOWN", "The app is not connected. It may already have been revoked.")
+                .ToProblem();
+        }
+
+        await revocations.RevokeAsync(grant, user, cancellationToken);
+        return TypedResults.NoContent();
+    }
+
+    private static async Task<IReadOnlyList<OAuthClientView>> ListClientsAsync(
+        OAuthClientStore clients,
+        CancellationToken cancellationToken
+    ) => (await clients.ListAsync(cancellationToken)).ConvertAll(OAuthClientView.From);
+
+    private static async Task<Results<Created<NewOAuthClient>, ProblemHttpResult>> AddClientAsync(
+        OAuthClientRequest request,
+        OAuthClientService clients,
+        CurrentUser user,
+        CancellationToken cancellationToken
+    )
+    {
+        var (added, error) = await clients.AddAsync(request, user.Name, cancellationToken);
+        return added is null ? error!.ToProblem() : TypedResults.Created($"/api/oauth/clients/{added.Client.Id}", added);
+    }
+
+    private static async Task<Results<NoContent, ProblemHttpResult>> RemoveClientAsync(
+        Guid id,
+        OAuthRevocationService revocations,
+        CurrentUser user,
+        CancellationToken cancellationToken
+    ) =>
+        await revocations.RemoveClientAsync(id, user, cancellationToken)
+            ? TypedResults.NoContent()
+            : ApiError
+                .NotFound("OAUTH_CLIENT_UNKNOWN", "The client does not exist. It may already have been deleted.")
+                .ToProblem();
+
+    private static OAuthParameters ReadQuery(HttpRequest request) =>
+        new(request.Query, OAuthParameters.GetIssuer(request));
+
+    private static bool CanManage(CurrentUser user, OAuthGrantEntity grant) =>
+        user is { Role: Role.Admin, Scope: null } || user.Name == grant.Owner;
+}
