@@ -1,9 +1,11 @@
 using Jarvis.Server.Assistant.Chat;
+using Jarvis.Server.Auth.Sessions;
 using Jarvis.Server.Cameras.Frigate;
 using Jarvis.Server.Cameras.Streaming;
 using Jarvis.Server.Gate;
 using Jarvis.Server.Hosts.Ssh;
 using Jarvis.Server.Mcp;
+using Microsoft.AspNetCore.Authentication;
 
 namespace Jarvis.Server.Composition;
 
@@ -17,7 +19,11 @@ internal static class AdaptersSetup
         builder
             .Services.AddSingleton<IHomeDeviceDirectory, HomeDeviceDirectory>()
             .AddSingleton<IToolImageSource, CameraToolImageSource>()
-            .AddSingleton<IMcpTokenValidator, ApiKeyMcpTokenValidator>()
+            .AddSingleton<IMcpTokenValidator, McpTokenValidator>()
+            .PostConfigure<AuthenticationSchemeOptions>(
+                SessionAuthenticationHandler.Scheme,
+                McpTokenValidator.ForwardAccessTokens
+            )
             .AddSingleton<INodeDirectory, ClusterNodeDirectory>()
             .AddSingleton<ISimulatedHosts, SimulatedHosts>()
             .AddSingleton<ISimulatedNvr, SimulatedNvr>()

@@ -41,7 +41,12 @@ internal sealed class ApiKeyCallerFactory(ApiKeyService keys, CallerFactory call
         CancellationToken cancellationToken
     ) =>
         await keys.FindAsync(secret, cancellationToken) is { } key
-        && await GetEffectivePermissionsAsync(key, cancellationToken) is var (role, permissions)
+            ? await CreateMcpCallerAsync(key, cancellationToken)
+            : null;
+
+    /// <summary>Returns the MCP caller of a verified key or OAuth grant, or null if its owner no longer exists.</summary>
+    public async ValueTask<Caller.McpClient?> CreateMcpCallerAsync(ApiKey key, CancellationToken cancellationToken) =>
+        await GetEffectivePermissionsAsync(key, cancellationToken) is var (role, permissions)
             ? new()
             {
                 Key = key.Name,

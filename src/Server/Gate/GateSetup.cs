@@ -1,5 +1,6 @@
 using Jarvis.Safety;
 using Jarvis.Server.Gate.Endpoints;
+using Jarvis.Server.Gate.OAuth;
 using Jarvis.Server.Gate.Targets;
 using Jarvis.Server.Platform.Callers;
 using Jarvis.Server.Platform.Persistence;
@@ -67,6 +68,7 @@ internal static class GateSetup
             .AddSingleton<ConfigurationWarningService>()
             .AddHostedService(services => services.GetRequiredService<ConfigurationWarningService>());
         builder.Services.AddSingleton(new SchemaTarget(DataFiles.Safety, "safety", SafetyKernel.StoreVersion));
+        builder.Services.AddOAuthServer();
         builder.Services.AddHealthChecks().AddCheck<GateHealthCheck>("safety");
         builder.Services.ConfigureHttpJsonOptions(o =>
             o.SerializerOptions.TypeInfoResolverChain.Insert(0, GateJson.Default)
@@ -98,6 +100,7 @@ internal static class GateSetup
         app.MapKeywordApi();
         app.MapBreakGlassApi();
         app.MapApiKeysApi();
+        app.MapOAuthServer();
         app.MapPolicyApi();
         app.MapConfigurationWarningsApi();
     }

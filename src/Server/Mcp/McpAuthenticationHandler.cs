@@ -49,8 +49,8 @@ internal sealed class McpAuthenticationHandler(
     protected override Task HandleChallengeAsync(AuthenticationProperties properties)
     {
         Response.StatusCode = StatusCodes.Status401Unauthorized;
-        Response.Headers.WWWAuthenticate =
-            $"Bearer realm=\"jarvis\", resource_metadata=\"{Request.Scheme}://{Request.Host}{McpSetup.MetadataPath}\"";
+        var metadata = $"{Request.Scheme}://{Request.Host}{McpSetup.MetadataPath}{McpSetup.GetResourceQuery(Request)}";
+        Response.Headers.WWWAuthenticate = $"Bearer realm=\"jarvis\", resource_metadata=\"{metadata}\"";
         return Task.CompletedTask;
     }
 }

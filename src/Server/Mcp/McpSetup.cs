@@ -187,13 +187,24 @@ public static partial class McpSetup
         }
 
         app.Use(ParseBodyAsync);
-        app.MapGet(MetadataPath, static (HttpRequest request) =>
-                TypedResults.Ok(new ProtectedResource($"{request.Scheme}://{request.Host}{Path}", ["header"]))
-            )
+        app.MapGet(MetadataPath, static (HttpRequest request) => TypedResults.Ok(DescribeResource(request)))
             .AllowAnonymous()
             .ExcludeFromDescription();
         McpEndpointRouteBuilderExtensions.MapMcp(app, Path).RequireAuthorization(Policy);
         return app;
+    }
+
+    /// <summary>
+    /// Returns the query that belongs to the resource's URL. Home Assistant accepts resource metadata only for exactly
+    /// the URL that its user entered.
+    /// </summary>
+    internal static string GetResourceQuery(HttpRequest request) =>
+        request.Query["profile"] == "facade" ? "?profile=facade" : "";
+
+    private static ProtectedResource DescribeResource(HttpRequest request)
+    {
+        var origin = $"{request.Scheme}://{request.Host}";
+        return new($"{origin}{Path}{GetResourceQuery(request)}", ["header"], [origin]);
     }
 
     private static async Task ParseBodyAsync(HttpContext context, RequestDelegate next)
@@ -242,7 +253,8 @@ public static partial class McpSetup
 
     internal sealed record ProtectedResource(
         [property: System.Text.Json.Serialization.JsonPropertyName("resource")] string Resource,
-        [property: System.Text.Json.Serialization.JsonPropertyName("bearer_methods_supported")] string[] BearerMethods
+        [property: System.Text.Json.Serialization.JsonPropertyName("bearer_methods_supported")] string[] BearerMethods,
+        [property: System.Text.Json.Serialization.JsonPropertyName("authorization_servers")] string[] Issuers
     );
 
     internal sealed record JsonRpcErrorResponse(string Jsonrpc, string? Id, JsonRpcErrorBody Error);

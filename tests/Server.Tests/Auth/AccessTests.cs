@@ -41,6 +41,7 @@ public sealed class AccessTests
             .Order(StringComparer.Ordinal);
         Assert.Equal(
             [
+                "/.well-known/oauth-authorization-server",
                 "/.well-known/oauth-protected-resource/mcp",
                 "/api/auth/login",
                 "/api/auth/logout",
@@ -48,6 +49,9 @@ public sealed class AccessTests
                 "/api/auth/wall",
                 "/api/health/live",
                 "/api/health/ready",
+                "/api/oauth/register",
+                "/api/oauth/revoke",
+                "/api/oauth/token",
                 "/api/setup",
                 "/api/setup/admin",
                 "/openapi/{documentName}.json",

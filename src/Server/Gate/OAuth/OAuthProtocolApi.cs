@@ -4,6 +4,7 @@ using System.Text;
 using System.Text.Json;
 using System.Text.Json.Serialization;
 using Jarvis.Server.Auth;
+using Jarvis.Server.Gate.Endpoints;
 using Microsoft.AspNetCore.Http.HttpResults;
 using Microsoft.AspNetCore.Mvc;
 
@@ -30,6 +31,7 @@ internal static class OAuthProtocolApi
             .AllowAnonymous()
             .ExcludeFromDescription()
             .AddEndpointFilter(DatabaseErrorFilter.InvokeAsync)
+            .AddEndpointFilter(VerdictResults.HandleStoreUnavailableAsync)
             .WithMetadata(new RequestSizeLimitAttribute(MaxBodyBytes));
         oauth.MapPost("/register", RegisterAsync);
         oauth.MapPost("/token", ExchangeAsync);

@@ -16,7 +16,7 @@ public sealed class ScraperAndProbeTests
         {
             ["oauth-protected-resource/mcp"] = HttpStatusCode.OK,
             ["oauth-protected-resource"] = HttpStatusCode.NotFound,
-            ["oauth-authorization-server"] = HttpStatusCode.NotFound,
+            ["oauth-authorization-server"] = HttpStatusCode.OK,
             ["oauth-authorization-server/mcp"] = HttpStatusCode.NotFound,
             ["openid-configuration"] = HttpStatusCode.NotFound,
         };
