@@ -31,5 +31,6 @@ internal sealed class OAuthParameters(IEnumerable<KeyValuePair<string, StringVal
     private bool IsMcpEndpoint(string resource) =>
         Uri.TryCreate(resource, UriKind.Absolute, out var uri)
         && uri is { AbsolutePath: "/mcp" or "/mcp/", Fragment: "", UserInfo: "" }
-        && uri.GetLeftPart(UriPartial.Authority) == new Uri(issuer).GetLeftPart(UriPartial.Authority);
+        && Uri.TryCreate(issuer, UriKind.Absolute, out var origin)
+        && uri.GetLeftPart(UriPartial.Authority) == origin.GetLeftPart(UriPartial.Authority);
 }

@@ -117,6 +117,10 @@ export const pages: readonly PageDefinition[] = [
     () => import('../../features/console/ConsolePage.tsx'),
     { layout: 'bare', role: 'operator' },
   ),
+  appPage('consent', '/oauth/authorize', () => import('../../features/oauth/ConsentPage.tsx'), {
+    layout: 'bare',
+    role: 'viewer',
+  }),
   appPage('setup', '/setup/{-$step}', () => import('../../features/setup/SetupPage.tsx'), {
     layout: 'public',
   }),

@@ -19,7 +19,7 @@ export interface SettingsGroup {
 const DEFAULT_GROUP = 'System'
 
 const groups: readonly (SettingsGroup & { readonly sectionIds: readonly string[] })[] = [
-  { title: 'Personal', sectionIds: ['account', 'appearance'], links: [] },
+  { title: 'Personal', sectionIds: ['account', 'appearance', 'apps'], links: [] },
   { title: 'Infrastructure', sectionIds: ['clusters', 'ssh', 'monitoring', 'notifications'], links: [] },
   { title: 'Access', sectionIds: ['users', 'safety', 'keys', 'wall'], links: [] },
   {

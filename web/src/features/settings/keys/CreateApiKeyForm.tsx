@@ -20,27 +20,8 @@ import {
   withGrant,
 } from './apiKeyDraft.ts'
 import { GrantFields } from './GrantFields.tsx'
+import { ceilingOptions, expiryOptions, roleOptions } from './keyOptions.ts'
 import './api-key-settings.css'
-
-const roleOptions = [
-  { value: 'viewer', label: 'Viewer', detail: 'Read-only access.' },
-  {
-    value: 'operator',
-    label: 'Operator',
-    detail: 'Can also run actions. Actions above the ceiling need approval.',
-  },
-] as const
-const ceilingOptions = [
-  ['green', 'Read-only (GREEN)'],
-  ['yellow', 'Start, snapshot and back up (YELLOW)'],
-] as const
-const expiryOptions = [
-  ['7', 'In 7 days'],
-  ['30', 'In 30 days'],
-  ['90', 'In 90 days'],
-  ['365', 'In 1 year'],
-  ['', 'Never'],
-] as const
 
 export function CreateApiKeyForm({ onCreated }: { onCreated: (key: NewApiKey) => void }) {
   const [draft, setDraft] = useDraft<ApiKeyDraft>('key', emptyApiKeyDraft)
