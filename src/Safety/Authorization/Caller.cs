@@ -107,6 +107,7 @@ public abstract record Caller
 }
 
 /// <summary>Allows an API key to run a tool above its tier limit on specific targets.</summary>
+[JsonUnmappedMemberHandling(JsonUnmappedMemberHandling.Disallow)]
 public sealed record Grant(string Tool, IReadOnlyList<Target> Targets);
 
 /// <summary>

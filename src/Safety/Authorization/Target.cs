@@ -1,8 +1,11 @@
+using System.Text.Json.Serialization;
+
 namespace Jarvis.Safety;
 
 /// <summary>
 /// A resource that a call can affect. <see cref="Cluster"/> is empty for a resource outside any cluster.
 /// </summary>
+[JsonUnmappedMemberHandling(JsonUnmappedMemberHandling.Disallow)]
 public sealed record Target(string Cluster, Kind Kind, string Id)
 {
     public override string ToString() => Cluster.Length == 0 ? $"{KindName} {Id}" : $"{KindName} {Id} of {Cluster}";

@@ -1,4 +1,5 @@
 using System.Globalization;
+using System.Text.Json.Serialization;
 
 namespace Jarvis.Safety;
 
@@ -6,6 +7,7 @@ namespace Jarvis.Safety;
 /// The safety rules that administrators set at run time. Its protections add to those in the configuration, and its
 /// limits replace the configured ones.
 /// </summary>
+[JsonUnmappedMemberHandling(JsonUnmappedMemberHandling.Disallow)]
 public sealed record Policy
 {
     private const int MaxRules = 200;

@@ -1,6 +1,9 @@
+using System.Text.Json.Serialization;
+
 namespace Jarvis.Safety;
 
 /// <summary>Matches targets of one kind by ID, name, tag or pool. All given criteria must match.</summary>
+[JsonUnmappedMemberHandling(JsonUnmappedMemberHandling.Disallow)]
 public sealed record TargetRule
 {
     public required Kind Kind { get; init; }

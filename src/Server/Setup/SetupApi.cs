@@ -101,6 +101,7 @@ internal static class SetupApi
         );
 }
 
+[JsonUnmappedMemberHandling(JsonUnmappedMemberHandling.Disallow)]
 public sealed record CreateFirstAdminRequest
 {
     [Required, StringLength(128, MinimumLength = 1)]

@@ -1,4 +1,5 @@
 using System.ComponentModel.DataAnnotations;
+using System.Text.Json.Serialization;
 using Microsoft.AspNetCore.Http.HttpResults;
 using Microsoft.AspNetCore.Mvc;
 
@@ -113,6 +114,7 @@ internal static class UsersApi
         };
 }
 
+[JsonUnmappedMemberHandling(JsonUnmappedMemberHandling.Disallow)]
 public sealed record CreateUserRequest
 {
     internal const string RolePattern = "device|viewer|operator|admin";
@@ -135,6 +137,7 @@ public sealed record CreateUserRequest
     public required string Password { get; init; }
 }
 
+[JsonUnmappedMemberHandling(JsonUnmappedMemberHandling.Disallow)]
 public sealed record UpdateUserRequest
 {
     [RegularExpression(CreateUserRequest.RolePattern, ErrorMessage = CreateUserRequest.RoleMessage)]

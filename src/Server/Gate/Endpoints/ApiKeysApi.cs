@@ -1,4 +1,5 @@
 using System.ComponentModel.DataAnnotations;
+using System.Text.Json.Serialization;
 using Jarvis.Safety;
 using Jarvis.Server.Auth;
 using Jarvis.Server.Auth.Accounts;
@@ -213,6 +214,7 @@ public sealed record NewApiKey(ApiKeyView Key, string Secret)
     public override string ToString() => nameof(NewApiKey);
 }
 
+[JsonUnmappedMemberHandling(JsonUnmappedMemberHandling.Disallow)]
 public sealed record ApiKeyRequest
 {
     [

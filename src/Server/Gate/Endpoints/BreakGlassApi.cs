@@ -1,4 +1,5 @@
 using System.ComponentModel.DataAnnotations;
+using System.Text.Json.Serialization;
 using Jarvis.Safety;
 using Jarvis.Server.Auth;
 using Jarvis.Server.Auth.Accounts;
@@ -90,6 +91,7 @@ internal static class BreakGlassApi
 /// <summary>An active break-glass session. <c>Yours</c> is true if it is the current session.</summary>
 public sealed record BreakGlassView(string User, string Reason, DateTimeOffset Until, bool Yours);
 
+[JsonUnmappedMemberHandling(JsonUnmappedMemberHandling.Disallow)]
 public sealed record BreakGlassRequest
 {
     /// <summary>The current user's password.</summary>

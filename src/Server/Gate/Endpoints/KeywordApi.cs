@@ -1,4 +1,5 @@
 using System.ComponentModel.DataAnnotations;
+using System.Text.Json.Serialization;
 using Jarvis.Safety;
 using Jarvis.Server.Auth;
 using Jarvis.Server.Auth.Accounts;
@@ -86,6 +87,7 @@ public sealed class KeywordStatusService(SafetyKernel kernel)
 /// <summary>Whether the approval keyword is set and, after too many failed attempts, when the lockout ends.</summary>
 public sealed record KeywordView(bool Set, DateTimeOffset? LockedUntil);
 
+[JsonUnmappedMemberHandling(JsonUnmappedMemberHandling.Disallow)]
 public sealed record KeywordRequest
 {
     /// <summary>The current user's password.</summary>

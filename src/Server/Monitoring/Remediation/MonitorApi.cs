@@ -1,6 +1,7 @@
 using System.ComponentModel.DataAnnotations;
 using System.Globalization;
 using System.Security.Claims;
+using System.Text.Json.Serialization;
 using System.Text.RegularExpressions;
 using Jarvis.Server.Clusters.Privileges;
 using Jarvis.Server.Clusters.Queries;
@@ -47,6 +48,7 @@ public sealed record MonitoredCluster(
 /// <summary>
 /// Sets the autonomy level of a cluster, or an override for a runbook or a tag. A null level removes the override.
 /// </summary>
+[JsonUnmappedMemberHandling(JsonUnmappedMemberHandling.Disallow)]
 public sealed record AutonomyRequest(
     [property: Range(0, 4)] int? Level,
     [property: MaxLength(64)] string? Cluster = null,
@@ -57,6 +59,7 @@ public sealed record AutonomyRequest(
 /// <summary>
 /// A new maintenance window. Without a start it begins now, and without an end it lasts until a user ends it.
 /// </summary>
+[JsonUnmappedMemberHandling(JsonUnmappedMemberHandling.Disallow)]
 public sealed record WindowRequest(
     [property: MaxLength(64)] string? Cluster,
     [property: MaxLength(300)] string? Target,

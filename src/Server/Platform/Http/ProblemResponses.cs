@@ -53,6 +53,13 @@ internal static class ProblemResponses
         var exception = context.Features.Get<IExceptionHandlerFeature>()?.Error;
         return exception switch
         {
+            BadHttpRequestException { InnerException: JsonException json }
+                when UnknownFields.Describe(json) is { } detail => WriteAsync(
+                context,
+                StatusCodes.Status400BadRequest,
+                "UNKNOWN_FIELD",
+                detail
+            ),
             BadHttpRequestException { InnerException: JsonException json } => WriteAsync(
                 context,
                 StatusCodes.Status400BadRequest,
