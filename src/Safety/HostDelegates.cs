@@ -68,6 +68,7 @@ public enum NoticeKind
     Unrecorded,
     StoreLost,
     StoreBack,
+    RequestLimitReached,
 }
 
 public sealed record Notice(NoticeKind Kind, string? Id, string Text);

@@ -27,6 +27,7 @@ internal sealed class KernelContext
         KillSwitch = new KillSwitchState(Store);
         Preparer = new ToolCallPreparer(catalog, Host, options.PlanWithin, time);
         Executor = new ToolExecutor(this);
+        RequestLimit = new RequestLimit(this);
     }
 
     public ToolCatalogue Catalogue { get; }
@@ -40,6 +41,7 @@ internal sealed class KernelContext
     public KillSwitchState KillSwitch { get; }
     public ToolCallPreparer Preparer { get; }
     public ToolExecutor Executor { get; }
+    public RequestLimit RequestLimit { get; }
     public Action<FaultPoint> InjectFault { get; set; } = static _ => { };
 
     /// <summary>A failing listener must not interrupt the kernel.</summary>

@@ -41,6 +41,7 @@ public sealed class SafetyKernel : IDisposable
         Keyword = new ApprovalKeyword(_context);
         Audit = new AuditTrail(_context);
         Policy = new PolicyDesk(_context);
+        KeyTurns = new KeyTurns(_context);
         MarkInterruptedRuns();
     }
 
@@ -54,6 +55,9 @@ public sealed class SafetyKernel : IDisposable
     public IReadOnlyList<BreakGlass> BreakGlasses => _breakGlassSessions.RemoveAll(g => g.Until <= _context.Clock.Now);
 
     public PolicyDesk Policy { get; }
+
+    /// <summary>The taint of API keys, stored in <c>safety.db</c>.</summary>
+    public KeyTurns KeyTurns { get; }
 
     /// <summary>
     /// The configured rules, which the policy extends. A new value applies from the next evaluation, including to calls

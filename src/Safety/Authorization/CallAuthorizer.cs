@@ -97,7 +97,7 @@ internal sealed class CallAuthorizer(KernelContext context)
                 transaction.Settings.IsKeywordSet,
                 budgetLeft,
                 context.Rules.Options.RequestsPerMinute
-                    - transaction.Approvals.CountRequestsSince(caller.Actor, now - Minute),
+                    - transaction.Approvals.CountRequestsSince(RequestLimit.GetActors(caller), now - Minute),
                 transaction.Limits.DeniedUntil(DenialKey(caller.Person, caller.Actor, call.Digest))
             );
             var verdict = context.Rules.Gate.Evaluate(input);

@@ -25,6 +25,7 @@ internal sealed class SafetyGate(ProtectedTargets protectedTargets)
         ?? CheckRole(call)
         ?? CheckUserIntent(call)
         ?? CheckSecret(call)
+        ?? CheckToolRole(call)
         ?? CheckTargetState(call)
         ?? CheckBudget(call);
 
@@ -80,6 +81,11 @@ internal sealed class SafetyGate(ProtectedTargets protectedTargets)
             ? new(VerdictCode.DenyRole, $"The runbook {runbook.Name} can run only {runbook.Tool}.")
             : null;
     }
+
+    private static Verdict? CheckToolRole(GateInput call) =>
+        call.Caller.Role < call.Tool.MinRole
+            ? new(VerdictCode.DenyRole, $"{call.Tool.Name} requires the {call.Tool.MinRole} role.")
+            : null;
 
     private static Verdict? CheckUserIntent(GateInput call)
     {
@@ -260,6 +266,6 @@ internal sealed class SafetyGate(ProtectedTargets protectedTargets)
 
     private static Verdict AllowedAndLogged { get; } = new(VerdictCode.AllowLogged, "The call is not destructive.");
 
-    private static Verdict TooManyRequests { get; } =
+    internal static Verdict TooManyRequests { get; } =
         new(VerdictCode.DenyBudget, "Too many approval requests in one minute. Try again shortly.");
 }

@@ -30,6 +30,7 @@ public sealed class Tool
             attribute.Unrecorded,
             attribute.SnapshotFirst
         );
+        MinRole = attribute.MinRole;
         Timeout = TimeSpan.FromSeconds(attribute.TimeoutSeconds);
         (_body, _plan, _escalate) = (body, plan, escalate);
         Schema = JsonSerializer.SerializeToElement(parameters.Schema(), SafetyJson.Default.JsonObject);
@@ -39,6 +40,7 @@ public sealed class Tool
     public string Name { get; }
     public string Description { get; }
     public Tier Tier { get; }
+    public Role MinRole { get; }
     public bool Outside { get; }
     public bool Sends { get; }
     public bool ClusterWide { get; }

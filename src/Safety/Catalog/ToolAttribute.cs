@@ -27,6 +27,9 @@ public sealed class ToolAttribute(Tier tier) : Attribute
     /// </summary>
     public bool Unrecorded { get; set; }
 
+    /// <summary>The lowest role that can call the tool. Tools above GREEN need the operator role in any case.</summary>
+    public Role MinRole { get; set; }
+
     public int TimeoutSeconds { get; set; } = 60;
 
     /// <summary>

@@ -10,7 +10,11 @@ namespace Jarvis.Safety;
 /// A tool's result, sanitized for models, logs and the web UI. If it was truncated, the handle gives access to the full
 /// text.
 /// </summary>
-public sealed record ToolOutput(string Text, bool IsJson, int TotalBytes, string? Handle);
+public sealed record ToolOutput(string Text, bool IsJson, int TotalBytes, string? Handle)
+{
+    /// <summary>Whether the text is known to contain no untrusted text. See <see cref="IStructuredResult"/>.</summary>
+    public bool IsTrusted { get; init; }
+}
 
 /// <summary>Sanitizes, redacts and truncates tool results.</summary>
 internal sealed class OutputPolicy(int maxBytes, SecretRedactor redactor, ToolOutputCache cache)

@@ -216,7 +216,7 @@ internal sealed class ToolExecutor(KernelContext context)
             }
         }
 
-        if (invoked && call.Tool.Outside)
+        if (invoked && call.Tool.Outside && outcome.MayContainUntrustedText())
         {
             turn.Mark(call.Targets.Count == 0 ? call.Tool.Name : $"{call.Tool.Name} of {call.TargetsText}");
         }
@@ -311,7 +311,8 @@ internal sealed class ToolExecutor(KernelContext context)
                         text,
                         context.Time.GetUtcNow(),
                         snapshot,
-                        outcome is ToolOutcome.Completed { Output.IsJson: true }
+                        outcome is ToolOutcome.Completed { Output.IsJson: true },
+                        outcome is ToolOutcome.Completed { Output.IsTrusted: true }
                     );
                     transaction.Approvals.Finish(
                         outcome.AuditId,
@@ -385,7 +386,12 @@ internal sealed class ToolExecutor(KernelContext context)
     {
         try
         {
-            return context.Rules.Output.CreateOutput(result, caller.Actor);
+            var trusted =
+                caller is Caller.ApiKey or Caller.McpClient
+                    ? (result as IStructuredResult)?.WithoutUntrustedText()
+                    : null;
+            var output = context.Rules.Output.CreateOutput(trusted ?? result, caller.Actor);
+            return output with { IsTrusted = trusted is not null };
         }
         catch (Exception e) when (e is not OperationCanceledException)
         {

@@ -54,7 +54,7 @@ public sealed class ToolInvoker
             if (authorization.DuplicateOf is { } original)
             {
                 var joined = await JoinAsync(id, original, cancellationToken);
-                if (definition.Outside && joined is ToolOutcome.Completed or ToolOutcome.Failed)
+                if (definition.Outside && joined.MayContainUntrustedText())
                 {
                     turn.Mark(definition.Name);
                 }
@@ -69,6 +69,7 @@ public sealed class ToolInvoker
 
             if (!authorization.Verdict.Allows)
             {
+                _context.RequestLimit.ReportIfReached(caller, authorization.Verdict);
                 return new ToolOutcome.Refused { AuditId = id, Verdict = authorization.Verdict };
             }
 
@@ -436,7 +437,7 @@ public sealed class ToolInvoker
         run.State switch
         {
             RunState.Completed => new ToolOutcome.Completed(
-                new ToolOutput(run.Text ?? "", run.IsJson, run.Text?.Length ?? 0, null),
+                new ToolOutput(run.Text ?? "", run.IsJson, run.Text?.Length ?? 0, null) { IsTrusted = run.IsTrusted },
                 run.Upid,
                 run.Snapshot
             )

@@ -8,6 +8,9 @@ public abstract record ToolOutcome
     public required string AuditId { get; init; }
     public required Verdict Verdict { get; init; }
 
+    /// <summary>Whether this outcome of a <see cref="Tool.Outside"/> tool can contain untrusted text.</summary>
+    public bool MayContainUntrustedText() => this is Completed { Output.IsTrusted: false } or Failed or Unknown;
+
     /// <summary>The call succeeded.</summary>
     public sealed record Completed(ToolOutput Output, string? Upid, string? Snapshot) : ToolOutcome;
 

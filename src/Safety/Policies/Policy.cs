@@ -24,7 +24,7 @@ public sealed record Policy
     /// <summary>Maximum writes per hour by all runbooks for one incident.</summary>
     public required int WritesPerIncident { get; init; }
 
-    /// <summary>Maximum approval requests per minute for each caller.</summary>
+    /// <summary>Maximum approval requests per minute for each user or API key, on all channels together.</summary>
     public required int RequestsPerMinute { get; init; }
 
     /// <summary>Minutes until an approval request expires.</summary>

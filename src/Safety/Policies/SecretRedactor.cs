@@ -84,7 +84,8 @@ public sealed partial class SecretRedactor(IReadOnlyList<string> known)
 
     [GeneratedRegex(
         """(?i)(?<name>\b[a-z0-9_\-.]{0,40}(?:password|passwd|passphrase|secret|token|api[_\-]?key"""
-            + """|private[_\-]?key|access[_\-]?key|credential|pwd)["']?\s{0,3}[=:]\s{0,3}["']?)"""
+            + """|private[_\-]?key|access[_\-]?key|credential|pwd)(?:["'`]|\*{1,2})?"""
+            + """\s{0,3}[=:](?>(?:\*{1,2}(?=\s))?)\s{0,3}["']?)"""
             + """(?!\[redacted\])[^\s"'&,;]+"""
     )]
     private static partial Regex NamedSecret();

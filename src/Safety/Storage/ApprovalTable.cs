@@ -135,11 +135,12 @@ internal sealed class ApprovalTable(StatementCache sql)
         return ids;
     }
 
-    public int CountRequestsSince(string actor, DateTimeOffset since) =>
+    public int CountRequestsSince((string Direct, string Assisted) actors, DateTimeOffset since) =>
         (int)
             sql.QueryInt64(
-                "SELECT COUNT(*) FROM approvals WHERE actor = $0 AND asked_at > $1 AND consent = 1",
-                actor,
+                "SELECT COUNT(*) FROM approvals WHERE actor IN ($0, $1) AND asked_at > $2 AND consent = 1",
+                actors.Direct,
+                actors.Assisted,
                 ToUnixMilliseconds(since)
             );
 

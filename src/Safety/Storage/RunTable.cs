@@ -28,16 +28,19 @@ internal sealed record StoredRun
 
     /// <summary>Whether the text is complete JSON.</summary>
     public bool IsJson { get; init; }
+
+    /// <summary>Whether the text is known to contain no untrusted text.</summary>
+    public bool IsTrusted { get; init; }
 }
 
 internal sealed class RunTable(StatementCache sql)
 {
     private const string Columns =
-        "audit, state, tool, arguments, targets, kind, actor, channel, tier, verdict, why, approval, digest, at, upid, text, snapshot, json";
+        "audit, state, tool, arguments, targets, kind, actor, channel, tier, verdict, why, approval, digest, at, upid, text, snapshot, json, trusted";
 
     public void Insert(StoredRun run) =>
         sql.Execute(
-            $"INSERT INTO runs({Columns}) VALUES ($0, $1, $2, $3, $4, $5, $6, $7, $8, $9, $10, $11, $12, $13, NULL, NULL, NULL, 0)",
+            $"INSERT INTO runs({Columns}) VALUES ($0, $1, $2, $3, $4, $5, $6, $7, $8, $9, $10, $11, $12, $13, NULL, NULL, NULL, 0, 0)",
             run.AuditId,
             (int)run.State,
             run.Tool,
@@ -64,11 +67,12 @@ internal sealed class RunTable(StatementCache sql)
         string text,
         DateTimeOffset at,
         string? snapshot = null,
-        bool isJson = false
+        bool isJson = false,
+        bool isTrusted = false
     ) =>
         sql.Execute(
             "UPDATE runs SET state = $1, text = $2, ended_at = $3, snapshot = $4, json = $5, verdict = "
-                + "$6, why = $7 WHERE audit = $0",
+                + "$6, why = $7, trusted = $8 WHERE audit = $0",
             auditId,
             (int)state,
             text,
@@ -76,7 +80,8 @@ internal sealed class RunTable(StatementCache sql)
             snapshot,
             isJson ? 1 : 0,
             (int)verdict.Code,
-            verdict.Why
+            verdict.Why,
+            isTrusted ? 1 : 0
         );
 
     public StoredRun? Find(string auditId) =>
@@ -126,5 +131,6 @@ internal sealed class RunTable(StatementCache sql)
             Text = row.IsDBNull(15) ? null : row.GetString(15),
             Snapshot = row.IsDBNull(16) ? null : row.GetString(16),
             IsJson = row.GetInt32(17) != 0,
+            IsTrusted = row.GetInt32(18) != 0,
         };
 }

@@ -2,7 +2,7 @@ namespace Jarvis.Safety;
 
 internal static class SafetySchema
 {
-    public const int Version = 4;
+    public const int Version = 5;
 
     /// <summary>
     /// Migration n upgrades the database from version n to n + 1. Never edit a migration that has been released.
@@ -14,6 +14,8 @@ internal static class SafetySchema
             + "NULL, at INTEGER NOT NULL)",
         "ALTER TABLE runs ADD COLUMN snapshot TEXT; ALTER TABLE runs ADD COLUMN json INTEGER NOT NULL DEFAULT 0",
         "ALTER TABLE budget ADD COLUMN approval TEXT",
+        "CREATE TABLE taints(key TEXT PRIMARY KEY, sources TEXT NOT NULL, until INTEGER NOT NULL); "
+            + "ALTER TABLE runs ADD COLUMN trusted INTEGER NOT NULL DEFAULT 0",
     ];
 
     private const string Tables = """

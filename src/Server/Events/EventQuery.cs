@@ -27,6 +27,9 @@ public sealed record EventQuery
     public string? Correlation { get; init; }
     public DateTimeOffset? From { get; init; }
     public DateTimeOffset? To { get; init; }
+
+    /// <summary>The reader that the events are for. Null, for the server's own use, matches all events.</summary>
+    public EventAudience? Audience { get; init; }
 }
 
 /// <summary>

@@ -119,6 +119,14 @@ internal sealed class EventReader(SqliteFile file)
             where.AddRange(BuildTimeTerms(connection, AddParameter, "<=", to));
         }
 
+        // Filtered in SQL, so that hidden events do not shorten the page.
+        if (query.Audience is { HiddenFamilies.Count: > 0 } audience)
+        {
+            var families = string.Join(',', audience.HiddenFamilies.Select(AddParameter));
+            var isOwn = audience.User is { } user ? $" OR +actor = {AddParameter(user)}" : "";
+            where.Add($"(substr(type, 1, instr(type || '.', '.') - 1) NOT IN ({families}){isOwn})");
+        }
+
         // One UNION branch per value of an indexed column, each ordered by ID, so that SQLite sorts at most one page
         // per branch.
         var branches = new List<string> { "" };
@@ -173,6 +181,11 @@ internal sealed class EventReader(SqliteFile file)
             values
         );
         var rows = ReadRows(command);
+        if (query.Audience is not null)
+        {
+            rows = [.. rows.Select(query.Audience.Filter).OfType<EventRow>()];
+        }
+
         return rows.Count <= limit
             ? new EventPage(rows, null, newest)
             : new EventPage(rows[..limit], rows[limit - 1].Id, newest);

@@ -1,3 +1,4 @@
+using System.Security.Claims;
 using System.Text.Json;
 using System.Text.Json.Serialization;
 using Jarvis.Server.Platform.Http;
@@ -68,6 +69,7 @@ public static class EventsApi
     private static async Task<Results<Ok<EventPageView>, ProblemHttpResult>> ReadAsync(
         EventLog events,
         [AsParameters] EventFilter filter,
+        ClaimsPrincipal user,
         CancellationToken cancellationToken
     )
     {
@@ -76,6 +78,7 @@ public static class EventsApi
             return ApiError.BadRequest("EVENTS_FILTER", error).ToProblem();
         }
 
+        query = query with { Audience = EventAudience.From(user) };
         try
         {
             return TypedResults.Ok(EventPageView.From(await events.ReadAsync(query, cancellationToken)));

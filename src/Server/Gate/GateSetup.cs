@@ -27,7 +27,7 @@ internal static class GateSetup
             .AddSingleton<TwoPersonRules>()
             .AddSingleton<ApiKeyCallerFactory>()
             .AddSingleton<KeywordStatusService>()
-            .AddSingleton<KeyTurns>();
+            .AddSingleton(services => services.GetRequiredService<SafetyKernel>().KeyTurns);
         builder.Services.AddSingleton(services =>
             SafetyOptionsMapper.Map(services.GetRequiredService<IOptions<GateOptions>>().Value)
         );

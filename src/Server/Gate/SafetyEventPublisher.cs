@@ -36,6 +36,7 @@ internal sealed partial class SafetyEventPublisher(EventLog events, ILogger<Safe
                 {
                     NoticeKind.StoreLost => Severity.Critical,
                     NoticeKind.KillSwitch or NoticeKind.BreakGlass or NoticeKind.Unrecorded => Severity.Warning,
+                    NoticeKind.RequestLimitReached => Severity.Warning,
                     _ => Severity.Info,
                 },
                 Source = Source.System,
@@ -57,6 +58,7 @@ internal sealed partial class SafetyEventPublisher(EventLog events, ILogger<Safe
             NoticeKind.Unrecorded => "safety.unrecorded",
             NoticeKind.StoreLost => "safety.store-lost",
             NoticeKind.StoreBack => "safety.store-back",
+            NoticeKind.RequestLimitReached => "safety.request-limit",
             _ => null,
         };
 

@@ -61,8 +61,9 @@ internal sealed class McpResources(
         CancellationToken cancellationToken
     )
     {
-        MarkUntrusted(request, "events");
-        var page = await events.ReadAsync(new EventQuery { Limit = 100 }, cancellationToken);
+        var client = MarkUntrusted(request, "events");
+        var audience = new EventAudience(null, IsOperator: client.Role >= Role.Operator, IsAdmin: false);
+        var page = await events.ReadAsync(new EventQuery { Limit = 100, Audience = audience }, cancellationToken);
         var view = EventPageView.From(page);
         // The correlation id of an approval event is the approval id, which is only for the web UI.
         return Serialize(

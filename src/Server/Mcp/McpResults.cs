@@ -93,7 +93,7 @@ internal static class McpResults
             fields["text"] = text;
         }
 
-        var isUntrusted = tool is { Outside: true } && outcome is ToolOutcome.Completed or ToolOutcome.Failed;
+        var isUntrusted = tool is { Outside: true } && outcome.MayContainUntrustedText();
         if (isUntrusted)
         {
             fields["untrusted"] = true;

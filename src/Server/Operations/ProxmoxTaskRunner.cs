@@ -1,4 +1,5 @@
 using System.Globalization;
+using System.Text.RegularExpressions;
 using Jarvis.Proxmox;
 using Jarvis.Proxmox.Wire;
 using Jarvis.Safety;
@@ -9,13 +10,21 @@ using Jarvis.Server.Clusters.State;
 namespace Jarvis.Server.Operations;
 
 /// <summary>The result of a Proxmox task. The UPID is null if Proxmox performed the action synchronously.</summary>
-public sealed record TaskReport(
+public sealed partial record TaskReport(
     string? Upid,
     string Outcome,
     string ExitStatus,
     double DurationSeconds,
     IReadOnlyList<string> LastLogLines
-);
+) : IStructuredResult
+{
+    /// <summary>Omits the log of a successful task. <c>get_task_log</c> returns it for the UPID.</summary>
+    public object? WithoutUntrustedText() =>
+        SuccessStatus().IsMatch(ExitStatus) ? this with { LastLogLines = [] } : null;
+
+    [GeneratedRegex(@"\A(?:OK|WARNINGS: [0-9]{1,9})\z")]
+    private static partial Regex SuccessStatus();
+}
 
 /// <summary>A task failed. The message includes the error from Proxmox.</summary>
 public sealed class TaskFailedException(string message) : Exception(message);

@@ -55,6 +55,29 @@ internal sealed class HubSocket : IAsyncDisposable
         Assert.NotEqual(WebSocketState.Open, _socket.State);
     }
 
+    public Task SendAsync(string message) =>
+        _socket.SendAsync(
+            Encoding.UTF8.GetBytes($"{message}\u001e"),
+            WebSocketMessageType.Text,
+            endOfMessage: true,
+            Cancellation
+        );
+
+    /// <summary>Returns all the text that arrives until it contains the marker.</summary>
+    public async Task<string> ReceiveUntilAsync(string marker)
+    {
+        var buffer = new byte[64 * 1024];
+        var text = "";
+        while (!text.Contains(marker, StringComparison.Ordinal))
+        {
+            var read = await _socket.ReceiveAsync(buffer, Cancellation).WaitAsync(WaitTimeout, Cancellation);
+            Assert.NotEqual(WebSocketMessageType.Close, read.MessageType);
+            text += Encoding.UTF8.GetString(buffer, 0, read.Count);
+        }
+
+        return text;
+    }
+
     public ValueTask DisposeAsync()
     {
         _socket.Dispose();

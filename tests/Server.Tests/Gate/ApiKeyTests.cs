@@ -101,16 +101,17 @@ public sealed class ApiKeyTests
                 ceiling = "yellow",
             }
         );
-        var (_, running) = await rig.SendAsync(
-            """{"tool":"create_snapshot","args":{"guest":104,"name":"one"}}""",
-            key,
-            respondAsync: true
-        );
+        var crashAtOnce = new Dictionary<string, string> { ["seconds"] = "0" };
+        await rig.Cluster.Simulators[0].AddFaultAsync("guest-oom-loop", "105", crashAtOnce, Cancellation);
+        var (_, running) = await rig.SendAsync(Start105, key, respondAsync: true);
         Assert.Equal("running", running.GetProperty("outcome").GetString());
-        await rig.WaitForSuccessAsync(running, key);
+        var failed = await rig.WaitForRunAsync(running, TimeSpan.FromSeconds(1), key);
+        Assert.Equal("failed", failed.GetProperty("outcome").GetString());
 
-        Assert.Equal(HttpStatusCode.Accepted, (await rig.SendAsync(Start105, key)).Status);
-        Assert.Contains(" stopped ", (await rig.GetGuestStatesAsync())[105], StringComparison.Ordinal);
+        var before = (await rig.GetGuestStatesAsync())[104];
+        var (status, _) = await rig.CallAsync("create_snapshot", new { guest = 104, name = "one" }, bearer: key);
+        Assert.Equal(HttpStatusCode.Accepted, status);
+        Assert.Equal(before, (await rig.GetGuestStatesAsync())[104]);
     }
 
     [Fact]

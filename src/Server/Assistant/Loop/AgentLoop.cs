@@ -44,15 +44,13 @@ internal sealed class AgentLoop(SafetyKernel kernel, ICallerResolver callerResol
 
             if (reply.Error is { } error)
             {
+                var reason = ProviderSelector.DescribeError(error, turn.Caller.Role);
                 // After an action, do not fall back to the built-in assistant: it would start over and repeat the
                 // action.
                 var next = reply.HasText ? -1 : FindFallbackIndex(turn, providerIndex, hasActed);
                 if (next < 0)
                 {
-                    yield return new TurnEvent.Failed(
-                        $"PROVIDER_{error.Kind.ToString().ToUpperInvariant()}",
-                        error.Message
-                    );
+                    yield return new TurnEvent.Failed($"PROVIDER_{error.Kind.ToString().ToUpperInvariant()}", reason);
                     yield break;
                 }
 
@@ -61,7 +59,7 @@ internal sealed class AgentLoop(SafetyKernel kernel, ICallerResolver callerResol
                 yield return new TurnEvent.Routed(
                     turn.Candidates[providerIndex].Name,
                     turn.Candidates[providerIndex].Card?.Id,
-                    [error.Message]
+                    [reason]
                 );
                 continue;
             }

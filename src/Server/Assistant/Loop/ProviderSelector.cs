@@ -146,6 +146,12 @@ internal sealed class ProviderSelector(ProviderList providerList, ProviderChain 
             _ => false,
         };
 
+    /// <summary>Returns the message of a failed model call. A viewer is not shown the amounts of a spending cap.</summary>
+    internal static string DescribeError(ProviderException error, Role role) =>
+        error.Kind is ProviderErrorKind.Budget && role < Role.Operator
+            ? $"{error.Provider} is currently unavailable."
+            : error.Message;
+
     // Only operators may see key locations and spending.
     private static string? GetSkipReason(ProviderChainEntry entry, Role role) =>
         entry.SkipReason is null || role >= Role.Operator

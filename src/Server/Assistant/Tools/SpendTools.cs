@@ -11,7 +11,7 @@ internal sealed class SpendTools(SpendLedger spendLedger, TimeProvider clock)
     private const decimal MicrosPerDollar = 1_000_000;
 
     [
-        Tool(Tier.Green, Outside = false),
+        Tool(Tier.Green, Outside = false, MinRole = Role.Operator),
         Description(
             "Language model costs in US dollars: today, this month, the remaining budget, and per model "
                 + "over recent days."

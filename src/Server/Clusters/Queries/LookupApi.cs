@@ -1,3 +1,4 @@
+using System.Security.Claims;
 using Jarvis.Proxmox;
 using Jarvis.Proxmox.Wire;
 using Jarvis.Server.Clusters.Queries.Backups;
@@ -33,6 +34,7 @@ internal static class LookupApi
         int vmid,
         LiveClusters clusters,
         LookupService lookupService,
+        ClaimsPrincipal user,
         CancellationToken cancellationToken
     )
     {
@@ -41,24 +43,23 @@ internal static class LookupApi
             return problem!;
         }
 
-        return ToHttpResult(
-            await lookupService.QueryAsync(
-                cluster!,
-                $"config {vmid}",
-                CacheDuration,
-                1,
-                async client =>
-                    ToGuestConfig(
-                        await client.GetGuestConfigAsync(
-                            guest.Node,
-                            LookupService.GetApiGuestType(guest),
-                            vmid,
-                            CancellationToken.None
-                        )
-                    ),
-                cancellationToken
-            )
+        var result = await lookupService.QueryAsync(
+            cluster!,
+            $"config {vmid}",
+            CacheDuration,
+            1,
+            async client =>
+                ToGuestConfig(
+                    await client.GetGuestConfigAsync(
+                        guest.Node,
+                        LookupService.GetApiGuestType(guest),
+                        vmid,
+                        CancellationToken.None
+                    )
+                ),
+            cancellationToken
         );
+        return ToHttpResult(LookupRedaction.Apply(result, user));
     }
 
     private static async Task<Results<Ok<IReadOnlyList<SnapshotView>>, ProblemHttpResult>> GetSnapshotsAsync(
@@ -66,6 +67,7 @@ internal static class LookupApi
         int vmid,
         LiveClusters clusters,
         LookupService lookupService,
+        ClaimsPrincipal user,
         CancellationToken cancellationToken
     )
     {
@@ -74,24 +76,23 @@ internal static class LookupApi
             return problem!;
         }
 
-        return ToHttpResult(
-            await lookupService.QueryAsync(
-                cluster!,
-                $"snapshots {vmid}",
-                CacheDuration,
-                1,
-                async client =>
-                    ToSnapshotViews(
-                        await client.GetSnapshotsAsync(
-                            guest.Node,
-                            LookupService.GetApiGuestType(guest),
-                            vmid,
-                            CancellationToken.None
-                        )
-                    ),
-                cancellationToken
-            )
+        var result = await lookupService.QueryAsync(
+            cluster!,
+            $"snapshots {vmid}",
+            CacheDuration,
+            1,
+            async client =>
+                ToSnapshotViews(
+                    await client.GetSnapshotsAsync(
+                        guest.Node,
+                        LookupService.GetApiGuestType(guest),
+                        vmid,
+                        CancellationToken.None
+                    )
+                ),
+            cancellationToken
         );
+        return ToHttpResult(LookupRedaction.Apply(result, user));
     }
 
     private static async Task<Results<Ok<BackupList>, ProblemHttpResult>> GetBackupsAsync(
@@ -99,6 +100,7 @@ internal static class LookupApi
         int vmid,
         LiveClusters clusters,
         BackupLister backupLister,
+        ClaimsPrincipal user,
         CancellationToken cancellationToken
     )
     {
@@ -108,14 +110,16 @@ internal static class LookupApi
         }
 
         var result = await backupLister.ReadAsync(cluster!, vmid, null, cancellationToken);
-        return result.Value is { } files
-            ? TypedResults.Ok(
-                new BackupList(
-                    [.. files.Items.Select(f => ToBackupView(f.Storage, f.Volume))],
-                    files.UnreadableStorages
-                )
-            )
-            : result.Error!.ToProblem();
+        if (result.Value is not { } files)
+        {
+            return result.Error!.ToProblem();
+        }
+
+        var backups = new BackupList(
+            [.. files.Items.Select(f => ToBackupView(f.Storage, f.Volume))],
+            files.UnreadableStorages
+        );
+        return TypedResults.Ok(LookupRedaction.Apply(backups, user));
     }
 
     private static async Task<Results<Ok<VolumePage>, ProblemHttpResult>> GetStorageContentAsync(
@@ -181,6 +185,7 @@ internal static class LookupApi
         int? limit,
         LiveClusters clusters,
         LookupService lookupService,
+        ClaimsPrincipal user,
         CancellationToken cancellationToken
     )
     {
@@ -211,28 +216,27 @@ internal static class LookupApi
                 .ToProblem();
         }
 
-        return ToHttpResult(
-            await lookupService.QueryAsync(
-                cluster,
-                $"log {from} {maxLines} {upid}",
-                CacheDuration,
-                2,
-                async client =>
-                {
-                    // Read the status first. Otherwise, the last lines of a task that ends between the two calls would
-                    // be lost.
-                    var state = await client.GetTaskStateAsync(task, CancellationToken.None);
-                    return ToTaskLog(
-                        upid,
-                        state,
-                        from,
-                        maxLines,
-                        await client.GetTaskLogAsync(task, from, maxLines, CancellationToken.None)
-                    );
-                },
-                cancellationToken
-            )
+        var result = await lookupService.QueryAsync(
+            cluster,
+            $"log {from} {maxLines} {upid}",
+            CacheDuration,
+            2,
+            async client =>
+            {
+                // Read the status first. Otherwise, the last lines of a task that ends between the two calls would
+                // be lost.
+                var state = await client.GetTaskStateAsync(task, CancellationToken.None);
+                return ToTaskLog(
+                    upid,
+                    state,
+                    from,
+                    maxLines,
+                    await client.GetTaskLogAsync(task, from, maxLines, CancellationToken.None)
+                );
+            },
+            cancellationToken
         );
+        return ToHttpResult(LookupRedaction.Apply(result, user));
     }
 
     internal static Results<Ok<T>, ProblemHttpResult> ToHttpResult<T>(ApiResult<T> result)

@@ -57,6 +57,7 @@ internal sealed class GuestTools(TargetResolver resolver, TimeProvider time)
     public async Task<GuestStatusReport> GetGuestStatusAsync(
         [Target(Kind.Guest, Effect = Effect.Reads)] GuestRef guest,
         ClusterKey? cluster = null,
+        [Description("omit addresses and file systems")] bool statusOnly = false,
         CancellationToken cancellationToken = default
     )
     {
@@ -81,22 +82,17 @@ internal sealed class GuestTools(TargetResolver resolver, TimeProvider time)
         }
 
         var running = status.Status == "running";
-        var internals =
-            running && (handle.Type == Jarvis.Proxmox.GuestType.Lxc || status.Agent is true)
-                ? await resolver.QueryAsync(
-                    handle.Cluster,
-                    $"inside {handle.Vmid}",
-                    client => ReadInternalsAsync(client, handle),
-                    2,
-                    cancellationToken
-                )
-                : new(
-                    !running
-                        ? "The guest is not running."
-                        : "The QEMU guest agent is not enabled for this VM, so its addresses and file systems are unknown.",
-                    [],
-                    []
-                );
+        var canBeQueried = handle.Type == Jarvis.Proxmox.GuestType.Lxc || status.Agent is true;
+        var skipReason = GetSkipReason(running, canBeQueried, statusOnly);
+        var internals = skipReason is null
+            ? await resolver.QueryAsync(
+                handle.Cluster,
+                $"inside {handle.Vmid}",
+                client => ReadInternalsAsync(client, handle),
+                2,
+                cancellationToken
+            )
+            : new(skipReason, [], []);
         return new(
             handle.Cluster.Key,
             handle.Vmid,
@@ -118,8 +114,20 @@ internal sealed class GuestTools(TargetResolver resolver, TimeProvider time)
         )
         {
             MemoryIsHostUsage = running && handle.Type == Jarvis.Proxmox.GuestType.Qemu && status.FreeMem is null,
+            HasGuestText = internals.HasGuestText,
         };
     }
+
+    /// <summary>Returns why the guest is not queried for its addresses and file systems, or null if it is.</summary>
+    private static string? GetSkipReason(bool running, bool canBeQueried, bool statusOnly) =>
+        (running, canBeQueried, statusOnly) switch
+        {
+            (false, _, _) => "The guest is not running.",
+            (_, false, _) =>
+                "The QEMU guest agent is not enabled for this VM, so its addresses and file systems are unknown.",
+            (_, _, true) => "Addresses and file systems were not requested.",
+            _ => null,
+        };
 
     /// <summary>
     /// Reads the addresses and file systems from inside the guest. A failure is reported in the result and does not
@@ -137,20 +145,16 @@ internal sealed class GuestTools(TargetResolver resolver, TimeProvider time)
                 handle.Type == Jarvis.Proxmox.GuestType.Lxc
                     ? []
                     : await client.GetGuestFileSystemsAsync(handle.Guest.Node, handle.Vmid, timeout.Token);
+            var listedAddresses = addresses.Where(a => !IPAddress.IsLoopback(a.Address)).Take(MaxItems).ToList();
+            var listedFileSystems = fileSystems.Where(GuestFileSystems.CanFillUp).Take(MaxItems).ToList();
+            var hasOnlyStandardNames =
+                listedAddresses.All(a => StandardGuestNames.IsInterface(a.Interface))
+                && listedFileSystems.All(f => StandardGuestNames.IsFileSystem(f.MountPoint, f.Type));
             return new(
                 null,
-                [
-                    .. addresses
-                        .Where(a => !IPAddress.IsLoopback(a.Address))
-                        .Take(MaxItems)
-                        .Select(a => $"{a.Address}/{a.Prefix} on {a.Interface}"),
-                ],
-                [
-                    .. fileSystems
-                        .Where(GuestFileSystems.CanFillUp)
-                        .Take(MaxItems)
-                        .Select(f => new FileSystemRow(f.MountPoint, f.Type, f.UsedBytes, f.TotalBytes)),
-                ]
+                [.. listedAddresses.Select(a => $"{a.Address}/{a.Prefix} on {a.Interface}")],
+                [.. listedFileSystems.Select(f => new FileSystemRow(f.MountPoint, f.Type, f.UsedBytes, f.TotalBytes))],
+                HasGuestText: !hasOnlyStandardNames
             );
         }
         catch (Jarvis.Proxmox.ProxmoxException e)
@@ -160,7 +164,7 @@ internal sealed class GuestTools(TargetResolver resolver, TimeProvider time)
         }
         catch (Jarvis.Proxmox.ProxmoxException e)
         {
-            return new($"Could not query the guest: {e.Message}", [], []);
+            return new($"Could not query the guest: {e.Message}", [], [], HasGuestText: true);
         }
         catch (OperationCanceledException) when (timeout.IsCancellationRequested)
         {
@@ -171,7 +175,8 @@ internal sealed class GuestTools(TargetResolver resolver, TimeProvider time)
     private sealed record GuestInternals(
         string? Error,
         IReadOnlyList<string> Addresses,
-        IReadOnlyList<FileSystemRow> FileSystems
+        IReadOnlyList<FileSystemRow> FileSystems,
+        bool HasGuestText = false
     );
 
     [Tool(Tier.Green, Outside = true), Description("Lists a guest's snapshots, oldest first.")]
@@ -233,13 +238,18 @@ public sealed record GuestStatusReport(
     string? InsideUnknown,
     IReadOnlyList<string> Addresses,
     IReadOnlyList<FileSystemRow> FileSystems
-)
+) : IStructuredResult
 {
     /// <summary>
     /// The VM has no working balloon driver, so <c>MemoryBytes</c> is what the host spends on it. That is often above
     /// 100 % and says nothing about memory pressure in the guest.
     /// </summary>
     public bool MemoryIsHostUsage { get; init; }
+
+    /// <summary>Whether the report quotes an error from the guest or a name that is not a standard one.</summary>
+    internal bool HasGuestText { get; init; } = true;
+
+    public object? WithoutUntrustedText() => HasGuestText ? null : this;
 }
 
 public sealed record FileSystemRow(string MountPoint, string? Type, long? UsedBytes, long? TotalBytes);

@@ -23,7 +23,7 @@ internal sealed partial class EventBroadcaster(
     internal static readonly TimeSpan RetryDelay = TimeSpan.FromSeconds(2);
 
     private readonly ConnectionLimiter _limiter = new(options.Value);
-    private readonly ConcurrentDictionary<string, Channel<EventView>> _queues = new(StringComparer.Ordinal);
+    private readonly ConcurrentDictionary<string, Channel<EventRow>> _queues = new(StringComparer.Ordinal);
 
     public bool TryAdd(HubCallerContext context)
     {
@@ -32,7 +32,7 @@ internal sealed partial class EventBroadcaster(
             return false;
         }
 
-        var queue = Channel.CreateBounded<EventView>(
+        var queue = Channel.CreateBounded<EventRow>(
             new BoundedChannelOptions(QueueLength)
             {
                 FullMode = BoundedChannelFullMode.DropOldest,
@@ -77,10 +77,9 @@ internal sealed partial class EventBroadcaster(
                         continue;
                     }
 
-                    var view = EventView.From(row);
                     foreach (var queue in _queues.Values)
                     {
-                        queue.Writer.TryWrite(view);
+                        queue.Writer.TryWrite(row);
                     }
                 }
             }
@@ -106,14 +105,18 @@ internal sealed partial class EventBroadcaster(
         }
     }
 
-    private async Task PumpAsync(Channel<EventView> queue, HubCallerContext context)
+    private async Task PumpAsync(Channel<EventRow> queue, HubCallerContext context)
     {
         var client = hub.Clients.Client(context.ConnectionId);
+        var audience = EventAudience.From(context.User);
         try
         {
-            await foreach (var view in queue.Reader.ReadAllAsync(context.ConnectionAborted))
+            await foreach (var row in queue.Reader.ReadAllAsync(context.ConnectionAborted))
             {
-                await client.Happened(view);
+                if (audience.Filter(row) is { } visible)
+                {
+                    await client.Happened(EventView.From(visible));
+                }
             }
         }
         catch (OperationCanceledException)

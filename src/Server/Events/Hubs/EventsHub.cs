@@ -39,8 +39,20 @@ internal sealed class EventsHub(EventBroadcaster broadcaster, EventLog events) :
 
         try
         {
-            var rows = await events.ReadAfterAsync(Math.Max(0, eventId), MaxRows, Context.ConnectionAborted);
-            return new([.. rows.Select(EventView.From)], rows.Count == MaxRows);
+            var audience = EventAudience.From(Context.User);
+            var after = Math.Max(0, eventId);
+            while (true)
+            {
+                var rows = await events.ReadAfterAsync(after, MaxRows, Context.ConnectionAborted);
+                var visible = rows.Select(audience.Filter).OfType<EventRow>().Select(EventView.From).ToList();
+                // The client resumes from the last event it received, so it cannot pass a page of hidden events.
+                if (visible.Count > 0 || rows.Count < MaxRows)
+                {
+                    return new(visible, rows.Count == MaxRows);
+                }
+
+                after = rows[^1].Id;
+            }
         }
         catch (EventLogUnavailableException unavailable)
         {

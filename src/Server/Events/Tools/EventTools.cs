@@ -19,6 +19,7 @@ internal sealed class EventTools(
         Description("Lists events, newest first, filtered by type, severity, source, node, target and time.")
     ]
     public async Task<EventListResult> GetEventsAsync(
+        ToolRun run,
         [MaxLength(64), Description("a full type or a prefix up to a dot: guest, guest.stopped, node, task.failed")]
             string? type = null,
         [Description("minimum severity")] Severity? atLeast = null,
@@ -51,6 +52,11 @@ internal sealed class EventTools(
                 Limit = limit,
                 Before = before,
                 Cluster = cluster?.Value,
+                Audience = new(
+                    run.Caller is Caller.Operator or Caller.Model ? run.Caller.Person : null,
+                    IsOperator: run.Caller.Role >= Role.Operator,
+                    IsAdmin: run.Caller.Role == Role.Admin
+                ),
             },
             cancellationToken
         );

@@ -137,14 +137,13 @@ internal static class ToolsApi
             turns.End(apiKeyName, turn, taintCountBefore, kernel.Invoker.Catalogue.Find(request.Tool), outcome);
         }
 
-        return VerdictResults.FromOutcome(outcome);
+        return VerdictResults.FromOutcome(WithoutUntrustedProgress(outcome, caller, kernel));
     }
 
     private static async Task<IReadOnlyList<RunView>> ListRunsAsync(
         HttpContext http,
         SafetyKernel kernel,
         ApiKeyCallerFactory callerFactory,
-        KeyTurns turns,
         CancellationToken cancellationToken
     )
     {
@@ -154,11 +153,6 @@ internal static class ToolsApi
         }
 
         var running = kernel.Invoker.Running(caller);
-        if (running.Any(r => r.Progress is not null && kernel.Invoker.MayHoldOutsideText(r.AuditId)))
-        {
-            TaintApiKey(caller, turns);
-        }
-
         return
         [
             .. running.Select(r => new RunView(
@@ -169,7 +163,7 @@ internal static class ToolsApi
                 r.Actor,
                 r.Actor == caller.Actor,
                 r.At,
-                r.Progress
+                GetVisibleProgress(r.Progress, r.AuditId, caller, kernel)
             )),
         ];
     }
@@ -191,16 +185,35 @@ internal static class ToolsApi
             return RunNotFound();
         }
 
-        if (
-            outcome is ToolOutcome.Completed or ToolOutcome.Failed or ToolOutcome.Running { Progress: not null }
-            && kernel.Invoker.MayHoldOutsideText(auditId)
-        )
+        if (outcome.MayContainUntrustedText() && kernel.Invoker.MayHoldOutsideText(auditId))
         {
             TaintApiKey(caller, turns);
         }
 
-        return TypedResults.Ok(ToolCallResponse.From(outcome));
+        return TypedResults.Ok(ToolCallResponse.From(WithoutUntrustedProgress(outcome, caller, kernel)));
     }
+
+    private static ToolOutcome WithoutUntrustedProgress(ToolOutcome outcome, Caller caller, SafetyKernel kernel) =>
+        outcome is ToolOutcome.Running running
+            ? running with
+            {
+                Progress = GetVisibleProgress(running.Progress, running.AuditId, caller, kernel),
+            }
+            : outcome;
+
+    // Progress text quotes the task log. An API key gets only the fraction, so that polling a run does not taint it.
+    private static RunProgress? GetVisibleProgress(
+        RunProgress? progress,
+        string auditId,
+        Caller caller,
+        SafetyKernel kernel
+    ) =>
+        progress is not null && caller is Caller.ApiKey && kernel.Invoker.MayHoldOutsideText(auditId)
+            ? progress with
+            {
+                Text = "Running",
+            }
+            : progress;
 
     // Output that an API key fetches later taints the key just as if it had waited for the result.
     private static void TaintApiKey(Caller caller, KeyTurns turns)

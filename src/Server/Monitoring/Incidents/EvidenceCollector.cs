@@ -53,6 +53,7 @@ internal sealed class EvidenceCollector(EventLog events, MetricHistory history, 
                     Target = context.Target == MaintenanceWindow.WholeCluster ? null : context.Target,
                     From = at - LookbackWindow,
                     Limit = 50,
+                    Audience = EventAudience.Everyone,
                 },
                 cancellationToken
             );

@@ -129,7 +129,15 @@ internal static class IncidentsApi
             return IncidentNotFound();
         }
 
-        var page = await events.ReadAsync(new() { Correlation = id, Limit = MaxEvents }, cancellationToken);
+        var page = await events.ReadAsync(
+            new()
+            {
+                Correlation = id,
+                Limit = MaxEvents,
+                Audience = EventAudience.Everyone,
+            },
+            cancellationToken
+        );
         // The response contains the current incident, so the events omit their copies of it.
         return TypedResults.Ok(
             new IncidentDetails(incident, [.. page.Items.Reverse().Select(r => EventView.From(r) with { Data = null })])

@@ -1,4 +1,5 @@
 using System.Globalization;
+using System.Security.Claims;
 using System.Text.Json;
 using Jarvis.Proxmox.Wire;
 using Jarvis.Server.Clusters.State;
@@ -107,6 +108,7 @@ internal static class GuestDetailApi
         int vmid,
         LiveClusters clusters,
         LookupService lookupService,
+        ClaimsPrincipal user,
         CancellationToken cancellationToken
     )
     {
@@ -116,17 +118,16 @@ internal static class GuestDetailApi
         }
 
         var type = LookupService.GetApiGuestType(guest);
-        return LookupApi.ToHttpResult(
-            await lookupService.QueryAsync(
-                cluster!,
-                $"pending config {vmid}",
-                ConfigCacheDuration,
-                1,
-                async client =>
-                    ToPendingConfig(await client.GetPendingAsync(guest.Node, type, vmid, CancellationToken.None)),
-                cancellationToken
-            )
+        var result = await lookupService.QueryAsync(
+            cluster!,
+            $"pending config {vmid}",
+            ConfigCacheDuration,
+            1,
+            async client =>
+                ToPendingConfig(await client.GetPendingAsync(guest.Node, type, vmid, CancellationToken.None)),
+            cancellationToken
         );
+        return LookupApi.ToHttpResult(LookupRedaction.Apply(result, user));
     }
 
     /// <summary>Returns null if the list is invalid or too long.</summary>

@@ -1,0 +1,71 @@
+using System.Security.Claims;
+using System.Text.RegularExpressions;
+
+namespace Jarvis.Server.Events;
+
+/// <summary>Decides which events a reader sees. Every path that returns events to a user or a key applies it.</summary>
+/// <param name="User">The signed-in user, who sees the events of their own account. Null for an API key.</param>
+/// <param name="IsOperator">Whether the reader has at least the operator role.</param>
+/// <param name="IsAdmin">Whether the reader is an administrator.</param>
+public sealed partial record EventAudience(string? User, bool IsOperator, bool IsAdmin)
+{
+    /// <summary>The families of events that contain sign-ins, client addresses, accounts or credentials.</summary>
+    private static readonly string[] AdminFamilies =
+    [
+        "auth",
+        "key",
+        "mfa",
+        "oauth",
+        "oidc",
+        "password",
+        "secrets",
+        "session",
+        "terminal",
+        "user",
+        "wall",
+    ];
+
+    private static readonly string[] OperatorAndAdminFamilies = [.. AdminFamilies, "spend"];
+
+    /// <summary>The audience of text that all viewers can read, such as an incident's evidence.</summary>
+    public static EventAudience Everyone { get; } = new(null, IsOperator: false, IsAdmin: false);
+
+    /// <summary>The first parts of the event types that are hidden, unless the user is the event's actor.</summary>
+    internal IReadOnlyList<string> HiddenFamilies =>
+        this switch
+        {
+            { IsAdmin: true } => [],
+            { IsOperator: true } => AdminFamilies,
+            _ => OperatorAndAdminFamilies,
+        };
+
+    public static EventAudience From(ClaimsPrincipal? principal) =>
+        principal is null
+            ? Everyone
+            : new(
+                principal.Identity?.Name,
+                principal.IsInRole("operator") || principal.IsInRole("admin"),
+                principal.IsInRole("admin")
+            );
+
+    /// <summary>Returns the event as this audience may see it, or null if it is hidden.</summary>
+    public EventRow? Filter(EventRow row)
+    {
+        var family = row.Event.Type.Split('.', 2)[0];
+        if (HiddenFamilies.Contains(family, StringComparer.Ordinal) && (User is null || row.Event.Actor != User))
+        {
+            return null;
+        }
+
+        // Operators see the names of keys anyway, in the requests that they approve.
+        return !IsOperator && family is "approval" or "run" or "safety"
+            ? row with
+            {
+                Event = row.Event with { Summary = KeyActor().Replace(row.Event.Summary, "a program") },
+            }
+            : row;
+    }
+
+    [GeneratedRegex(@"\b(?:key|mcp):\S+")]
+    private static partial Regex KeyActor();
+}
