@@ -62,7 +62,7 @@ internal sealed class McpResources(
     )
     {
         var client = MarkUntrusted(request, "events");
-        var audience = new EventAudience(null, IsOperator: client.Role >= Role.Operator, IsAdmin: false);
+        var audience = new EventAudience(null, IsOperator: client.Role >= Safety.Role.Operator, IsAdmin: false);
         var page = await events.ReadAsync(new EventQuery { Limit = 100, Audience = audience }, cancellationToken);
         var view = EventPageView.From(page);
         // The correlation id of an approval event is the approval id, which is only for the web UI.
