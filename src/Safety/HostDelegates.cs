@@ -75,6 +75,7 @@ public enum NoticeKind
     Unrecorded,
     StoreLost,
     StoreBack,
+    RequestLimitReached,
 }
 
 public sealed record Notice(NoticeKind Kind, string? Id, string Text);

@@ -1,4 +1,5 @@
 using System.Globalization;
+using System.Text.Json.Serialization;
 
 namespace Jarvis.Safety;
 
@@ -6,6 +7,7 @@ namespace Jarvis.Safety;
 /// The safety rules that administrators set at run time. Its protections add to those in the configuration, and its
 /// limits replace the configured ones.
 /// </summary>
+[JsonUnmappedMemberHandling(JsonUnmappedMemberHandling.Disallow)]
 public sealed record Policy
 {
     private const int MaxRules = 200;
@@ -22,7 +24,7 @@ public sealed record Policy
     /// <summary>Maximum writes per hour by all runbooks for one incident.</summary>
     public required int WritesPerIncident { get; init; }
 
-    /// <summary>Maximum approval requests per minute for each caller.</summary>
+    /// <summary>Maximum approval requests per minute for each user or API key, on all channels together.</summary>
     public required int RequestsPerMinute { get; init; }
 
     /// <summary>Minutes until an approval request expires.</summary>

@@ -1,4 +1,5 @@
 using System.ComponentModel.DataAnnotations;
+using System.Text.Json.Serialization;
 using Jarvis.Server.Platform.Http;
 using Microsoft.AspNetCore.Http.HttpResults;
 using Microsoft.AspNetCore.Mvc;
@@ -133,6 +134,7 @@ internal static class UsersApi
         };
 }
 
+[JsonUnmappedMemberHandling(JsonUnmappedMemberHandling.Disallow)]
 public sealed record CreateUserRequest
 {
     internal const string RolePattern = "device|viewer|operator|admin";
@@ -158,6 +160,7 @@ public sealed record CreateUserRequest
     public AccessScope? Scope { get; init; }
 }
 
+[JsonUnmappedMemberHandling(JsonUnmappedMemberHandling.Disallow)]
 public sealed record UpdateUserRequest
 {
     [RegularExpression(CreateUserRequest.RolePattern, ErrorMessage = CreateUserRequest.RoleMessage)]

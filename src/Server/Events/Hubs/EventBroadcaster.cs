@@ -108,12 +108,13 @@ internal sealed partial class EventBroadcaster(
     private async Task PumpAsync(Channel<EventRow> queue, HubCallerContext context)
     {
         var client = hub.Clients.Client(context.ConnectionId);
+        var audience = EventAudience.From(context.User);
         try
         {
             await foreach (var row in queue.Reader.ReadAllAsync(context.ConnectionAborted))
             {
                 // This loop runs in the scope of the connection's user.
-                if (events.Visibility.Filter(row) is { } visible)
+                if (events.Visibility.Filter(row) is { } inScope && audience.Filter(inScope) is { } visible)
                 {
                     await client.Happened(EventView.From(visible));
                 }

@@ -41,16 +41,20 @@ internal sealed class EventsHub(EventBroadcaster broadcaster, EventLog events) :
 
         try
         {
-            var rows = await events.ReadAfterAsync(Math.Max(0, eventId), MaxRows, Context.ConnectionAborted);
-            var visible = rows.Select(events.Visibility.Filter).OfType<EventRow>().ToList();
-            // The client continues after the last event that it received, so it must receive one to make progress.
-            while (visible.Count == 0 && rows.Count == MaxRows)
+            var audience = EventAudience.From(Context.User);
+            var after = Math.Max(0, eventId);
+            while (true)
             {
-                rows = await events.ReadAfterAsync(rows[^1].Id, MaxRows, Context.ConnectionAborted);
-                visible.AddRange(rows.Select(events.Visibility.Filter).OfType<EventRow>());
-            }
+                var rows = await events.ReadAfterAsync(after, MaxRows, Context.ConnectionAborted);
+                var visible = rows.Select(events.Visibility.Filter).OfType<EventRow>().Select(audience.Filter).OfType<EventRow>().Select(EventView.From).ToList();
+                // The client resumes from the last event it received, so it cannot pass a page of hidden events.
+                if (visible.Count > 0 || rows.Count < MaxRows)
+                {
+                    return new(visible, rows.Count == MaxRows);
+                }
 
-            return new([.. visible.Select(EventView.From)], rows.Count == MaxRows);
+                after = rows[^1].Id;
+            }
         }
         catch (EventLogUnavailableException unavailable)
         {
