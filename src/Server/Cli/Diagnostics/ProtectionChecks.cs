@@ -5,6 +5,7 @@ using Jarvis.Server.Clusters.State;
 using Jarvis.Server.Gate;
 using Jarvis.Server.Gate.Targets;
 using Jarvis.Server.Platform.Persistence;
+using Jarvis.Server.Platform.Secrets;
 
 namespace Jarvis.Server.Cli.Diagnostics;
 
@@ -25,7 +26,7 @@ internal static class ProtectionChecks
         }
 
         var clusters = configuration.GetSection("Clusters").Get<List<ClusterOptions>>() ?? [];
-        var skippedClusters = AddStoredClusters(clusters, data);
+        var skippedClusters = AddStoredClusters(clusters, configuration, data);
         if (clusters.Count + skippedClusters.Count == 0)
         {
             return [];
@@ -64,7 +65,11 @@ internal static class ProtectionChecks
 
     /// <summary>Adds the clusters from the database and removes the paused ones.</summary>
     /// <returns>The keys of the clusters that are not queried: paused, simulated or damaged ones.</returns>
-    private static List<string> AddStoredClusters(List<ClusterOptions> clusters, DataFolder data)
+    private static List<string> AddStoredClusters(
+        List<ClusterOptions> clusters,
+        IConfiguration configuration,
+        DataFolder data
+    )
     {
         var skipped = new List<string>();
         try
@@ -74,7 +79,7 @@ internal static class ProtectionChecks
             {
                 if (stored is { Scenario: null, LoadError: null })
                 {
-                    clusters.Add(stored.ToOptions(new(data)));
+                    clusters.Add(stored.ToOptions(new(SecretProtector.FromConfiguration(configuration))));
                 }
                 else
                 {

@@ -45,6 +45,7 @@ public sealed class DataCompatibilityTests : IDisposable
     private async Task VerifyAsync(ReleasedData data)
     {
         var expected = data.ReadExpected();
+        var secrets = new StoredSecrets(DataFolder, expected);
         var time = new TestClock(expected["now"]!.GetValue<DateTimeOffset>());
         var mockAddress = new Uri($"{expected["mockAddress"]}");
         await using var mock = await RecordingService.StartAsync(
@@ -102,6 +103,7 @@ public sealed class DataCompatibilityTests : IDisposable
         await VerifyFilesAsync(expected, admin);
         await VerifyFindingAsync(expected["finding"]!, admin);
         await VerifyHashChainsAsync(expected, admin);
+        await secrets.AssertHiddenAsync(server.Log);
     }
 
     private static async Task VerifyRecordsAsync(JsonNode expected, Dictionary<string, JsonClient> users)
@@ -239,7 +241,7 @@ public sealed class DataCompatibilityTests : IDisposable
         var tls = Path.Combine(DataFolder, "tls");
         using var authority = X509CertificateLoader.LoadCertificateFromFile(Path.Combine(tls, "ca.pem"));
         var clock = new FakeTimeProvider(new DateTimeOffset(authority.NotBefore.ToUniversalTime()).AddDays(2));
-        using var issued = new LocalCertificateAuthority(tls, clock).GetOrCreateCertificate(["renamed.example"]);
+        using var issued = new LocalCertificateAuthority(tls, new(DataFolder), clock).GetOrCreateCertificate(["renamed.example"]);
         Assert.Equal(authority.Subject, issued.Leaf.Issuer);
 
         foreach (var (name, hash) in expected["files"]!.AsObject())
