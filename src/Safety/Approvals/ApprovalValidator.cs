@@ -45,7 +45,7 @@ internal sealed class ApprovalValidator(KernelContext context, CallAuthorizer au
             _ => new(VerdictCode.DenyReplay, "The approval has already been used."),
         };
 
-    /// <summary>Checks the kill switch, the two-person rule, the reviewed plan and the keyword.</summary>
+    /// <summary>Checks the kill switch, the two-person rule, the reviewed plan, and the keyword or passkey.</summary>
     public Verdict? CheckCanApprove(
         SafetyTransaction transaction,
         Approval approval,
@@ -72,6 +72,14 @@ internal sealed class ApprovalValidator(KernelContext context, CallAuthorizer au
         if (!approval.KeywordRequired)
         {
             return null;
+        }
+
+        // Clearing the keyword turns ORANGE calls off, also for passkeys.
+        if (approve.Passkey is { } passkey && transaction.Settings.IsKeywordSet)
+        {
+            return passkey == new PasskeyProof(by.Person!, approval.Id, approval.Seen)
+                ? null
+                : new(VerdictCode.NeedsFactor, "The passkey was verified for another user, request or plan.");
         }
 
         return transaction.Settings.CheckKeyword(approve.Keyword, now) switch

@@ -246,7 +246,8 @@ public sealed class Approvals
                 );
             }
 
-            AppendAudit(transaction, auditId, by, id, approval!.Tool, approved ? "APPROVED" : "DENIED", reason);
+            var auditReason = decision is Decision.Approve { Passkey: not null } ? "confirmed with a passkey" : reason;
+            AppendAudit(transaction, auditId, by, id, approval!.Tool, approved ? "APPROVED" : "DENIED", auditReason);
             var reasonSuffix = reason is null ? "" : $": {reason}";
             var result = approved
                 ? Success("Approved.")

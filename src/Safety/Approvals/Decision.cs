@@ -21,6 +21,9 @@ public abstract record Decision
         bool AnswerAtOnce = false
     ) : Decision
     {
+        /// <summary>A verified passkey, in place of the keyword.</summary>
+        public PasskeyProof? Passkey { get; init; }
+
         public override string ToString() => nameof(Approve);
     }
 

@@ -2,6 +2,7 @@ using System.ComponentModel.DataAnnotations;
 using System.Globalization;
 using System.Text.Json.Serialization;
 using Jarvis.Server.Auth.Accounts;
+using Jarvis.Server.Auth.SecondFactors;
 using Jarvis.Server.Auth.Sessions;
 using Jarvis.Server.Auth.WallDisplays;
 using Jarvis.Server.Platform.Http;
@@ -25,7 +26,7 @@ internal static class AuthApi
             .ProducesProblem(409)
             .ProducesProblem(429);
         auth.MapPost("/refresh", RefreshAsync).AllowAnonymous().ProducesProblem(401);
-        auth.MapPost("/logout", LogoutAsync).AllowAnonymous();
+        auth.MapPost("/logout", LogoutAsync).AllowAnonymous().WithMetadata(new AllowBeforeEnrollmentMetadata());
         auth.MapPost("/wall", WallAsync)
             .AllowAnonymous()
             .AddEndpointFilter(DatabaseErrorFilter.InvokeAsync)
@@ -55,7 +56,8 @@ internal static class AuthApi
     )
     {
         var client = GetClientInfo(context, cookieService, cookies, Account.NormalizeName(request.User));
-        var result = await inService.SignInAsync(request.User, request.Password, client, cancellationToken);
+        var secondFactor = new SecondFactorInput(request.Code, request.Passkey, RelyingParty.From(context.Request));
+        var result = await inService.SignInAsync(request.User, request.Password, secondFactor, client, cancellationToken);
         if (result is not SignInOutcome.Success(var session))
         {
             return Problem(
@@ -186,6 +188,8 @@ internal static class AuthApi
         {
             case SignInOutcome.Throttled(var wait):
                 return Throttled(context, wait);
+            case SignInOutcome.SecondFactorFailed(var secondFactor):
+                return SecondFactorProblems.ForSignIn(context, secondFactor);
             case SignInOutcome.Busy:
                 context.Response.Headers.RetryAfter = "2";
                 return Problem(429, "LOGIN_BUSY", "Too many concurrent sign-ins", "Try again in 2 s.");
@@ -327,6 +331,16 @@ public sealed record LoginRequest
 
     [Required, StringLength(MaxPasswordLength, MinimumLength = 1)]
     public required string Password { get; init; }
+
+    /// <summary>A code from the authenticator app or a recovery code, if the account has a second factor.</summary>
+    [StringLength(64)]
+    public string? Code { get; init; }
+
+    /// <summary>The response to the passkey challenge that a previous attempt returned.</summary>
+    public PasskeyResponse? Passkey { get; init; }
+
+    // Records print their members by default, and the password must never be logged.
+    public override string ToString() => nameof(LoginRequest);
 }
 
 public sealed record WallSignInRequest
@@ -382,6 +396,9 @@ public sealed record SignInResponse(
     /// <summary>The part of the infrastructure that the account can access, or null for all of it.</summary>
     public AccessScope? Scope { get; init; }
 
+    /// <summary>True if the session can do nothing but add the second factor that its role requires.</summary>
+    public bool EnrollmentRequired { get; init; }
+
     internal static SignInResponse For(ActiveSession session, SessionService sessionService) =>
         new(
             sessionService.CreateAccessToken(session),
@@ -393,6 +410,7 @@ public sealed record SignInResponse(
         )
         {
             Scope = session.Scope,
+            EnrollmentRequired = session.EnrollmentRequired is true,
         };
 }
 

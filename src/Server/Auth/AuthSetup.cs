@@ -1,5 +1,6 @@
 using Jarvis.Server.Auth.Accounts;
 using Jarvis.Server.Auth.ApiKeys;
+using Jarvis.Server.Auth.SecondFactors;
 using Jarvis.Server.Auth.Sessions;
 using Jarvis.Server.Auth.WallDisplays;
 using Jarvis.Server.Platform.Persistence;
@@ -53,6 +54,7 @@ public static class AuthSetup
             .AddSingleton<ApiKeyService>()
             .AddSingleton<ReauthenticationService>();
         services.AddSingleton<LoginThrottle>().AddSingleton<DeviceCookieService>().AddSingleton<SignInService>();
+        services.AddSecondFactors();
         services.AddSingleton(_ => new OperatorConsole(Console.Out)).AddSingleton<EmergencyCode>();
         services.Configure<PasswordHasherOptions>(o => o.IterationCount = PasswordIterations);
         services.TryAddSingleton<IPasswordHasher<Account>, PasswordHasher<Account>>();
@@ -106,6 +108,8 @@ public static class AuthSetup
     {
         app.MapAuthApi();
         app.MapSessionsApi();
+        app.MapSecondFactorsApi();
+        app.MapSecondFactorPolicyApi();
         app.MapUsersApi();
         app.MapWallTokensApi();
         return app;

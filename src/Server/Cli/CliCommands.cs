@@ -133,6 +133,14 @@ internal static class CliCommands
             0,
             ResetPasswordCommand.RunAsync
         ),
+        new(
+            "admin reset-factors",
+            " [options]",
+            "Removes an account's passkeys, authenticator app and recovery codes, and ends its sessions.",
+            [("--user=", "the account (default admin)"), DataOption],
+            0,
+            ResetFactorsCommand.RunAsync
+        ),
     ];
 
     public static string Version => typeof(CliCommands).Assembly.GetName().Version!.ToString(3);

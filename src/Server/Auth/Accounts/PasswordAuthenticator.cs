@@ -1,5 +1,6 @@
 using System.Data.Common;
 using System.Threading.RateLimiting;
+using Jarvis.Server.Auth.SecondFactors;
 using Jarvis.Server.Auth.Sessions;
 using Jarvis.Server.Events;
 using Microsoft.AspNetCore.Identity;
@@ -11,6 +12,7 @@ public sealed partial class PasswordAuthenticator(
     AccountStore store,
     AdminPasswordFile admin,
     EmergencyCode emergencyCode,
+    EmergencySignInGuard emergencyGuard,
     SessionService sessionService,
     IPasswordHasher<Account> hasher,
     EventLog events,
@@ -90,7 +92,7 @@ public sealed partial class PasswordAuthenticator(
     /// <summary>Prints an emergency sign-in code if there is no other way to sign in.</summary>
     public void PrepareForEmergency()
     {
-        if (store.DatabaseError is not null && admin.Read().Password is null)
+        if (store.DatabaseError is not null && (admin.Read().Password is null || emergencyGuard.RequiresConsoleCode))
         {
             emergencyCode.PrintIfNeeded();
         }
@@ -282,7 +284,7 @@ public sealed partial class PasswordAuthenticator(
 
     private PasswordCheckResult CheckEmergencySignIn(string name, string password)
     {
-        if (admin.ReadText().Password is not { } expected)
+        if (emergencyGuard.RequiresConsoleCode || admin.ReadText().Password is not { } expected)
         {
             if (name == admin.User && emergencyCode.TryConsume(password))
             {

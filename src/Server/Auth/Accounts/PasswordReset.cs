@@ -13,6 +13,9 @@ internal static class PasswordReset
     /// <summary>A file that lists, one per line, the accounts whose sessions a running server must end.</summary>
     public const string SignalFileName = "end-sessions";
 
+    /// <summary>Follows a name in the signal file if the second factors were reset, rather than the password.</summary>
+    public const string SecondFactorsSuffix = " second-factors";
+
     /// <returns>False if the account does not exist, in which case nothing is changed.</returns>
     /// <exception cref="DbException">The database is unavailable.</exception>
     public static bool Apply(DataFolder folder, string user, string password, TimeProvider time)
@@ -85,7 +88,7 @@ internal static class PasswordReset
         return true;
     }
 
-    private static IDisposable? TryLockFolder(DataFolder folder)
+    internal static IDisposable? TryLockFolder(DataFolder folder)
     {
         try
         {
@@ -98,7 +101,7 @@ internal static class PasswordReset
     }
 
     // The signal only speeds things up: within 30 seconds, a running server also ends sessions whose rows were deleted.
-    private static void TryNotifyServer(DataFolder folder, string user)
+    internal static void TryNotifyServer(DataFolder folder, string user)
     {
         var file = folder.File(SignalFileName);
         var temporaryFile = file + ".new";

@@ -1,12 +1,14 @@
 using Jarvis.Server.Auth.Sessions;
+using Jarvis.Server.Events;
 using Jarvis.Server.Platform.Persistence;
 
 namespace Jarvis.Server.Auth.Accounts;
 
-/// <summary>Ends the sessions of accounts whose password was reset from the command line.</summary>
+/// <summary>Ends the sessions of accounts whose password or second factors were reset from the command line.</summary>
 internal sealed partial class PasswordResetWatcher(
     DataFolder folder,
     SessionService sessionService,
+    EventLog events,
     ILogger<PasswordResetWatcher> log
 ) : BackgroundService
 {
@@ -34,9 +36,9 @@ internal sealed partial class PasswordResetWatcher(
         {
             var claimedFile = file + ".taken";
             File.Move(file, claimedFile, overwrite: true);
-            foreach (var user in await File.ReadAllLinesAsync(claimedFile, cancellationToken))
+            foreach (var line in await File.ReadAllLinesAsync(claimedFile, cancellationToken))
             {
-                await sessionService.EndAllForUserAsync(user, "the password was reset");
+                await EndSessionsAsync(line);
             }
 
             File.Delete(claimedFile);
@@ -45,6 +47,23 @@ internal sealed partial class PasswordResetWatcher(
         {
             LogNotRead(e.Message);
         }
+    }
+
+    private Task<int> EndSessionsAsync(string line)
+    {
+        if (!line.EndsWith(PasswordReset.SecondFactorsSuffix, StringComparison.Ordinal))
+        {
+            return sessionService.EndAllForUserAsync(line, "the password was reset");
+        }
+
+        var user = line[..^PasswordReset.SecondFactorsSuffix.Length];
+        events.PostUserEvent(
+            "mfa.reset",
+            Severity.Warning,
+            actor: null,
+            $"The second factors of {user} were reset from the command line"
+        );
+        return sessionService.EndAllForUserAsync(user, "the account's second factors were reset");
     }
 
     [LoggerMessage(

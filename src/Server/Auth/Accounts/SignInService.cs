@@ -1,3 +1,4 @@
+using Jarvis.Server.Auth.SecondFactors;
 using Jarvis.Server.Auth.Sessions;
 using Jarvis.Server.Events;
 
@@ -6,6 +7,8 @@ namespace Jarvis.Server.Auth.Accounts;
 /// <summary>Handles sign-in, re-authentication, password changes, token refresh and sign-out.</summary>
 public sealed partial class SignInService(
     PasswordAuthenticator authenticator,
+    SecondFactorVerifier secondFactors,
+    EnrollmentRequirement enrollment,
     UserService userService,
     SessionService sessionService,
     LoginThrottle throttle,
@@ -13,9 +16,17 @@ public sealed partial class SignInService(
     ILogger<SignInService> log
 )
 {
+    public Task<SignInOutcome> SignInAsync(
+        string user,
+        string password,
+        SignInClient client,
+        CancellationToken cancellationToken
+    ) => SignInAsync(user, password, secondFactor: null, client, cancellationToken);
+
     public async Task<SignInOutcome> SignInAsync(
         string user,
         string password,
+        SecondFactorInput? secondFactor,
         SignInClient client,
         CancellationToken cancellationToken
     )
@@ -29,8 +40,7 @@ public sealed partial class SignInService(
         switch (await authenticator.CheckAsync(name, password, cancellationToken))
         {
             case PasswordCheckResult.Success success:
-                throttle.Succeeded(name, client);
-                return await StartSessionAsync(success, client, cancellationToken);
+                return await CheckSecondFactorAsync(success, secondFactor, client, cancellationToken);
             case PasswordCheckResult.NoAccountsExist(var instructions):
                 throttle.CancelAttempt(name, client);
                 return new SignInOutcome.NoAccountsExist(instructions);
@@ -150,6 +160,11 @@ public sealed partial class SignInService(
     )
     {
         var result = await sessionService.RenewAsync(refreshToken, cancellationToken);
+        if (result is RefreshResult.Renewed(var session))
+        {
+            await enrollment.EvaluateAsync(session, CancellationToken.None);
+        }
+
         if (result is RefreshResult.Reused(var user))
         {
             events.PostUserEvent(
@@ -187,8 +202,45 @@ public sealed partial class SignInService(
         events.PostUserEvent("session.ended", Severity.Info, active.User, $"{active.User} signed out");
     }
 
+    private async Task<SignInOutcome> CheckSecondFactorAsync(
+        PasswordCheckResult.Success verified,
+        SecondFactorInput? input,
+        SignInClient client,
+        CancellationToken cancellationToken
+    )
+    {
+        var result = verified.Emergency
+            ? new SecondFactorResult.NotEnrolled()
+            : await secondFactors.VerifyAsync(verified.User, input, cancellationToken);
+        switch (result)
+        {
+            case SecondFactorResult.NotEnrolled or SecondFactorResult.Verified:
+                throttle.Succeeded(verified.User, client);
+                return await StartSessionAsync(
+                    verified,
+                    result as SecondFactorResult.Verified,
+                    client,
+                    cancellationToken
+                );
+            case SecondFactorResult.Refused:
+                LogRefused(verified.User, client.Address);
+                events.PostUserEvent(
+                    "mfa.refused",
+                    Severity.Warning,
+                    verified.User,
+                    $"Failed sign-in as {verified.User} from {client.Address}: correct password, incorrect second factor"
+                );
+                return new SignInOutcome.SecondFactorFailed(result);
+            default:
+                // The password alone must not clear earlier failures.
+                throttle.CancelAttempt(verified.User, client);
+                return new SignInOutcome.SecondFactorFailed(result);
+        }
+    }
+
     private async Task<SignInOutcome> StartSessionAsync(
         PasswordCheckResult.Success verified,
+        SecondFactorResult.Verified? secondFactor,
         SignInClient client,
         CancellationToken cancellationToken
     )
@@ -206,6 +258,29 @@ public sealed partial class SignInService(
             return new SignInOutcome.InvalidCredentials();
         }
 
+        // Adding the first factor ends the account's other sessions, but may have missed this one.
+        if (
+            secondFactor is null
+            && !verified.Emergency
+            && await secondFactors.VerifyAsync(verified.User, input: null, CancellationToken.None)
+                is SecondFactorResult.Missing
+        )
+        {
+            await sessionService.EndAsync(session.Id, "a second factor was added during sign-in");
+            return new SignInOutcome.InvalidCredentials();
+        }
+
+        await enrollment.EvaluateAsync(session, CancellationToken.None);
+        if (secondFactor is { UsedRecoveryCode: true })
+        {
+            events.PostUserEvent(
+                "mfa.recovery-code-used",
+                Severity.Warning,
+                verified.User,
+                $"{verified.User} used {secondFactor.Method} from {client.Address}"
+            );
+        }
+
         if (verified.Emergency)
         {
             LogEmergencySignIn(verified.User, client.Address);
@@ -221,6 +296,7 @@ public sealed partial class SignInService(
             verified.User,
             $"{verified.User} signed in from "
                 + $"{client.Address}{(verified.Emergency ? " using emergency sign-in, because the database is unavailable" : "")}"
+                + (secondFactor is null ? "" : $" with {secondFactor.Method}")
         );
         return new SignInOutcome.Success(session);
     }
@@ -248,6 +324,9 @@ public abstract record SignInOutcome
     public sealed record InvalidCredentials : SignInOutcome;
 
     public sealed record Throttled(TimeSpan RetryAfter) : SignInOutcome;
+
+    /// <summary>The password is correct, but the second factor is missing or was not accepted.</summary>
+    public sealed record SecondFactorFailed(SecondFactorResult Result) : SignInOutcome;
 
     public sealed record Busy : SignInOutcome;
 

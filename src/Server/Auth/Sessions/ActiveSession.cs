@@ -51,6 +51,9 @@ public sealed class ActiveSession : IDisposable
     /// </summary>
     public CancellationToken Ended { get; }
 
+    /// <summary>Whether the session can only add a required second factor. Null until it has been evaluated.</summary>
+    internal bool? EnrollmentRequired { get; set; }
+
     internal StoredSession Row { get; set; }
 
     internal CurrentUser ToCurrentUser() => new(User, Role, Id, IsWall) { Scope = Scope };

@@ -1,4 +1,5 @@
 using System.Text.Encodings.Web;
+using Jarvis.Server.Auth.SecondFactors;
 using Microsoft.AspNetCore.Authentication;
 using Microsoft.Extensions.Options;
 
@@ -12,6 +13,7 @@ public sealed class SessionAuthenticationHandler(
     SessionService sessionService,
     AuthCookies cookies,
     SignedUrlService signedUrls,
+    EnrollmentRequirement enrollment,
     TimeProvider time,
     IOptionsMonitor<AuthenticationSchemeOptions> options,
     ILoggerFactory logger,
@@ -19,6 +21,9 @@ public sealed class SessionAuthenticationHandler(
 ) : AuthenticationHandler<AuthenticationSchemeOptions>(options, logger, encoder)
 {
     public new const string Scheme = "Session";
+
+    // The response for a valid session that cannot use this endpoint. Each request has its own handler.
+    private IResult? _refusal;
 
     protected override async Task<AuthenticateResult> HandleAuthenticateAsync()
     {
@@ -48,11 +53,26 @@ public sealed class SessionAuthenticationHandler(
         }
 
         session.MarkSeen(time.GetUtcNow());
+        // A session that must enroll gets no principal, so it has no rights on anonymous endpoints either.
+        if (
+            Context.GetEndpoint()?.Metadata.GetMetadata<AllowBeforeEnrollmentMetadata>() is null
+            && await enrollment.EvaluateAsync(session, cancellationToken) is var mustEnroll and not false
+        )
+        {
+            _refusal = mustEnroll is null ? DatabaseErrorFilter.Problem() : SecondFactorProblems.EnrollmentRequired();
+            return AuthenticateResult.NoResult();
+        }
+
         return AuthenticateResult.Success(new(session.ToCurrentUser().ToPrincipal(), Scheme));
     }
 
     protected override Task HandleChallengeAsync(AuthenticationProperties properties)
     {
+        if (_refusal is not null)
+        {
+            return _refusal.ExecuteAsync(Context);
+        }
+
         Response.StatusCode = StatusCodes.Status401Unauthorized;
         Response.Headers.WWWAuthenticate = "Bearer";
         return Task.CompletedTask;

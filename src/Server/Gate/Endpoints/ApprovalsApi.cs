@@ -1,6 +1,7 @@
 using System.Text;
 using Jarvis.Safety;
 using Jarvis.Server.Auth;
+using Jarvis.Server.Auth.SecondFactors;
 using Jarvis.Server.Platform.Http;
 using Microsoft.AspNetCore.Http.HttpResults;
 
@@ -21,6 +22,12 @@ internal static class ApprovalsApi
             .MapGet("", List)
             .WithSummary("Calls and proposed fixes that await approval; with all=true, also past requests.");
         approvals.MapGet("/{id}", Get).ProducesProblem(404).WithSummary("Returns a pending or past approval request.");
+        approvals
+            .MapPost("/{id:maxlength(128)}/passkey-challenge", CreatePasskeyChallengeAsync)
+            .AddEndpointFilter(DatabaseErrorFilter.InvokeAsync)
+            .ProducesProblem(403)
+            .ProducesProblem(409)
+            .WithSummary("Creates a passkey challenge that can approve only this request, with this plan.");
         approvals
             .MapPost("/{id}/decide", DecideAsync)
             .ProducesProblem(400)
@@ -67,6 +74,18 @@ internal static class ApprovalsApi
             : ApiError.NotFound("APPROVAL_UNKNOWN", "The approval request was not found.").ToProblem();
     }
 
+    private static async Task<Results<Ok<PasskeyChallenge>, ProblemHttpResult>> CreatePasskeyChallengeAsync(
+        string id,
+        PasskeyApprovalRequest request,
+        HttpRequest http,
+        PasskeyApprovalService passkeys,
+        CurrentUser user,
+        CancellationToken cancellationToken
+    ) =>
+        SecondFactorsApi.ToResult(
+            await passkeys.CreateChallengeAsync(user, id, request.Seen, RelyingParty.From(http), cancellationToken)
+        );
+
     private static async Task<
         Results<Ok<ToolCallResponse>, Accepted<ToolCallResponse>, ProblemHttpResult, NoContent>
     > DecideAsync(
@@ -75,6 +94,7 @@ internal static class ApprovalsApi
         HttpRequest http,
         SafetyKernel kernel,
         FixApprovals fixes,
+        PasskeyApprovalService passkeys,
         CurrentUser user,
         CancellationToken cancellationToken
     )
@@ -104,6 +124,23 @@ internal static class ApprovalsApi
             );
         }
 
+        if (request.Passkey is { } passkey)
+        {
+            if (decision is not Decision.Approve { Keyword: null, Seen: { } seen })
+            {
+                return VerdictResults.Problem(
+                    new(VerdictCode.DenyArgs, "passkey needs the decision approve with seen, and no keyword or args."),
+                    null
+                );
+            }
+
+            var party = RelyingParty.From(http);
+            if (await passkeys.VerifyAsync(user, id, seen, passkey, party, cancellationToken) is { } refusal)
+            {
+                return refusal.ToProblem();
+            }
+        }
+
         if (fixes.Find(id) is { } fix)
         {
             var bound = await fixes.BindAsync(fix, decision, user.Name, cancellationToken);
@@ -119,6 +156,12 @@ internal static class ApprovalsApi
 
             id = boundDecision.ApprovalId;
             decision = boundDecision.Decision;
+        }
+
+        // A proposed fix gets its real ID and digest above, and the digest only if the plan is unchanged.
+        if (request.Passkey is not null && decision is Decision.Approve approve)
+        {
+            decision = approve with { Passkey = new(user.Name, id, approve.Seen!) };
         }
 
         var outcome = await kernel.Approvals.DecideAsync(

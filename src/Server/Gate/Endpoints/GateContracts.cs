@@ -1,6 +1,7 @@
 using System.Text.Json;
 using System.Text.Json.Serialization;
 using Jarvis.Safety;
+using Jarvis.Server.Auth.SecondFactors;
 
 namespace Jarvis.Server.Gate.Endpoints;
 
@@ -185,6 +186,9 @@ public sealed record DecisionRequest
     /// <summary><c>approve</c> or <c>deny</c>.</summary>
     public required string Decision { get; init; }
     public string? Keyword { get; init; }
+
+    /// <summary>The response to this request's passkey challenge, instead of the keyword. Requires <c>seen</c>.</summary>
+    public PasskeyResponse? Passkey { get; init; }
     public string? Reason { get; init; }
 
     /// <summary>The digest of the plan that the user reviewed.</summary>

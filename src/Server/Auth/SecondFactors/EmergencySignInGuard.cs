@@ -1,0 +1,54 @@
+using Jarvis.Server.Auth.Accounts;
+using Jarvis.Server.Platform.Persistence;
+
+namespace Jarvis.Server.Auth.SecondFactors;
+
+/// <summary>
+/// Records outside the database that the administrator has a second factor. Otherwise the password alone would be
+/// enough for an emergency sign-in.
+/// </summary>
+public sealed partial class EmergencySignInGuard(
+    DataFolder folder,
+    AdminPasswordFile admin,
+    ILogger<EmergencySignInGuard> log
+)
+{
+    internal const string FileName = "admin-second-factor";
+
+    /// <summary>Whether the emergency sign-in needs the console code, even if there is a password file.</summary>
+    public bool RequiresConsoleCode => File.Exists(folder.File(FileName));
+
+    /// <summary>Called after each change and sign-in, so that the file also follows a restore or an offline reset.</summary>
+    internal void Update(string user, bool hasSecondFactor)
+    {
+        if (user != admin.User || hasSecondFactor == RequiresConsoleCode)
+        {
+            return;
+        }
+
+        try
+        {
+            if (hasSecondFactor)
+            {
+                var options = new FileStreamOptions { Mode = FileMode.Create, Access = FileAccess.Write };
+                if (!OperatingSystem.IsWindows())
+                {
+                    options.UnixCreateMode = UnixFileMode.UserRead | UnixFileMode.UserWrite;
+                }
+
+                using var file = new FileStream(folder.File(FileName), options);
+            }
+            else
+            {
+                File.Delete(folder.File(FileName));
+            }
+        }
+        catch (Exception e) when (e is IOException or UnauthorizedAccessException)
+        {
+            LogNotUpdated(FileName, e.Message);
+        }
+    }
+
+    [LoggerMessage(Level = LogLevel.Error, Message = "{File} in the data folder could not be updated: {Reason}")]
+    private partial void LogNotUpdated(string file, string reason);
+}

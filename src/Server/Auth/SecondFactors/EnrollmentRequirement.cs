@@ -1,0 +1,50 @@
+using System.Data.Common;
+using Jarvis.Server.Auth.Accounts;
+using Jarvis.Server.Auth.Sessions;
+
+namespace Jarvis.Server.Auth.SecondFactors;
+
+/// <summary>Restricts a session to enrollment while its role requires a second factor and the account has none.</summary>
+/// <remarks>
+/// The result is cached on the session. Each change that could restrict a session ends that session instead.
+/// </remarks>
+public sealed class EnrollmentRequirement(SecondFactorStore store, AccountStore accounts)
+{
+    /// <summary>Returns whether the session must enroll, or null if the database is unavailable.</summary>
+    internal async ValueTask<bool?> EvaluateAsync(ActiveSession session, CancellationToken cancellationToken)
+    {
+        if (session.IsWall || session.IsEmergency)
+        {
+            return false;
+        }
+
+        if (session.EnrollmentRequired is { } cached)
+        {
+            return cached;
+        }
+
+        try
+        {
+            var policy = await store.GetPolicyAsync(cancellationToken);
+            return session.EnrollmentRequired = await AppliesAsync(policy, session.User, session.Role, cancellationToken);
+        }
+        catch (DbException)
+        {
+            return null;
+        }
+    }
+
+    /// <summary>An account without a password signs in through its identity provider, which checks the factors.</summary>
+    internal async Task<bool> AppliesAsync(
+        SecondFactorPolicyEntity policy,
+        string user,
+        Role role,
+        CancellationToken cancellationToken
+    ) =>
+        policy.IsRequiredFor(role)
+        && await store.FindAsync(user, cancellationToken) is null
+        && await accounts.FindAccountAsync(user, cancellationToken) is not { PasswordHash: "" };
+}
+
+/// <summary>Marks an endpoint that a session can use before it has enrolled a required second factor.</summary>
+internal sealed class AllowBeforeEnrollmentMetadata;

@@ -1,0 +1,101 @@
+using System.Data.Common;
+using Jarvis.Server.Events;
+using Jarvis.Server.Platform.Http;
+
+namespace Jarvis.Server.Auth.SecondFactors;
+
+/// <summary>
+/// Verifies a passkey in place of the approval keyword. A challenge is valid once, in one session, for one approval
+/// request and the plan that the user reviewed.
+/// </summary>
+internal sealed class PasskeyApprovalService(SecondFactorStore store, PasskeyAuthenticator passkeys, EventLog events)
+{
+    private static ApiError NotAllowed =>
+        ApiError.Forbidden(
+            "PASSKEY_APPROVAL_OFF",
+            "Operators cannot approve with a passkey. Enter the approval keyword, or ask an administrator to allow it."
+        );
+
+    private static ApiError NoPasskey =>
+        ApiError.Conflict("NO_PASSKEY", "Your account has no passkey for this host name. Add one in Settings.");
+
+    public async Task<ApiResult<PasskeyChallenge>> CreateChallengeAsync(
+        CurrentUser user,
+        string approvalId,
+        string seen,
+        RelyingParty party,
+        CancellationToken cancellationToken
+    )
+    {
+        if (!await IsAllowedAsync(user, cancellationToken))
+        {
+            return NotAllowed;
+        }
+
+        var binding = ChallengeBinding.ForApproval(user, approvalId, seen);
+        if (
+            await store.FindAsync(user.Name, cancellationToken) is not { } account
+            || await passkeys.CreateChallengeAsync(account, binding, party) is not { } challenge
+        )
+        {
+            return NoPasskey;
+        }
+
+        return challenge;
+    }
+
+    /// <summary>Returns null if the passkey is valid for this request and plan.</summary>
+    public async Task<ApiError?> VerifyAsync(
+        CurrentUser user,
+        string approvalId,
+        string seen,
+        PasskeyResponse response,
+        RelyingParty party,
+        CancellationToken cancellationToken
+    )
+    {
+        AccountFactors? account;
+        try
+        {
+            if (!await IsAllowedAsync(user, cancellationToken))
+            {
+                return NotAllowed;
+            }
+
+            account = await store.FindAsync(user.Name, cancellationToken);
+        }
+        catch (DbException)
+        {
+            return ApiError.Unavailable(
+                "SECOND_FACTOR_UNAVAILABLE",
+                "Cannot check the passkey: the database is unavailable. Enter the approval keyword instead."
+            );
+        }
+
+        if (account is null)
+        {
+            return NoPasskey;
+        }
+
+        var binding = ChallengeBinding.ForApproval(user, approvalId, seen);
+        var result = await passkeys.VerifyAsync(account, binding, response, party, cancellationToken);
+        if (result is SecondFactorResult.Verified)
+        {
+            return null;
+        }
+
+        events.PostUserEvent(
+            "mfa.refused",
+            Severity.Warning,
+            user.Name,
+            $"The passkey of {user.Name} was refused for an approval"
+        );
+        return ApiError.Forbidden(
+            "SECOND_FACTOR_WRONG",
+            (result as SecondFactorResult.Refused)?.Reason ?? "The passkey was not accepted."
+        );
+    }
+
+    private async Task<bool> IsAllowedAsync(CurrentUser user, CancellationToken cancellationToken) =>
+        (await store.GetPolicyAsync(cancellationToken)).AllowsPasskeyApproval(user.Role);
+}

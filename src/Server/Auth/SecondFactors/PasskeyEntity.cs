@@ -1,0 +1,41 @@
+using Microsoft.EntityFrameworkCore;
+using Microsoft.EntityFrameworkCore.Metadata.Builders;
+
+namespace Jarvis.Server.Auth.SecondFactors;
+
+/// <summary>The public half of a WebAuthn credential.</summary>
+internal sealed class PasskeyEntity
+{
+    public required Guid Id { get; set; }
+    public required string UserName { get; set; }
+    public required string Name { get; set; }
+
+    /// <summary>The relying party ID. The passkey works only under this host name.</summary>
+    public required string Host { get; set; }
+    public required byte[] CredentialId { get; set; }
+    public required byte[] PublicKey { get; set; }
+    public required long SignCount { get; set; }
+
+    /// <summary>Hints for the browser, such as <c>usb</c>, separated by spaces.</summary>
+    public required string Transports { get; set; }
+    public required bool IsBackupEligible { get; set; }
+    public required DateTimeOffset CreatedAt { get; set; }
+    public DateTimeOffset? LastUsedAt { get; set; }
+
+    internal sealed class Configuration : IEntityTypeConfiguration<PasskeyEntity>
+    {
+        public void Configure(EntityTypeBuilder<PasskeyEntity> builder)
+        {
+            builder.ToTable("passkeys");
+            builder
+                .HasOne<SecondFactorEntity>()
+                .WithMany()
+                .HasForeignKey(e => e.UserName)
+                .OnDelete(DeleteBehavior.Cascade);
+            builder.HasIndex(e => e.UserName, "passkeys_by_user");
+            builder.HasIndex(e => e.CredentialId, "passkeys_by_credential").IsUnique();
+            builder.Property(e => e.Id).ValueGeneratedNever();
+            builder.Property(e => e.UserName).HasColumnName("user");
+        }
+    }
+}

@@ -1,0 +1,42 @@
+using Jarvis.Server.Auth.Accounts;
+using Microsoft.EntityFrameworkCore;
+using Microsoft.EntityFrameworkCore.Metadata.Builders;
+
+namespace Jarvis.Server.Auth.SecondFactors;
+
+/// <summary>The second-factor rules. The table has at most one row.</summary>
+internal sealed class SecondFactorPolicyEntity
+{
+    public const int SingleRowId = 1;
+
+    public int Id { get; set; } = SingleRowId;
+    public bool RequiredForViewers { get; set; }
+    public bool RequiredForOperators { get; set; }
+    public bool RequiredForAdmins { get; set; }
+    public bool OperatorPasskeyApproval { get; set; }
+
+    public bool IsRequiredFor(Role role) =>
+        role switch
+        {
+            Role.Viewer => RequiredForViewers,
+            Role.Operator => RequiredForOperators,
+            Role.Admin => RequiredForAdmins,
+            _ => false,
+        };
+
+    /// <summary>
+    /// An administrator can replace the approval keyword, so a passkey grants nothing new. An operator's passkey would
+    /// bypass a keyword that the operator was never given, so an administrator must allow it.
+    /// </summary>
+    public bool AllowsPasskeyApproval(Role role) =>
+        role is Role.Admin || (role is Role.Operator && OperatorPasskeyApproval);
+
+    internal sealed class Configuration : IEntityTypeConfiguration<SecondFactorPolicyEntity>
+    {
+        public void Configure(EntityTypeBuilder<SecondFactorPolicyEntity> builder)
+        {
+            builder.ToTable("second_factor_policy");
+            builder.Property(e => e.Id).ValueGeneratedNever();
+        }
+    }
+}

@@ -1,0 +1,85 @@
+using System.Data.Common;
+using Jarvis.Server.Platform.Secrets;
+
+namespace Jarvis.Server.Auth.SecondFactors;
+
+/// <summary>Checks the second factor of a sign-in whose password is correct.</summary>
+public sealed partial class SecondFactorVerifier(
+    SecondFactorStore store,
+    PasskeyAuthenticator passkeys,
+    SecretProtector protector,
+    EmergencySignInGuard emergencyGuard,
+    TimeProvider time,
+    ILogger<SecondFactorVerifier> log
+)
+{
+    internal async Task<SecondFactorResult> VerifyAsync(
+        string user,
+        SecondFactorInput? input,
+        CancellationToken cancellationToken
+    )
+    {
+        try
+        {
+            var account = await store.FindAsync(user, cancellationToken);
+            emergencyGuard.Update(user, account is not null);
+            if (account is null)
+            {
+                return new SecondFactorResult.NotEnrolled();
+            }
+
+            var binding = ChallengeBinding.ForSignIn(user);
+            if (input is { Passkey: { } response })
+            {
+                return await passkeys.VerifyAsync(account, binding, response, input.Party, cancellationToken);
+            }
+
+            if (input is { Code: { Length: > 0 } code })
+            {
+                return await store.UpdateAsync(user, row => VerifyCode(row, code), cancellationToken)
+                    ?? new SecondFactorResult.Refused("The account's second factors were reset. Sign in again.");
+            }
+
+            return new SecondFactorResult.Missing(
+                new(
+                    account.HasTotp,
+                    input is null ? null : await passkeys.CreateChallengeAsync(account, binding, input.Party),
+                    [.. account.Passkeys.Select(passkey => passkey.Host).Distinct(StringComparer.Ordinal)]
+                )
+            );
+        }
+        catch (DbException e)
+        {
+            LogNotChecked(user, e.Message);
+            return new SecondFactorResult.Unavailable("The database is unavailable. See the server log for the cause.");
+        }
+        catch (SecretUnavailableException e)
+        {
+            LogNotChecked(user, e.Message);
+            return new SecondFactorResult.Unavailable(
+                "The server cannot decrypt the authenticator app's secret. Use a passkey or a recovery code."
+            );
+        }
+    }
+
+    private SecondFactorResult VerifyCode(SecondFactorEntity row, string code)
+    {
+        if (row.TotpSecret is null || !TotpCodes.IsWellFormed(code))
+        {
+            return RecoveryCodes.Consume(row, code);
+        }
+
+        var secret = protector.Unprotect(TotpCodes.GetSecretPurpose(row.UserName), row.TotpSecret);
+        return TotpCodes.Verify(row, secret, code, time.GetUtcNow());
+    }
+
+    [LoggerMessage(Level = LogLevel.Error, Message = "The second factor of {User} could not be checked: {Reason}")]
+    private partial void LogNotChecked(string user, string reason);
+}
+
+/// <summary>The second factor that a sign-in request contains, if any.</summary>
+public sealed record SecondFactorInput(string? Code, PasskeyResponse? Passkey, RelyingParty Party)
+{
+    // Records print their members by default, and the code must never be logged.
+    public override string ToString() => nameof(SecondFactorInput);
+}

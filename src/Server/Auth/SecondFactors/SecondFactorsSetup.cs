@@ -1,0 +1,19 @@
+namespace Jarvis.Server.Auth.SecondFactors;
+
+internal static class SecondFactorsSetup
+{
+    public static IServiceCollection AddSecondFactors(this IServiceCollection services) =>
+        services
+            .AddSingleton<SecondFactorStore>()
+            .AddSingleton<ChallengeCache>()
+            .AddSingleton<PasskeyAuthenticator>()
+            .AddSingleton<EmergencySignInGuard>()
+            .AddSingleton<SecondFactorVerifier>()
+            .AddSingleton<EnrollmentRequirement>()
+            .AddSingleton<EnrollmentService>()
+            .AddSingleton<SecondFactorAdministration>()
+            .AddSingleton<PasskeyApprovalService>()
+            .ConfigureHttpJsonOptions(o =>
+                o.SerializerOptions.TypeInfoResolverChain.Insert(0, SecondFactorJson.Default)
+            );
+}
