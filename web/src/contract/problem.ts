@@ -1,3 +1,13 @@
+import type { PasskeyChallenge } from './pending-mfa.ts'
+
+/** The factors with which a sign-in can continue. A recovery code is always accepted. */
+export interface SecondFactorPrompt {
+  readonly totp: boolean
+  /** Null if the account has no passkey for this host name. */
+  readonly passkey: PasskeyChallenge | null
+  readonly passkeyHosts: readonly string[]
+}
+
 /** RFC 9457; `code` is stable. */
 export interface ProblemDetails {
   readonly title?: string
@@ -11,4 +21,6 @@ export interface ProblemDetails {
   readonly argument?: string
   /** Commands that fix the error when run on a node. */
   readonly cure?: readonly string[]
+  /** Sent with `SECOND_FACTOR_REQUIRED`. */
+  readonly secondFactor?: SecondFactorPrompt
 }

@@ -1,4 +1,4 @@
-import type { ProblemDetails } from '../contract/problem.ts'
+import type { ProblemDetails, SecondFactorPrompt } from '../contract/problem.ts'
 import { splitCommands } from './commands.ts'
 
 const TIMEOUT_MS = 15_000
@@ -11,6 +11,7 @@ export class ApiError extends Error {
   readonly argument: string | null
   readonly traceId: string | null
   readonly commands: readonly string[]
+  readonly secondFactor: SecondFactorPrompt | null
 
   constructor(status: number, details: ProblemDetails) {
     const validationErrors = Object.values(details.errors ?? {})
@@ -22,6 +23,7 @@ export class ApiError extends Error {
     this.argument = details.argument ?? null
     this.traceId = details.traceId ?? null
     this.commands = details.cure ?? splitCommands(details.detail ?? '').commands
+    this.secondFactor = details.secondFactor ?? null
   }
 }
 

@@ -1,3 +1,4 @@
+import type { PasskeyResponse } from '../contract/pending-mfa.ts'
 import type { SignInResponse } from '../contract/rest.gen.ts'
 import { ApiError, sendRequest } from './http.ts'
 
@@ -26,12 +27,14 @@ export async function storeAccessToken(response: Response): Promise<SignInRespon
   return session
 }
 
-export const login = async (user: string, password: string): Promise<SignInResponse> =>
+export type SecondFactor = { readonly code: string } | { readonly passkey: PasskeyResponse }
+
+export const login = async (user: string, password: string, factor?: SecondFactor): Promise<SignInResponse> =>
   storeAccessToken(
     await sendRequest('/api/auth/login', {
       method: 'POST',
       headers: { 'content-type': 'application/json' },
-      body: JSON.stringify({ user, password }),
+      body: JSON.stringify({ user, password, ...factor }),
     }),
   )
 

@@ -13,7 +13,7 @@ internal sealed class PasskeyApprovalService(SecondFactorStore store, PasskeyAut
     private static ApiError NotAllowed =>
         ApiError.Forbidden(
             "PASSKEY_APPROVAL_OFF",
-            "Operators cannot approve with a passkey. Enter the approval keyword, or ask an administrator to allow it."
+            "Operators cannot approve with a passkey. Enter the approval passphrase, or ask an administrator to allow it."
         );
 
     private static ApiError NoPasskey =>
@@ -68,7 +68,7 @@ internal sealed class PasskeyApprovalService(SecondFactorStore store, PasskeyAut
         {
             return ApiError.Unavailable(
                 "SECOND_FACTOR_UNAVAILABLE",
-                "Cannot check the passkey: the database is unavailable. Enter the approval keyword instead."
+                "Cannot check the passkey: the database is unavailable. Enter the approval passphrase instead."
             );
         }
 

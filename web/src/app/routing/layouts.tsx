@@ -1,5 +1,5 @@
 import { Outlet } from '@tanstack/react-router'
-import type { ReactNode } from 'react'
+import { lazy, type ReactNode, Suspense } from 'react'
 import { LoginPage } from '../../features/auth/LoginPage.tsx'
 import { ServerUnreachable, SplashScreen } from '../../features/auth/SplashScreen.tsx'
 import { FirstRunGuard, SignedInGuard } from '../../features/auth/StartupGuards.tsx'
@@ -7,6 +7,8 @@ import { useSessionStore } from '../../features/auth/store.ts'
 import { Shell } from '../shell/Shell.tsx'
 import { PageRoute } from './PageRoute.tsx'
 import { wallPage } from './pages.ts'
+
+const EnrollmentPage = lazy(() => import('../../features/second-factors/EnrollmentPage.tsx'))
 
 export function RootLayout() {
   const status = useSessionStore((session) => session.status)
@@ -16,6 +18,13 @@ export function RootLayout() {
   }
   if (status === 'unreachable') {
     return <ServerUnreachable />
+  }
+  if (status === 'enrolling') {
+    return (
+      <Suspense fallback={<SplashScreen />}>
+        <EnrollmentPage />
+      </Suspense>
+    )
   }
   // A wall display's session can show only the wall, whatever the URL is.
   return isWallDisplay ? <PageRoute page={wallPage} /> : <Outlet />

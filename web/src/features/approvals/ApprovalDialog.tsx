@@ -4,12 +4,14 @@ import { Field } from '../../components/Field.tsx'
 import { Form } from '../../components/Form.tsx'
 import { TextArea } from '../../components/TextArea.tsx'
 import { TitledDialog } from '../../components/TitledDialog.tsx'
-import type { ApprovalView, DecisionRequest } from '../../contract/rest.gen.ts'
+import type { DecisionRequest } from '../../contract/pending-mfa.ts'
+import type { ApprovalView } from '../../contract/rest.gen.ts'
 import { formatDuration } from '../../lib/format.ts'
 import { ActionError } from '../actions/ActionError.tsx'
 import { PlanDetails } from '../actions/PlanDetails.tsx'
 import { submitApprovalDecision } from '../actions/runTool.ts'
 import { TierBadge } from '../actions/TierBadge.tsx'
+import { PasskeyApproval } from '../second-factors/PasskeyApproval.tsx'
 import { formatToolName } from '../tools/formatTool.ts'
 import { formatRequester } from './formatActor.ts'
 import { useGateStore, useKillSwitchActive } from './store.ts'
@@ -99,7 +101,7 @@ interface DecisionFormProps {
   readonly onMode: (mode: Mode) => void
 }
 
-function ApproveForm({ approval: { seen, keywordRequired }, busy, onDecide, onMode }: DecisionFormProps) {
+function ApproveForm({ approval: { id, seen, keywordRequired }, busy, onDecide, onMode }: DecisionFormProps) {
   const [passphrase, setPassphrase] = useState('')
   // Approve comes last, so that it never has the initial focus.
   return (
@@ -119,6 +121,13 @@ function ApproveForm({ approval: { seen, keywordRequired }, busy, onDecide, onMo
           autoFocus
           value={passphrase}
           onChange={(event) => setPassphrase(event.target.value)}
+        />
+      )}
+      {keywordRequired && (
+        <PasskeyApproval
+          approval={{ id, seen }}
+          disabled={busy}
+          onSigned={(passkey) => onDecide({ decision: 'approve', seen, passkey })}
         />
       )}
       <div className="dialog-actions">

@@ -1,27 +1,49 @@
-import { type FormEvent, useId, useState } from 'react'
+import { type FormEvent, lazy, Suspense, useId, useState } from 'react'
 import { StatusIcon } from '../../components/StatusIcon.tsx'
 import { Wordmark } from '../../components/Wordmark.tsx'
+import { ApiError } from '../../lib/http.ts'
+import type { PendingSignIn } from '../second-factors/SecondFactorForm.tsx'
 import { signIn } from './session.ts'
 import { useSessionStore } from './store.ts'
+
+const SecondFactorForm = lazy(() => import('../second-factors/SecondFactorForm.tsx'))
 
 export function LoginPage() {
   const expired = useSessionStore((session) => session.expired)
   const signOutReason = useSessionStore((session) => session.signOutReason)
   const [busy, setBusy] = useState(false)
   const [error, setError] = useState<string | null>(null)
+  const [pending, setPending] = useState<PendingSignIn | null>(null)
   const id = useId()
 
   async function submit(event: FormEvent<HTMLFormElement>) {
     event.preventDefault()
     const form = new FormData(event.currentTarget)
+    const user = String(form.get('user'))
+    const password = String(form.get('password'))
     setBusy(true)
     setError(null)
     try {
-      await signIn(String(form.get('user')), String(form.get('password')))
+      await signIn(user, password)
     } catch (cause) {
-      setError(cause instanceof Error ? cause.message : 'Sign-in failed')
+      if (cause instanceof ApiError && cause.secondFactor) {
+        setPending({ user, password, prompt: cause.secondFactor })
+      } else {
+        setError(cause instanceof Error ? cause.message : 'Sign-in failed')
+      }
       setBusy(false)
     }
+  }
+
+  if (pending) {
+    return (
+      <main className="splash">
+        <Wordmark large />
+        <Suspense>
+          <SecondFactorForm pending={pending} onBack={() => setPending(null)} />
+        </Suspense>
+      </main>
+    )
   }
 
   return (

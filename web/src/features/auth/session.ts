@@ -1,4 +1,4 @@
-import type { SignInResponse } from '../../contract/rest.gen.ts'
+import type { SignInResponse } from '../../contract/pending-mfa.ts'
 import { useConnectionStore } from '../../lib/connectionStore.ts'
 import { ApiError } from '../../lib/http.ts'
 import { navigate } from '../../lib/navigation.ts'
@@ -11,6 +11,7 @@ import {
   logout,
   onTokenRefreshed,
   refreshAccessToken,
+  type SecondFactor,
 } from '../../lib/tokens.ts'
 import { createAdmin } from '../setup/api.ts'
 import { signInWithWallToken } from '../wall/api.ts'
@@ -54,7 +55,7 @@ function startSession(response: SignInResponse): void {
   clearOtherUsersDrafts(user)
   useConnectionStore.setState({ error: null })
   useSessionStore.setState({
-    status: 'signedIn',
+    status: response.enrollmentRequired ? 'enrolling' : 'signedIn',
     user,
     role,
     emergency,
@@ -64,7 +65,9 @@ function startSession(response: SignInResponse): void {
     error: null,
   })
   void keepTokenFresh(signal)
-  void connectHubs(signal)
+  if (!response.enrollmentRequired) {
+    void connectHubs(signal)
+  }
 }
 
 /** Loads the hub clients in parallel with the UI, so that neither waits for the other. */
@@ -117,7 +120,7 @@ async function completeSignIn(response: SignInResponse | Promise<SignInResponse>
 
 /** Another tab may have signed in as a different user. This tab then restarts as that user. */
 function handleTokenRefresh(response: SignInResponse): void {
-  if (activeSession && isDifferentUser(response)) {
+  if (activeSession && (isDifferentUser(response) || response.enrollmentRequired)) {
     startSession(response)
   }
 }
@@ -237,7 +240,7 @@ export function initSession(sessionHooks: SessionHooks): Promise<void> {
     if (message === 'signed out') {
       return activeSession ? endSession(false) : undefined
     }
-    if (status === 'signedOut') {
+    if (status === 'signedOut' || status === 'enrolling') {
       void restoreSession()
     }
     // `handleTokenRefresh` handles a change of user. After a network error, the next refresh does.
@@ -255,7 +258,8 @@ export function initSession(sessionHooks: SessionHooks): Promise<void> {
   return token === null ? restoreSession() : signInWallDisplay(token)
 }
 
-export const signIn = (user: string, password: string): Promise<void> => completeSignIn(login(user, password))
+export const signIn = (user: string, password: string, factor?: SecondFactor): Promise<void> =>
+  completeSignIn(login(user, password, factor))
 
 /** Creates the first account of a new server and signs in. */
 export const signUp = (token: string, user: string, password: string): Promise<void> =>

@@ -4,7 +4,8 @@ import { createStore } from '../../lib/createStore.ts'
 export type { Role }
 
 export interface Session {
-  readonly status: 'starting' | 'signedOut' | 'signedIn' | 'unreachable'
+  /** `enrolling`: the session can do nothing but add the second factor that its role requires. */
+  readonly status: 'starting' | 'signedOut' | 'enrolling' | 'signedIn' | 'unreachable'
   readonly user: string | null
   readonly role: Role | null
   /** The database is unavailable, and the administrator signed in with the password file. */

@@ -10,6 +10,7 @@ import { capitalize } from '../../../lib/format.ts'
 import { messageForCode } from '../../../lib/messageForCode.ts'
 import { changePassword } from '../../auth/api.ts'
 import { useSessionStore } from '../../auth/store.ts'
+import { SecondFactorsPanel } from '../../second-factors/SecondFactorsPanel.tsx'
 import { SessionPanel } from './SessionPanel.tsx'
 
 export default function AccountSettings() {
@@ -30,6 +31,7 @@ export default function AccountSettings() {
       <Panel title="Password">
         <PasswordForm user={user} />
       </Panel>
+      <SecondFactorsPanel />
       <SessionPanel allUsers={false} />
     </>
   )

@@ -20,6 +20,7 @@ const sessions = [
   session('2', 'bob'),
   session('3', 'hall', { wall: true }),
 ]
+const factorPolicy = { requiredRoles: [], operatorPasskeyApproval: false, enrolledUsers: [] }
 
 afterEach(() => {
   cleanup()
@@ -28,6 +29,7 @@ afterEach(() => {
 
 it('lists all sessions and can end each except the current one', async () => {
   const requests = mockFetch({
+    'GET /api/auth/factor-policy': { status: 200, body: factorPolicy },
     'GET /api/users': { status: 200, body: [] },
     'GET /api/auth/sessions?all=true': [
       { status: 200, body: sessions },

@@ -8,6 +8,7 @@ import type { Role, UserView } from '../../../contract/rest.gen.ts'
 import { formatCount, formatTimestamp } from '../../../lib/format.ts'
 import { deleteUser, getUsers, updateUser } from '../../auth/api.ts'
 import { useDraft } from '../../auth/useDraft.ts'
+import { FactorPolicyPanel } from '../../second-factors/FactorPolicyPanel.tsx'
 import { SessionPanel } from '../account/SessionPanel.tsx'
 import { RemoveDialog } from '../RemoveDialog.tsx'
 import { RowButton } from '../RowButton.tsx'
@@ -24,6 +25,7 @@ export default function UserSettings() {
   const refresh = () => {
     void users.refetch()
     void queryClient.invalidateQueries({ queryKey: ['sessions'] })
+    void queryClient.invalidateQueries({ queryKey: ['second-factor-policy'] })
   }
   const changeRole = useMutation({
     mutationFn: ({ name, role }: { name: string; role: Role }) => updateUser(name, { role }),
@@ -61,6 +63,7 @@ export default function UserSettings() {
         </QueryBoundary>
         <ErrorMessage error={changeRole.error} />
       </Panel>
+      <FactorPolicyPanel />
       <SessionPanel allUsers />
       {dialog?.kind === 'add' && <AddUserDialog onClose={close} onDone={closeAndRefresh} />}
       {dialog?.kind === 'reset' && (
