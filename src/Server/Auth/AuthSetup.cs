@@ -1,6 +1,7 @@
 using Jarvis.Server.Auth.Accounts;
 using Jarvis.Server.Auth.ApiKeys;
 using Jarvis.Server.Auth.Oidc;
+using Jarvis.Server.Auth.SecondFactors;
 using Jarvis.Server.Auth.Sessions;
 using Jarvis.Server.Auth.WallDisplays;
 using Jarvis.Server.Platform.Persistence;
@@ -54,6 +55,7 @@ public static class AuthSetup
             .AddSingleton<ApiKeyService>()
             .AddSingleton<ReauthenticationService>();
         services.AddSingleton<LoginThrottle>().AddSingleton<DeviceCookieService>().AddSingleton<SignInService>();
+        services.AddSecondFactors();
         services.AddSingleton(_ => new OperatorConsole(Console.Out)).AddSingleton<EmergencyCode>();
         services.Configure<PasswordHasherOptions>(o => o.IterationCount = PasswordIterations);
         services.TryAddSingleton<IPasswordHasher<Account>, PasswordHasher<Account>>();
@@ -109,6 +111,8 @@ public static class AuthSetup
         app.MapAuthApi();
         app.MapSessionsApi();
         app.MapOidc();
+        app.MapSecondFactorsApi();
+        app.MapSecondFactorPolicyApi();
         app.MapUsersApi();
         app.MapWallTokensApi();
         return app;

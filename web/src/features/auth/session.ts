@@ -15,6 +15,7 @@ import {
   onTokenRefreshed,
   refreshAccessToken,
   storeAccessToken,
+  type SecondFactor,
 } from '../../lib/tokens.ts'
 import { createAdmin } from '../setup/api.ts'
 import { signInWithWallToken } from '../wall/api.ts'
@@ -59,7 +60,7 @@ function startSession(response: SignInResponse & HasScope): void {
   clearOtherUsersDrafts(user)
   useConnectionStore.setState({ error: null })
   useSessionStore.setState({
-    status: 'signedIn',
+    status: response.enrollmentRequired ? 'enrolling' : 'signedIn',
     user,
     role,
     scope,
@@ -70,7 +71,9 @@ function startSession(response: SignInResponse & HasScope): void {
     error: null,
   })
   void keepTokenFresh(signal)
-  void connectHubs(signal)
+  if (!response.enrollmentRequired) {
+    void connectHubs(signal)
+  }
 }
 
 /** Loads the hub clients in parallel with the UI, so that neither waits for the other. */
@@ -124,7 +127,7 @@ async function completeSignIn(response: SignInResponse | Promise<SignInResponse>
 
 /** Another tab may have signed in as a different user. This tab then restarts as that user. */
 function handleTokenRefresh(response: SignInResponse): void {
-  if (activeSession && isDifferentUser(response)) {
+  if (activeSession && (isDifferentUser(response) || response.enrollmentRequired)) {
     startSession(response)
   }
 }
@@ -244,7 +247,7 @@ export function initSession(sessionHooks: SessionHooks): Promise<void> {
     if (message === 'signed out') {
       return activeSession ? endSession(false) : undefined
     }
-    if (status === 'signedOut') {
+    if (status === 'signedOut' || status === 'enrolling') {
       void restoreSession()
     }
     // `handleTokenRefresh` handles a change of user. After a network error, the next refresh does.
@@ -262,7 +265,8 @@ export function initSession(sessionHooks: SessionHooks): Promise<void> {
   return token === null ? restoreSession() : signInWallDisplay(token)
 }
 
-export const signIn = (user: string, password: string): Promise<void> => completeSignIn(login(user, password))
+export const signIn = (user: string, password: string, factor?: SecondFactor): Promise<void> =>
+  completeSignIn(login(user, password, factor))
 
 /** Creates the first account of a new server and signs in. */
 export const signUp = (token: string, user: string, password: string): Promise<void> =>

@@ -11,6 +11,7 @@ import { messageForCode } from '../../../lib/messageForCode.ts'
 import { isSsoSession } from '../../../lib/tokens.ts'
 import { changePassword } from '../../auth/api.ts'
 import { useSessionStore } from '../../auth/store.ts'
+import { SecondFactorsPanel } from '../../second-factors/SecondFactorsPanel.tsx'
 import { SessionPanel } from './SessionPanel.tsx'
 
 export default function AccountSettings() {
@@ -35,6 +36,7 @@ export default function AccountSettings() {
           <PasswordForm user={user} />
         )}
       </Panel>
+      <SecondFactorsPanel />
       <SessionPanel allUsers={false} />
     </>
   )
