@@ -115,11 +115,18 @@ export interface ChatChange {
 
 export type ChatChangeKind = 'started' | 'ended' | 'added' | 'renamed' | 'deleted';
 
+export interface ChatContext {
+  readonly cluster: string;
+  readonly vmid: number | null;
+  readonly node: string | null;
+}
+
 export interface ChatRequest {
   readonly message: string;
   readonly sessionId: string | null;
   readonly provider: string | null;
   readonly from: number | null;
+  readonly context: ChatContext | null;
 }
 
 export interface ChatSendResult {

@@ -1,5 +1,5 @@
 import { Lock } from 'lucide-react'
-import type { DeniedAction } from '../../contract/pending-actions.ts'
+import type { DeniedAction } from '../../contract/rest.gen.ts'
 import { openPrivilegesDialog } from './store.ts'
 
 interface Props {

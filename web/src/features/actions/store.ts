@@ -1,5 +1,4 @@
-import type { DeniedAction } from '../../contract/pending-actions.ts'
-import type { ApprovalView, CallOutcome, ShownPlan } from '../../contract/rest.gen.ts'
+import type { ApprovalView, CallOutcome, DeniedAction, ShownPlan } from '../../contract/rest.gen.ts'
 import { createStore } from '../../lib/createStore.ts'
 import type { GuestStep } from './runReport.ts'
 

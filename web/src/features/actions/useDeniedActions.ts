@@ -1,5 +1,5 @@
 import { useQuery } from '@tanstack/react-query'
-import type { DeniedAction, DeniedActions } from '../../contract/pending-actions.ts'
+import type { DeniedAction, DeniedActions } from '../../contract/rest.gen.ts'
 import { request } from '../../lib/request.ts'
 import { buildPath } from '../../lib/urlPath.ts'
 import { useClusterStore } from '../clusters/store.ts'

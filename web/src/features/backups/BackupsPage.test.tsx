@@ -5,7 +5,7 @@ import { buildClusterView, buildDelta } from '../../../tests/support/clusterFixt
 import { mockFetch } from '../../../tests/support/mockFetch.ts'
 import { renderWithProviders } from '../../../tests/support/render.tsx'
 import type { TaskView } from '../../contract/hubs.gen.ts'
-import type { BackupCoverageState, GuestBackupCoverage } from '../../contract/pending-guests.ts'
+import type { BackupCoverageState, GuestBackupCoverage } from '../../contract/rest.gen.ts'
 import { useSessionStore } from '../auth/store.ts'
 import { applyDelta, clusterFromView } from '../clusters/clusterState.ts'
 import { setCluster } from '../clusters/store.ts'

@@ -1,4 +1,4 @@
-import type { GuestBackupCoverage } from '../../contract/pending-guests.ts'
+import type { GuestBackupCoverage } from '../../contract/rest.gen.ts'
 import { formatTimestamp } from '../../lib/format.ts'
 import { Elapsed } from '../guests/Elapsed.tsx'
 import { BACKUP_STATES } from './backupStates.ts'

@@ -1,5 +1,5 @@
 import { Notice } from '../../components/Notice.tsx'
-import type { UnavailableBackupSource } from '../../contract/pending-guests.ts'
+import type { UnavailableBackupSource } from '../../contract/rest.gen.ts'
 
 /** Warns that a backup list is incomplete. */
 export function UnavailableSources({ sources }: { readonly sources: readonly UnavailableBackupSource[] }) {

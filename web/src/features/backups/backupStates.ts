@@ -1,5 +1,5 @@
 import type { BadgeTone } from '../../components/Badge.tsx'
-import type { BackupCoverageState, GuestBackupCoverage } from '../../contract/pending-guests.ts'
+import type { BackupCoverageState, GuestBackupCoverage } from '../../contract/rest.gen.ts'
 
 interface StateInfo {
   readonly label: string

@@ -1,7 +1,7 @@
 import { Link } from '@tanstack/react-router'
 import { Badge } from '../../components/Badge.tsx'
 import type { Column } from '../../components/DataTable.tsx'
-import type { BackupResult, GuestBackupCoverage } from '../../contract/pending-guests.ts'
+import type { BackupResult, GuestBackupCoverage } from '../../contract/rest.gen.ts'
 import { formatBytes, formatTimestamp, UNKNOWN } from '../../lib/format.ts'
 import { guestPath, scopedPath } from '../../lib/paths.ts'
 import { useRunningAction } from '../actions/useRunningAction.ts'

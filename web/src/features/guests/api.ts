@@ -3,8 +3,9 @@ import type {
   GuestSystemInfo,
   PendingGuestConfig,
   ProxmoxLink,
-} from '../../contract/pending-guests.ts'
-import type { SnapshotView, TaskLog } from '../../contract/rest.gen.ts'
+  SnapshotView,
+  TaskLog,
+} from '../../contract/rest.gen.ts'
 import { request } from '../../lib/request.ts'
 import { buildPath } from '../../lib/urlPath.ts'
 

@@ -1,7 +1,9 @@
+import { Navigate } from '@tanstack/react-router'
 import { Page } from '../../components/Page.tsx'
 import { Panel } from '../../components/Panel.tsx'
 import { QueryBoundary } from '../../components/QueryBoundary.tsx'
 import type { Incident } from '../../contract/rest.gen.ts'
+import { useQueryParams } from '../../hooks/useQueryParams.ts'
 import type { PageProps } from '../../lib/pageProps.ts'
 import { scopedPath } from '../../lib/paths.ts'
 import { AlertControls } from './AlertControls.tsx'
@@ -29,6 +31,12 @@ export default function IncidentsPage({ cluster, params: { id } }: PageProps) {
 
 function IncidentLists({ cluster }: { readonly cluster: string }) {
   const open = useOpenIncidents(cluster)
+  // The first notification is sent before the incident exists, so it links to the alert.
+  const [{ alert }] = useQueryParams()
+  const linked = open.data?.items.find(({ alerts }) => alert !== undefined && alerts.includes(alert))
+  if (linked) {
+    return <Navigate to={incidentPath(linked)} replace />
+  }
   return (
     <Page title="Incidents" description={<AutonomyStatus cluster={cluster} />}>
       <Panel title="Open incidents" link={{ label: 'Runbooks', to: scopedPath(cluster, 'automation') }}>

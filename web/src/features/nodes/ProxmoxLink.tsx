@@ -1,6 +1,6 @@
 import { useQuery } from '@tanstack/react-query'
 import { ExternalLink } from 'lucide-react'
-import type { ProxmoxLink as LinkResponse } from '../../contract/pending-guests.ts'
+import type { ProxmoxLink as LinkResponse } from '../../contract/rest.gen.ts'
 import { request } from '../../lib/request.ts'
 import { buildPath } from '../../lib/urlPath.ts'
 

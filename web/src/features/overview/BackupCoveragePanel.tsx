@@ -1,11 +1,7 @@
 import { Link } from '@tanstack/react-router'
 import { Panel } from '../../components/Panel.tsx'
 import { QueryBoundary } from '../../components/QueryBoundary.tsx'
-import type {
-  BackupCoverage,
-  BackupCoverageState,
-  GuestBackupCoverage,
-} from '../../contract/pending-guests.ts'
+import type { BackupCoverage, BackupCoverageState, GuestBackupCoverage } from '../../contract/rest.gen.ts'
 import { formatCount } from '../../lib/format.ts'
 import { scopedPath } from '../../lib/paths.ts'
 import { buildPath } from '../../lib/urlPath.ts'

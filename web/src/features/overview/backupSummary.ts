@@ -1,8 +1,4 @@
-import type {
-  BackupCoverage,
-  BackupCoverageState,
-  GuestBackupCoverage,
-} from '../../contract/pending-guests.ts'
+import type { BackupCoverage, BackupCoverageState, GuestBackupCoverage } from '../../contract/rest.gen.ts'
 import type { ClusterStatus } from '../clusters/useClusterStatuses.ts'
 
 export interface BackupSummary {

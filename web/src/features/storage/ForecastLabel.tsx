@@ -1,5 +1,5 @@
 import { Badge } from '../../components/Badge.tsx'
-import type { StorageOutlook } from '../../contract/pending-nodes.ts'
+import type { StorageOutlook } from '../../contract/rest.gen.ts'
 import { describeForecast } from './storageText.ts'
 
 export function ForecastLabel({ outlook }: { readonly outlook: StorageOutlook | undefined }) {

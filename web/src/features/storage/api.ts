@@ -1,6 +1,5 @@
 import { queryOptions } from '@tanstack/react-query'
-import type { StorageOutlookList } from '../../contract/pending-nodes.ts'
-import type { VolumePage } from '../../contract/rest.gen.ts'
+import type { StorageOutlookList, VolumePage } from '../../contract/rest.gen.ts'
 import { request } from '../../lib/request.ts'
 import { buildPath } from '../../lib/urlPath.ts'
 

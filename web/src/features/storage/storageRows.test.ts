@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest'
 import { buildClusterView } from '../../../tests/support/clusterFixtures.ts'
 import type { StorageView } from '../../contract/hubs.gen.ts'
-import type { StorageOutlook } from '../../contract/pending-nodes.ts'
+import type { StorageOutlook } from '../../contract/rest.gen.ts'
 import { clusterFromView } from '../clusters/clusterState.ts'
 import { buildStorageRows } from './storageRows.ts'
 import { describeForecast } from './storageText.ts'

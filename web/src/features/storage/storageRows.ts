@@ -1,5 +1,5 @@
 import type { StorageView } from '../../contract/hubs.gen.ts'
-import type { StorageOutlook } from '../../contract/pending-nodes.ts'
+import type { StorageOutlook } from '../../contract/rest.gen.ts'
 import { safeRatio } from '../../lib/format.ts'
 import type { Cluster } from '../clusters/clusterState.ts'
 import { compareByName, getResourceStatus } from '../nodes/resourceStatus.ts'

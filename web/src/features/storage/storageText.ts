@@ -1,4 +1,4 @@
-import type { StorageOutlook } from '../../contract/pending-nodes.ts'
+import type { StorageOutlook } from '../../contract/rest.gen.ts'
 import { formatCount, UNKNOWN } from '../../lib/format.ts'
 
 export const USAGE_THRESHOLDS = { warningThreshold: 0.8, criticalThreshold: 0.9 } as const

@@ -1,6 +1,6 @@
 import { type UseQueryResult, useQueries } from '@tanstack/react-query'
 import { useMemo } from 'react'
-import type { StorageOutlookList } from '../../contract/pending-nodes.ts'
+import type { StorageOutlookList } from '../../contract/rest.gen.ts'
 import type { Cluster } from '../clusters/clusterState.ts'
 import { storageOutlookQuery } from './api.ts'
 import { buildStorageRows } from './storageRows.ts'

@@ -1,7 +1,7 @@
 import { useState } from 'react'
 import { ErrorMessage } from '../../../components/ErrorMessage.tsx'
 import { TitledDialog } from '../../../components/TitledDialog.tsx'
-import type { DownloadableTemplate } from '../../../contract/pending-actions.ts'
+import type { DownloadableTemplate } from '../../../contract/rest.gen.ts'
 import { ActionForm } from '../form/ActionForm.tsx'
 import { type FormModel, useFormModel } from '../form/FormModel.ts'
 import { SelectInput, TextInput } from '../form/inputs.tsx'

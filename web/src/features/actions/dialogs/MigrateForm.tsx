@@ -1,6 +1,6 @@
 import { EmptyState } from '../../../components/EmptyState.tsx'
 import { QueryBoundary } from '../../../components/QueryBoundary.tsx'
-import type { MigrationTarget } from '../../../contract/pending-actions.ts'
+import type { MigrationTarget } from '../../../contract/rest.gen.ts'
 import { formatBytes, formatPercent } from '../../../lib/format.ts'
 import { ActionForm } from '../form/ActionForm.tsx'
 import { useFormModel } from '../form/FormModel.ts'

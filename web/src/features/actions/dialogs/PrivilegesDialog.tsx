@@ -1,6 +1,6 @@
 import { CommandSnippet } from '../../../components/CommandSnippet.tsx'
 import { TitledDialog } from '../../../components/TitledDialog.tsx'
-import type { DeniedAction } from '../../../contract/pending-actions.ts'
+import type { DeniedAction } from '../../../contract/rest.gen.ts'
 import { splitCommands } from '../../../lib/commands.ts'
 import { formatToolName } from '../../tools/formatTool.ts'
 

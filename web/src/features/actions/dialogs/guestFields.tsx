@@ -1,4 +1,4 @@
-import type { BridgeOption, ProvisioningOptions } from '../../../contract/pending-actions.ts'
+import type { BridgeOption, ProvisioningChoices } from '../../../contract/rest.gen.ts'
 import type { FormModel } from '../form/FormModel.ts'
 import { CheckboxInput, NumberInput, SelectInput, TextAreaInput, TextInput } from '../form/inputs.tsx'
 
@@ -25,7 +25,7 @@ export const readName = (form: FormModel) =>
 
 export const readNewVmid = (form: FormModel) => form.integer('new_vmid', 100, 999_999_999)
 
-export function NewVmidInput({ options }: { readonly options: ProvisioningOptions | undefined }) {
+export function NewVmidInput({ options }: { readonly options: ProvisioningChoices | undefined }) {
   const placeholder = options?.nextVmid ? `Next free (${options.nextVmid})` : 'Next free'
   return <NumberInput name="new_vmid" label="ID" placeholder={placeholder} />
 }

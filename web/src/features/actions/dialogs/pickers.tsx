@@ -1,7 +1,7 @@
 import type { UseQueryResult } from '@tanstack/react-query'
 import { ErrorMessage } from '../../../components/ErrorMessage.tsx'
 import type { NodeView } from '../../../contract/hubs.gen.ts'
-import type { MediaOption, ProvisioningOptions, StorageOption } from '../../../contract/pending-actions.ts'
+import type { MediaOption, ProvisioningChoices, StorageOption } from '../../../contract/rest.gen.ts'
 import { formatBytes } from '../../../lib/format.ts'
 import { useClusterStore } from '../../clusters/store.ts'
 import type { FormModel } from '../form/FormModel.ts'
@@ -42,7 +42,7 @@ export function NodeSelect({ name, nodes }: { readonly name: string; readonly no
 }
 
 export const getStorages = (
-  options: ProvisioningOptions | undefined,
+  options: ProvisioningChoices | undefined,
   content: string,
 ): readonly StorageOption[] => options?.storages.filter((storage) => storage.content.includes(content)) ?? []
 
@@ -90,7 +90,7 @@ export function MediaSelect({ name, label, media }: MediaSelectProps) {
   )
 }
 
-export function requireOptions(form: FormModel, query: UseQueryResult<ProvisioningOptions>): void {
+export function requireOptions(form: FormModel, query: UseQueryResult<ProvisioningChoices>): void {
   form.required(
     query.data,
     query.error ? 'The node’s options are not available.' : 'Loading the node’s options…',
@@ -100,7 +100,7 @@ export function requireOptions(form: FormModel, query: UseQueryResult<Provisioni
 const sourceNames: Readonly<Record<string, string>> = { nextVmid: 'the next free ID' }
 
 /** Names the lists that could not be read, so that an empty picker is not mistaken for "none". */
-export function OptionsProblems({ query }: { readonly query: UseQueryResult<ProvisioningOptions> }) {
+export function OptionsProblems({ query }: { readonly query: UseQueryResult<ProvisioningChoices> }) {
   return (
     <>
       <ErrorMessage error={query.error} />

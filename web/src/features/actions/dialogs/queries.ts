@@ -1,10 +1,12 @@
 import { useQuery } from '@tanstack/react-query'
 import type {
+  BackupList,
   DownloadableTemplates,
+  GuestConfig,
   MigrationTargets,
-  ProvisioningOptions,
-} from '../../../contract/pending-actions.ts'
-import type { BackupList, GuestConfig, SnapshotView } from '../../../contract/rest.gen.ts'
+  ProvisioningChoices,
+  SnapshotView,
+} from '../../../contract/rest.gen.ts'
 import { request } from '../../../lib/request.ts'
 import { buildPath } from '../../../lib/urlPath.ts'
 
@@ -41,7 +43,7 @@ export const useMigrationTargets = (cluster: string, vmid: number) =>
   useDialogQuery<MigrationTargets>(cluster, 'guests', vmid, 'migration-targets')
 
 export const useProvisioningOptions = (cluster: string, node: string | undefined) =>
-  useDialogQuery<ProvisioningOptions>(cluster, 'nodes', node, 'provisioning-options')
+  useDialogQuery<ProvisioningChoices>(cluster, 'nodes', node, 'provisioning-options')
 
 export const useDownloadableTemplates = (cluster: string, node: string | undefined) =>
   useDialogQuery<DownloadableTemplates>(cluster, 'nodes', node, 'downloadable-templates')

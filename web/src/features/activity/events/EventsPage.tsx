@@ -10,6 +10,7 @@ import type { PageProps } from '../../../lib/pageProps.ts'
 import { ActivityPage } from '../ActivityPage.tsx'
 import { EventToolbar } from './EventToolbar.tsx'
 import { readFiltersFromUrl } from './feedUrlFilters.ts'
+import { hideDuplicateAlerts } from './hideDuplicateAlerts.ts'
 import { loadEvents } from './live.ts'
 import { startsNewDay } from './startsNewDay.ts'
 import { type EventFilters, feedKey, removeFilteredFeed, type SeverityFilter } from './store.ts'
@@ -51,7 +52,8 @@ const describeSource = (event: EventView, showCluster: boolean) =>
     .join(' · ')
 
 function EventList({ cluster, severity, filters }: ListProps) {
-  const { items, next, status, error } = useEventFeed(cluster, severity, filters)
+  const { items: events, next, status, error } = useEventFeed(cluster, severity, filters)
+  const items = useMemo(() => hideDuplicateAlerts(events), [events])
   const listEnd = useRef<HTMLDivElement>(null)
   useEffect(() => {
     void loadEvents(cluster, severity, false, filters)

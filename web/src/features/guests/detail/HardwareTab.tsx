@@ -1,7 +1,7 @@
 import { Badge } from '../../../components/Badge.tsx'
 import { Panel } from '../../../components/Panel.tsx'
 import { QueryBoundary } from '../../../components/QueryBoundary.tsx'
-import type { PendingConfigEntry } from '../../../contract/pending-guests.ts'
+import type { PendingConfigEntry } from '../../../contract/rest.gen.ts'
 import { formatCount } from '../../../lib/format.ts'
 import { getGuestConfig } from '../api.ts'
 import type { GuestProps } from './guestProps.ts'

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import type { PendingConfigEntry } from '../../../contract/pending-guests.ts'
+import type { PendingConfigEntry } from '../../../contract/rest.gen.ts'
 import { toHardwareRows } from './hardware.ts'
 
 const entry = (

@@ -1,4 +1,4 @@
-import type { PendingConfigEntry } from '../../../contract/pending-guests.ts'
+import type { PendingConfigEntry } from '../../../contract/rest.gen.ts'
 import { formatBytes } from '../../../lib/format.ts'
 
 export interface HardwareRow {

@@ -1,6 +1,6 @@
 import type { RowTone } from '../../../components/table/columns.ts'
 import type { GuestView } from '../../../contract/hubs.gen.ts'
-import type { GuestAddresses, GuestBackupCoverage } from '../../../contract/pending-guests.ts'
+import type { GuestAddresses, GuestBackupCoverage } from '../../../contract/rest.gen.ts'
 import type { Cluster } from '../../clusters/clusterState.ts'
 import { countGuests } from '../../clusters/countGuests.ts'
 import { isRunning } from '../guestFacts.ts'

@@ -1,6 +1,6 @@
 import { type QueryClient, type UseQueryResult, useQueries, useQueryClient } from '@tanstack/react-query'
 import { useEffect } from 'react'
-import type { GuestAddresses } from '../../../contract/pending-guests.ts'
+import type { GuestAddresses } from '../../../contract/rest.gen.ts'
 import type { Cluster } from '../../clusters/clusterState.ts'
 import { getGuestAddresses } from '../api.ts'
 import type { AddressesByCluster } from './guestRows.ts'
