@@ -36,6 +36,11 @@ internal sealed class AgentTurnFactory(
 
         // Built once for all rounds of the answer, so that providers can cache the prompt.
         var systemPrompt = prompt.Build(chat.Memory, summaryText);
+        if (chat.PageDescription is { } page)
+        {
+            systemPrompt = systemPrompt with { CurrentState = $"{systemPrompt.CurrentState}\n\n{page}" };
+        }
+
         if (chat.Turn.Channel is "voice")
         {
             systemPrompt = systemPrompt with

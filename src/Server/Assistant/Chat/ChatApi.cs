@@ -12,9 +12,15 @@ namespace Jarvis.Server.Assistant.Chat;
 
 /// <summary>
 /// A chat message. Without a session id it starts a new conversation. With <c>From</c> it replaces that line and all
-/// later lines.
+/// later lines. <c>Context</c> is the page that "it" and "this" refer to.
 /// </summary>
-public sealed record ChatRequest(string Message, string? SessionId = null, string? Provider = null, int? From = null);
+public sealed record ChatRequest(
+    string Message,
+    string? SessionId = null,
+    string? Provider = null,
+    int? From = null,
+    ChatContext? Context = null
+);
 
 /// <summary>The complete answer to a message.</summary>
 public sealed record ChatAnswer(

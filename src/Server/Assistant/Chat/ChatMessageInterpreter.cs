@@ -35,7 +35,7 @@ internal sealed class ChatMessageInterpreter(
     )
     {
         var caller = request.Caller;
-        var context = contexts.Take(id, isEdit: request.From is not null);
+        var context = PageContext.Apply(request.Page, contexts.Take(id, isEdit: request.From is not null));
         var message = new Utterance(request.Message, [.. clusters.All.Select(c => c.Current.View)]);
         var retraction = Retraction.Find(message);
         if (retraction is not null)

@@ -22,7 +22,8 @@ internal sealed record ChatTurnRequest(
     string? SessionId,
     string? Provider,
     int? From,
-    bool SingleResponse = false
+    bool SingleResponse = false,
+    PageContext? Page = null
 );
 
 /// <summary>
@@ -143,6 +144,7 @@ internal sealed class ChatOrchestrator(
                 Providers = providers,
                 SummaryProvider = summaryProvider,
                 Memory = memory,
+                PageDescription = request.Page?.Describe(message.Context),
                 Stored = stored,
                 History = history,
                 Actions = actionSequences.Create(request.Message, request.SingleResponse),

@@ -2,6 +2,7 @@ using System.Security.Claims;
 using Jarvis.Safety;
 using Jarvis.Server.Assistant.Conversations;
 using Jarvis.Server.Assistant.Loop;
+using Jarvis.Server.Clusters.State;
 using Jarvis.Server.Platform.Callers;
 using Jarvis.Server.Platform.Http;
 
@@ -14,6 +15,7 @@ internal sealed class ChatRequestHandler(
     ConversationStore conversationStore,
     ProviderSelector providerSelector,
     ICallerResolver callerResolver,
+    LiveClusters clusters,
     SafetyKernel kernel
 )
 {
@@ -74,6 +76,16 @@ internal sealed class ChatRequestHandler(
             return (null, new(409, "CHAT_MOVED_ON", StaleEditMessage));
         }
 
+        PageContext? page = null;
+        if (request.Context is { } context)
+        {
+            (page, var error) = PageContext.Resolve(context, clusters.All.Select(c => c.Current.View));
+            if (error is not null)
+            {
+                return (null, error);
+            }
+        }
+
         // Redact secrets before the message is stored, shown or sent anywhere.
         message = kernel.Redacted(message);
         string? provider = null;
@@ -97,7 +109,7 @@ internal sealed class ChatRequestHandler(
         try
         {
             var run = await orchestrator.StartAnswerAsync(
-                new(caller, channel, message, request.SessionId, provider, request.From, singleResponse),
+                new(caller, channel, message, request.SessionId, provider, request.From, singleResponse, page),
                 cancellationToken
             );
             return run is null ? (null, new(404, "CHAT_UNKNOWN", "The conversation was not found.")) : (run, null);

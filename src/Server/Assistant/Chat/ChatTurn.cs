@@ -23,6 +23,9 @@ internal sealed record ChatTurn
     /// <summary>The user's memories, formatted for the prompt.</summary>
     public string? Memory { get; init; }
 
+    /// <summary>The page that the user is viewing, formatted for the prompt.</summary>
+    public string? PageDescription { get; init; }
+
     /// <summary>The conversation as it was stored when the request began.</summary>
     public required ConversationHistory Stored { get; init; }
 

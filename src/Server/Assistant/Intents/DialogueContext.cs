@@ -11,6 +11,9 @@ internal sealed record DialogueContext
     public IReadOnlyList<Mention> OtherTargets { get; init; } = [];
     public Mention? PreviousTarget { get; init; }
 
+    /// <summary>The guest or node whose page the user was viewing when sending the last message.</summary>
+    public Mention? PageSubject { get; init; }
+
     /// <summary>The last lookup, which a follow-up can repeat with other arguments.</summary>
     public Intent.ToolCalls? LastRead { get; init; }
 

@@ -1,8 +1,9 @@
-import type { PageProps } from '../../lib/pageDefinition.ts'
+import { Link } from '@tanstack/react-router'
+import type { PageProps } from '../../lib/pageProps.ts'
 import type { CamerasView, CameraView } from '../../contract/rest.gen.ts'
 import { useCameras } from './useCameras.ts'
 import { buildPath } from '../../lib/urlPath.ts'
-import { useDocumentTitle } from '../../hooks/useDocumentTitle.ts'
+import { Page } from '../../components/Page.tsx'
 import { LiveView } from './LiveView.tsx'
 import { useClockStore } from '../../lib/clockStore.ts'
 import { useHasRole } from '../auth/store.ts'
@@ -15,65 +16,62 @@ import { statusAppearance } from '../../components/statusAppearance.ts'
 import { QueryBoundary } from '../../components/QueryBoundary.tsx'
 import { FaceList } from './FaceList.tsx'
 import { DetectionList, CameraDetections } from './DetectionList.tsx'
-import '../../components/detail.css'
+
 import './cameras-page.css'
 
-const SEEN = 'seen'
-const FACES = 'faces'
+const EVENTS_TAB = 'seen'
+const FACES_TAB = 'faces'
 
-const stateOf = ({ enabled, online }: CameraView) => {
+const getCameraStatus = ({ enabled, online }: CameraView) => {
   if (!enabled) {
     return 'stopped'
   }
-  return online === null ? 'unknown' : online ? 'online' : 'offline'
+  if (online === null) { return 'unknown' }; return online ? 'online' : 'offline'
 }
 
 export default function CamerasPage({ params: { what } }: PageProps) {
-  useDocumentTitle(what === SEEN || what === FACES ? `Cameras: ${what}` : 'Cameras')
-  const asked = useCameras()
+  
+  const query = useCameras()
   const tabs = [
-    { title: 'Now', href: '/cameras', current: what !== SEEN && what !== FACES },
-    { title: 'What was seen', href: `/cameras/${SEEN}`, current: what === SEEN },
-    { title: 'Faces', href: `/cameras/${FACES}`, current: what === FACES },
+    { title: 'Live', href: '/cameras', current: what !== EVENTS_TAB && what !== FACES_TAB },
+    { title: 'Events', href: `/cameras/${EVENTS_TAB}`, current: what === EVENTS_TAB },
+    { title: 'Faces', href: `/cameras/${FACES_TAB}`, current: what === FACES_TAB },
   ]
   return (
-    <article className="detail cameras">
-      <header className="detail-head">
-        <h1>Cameras</h1>
-      </header>
-      <QueryBoundary subject="the cameras" query={asked} lines={8}>
+    <Page title="Cameras">
+      <QueryBoundary subject="cameras" query={query} lines={8}>
         {(view) =>
           view.setUp ? (
             <>
               <PageTabs label="Cameras" tabs={tabs} />
               {view.trouble !== null && (
-                <Notice title="The cameras cannot be seen" tone="bad">
+                <Notice title="Cameras unavailable" tone="bad">
                   <p>{view.trouble}</p>
                 </Notice>
               )}
-              {what === SEEN && <DetectionList cameras={view.cameras} />}
-              {what === FACES && <FaceList cameras={view.cameras} />}
-              {what !== SEEN && what !== FACES && <Now view={view} chosen={what ?? null} />}
+              {what === EVENTS_TAB && <DetectionList cameras={view.cameras} />}
+              {what === FACES_TAB && <FaceList cameras={view.cameras} />}
+              {what !== EVENTS_TAB && what !== FACES_TAB && <LiveCameras view={view} selectedName={what ?? null} />}
             </>
           ) : (
-            <None />
+            <NoCameras />
           )
         }
       </QueryBoundary>
-    </article>
+    </Page>
   )
 }
 
-function None() {
-  const admin = useHasRole('admin')
+function NoCameras() {
+  const isAdmin = useHasRole('admin')
   return (
-    <Notice title="No cameras are set up">
-      {admin ? (
+    <Notice title="No cameras">
+      {isAdmin ? (
         <>
-          <p>Jarvis shows the cameras of Frigate, and tells you who is at the door.</p>
-          <a className="btn btn-strong" href="/settings/cameras">
+          <p>Connect Frigate to view cameras and get visitor alerts.</p>
+          <Link className="btn btn-strong" to="/settings/cameras">
             Connect Frigate
-          </a>
+          </Link>
         </>
       ) : (
         <p>An administrator can connect Frigate.</p>
@@ -82,13 +80,13 @@ function None() {
   )
 }
 
-function Now({ view, chosen }: { readonly view: CamerasView; readonly chosen: string | null }) {
+function LiveCameras({ view, selectedName }: { readonly view: CamerasView; readonly selectedName: string | null }) {
   const tick = useClockStore(({ now }) => Math.floor(now / 10_000))
-  const camera = view.cameras.find(({ name }) => name === chosen)
-  if (chosen !== null && !camera && view.cameras.length > 0) {
+  const camera = view.cameras.find(({ name }) => name === selectedName)
+  if (selectedName !== null && !camera && view.cameras.length > 0) {
     return (
       <NotFound subject="camera" href="/cameras" linkLabel="the cameras">
-        <p>There is no camera “{chosen}” in Frigate.</p>
+        <p>Frigate has no camera named “{selectedName}”.</p>
       </NotFound>
     )
   }
@@ -96,13 +94,13 @@ function Now({ view, chosen }: { readonly view: CamerasView; readonly chosen: st
     return (
       <section className="cameras-live" aria-label={camera.title}>
         <h2>
-          <StatusIcon {...statusAppearance(stateOf(camera))} label={stateOf(camera)} /> {camera.title}
+          <StatusIcon {...statusAppearance(getCameraStatus(camera))} label={getCameraStatus(camera)} /> {camera.title}
         </h2>
         <LiveView key={camera.name} camera={camera} />
         <p>
-          <a className="detail-link" href="/cameras">
+          <Link className="link" to="/cameras">
             All cameras
-          </a>
+          </Link>
         </p>
         <CameraDetections camera={camera} />
       </section>
@@ -110,18 +108,18 @@ function Now({ view, chosen }: { readonly view: CamerasView; readonly chosen: st
   }
   return (
     <ul className="still-grid" aria-label="Cameras">
-      {view.cameras.map((each) => (
-        <li key={each.name}>
-          <a className="still-tile" href={buildPath('cameras', each.name)}>
-            {each.enabled && each.online !== false ? (
-              <CameraSnapshot src={each.still} refreshKey={tick} alt="" />
+      {view.cameras.map((item) => (
+        <li key={item.name}>
+          <Link className="still-tile" to={buildPath('cameras', item.name)}>
+            {item.enabled && item.online !== false ? (
+              <CameraSnapshot src={item.still} refreshKey={tick} alt="" />
             ) : (
-              <span className="still cameras-dark">{each.enabled ? 'No pictures' : 'Switched off'}</span>
+              <span className="still cameras-dark">{item.enabled ? 'No signal' : 'Disabled'}</span>
             )}
             <span className="still-name">
-              <StatusIcon {...statusAppearance(stateOf(each))} label={stateOf(each)} /> {each.title}
+              <StatusIcon {...statusAppearance(getCameraStatus(item))} label={getCameraStatus(item)} /> {item.title}
             </span>
-          </a>
+          </Link>
         </li>
       ))}
     </ul>

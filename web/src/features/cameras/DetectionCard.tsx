@@ -1,7 +1,7 @@
+import { useQuery } from '@tanstack/react-query'
 import { useState } from 'react'
 import { refreshDetection } from './api.ts'
 import type { CameraView, DetectionView } from '../../contract/rest.gen.ts'
-import { useAnswer } from '../../hooks/useAnswer.ts'
 import { capitalize, formatTimestamp } from '../../lib/format.ts'
 import { TitledDialog } from '../../components/TitledDialog.tsx'
 import { CameraSnapshot } from '../../components/CameraSnapshot.tsx'
@@ -10,37 +10,37 @@ import { QueryBoundary } from '../../components/QueryBoundary.tsx'
 export const getCameraTitle = (cameras: readonly CameraView[], camera: string): string =>
   cameras.find(({ name }) => name === camera)?.title ?? camera
 
-const whatOf = ({ name, label }: DetectionView) =>
-  name ?? (label === 'person' ? 'An unknown person' : capitalize(label.replaceAll('_', ' ')))
+const getDetectionLabel = ({ name, label }: DetectionView) =>
+  name ?? (label === 'person' ? 'Unknown person' : capitalize(label.replaceAll('_', ' ')))
 
 interface Props {
-  readonly seen: DetectionView
+  readonly detection: DetectionView
   readonly cameras: readonly CameraView[]
 }
 
-/** Something that a camera saw; pressed, it is shown whole. */
-export function DetectionCard({ seen, cameras }: Props) {
+/** A thumbnail that opens the full recording. */
+export function DetectionCard({ detection, cameras }: Props) {
   const [open, setOpen] = useState(false)
-  const what = whatOf(seen)
-  const where = getCameraTitle(cameras, seen.camera)
+  const title = getDetectionLabel(detection)
+  const cameraTitle = getCameraTitle(cameras, detection.camera)
   return (
     <li>
-      <button type="button" className="still-tile cameras-seen" onClick={() => setOpen(true)}>
-        <CameraSnapshot src={seen.thumbnail} alt="" />
-        <span className="still-name">{what}</span>
-        <span className="cameras-where">
-          {where} · <time dateTime={seen.at}>{formatTimestamp(seen.at)}</time>
-          {seen.endedAt === null && ' · still there'}
+      <button type="button" className="still-tile cameras-event" onClick={() => setOpen(true)}>
+        <CameraSnapshot src={detection.thumbnail} alt="" />
+        <span className="still-name">{title}</span>
+        <span className="cameras-cameraTitle">
+          {cameraTitle} · <time dateTime={detection.at}>{formatTimestamp(detection.at)}</time>
+          {detection.endedAt === null && ' · in progress'}
         </span>
       </button>
       {open && (
-        <TitledDialog title={`${what}, ${where}`} onClose={() => setOpen(false)}>
+        <TitledDialog title={`${title}, ${cameraTitle}`} onClose={() => setOpen(false)}>
           <div className="cameras-whole">
-            <Whole seen={seen} alt={`${what} at ${where}`} />
+            <Recording detection={detection} alt={`${title} at ${cameraTitle}`} />
             <p>
-              {formatTimestamp(seen.at)}
-              {seen.endedAt !== null && ` until ${formatTimestamp(seen.endedAt)}`}
-              {seen.zones.length > 0 && ` · ${seen.zones.join(', ')}`}
+              {formatTimestamp(detection.at)}
+              {detection.endedAt !== null && ` until ${formatTimestamp(detection.endedAt)}`}
+              {detection.zones.length > 0 && ` · ${detection.zones.join(', ')}`}
             </p>
             <button type="button" className="btn" onClick={() => setOpen(false)}>
               Close
@@ -52,14 +52,14 @@ export function DetectionCard({ seen, cameras }: Props) {
   )
 }
 
-/** The film of it, else its picture, by addresses that are asked for now: the page may have been open for long. */
-function Whole({ seen, alt }: { readonly seen: DetectionView; readonly alt: string }) {
-  const asked = useAnswer(`detection ${seen.id}`, () => refreshDetection(seen))
+/** The clip, or else the snapshot. Loads new URLs, because those in the list may have expired. */
+function Recording({ detection, alt }: { readonly detection: DetectionView; readonly alt: string }) {
+  const query = useQuery({ queryKey: ['detection', null, detection.id], queryFn: () => refreshDetection(detection), staleTime: Infinity, gcTime: 0 })
   return (
-    <QueryBoundary subject="the picture" query={asked} lines={8}>
+    <QueryBoundary subject="the recording" query={query} lines={8}>
       {({ thumbnail, snapshot, clip }) =>
         clip !== null ? (
-          // biome-ignore lint/a11y/useMediaCaption: cameras write no captions
+          // biome-ignore lint/a11y/useMediaCaption: camera clips have no captions
           <video className="still" src={clip} poster={snapshot ?? thumbnail} controls />
         ) : (
           <CameraSnapshot src={snapshot ?? thumbnail} alt={alt} />

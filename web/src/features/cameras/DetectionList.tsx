@@ -1,74 +1,80 @@
+import { useInfiniteQuery, useQuery } from '@tanstack/react-query'
 import { useState } from 'react'
 import { type DetectionFilter, getDetections } from './api.ts'
-import type { CameraView, DetectionPage } from '../../contract/rest.gen.ts'
-import { useAnswer } from '../../hooks/useAnswer.ts'
-import { useOrder } from '../../hooks/useOrder.ts'
+import type { CameraView } from '../../contract/rest.gen.ts'
 import { useOnEvent } from '../activity/events/useOnEvent.ts'
-import { ErrorMessage } from '../../components/ErrorMessage.tsx'
+import { SIGNED_URL_CACHE_MS } from './useCameras.ts'
 import { Select } from '../../components/Select.tsx'
 import { QueryBoundary } from '../../components/QueryBoundary.tsx'
 import { DetectionCard } from './DetectionCard.tsx'
 
 const ALL = ''
-const KINDS = [
-  [ALL, 'everything'],
-  ['person', 'people'],
-  ['car', 'cars'],
-  ['dog', 'dogs'],
-  ['cat', 'cats'],
-  ['package', 'packages'],
+const OBJECT_OPTIONS = [
+  [ALL, 'All objects'],
+  ['person', 'People'],
+  ['car', 'Cars'],
+  ['dog', 'Dogs'],
+  ['cat', 'Cats'],
+  ['package', 'Packages'],
 ] as const
 
-/** What the cameras saw, by camera and kind. */
+/** Detections, filtered by camera and object type. */
 export function DetectionList({ cameras }: { readonly cameras: readonly CameraView[] }) {
   const [filter, setFilter] = useState<DetectionFilter>({ camera: null, label: null })
-  const key = `seen ${filter.camera ?? ''} ${filter.label ?? ''}`
-  const asked = useAnswer(key, () => getDetections(filter, null))
+  const query = useInfiniteQuery({
+    queryKey: ['detections', null, filter],
+    queryFn: ({ pageParam }) => getDetections(filter, pageParam),
+    initialPageParam: null as string | null,
+    getNextPageParam: (page) => page.next,
+    select: ({ pages }) => pages.flatMap((page) => page.items),
+    gcTime: SIGNED_URL_CACHE_MS,
+  })
   return (
-    <section className="cameras-part" aria-label="What was seen">
+    <section className="cameras-part" aria-label="Events">
       <div className="cameras-filters">
         <Select
           label="Camera"
           value={filter.camera ?? ALL}
-          options={[[ALL, 'all'], ...cameras.map(({ name, title }) => [name, title] as const)]}
+          options={[[ALL, 'All cameras'], ...cameras.map(({ name, title }) => [name, title] as const)]}
           onChange={(camera) => setFilter({ ...filter, camera: camera || null })}
         />
         <Select
-          label="What"
+          label="Object"
           value={filter.label ?? ALL}
-          options={KINDS}
+          options={OBJECT_OPTIONS}
           onChange={(label) => setFilter({ ...filter, label: label || null })}
         />
-        <button type="button" className="btn" disabled={asked.busy} onClick={asked.reload}>
-          {asked.busy ? 'Looking…' : 'Look again'}
+        <button type="button" className="btn" disabled={query.isFetching} onClick={() => void query.refetch()}>
+          {query.isFetching ? 'Refreshing…' : 'Refresh'}
         </button>
       </div>
-      <QueryBoundary subject="what was seen" query={asked} lines={8}>
-        {(newest) => (
-          <Pages key={`${key} ${newest.items[0]?.id}`} newest={newest} filter={filter} cameras={cameras} />
-        )}
-      </QueryBoundary>
+      <QueryBoundary subject="events" query={query} lines={8}>
+        {(items) => items.length === 0 ? <p className="dim">No events</p> : (
+<ul className="still-grid cameras-small" aria-label="Events, newest first">
+{items.map((item) => <DetectionCard key={item.id} detection={item} cameras={cameras} />)}
+</ul>)}
+</QueryBoundary>
+{query.hasNextPage && <button type="button" className="btn" disabled={query.isFetching} onClick={() => void query.fetchNextPage()}>{query.isFetchingNextPage ? 'Loading…' : 'Load older events'}</button>}
     </section>
   )
 }
 
-const LAST = 8
+const MAX_RECENT_EVENTS = 8
 
-/** What one camera saw last. */
 export function CameraDetections({ camera }: { readonly camera: CameraView }) {
-  const asked = useAnswer(`seen by ${camera.name}`, () => getDetections({ camera: camera.name, label: null }, null))
-  useOnEvent(null, ['camera.person', 'camera.face'], asked.reload)
+  const query = useQuery({ queryKey: ['recentDetections', null, camera.name], queryFn: () => getDetections({ camera: camera.name, label: null }, null), gcTime: SIGNED_URL_CACHE_MS })
+  useOnEvent(null, ['camera.person', 'camera.face'], () => void query.refetch())
   return (
-    <section className="cameras-part" aria-labelledby="seen-there">
-      <h2 id="seen-there">Seen here last</h2>
-      <QueryBoundary subject="what was seen here" query={asked} lines={3}>
+    <section className="cameras-part" aria-labelledby="recent-events">
+      <h2 id="recent-events">Recent events</h2>
+      <QueryBoundary subject="recent events" query={query} lines={3}>
         {({ items }) =>
           items.length === 0 ? (
-            <p className="dim">Nothing was seen here yet.</p>
+            <p className="dim">No recent events</p>
           ) : (
-            <ul className="still-grid cameras-small" aria-labelledby="seen-there">
-              {items.slice(0, LAST).map((each) => (
-                <DetectionCard key={each.id} seen={each} cameras={[camera]} />
+            <ul className="still-grid cameras-small" aria-labelledby="recent-events">
+              {items.slice(0, MAX_RECENT_EVENTS).map((item) => (
+                <DetectionCard key={item.id} detection={item} cameras={[camera]} />
               ))}
             </ul>
           )
@@ -78,37 +84,3 @@ export function CameraDetections({ camera }: { readonly camera: CameraView }) {
   )
 }
 
-interface PagesProps {
-  readonly newest: DetectionPage
-  readonly filter: DetectionFilter
-  readonly cameras: readonly CameraView[]
-}
-
-function Pages({ newest, filter, cameras }: PagesProps) {
-  const { busy, refusal, run } = useOrder()
-  const [older, setOlder] = useState<DetectionPage>({ items: [], next: newest.next })
-  const all = [...newest.items, ...older.items]
-  const more = () =>
-    run(async () => {
-      const page = await getDetections(filter, older.next)
-      setOlder({ items: [...older.items, ...page.items], next: page.next })
-    })
-  if (all.length === 0) {
-    return <p className="dim">Nothing of this kind was seen.</p>
-  }
-  return (
-    <>
-      <ul className="still-grid cameras-small" aria-label="Seen, newest first">
-        {all.map((each) => (
-          <DetectionCard key={each.id} seen={each} cameras={cameras} />
-        ))}
-      </ul>
-      <ErrorMessage error={refusal} />
-      {older.next !== null && (
-        <button type="button" className="btn" disabled={busy} onClick={() => void more()}>
-          {busy ? 'Reading…' : 'Older'}
-        </button>
-      )}
-    </>
-  )
-}

@@ -1,42 +1,42 @@
 import { useEffect, useRef, useState } from 'react'
 import type { CameraView } from '../../contract/rest.gen.ts'
 
-/** What a camera sees, some pictures a second. The stream is kept while its address is renewed, and closed with the picture. */
+/** An MJPEG stream. It keeps playing when its signed URL is renewed. */
 export function LiveImageStream({ camera: { live, title } }: { readonly camera: CameraView }) {
-  const picture = useRef<HTMLImageElement>(null)
-  const [tried, setTried] = useState({ src: live })
-  const [broken, setBroken] = useState(false)
-  const again = () => {
-    setBroken(false)
-    setTried({ src: live })
+  const image = useRef<HTMLImageElement>(null)
+  const [attempt, setAttempt] = useState({ src: live })
+  const [failed, setFailed] = useState(false)
+  const retry = () => {
+    setFailed(false)
+    setAttempt({ src: live })
   }
-  // It may only have been too old.
-  if (broken && tried.src !== live) {
-    again()
+  // The old URL may have expired.
+  if (failed && attempt.src !== live) {
+    retry()
   }
   useEffect(() => {
-    const element = picture.current
+    const element = image.current
     if (!element) {
       return
     }
-    element.src = tried.src
-    // A browser may go on reading for a picture that is no longer shown.
+    element.src = attempt.src
+    // Browsers can keep loading the stream of a removed image.
     return () => element.removeAttribute('src')
-  }, [tried])
+  }, [attempt])
   return (
     <div className="live-view">
       <img
-        ref={picture}
+        ref={image}
         className="still"
         alt={`${title}, live`}
-        onError={() => setBroken(true)}
-        hidden={broken}
+        onError={() => setFailed(true)}
+        hidden={failed}
       />
-      {broken && (
+      {failed && (
         <p role="status">
-          No pictures come from {title}.{' '}
-          <button type="button" className="btn" onClick={again}>
-            Try again
+          No images from {title}.{' '}
+          <button type="button" className="btn" onClick={retry}>
+            Retry
           </button>
         </p>
       )}

@@ -4,89 +4,90 @@ import { sleep } from '../../lib/sleep.ts'
 import { LiveImageStream } from './LiveImageStream.tsx'
 import { type PlaybackFailure, getMediaSourceClass, supportsNativeHls, playMseStream, playHlsStream } from './videoPlayback.ts'
 
-const WHY = {
-  unknown: 'go2rtc, in Frigate, does not have this camera',
-  foreign: 'this browser cannot play the video of this camera',
-  silent: 'no video comes from this camera',
+const fallbackReasons = {
+  unknown: 'this camera has no go2rtc stream in Frigate',
+  unsupported: 'this browser does not support the video format',
+  noSignal: 'the camera is not sending video',
 }
 
-/** Milliseconds after which a video that did not come is asked for again: Frigate may only have been away. */
-const AGAIN = 60_000
+/** Video is retried after this delay, because Frigate may only have been restarting. */
+const RETRY_DELAY_MS = 60_000
 
-/** What a camera sees: its video, or single pictures where that cannot be had, and until it can be. */
+/** Live video, with still images as a fallback. */
 export function LiveView({ camera }: { readonly camera: CameraView }) {
-  const [ending, setEnding] = useState<PlaybackFailure | null>(null)
-  const [tries, setTries] = useState(true)
-  const end = useCallback((why: PlaybackFailure | null) => {
-    setEnding(why)
-    setTries(why === null)
+  const [failure, setFailure] = useState<PlaybackFailure | null>(null)
+  const [retrying, setRetrying] = useState(true)
+  const handleEnd = useCallback((reason: PlaybackFailure | null) => {
+    setFailure(reason)
+    setRetrying(reason === null)
   }, [])
   useEffect(() => {
-    if (ending !== 'silent' || tries) {
+    if (failure !== 'noSignal' || retrying) {
       return
     }
-    const gone = new AbortController()
-    void sleep(AGAIN, gone.signal).then(() => gone.signal.aborted || setTries(true))
-    return () => gone.abort()
-  }, [ending, tries])
-  const why = camera.video === null ? 'unknown' : getMediaSourceClass() || supportsNativeHls() ? ending : 'foreign'
+    const controller = new AbortController()
+    void sleep(RETRY_DELAY_MS, controller.signal).then(() => controller.signal.aborted || setRetrying(true))
+    return () => controller.abort()
+  }, [failure, retrying])
+  const playbackFailure = getMediaSourceClass() || supportsNativeHls() ? failure : 'unsupported'
+  const reason = camera.video === null ? 'unknown' : playbackFailure
   return (
     <>
-      {camera.video !== null && (why === null || (why === 'silent' && tries)) && (
-        <LiveVideo camera={camera} address={camera.video} hidden={why !== null} onEnd={end} />
+      {camera.video !== null && (reason === null || (reason === 'noSignal' && retrying)) && (
+        <LiveVideo camera={camera} url={camera.video} hidden={reason !== null} onEnd={handleEnd} />
       )}
-      {why !== null && (
+      {reason !== null && (
         <>
           <LiveImageStream camera={camera} />
-          <p className="dim">Single pictures: {WHY[why]}.</p>
+          <p className="dim">Showing still images: {fallbackReasons[reason]}.</p>
         </>
       )}
     </>
   )
 }
 
-const onSeen = (changed: () => void) => {
-  const gone = new AbortController()
+const subscribeToVisibility = (onChange: () => void) => {
+  const controller = new AbortController()
   for (const event of ['visibilitychange', 'leavepictureinpicture']) {
-    document.addEventListener(event, changed, { signal: gone.signal })
+    document.addEventListener(event, onChange, { signal: controller.signal })
   }
-  return () => gone.abort()
+  return () => controller.abort()
 }
 
-/** A page in the background needs no video, unless that has a window of its own. */
-const isSeen = () => !document.hidden || Boolean(document.pictureInPictureElement)
+/** A background tab needs no video, except in picture-in-picture mode. */
+const isVisible = () => !document.hidden || Boolean(document.pictureInPictureElement)
 
 interface Props {
   readonly camera: CameraView
-  readonly address: string
+  readonly url: string
   readonly hidden: boolean
-  /** Told why it plays no more, and null when it plays. */
-  readonly onEnd: (ending: PlaybackFailure | null) => void
+  /** Called with the failure when playback ends, and with null when it starts. */
+  readonly onEnd: (failure: PlaybackFailure | null) => void
 }
 
-function LiveVideo({ camera: { title, still, playlist }, address, hidden, onEnd }: Props) {
+function LiveVideo({ camera: { title, still, playlist }, url, hidden, onEnd }: Props) {
   const element = useRef<HTMLVideoElement>(null)
-  const newest = useRef(playlist)
+  const latestPlaylist = useRef(playlist)
   useEffect(() => {
-    newest.current = playlist
+    latestPlaylist.current = playlist
   }, [playlist])
-  const seen = useSyncExternalStore(onSeen, isSeen)
+  const visible = useSyncExternalStore(subscribeToVisibility, isVisible)
   useEffect(() => {
     const video = element.current
-    if (!video || !seen) {
+    if (!video || !visible) {
       return
     }
-    const stop = new AbortController()
-    const end = getMediaSourceClass()
-      ? playMseStream(video, address, stop.signal)
-      : playHlsStream(video, () => newest.current ?? '', stop.signal)
-    void end.then((ending) => ending && onEnd(ending))
+    const controller = new AbortController()
+    const playback = getMediaSourceClass()
+      ? playMseStream(video, url, controller.signal)
+      : playHlsStream(video, () => latestPlaylist.current ?? '', controller.signal)
+    void playback.then((result) => result && onEnd(result))
     return () => {
-      stop.abort()
+      controller.abort()
       video.removeAttribute('src')
       video.load()
     }
-  }, [address, onEnd, seen])
+  }, [url, onEnd, visible])
   return (
     <div className="live-view" data-hidden={hidden} aria-hidden={hidden}>
       <video

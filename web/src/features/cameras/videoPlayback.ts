@@ -1,161 +1,160 @@
 import { openLiveStream } from './api.ts'
 import { sleep } from '../../lib/sleep.ts'
 
-/** Why a video plays no more: the browser cannot, or nothing comes. */
-export type PlaybackFailure = 'foreign' | 'silent'
+/** Why playback ended. */
+export type PlaybackFailure = 'unsupported' | 'noSignal'
 
-/** Seconds behind the newest picture from which on it is played a little faster, and those that are skipped. */
-const BEHIND = 1
-const FAR_BEHIND = 3
-const NEAR = 0.5
+/** Playback speeds up beyond the first lag and skips ahead beyond the second. */
+const SPEED_UP_LAG_SECONDS = 1
+const SKIP_LAG_SECONDS = 3
+const TARGET_LAG_SECONDS = 0.5
 
-/** Seconds that are kept once there are so many. Browsers remove up to the next keyframe, and some cameras
- * send only one in twenty seconds. */
-const KEPT = 25
-const MOST = 40
+/** Browsers trim the buffer up to the next keyframe, and some cameras send one only every 20 seconds. */
+const TRIMMED_BUFFER_SECONDS = 25
+const MAX_BUFFER_SECONDS = 40
 
-/** Before it is asked for again: a camera may be started anew, and so may Frigate. */
-const PAUSES = [1_000, 2_000, 4_000, 8_000, 16_000]
+/** A camera or Frigate may be restarting. */
+const RETRY_DELAYS_MS = [1_000, 2_000, 4_000, 8_000, 16_000]
 
-/** What this browser takes videos by; newer iPhones have only the second. */
+/** Newer iPhones have only `ManagedMediaSource`. */
 export const getMediaSourceClass = (): typeof MediaSource | undefined =>
   globalThis.MediaSource ??
   (globalThis as { readonly ManagedMediaSource?: typeof MediaSource }).ManagedMediaSource
 
-/** Milliseconds without a new picture after which a playlist is fetched anew: a camera's first keyframes may take some seconds. */
-const STILL = 20_000
+/** The playlist is reloaded after this long without a new frame. */
+const STALL_TIMEOUT_MS = 20_000
 
-/** Milliseconds that a playlist is played by one address: those are good for few minutes, and a minute old at most. */
-const GOOD = 150_000
+/** A signed playlist URL is replaced after this long, before it expires. */
+const PLAYLIST_URL_LIFETIME_MS = 150_000
 
-/** Whether a browser that takes videos only by their address plays a live one: iPhones before iOS 17.1 do. */
+/** iPhones before iOS 17.1 have no Media Source Extensions, but play HLS. */
 export const supportsNativeHls = (): boolean =>
   document.createElement('video').canPlayType('application/vnd.apple.mpegurl') !== ''
 
-/** Plays a camera's live video by a playlist until nothing comes any more; null when it was stopped. */
+/** Plays live HLS video until it fails. Resolves to null if it was aborted. */
 export async function playHlsStream(
   video: HTMLVideoElement,
-  address: () => string,
-  stop: AbortSignal,
+  url: () => string,
+  signal: AbortSignal,
 ): Promise<PlaybackFailure | null> {
-  // What has only begun may be too short for a player: it gets another chance.
-  let misses = PAUSES.length - 1
+  // A new playlist may be too short for the player, so it gets one retry.
+  let failures = RETRY_DELAYS_MS.length - 1
   while (true) {
-    // It may take longer than players wait, or say that there is none.
-    const answer = await openLiveStream(address(), stop).catch(() => null)
-    await answer?.body?.cancel()
-    if (!answer) {
-      misses++
-    } else if (!stop.aborted && (await playFrom(video, address(), stop))) {
-      misses = 0
+    // The first request can take longer than the player waits, or fail.
+    const response = await openLiveStream(url(), signal).catch(() => null)
+    await response?.body?.cancel()
+    if (!response) {
+      failures++
+    } else if (!signal.aborted && (await playFrom(video, url(), signal))) {
+      failures = 0
     }
-    if (stop.aborted) {
+    if (signal.aborted) {
       return null
     }
-    const pause = PAUSES[misses++]
-    if (pause === undefined) {
-      return 'silent'
+    const delay = RETRY_DELAYS_MS[failures++]
+    if (delay === undefined) {
+      return 'noSignal'
     }
-    await sleep(pause, stop)
+    await sleep(delay, signal)
   }
 }
 
-/** Resolves when it plays no more, or its address gets too old: to whether it played. */
-async function playFrom(video: HTMLVideoElement, address: string, stop: AbortSignal) {
-  const end = Date.now() + GOOD
-  const broken = next(video, 'error')
-  video.src = address
-  // Who has stopped it looks at something.
-  while (!(stop.aborted || video.error) && (Date.now() < end || video.paused)) {
-    const at = video.currentTime
-    await Promise.race([broken, sleep(STILL, stop)])
-    if (video.paused ? video.readyState === video.HAVE_NOTHING : video.currentTime === at) {
+/** Resolves when playback stalls or the URL is about to expire, to whether any video played. */
+async function playFrom(video: HTMLVideoElement, url: string, signal: AbortSignal) {
+  const deadline = Date.now() + PLAYLIST_URL_LIFETIME_MS
+  const failed = waitForEvent(video, 'error')
+  video.src = url
+  // Paused video is not reloaded.
+  while (!(signal.aborted || video.error) && (Date.now() < deadline || video.paused)) {
+    const position = video.currentTime
+    await Promise.race([failed, sleep(STALL_TIMEOUT_MS, signal)])
+    if (video.paused ? video.readyState === video.HAVE_NOTHING : video.currentTime === position) {
       break
     }
   }
   return video.currentTime > 0
 }
 
-/** Plays a camera's live video until it cannot be played any more; null when it was stopped. */
+/** Plays live fragmented MP4 until it fails. Resolves to null if it was aborted. */
 export async function playMseStream(
   video: HTMLVideoElement,
-  address: string,
-  stop: AbortSignal,
+  url: string,
+  signal: AbortSignal,
 ): Promise<PlaybackFailure | null> {
   const Source = getMediaSourceClass()
-  // What never began is not waited for.
-  let misses = PAUSES.length
-  const seen = () => {
-    misses = 0
+  // A stream that never started is not retried.
+  let failures = RETRY_DELAYS_MS.length
+  const onFrame = () => {
+    failures = 0
   }
   while (Source) {
-    const answer = await openLiveStream(address, stop).catch(() => null)
-    const type = answer?.headers.get('content-type') ?? ''
-    if (answer && !Source.isTypeSupported(type)) {
-      await answer.body?.cancel()
-      return 'foreign'
+    const response = await openLiveStream(url, signal).catch(() => null)
+    const type = response?.headers.get('content-type') ?? ''
+    if (response && !Source.isTypeSupported(type)) {
+      await response.body?.cancel()
+      return 'unsupported'
     }
-    // A player that is given what it cannot read refuses the rest.
-    const parts = answer?.body?.getReader()
-    if (parts) {
-      await play(video, new Source(), type, parts, seen).catch(() => null)
+    // After a decoding error the player rejects all further data, so the stream is reopened.
+    const reader = response?.body?.getReader()
+    if (reader) {
+      await play(video, new Source(), type, reader, onFrame).catch(() => null)
     }
-    void parts?.cancel().catch(() => null)
-    if (stop.aborted) {
+    void reader?.cancel().catch(() => null)
+    if (signal.aborted) {
       return null
     }
-    const pause = PAUSES[misses++]
-    if (pause === undefined) {
-      return 'silent'
+    const delay = RETRY_DELAYS_MS[failures++]
+    if (delay === undefined) {
+      return 'noSignal'
     }
-    await sleep(pause, stop)
+    await sleep(delay, signal)
   }
-  return 'foreign'
+  return 'unsupported'
 }
 
 async function play(
   video: HTMLVideoElement,
   source: MediaSource,
   type: string,
-  parts: ReadableStreamDefaultReader<Uint8Array<ArrayBuffer>>,
-  seen: () => void,
+  reader: ReadableStreamDefaultReader<Uint8Array<ArrayBuffer>>,
+  onFrame: () => void,
 ) {
-  const address = URL.createObjectURL(source)
-  video.src = address
-  await next(source, 'sourceopen')
-  URL.revokeObjectURL(address)
+  const url = URL.createObjectURL(source)
+  video.src = url
+  await waitForEvent(source, 'sourceopen')
+  URL.revokeObjectURL(url)
   const buffer = source.addSourceBuffer(type)
-  for (let part = await parts.read(); !part.done; part = await parts.read()) {
-    buffer.appendBuffer(part.value)
-    await next(buffer, 'updateend')
+  for (let chunk = await reader.read(); !chunk.done; chunk = await reader.read()) {
+    buffer.appendBuffer(chunk.value)
+    await waitForEvent(buffer, 'updateend')
     if (video.readyState >= video.HAVE_CURRENT_DATA) {
-      seen()
+      onFrame()
     }
-    await follow(video, buffer)
+    await followLiveEdge(video, buffer)
   }
 }
 
-/** Stays near the newest picture, and keeps but the last of those before it. */
-async function follow(video: HTMLVideoElement, buffer: SourceBuffer) {
+/** Stays near the live edge and trims the buffer. */
+async function followLiveEdge(video: HTMLVideoElement, buffer: SourceBuffer) {
   const { buffered } = buffer
   const last = buffered.length - 1
   if (last < 0) {
     return
   }
   const [from, to] = [buffered.start(last), buffered.end(last)]
-  const behind = to - video.currentTime
-  // Who has stopped it looks at something.
-  const runs = !video.paused || video.currentTime === 0
-  if (runs && (video.currentTime < from || behind > FAR_BEHIND)) {
-    video.currentTime = Math.max(from, to - NEAR)
+  const lag = to - video.currentTime
+  // Paused video does not skip ahead.
+  const isPlaying = !video.paused || video.currentTime === 0
+  if (isPlaying && (video.currentTime < from || lag > SKIP_LAG_SECONDS)) {
+    video.currentTime = Math.max(from, to - TARGET_LAG_SECONDS)
   }
-  video.playbackRate = behind > BEHIND ? 1.1 : 1
-  if (to - buffered.start(0) < MOST) {
+  video.playbackRate = lag > SPEED_UP_LAG_SECONDS ? 1.1 : 1
+  if (to - buffered.start(0) < MAX_BUFFER_SECONDS) {
     return
   }
-  buffer.remove(0, to - KEPT)
-  await next(buffer, 'updateend')
+  buffer.remove(0, to - TRIMMED_BUFFER_SECONDS)
+  await waitForEvent(buffer, 'updateend')
 }
 
-const next = (of: EventTarget, event: string) =>
-  new Promise((resolve) => of.addEventListener(event, resolve, { once: true }))
+const waitForEvent = (target: EventTarget, event: string) =>
+  new Promise((resolve) => target.addEventListener(event, resolve, { once: true }))

@@ -1,19 +1,19 @@
 import { toast } from 'sonner'
-import { useImageUrl } from './useCameras.ts'
+import { useImageUrl } from './useImageUrl.ts'
 import { buildPath } from '../../lib/urlPath.ts'
 import { useEventStore } from '../activity/events/store.ts'
 import { navigate } from '../../lib/navigation.ts'
 import { showBrowserNotification } from '../../lib/browserNotifications.ts'
 import { StatusIcon } from '../../components/StatusIcon.tsx'
 
-/** Older than this it is history, such as what a reconnect brings. */
-const FRESH = 120_000
-const SHOWN = { known: 12_000, unknown: 60_000 } as const
-const KEPT = 50
+/** Older events, such as those replayed after a reconnect, are not shown. */
+const MAX_EVENT_AGE_MS = 120_000
+const TOAST_DURATION_MS = { known: 12_000, unknown: 60_000 } as const
+const MAX_TRACKED_VISITORS = 50
 
-type Happened = ReturnType<typeof useEventStore.getState>['latestEvents'][number]
+type FeedEvent = ReturnType<typeof useEventStore.getState>['latestEvents'][number]
 
-/** What the event `camera.person` holds. */
+/** The data of a `camera.person` event. */
 interface Visitor {
   readonly camera: string
   readonly title: string
@@ -21,54 +21,54 @@ interface Visitor {
   readonly thumbnail: string
 }
 
-function Thumbnail({ of }: { readonly of: string }) {
-  const url = useImageUrl(of)
+function Thumbnail({ path }: { readonly path: string }) {
+  const url = useImageUrl(path)
   return url === null ? null : <img className="toast-picture" src={url} alt="" />
 }
 
 function show(id: string, text: string, { camera, known, thumbnail }: Visitor): void {
   toast(text, {
     id,
-    description: <Thumbnail of={thumbnail} />,
-    duration: known ? SHOWN.known : SHOWN.unknown,
-    className: known ? 'toast-act' : 'toast-error',
+    description: <Thumbnail path={thumbnail} />,
+    duration: known ? TOAST_DURATION_MS.known : TOAST_DURATION_MS.unknown,
+    className: known ? 'toast-action' : 'toast-error',
     icon: known ? (
       <StatusIcon shape="disc" tone="good" label="known" />
     ) : (
       <StatusIcon shape="question" tone="warn" label="unknown" />
     ),
-    action: { label: 'Show', onClick: () => navigate(buildPath('cameras', camera)) },
+    action: { label: 'View camera', onClick: () => navigate(buildPath('cameras', camera)) },
   })
   showBrowserNotification(text, '', id, buildPath('cameras', camera))
 }
 
-/** Shows who came to an entrance, and corrects it where a face was recognised later; returns what ends it. */
+/** Shows a toast for each visitor, and updates it when a face is recognized. Returns the unsubscribe function. */
 export function subscribeVisitorToasts(): () => void {
-  const told = new Map<string, Visitor>()
-  const tell = ({ type, at, correlation, summary, data }: Happened) => {
-    if (correlation === null || Date.now() - Date.parse(at) > FRESH) {
+  const visitors = new Map<string, Visitor>()
+  const handleEvent = ({ type, at, correlation, summary, data }: FeedEvent) => {
+    if (correlation === null || Date.now() - Date.parse(at) > MAX_EVENT_AGE_MS) {
       return
     }
     const id = `visitor ${correlation}`
     if (type === 'camera.person') {
       const visitor = data as Visitor
-      if (told.size >= KEPT) {
-        told.clear()
+      if (visitors.size >= MAX_TRACKED_VISITORS) {
+        visitors.clear()
       }
-      told.set(id, visitor)
+      visitors.set(id, visitor)
       show(id, summary, visitor)
     }
-    const before = told.get(id)
-    if (type !== 'camera.face' || !before || before.known) {
+    const previous = visitors.get(id)
+    if (type !== 'camera.face' || !previous || previous.known) {
       return
     }
-    const known = { ...before, known: true }
-    told.set(id, known)
-    show(id, `It is ${(data as { readonly name: string }).name}, at the camera ${before.title}.`, known)
+    const known = { ...previous, known: true }
+    visitors.set(id, known)
+    show(id, `${(data as { readonly name: string }).name} was recognized at ${previous.title}.`, known)
   }
-  return useEventStore.subscribe(({ latestEvents: fresh }, before) => {
-    if (fresh !== before.latestEvents) {
-      fresh.forEach(tell)
+  return useEventStore.subscribe(({ latestEvents }, previous) => {
+    if (latestEvents !== previous.latestEvents) {
+      latestEvents.forEach(handleEvent)
     }
   })
 }

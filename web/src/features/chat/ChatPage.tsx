@@ -1,21 +1,39 @@
-import { useEffect } from 'react'
-import type { PageProps } from '../../lib/pageDefinition.ts'
-import { useDocumentTitle } from '../../hooks/useDocumentTitle.ts'
-import { useChatStore } from './store.ts'
-import { ConversationList } from './ConversationList.tsx'
+import { Link } from '@tanstack/react-router'
+import { Plus } from 'lucide-react'
+import { useState } from 'react'
+import { Page } from '../../components/Page.tsx'
+import { navigate } from '../../lib/navigation.ts'
+import type { PageProps } from '../../lib/pageProps.ts'
+import { buildPath } from '../../lib/urlPath.ts'
 import { Conversation } from './Conversation.tsx'
-import './chat.css'
+import { ConversationList } from './ConversationList.tsx'
+import { type NewConversationState, useChatStore } from './store.ts'
+import './chat-page.css'
 
-/** Conversations with Jarvis: the chosen one, or a new one, and the others beside it. */
+function openNewConversation(conversation: NewConversationState): void {
+  useChatStore.setState({ newConversation: conversation })
+  navigate(buildPath('chat', conversation.id))
+}
+
 export default function ChatPage({ params }: PageProps) {
-  useDocumentTitle('Chat')
-  useEffect(() => useChatStore.setState({ enabled: true }), [])
   const id = params.id ?? null
+  const [historyOpen, setHistoryOpen] = useState(false)
+  const actions = (
+    <>
+      <button type="button" className="btn chat-history-toggle" aria-expanded={historyOpen} onClick={() => setHistoryOpen(!historyOpen)}>
+        History
+      </button>
+      <Link className="btn" to="/chat" activeOptions={{ exact: true }}>
+        <Plus size={14} /> New conversation
+      </Link>
+    </>
+  )
   return (
-    <article className="chat">
-      <h1 className="sr-only">Chat</h1>
-      <ConversationList chosen={id} />
-      <Conversation key={id ?? 'new'} id={id} />
-    </article>
+    <Page title="Assistant" className="chat-page" actions={actions}>
+      <div className="chat-layout" data-history-open={historyOpen}>
+        <ConversationList selectedId={id} onSelect={() => setHistoryOpen(false)} />
+        <Conversation key={id ?? 'new'} id={id} placement="page" context={null} onCreated={openNewConversation} />
+      </div>
+    </Page>
   )
 }

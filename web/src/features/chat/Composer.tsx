@@ -1,124 +1,121 @@
 import { type FormEvent, type KeyboardEvent, useEffect, useRef } from 'react'
-import { getChatProviders } from './api.ts'
-import { useAnswer } from '../../hooks/useAnswer.ts'
+import type { ChatProvider } from '../../contract/rest.gen.ts'
+import { PushToTalkButton, VoiceTranscript, WakeWordButton } from '../voice/VoiceControls.tsx'
 import { useChatStore } from './store.ts'
-
-import { VoiceTranscript, PushToTalkButton, WakeWordButton } from '../voice/VoiceControls.tsx'
+import { useChatProviders } from './useChatProviders.ts'
 import './composer.css'
+
+const MAX_MESSAGE_LENGTH = 8_000
+
+const editNotices = {
+  replace: 'This replaces your last message.',
+  resend: 'This will be sent as a new message. Earlier messages and actions are kept.',
+}
+
+export type EditMode = keyof typeof editNotices
 
 interface Props {
   readonly text: string
-  /** Empty for whoever suits. */
-  readonly provider: string
-  /** What was asked before is put in other words: in its place, or as a new message. */
-  readonly editing: 'inPlace' | 'anew' | null
-  readonly busy: boolean
-  /** Somebody was writing here before it was drawn anew. */
-  readonly writing: boolean
-  readonly onText: (text: string) => void
-  readonly onProvider: (provider: string) => void
+  readonly editMode: EditMode | null
+  readonly sending: boolean
+  readonly focusOnMount: boolean
+  readonly voiceInput: boolean
+  readonly onChange: (text: string) => void
   readonly onSend: () => void
-  /** Null when nothing is being answered. */
+  /** Null while no answer is in progress. */
   readonly onStop: (() => void) | null
-  readonly onLeave: () => void
+  readonly onCancelEdit: () => void
 }
 
-/** Where one writes, and chooses who answers. */
-export function Composer({
-  text,
-  provider,
-  editing,
-  busy,
-  writing,
-  onText,
-  onProvider,
-  onSend,
-  onStop,
-  onLeave,
-}: Props) {
-  const { value } = useAnswer('chat providers', getChatProviders)
-  const linked = useChatStore((chats) => chats.connected)
-  const field = useRef<HTMLTextAreaElement>(null)
+export function Composer({ text, editMode, sending, focusOnMount, voiceInput, onChange, onSend, onStop, onCancelEdit }: Props) {
+  const connected = useChatStore((state) => state.connected)
+  const input = useRef<HTMLTextAreaElement>(null)
+  const shouldFocus = focusOnMount || editMode !== null
   useEffect(() => {
-    if (writing) {
-      field.current?.focus()
+    if (shouldFocus) {
+      input.current?.focus()
     }
-  }, [writing])
-  const submit = (event: FormEvent) => {
+  }, [shouldFocus])
+  const onSubmit = (event: FormEvent) => {
     event.preventDefault()
     onSend()
   }
-  const key = (event: KeyboardEvent) => {
-    if (event.key === 'Escape' && editing !== null) {
-      onLeave()
+  const onKeyDown = (event: KeyboardEvent) => {
+    if (event.key === 'Escape' && editMode !== null) {
+      event.preventDefault()
+      onCancelEdit()
+    } else if (event.key === 'Enter' && !event.shiftKey && !event.nativeEvent.isComposing) {
+      onSubmit(event)
     }
-    if (event.key !== 'Enter' || event.shiftKey || event.nativeEvent.isComposing) {
-      return
-    }
-    event.preventDefault()
-    onSend()
   }
-  const models = value?.filter(({ model }) => model !== null) ?? []
   return (
-    <form className="chat-write" onSubmit={submit}>
-      {editing !== null && (
-        <p className="chat-editing">
-          {editing === 'inPlace'
-            ? 'This takes the place of what you asked last.'
-            : 'This is sent as a new message; what was said and done since stays.'}{' '}
-          <button type="button" onClick={onLeave}>
-            Leave it
+    <form className="composer" onSubmit={onSubmit}>
+      {editMode !== null && (
+        <p className="composer-editing">
+          {editNotices[editMode]}{' '}
+          <button type="button" className="link" onClick={onCancelEdit}>
+            Cancel edit
           </button>
         </p>
       )}
-      <label>
-        <span className="sr-only">Message</span>
-        <textarea
-          ref={field}
-          className="field"
-          rows={1}
-          maxLength={8000}
-          placeholder="Ask Jarvis"
-          value={text}
-          readOnly={busy}
-          onChange={(event) => onText(event.target.value)}
-          onKeyDown={key}
-        />
-      </label>
-      <VoiceTranscript />
-      <div className="chat-send">
-        <p className="chat-away" role="status">
-          {!linked && 'Connecting…'}
+      <textarea
+        ref={input}
+        className="field"
+        aria-label="Message"
+        rows={1}
+        maxLength={MAX_MESSAGE_LENGTH}
+        placeholder="Ask Jarvis"
+        value={text}
+        readOnly={sending}
+        onChange={(event) => onChange(event.target.value)}
+        onKeyDown={onKeyDown}
+      />
+      <VoiceTranscript voiceInput={voiceInput} />
+      <div className="composer-controls">
+        <p className="composer-status" role="status">
+          {!connected && 'Connecting…'}
         </p>
-        {models.length > 0 && (
-          <select
-            className="field"
-            aria-label="Who answers"
-            value={provider}
-            onChange={(event) => onProvider(event.target.value)}
-          >
-            <option value="">Whoever suits</option>
-            {value?.map(({ name, model, unready }) => (
-              <option key={name} value={name} disabled={unready !== null}>
-                {name}
-                {model !== null && ` (${model})`}
-                {unready !== null && ', not now'}
-              </option>
-            ))}
-          </select>
-        )}
-        <WakeWordButton />
-        <PushToTalkButton />
+        <ProviderSelect />
+        {voiceInput && <WakeWordButton />}
+        {voiceInput && <PushToTalkButton />}
         {onStop ? (
           <button type="button" className="btn btn-strong" onClick={onStop}>
-            Stop
+            Stop answer
           </button>
         ) : (
-          <button type="submit" className="btn btn-strong" disabled={busy || text.trim() === ''}>
-            {busy ? 'Sending…' : 'Send'}
+          <button type="submit" className="btn btn-strong" disabled={sending || text.trim() === ''}>
+            {sending ? 'Sending…' : 'Send'}
           </button>
         )}
       </div>
     </form>
+  )
+}
+
+function getProviderLabel({ name, model, unready }: ChatProvider): string {
+  const label = model === null ? name : `${name} (${model})`
+  return unready === null ? label : `${label}, unavailable`
+}
+
+function ProviderSelect() {
+  const providers = useChatProviders()
+  const selected = useChatStore((state) => state.selectedProvider)
+  if (providers.every(({ model }) => model === null)) {
+    return null
+  }
+  return (
+    <select
+      className="field"
+      aria-label="Model"
+      value={selected}
+      onChange={(event) => useChatStore.setState({ selectedProvider: event.target.value })}
+    >
+      <option value="">Automatic</option>
+      {providers.map((provider) => (
+        <option key={provider.name} value={provider.name} disabled={provider.unready !== null}>
+          {getProviderLabel(provider)}
+        </option>
+      ))}
+    </select>
   )
 }

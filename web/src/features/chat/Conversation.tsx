@@ -1,209 +1,185 @@
-import { useEffect, useMemo, useRef } from 'react'
-import type { ChatLine } from '../../contract/rest.gen.ts'
-import { loadConversation, sendChatMessage, cancelChatRun } from './live.ts'
-import { useOrder } from '../../hooks/useOrder.ts'
-import { readAnswerAloud } from '../voice/live.ts'
-import { buildPath } from '../../lib/urlPath.ts'
-import { type StreamingReply, useChatStore } from './store.ts'
-import { useDraft } from '../auth/useDraft.ts'
-import { navigate } from '../../lib/navigation.ts'
-import { useVoicePreferences } from '../voice/store.ts'
+import { useMutation } from '@tanstack/react-query'
+import { type ReactNode, useEffect, useMemo, useRef } from 'react'
 import { ErrorMessage } from '../../components/ErrorMessage.tsx'
-import { QueryBoundary } from '../../components/QueryBoundary.tsx'
-import { Composer } from './Composer.tsx'
-import { getLastUserMessage, applyToolOutcomes } from './messages/transcript.ts'
+import { Loading, Notice } from '../../components/Notice.tsx'
+import type { ChatContext } from '../../contract/hubs.gen.ts'
+import type { ChatLine } from '../../contract/rest.gen.ts'
+import { useDraft } from '../auth/useDraft.ts'
+import { readAnswerAloud } from '../voice/live.ts'
+import { useVoicePreferences } from '../voice/store.ts'
+import { Composer, type EditMode } from './Composer.tsx'
+import { cancelChatRun, loadConversation, sendChatMessage } from './live.ts'
 import { Message } from './messages/Message.tsx'
+import { applyToolOutcomes, getLastUserMessage, toChatLine } from './messages/transcript.ts'
+import { getExamplePrompts } from './pageContext.ts'
+import { markConversationOpen, type NewConversationState, useChatStore } from './store.ts'
+import './conversation.css'
 
-const EXAMPLES = [
-  'Is everything all right?',
-  'What uses the most memory?',
-  'Which guests have no backup?',
-  'What happened last night?',
-]
-/** Whoever has scrolled up reads, and is not pulled down. */
-const NEAR = 120
+/** The list follows new text only while it is scrolled this close to its end. */
+const AUTO_SCROLL_DISTANCE_PX = 120
 
-/** What an answer that is being given has come to, as a line. */
-const asLine = (live: StreamingReply, number: number): ChatLine => ({
-  number,
-  role: 'assistant',
-  text: live.text,
-  at: '',
-  provider: live.provider,
-  tools: live.tools,
-  details: {
-    model: live.model,
-    reasons: live.reasons,
-    usage: null,
-    unproven: live.unproven,
-    proposals: live.proposals,
-    error: null,
-    stopped: false,
-    cut: null,
-    timing: null,
-  },
-})
+interface Props {
+  /** Null for a new conversation. */
+  readonly id: string | null
+  /** The drawer has no voice input, because spoken requests carry no page context. */
+  readonly placement: 'page' | 'drawer'
+  readonly context: ChatContext | null
+  /** Called when the first message has created the conversation. */
+  readonly onCreated: (conversation: NewConversationState) => void
+  /** Shown above the input. */
+  readonly children?: ReactNode
+}
 
-interface Edited {
+interface EditedMessage {
   readonly number: number
   readonly text: string
 }
 
-export function Conversation({ id }: { id: string | null }) {
-  const talk = useChatStore(({ conversations: talks }) => (id === null ? undefined : talks[id]))
-  const live = useChatStore((chats) => (id === null ? undefined : chats.streamingReplies[id]))
-  const begun = useChatStore((chats) => (chats.newConversation?.id === id ? chats.newConversation : null))
-  const [text, setText] = useDraft('chat', begun?.draft ?? '')
-  /** What was asked before, being put in other words; what was being written stays as it is. */
-  const [edited, setEdited] = useDraft<Edited | null>('chat edited', null)
-  const provider = useChatStore((chats) => chats.selectedProvider)
-  const { busy, refusal, run } = useOrder()
-  const box = useRef<HTMLDivElement>(null)
-  const told = talk?.lines
-  const lines = useMemo(() => applyToolOutcomes(told ?? []), [told])
-  const answering = live !== undefined && !live.finished
+export function Conversation({ id, placement, context, onCreated, children }: Props) {
+  const storedLines = useChatStore((state) => (id === null ? null : state.conversations[id]?.lines))
+  const reply = useChatStore((state) => (id === null ? undefined : state.streamingReplies[id]))
+  const carriedOver = useChatStore(({ newConversation }) => (newConversation?.id === id ? newConversation : null))
+  const [draft, setDraft] = useDraft(`chat ${placement}`, carriedOver?.draft ?? '')
+  // An edit has its own text, so that the draft is kept.
+  const [edited, setEdited] = useDraft<EditedMessage | null>(`chat ${placement} edit`, null)
+  const send = useMutation({ mutationFn: sendChatMessage })
+  const stop = useMutation({ mutationFn: cancelChatRun })
+  // `isPending` updates too late to stop a second Enter in the same frame.
+  const isSending = useRef(false)
+  const lines = useMemo(() => applyToolOutcomes(storedLines ?? []), [storedLines])
+  const answering = reply !== undefined && !reply.finished
 
   useEffect(() => {
-    useChatStore.setState({ openConversationId: id, newConversation: null })
+    useChatStore.setState({ enabled: true, newConversation: null })
     if (id !== null) {
       void loadConversation(id)
+      return markConversationOpen(id)
     }
-    return () => useChatStore.setState({ openConversationId: null })
   }, [id])
-  // Their last words are what is looked at, as long as nobody has scrolled away from them.
-  const near = useRef(true)
-  const shown = `${lines.length} ${live?.text.length ?? 0} ${live?.tools.length ?? 0}`
+
+  const list = useRef<HTMLDivElement>(null)
+  const followsEnd = useRef(true)
+  const contentSize = lines.length + (reply?.text.length ?? 0) + (reply?.tools.length ?? 0)
   useEffect(() => {
-    if (shown && near.current) {
-      box.current?.scrollTo({ top: box.current.scrollHeight })
+    if (contentSize > 0 && followsEnd.current) {
+      list.current?.scrollTo({ top: list.current.scrollHeight })
     }
-  }, [shown])
+  }, [contentSize])
 
   const { last, replaceable } = getLastUserMessage(lines)
-  const inPlace = edited !== null && edited.number === replaceable?.number
+  const editMode: EditMode = edited?.number === replaceable?.number ? 'replace' : 'resend'
 
-  /** False when it was not taken; the draft is what is being written beside it. */
-  const say = async (message: string, from: number | null = null, draft = text): Promise<boolean> => {
-    const words = message.trim()
-    if (words === '' || busy || answering) {
+  /** Resolves to false if the message was not sent. */
+  const sendMessage = async (text: string, from: number | null = null, remainingDraft = draft): Promise<boolean> => {
+    const message = text.trim()
+    if (message === '' || isSending.current || answering) {
       return false
     }
-    near.current = true
-    const writing = document.activeElement?.closest('.chat-write') != null
-    return run(async () => {
-      const session = await sendChatMessage({
-        message: words,
-        sessionId: id,
-        provider: provider === '' ? null : provider,
-        from,
-      })
-      const answer = useChatStore.getState().streamingReplies[session]?.runId
-      if (answer && useVoicePreferences.getState().answers) {
-        void readAnswerAloud(answer, answer)
-      }
-      if (id !== null) {
-        return
-      }
-      useChatStore.setState({ newConversation: { id: session, draft, inputFocused: writing } })
-      navigate(buildPath('chat', session))
-    })
+    isSending.current = true
+    followsEnd.current = true
+    stop.reset()
+    const inputFocused = document.activeElement?.closest('.composer') != null
+    const provider = useChatStore.getState().selectedProvider || null
+    // The mutation holds the error for display.
+    const sessionId = await send.mutateAsync({ message, sessionId: id, provider, from, context }).catch(() => null)
+    isSending.current = false
+    if (sessionId === null) {
+      return false
+    }
+    const runId = useChatStore.getState().streamingReplies[sessionId]?.runId
+    if (runId && useVoicePreferences.getState().answers) {
+      void readAnswerAloud(runId, runId)
+    }
+    if (id === null) {
+      onCreated({ id: sessionId, draft: remainingDraft, inputFocused })
+    }
+    return true
   }
-  const write = async () => {
+  const submit = async () => {
     if (edited === null) {
-      if (await say(text, null, '')) {
-        setText('')
+      if (await sendMessage(draft, null, '')) {
+        setDraft('')
       }
-    } else if (await say(edited.text, inPlace ? edited.number : null)) {
+    } else if (await sendMessage(edited.text, editMode === 'replace' ? edited.number : null)) {
       setEdited(null)
     }
   }
-  const again = (line: ChatLine) =>
-    line === lines.at(-1) && replaceable ? () => void say(replaceable.text, replaceable.number) : null
-  const edit = (line: ChatLine) =>
-    line === last ? () => setEdited({ number: line.number, text: line.text }) : null
+  const renderLine = (line: ChatLine) => {
+    const isLatest = !answering && line === lines.at(-1)
+    return (
+      <Message
+        key={line.number}
+        line={line}
+        onReply={isLatest ? (text) => void sendMessage(text) : undefined}
+        onRegenerate={isLatest && replaceable ? () => void sendMessage(replaceable.text, replaceable.number) : undefined}
+        onEdit={!answering && line === last ? () => setEdited({ number: line.number, text: line.text }) : undefined}
+      />
+    )
+  }
 
   return (
-    <section className="chat-talk" aria-label="Conversation">
+    <section className="conversation" aria-label={placement === 'page' ? 'Conversation' : undefined}>
       <div
-        ref={box}
-        className="chat-lines"
+        ref={list}
+        className="chat-messages"
         role="log"
         aria-live="polite"
         aria-busy={answering}
-        // biome-ignore lint/a11y/noNoninteractiveTabindex: a box that scrolls must be reachable by keyboard
+        // biome-ignore lint/a11y/noNoninteractiveTabindex: a scrollable region must be reachable by keyboard
         tabIndex={0}
         onScroll={({ currentTarget: { scrollTop, scrollHeight, clientHeight } }) => {
-          near.current = scrollHeight - scrollTop - clientHeight < NEAR
+          followsEnd.current = scrollHeight - scrollTop - clientHeight < AUTO_SCROLL_DISTANCE_PX
         }}
       >
-        {id !== null && (
-          <QueryBoundary
-            subject="this conversation"
-            query={{
-              value: talk?.lines ?? null,
-              refusal: talk?.error ?? null,
-              busy: false,
-              reload: () => void loadConversation(id),
-            }}
-          >
-            {() => null}
-          </QueryBoundary>
-        )}
-        {id === null && <Begin onPick={(words) => void say(words)} />}
-        {lines.map((line) => (
-          <Message
-            key={line.number}
-            line={line}
-            newest={line === lines.at(-1) && !answering}
-            onSay={(words) => void say(words)}
-            onAgain={answering ? null : again(line)}
-            onEdit={answering ? null : edit(line)}
-          />
-        ))}
-        {live && (
-          <Message
-            line={asLine(live, 0)}
-            progress={live.progress}
-            waiting={answering}
-            newest={false}
-            onSay={() => {}}
-            onAgain={null}
-            onEdit={null}
-          />
-        )}
+        {id === null ? <Welcome context={context} onSelect={(text) => void sendMessage(text)} /> : <LoadStatus id={id} />}
+        {lines.map(renderLine)}
+        {reply && <Message line={toChatLine(reply)} progress={reply.progress} streaming={answering} />}
       </div>
-      <ErrorMessage error={refusal} />
-      <Composer
-        text={edited?.text ?? text}
-        provider={provider}
-        editing={edited && (inPlace ? 'inPlace' : 'anew')}
-        busy={busy}
-        writing={begun?.inputFocused ?? false}
-        onText={(words) => (edited ? setEdited({ ...edited, text: words }) : setText(words))}
-        onProvider={(speaker) => useChatStore.setState({ selectedProvider: speaker })}
-        onSend={() => void write()}
-        onStop={answering ? () => void run(() => cancelChatRun(live.runId)) : null}
-        onLeave={() => setEdited(null)}
-      />
+      <div className="conversation-footer">
+        <ErrorMessage error={send.error ?? stop.error} />
+        {children}
+        <Composer
+          text={edited?.text ?? draft}
+          editMode={edited && editMode}
+          sending={send.isPending}
+          focusOnMount={placement === 'drawer' || carriedOver?.inputFocused === true}
+          voiceInput={placement === 'page'}
+          onChange={(text) => (edited ? setEdited({ ...edited, text }) : setDraft(text))}
+          onSend={() => void submit()}
+          onStop={answering ? () => stop.mutate(reply.runId) : null}
+          onCancelEdit={() => setEdited(null)}
+        />
+      </div>
     </section>
   )
 }
 
-function Begin({ onPick }: { onPick: (text: string) => void }) {
-  return (
-    <div className="chat-begin">
-      <p>
-        Ask about any node, guest, storage, backup or task, or say what to do. What needs consent asks for it.
-      </p>
-      <ul>
-        {EXAMPLES.map((example) => (
-          <li key={example}>
-            <button type="button" className="btn" onClick={() => onPick(example)}>
-              {example}
-            </button>
-          </li>
-        ))}
-      </ul>
-    </div>
-  )
+function LoadStatus({ id }: { readonly id: string }) {
+  const conversation = useChatStore((state) => state.conversations[id])
+  if (conversation?.error) {
+    return (
+      <Notice title={conversation.lines ? 'Cannot refresh this conversation' : 'Cannot load this conversation'} tone="bad">
+        <p>{conversation.error.message}</p>
+        <button type="button" className="btn btn-small" onClick={() => void loadConversation(id)}>
+          Retry
+        </button>
+      </Notice>
+    )
+  }
+  return conversation?.lines ? null : <Loading subject="this conversation" lines={4} />
 }
+
+const Welcome = ({ context, onSelect }: Pick<Props, 'context'> & { readonly onSelect: (text: string) => void }) => (
+  <div className="chat-welcome">
+    <p>Ask about a node, guest, storage, backup or task, or request an action. Risky actions ask for confirmation.</p>
+    <ul>
+      {getExamplePrompts(context).map((prompt) => (
+        <li key={prompt}>
+          <button type="button" className="btn" onClick={() => onSelect(prompt)}>
+            {prompt}
+          </button>
+        </li>
+      ))}
+    </ul>
+  </div>
+)

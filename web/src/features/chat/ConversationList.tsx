@@ -1,137 +1,97 @@
-import { useEffect, useState } from 'react'
-import { deleteConversation, renameConversation, getConversations, exportConversation } from './api.ts'
-import type { ChatSession } from '../../contract/rest.gen.ts'
-import { useAnswer } from '../../hooks/useAnswer.ts'
-import { type Order, useOrder } from '../../hooks/useOrder.ts'
-import { buildPath } from '../../lib/urlPath.ts'
-import { saveTextFile } from '../../lib/saveFile.ts'
-import { useDebouncedValue } from '../../hooks/useDebouncedValue.ts'
-import { useChatStore } from './store.ts'
-import { navigate } from '../../lib/navigation.ts'
+import { useMutation, useQueryClient } from '@tanstack/react-query'
+import { Link } from '@tanstack/react-router'
+import { useState } from 'react'
 import { ErrorMessage } from '../../components/ErrorMessage.tsx'
+import { Field } from '../../components/Field.tsx'
+import { Form } from '../../components/Form.tsx'
+import { Menu } from '../../components/Menu.tsx'
 import { QueryBoundary } from '../../components/QueryBoundary.tsx'
+import { TitledDialog } from '../../components/TitledDialog.tsx'
+import type { ChatSession } from '../../contract/rest.gen.ts'
+import { useDebouncedValue } from '../../hooks/useDebouncedValue.ts'
+import { navigate } from '../../lib/navigation.ts'
+import { saveTextFile } from '../../lib/saveFile.ts'
+import { buildPath } from '../../lib/urlPath.ts'
+import { deleteConversation, exportConversation, renameConversation } from './api.ts'
+import { useChatStore } from './store.ts'
+import { useConversations } from './useConversations.ts'
 import './conversation-list.css'
 
-/** The conversations there are, and what can be done with one. */
-export function ConversationList({ chosen }: { chosen: string | null }) {
-  const [words, setWords] = useState('')
-  const search = useDebouncedValue(words.trim())
-  const asked = useAnswer(`chats ${search}`, () => getConversations(search))
-  const listed = useChatStore((chats) => chats.listVersion)
-  const order = useOrder()
-  /** Where there is no room beside the conversation, the others are shown when asked for. */
-  const [open, setOpen] = useState(false)
-  const { reload } = asked
-  useEffect(() => {
-    if (listed > 0) {
-      reload()
-    }
-  }, [listed, reload])
+interface Props {
+  readonly selectedId: string | null
+  readonly onSelect: () => void
+}
+
+export function ConversationList({ selectedId, onSelect }: Props) {
+  const client = useQueryClient()
+  const [searchText, setSearchText] = useState('')
+  const [renaming, setRenaming] = useState<ChatSession | null>(null)
+  const search = useDebouncedValue(searchText.trim())
+  const query = useConversations(search)
+  const download = useMutation({
+    mutationFn: async ({ id, title }: ChatSession) => saveTextFile(`${title}.md`, await exportConversation(id), 'text/markdown'),
+  })
+  const remove = useMutation({
+    mutationFn: deleteConversation,
+    onSuccess: (_, id) => {
+      if (useChatStore.getState().drawerConversationId === id) {
+        useChatStore.setState({ drawerConversationId: null })
+      }
+      if (id === selectedId) {
+        navigate('/chat')
+      }
+      return client.invalidateQueries({ queryKey: ['conversations'] })
+    },
+  })
+  const renderItem = (conversation: ChatSession) => (
+    <li key={conversation.id}>
+      <Link className="cut" to={buildPath('chat', conversation.id)} title={conversation.title} onClick={onSelect}>
+        {conversation.title}
+      </Link>
+      <Menu
+        label={`Actions for “${conversation.title}”`}
+        items={() => [
+          { label: 'Rename…', onSelect: () => setRenaming(conversation) },
+          { label: 'Export as Markdown', onSelect: () => download.mutate(conversation) },
+          'separator',
+          { label: 'Delete conversation', danger: true, onSelect: () => remove.mutate(conversation.id) },
+        ]}
+      />
+    </li>
+  )
+  const emptyText = search === '' ? 'No conversations' : 'No results'
   return (
-    <nav className="chat-past" aria-label="Conversations" data-open={open}>
-      <a className="btn" href="/chat">
-        New conversation
-      </a>
-      <button type="button" className="btn chat-others" aria-expanded={open} onClick={() => setOpen(!open)}>
-        Earlier ones
-      </button>
+    <nav className="conversation-list" aria-label="Conversations">
       <input
         type="search"
         className="field"
         aria-label="Search conversations"
-        placeholder="Search"
+        placeholder="Search conversations"
         maxLength={200}
-        value={words}
-        onChange={(event) => setWords(event.target.value)}
+        value={searchText}
+        onChange={(event) => setSearchText(event.target.value)}
       />
-      <ErrorMessage error={order.refusal} />
-      <QueryBoundary subject="your conversations" query={asked}>
-        {(all) =>
-          all.length === 0 ? (
-            <p className="dim">{search === '' ? 'None yet.' : 'Those words stand in none.'}</p>
-          ) : (
-            <ul>
-              {all.map((session) => (
-                <One key={session.id} session={session} chosen={session.id === chosen} order={order} />
-              ))}
-            </ul>
-          )
-        }
+      <ErrorMessage error={remove.error ?? download.error} />
+      <QueryBoundary subject="conversations" query={query}>
+        {(items) => (items.length === 0 ? <p className="dim">{emptyText}</p> : <ul>{items.map(renderItem)}</ul>)}
       </QueryBoundary>
+      {renaming && <RenameDialog conversation={renaming} onClose={() => setRenaming(null)} />}
     </nav>
   )
 }
 
-interface OneProps {
-  readonly session: ChatSession
-  readonly chosen: boolean
-  readonly order: Order
-}
-
-function One({ session: { id, title }, chosen, order: { busy, run } }: OneProps) {
-  const [naming, setNaming] = useState<string | null>(null)
-  if (naming !== null) {
-    return (
-      <li>
-        <form
-          className="chat-naming"
-          onSubmit={(event) => {
-            event.preventDefault()
-            void run(() => renameConversation(id, naming)).then((done) => done && setNaming(null))
-          }}
-        >
-          <input
-            className="field"
-            ref={(field) => field?.focus()}
-            aria-label="Title"
-            required
-            maxLength={200}
-            value={naming}
-            onChange={(event) => setNaming(event.target.value)}
-            onKeyDown={(event) => event.key === 'Escape' && setNaming(null)}
-          />
-          <button type="submit" className="btn" disabled={busy}>
-            Save
-          </button>
-        </form>
-      </li>
-    )
-  }
-  const drop = () =>
-    run(async () => {
-      await deleteConversation(id)
-      if (chosen) {
-        navigate('/chat')
-      }
-    })
+function RenameDialog({ conversation, onClose }: { readonly conversation: ChatSession; readonly onClose: () => void }) {
+  const client = useQueryClient()
+  const [title, setTitle] = useState(conversation.title)
+  const rename = useMutation({
+    mutationFn: () => renameConversation(conversation.id, title),
+    onSuccess: () => client.invalidateQueries({ queryKey: ['conversations'] }).then(onClose),
+  })
   return (
-    <li>
-      <a href={buildPath('chat', id)} aria-current={chosen ? 'page' : undefined}>
-        {title}
-      </a>
-      {chosen && (
-        <span className="chat-deeds">
-          <button type="button" onClick={() => setNaming(title)}>
-            Rename
-          </button>
-          <button
-            type="button"
-            disabled={busy}
-            onClick={() => run(async () => saveTextFile(`${title}.md`, await exportConversation(id), 'text/markdown'))}
-          >
-            Export
-          </button>
-        </span>
-      )}
-      <button
-        type="button"
-        className="chat-drop"
-        disabled={busy}
-        aria-label={`Delete “${title}”`}
-        onClick={drop}
-      >
-        ×
-      </button>
-    </li>
+    <TitledDialog title="Rename conversation" onClose={onClose}>
+      <Form submitLabel="Save" busyLabel="Saving…" busy={rename.isPending} error={rename.error} onSubmit={() => rename.mutate()} onCancel={onClose}>
+        <Field label="Title" required maxLength={200} value={title} onChange={(event) => setTitle(event.target.value)} />
+      </Form>
+    </TitledDialog>
   )
 }

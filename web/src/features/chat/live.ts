@@ -1,132 +1,129 @@
-import { getConversation } from './api.ts'
 import type { ChatChange, ChatClient, ChatHub, ChatRequest } from '../../contract/hubs.gen.ts'
-import { waitForState } from '../../lib/waitForState.ts'
-import { createStreamingReply, setStreamingReply, setConversationState, applyRunEvent, useChatStore } from './store.ts'
+import { describeError } from '../../lib/errors.ts'
+import { type ConnectionCallbacks, createHubClient, type HubClient } from '../../lib/realtime.ts'
 import { getSessionEpoch } from '../../lib/sessionEpoch.ts'
-import { createHubClient, type HubClient } from '../../lib/realtime.ts'
-import { refusalOf } from '../../hooks/useAnswer.ts'
+import { waitForState } from '../../lib/waitForState.ts'
+import { getConversation } from './api.ts'
+import { applyRunEvent, createStreamingReply, setConversationState, setStreamingReply, useChatStore } from './store.ts'
 
-const AWAY = 'The server cannot be reached at the moment; nothing was sent. It is tried again by itself.'
-/** Milliseconds. */
-const PATIENCE = 10_000
+const NOT_CONNECTED_MESSAGE = 'The message was not sent because the server is unreachable. Try again once it reconnects.'
+const CONNECT_TIMEOUT_MS = 10_000
 
 let hub: HubClient<ChatHub, ChatClient> | null = null
-/** How often each conversation was asked for. */
-const reads = new Map<string, number>()
+/** The number of the latest load of each conversation. */
+const latestLoads = new Map<string, number>()
 
-/** Follows conversations from when somebody looks at them. */
-export async function subscribeToChat(
-  signal: AbortSignal,
-  ready: (refused: boolean) => Promise<boolean>,
-): Promise<void> {
-  if (!(await waitForState(useChatStore, ({ enabled: wanted }) => wanted, signal))) {
+/** Connects to the chat hub once the assistant is first opened. */
+export async function subscribeToChat(signal: AbortSignal, beforeConnect: ConnectionCallbacks['beforeConnect']): Promise<void> {
+  if (!(await waitForState(useChatStore, (state) => state.enabled, signal))) {
     return
   }
-  const mine = createHubClient<ChatHub, ChatClient>('/hubs/chat')
-  mine.on('Told', (event) => {
+  const client = createHubClient<ChatHub, ChatClient>('/hubs/chat')
+  client.on('Told', (event) => {
     if (!signal.aborted) {
       applyRunEvent(event)
     }
   })
-  mine.on('Changed', (change) => {
+  client.on('Changed', (change) => {
     if (!signal.aborted) {
-      changed(change)
+      handleChange(change)
     }
   })
-  mine.on('Failed', () => {})
-  hub = mine
-  await mine.keepConnected(signal, {
-    beforeConnect: ready,
-    onConnected: () => {
-      useChatStore.setState(({ listVersion: listed }) => ({ connected: true, listVersion: listed + 1 }))
-      // The others are read when they are looked at again.
-      const { openConversationId: open } = useChatStore.getState()
-      if (open !== null) {
-        void loadConversation(open)
-      }
-      for (const { runId, cursor } of Object.values(useChatStore.getState().streamingReplies)) {
-        attach(runId, cursor)
-      }
-    },
+  client.on('Failed', () => {})
+  hub = client
+  await client.keepConnected(signal, {
+    beforeConnect,
+    onConnected: handleConnected,
     onDisconnected: () => useChatStore.setState({ connected: false }),
   })
-  if (hub === mine) {
+  if (hub === client) {
     hub = null
   }
 }
 
-/** What is said while the connection is still being made waits for it. */
-async function linked(): Promise<HubClient<ChatHub, ChatClient>> {
-  await waitForState(useChatStore, (chats) => chats.connected, AbortSignal.timeout(PATIENCE))
+function handleConnected(): void {
+  useChatStore.setState(({ listVersion }) => ({ connected: true, listVersion: listVersion + 1 }))
+  const { openConversationIds, streamingReplies } = useChatStore.getState()
+  // Other conversations are loaded when they are next opened.
+  for (const id of new Set(openConversationIds)) {
+    void loadConversation(id)
+  }
+  for (const { runId, cursor } of Object.values(streamingReplies)) {
+    attachToRun(runId, cursor)
+  }
+}
+
+function handleChange({ kind, sessionId, runId }: ChatChange): void {
+  const isLoaded = sessionId in useChatStore.getState().conversations
+  if (isLoaded && kind === 'started' && runId !== null) {
+    followRun(runId, sessionId)
+  }
+  if (isLoaded && (kind === 'added' || kind === 'ended')) {
+    void loadConversation(sessionId)
+  }
+  if (kind !== 'added') {
+    useChatStore.setState(({ listVersion }) => ({ listVersion: listVersion + 1 }))
+  }
+}
+
+async function waitForHub(): Promise<HubClient<ChatHub, ChatClient>> {
+  await waitForState(useChatStore, (state) => state.connected, AbortSignal.timeout(CONNECT_TIMEOUT_MS))
   if (hub === null || !useChatStore.getState().connected) {
-    throw new Error(AWAY)
+    throw new Error(NOT_CONNECTED_MESSAGE)
   }
   return hub
 }
 
-const attach = (runId: string, cursor: number): void =>
-  void hub?.invoke('Attach', runId, cursor).catch(() => {})
+const attachToRun = (runId: string, cursor: number): void => void hub?.invoke('Attach', runId, cursor).catch(() => {})
 
-function follow(runId: string, session: string): void {
-  if (useChatStore.getState().streamingReplies[session]?.runId === runId) {
-    return
-  }
-  setStreamingReply(session, createStreamingReply(runId, session))
-  attach(runId, 0)
-}
-
-function changed({ kind, sessionId, runId }: ChatChange): void {
-  const { conversations: talks } = useChatStore.getState()
-  if (kind === 'started' && runId !== null && talks[sessionId]) {
-    follow(runId, sessionId)
-  }
-  if ((kind === 'added' || kind === 'ended') && talks[sessionId]) {
-    void loadConversation(sessionId)
-  }
-  if (kind !== 'added') {
-    useChatStore.setState(({ listVersion: listed }) => ({ listVersion: listed + 1 }))
+function followRun(runId: string, sessionId: string): void {
+  if (useChatStore.getState().streamingReplies[sessionId]?.runId !== runId) {
+    setStreamingReply(sessionId, createStreamingReply(runId, sessionId))
+    attachToRun(runId, 0)
   }
 }
 
-/** Reads a conversation anew; the answer that is being given in it is followed. */
+/** Loads a conversation and follows its answer, if one is in progress. */
 export async function loadConversation(id: string): Promise<void> {
-  const asker = getSessionEpoch()
-  const mine = (reads.get(id) ?? 0) + 1
-  reads.set(id, mine)
-  // An older answer that comes last would bring back what is over.
-  const counts = () => getSessionEpoch() === asker && reads.get(id) === mine
+  const epoch = getSessionEpoch()
+  const load = (latestLoads.get(id) ?? 0) + 1
+  latestLoads.set(id, load)
+  // A late response to an older request would restore a run that has finished.
+  const isCurrent = () => getSessionEpoch() === epoch && latestLoads.get(id) === load
   try {
     const { lines, runId } = await getConversation(id)
-    if (!counts()) {
+    if (!isCurrent()) {
       return
     }
-    const live = useChatStore.getState().streamingReplies[id]
+    const reply = useChatStore.getState().streamingReplies[id]
     setConversationState(id, { lines, error: null })
-    // What is over is among the lines by now.
-    if (live && live.runId !== runId) {
+    // A finished reply is now one of the stored lines.
+    if (reply && reply.runId !== runId) {
       setStreamingReply(id, null)
     }
     if (runId !== null) {
-      follow(runId, id)
+      followRun(runId, id)
     }
-  } catch (problem) {
-    if (counts()) {
-      setConversationState(id, { lines: useChatStore.getState().conversations[id]?.lines ?? null, error: refusalOf(problem) })
+  } catch (error) {
+    if (isCurrent()) {
+      const lines = useChatStore.getState().conversations[id]?.lines ?? null
+      setConversationState(id, { lines, error: describeError(error) })
     }
   }
 }
 
-/** Sends a message and gives the conversation that it is in. */
+/** Sends a message and returns the id of its conversation. Waits for the connection if necessary. */
 export async function sendChatMessage(request: ChatRequest): Promise<string> {
-  const { sessionId, runId, refusal } = await (await linked()).invoke('Send', request)
+  const client = await waitForHub()
+  const { sessionId, runId, refusal } = await client.invoke('Send', request)
   if (sessionId === null || runId === null) {
-    // What was to be replaced may be the last no more.
+    // The edited message may no longer be the last one.
     if (request.from !== null && request.sessionId !== null) {
       void loadConversation(request.sessionId)
     }
-    throw new Error(refusal ?? AWAY)
+    throw new Error(refusal ?? NOT_CONNECTED_MESSAGE)
   }
-  follow(runId, sessionId)
+  followRun(runId, sessionId)
   if (!useChatStore.getState().conversations[sessionId]) {
     setConversationState(sessionId, { lines: null, error: null })
   }
@@ -135,5 +132,6 @@ export async function sendChatMessage(request: ChatRequest): Promise<string> {
 }
 
 export async function cancelChatRun(runId: string): Promise<void> {
-  await (await linked()).invoke('Cancel', runId)
+  const client = await waitForHub()
+  await client.invoke('Cancel', runId)
 }

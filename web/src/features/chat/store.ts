@@ -1,68 +1,80 @@
-import { create } from 'zustand'
 import type { RunEvent, TurnEvent } from '../../contract/hubs.gen.ts'
 import type { ChatLine, ChatProposal, ChatToolLine } from '../../contract/rest.gen.ts'
-import type { Refusal } from '../../hooks/answers.ts'
+import { createStore } from '../../lib/createStore.ts'
+import type { ErrorDescription } from '../../lib/errors.ts'
+import { formatPercent } from '../../lib/format.ts'
 
-/** An answer that is being given, as far as it has come. */
+/** An answer in progress. */
 export interface StreamingReply {
   readonly runId: string
   readonly session: string
-  /** Where its events are to be read on from. */
+  /** The position of the last event received. A reconnect resumes from here. */
   readonly cursor: number
   readonly text: string
   readonly provider: string | null
   readonly model: string | null
   readonly reasons: readonly string[]
   readonly tools: readonly ChatToolLine[]
-  /** How far a call is, by its id. */
+  /** Progress text changes call id. */
   readonly progress: Readonly<Record<string, string>>
   readonly proposals: readonly ChatProposal[]
   readonly unproven: string | null
   readonly finished: boolean
 }
 
-/** A conversation that is looked at. */
 export interface ConversationState {
-  /** Null before they were read. */
+  /** Null until the conversation is loaded. */
   readonly lines: readonly ChatLine[] | null
-  readonly error: Refusal | null
+  readonly error: ErrorDescription | null
 }
 
+/** The input's state, carried over when a new conversation gets its own URL. */
 export interface NewConversationState {
   readonly id: string
-  /** What was being written, other than what was sent. */
   readonly draft: string
   readonly inputFocused: boolean
 }
 
-export const useChatStore = create<{
-  /** Somebody looks at conversations: from then on they are followed. */
+interface ChatState {
+  /** True once the assistant has been opened. The hub connects only then. */
   readonly enabled: boolean
   readonly connected: boolean
-  /** The conversation that is on the screen. */
-  readonly openConversationId: string | null
-  /** The one that has just begun here: at its new address one goes on writing. */
+  /** One entry for each mounted conversation: the page's and the drawer's. */
+  readonly openConversationIds: readonly string[]
+  readonly drawerConversationId: string | null
   readonly newConversation: NewConversationState | null
   readonly conversations: Readonly<Record<string, ConversationState>>
-  /** By the conversation that the answer is given in. */
+  /** By conversation id. */
   readonly streamingReplies: Readonly<Record<string, StreamingReply>>
-  /** Grows whenever the list of conversations is another. */
+  /** Increases whenever the list of conversations changes. */
   readonly listVersion: number
-  /** Who is to answer; empty for whoever suits. */
+  /** Empty for automatic selection. */
   readonly selectedProvider: string
-}>(() => ({
+}
+
+const initialState: Omit<ChatState, 'connected'> = {
   enabled: false,
-  connected: false,
-  openConversationId: null,
+  openConversationIds: [],
+  drawerConversationId: null,
   newConversation: null,
   conversations: {},
   streamingReplies: {},
   listVersion: 0,
   selectedProvider: '',
-}))
+}
 
-export const resetChatStore = (): void =>
-  useChatStore.setState({ enabled: false, openConversationId: null, newConversation: null, conversations: {}, streamingReplies: {}, listVersion: 0, selectedProvider: '' })
+export const useChatStore = createStore<ChatState>('chat', () => ({ ...initialState, connected: false }))
+
+export const resetChatStore = (): void => useChatStore.setState(initialState)
+
+/** Records that a conversation is displayed. Returns the function that undoes this. */
+export function markConversationOpen(id: string): () => void {
+  useChatStore.setState(({ openConversationIds: ids }) => ({ openConversationIds: [...ids, id] }))
+  return () =>
+    useChatStore.setState(({ openConversationIds: ids }) => ({
+      openConversationIds: ids.filter((_, index) => index !== ids.indexOf(id)),
+    }))
+}
 
 export const createStreamingReply = (runId: string, session: string): StreamingReply => ({
   runId,
@@ -79,38 +91,38 @@ export const createStreamingReply = (runId: string, session: string): StreamingR
   finished: false,
 })
 
-export const setConversationState = (id: string, talk: ConversationState): void =>
-  useChatStore.setState(({ conversations: talks }) => ({ conversations: { ...talks, [id]: talk } }))
+export const setConversationState = (id: string, conversation: ConversationState): void =>
+  useChatStore.setState(({ conversations }) => ({ conversations: { ...conversations, [id]: conversation } }))
 
-export function setStreamingReply(session: string, live: StreamingReply | null): void {
+export function setStreamingReply(session: string, reply: StreamingReply | null): void {
   useChatStore.setState(({ streamingReplies: { [session]: _, ...others } }) => ({
-    streamingReplies: live === null ? others : { ...others, [session]: live },
+    streamingReplies: reply === null ? others : { ...others, [session]: reply },
   }))
 }
 
-const change = (live: StreamingReply, callId: string, by: Partial<ChatToolLine>): StreamingReply => ({
-  ...live,
-  tools: live.tools.map((tool) => (tool.callId === callId ? { ...tool, ...by } : tool)),
+const updateTool = (reply: StreamingReply, callId: string, changes: Partial<ChatToolLine>): StreamingReply => ({
+  ...reply,
+  tools: reply.tools.map((tool) => (tool.callId === callId ? { ...tool, ...changes } : tool)),
 })
 
-const paragraph = (text: string) => (text === '' || text.endsWith('\n') ? text : `${text}\n\n`)
+const endParagraph = (text: string) => (text === '' || text.endsWith('\n') ? text : `${text}\n\n`)
 
-type Kinds = { [K in TurnEvent['$type']]: (live: StreamingReply, event: Extract<TurnEvent, { $type: K }>) => StreamingReply }
+type EventReducers = { [K in TurnEvent['$type']]: (reply: StreamingReply, event: Extract<TurnEvent, { $type: K }>) => StreamingReply }
 
-const kinds: Kinds = {
-  begun: (live) => live,
-  routed: (live, { provider, model, reasons }) => ({
-    ...live,
+const reducers: EventReducers = {
+  begun: (reply) => reply,
+  routed: (reply, { provider, model, reasons }) => ({
+    ...reply,
     provider,
     model,
-    reasons: [...live.reasons, ...reasons],
+    reasons: [...reply.reasons, ...reasons],
   }),
-  token: (live, { text }) => ({ ...live, text: live.text + text }),
-  toolStarted: (live, { callId, tool, args, tier }) => ({
-    ...live,
-    text: paragraph(live.text),
+  token: (reply, { text }) => ({ ...reply, text: reply.text + text }),
+  toolStarted: (reply, { callId, tool, args, tier }) => ({
+    ...reply,
+    text: endParagraph(reply.text),
     tools: [
-      ...live.tools,
+      ...reply.tools,
       {
         callId,
         name: tool,
@@ -126,30 +138,30 @@ const kinds: Kinds = {
       },
     ],
   }),
-  toolProgress: (live, { callId, text, share }) => ({
-    ...live,
+  toolProgress: (reply, { callId, text, share }) => ({
+    ...reply,
     progress: {
-      ...live.progress,
-      [callId]: share === null ? text : `${Math.round(share * 100)} %: ${text}`,
+      ...reply.progress,
+      [callId]: share === null ? text : `${formatPercent(share)}: ${text}`,
     },
   }),
-  toolFinished: (live, { callId, status, verdict, isError, summary, auditId, milliseconds }) =>
-    change(live, callId, { status, verdict, isError, summary, auditId, milliseconds }),
-  approvalNeeded: (live, { callId, approvalId }) => change(live, callId, { approvalId }),
-  proposed: (live, { tool, args }) => ({ ...live, proposals: [...live.proposals, { tool, args }] }),
-  unproven: (live, { sentence }) => ({ ...live, unproven: sentence }),
-  usage: (live) => live,
-  timing: (live) => live,
-  finished: (live) => ({ ...live, finished: true }),
-  failed: (live, { message }) => ({ ...live, text: paragraph(live.text) + message, finished: true }),
+  toolFinished: (reply, { callId, status, verdict, isError, summary, auditId, milliseconds }) =>
+    updateTool(reply, callId, { status, verdict, isError, summary, auditId, milliseconds }),
+  approvalNeeded: (reply, { callId, approvalId }) => updateTool(reply, callId, { approvalId }),
+  proposed: (reply, { tool, args }) => ({ ...reply, proposals: [...reply.proposals, { tool, args }] }),
+  unproven: (reply, { sentence }) => ({ ...reply, unproven: sentence }),
+  usage: (reply) => reply,
+  timing: (reply) => reply,
+  finished: (reply) => ({ ...reply, finished: true }),
+  failed: (reply, { message }) => ({ ...reply, text: endParagraph(reply.text) + message, finished: true }),
 }
 
-/** What a run tells, once and in its order: what was told before is passed over. */
-export function applyRunEvent({ runId, cursor, happened }: RunEvent): void {
-  const live = Object.values(useChatStore.getState().streamingReplies).find((each) => each.runId === runId)
-  if (!live || cursor <= live.cursor) {
+/** Applies an event to its streaming reply. Events that a reconnect replays are skipped. */
+export function applyRunEvent({ runId, cursor, happened: event }: RunEvent): void {
+  const reply = Object.values(useChatStore.getState().streamingReplies).find((candidate) => candidate.runId === runId)
+  if (!reply || cursor <= reply.cursor) {
     return
   }
-  const apply = kinds[happened.$type] as (live: StreamingReply, event: TurnEvent) => StreamingReply
-  setStreamingReply(live.session, { ...apply(live, happened), cursor })
+  const reduce = reducers[event.$type] as (reply: StreamingReply, event: TurnEvent) => StreamingReply
+  setStreamingReply(reply.session, { ...reduce(reply, event), cursor })
 }

@@ -1,6 +1,7 @@
+import { useQuery } from '@tanstack/react-query'
+import { Panel } from '../../components/Panel.tsx'
 import { getPresenceHistory } from './api.ts'
 import type { PersonView } from '../../contract/rest.gen.ts'
-import { useAnswer } from '../../hooks/useAnswer.ts'
 import { formatTimestamp } from '../../lib/format.ts'
 import { presenceDisplay } from './stateDisplay.ts'
 import { useOnEvent } from '../activity/events/useOnEvent.ts'
@@ -9,25 +10,24 @@ import { QueryBoundary } from '../../components/QueryBoundary.tsx'
 
 interface Props {
   readonly people: readonly PersonView[]
-  /** False where it is not noted who is at home. */
+  /** False if presence tracking is off. */
   readonly on: boolean
 }
 
 export const PresenceList = ({ people, on }: Props) => (
-  <section className="panel detail-facts" aria-labelledby="home-people">
-    <h2 id="home-people">Who is there</h2>
-    {!on && <p className="dim">It is not noted who is at home.</p>}
-    {on && people.length === 0 && <p className="dim">It is not set up who lives here.</p>}
-    <ul className="house-rows">
+  <Panel title="Presence">
+    {!on && <p className="dim">Presence tracking is off.</p>}
+    {on && people.length === 0 && <p className="dim">No residents</p>}
+    <ul className="home-rows">
       {people.map((person) => {
-        const { text: words, ...mark } = presenceDisplay(person)
+        const { text, ...icon } = presenceDisplay(person)
         return (
           <li key={person.name}>
-            <span className="house-name">
-              <StatusIcon {...mark} /> {person.name}
+            <span className="home-name">
+              <StatusIcon {...icon} /> {person.name}
             </span>
             <span>
-              {words}
+              {text}
               <span className="dim">
                 {person.state !== null && person.since && ` since ${formatTimestamp(person.since)}`}
                 {person.why && `: ${person.why}`}
@@ -38,23 +38,23 @@ export const PresenceList = ({ people, on }: Props) => (
       })}
     </ul>
     {people.length > 0 && <History />}
-  </section>
+  </Panel>
 )
 
 function History() {
-  const asked = useAnswer('presence', getPresenceHistory)
-  useOnEvent(null, ['home.presence'], asked.reload)
+  const query = useQuery({ queryKey: ['presence'], queryFn: getPresenceHistory })
+  useOnEvent(null, ['home.presence'], () => void query.refetch())
   return (
     <details>
-      <summary>Who came and went in the last week</summary>
-      <QueryBoundary subject="who came and went" query={asked} lines={2}>
+      <summary>History (last 7 days)</summary>
+      <QueryBoundary subject="presence history" query={query} lines={2}>
         {(rows) => (
-          <ul className="house-rows" aria-label="Who came and went">
+          <ul className="home-rows" aria-label="Presence history">
             {rows.map(({ person, home, at }) => (
               <li key={`${person} ${at}`}>
-                <span className="house-name">{person}</span>
+                <span className="home-name">{person}</span>
                 <span>
-                  {home ? 'came home' : 'left'} <span className="dim">{formatTimestamp(at)}</span>
+                  {home ? 'Arrived' : 'Left'} <span className="dim">{formatTimestamp(at)}</span>
                 </span>
               </li>
             ))}

@@ -1,3 +1,4 @@
+import { Panel } from '../../components/Panel.tsx'
 import { useState } from 'react'
 import type { ThermostatView } from '../../contract/rest.gen.ts'
 import { ActionButtons } from '../actions/ActionButtons.tsx'
@@ -12,62 +13,60 @@ interface Props {
 }
 
 export const Thermostats = ({ thermostats, unit, live }: Props) => (
-  <section className="panel detail-facts" aria-labelledby="home-heating">
-    <h2 id="home-heating">Heating</h2>
-    <ul className="house-rows">
-      {thermostats.map((each) => (
-        <Thermostat key={each.id} of={each} unit={unit} live={live} />
+  <Panel title="Heating">
+    <ul className="home-rows">
+      {thermostats.map((item) => (
+        <Thermostat key={item.id} thermostat={item} unit={unit} live={live} />
       ))}
     </ul>
-  </section>
+  </Panel>
 )
 
-/** What it does, in words. */
-const doing = ({ mode, action, target }: ThermostatView, unit: string): string => {
+const describeActivity = ({ mode, action, target }: ThermostatView, unit: string): string => {
   if (mode === 'off') {
-    return 'switched off'
+    return 'off'
   }
-  return `${action === 'heating' ? 'heats to' : 'set to'} ${formatTemperature(target, unit)}`
+  return `${action === 'heating' ? 'heating to' : 'set to'} ${formatTemperature(target, unit)}`
 }
 
-function Thermostat({ of, unit, live }: { of: ThermostatView; unit: string; live: boolean }) {
-  const { id, name, current, target, least, most, mode, modes } = of
-  const may = useHasRole('operator')
-  const [typed, setTyped] = useState<string | null>(null)
-  const wanted = Number(typed ?? target ?? '')
-  const fits = typed !== null && typed !== '' && wanted >= least && wanted <= most && wanted !== target
-  const wish = (word: string, args: Readonly<Record<string, unknown>>) => ({
-    word,
-    title: `${name}: ${word}`,
-    tool: 'set_thermostat',
-    args: { thermostat: id, ...args },
+function Thermostat({ thermostat, unit, live }: { thermostat: ThermostatView; unit: string; live: boolean }) {
+  const { id, name, current, target, least: min, most: max, mode, modes } = thermostat
+  const canOperate = useHasRole('operator')
+  const [input, setInput] = useState<string | null>(null)
+  const temperature = Number(input ?? target ?? '')
+  const isValidChange = input !== null && input !== '' && temperature >= min && temperature <= max && temperature !== target
+  const createAction = (label: string, args: Readonly<Record<string, unknown>>) => ({
+    label,
+    title: `${name}: ${label}`,
+    tool: 'set_thermaxat',
+    args: { thermaxat: id, ...args },
     danger: false,
   })
   return (
     <li>
-      <span className="house-name">{name}</span>
+      <span className="home-name">{name}</span>
       <span>
-        <b className="house-warmth">{formatTemperature(current, unit)}</b> <span className="dim">{doing(of, unit)}</span>
+        <b className="home-warmth">{formatTemperature(current, unit)}</b> <span className="dim">{describeActivity(thermostat, unit)}</span>
       </span>
-      {live && may && (
-        <div className="house-heat">
+      {live && canOperate && (
+        <div className="home-heat">
           <Field
             label="Temperature"
             aria-label={`Temperature of ${name}`}
             type="number"
-            min={least}
-            max={most}
+            min={min}
+            max={max}
             step={0.5}
-            value={typed ?? target ?? ''}
-            onChange={(event) => setTyped(event.target.value)}
-            hint={`${formatTemperature(least, unit)} to ${formatTemperature(most, unit)}`}
+            value={input ?? target ?? ''}
+            onChange={(event) => setInput(event.target.value)}
+            hint={`${formatTemperature(min, unit)} to ${formatTemperature(max, unit)}`}
           />
           <ActionButtons
-            label={`What can be done to ${name}`}
+            label={`Actions for ${name}`}
             actions={[
-              ...(fits ? [wish(`Set to ${formatTemperature(wanted, unit)}`, { temperature: wanted })] : []),
-              ...(mode !== 'off' && modes.includes('off') ? [wish('Switch off', { mode: 'off' })] : []),
-              ...(mode === 'off' && modes.includes('heat') ? [wish('Switch on', { mode: 'heat' })] : []),
+              ...(isValidChange ? [createAction(`Set to ${formatTemperature(temperature, unit)}`, { temperature })] : []),
+              ...(mode !== 'off' && modes.includes('off') ? [createAction('Turn off', { mode: 'off' })] : []),
+              ...(mode === 'off' && modes.includes('heat') ? [createAction('Turn on', { mode: 'heat' })] : []),
             ]}
           />
         </div>

@@ -1,22 +1,22 @@
 import type { EntityPage, HomeSettings, HomeSetupView, HomeView, PresenceRow } from '../../contract/rest.gen.ts'
 import { request } from '../../lib/request.ts'
 
-/** Another server may think for a while before it refuses. */
-const PATIENCE = 45_000
+/** Testing the connection can take a while. */
+const CONNECT_TIMEOUT_MS = 45_000
 
 export const getHome = (): Promise<HomeView> => request('/api/home')
 
-/** Who came and went in the last week. */
+/** Arrivals and departures of the last week. */
 export const getPresenceHistory = (): Promise<readonly PresenceRow[]> => request('/api/home/presence')
 
 export const getHomeSettings = (): Promise<HomeSetupView> => request('/api/home/settings')
 
-/** Entities to choose from, by a part of their id or name. */
+/** Searches by id or name. */
 export const searchEntities = (text: string): Promise<EntityPage> =>
   request('/api/home/entities', { query: { text: text || null } })
 
 export const connectHome = (address: string, token: string): Promise<HomeSetupView> =>
-  request('/api/home/connection', { method: 'PUT', body: { address, token }, timeoutMs: PATIENCE })
+  request('/api/home/connection', { method: 'PUT', body: { address, token }, timeoutMs: CONNECT_TIMEOUT_MS })
 
 export const disconnectHome = (): Promise<HomeSetupView> =>
   request('/api/home/connection', { method: 'DELETE' })

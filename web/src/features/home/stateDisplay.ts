@@ -1,39 +1,38 @@
 import type { HomeLinkView, LockState, PersonView, PresenceState } from '../../contract/rest.gen.ts'
 
-interface Face {
+interface StateDisplay {
   readonly shape: 'disc' | 'ring' | 'triangle' | 'question' | 'moon' | 'spin'
   readonly tone: 'good' | 'info' | 'warn' | 'bad' | 'off'
   readonly text: string
 }
 
-const locks: Readonly<Record<LockState, Face>> = {
-  locked: { shape: 'disc', tone: 'good', text: 'locked' },
-  unlocked: { shape: 'ring', tone: 'warn', text: 'unlocked' },
-  locking: { shape: 'spin', tone: 'info', text: 'is being locked' },
-  unlocking: { shape: 'spin', tone: 'info', text: 'is being unlocked' },
-  jammed: { shape: 'triangle', tone: 'bad', text: 'jammed' },
-  open: { shape: 'ring', tone: 'warn', text: 'open' },
-  unknown: { shape: 'question', tone: 'off', text: 'unknown' },
+const locks: Readonly<Record<LockState, StateDisplay>> = {
+  locked: { shape: 'disc', tone: 'good', text: 'Locked' },
+  unlocked: { shape: 'ring', tone: 'warn', text: 'Unlocked' },
+  locking: { shape: 'spin', tone: 'info', text: 'Locking' },
+  unlocking: { shape: 'spin', tone: 'info', text: 'Unlocking' },
+  jammed: { shape: 'triangle', tone: 'bad', text: 'Jammed' },
+  open: { shape: 'ring', tone: 'warn', text: 'Open' },
+  unknown: { shape: 'question', tone: 'off', text: 'Unknown' },
 }
 
-const people: Readonly<Record<PresenceState, Face>> = {
-  home: { shape: 'disc', tone: 'good', text: 'at home' },
-  justArrived: { shape: 'disc', tone: 'good', text: 'has just arrived' },
-  justLeft: { shape: 'ring', tone: 'info', text: 'has just left' },
-  away: { shape: 'ring', tone: 'off', text: 'away' },
-  extendedAway: { shape: 'moon', tone: 'off', text: 'away for a while' },
+const people: Readonly<Record<PresenceState, StateDisplay>> = {
+  home: { shape: 'disc', tone: 'good', text: 'At home' },
+  justArrived: { shape: 'disc', tone: 'good', text: 'Just arrived' },
+  justLeft: { shape: 'ring', tone: 'info', text: 'Just left' },
+  away: { shape: 'ring', tone: 'off', text: 'Away' },
+  extendedAway: { shape: 'moon', tone: 'off', text: 'Extended absence' },
 }
 
-const nowhere: Face = { shape: 'question', tone: 'off', text: 'not known' }
+const unknownPresence: StateDisplay = { shape: 'question', tone: 'off', text: 'Unknown' }
 
-export const lockStateDisplay = (state: LockState): Face => locks[state]
+export const lockStateDisplay = (state: LockState): StateDisplay => locks[state]
 
-export const presenceDisplay = ({ state }: PersonView): Face => (state === null ? nowhere : people[state])
+export const presenceDisplay = ({ state }: PersonView): StateDisplay => (state === null ? unknownPresence : people[state])
 
-/** Why what is shown may not be so any more; null while Home Assistant tells. */
+/** The reason why the data may be out of date, or null while Home Assistant is connected. */
 export const getStaleReason = ({ state, why }: HomeLinkView): string | null =>
-  state === 'online' || state === 'none' ? null : (why ?? 'Home Assistant is being asked.')
+  state === 'online' || state === 'none' ? null : (why ?? 'Connecting to Home Assistant…')
 
-/** Degrees in the unit of the house. */
 export const formatTemperature = (degrees: number | null, unit: string): string =>
   degrees === null ? 'unknown' : `${Math.round(degrees * 10) / 10} ${unit}`

@@ -1,28 +1,13 @@
-import { useEffect, useRef } from 'react'
-import { getHome } from './api.ts'
-import type { HomeView } from '../../contract/rest.gen.ts'
-import { useClockStore } from '../../lib/clockStore.ts'
-import { useOnToolRunFinished } from '../actions/useOnToolRunFinished.ts'
+import { useQuery } from '@tanstack/react-query'
 import { useOnEvent } from '../activity/events/useOnEvent.ts'
-import { type Asked, useAnswer } from '../../hooks/useAnswer.ts'
+import { getHome } from './api.ts'
 
-/** How warm it is changes without anybody telling of it. */
-const AGAIN = 10_000
+/** Temperatures change without an event. */
+const REFETCH_INTERVAL_MS = 10_000
 
-/** The house as it changes, for as long as somebody looks. */
-export function useHome(): Asked<HomeView> {
-  const asked = useAnswer('house', getHome)
-  const { reload } = asked
-  useOnEvent(null, ['home.'], reload)
-  useOnToolRunFinished(reload, ({ tool }) => /_door$|thermostat|home_service/.test(tool))
-  const turn = useClockStore(({ now }) => Math.floor(now / AGAIN))
-  const seen = useRef(turn)
-  useEffect(() => {
-    if (seen.current === turn || document.hidden) {
-      return
-    }
-    seen.current = turn
-    reload()
-  }, [turn, reload])
-  return asked
+export function useHome() {
+  // The empty cluster key makes every finished action refresh this query.
+  const query = useQuery({ queryKey: ['home', ''], queryFn: getHome, refetchInterval: REFETCH_INTERVAL_MS })
+  useOnEvent(null, ['home.'], () => void query.refetch())
+  return query
 }

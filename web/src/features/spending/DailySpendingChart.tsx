@@ -1,35 +1,32 @@
-import { formatUsd } from '../../lib/format.ts'
+import { formatShortDate, formatUsd } from '../../lib/format.ts'
 
 interface Props {
   readonly days: readonly { readonly day: string; readonly micros: number }[]
 }
 
-const said = (day: string) =>
-  new Date(`${day}T00:00:00Z`).toLocaleDateString('en', { day: 'numeric', month: 'short', timeZone: 'UTC' })
+// Parsed as local time, so that the UTC date is displayed unchanged.
+const formatDay = (day: string) => formatShortDate(`${day}T12:00:00`)
 
-/** A bar a day, with what it says beside it for whoever cannot see bars. */
+/** One bar per day, with text for screen readers. */
 export function DailySpendingChart({ days }: Props) {
-  const top = Math.max(...days.map(({ micros }) => micros), 1)
+  const max = Math.max(...days.map(({ micros }) => micros), 0)
   return (
-    <figure className="days" aria-label="Per day">
-      <span className="days-top mono">{formatUsd(top === 1 ? 0 : top)}</span>
+    <figure className="spending-chart" aria-label="Cost per day">
+      <span className="spending-axis">{formatUsd(max)}</span>
       <ol>
-        {days.map(({ day, micros }, i) => (
-          <li
-            key={day}
-            title={`${said(day)}: ${formatUsd(micros)}`}
-            data-today={i === days.length - 1 || undefined}
-          >
-            <i style={{ height: `${(micros / top) * 100}%` }} data-none={micros === 0 || undefined} />
-            <span className="sr-only">
-              {said(day)}: {formatUsd(micros)}
-            </span>
-          </li>
-        ))}
+        {days.map(({ day, micros }) => {
+          const label = `${formatDay(day)}: ${formatUsd(micros)}`
+          return (
+            <li key={day} title={label}>
+              {micros > 0 && <i style={{ height: `${(micros / max) * 100}%` }} />}
+              <span className="sr-only">{label}</span>
+            </li>
+          )
+        })}
       </ol>
-      <div className="chart-times" aria-hidden="true">
-        <span>{said(days[0]?.day ?? '')}</span>
-        <span>today</span>
+      <div className="spending-axis" aria-hidden="true">
+        <span>{days[0] && formatDay(days[0].day)}</span>
+        <span>Today</span>
       </div>
     </figure>
   )

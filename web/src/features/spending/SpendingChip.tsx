@@ -1,33 +1,26 @@
+import { Link } from '@tanstack/react-router'
+import { StatusIcon } from '../../components/StatusIcon.tsx'
 import { formatUsd } from '../../lib/format.ts'
 import { getSpendLevel, useSpendStore } from './store.ts'
-import { StatusIcon } from '../../components/StatusIcon.tsx'
 
-const tones = { calm: undefined, near: 'warn', over: 'bad' } as const
-const words = { calm: '', near: ', nearly all that may be', over: ': the cap is reached' } as const
+const levelSuffixes = { normal: '', near: ', near the cap', over: ', cap reached' } as const
 
-/** What models cost today; only where one costs anything. */
+/** Today's model costs. Hidden if all models are free. */
 export function SpendingChip() {
   const spend = useSpendStore((state) => state.spend)
   if (!spend || (!spend.priced && spend.today === 0)) {
     return null
   }
   const level = getSpendLevel(spend)
-  const said = `${formatUsd(spend.today)} of ${formatUsd(spend.dailyCap)}`
+  const label = `AI spending today: ${formatUsd(spend.today)} of ${formatUsd(spend.dailyCap)}${levelSuffixes[level]}`
   return (
-    <a
-      className="chip chip-spend"
-      href="/spend"
-      data-tone={tones[level]}
-      aria-label={`Models cost ${said} today${words[level]}`}
-      title="What models cost today"
-    >
-      {level !== 'calm' && (
-        <StatusIcon shape={level === 'over' ? 'cross' : 'triangle'} tone={level === 'over' ? 'bad' : 'warn'} />
-      )}
-      <span aria-hidden="true">
-        {formatUsd(spend.today)}
-        <span className="chip-cap"> / {formatUsd(spend.dailyCap)}</span>
+    <Link className="chip" to="/spend" aria-label={label} title={label}>
+      {level === 'near' && <StatusIcon shape="triangle" tone="warn" />}
+      {level === 'over' && <StatusIcon shape="cross" tone="bad" />}
+      <span className="cut" aria-hidden="true">
+        AI {formatUsd(spend.today)}
+        <span className="dim"> / {formatUsd(spend.dailyCap)}</span>
       </span>
-    </a>
+    </Link>
   )
 }

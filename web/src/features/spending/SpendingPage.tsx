@@ -1,188 +1,156 @@
-import { useEffect } from 'react'
-import { getConversations } from '../chat/api.ts'
-import { getSpending } from '../settings/models/api.ts'
-import type { SpendLine, SpendView } from '../../contract/rest.gen.ts'
-import { useAnswer } from '../../hooks/useAnswer.ts'
-import { formatCount, safeRatio, formatUsd } from '../../lib/format.ts'
-import { useDocumentTitle } from '../../hooks/useDocumentTitle.ts'
-import { useHasRole } from '../auth/store.ts'
-import { getSpendLevel, useSpendStore } from './store.ts'
-import { Notice } from '../../components/Notice.tsx'
+import { useQuery } from '@tanstack/react-query'
+import { Link } from '@tanstack/react-router'
+import { type ReactNode, useMemo } from 'react'
+import { type Column, DataTable } from '../../components/DataTable.tsx'
+import { EmptyState } from '../../components/EmptyState.tsx'
+import { Page } from '../../components/Page.tsx'
+import { Panel } from '../../components/Panel.tsx'
 import { QueryBoundary } from '../../components/QueryBoundary.tsx'
+import { UsageBar } from '../../components/UsageBar.tsx'
+import type { ChatSession, SpendLine, SpendView } from '../../contract/rest.gen.ts'
+import { formatUsd, safeRatio } from '../../lib/format.ts'
+import { buildPath } from '../../lib/urlPath.ts'
+import { useHasRole } from '../auth/store.ts'
+import { useConversations } from '../chat/useConversations.ts'
+import { getSpending } from '../settings/models/api.ts'
 import { DailySpendingChart } from './DailySpendingChart.tsx'
-import { sumByDay, type SpendingTotal, sumBy } from './totals.ts'
+import { getSpendLevel, NEAR_CAP_FRACTION } from './store.ts'
+import { type SpendingTotal, sumBy, sumByDay } from './totals.ts'
 import './spending.css'
 
-const DAYS = 30
-const SHOWN = 20
+const HISTORY_DAYS = 30
+
+const categoryLabels = new Map([
+  ['', 'Model tests'],
+  ['voice', 'Speech recognition and synthesis'],
+  ['monitor', 'Health checks and incident analysis'],
+  ['others', 'Other users and deleted conversations'],
+])
+
+const countColumn = (id: 'calls' | 'input' | 'output', header: string): Column<SpendingTotal> => ({
+  id,
+  header,
+  value: (row) => row[id],
+  cell: (row) => row[id].toLocaleString('en'),
+  align: 'right',
+  width: 130,
+  descFirst: true,
+})
+
+const createColumns = (header: string, cell: (row: SpendingTotal) => ReactNode): readonly Column<SpendingTotal>[] => [
+  { id: 'name', header, cell, rowHeader: true, wrap: true },
+  { ...countColumn('calls', 'Calls'), width: 70 },
+  { ...countColumn('input', 'Input tokens'), hideBelow: 'sm' },
+  { ...countColumn('output', 'Output tokens'), hideBelow: 'sm' },
+  {
+    id: 'cost',
+    header: 'Cost',
+    value: (row) => row.micros,
+    cell: (row) => (row.micros === 0 ? 'Free' : formatUsd(row.micros)),
+    align: 'right',
+    width: 90,
+    descFirst: true,
+  },
+]
+
+const modelColumns = createColumns('Model', ({ key }) => {
+  const [provider, model] = key.split('\n')
+  return (
+    <>
+      {provider} <span className="dim">{model}</span>
+    </>
+  )
+})
+
+const getRowId = (row: SpendingTotal) => `total:${row.key}`
 
 export default function SpendingPage() {
-  useDocumentTitle('Spend')
-  const asked = useAnswer('spend', getSpending)
-  const newest = useSpendStore((state) => state.spend)
+  const query = useQuery({ queryKey: ['spending'], queryFn: getSpending })
+  const isAdmin = useHasRole('admin')
+  const actions = isAdmin && (
+    <Link className="btn" to="/settings/models">
+      Edit models and caps
+    </Link>
+  )
   return (
-    <div className="spend">
-      <h1>What models cost</h1>
-      <QueryBoundary subject="what was spent" query={{ ...asked, value: newest ?? asked.value }} lines={8}>
-        {(view) => <Ledger view={view} />}
+    <Page title="AI spending" actions={actions}>
+      <QueryBoundary subject="spending" query={query} lines={8}>
+        {(spend) => <SpendingReport spend={spend} />}
       </QueryBoundary>
-    </div>
+    </Page>
   )
 }
 
-function Ledger({ view }: { view: SpendView }) {
-  const admin = useHasRole('admin')
-  const level = getSpendLevel(view)
-  const set = admin && (
-    <a className="btn" href="/settings/models">
-      Models and caps
-    </a>
-  )
-  if (view.lines.length === 0) {
+function SpendingReport({ spend }: { readonly spend: SpendView }) {
+  const conversations = useConversations('')
+  const byModel = useMemo(() => sumBy(spend.lines, ({ provider, model }) => `${provider}\n${model}`), [spend.lines])
+  if (spend.lines.length === 0) {
     return (
-      <Notice title="Nothing was spent">
-        <p>
-          {view.priced
-            ? `No model was asked in the last ${DAYS} days.`
-            : 'No model that costs anything is set up; the built-in understanding answers for nothing.'}
-        </p>
-        {set}
-      </Notice>
+      <EmptyState title="No spending">
+        {spend.priced ? `No model was used in the last ${HISTORY_DAYS} days.` : 'No paid model is configured. The built-in assistant is free.'}
+      </EmptyState>
     )
   }
+  const capReached = getSpendLevel(spend) === 'over'
   return (
     <>
-      <div className="caps">
-        <Cap name="Today" spent={view.today} cap={view.dailyCap} />
-        <Cap name="This month" spent={view.thisMonth} cap={view.monthlyCap} />
-        <div className="cap">
-          <span>Left now</span>
-          <b data-tone={level === 'over' ? 'bad' : undefined}>{formatUsd(view.left)}</b>
-          <span className="dim">
-            {level === 'over'
-              ? 'Until the next day or month only what costs nothing answers.'
-              : 'Days and months are those of UTC.'}
-          </span>
-          {set}
-        </div>
+      <div className="spending-summary">
+        <CapPanel title="Today" spent={spend.today} cap={spend.dailyCap} />
+        <CapPanel title="This month" spent={spend.thisMonth} cap={spend.monthlyCap} />
+        <Panel title="Remaining">
+          <p className={capReached ? 'figure text-bad' : 'figure'}>{formatUsd(spend.left)}</p>
+          <p className="dim">{capReached ? 'Cap reached. Only free models answer until it resets.' : 'Caps reset at midnight UTC.'}</p>
+        </Panel>
       </div>
-      <section>
-        <h2>The last {DAYS} days</h2>
-        <DailySpendingChart days={sumByDay(view.lines, DAYS, Date.now())} />
-      </section>
-      <section>
-        <h2>By model</h2>
-        <Sums
-          head="Model"
-          rows={sumBy(view.lines, ({ provider, model }) => `${provider}\n${model}`)}
-          name={({ key }) => {
-            const [provider, model] = key.split('\n')
-            return (
-              <>
-                {provider} <span className="dim mono">{model}</span>
-              </>
-            )
-          }}
-        />
-      </section>
-      <Conversations lines={view.lines} />
+      <Panel title={`Last ${HISTORY_DAYS} days`}>
+        <DailySpendingChart days={sumByDay(spend.lines, HISTORY_DAYS, Date.now())} />
+      </Panel>
+      <Panel title="By model" flush>
+        <DataTable label="Spending by model" rows={byModel} columns={modelColumns} getRowId={getRowId} />
+      </Panel>
+      <Panel title="By conversation" flush>
+        <QueryBoundary subject="conversations" query={conversations}>
+          {(items) => <ConversationTable lines={spend.lines} conversations={items} />}
+        </QueryBoundary>
+      </Panel>
     </>
   )
 }
 
-const Cap = ({ name, spent, cap }: { name: string; spent: number; cap: number }) => {
-  const part = Math.min(1, safeRatio(spent, cap) ?? 1)
-  return (
-    <div className="cap">
-      <span>{name}</span>
-      <b>{formatUsd(spent)}</b>
-      <span className="cap-bar" data-tone={part >= 1 ? 'bad' : part >= 0.8 ? 'warn' : undefined}>
-        <i style={{ width: `${part * 100}%` }} />
-      </span>
-      <span className="dim">of {formatUsd(cap)} that may be spent</span>
-    </div>
-  )
-}
-
-function Conversations({ lines }: { lines: readonly SpendLine[] }) {
-  const asked = useAnswer('spend conversations', () => getConversations(''))
-  const { reload } = asked
-  // A conversation that is not known yet was begun since they were read.
-  const told = lines.length
-  useEffect(() => {
-    if (told > 0) {
-      reload()
-    }
-  }, [told, reload])
-  const titles = new Map((asked.value ?? []).map(({ id, title }) => [id, title]))
-  const rows = sumBy(lines, ({ session }) => {
-    if (session === '' || session === 'voice' || titles.has(session)) {
-      return session
-    }
-    return /^(?:round|incident) /.test(session) ? 'monitor' : 'others'
-  })
-  return (
-    <section>
-      <h2>By conversation</h2>
-      <QueryBoundary subject="your conversations" query={asked} lines={4}>
-        {() => (
-          <Sums
-            head="Conversation"
-            rows={rows.slice(0, SHOWN)}
-            name={({ key }) => {
-              if (key === '') {
-                return 'Trials of models in the settings'
-              }
-              if (key === 'voice') {
-                return 'Speech, heard and spoken'
-              }
-              if (key === 'monitor') {
-                return 'Rounds, and causes of incidents'
-              }
-              if (key === 'others') {
-                return 'Of other people, or deleted'
-              }
-              return <a href={`/chat/${key}`}>{titles.get(key)}</a>
-            }}
-          />
-        )}
-      </QueryBoundary>
-      {rows.length > SHOWN && <p className="dim">{formatCount(rows.length - SHOWN, 'more')} that cost less.</p>}
-    </section>
-  )
-}
-
-interface SumsProps {
-  readonly head: string
-  readonly rows: readonly SpendingTotal[]
-  readonly name: (sum: SpendingTotal) => React.ReactNode
-}
-
-const Sums = ({ head, rows, name }: SumsProps) => (
-  <table className="sums">
-    <thead>
-      <tr>
-        <th scope="col">{head}</th>
-        <th scope="col">Calls</th>
-        <th scope="col" className="sums-wide">
-          Tokens in
-        </th>
-        <th scope="col" className="sums-wide">
-          Tokens out
-        </th>
-        <th scope="col">Cost</th>
-      </tr>
-    </thead>
-    <tbody>
-      {rows.map((sum) => (
-        <tr key={sum.key}>
-          <th scope="row">{name(sum)}</th>
-          <td>{sum.calls.toLocaleString('en')}</td>
-          <td className="sums-wide">{sum.input.toLocaleString('en')}</td>
-          <td className="sums-wide">{sum.output.toLocaleString('en')}</td>
-          <td>{sum.micros === 0 ? 'free' : formatUsd(sum.micros)}</td>
-        </tr>
-      ))}
-    </tbody>
-  </table>
+const CapPanel = ({ title, spent, cap }: { readonly title: string; readonly spent: number; readonly cap: number }) => (
+  <Panel title={title}>
+    <p className="figure">{formatUsd(spent)}</p>
+    <UsageBar
+      label={`Cap: ${formatUsd(cap)}`}
+      fraction={Math.min(1, safeRatio(spent, cap) ?? 1)}
+      warningThreshold={NEAR_CAP_FRACTION}
+      criticalThreshold={1}
+      showLabel
+    />
+  </Panel>
 )
+
+interface ConversationTableProps {
+  readonly lines: readonly SpendLine[]
+  readonly conversations: readonly ChatSession[]
+}
+
+function ConversationTable({ lines, conversations }: ConversationTableProps) {
+  const { rows, columns } = useMemo(() => {
+    const titles = new Map(conversations.map(({ id, title }) => [id, title]))
+    const getCategory = ({ session }: SpendLine) => {
+      if (categoryLabels.has(session) || titles.has(session)) {
+        return session
+      }
+      return /^(?:round|incident) /.test(session) ? 'monitor' : 'others'
+    }
+    const renderName = ({ key }: SpendingTotal) =>
+      categoryLabels.get(key) ?? (
+        <Link className="link" to={buildPath('chat', key)}>
+          {titles.get(key)}
+        </Link>
+      )
+    return { rows: sumBy(lines, getCategory), columns: createColumns('Conversation', renderName) }
+  }, [lines, conversations])
+  return <DataTable label="Spending by conversation" rows={rows} columns={columns} getRowId={getRowId} />
+}

@@ -1,4 +1,5 @@
 import { getSpending } from '../settings/models/api.ts'
+import { queryClient } from '../../lib/queryClient.ts'
 import { sleep } from '../../lib/sleep.ts'
 import { useChatStore } from '../chat/store.ts'
 import { getSessionEpoch } from '../../lib/sessionEpoch.ts'
@@ -6,45 +7,46 @@ import { useEventStore } from '../activity/events/store.ts'
 import { hasRole, useSessionStore } from '../auth/store.ts'
 import { useSpendStore } from './store.ts'
 
-/** What others ask and what programs ask costs as well, and no event tells of that. */
-const AGAIN = 60_000
+/** Other users and API clients also spend, and no event reports that. */
+const REFRESH_INTERVAL_MS = 60_000
 
 export async function refreshSpending(): Promise<void> {
-  const asker = getSessionEpoch()
+  const epoch = getSessionEpoch()
   const { role, wall } = useSessionStore.getState()
   if (wall || !hasRole(role, 'operator')) {
     return
   }
   try {
-    const now = await getSpending()
-    if (getSessionEpoch() === asker) {
-      useSpendStore.setState({ spend: now })
+    const spend = await getSpending()
+    if (getSessionEpoch() === epoch) {
+      useSpendStore.setState({ spend })
+      queryClient.setQueryData(['spending'], spend)
     }
   } catch {
-    // What was known stays; the page of it says what is wrong.
+    // Keep the last value. The spending page reports errors itself.
   }
 }
 
-/** Keeps what was spent up to date: after each answer, when models or caps change, and once a minute. */
+/** Refreshes spending after each answer, when models or caps change, and once a minute. */
 export async function subscribeToSpending(signal: AbortSignal): Promise<void> {
-  const chats = useChatStore.subscribe(({ listVersion: listed }, before) => {
-    if (listed !== before.listVersion) {
+  const unsubscribeFromChat = useChatStore.subscribe(({ listVersion }, previous) => {
+    if (listVersion !== previous.listVersion) {
       void refreshSpending()
     }
   })
-  const events = useEventStore.subscribe(({ latestEvents: fresh }, before) => {
-    if (fresh !== before.latestEvents && fresh.some(({ type }) => /^(model|spend)\./.test(type))) {
+  const unsubscribeFromEvents = useEventStore.subscribe(({ latestEvents }, previous) => {
+    if (latestEvents !== previous.latestEvents && latestEvents.some(({ type }) => /^(model|spend)\./.test(type))) {
       void refreshSpending()
     }
   })
   signal.addEventListener('abort', () => {
-    chats()
-    events()
+    unsubscribeFromChat()
+    unsubscribeFromEvents()
   })
   while (!signal.aborted) {
     if (!document.hidden) {
       await refreshSpending()
     }
-    await sleep(AGAIN, signal)
+    await sleep(REFRESH_INTERVAL_MS, signal)
   }
 }

@@ -4,8 +4,8 @@ import { getSpendLevel } from './store.ts'
 const caps = { dailyCap: 100, monthlyCap: 1_000 }
 
 it.each([
-  [0, 0, 'calm'],
-  [79, 79, 'calm'],
+  [0, 0, 'normal'],
+  [79, 79, 'normal'],
   [80, 80, 'near'],
   [10, 800, 'near'],
   [100, 100, 'over'],

@@ -1,14 +1,14 @@
-import { create } from 'zustand'
+import { createStore } from '../../lib/createStore.ts'
 import type { SpendView } from '../../contract/rest.gen.ts'
 
-/** What models cost, as it was read last; null until it is known, and for who may not see it. */
-export const useSpendStore = create<{ readonly spend: SpendView | null }>(() => ({ spend: null }))
+/** Null until it is loaded, and for users who may not see it. */
+export const useSpendStore = createStore<{ readonly spend: SpendView | null }>('spending', () => ({ spend: null }))
 
-export type SpendLevel = 'calm' | 'near' | 'over'
+export type SpendLevel = 'normal' | 'near' | 'over'
 
-const NEAR = 0.8
+export const NEAR_CAP_FRACTION = 0.8
 
-/** How much of the cap that is reached first is gone. */
+/** Rates spending against whichever cap is closer. */
 export function getSpendLevel({
   today,
   thisMonth,
@@ -18,5 +18,5 @@ export function getSpendLevel({
   if (today >= dailyCap || thisMonth >= monthlyCap) {
     return 'over'
   }
-  return today >= dailyCap * NEAR || thisMonth >= monthlyCap * NEAR ? 'near' : 'calm'
+  return today >= dailyCap * NEAR_CAP_FRACTION || thisMonth >= monthlyCap * NEAR_CAP_FRACTION ? 'near' : 'normal'
 }

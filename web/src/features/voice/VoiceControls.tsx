@@ -1,39 +1,40 @@
+import { Mic } from 'lucide-react'
 import { useEffect } from 'react'
 import type { VoiceState } from '../../contract/hubs.gen.ts'
-import { stopSpeaking, startListening, readAloud, stopListening } from './live.ts'
-import { buildPath } from '../../lib/urlPath.ts'
 import { useConnectionStore } from '../../lib/connectionStore.ts'
+import { formatElapsed } from '../../lib/format.ts'
 import { navigate } from '../../lib/navigation.ts'
-import { useVoiceStore, useVoicePreferences } from './store.ts'
+import { buildPath } from '../../lib/urlPath.ts'
+import { readAloud, startListening, stopListening, stopSpeaking } from './live.ts'
+import { useVoicePreferences, useVoiceStore, type VoiceStoreState } from './store.ts'
 import './voice-controls.css'
 
-const DOING: Record<VoiceState, string> = {
+const stateLabels: Record<VoiceState, string> = {
   idle: '',
   listening: 'Listening',
   hearing: 'Listening',
-  transcribing: 'Understanding',
+  transcribing: 'Transcribing',
   thinking: 'Thinking',
   speaking: 'Speaking',
 }
 
-/** Whoever types means a letter. */
-const types = (target: EventTarget | null) =>
+/** The space bar keeps its usual function in these elements. */
+const usesSpaceBar = (target: EventTarget | null) =>
   target instanceof Element &&
-  target.closest('input, textarea, select, summary, a, button:not(.chat-speak), [contenteditable]') !== null
+  target.closest('input, textarea, select, summary, a, button:not(.voice-push-to-talk), [role=menu], [contenteditable]') !== null
 
-/** Speaks with Jarvis for as long as the button, or the space bar, is held. */
+/** Records while the button or the space bar is held. */
 export function PushToTalkButton() {
-  const session = useVoiceStore((voice) => voice.session)
+  const session = useVoiceStore((state) => state.session)
   useEffect(() => {
-    if (session === null) {
-      return
+    if (session !== null) {
+      useVoiceStore.setState({ session: null })
+      navigate(buildPath('chat', session))
     }
-    useVoiceStore.setState({ session: null })
-    navigate(buildPath('chat', session))
   }, [session])
   useEffect(() => {
-    const down = (event: KeyboardEvent) => {
-      if (event.key !== ' ' || event.ctrlKey || event.altKey || event.metaKey || types(event.target)) {
+    const onKeyDown = (event: KeyboardEvent) => {
+      if (event.key !== ' ' || event.ctrlKey || event.altKey || event.metaKey || usesSpaceBar(event.target)) {
         return
       }
       event.preventDefault()
@@ -41,21 +42,21 @@ export function PushToTalkButton() {
         void startListening()
       }
     }
-    const up = (event: KeyboardEvent) => event.key === ' ' && stopListening()
-    addEventListener('keydown', down)
-    addEventListener('keyup', up)
+    const onKeyUp = (event: KeyboardEvent) => event.key === ' ' && stopListening()
+    addEventListener('keydown', onKeyDown)
+    addEventListener('keyup', onKeyUp)
     addEventListener('blur', stopListening)
     return () => {
-      removeEventListener('keydown', down)
-      removeEventListener('keyup', up)
+      removeEventListener('keydown', onKeyDown)
+      removeEventListener('keyup', onKeyUp)
       removeEventListener('blur', stopListening)
     }
   }, [])
   return (
     <button
       type="button"
-      className="btn chat-speak"
-      title="Hold this, or the space bar, while you speak"
+      className="btn voice-push-to-talk"
+      title="Hold this button or the space bar while you speak"
       onPointerDown={({ currentTarget, pointerId }) => {
         currentTarget.setPointerCapture(pointerId)
         void startListening()
@@ -63,88 +64,82 @@ export function PushToTalkButton() {
       onLostPointerCapture={stopListening}
       onContextMenu={(event) => event.preventDefault()}
     >
-      Hold to speak
+      <Mic size={14} /> Hold to speak
     </button>
   )
 }
 
-/** Turns on and off that “hey Jarvis” is heard while the chat is looked at. */
 export function WakeWordButton() {
-  const wake = useVoicePreferences((choices) => choices.wake)
+  const enabled = useVoicePreferences((preferences) => preferences.wake)
   return (
     <button
       type="button"
-      className="btn chat-wake"
-      aria-pressed={wake}
-      title="Leave the microphone open, and begin what you say with “hey Jarvis”"
-      onClick={() => useVoicePreferences.setState({ wake: !wake })}
+      className="btn voice-wake-word"
+      aria-pressed={enabled}
+      title="Keep the microphone on and start each request with “hey Jarvis”"
+      onClick={() => useVoicePreferences.setState({ wake: !enabled })}
     >
       Hey Jarvis
     </button>
   )
 }
 
-/** Reads an answer aloud; `as` tells it from others. */
-export function ReadAloudButton({ text, as }: { readonly text: string; readonly as: string }) {
-  const reading = useVoiceStore((voice) => voice.reading === as)
+/** `id` identifies the text while it is being read. */
+export function ReadAloudButton({ text, id }: { readonly text: string; readonly id: string }) {
+  const isReading = useVoiceStore((state) => state.reading === id)
   return (
-    <button type="button" className="chat-again" onClick={() => (reading ? stopSpeaking() : void readAloud(text, as))}>
-      {reading ? 'Stop reading' : 'Read aloud'}
+    <button type="button" className="btn btn-bare btn-small" onClick={() => (isReading ? stopSpeaking() : void readAloud(text, id))}>
+      {isReading ? 'Stop reading' : 'Read aloud'}
     </button>
   )
 }
 
-/** What is being done; nobody must take for heard what is not. */
-function doingOf(
-  { state, microphoneMode: open, connected: linked, playing: sounds }: ReturnType<typeof useVoiceStore.getState>,
-  reached: boolean,
-  wake: boolean,
-) {
-  const waits = state === 'listening' || (wake && state === 'idle')
-  if (waits && !linked) {
-    return reached ? 'Connecting' : 'The server is out of reach, and hears nothing yet'
+/** Says "Listening" only while audio actually reaches the server. */
+function getStatusLabel(voice: VoiceStoreState, serverReachable: boolean, wakeWordEnabled: boolean): string {
+  const expectsSpeech = voice.state === 'listening' || (wakeWordEnabled && voice.state === 'idle')
+  if (expectsSpeech && !voice.connected) {
+    return serverReachable ? 'Connecting' : 'Not listening: the server is unreachable'
   }
-  if (sounds) {
-    return DOING.speaking
+  if (voice.playing) {
+    return stateLabels.speaking
   }
-  if (waits && open === null) {
-    return navigator.userActivation?.hasBeenActive === false
-      ? 'Press anywhere to open the microphone'
-      : 'Opening the microphone'
+  if (expectsSpeech && voice.microphoneMode === null) {
+    return navigator.userActivation?.hasBeenActive === false ? 'Click anywhere to turn on the microphone' : 'Turning on the microphone'
   }
-  return open === 'wake' && waits ? 'Say “hey Jarvis”' : DOING[state]
+  return voice.microphoneMode === 'wake' && expectsSpeech ? 'Say “hey Jarvis”' : stateLabels[voice.state]
 }
 
-/** What is being heard, and what became of it. */
-export function VoiceTranscript() {
+/** The input level, transcript and playback status. Without `voiceInput`, the wake word is not announced. */
+export function VoiceTranscript({ voiceInput = true }: { readonly voiceInput?: boolean }) {
   const voice = useVoiceStore()
-  const wake = useVoicePreferences((choices) => choices.wake)
-  const reached = useConnectionStore((link) => link.status === 'connected')
-  const { microphoneMode: open, level, transcript: heard, error: failure, approvalPhrase: words, playing: sounds, latencyMs: took } = voice
-  const doing = doingOf(voice, reached, wake)
-  if (doing === '' && failure === null && words === null) {
+  const wakeWordEnabled = useVoicePreferences((preferences) => preferences.wake)
+  const serverReachable = useConnectionStore((connection) => connection.status === 'connected')
+  const { microphoneMode, level, transcript, error, approvalPhrase, playing, latencyMs } = voice
+  const label = getStatusLabel(voice, serverReachable, voiceInput && wakeWordEnabled)
+  if (label === '' && error === null && approvalPhrase === null) {
     return null
   }
+  const status =
+    approvalPhrase === null ? (
+      `${label}… ${transcript}`
+    ) : (
+      <>
+        To approve, hold to speak and say: <strong>{approvalPhrase}</strong>
+      </>
+    )
   return (
-    <div className="chat-heard">
-      {open && (
-        <i style={{ backgroundSize: `${Math.round(100 * Math.sqrt(level))}% 100%` }} aria-hidden="true" />
+    <div className="voice-transcript">
+      {microphoneMode && <i style={{ backgroundSize: `${Math.round(100 * Math.sqrt(level))}% 100%` }} aria-hidden="true" />}
+      <p role="status">{error ?? status}</p>
+      {playing && latencyMs !== null && (
+        <span className="dim" title="Time from the end of your request to the start of the spoken answer">
+          {formatElapsed(latencyMs)}
+        </span>
       )}
-      <p role="status">
-        {failure ?? (words === null ? `${doing}… ${heard}` : 'To approve it, hold to speak and say: ')}
-        {failure === null && words !== null && <strong>{words}</strong>}
-      </p>
-      {sounds && (
-        <>
-          {took !== null && (
-            <span className="mono dim" title="From the end of what you said to the first sound of the answer">
-              {Math.round(took)} ms
-            </span>
-          )}
-          <button type="button" className="btn" onClick={stopSpeaking}>
-            Be quiet
-          </button>
-        </>
+      {playing && (
+        <button type="button" className="btn" onClick={stopSpeaking}>
+          Stop speaking
+        </button>
       )}
     </div>
   )

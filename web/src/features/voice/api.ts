@@ -3,5 +3,5 @@ import { request } from '../../lib/request.ts'
 
 export const getVoiceStatus = (): Promise<VoiceView> => request('/api/voice')
 
-/** Null when nothing waits for two words. */
+/** Resolves to null if no spoken approval is pending. */
 export const getVoiceChallenge = (): Promise<Challenge | null> => request('/api/voice/challenge')

@@ -7,271 +7,267 @@ import { BUFFER_AHEAD_SECONDS, waitForAudioUnlock, prewarmPlayer, type SpeechPla
 import { waitForState } from '../../lib/waitForState.ts'
 import { resetVoice, useVoiceStore, useVoicePreferences } from './store.ts'
 import { createHubClient, type HubClient } from '../../lib/realtime.ts'
-import { refusalOf } from '../../hooks/useAnswer.ts'
+import { describeError } from '../../lib/errors.ts'
 import { claimSpokenAlertsLock, watchSpokenAlertsLock } from './spokenAlerts.ts'
 import { watchWakeWord } from './wakeWord.ts'
 
-interface Session {
+interface VoiceSession {
   readonly signal: AbortSignal
-  readonly ready: (refused: boolean) => Promise<boolean>
-  /** There once somebody speaks, or wants to be spoken to. */
-  line: HubClient<VoiceHub, VoiceClient> | null
+  readonly beforeConnect: (unauthorized: boolean) => Promise<boolean>
+  /** Created on first use. */
+  hub: HubClient<VoiceHub, VoiceClient> | null
 }
 
-const AWAY = 'The server is out of reach, and nothing was heard.'
-const CUT = 'The connection to the server was lost. Say it again.'
-/** Characters that the server takes at once. */
-const LONGEST = 8_000
-/** Milliseconds. */
-const PATIENCE = 5_000
+const NOT_CONNECTED_MESSAGE = 'The server is unreachable. Nothing was recorded.'
+const CONNECTION_LOST_MESSAGE = 'The connection to the server was lost. Repeat your request.'
+const MAX_TEXT_LENGTH = 8_000
+const CONNECT_TIMEOUT_MS = 5_000
 
-let session: Session | null = null
+let session: VoiceSession | null = null
 let player: SpeechPlayer | null = null
-/** Ends the sentence that is being said. */
-let held: AbortController | null = null
-/** Ends the wait for “hey Jarvis”, until what is said meanwhile is answered. */
-let attending: AbortController | null = null
-/** What is being spoken, and what is to be heard no more. */
-let run = ''
-let hushed = ''
-/** When somebody stopped speaking, until the answer is heard. */
-let asked: number | null = null
-/** This page is the one that reads alerts aloud. */
-let reader = false
+/** Abort to end the push-to-talk recording. */
+let pushToTalk: AbortController | null = null
+/** Abort to end wake word listening. */
+let wakeWordListener: AbortController | null = null
+/** The run whose speech is playing, and the run whose remaining audio is discarded. */
+let currentRunId = ''
+let mutedRunId = ''
+/** When the user stopped speaking. Null once the answer starts. */
+let speechEndedAt: number | null = null
+/** True if this tab reads alerts aloud. */
+let readsAlerts = false
 
-/** One can speak as long as the session lasts. */
-export function subscribeToVoice(signal: AbortSignal, ready: Session['ready']): void {
-  session = { signal, ready, line: null }
-  void watchSpokenAlertsLock(signal, readAlerts)
-  watchWakeWord(signal, attend)
-  const choices = useVoicePreferences.subscribe(({ volume, voice, speed }, before) => {
+/** Enables voice until `signal` aborts. The hub connects on first use. */
+export function subscribeToVoice(signal: AbortSignal, beforeConnect: VoiceSession['beforeConnect']): void {
+  session = { signal, beforeConnect, hub: null }
+  void watchSpokenAlertsLock(signal, setReadsAlerts)
+  watchWakeWord(signal, listenForWakeWord)
+  const unsubscribeFromPreferences = useVoicePreferences.subscribe(({ volume, voice, speed }, previous) => {
     player?.setVolume(volume)
-    if (voice !== before.voice || speed !== before.speed) {
-      wish()
+    if (voice !== previous.voice || speed !== previous.speed) {
+      sendPreferences()
     }
   })
-  // Not while somebody speaks: what a page plays has a part in what its microphone hears.
-  const expecting = useVoiceStore.subscribe(({ state, reading }) => {
-    const answers = state === 'transcribing' || state === 'thinking' || state === 'speaking'
-    prewarmPlayer(player === null && (reading !== null || answers), fallSilent)
+  // No player is opened during recording, because playback affects echo cancellation.
+  const unsubscribeFromState = useVoiceStore.subscribe(({ state, reading }) => {
+    const expectsAnswer = state === 'transcribing' || state === 'thinking' || state === 'speaking'
+    prewarmPlayer(player === null && (reading !== null || expectsAnswer), stopPlayback)
   })
   signal.addEventListener('abort', () => {
-    choices()
-    held?.abort()
-    fallSilent()
+    unsubscribeFromPreferences()
+    pushToTalk?.abort()
+    stopPlayback()
     session = null
     resetVoice()
-    expecting()
+    unsubscribeFromState()
   })
 }
 
-function readAlerts(mine: boolean): void {
-  reader = mine
-  if (mine) {
-    line()
+function setReadsAlerts(isOwner: boolean): void {
+  readsAlerts = isOwner
+  if (isOwner) {
+    getOrCreateHub()
   }
-  wish()
+  sendPreferences()
 }
 
-/** Listens until it is released, and interrupts what is being spoken. */
+/** Interrupts playback and records until `stopListening` is called. */
 export async function startListening(): Promise<void> {
-  if (held !== null || session === null) {
+  if (pushToTalk !== null || session === null) {
     return
   }
-  const mine = new AbortController()
-  held = mine
-  attending?.abort()
-  if (!reader) {
-    claimSpokenAlertsLock(readAlerts)
+  const controller = new AbortController()
+  pushToTalk = controller
+  wakeWordListener?.abort()
+  if (!readsAlerts) {
+    claimSpokenAlertsLock(setReadsAlerts)
   }
-  fallSilent()
+  stopPlayback()
   resetVoice({ state: 'listening' })
   try {
-    const hub = await linked(mine.signal)
-    await hear(hub, 'push', mine.signal)
-    asked = performance.now()
+    const hub = await waitForHub(controller.signal)
+    await streamMicrophone(hub, 'push', controller.signal)
+    speechEndedAt = performance.now()
     await hub.invoke('End')
-    held = null
-  } catch (problem) {
-    held = null
-    resetVoice({ error: refusalOf(problem).words })
+    pushToTalk = null
+  } catch (error) {
+    pushToTalk = null
+    resetVoice({ error: describeError(error).message })
   }
 }
 
-/** All was said. */
-export const stopListening = (): void => held?.abort()
+export const stopListening = (): void => pushToTalk?.abort()
 
-/** Keeps the microphone open for “hey Jarvis”, but while somebody holds a button to speak. */
-async function attend(signal: AbortSignal): Promise<void> {
-  line()
+/** Listens for the wake word, except during push-to-talk. */
+async function listenForWakeWord(signal: AbortSignal): Promise<void> {
+  getOrCreateHub()
   await waitForAudioUnlock(signal)
-  while (await waitForState(useVoiceStore, ({ connected: linked, state }) => linked && state === 'idle' && held === null, signal)) {
-    const mine = new AbortController()
-    attending = mine
+  while (await waitForState(useVoiceStore, ({ connected, state }) => connected && state === 'idle' && pushToTalk === null, signal)) {
+    const controller = new AbortController()
+    wakeWordListener = controller
     try {
-      const hub = await linked(signal)
-      await hear(hub, 'wake', anySignal(signal, mine.signal))
-      if (!mine.signal.aborted) {
+      const hub = await waitForHub(signal)
+      await streamMicrophone(hub, 'wake', anySignal(signal, controller.signal))
+      if (!controller.signal.aborted) {
         await hub.invoke('End')
       }
-    } catch (problem) {
-      // It is tried again when the server is back, and by people when their browser refuses.
+    } catch (error) {
+      // A lost connection is retried. After any other error, the user must turn the wake word on again.
       if (!useVoiceStore.getState().connected) {
         continue
       }
       useVoicePreferences.setState({ wake: false })
-      resetVoice({ error: refusalOf(problem).words })
+      resetVoice({ error: describeError(error).message })
     } finally {
-      mine.abort()
+      controller.abort()
     }
   }
 }
 
-/** Reads a text aloud; `as` is what it is known by meanwhile. */
-export const readAloud = (text: string, as: string): Promise<void> =>
-  say(as, (hub) => hub.invoke('Read', text.slice(0, LONGEST)))
+/** Reads a text aloud. `id` identifies it during playback. */
+export const readAloud = (text: string, id: string): Promise<void> =>
+  requestSpeech(id, (hub) => hub.invoke('Read', text.slice(0, MAX_TEXT_LENGTH)))
 
-/** Reads an answer aloud while it is being given. */
-export const readAnswerAloud = (answer: string, as: string): Promise<void> =>
-  say(as, (hub) => hub.invoke('ReadAnswer', answer))
+/** Reads an answer aloud while it streams. */
+export const readAnswerAloud = (runId: string, id: string): Promise<void> =>
+  requestSpeech(id, (hub) => hub.invoke('ReadAnswer', runId))
 
-/** Ends what is being spoken. */
 export function stopSpeaking(): void {
-  fallSilent()
-  // With the connection the server's speech ends, too.
-  session?.line?.invoke('Hush').catch(() => {})
+  stopPlayback()
+  // A failure needs no handling: a lost connection also stops speech on the server.
+  session?.hub?.invoke('Hush').catch(() => {})
 }
 
-async function say(as: string, ask: (hub: HubClient<VoiceHub, VoiceClient>) => Promise<void>): Promise<void> {
-  fallSilent()
-  useVoiceStore.setState({ reading: as, error: null })
+async function requestSpeech(id: string, invoke: (hub: HubClient<VoiceHub, VoiceClient>) => Promise<void>): Promise<void> {
+  stopPlayback()
+  useVoiceStore.setState({ reading: id, error: null })
   try {
-    await ask(await linked(AbortSignal.timeout(PATIENCE)))
-  } catch (problem) {
-    useVoiceStore.setState({ reading: null, error: refusalOf(problem).words })
+    await invoke(await waitForHub(AbortSignal.timeout(CONNECT_TIMEOUT_MS)))
+  } catch (error) {
+    useVoiceStore.setState({ reading: null, error: describeError(error).message })
   }
 }
 
-/** Sends what the microphone hears until the signal fires. */
-async function hear(hub: HubClient<VoiceHub, VoiceClient>, mode: VoiceMode, ends: AbortSignal): Promise<void> {
+/** Streams microphone audio until `signal` aborts. */
+async function streamMicrophone(hub: HubClient<VoiceHub, VoiceClient>, mode: VoiceMode, signal: AbortSignal): Promise<void> {
   await hub.invoke('Start', mode, getSpeechFormat())
-  let count = 0
+  let sequence = 0
   const close = await openMicrophone((samples) => {
-    if (ends.aborted) {
+    if (signal.aborted) {
       return
     }
-    const loudest = samples.reduce((most, sample) => Math.max(most, Math.abs(sample)), 0)
-    useVoiceStore.setState({ level: loudest / 32_768 })
-    // A line that is lost is told below.
-    hub.invoke('Audio', new Uint8Array(samples.buffer), count++).catch(() => {})
+    const peak = samples.reduce((max, sample) => Math.max(max, Math.abs(sample)), 0)
+    useVoiceStore.setState({ level: peak / 32_768 })
+    // A lost connection is reported below.
+    hub.invoke('Audio', new Uint8Array(samples.buffer), sequence++).catch(() => {})
   })
   useVoiceStore.setState({ microphoneMode: mode })
-  const lost = await waitForState(useVoiceStore, (voice) => !voice.connected, ends)
+  const disconnected = await waitForState(useVoiceStore, (voice) => !voice.connected, signal)
   close()
   useVoiceStore.setState({ microphoneMode: null, level: 0 })
-  if (lost) {
-    throw new Error(CUT)
+  if (disconnected) {
+    throw new Error(CONNECTION_LOST_MESSAGE)
   }
 }
 
-async function linked(signal: AbortSignal): Promise<HubClient<VoiceHub, VoiceClient>> {
-  const hub = line()
+async function waitForHub(signal: AbortSignal): Promise<HubClient<VoiceHub, VoiceClient>> {
+  const hub = getOrCreateHub()
   if (hub === null || !(await waitForState(useVoiceStore, (voice) => voice.connected, signal))) {
-    throw new Error(AWAY)
+    throw new Error(NOT_CONNECTED_MESSAGE)
   }
   return hub
 }
 
-function line(): HubClient<VoiceHub, VoiceClient> | null {
-  if (session === null || session.line !== null) {
-    return session?.line ?? null
+function getOrCreateHub(): HubClient<VoiceHub, VoiceClient> | null {
+  if (session === null || session.hub !== null) {
+    return session?.hub ?? null
   }
   const hub = createHubClient<VoiceHub, VoiceClient>('/hubs/voice', new MessagePackHubProtocol())
-  session.line = hub
+  session.hub = hub
   hub.on('State', (state) => {
     if (state === 'hearing') {
-      fallSilent()
+      stopPlayback()
       useVoiceStore.setState({ error: null, transcript: '', approvalPhrase: null })
     }
     if (state === 'transcribing') {
-      asked = performance.now()
+      speechEndedAt = performance.now()
     } else if (state === 'idle' || state === 'listening') {
-      asked = null
+      speechEndedAt = null
     }
     useVoiceStore.setState({ state })
   })
-  hub.on('Partial', (heard) => useVoiceStore.setState({ transcript: heard }))
-  hub.on('Transcript', (heard) => useVoiceStore.setState({ transcript: heard }))
+  hub.on('Partial', (transcript) => useVoiceStore.setState({ transcript }))
+  hub.on('Transcript', (transcript) => useVoiceStore.setState({ transcript }))
   hub.on('Answering', (id) => useVoiceStore.setState({ session: id }))
-  hub.on('Speech', (of, _sentence, _packet, bytes) => sound(of, bytes))
-  hub.on('SpeechEnd', (of) => {
+  hub.on('Speech', (runId, _sentence, _packet, bytes) => playPacket(runId, bytes))
+  hub.on('SpeechEnd', (runId) => {
     if (player !== null) {
       player.end()
-    } else if (of !== hushed) {
-      fallSilent()
+    } else if (runId !== mutedRunId) {
+      stopPlayback()
     }
-    void showWords()
+    void loadApprovalPhrase()
   })
-  hub.on('Failed', (code, failure) => {
-    // An open microphone would be refused again and again.
+  hub.on('Failed', (code, message) => {
+    // The server would reject wake word listening on every attempt.
     if (code === 'VOICE_UNABLE') {
       useVoicePreferences.setState({ wake: false })
     }
-    useVoiceStore.setState({ error: failure, reading: null })
+    useVoiceStore.setState({ error: message, reading: null })
   })
   void hub.keepConnected(session.signal, {
-    beforeConnect: session.ready,
+    beforeConnect: session.beforeConnect,
     onConnected: () => {
       useVoiceStore.setState({ connected: true })
-      wish()
+      sendPreferences()
     },
-    // Whoever holds the button still wants to be heard.
-    onDisconnected: () => useVoiceStore.setState({ connected: false, ...(held === null && { state: 'idle' }) }),
+    // A recording in progress keeps its state.
+    onDisconnected: () => useVoiceStore.setState({ connected: false, ...(pushToTalk === null && { state: 'idle' }) }),
   })
   return hub
 }
 
-/** Tells the server how this device wants to be spoken to. */
-function wish(): void {
+/** Sends this browser's speech preferences to the server. */
+function sendPreferences(): void {
   const { voice, speed } = useVoicePreferences.getState()
-  // Said again with each new connection; what is refused comes as `Failed`.
+  // They are sent again on every connection. The server reports errors through `Failed`.
   if (useVoiceStore.getState().connected) {
-    session?.line?.invoke('Wish', getSpeechFormat(), reader, voice, speed).catch(() => {})
+    session?.hub?.invoke('Wish', getSpeechFormat(), readsAlerts, voice, speed).catch(() => {})
   }
 }
 
-function sound(of: string, bytes: Uint8Array): void {
-  if (of === hushed) {
+function playPacket(runId: string, bytes: Uint8Array): void {
+  if (runId === mutedRunId) {
     return
   }
-  if (of !== run) {
+  if (runId !== currentRunId) {
     useVoiceStore.setState(
-      asked === null ? { transcript: '', latencyMs: null } : { latencyMs: performance.now() - asked + BUFFER_AHEAD_SECONDS * 1_000 },
+      speechEndedAt === null ? { transcript: '', latencyMs: null } : { latencyMs: performance.now() - speechEndedAt + BUFFER_AHEAD_SECONDS * 1_000 },
     )
   }
-  asked = null
-  run = of
-  player ??= acquirePlayer(useVoicePreferences.getState().volume, fallSilent)
+  speechEndedAt = null
+  currentRunId = runId
+  player ??= acquirePlayer(useVoicePreferences.getState().volume, stopPlayback)
   if (!useVoiceStore.getState().playing) {
     useVoiceStore.setState({ playing: true })
   }
   player.play(bytes)
 }
 
-function fallSilent(): void {
-  hushed = run
+function stopPlayback(): void {
+  mutedRunId = currentRunId
   player?.stop()
   player = null
   useVoiceStore.setState({ playing: false, reading: null })
 }
 
-async function showWords(): Promise<void> {
+async function loadApprovalPhrase(): Promise<void> {
   try {
-    const open = await getVoiceChallenge()
-    useVoiceStore.setState({ approvalPhrase: open?.words ?? null })
-  } catch (problem) {
-    const { status, words: failure } = refusalOf(problem)
-    // Whoever may not approve is told of none.
-    useVoiceStore.setState(status === 403 ? { approvalPhrase: null } : { approvalPhrase: null, error: failure })
+    const challenge = await getVoiceChallenge()
+    useVoiceStore.setState({ approvalPhrase: challenge?.words ?? null })
+  } catch (error) {
+    const { status, message: message } = describeError(error)
+    // Users who may not approve get a 403 response.
+    useVoiceStore.setState(status === 403 ? { approvalPhrase: null } : { approvalPhrase: null, error: message })
   }
 }

@@ -1,11 +1,10 @@
-/** Opens the microphone and hands over what it hears, 16-bit samples at 16 kHz; gives what closes it. */
-export async function openMicrophone(hear: (samples: Int16Array<ArrayBuffer>) => void): Promise<() => void> {
-  // Browsers have none for pages that others on the network could have changed.
+/** Streams 16-bit samples at 16 kHz from the microphone. Resolves to the function that closes it. */
+export async function openMicrophone(onSamples: (samples: Int16Array<ArrayBuffer>) => void): Promise<() => void> {
+  // Browsers provide the microphone only in secure contexts.
   if (!navigator.mediaDevices) {
-    throw new Error('Browsers give the microphone only to pages over HTTPS, or on this machine.')
+    throw new Error('The microphone requires HTTPS or localhost.')
   }
-  // What takes away noise takes away parts of the words, too, and what evens out their strength lifts the noise
-  // between them; the server tells them apart by itself.
+  // Noise suppression removes parts of words, and gain control amplifies pauses. The server detects speech itself.
   const stream = await navigator.mediaDevices.getUserMedia({
     audio: { channelCount: 1, echoCancellation: true, noiseSuppression: false, autoGainControl: false },
   })
@@ -18,12 +17,12 @@ export async function openMicrophone(hear: (samples: Int16Array<ArrayBuffer>) =>
   }
   try {
     await context.audioWorklet.addModule('/microphone.js')
-    const heard = new AudioWorkletNode(context, 'microphone')
-    heard.port.onmessage = ({ data }: MessageEvent<Int16Array<ArrayBuffer>>) => hear(data)
-    context.createMediaStreamSource(stream).connect(heard)
+    const worklet = new AudioWorkletNode(context, 'microphone')
+    worklet.port.onmessage = ({ data }: MessageEvent<Int16Array<ArrayBuffer>>) => onSamples(data)
+    context.createMediaStreamSource(stream).connect(worklet)
     return close
-  } catch (problem) {
+  } catch (error) {
     close()
-    throw problem
+    throw error
   }
 }

@@ -1,30 +1,30 @@
-/** Seconds that are kept ahead, so that what comes late is not missed. */
+/** Playback starts this far ahead, to absorb network jitter. */
 export const BUFFER_AHEAD_SECONDS = 0.06
-const PACKET = 20_000
-const RATE = 24_000
+const PACKET_DURATION_US = 20_000
+const PCM_SAMPLE_RATE = 24_000
 
 export interface SpeechPlayer {
   play(packet: Uint8Array): void
-  /** Nothing more comes for now. */
+  /** Marks the end of the current utterance. */
   end(): void
   setVolume(volume: number): void
-  /** Falls silent at once, and is of no use any more. */
+  /** Stops immediately. The player cannot be used again. */
   stop(): void
 }
 
-/** How speech has to come to this browser. */
+/** The audio format that this browser can decode. */
 export const getSpeechFormat = (): 'opus' | 'pcm16' => ('AudioDecoder' in globalThis ? 'opus' : 'pcm16')
 
-/** Plays packets of speech one after another as they come, and tells when all of it was heard. */
-function openPlayer(heard: () => void): SpeechPlayer {
+/** Plays packets in order as they arrive, and calls `onFinished` after the last one. */
+function openPlayer(onFinished: () => void): SpeechPlayer {
   const context = new AudioContext()
   const gain = context.createGain()
   gain.connect(context.destination)
-  let next = 0
-  /** Pieces that are to be heard yet, and whether they are all. */
-  let left = 0
-  let whole = false
-  const start = (samples: Float32Array<ArrayBuffer>, rate: number) => {
+  let nextStartTime = 0
+  /** Buffers that are scheduled but have not finished playing. */
+  let pendingBuffers = 0
+  let streamEnded = false
+  const schedule = (samples: Float32Array<ArrayBuffer>, rate: number) => {
     if (context.state === 'closed') {
       return
     }
@@ -33,47 +33,47 @@ function openPlayer(heard: () => void): SpeechPlayer {
     const source = context.createBufferSource()
     source.buffer = buffer
     source.connect(gain)
-    next = Math.max(next, context.currentTime + BUFFER_AHEAD_SECONDS)
-    source.start(next)
-    next += buffer.duration
-    left++
+    nextStartTime = Math.max(nextStartTime, context.currentTime + BUFFER_AHEAD_SECONDS)
+    source.start(nextStartTime)
+    nextStartTime += buffer.duration
+    pendingBuffers++
     source.onended = () => {
-      left--
-      check()
+      pendingBuffers--
+      notifyIfFinished()
     }
   }
-  const check = () => whole && left === 0 && context.state !== 'closed' && heard()
+  const notifyIfFinished = () => streamEnded && pendingBuffers === 0 && context.state !== 'closed' && onFinished()
   const close = () => context.state !== 'closed' && void context.close()
   const shared = {
-    volume: (to: number) => {
-      gain.gain.value = to
+    setVolume: (volume: number) => {
+      gain.gain.value = volume
     },
   }
   if (getSpeechFormat() === 'pcm16') {
     return {
       ...shared,
       play: (packet) => {
-        whole = false
+        streamEnded = false
         const samples = new Int16Array(packet.slice().buffer)
-        start(
+        schedule(
           Float32Array.from(samples, (sample) => sample / 32_768),
-          RATE,
+          PCM_SAMPLE_RATE,
         )
       },
       end: () => {
-        whole = true
-        check()
+        streamEnded = true
+        notifyIfFinished()
       },
       stop: close,
     }
   }
-  let time = 0
+  let nextTimestamp = 0
   const decoder = new AudioDecoder({
-    output: (sound) => {
-      const samples = new Float32Array(sound.numberOfFrames)
-      sound.copyTo(samples, { planeIndex: 0, format: 'f32-planar' })
-      start(samples, sound.sampleRate)
-      sound.close()
+    output: (audio) => {
+      const samples = new Float32Array(audio.numberOfFrames)
+      audio.copyTo(samples, { planeIndex: 0, format: 'f32-planar' })
+      schedule(samples, audio.sampleRate)
+      audio.close()
     },
     error: close,
   })
@@ -84,18 +84,18 @@ function openPlayer(heard: () => void): SpeechPlayer {
       if (decoder.state !== 'configured') {
         return
       }
-      whole = false
-      decoder.decode(new EncodedAudioChunk({ type: 'key', timestamp: time, data: packet.slice() }))
-      time += PACKET
+      streamEnded = false
+      decoder.decode(new EncodedAudioChunk({ type: 'key', timestamp: nextTimestamp, data: packet.slice() }))
+      nextTimestamp += PACKET_DURATION_US
     },
     end: () => {
-      const last = time
-      const decoded = () => {
-        whole = last === time
-        check()
+      const flushedTimestamp = nextTimestamp
+      const onFlushed = () => {
+        streamEnded = flushedTimestamp === nextTimestamp
+        notifyIfFinished()
       }
-      // What is stopped meanwhile has no end.
-      decoder.flush().then(decoded, () => {})
+      // Flushing fails if the player is stopped meanwhile.
+      decoder.flush().then(onFlushed, () => {})
     },
     stop: () => {
       if (decoder.state !== 'closed') {
@@ -106,41 +106,41 @@ function openPlayer(heard: () => void): SpeechPlayer {
   }
 }
 
-let spare: SpeechPlayer | null = null
+let prewarmedPlayer: SpeechPlayer | null = null
 
-/** To open a player takes longer than to decode a packet, so one is kept ready while speech is expected. */
-export function prewarmPlayer(expected: boolean, heard: () => void): void {
+/** Opening a player takes longer than decoding a packet, so one is kept ready while speech is expected. */
+export function prewarmPlayer(expected: boolean, onFinished: () => void): void {
   if (!expected) {
-    spare?.stop()
+    prewarmedPlayer?.stop()
   }
-  spare = expected ? (spare ?? openPlayer(heard)) : null
+  prewarmedPlayer = expected ? (prewarmedPlayer ?? openPlayer(onFinished)) : null
 }
 
-/** The one that is ready, or a new one. */
-export function acquirePlayer(volume: number, heard: () => void): SpeechPlayer {
-  const player = spare ?? openPlayer(heard)
-  spare = null
+/** Returns the prewarmed player, or a new one. */
+export function acquirePlayer(volume: number, onFinished: () => void): SpeechPlayer {
+  const player = prewarmedPlayer ?? openPlayer(onFinished)
+  prewarmedPlayer = null
   player.setVolume(volume)
   return player
 }
 
-/** Waits until the browser lets this page sound: most do so only once somebody has pressed something in it. */
+/** Waits until the page may play audio. Most browsers require a user gesture first. */
 export async function waitForAudioUnlock(signal: AbortSignal): Promise<void> {
   const context = new AudioContext()
-  const wake = () => void context.resume()
+  const resume = () => void context.resume()
   const events = ['pointerdown', 'keydown'] as const
   try {
-    await new Promise<void>((done) => {
-      context.onstatechange = () => context.state === 'running' && done()
-      signal.addEventListener('abort', () => done())
+    await new Promise<void>((resolve) => {
+      context.onstatechange = () => context.state === 'running' && resolve()
+      signal.addEventListener('abort', () => resolve())
       for (const event of events) {
-        addEventListener(event, wake)
+        addEventListener(event, resume)
       }
-      wake()
+      resume()
     })
   } finally {
     for (const event of events) {
-      removeEventListener(event, wake)
+      removeEventListener(event, resume)
     }
     void context.close()
   }

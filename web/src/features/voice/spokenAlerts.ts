@@ -3,49 +3,48 @@ import { waitForAudioUnlock } from './speechPlayer.ts'
 import { waitForState } from '../../lib/waitForState.ts'
 import { useVoicePreferences } from './store.ts'
 
-const LOCK = 'jarvis-alerts-aloud'
+const LOCK_NAME = 'jarvis-alerts-aloud'
 
-type Tell = (mine: boolean) => void
+type OwnershipCallback = (isOwner: boolean) => void
 
-/** Fires when alerts are to be read aloud no more. */
-let over: AbortSignal = AbortSignal.abort()
+/** Aborts when spoken alerts are turned off. */
+let disabledSignal: AbortSignal = AbortSignal.abort()
 
-/** Tells whether this page is the one that reads alerts aloud: of all that a browser has open one does, and only one that
- * can be heard. */
-export async function watchSpokenAlertsLock(signal: AbortSignal, tell: Tell): Promise<void> {
+/** Reports whether this tab reads alerts aloud. A lock selects one of the tabs that can play audio. */
+export async function watchSpokenAlertsLock(signal: AbortSignal, onOwnershipChange: OwnershipCallback): Promise<void> {
   while (await waitForState(useVoicePreferences, ({ alerts }) => alerts, signal)) {
-    const off = new AbortController()
-    over = anySignal(signal, off.signal)
-    void waitForState(useVoicePreferences, ({ alerts }) => !alerts, signal).then(() => off.abort())
-    await waitForAudioUnlock(over)
-    while (!over.aborted) {
-      await own({ signal: over }, tell)
+    const disabled = new AbortController()
+    disabledSignal = anySignal(signal, disabled.signal)
+    void waitForState(useVoicePreferences, ({ alerts }) => !alerts, signal).then(() => disabled.abort())
+    await waitForAudioUnlock(disabledSignal)
+    while (!disabledSignal.aborted) {
+      await holdLock({ signal: disabledSignal }, onOwnershipChange)
     }
   }
 }
 
-/** They wait for whoever speaks, so it is the page in which somebody does that has to read them. */
-export function claimSpokenAlertsLock(tell: Tell): void {
-  if (!over.aborted && navigator.locks) {
-    void own({ steal: true }, tell)
+/** Takes over the lock. Alerts wait while the user speaks, so the tab with the microphone must read them. */
+export function claimSpokenAlertsLock(onOwnershipChange: OwnershipCallback): void {
+  if (!disabledSignal.aborted && navigator.locks) {
+    void holdLock({ steal: true }, onOwnershipChange)
   }
 }
 
-/** Reads them aloud until another page does. */
-async function own(how: LockOptions, tell: Tell): Promise<void> {
-  const ends = over
-  const lost = new AbortController()
-  const read = async () => {
-    if (ends.aborted) {
+/** Reads alerts aloud until another tab takes the lock. */
+async function holdLock(options: LockOptions, onOwnershipChange: OwnershipCallback): Promise<void> {
+  const signal = disabledSignal
+  const released = new AbortController()
+  const hold = async () => {
+    if (signal.aborted) {
       return
     }
-    tell(true)
-    await waitForState(useVoicePreferences, () => false, anySignal(ends, lost.signal))
+    onOwnershipChange(true)
+    await waitForState(useVoicePreferences, () => false, anySignal(signal, released.signal))
   }
-  // Browsers have locks only for pages that came safely, and refuse them to some: each such page reads by itself.
-  await (navigator.locks?.request(LOCK, how, read) ?? read()).catch((problem: unknown) =>
-    problem instanceof DOMException && problem.name === 'AbortError' ? undefined : read(),
+  // Locks need a secure context and can be denied. Without them, every tab reads alerts.
+  await (navigator.locks?.request(LOCK_NAME, options, hold) ?? hold()).catch((error: unknown) =>
+    error instanceof DOMException && error.name === 'AbortError' ? undefined : hold(),
   )
-  lost.abort()
-  tell(false)
+  released.abort()
+  onOwnershipChange(false)
 }

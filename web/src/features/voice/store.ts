@@ -1,34 +1,33 @@
 import { create } from 'zustand'
 import { persist } from 'zustand/middleware'
 import type { VoiceMode, VoiceState } from '../../contract/hubs.gen.ts'
+import { createStore } from '../../lib/createStore.ts'
 
-interface Turn {
+interface VoiceTurn {
   readonly state: VoiceState
-  /** Why the microphone is open: a button is held, or somebody may say “hey Jarvis”. */
+  /** Null while the microphone is off. */
   readonly microphoneMode: VoiceMode | null
-  /** From 0 to 1. */
+  /** The input level, from 0 to 1. */
   readonly level: number
-  /** What was understood, at first of a sentence that is still being said. */
+  /** Partial while the user is still speaking. */
   readonly transcript: string
   readonly error: string | null
-  /** The conversation that what was said is in, until it was shown. */
+  /** The conversation of the last spoken request, until the page has opened it. */
   readonly session: string | null
-  /** Two words that approve what was just read aloud. */
+  /** The two words that approve the action that was just read aloud. */
   readonly approvalPhrase: string | null
-  /** What is read aloud because somebody wants to hear it. */
+  /** The id of the text that is being read aloud on request. */
   readonly reading: string | null
-  /** Something is to be heard. */
   readonly playing: boolean
 }
 
-interface Voice extends Turn {
-  /** The server can be spoken with. */
+export interface VoiceStoreState extends VoiceTurn {
   readonly connected: boolean
-  /** Milliseconds from the end of what was said to the first sound of the answer. */
+  /** The time from the end of the user's speech to the first audio of the answer. */
   readonly latencyMs: number | null
 }
 
-const silent: Turn = {
+const idleTurn: VoiceTurn = {
   state: 'idle',
   microphoneMode: null,
   level: 0,
@@ -40,29 +39,28 @@ const silent: Turn = {
   playing: false,
 }
 
-/** Speaking with the assistant. */
-export const useVoiceStore = create<Voice>(() => ({ ...silent, connected: false, latencyMs: null }))
+export const useVoiceStore = createStore<VoiceStoreState>('voice', () => ({ ...idleTurn, connected: false, latencyMs: null }))
 
-export const resetVoice = (but: Partial<Turn> = {}): void => useVoiceStore.setState({ ...silent, ...but })
+export const resetVoice = (overrides: Partial<VoiceTurn> = {}): void => useVoiceStore.setState({ ...idleTurn, ...overrides })
 
-/** What people have chosen on this device. */
-interface VoiceChoices {
-  /** Alerts are read aloud as they come. */
+/** Stored in the browser under these field names. */
+interface VoicePreferences {
+  /** Read alerts aloud. */
   readonly alerts: boolean
-  /** So are answers to what is typed. */
+  /** Read answers to typed messages aloud. */
   readonly answers: boolean
-  /** While the chat is open the microphone is, too, for “hey Jarvis”. */
+  /** Listen for the wake word on the assistant's page. */
   readonly wake: boolean
-  /** Null for the usual one. */
+  /** Null for the default voice. */
   readonly voice: string | null
   readonly speed: number
   /** From 0 to 1. */
   readonly volume: number
 }
 
-export const useVoicePreferences = create<VoiceChoices>()(
-  persist(
-    (): VoiceChoices => ({ alerts: false, answers: false, wake: false, voice: null, speed: 1, volume: 1 }),
-    { name: 'jarvis-voice', version: 1 },
-  ),
+export const useVoicePreferences = create<VoicePreferences>()(
+  persist((): VoicePreferences => ({ alerts: false, answers: false, wake: false, voice: null, speed: 1, volume: 1 }), {
+    name: 'jarvis-voice',
+    version: 1,
+  }),
 )

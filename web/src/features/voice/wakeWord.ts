@@ -1,30 +1,27 @@
-import { useLocation } from '../../lib/navigation.ts'
+import { usePathname } from '../../lib/navigation.ts'
 import { useVoicePreferences } from './store.ts'
 
-const CHAT = /^\/chat(?:\/|$)/
+const CHAT_PATH = /^\/chat(?:\/|$)/
 
-/** Has “hey Jarvis” heard for as long as the chat is looked at, where that is wanted. */
-export function watchWakeWord(signal: AbortSignal, attend: (signal: AbortSignal) => Promise<void>): void {
-  let left: AbortController | null = null
-  const check = () => {
-    const wanted = useVoicePreferences.getState().wake && CHAT.test(useLocation.getState().path)
-    if (wanted && !signal.aborted) {
-      if (left !== null) {
-        return
-      }
-      left = new AbortController()
-      void attend(left.signal)
-    } else {
-      left?.abort()
-      left = null
+/** Runs `listen` while the wake word is enabled and the assistant's page is open. */
+export function watchWakeWord(signal: AbortSignal, listen: (signal: AbortSignal) => Promise<void>): void {
+  let listener: AbortController | null = null
+  const update = () => {
+    const enabled = useVoicePreferences.getState().wake && CHAT_PATH.test(usePathname.getState().path)
+    if (!enabled || signal.aborted) {
+      listener?.abort()
+      listener = null
+    } else if (listener === null) {
+      listener = new AbortController()
+      void listen(listener.signal)
     }
   }
-  const ends = [useVoicePreferences.subscribe(check), useLocation.subscribe(check)]
+  const unsubscribeFromPreferences = useVoicePreferences.subscribe(update)
+  const unsubscribeFromPath = usePathname.subscribe(update)
   signal.addEventListener('abort', () => {
-    for (const end of ends) {
-      end()
-    }
-    check()
+    unsubscribeFromPreferences()
+    unsubscribeFromPath()
+    update()
   })
-  check()
+  update()
 }

@@ -1,10 +1,10 @@
+import { Link } from '@tanstack/react-router'
 import { type ComponentProps, useRef, useState } from 'react'
 import ReactMarkdown from 'react-markdown'
 import remarkGfm from 'remark-gfm'
 import './markdown.css'
 
-/** A block of code with a button that copies it. */
-function Pre({ children }: ComponentProps<'pre'>) {
+function CodeBlock({ children }: ComponentProps<'pre'>) {
   const block = useRef<HTMLPreElement>(null)
   const [copied, setCopied] = useState(false)
   const copy = async () => {
@@ -13,7 +13,7 @@ function Pre({ children }: ComponentProps<'pre'>) {
   }
   return (
     <div className="chat-code">
-      {/* biome-ignore lint/a11y/noNoninteractiveTabindex: a box that scrolls must be reachable by keyboard */}
+      {/* biome-ignore lint/a11y/noNoninteractiveTabindex: a scrollable region must be reachable by keyboard */}
       <pre ref={block} tabIndex={0}>
         {children}
       </pre>
@@ -26,13 +26,14 @@ function Pre({ children }: ComponentProps<'pre'>) {
   )
 }
 
-// A picture of somebody's server would tell it that this was read: its words stand in its place.
-const Picture = ({ alt = '' }: ComponentProps<'img'>) => <em>[picture{alt && `: ${alt}`}]</em>
+// Loading an image would leak data to its host, so only the alt text is shown.
+const ImagePlaceholder = ({ alt = '' }: ComponentProps<'img'>) => <em>[image{alt && `: ${alt}`}]</em>
 
-const Link = ({ href, children }: ComponentProps<'a'>) => {
-  const own = href?.startsWith('/') && !href.startsWith('//')
-  return own ? (
-    <a href={href}>{children}</a>
+const MarkdownLink = ({ href = '', children }: ComponentProps<'a'>) => {
+  // The server renders /docs and /api itself, so the router cannot open them.
+  const isAppRoute = /^\/(?![/\\]|(?:docs|api)\b)/.test(href)
+  return isAppRoute ? (
+    <Link to={href} href={href}>{children}</Link>
   ) : (
     <a href={href} title={href} target="_blank" rel="noreferrer noopener nofollow">
       {children}
@@ -47,9 +48,9 @@ const Table = ({ children }: ComponentProps<'table'>) => (
 )
 
 const plugins = [remarkGfm]
-const components = { pre: Pre, img: Picture, a: Link, table: Table }
+const components = { pre: CodeBlock, img: ImagePlaceholder, a: MarkdownLink, table: Table }
 
-/** What a model wrote; no markup of its own gets into the page, and nothing is fetched for it. */
+/** Renders a model's Markdown. Raw HTML is dropped and no external resource is loaded. */
 export default function Markdown({ text }: { text: string }) {
   return (
     <ReactMarkdown remarkPlugins={plugins} components={components} skipHtml>

@@ -1,88 +1,91 @@
-import { lazy, Suspense } from 'react'
-import { getChatProviders } from '../api.ts'
-import type { ChatDetails, ChatLine, ChatTruncationReason } from '../../../contract/rest.gen.ts'
-import { useAnswer } from '../../../hooks/useAnswer.ts'
-import { formatElapsed, formatUsd } from '../../../lib/format.ts'
-import { formatToolArguments, formatToolName } from '../../tools/formatTool.ts'
+import { lazy, type ReactNode, Suspense } from 'react'
 import { ErrorBoundary } from '../../../components/ErrorBoundary.tsx'
 import { StatusIcon } from '../../../components/StatusIcon.tsx'
+import type { ChatDetails, ChatLine, ChatProposal, ChatTruncationReason } from '../../../contract/rest.gen.ts'
+import { formatCount, formatElapsed, formatUsd } from '../../../lib/format.ts'
+import { formatToolArguments, formatToolName } from '../../tools/formatTool.ts'
 import { ReadAloudButton } from '../../voice/VoiceControls.tsx'
+import { useChatProviders } from '../useChatProviders.ts'
 import { ToolCard } from './ToolCard.tsx'
 import './message.css'
 
 const Markdown = lazy(() => import('./Markdown.tsx'))
 
-/** What understands without a model. */
-const BUILT_IN = 'built-in'
+const BUILT_IN_PROVIDER = 'built-in'
+
+const truncationNotices: Readonly<Record<ChatTruncationReason, string>> = {
+  length: 'The answer was cut off at the model’s output limit.',
+  withheld: 'The provider withheld the rest of this answer.',
+  serverStopped: 'The server stopped before this answer was complete.',
+}
 
 interface Props {
   readonly line: ChatLine
-  /** How far its calls are. */
+  /** Progress text by call id. */
   readonly progress?: Readonly<Record<string, string>>
-  readonly waiting?: boolean
-  /** What it offers may still be taken. */
-  readonly newest: boolean
-  readonly onSay: (words: string) => void
-  readonly onAgain: (() => void) | null
-  readonly onEdit: (() => void) | null
+  readonly streaming?: boolean
+  /** Answers a proposal. Only the latest message has one that is still valid. */
+  readonly onReply?: ((text: string) => void) | undefined
+  readonly onRegenerate?: (() => void) | undefined
+  readonly onEdit?: (() => void) | undefined
 }
 
-const Cuts: Readonly<Record<ChatTruncationReason, string>> = {
-  length: 'The model’s answer was cut at its length limit.',
-  withheld: 'The provider withheld the rest of this answer.',
-  serverStopped: 'The server stopped before this answer was whole.',
-}
-
-/** A line of a conversation; an answer with who gave it, why, what it did and what that cost. */
-export function Message({ line, progress = {}, waiting = false, newest, onSay, onAgain, onEdit }: Props) {
-  const { role, text, tools, provider, details } = line
-  if (role === 'user') {
+export function Message(props: Props) {
+  const { line, onEdit } = props
+  if (line.role === 'user') {
     return (
-      <div className="chat-line" data-role="user">
-        <p className="chat-asked">{text}</p>
+      <div className="chat-message" data-role="user">
+        <p className="chat-bubble">{line.text}</p>
         {onEdit && (
-          <button type="button" className="chat-again" onClick={onEdit}>
+          <button type="button" className="btn btn-bare btn-small" onClick={onEdit}>
             Edit
           </button>
         )}
       </div>
     )
   }
-  if (role === 'outcome') {
+  if (line.role === 'outcome') {
     return (
-      <p className="chat-line" data-role="outcome" data-error={tools.some(({ isError }) => isError)}>
-        {text}
+      <p className="chat-message" data-role="outcome" data-error={line.tools.some(({ isError }) => isError)}>
+        {line.text}
       </p>
     )
   }
+  return <Answer {...props} />
+}
+
+function Answer({ line, progress = {}, streaming = false, onReply, onRegenerate }: Props) {
+  const { text, tools, provider, details } = line
+  const plainText = <p className="chat-plain">{text}</p>
   return (
-    <div className="chat-line" data-role="assistant">
+    <div className="chat-message" data-role="assistant">
       {tools.length > 0 && (
-        <ul className="chat-tools" aria-label="What was called">
+        <ul className="chat-tools" aria-label="Tool calls">
           {tools.map((tool) => (
             <ToolCard key={tool.callId} tool={tool} progress={progress[tool.callId] ?? null} />
           ))}
         </ul>
       )}
       <div className="chat-text">
-        <ErrorBoundary name="The answer" fallback={<p className="chat-plain">{text}</p>}>
-          <Suspense fallback={<p className="chat-plain">{text}</p>}>
+        <ErrorBoundary name="The answer" fallback={plainText}>
+          <Suspense fallback={plainText}>
             <Markdown text={text} />
           </Suspense>
         </ErrorBoundary>
-        {waiting && <p className="chat-wait">{text === '' ? 'Jarvis is looking…' : '…'}</p>}
+        {streaming && <p className="dim">{text === '' ? 'Working…' : '…'}</p>}
       </div>
-      {details && <Doubts details={details} />}
-      {newest && details && details.proposals.length > 0 && <Offers details={details} onSay={onSay} />}
-      {provider === BUILT_IN && details && <Instead reasons={details.reasons} />}
-      <div className="chat-foot">
-        {provider !== null && <Badge provider={provider} details={details} />}
-        {details?.stopped && <span className="tag">stopped</span>}
+      {details?.cut && <Warning>{truncationNotices[details.cut]}</Warning>}
+      {details?.unproven && <Warning>Unverified: “{details.unproven}” No tool call confirms this.</Warning>}
+      {onReply && details && details.proposals.length > 0 && <Proposals proposals={details.proposals} onReply={onReply} />}
+      {provider === BUILT_IN_PROVIDER && details && <ProviderErrors reasons={details.reasons} />}
+      <div className="chat-footer">
+        {provider !== null && <ProviderBadge provider={provider} details={details} />}
+        {details?.stopped && <span className="tag">Stopped</span>}
         {details?.usage && <Cost usage={details.usage} />}
-        {details?.timing && <Took timing={details.timing} />}
-        {!waiting && text !== '' && <ReadAloudButton text={text} as={line.at} />}
-        {onAgain && (
-          <button type="button" className="chat-again" onClick={onAgain}>
+        {details?.timing && <Duration timing={details.timing} />}
+        {!streaming && text !== '' && <ReadAloudButton text={text} id={line.at} />}
+        {onRegenerate && (
+          <button type="button" className="btn btn-bare btn-small" onClick={onRegenerate}>
             Ask again
           </button>
         )}
@@ -91,40 +94,30 @@ export function Message({ line, progress = {}, waiting = false, newest, onSay, o
   )
 }
 
-/** What is not to be relied on in it. */
-const Doubts = ({ details: { cut, unproven } }: { details: ChatDetails }) => (
-  <>
-    {cut && (
-      <p className="chat-unproven" role="note">
-        <StatusIcon shape="triangle" tone="warn" /> {Cuts[cut]}
-      </p>
-    )}
-    {unproven && (
-      <p className="chat-unproven" role="note">
-        <StatusIcon shape="triangle" tone="warn" /> Without a receipt: “{unproven}” Nothing here shows that this was
-        done.
-      </p>
-    )}
-  </>
+const Warning = ({ children }: { readonly children: ReactNode }) => (
+  <p className="chat-warning" role="note">
+    <StatusIcon shape="triangle" tone="warn" /> {children}
+  </p>
 )
 
-/** Why the models that were to answer could not be asked. */
-function Instead({ reasons }: { reasons: readonly string[] }) {
-  const { value } = useAnswer('chat providers', getChatProviders)
-  // A provider's error starts with its name, except for a TLS error.
-  const isErrorOf = (name: string, reason: string) =>
-    reason.startsWith(`${name} `) || reason.startsWith(`Cannot connect securely to ${name}:`)
-  const failed = reasons.filter((reason) => value?.some(({ name }) => isErrorOf(name, reason)))
-  return failed.length > 0 && <p className="chat-instead">{failed.join(' ')}</p>
+/** A provider's error starts with its name, except for a TLS error. */
+const isProviderError = (name: string, reason: string) =>
+  reason.startsWith(`${name} `) || reason.startsWith(`Cannot connect securely to ${name}:`)
+
+/** Explains why the built-in assistant answered instead of a model. */
+function ProviderErrors({ reasons }: { readonly reasons: readonly string[] }) {
+  const providers = useChatProviders()
+  const errors = reasons.filter((reason) => providers.some(({ name }) => isProviderError(name, reason)))
+  return errors.length > 0 && <p className="chat-provider-errors">{errors.join(' ')}</p>
 }
 
-/** Who answered; opened it tells why. */
-function Badge({ provider, details }: { provider: string; details: ChatDetails | null }) {
+/** Names the provider, and expands to the reasons why it was selected. */
+function ProviderBadge({ provider, details }: { readonly provider: string; readonly details: ChatDetails | null }) {
   if (!details || details.reasons.length === 0) {
     return <span className="tag">{provider}</span>
   }
   return (
-    <details className="chat-badge">
+    <details className="chat-provider">
       <summary className="tag" title={details.reasons.join('\n')}>
         {provider}
       </summary>
@@ -138,40 +131,39 @@ function Badge({ provider, details }: { provider: string; details: ChatDetails |
   )
 }
 
-function Cost({ usage }: { usage: NonNullable<ChatDetails['usage']> }) {
-  const { inputTokens, outputTokens, costMicros } = usage
-  const tokens = `${inputTokens} tokens read, ${outputTokens} written`
+function Cost({ usage }: { readonly usage: NonNullable<ChatDetails['usage']> }) {
+  const tokens = `${formatCount(usage.inputTokens, 'input token')}, ${formatCount(usage.outputTokens, 'output token')}`
   return (
-    <span className="mono dim" title={tokens}>
-      {costMicros === 0 ? tokens : formatUsd(costMicros)}
+    <span className="dim" title={tokens}>
+      {usage.costMicros === 0 ? tokens : formatUsd(usage.costMicros)}
     </span>
   )
 }
 
-function Took({ timing: { firstWords, whole } }: { timing: NonNullable<ChatDetails['timing']> }) {
-  return (
-    <span
-      className="mono dim"
-      title={firstWords === null ? undefined : `Its first words came after ${formatElapsed(firstWords)}`}
-    >
-      {formatElapsed(whole)}
-    </span>
-  )
+const Duration = ({ timing }: { readonly timing: NonNullable<ChatDetails['timing']> }) => (
+  <span className="dim" title={timing.firstWords === null ? undefined : `Time to first token: ${formatElapsed(timing.firstWords)}`}>
+    {formatElapsed(timing.whole)}
+  </span>
+)
+
+interface ProposalsProps {
+  readonly proposals: readonly ChatProposal[]
+  readonly onReply: (text: string) => void
 }
 
-/** What was not asked for plainly enough to be done. */
-const Offers = ({ details, onSay }: { details: ChatDetails; onSay: (words: string) => void }) => (
-  <fieldset className="chat-offers" aria-label="What could be done">
-    {details.proposals.map(({ tool, args }) => (
+/** Actions that the message implied but did not clearly request. */
+const Proposals = ({ proposals, onReply }: ProposalsProps) => (
+  <fieldset className="chat-proposals" aria-label="Proposed actions">
+    {proposals.map(({ tool, args }) => (
       <p key={`${tool} ${JSON.stringify(args)}`}>
         <b>{formatToolName(tool)}</b> <span className="dim">{formatToolArguments(args)}</span>
       </p>
     ))}
-    <button type="button" className="btn btn-strong" onClick={() => onSay('yes')}>
-      Yes, do it
+    <button type="button" className="btn btn-strong" onClick={() => onReply('yes')}>
+      {proposals.length === 1 ? 'Run action' : `Run ${formatCount(proposals.length, 'action')}`}
     </button>
-    <button type="button" className="btn" onClick={() => onSay('no')}>
-      No
+    <button type="button" className="btn" onClick={() => onReply('no')}>
+      Dismiss
     </button>
   </fieldset>
 )

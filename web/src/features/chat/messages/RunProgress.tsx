@@ -1,7 +1,7 @@
-import { useState } from 'react'
+import { useMutation, useQuery } from '@tanstack/react-query'
+import type { ToolCallResponse } from '../../../contract/rest.gen.ts'
+import { describeError } from '../../../lib/errors.ts'
 import { cancelRun, getRun } from '../../actions/api.ts'
-import { refusalOf, useAnswer } from '../../../hooks/useAnswer.ts'
-import { useInterval } from '../../../hooks/useInterval.ts'
 import { formatProgress } from '../../actions/runReport.ts'
 
 const POLL_INTERVAL_MS = 1_000
@@ -12,34 +12,29 @@ interface Props {
   readonly action: string
 }
 
+const hasEnded = (run: ToolCallResponse | undefined, error: unknown): boolean =>
+  describeError(error).status === 404 || (run !== undefined && run.outcome !== 'running')
+
 /** Live progress of an action that continues after its answer, with a button that cancels it. */
 export function RunProgress({ auditId, action }: Props) {
-  const { value, refusal, busy, reload } = useAnswer(`run ${auditId}`, () => getRun(auditId))
-  const [cancelError, setCancelError] = useState<string | null>(null)
-  const [isCancelled, setCancelled] = useState(false)
-  const hasEnded = refusal?.status === 404 || (value !== null && value.outcome !== 'running')
-  useInterval(reload, POLL_INTERVAL_MS, !hasEnded && !busy)
-  if (hasEnded) {
-    return isCancelled ? <p className="chat-waits">Cancellation sent. Waiting for the result…</p> : null
+  const { data: run, error } = useQuery({
+    queryKey: ['chatRun', null, auditId],
+    queryFn: () => getRun(auditId),
+    refetchInterval: ({ state }) => (hasEnded(state.data, state.error) ? false : POLL_INTERVAL_MS),
+  })
+  const cancel = useMutation({ mutationFn: () => cancelRun(auditId) })
+  if (hasEnded(run, error)) {
+    return cancel.isSuccess ? <p className="chat-tool-row">Cancellation sent. Waiting for the result…</p> : null
   }
-  const progress = value?.progress ? formatProgress(value.progress) : 'Starting…'
-  const onCancel = () => {
-    setCancelError(null)
-    cancelRun(auditId).then(
-      () => setCancelled(true),
-      (problem) => setCancelError(refusalOf(problem).words),
-    )
-  }
+  const progress = run?.progress ? formatProgress(run.progress) : 'Starting…'
   return (
     // The conversation is a live region, and a line that changes every second would drown out the rest.
-    <p className="chat-waits" aria-live="off">
-      <span className="chat-progress mono dim cut">
-        {refusal ? `Progress is unavailable: ${refusal.words}` : progress}
-      </span>
-      <button type="button" className="btn" aria-label={`Cancel action: ${action}`} onClick={onCancel}>
+    <p className="chat-tool-row" aria-live="off">
+      <span className="chat-progress mono dim cut">{error ? `Progress is unavailable: ${describeError(error).message}` : progress}</span>
+      <button type="button" className="btn" aria-label={`Cancel action: ${action}`} onClick={() => cancel.mutate()}>
         Cancel action
       </button>
-      {cancelError !== null && <span role="alert">{cancelError}</span>}
+      {cancel.error && <span role="alert">{describeError(cancel.error).message}</span>}
     </p>
   )
 }

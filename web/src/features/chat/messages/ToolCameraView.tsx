@@ -1,39 +1,39 @@
 import type { CameraView, ChatToolLine } from '../../../contract/rest.gen.ts'
-import { useCameras, useImageUrl } from '../../cameras/useCameras.ts'
 import { LiveView } from '../../cameras/LiveView.tsx'
+import { useCameras } from '../../cameras/useCameras.ts'
+import { useImageUrl } from '../../cameras/useImageUrl.ts'
 import { useChatStore } from '../store.ts'
 import './tool-camera-view.css'
 
-const LIVE = /^(show|close)_live_feed$/
+const LIVE_FEED_TOOLS = ['show_live_feed', 'close_live_feed']
+const FILLER_WORDS = ['', 'the', 'my', 'our', 'camera', 'cam']
 
-/** The last call that opened or closed live pictures in the conversation on the screen: only that one counts. */
-const useLastFeed = (): string | null =>
-  useChatStore(({ openConversationId: open, conversations: talks, streamingReplies: live }) => {
-    if (open === null) {
-      return null
-    }
-    const tools = [...(talks[open]?.lines ?? []).flatMap((line) => line.tools), ...(live[open]?.tools ?? [])]
-    return (
-      tools.filter(({ name, status }) => LIVE.test(name) && status === 'completed').at(-1)?.callId ?? null
-    )
-  })
+/** A live view stays open until a later call in its conversation opens or closes one. */
+const useIsLatestLiveFeed = (callId: string): boolean =>
+  useChatStore(({ openConversationIds, conversations, streamingReplies }) =>
+    openConversationIds.some((id) => {
+      const stored = (conversations[id]?.lines ?? []).flatMap((line) => line.tools)
+      const calls = [...stored, ...(streamingReplies[id]?.tools ?? [])]
+      return calls.findLast(({ name, status }) => LIVE_FEED_TOOLS.includes(name) && status === 'completed')?.callId === callId
+    }),
+  )
 
-/** The picture that a call was given, as it was kept under its audit id; nothing once that is deleted. */
-function Snapshot({ call, title }: { readonly call: string; readonly title: string }) {
-  const url = useImageUrl(`/api/cameras/pictures/${call}.jpg`)
+/** The image that the server stored for a call. Renders nothing once it has expired. */
+function Snapshot({ auditId, title }: { readonly auditId: string; readonly title: string }) {
+  const url = useImageUrl(`/api/cameras/pictures/${auditId}.jpg`)
   return (
     url !== null && (
       <figure className="chat-picture">
         <img className="still" src={url} alt={title} />
-        <figcaption>{title}, when it was asked for</figcaption>
+        <figcaption>{title}, at the time of the request</figcaption>
       </figure>
     )
   )
 }
 
-function Live({ call, camera }: { readonly call: string; readonly camera: CameraView }) {
+function LiveFeed({ callId, camera }: { readonly callId: string; readonly camera: CameraView }) {
   return (
-    useLastFeed() === call && (
+    useIsLatestLiveFeed(callId) && (
       <figure className="chat-picture">
         <LiveView camera={camera} />
         <figcaption>{camera.title}, live</figcaption>
@@ -42,36 +42,30 @@ function Live({ call, camera }: { readonly call: string; readonly camera: Camera
   )
 }
 
-const wordsOf = (text: string) =>
+const splitWords = (text: string) =>
   text
     .toLowerCase()
     .split(/[^\p{L}\p{N}]+/u)
-    .filter((word) => !['', 'the', 'my', 'our', 'camera', 'cam'].includes(word))
+    .filter((word) => !FILLER_WORDS.includes(word))
 
-/** The camera that tools take a text for: by its name or title, else the only one that has all its words. */
-function cameraOf(cameras: readonly CameraView[], named: string): CameraView | undefined {
-  const exact = cameras.find(({ name, title }) =>
-    [name, title].some((each) => each.toLowerCase() === named.toLowerCase()),
-  )
-  const words = wordsOf(named)
-  const like = cameras.filter(({ name, title }) => {
-    const own = wordsOf(`${name} ${title}`)
-    return words.length > 0 && words.every((word) => own.includes(word))
+/** Matches as the camera tools do: by name or title, or else the only camera that has all the words. */
+function findCamera(cameras: readonly CameraView[], text: string): CameraView | undefined {
+  const exact = cameras.find(({ name, title }) => [name.toLowerCase(), title.toLowerCase()].includes(text.toLowerCase()))
+  const words = splitWords(text)
+  const similar = cameras.filter(({ name, title }) => {
+    const cameraWords = splitWords(`${name} ${title}`)
+    return words.length > 0 && words.every((word) => cameraWords.includes(word))
   })
-  return exact ?? (like.length === 1 ? like[0] : undefined)
+  return exact ?? (similar.length === 1 ? similar[0] : undefined)
 }
 
-/** What the camera that a call named sees: live until that is closed, else as it was then. */
-export default function ToolCameraView({
-  tool: { name, args, callId, auditId },
-}: {
-  readonly tool: ChatToolLine
-}) {
-  const { value } = useCameras()
-  const named = String((args as { readonly camera?: unknown }).camera)
-  const camera = cameraOf(value?.cameras ?? [], named)
-  if (LIVE.test(name)) {
-    return camera ? <Live call={callId} camera={camera} /> : null
+/** The live view or snapshot that a camera tool returned. */
+export default function ToolCameraView({ tool }: { readonly tool: ChatToolLine }) {
+  const { data } = useCameras()
+  const cameraName = String((tool.args as { readonly camera?: unknown }).camera)
+  const camera = findCamera(data?.cameras ?? [], cameraName)
+  if (LIVE_FEED_TOOLS.includes(tool.name)) {
+    return camera ? <LiveFeed callId={tool.callId} camera={camera} /> : null
   }
-  return auditId === null ? null : <Snapshot call={auditId} title={camera?.title ?? named} />
+  return tool.auditId === null ? null : <Snapshot auditId={tool.auditId} title={camera?.title ?? cameraName} />
 }

@@ -1,46 +1,52 @@
+import { Link } from '@tanstack/react-router'
 import { lazy, Suspense } from 'react'
+import { StatusIcon, type StatusShape, type StatusTone } from '../../../components/StatusIcon.tsx'
 import type { ChatToolLine } from '../../../contract/rest.gen.ts'
 import { formatElapsed } from '../../../lib/format.ts'
 import { buildPath } from '../../../lib/urlPath.ts'
-import { formatToolArguments, formatToolName } from '../../tools/formatTool.ts'
-import { TierBadge } from '../../actions/TierBadge.tsx'
 import { openApprovalDialog } from '../../actions/store.ts'
-import { StatusIcon, type StatusShape, type StatusTone } from '../../../components/StatusIcon.tsx'
+import { TierBadge } from '../../actions/TierBadge.tsx'
+import { formatToolArguments, formatToolName } from '../../tools/formatTool.ts'
 import { RunProgress } from './RunProgress.tsx'
-import { useApprovalStatus, type ApprovalStatus } from './useApprovalStatus.ts'
+import { type ApprovalStatus, useApprovalStatus } from './useApprovalStatus.ts'
 import './tool-card.css'
 
 const ToolChart = lazy(() => import('./ToolChart.tsx'))
-const ToolPicture = lazy(() => import('./ToolCameraView.tsx'))
-const PICTURES = ['get_camera_snapshot', 'analyze_camera_snapshot', 'show_live_feed']
+const ToolCameraView = lazy(() => import('./ToolCameraView.tsx'))
 
-const HOW: Readonly<Record<string, readonly [string, StatusShape, StatusTone]>> = {
-  completed: ['done', 'disc', 'good'],
-  failed: ['failed', 'cross', 'bad'],
-  refused: ['refused', 'cross', 'warn'],
-  awaitingApproval: ['waits for consent', 'bars', 'warn'],
-  running: ['running', 'spin', 'info'],
-  queued: ['queued', 'ring', 'off'],
-  unknown: ['end not known', 'question', 'warn'],
-}
-const SKIPPED = ['skipped', 'ring', 'off'] as const
-const BEGUN = ['begun', 'spin', 'info'] as const
-const DECIDED: Readonly<Record<NonNullable<ApprovalStatus['state']>, readonly [string, StatusShape, StatusTone]>> = {
-  requested: ['waits for consent', 'bars', 'warn'],
-  approved: ['approved', 'disc', 'good'],
-  // It is used up as soon as its run begins.
-  consumed: ['approved', 'disc', 'good'],
-  denied: ['denied', 'cross', 'warn'],
-  expired: ['not decided in time', 'ring', 'off'],
-  unknown: ['approved, end not known', 'question', 'warn'],
-  gone: ['no longer waits', 'ring', 'off'],
+const CAMERA_TOOLS = ['get_camera_snapshot', 'analyze_camera_snapshot', 'show_live_feed']
+
+type StatusDisplay = readonly [label: string, shape: StatusShape, tone: StatusTone]
+
+const callStatuses: Readonly<Record<string, StatusDisplay>> = {
+  completed: ['Done', 'disc', 'good'],
+  failed: ['Failed', 'cross', 'bad'],
+  refused: ['Refused', 'cross', 'warn'],
+  awaitingApproval: ['Awaiting approval', 'bars', 'warn'],
+  running: ['Running', 'spin', 'info'],
+  queued: ['Queued', 'ring', 'off'],
+  unknown: ['Result unknown', 'question', 'warn'],
 }
 
-function getLabel({ status, verdict }: ChatToolLine, { state }: ApprovalStatus): readonly [string, StatusShape, StatusTone] {
+const approvalStatuses: Readonly<Record<NonNullable<ApprovalStatus['state']>, StatusDisplay>> = {
+  requested: ['Awaiting approval', 'bars', 'warn'],
+  approved: ['Approved', 'disc', 'good'],
+  // An approval is consumed as soon as its run starts.
+  consumed: ['Approved', 'disc', 'good'],
+  denied: ['Denied', 'cross', 'warn'],
+  expired: ['Expired', 'ring', 'off'],
+  unknown: ['Approved, result unknown', 'question', 'warn'],
+  gone: ['No longer pending', 'ring', 'off'],
+}
+
+function getStatusDisplay({ status, verdict }: ChatToolLine, { state }: ApprovalStatus): StatusDisplay {
   if (verdict === 'SKIPPED') {
-    return SKIPPED
+    return ['Skipped', 'ring', 'off']
   }
-  return (state && DECIDED[state]) || (status !== null && HOW[status]) || BEGUN
+  if (state !== null) {
+    return approvalStatuses[state]
+  }
+  return callStatuses[status ?? ''] ?? ['Started', 'spin', 'info']
 }
 
 interface Props {
@@ -48,12 +54,12 @@ interface Props {
   readonly progress: string | null
 }
 
-/** What an answer called: what with, how it ended, how long it took; what waits is decided from here. */
+/** A tool call with its arguments, status, result and pending approval. */
 export function ToolCard({ tool, progress }: Props) {
-  const { name, args, tier, status, isError, summary, verdict, milliseconds, approvalId, auditId } = tool
-  const waits = status === 'awaitingApproval' ? approvalId : null
-  const wait = useApprovalStatus(waits)
-  const [how, shape, tone] = getLabel(tool, wait)
+  const { name, args, tier, status, isError, summary, verdict, milliseconds, auditId } = tool
+  const approvalId = status === 'awaitingApproval' ? tool.approvalId : null
+  const approvalStatus = useApprovalStatus(approvalId)
+  const [label, shape, tone] = getStatusDisplay(tool, approvalStatus)
   const isPending = status === 'running' || status === 'queued'
   return (
     <li data-error={isError}>
@@ -62,65 +68,57 @@ export function ToolCard({ tool, progress }: Props) {
           <StatusIcon shape={shape} tone={tone} />
           <b>{formatToolName(name)}</b>
           {tier !== null && tier !== 'green' && <TierBadge tier={tier} />}
-          <span className="chat-args cut">{formatToolArguments(args)}</span>
-          <span className="chat-how">{status === null ? (progress ?? how) : how}</span>
-          {milliseconds !== null && !isPending && (
-            <span className="chat-took mono dim">{formatElapsed(milliseconds)}</span>
-          )}
+          <span className="chat-tool-arguments cut">{formatToolArguments(args)}</span>
+          <span className="chat-tool-status">{status === null ? (progress ?? label) : label}</span>
+          {milliseconds !== null && !isPending && <span className="chat-tool-duration dim">{formatElapsed(milliseconds)}</span>}
         </summary>
-        {/* biome-ignore lint/a11y/noNoninteractiveTabindex: a box that scrolls must be reachable by keyboard */}
+        {/* biome-ignore lint/a11y/noNoninteractiveTabindex: a scrollable region must be reachable by keyboard */}
         <pre tabIndex={0}>{JSON.stringify(args, null, 1)}</pre>
         {isError && verdict !== null && <p className="mono">{verdict}</p>}
         {summary !== null && <p>{summary}</p>}
       </details>
-      {name === 'get_metrics_history' && status === 'completed' && (
+      {status === 'completed' && (
         <Suspense fallback={null}>
-          <ToolChart args={args} />
+          {name === 'get_metrics_history' && <ToolChart args={args} />}
+          {CAMERA_TOOLS.includes(name) && <ToolCameraView tool={tool} />}
+          {name === 'open_url' && <ExternalLink args={args} />}
         </Suspense>
       )}
-      {PICTURES.includes(name) && status === 'completed' && (
-        <Suspense fallback={null}>
-          <ToolPicture tool={tool} />
-        </Suspense>
-      )}
-      {name === 'open_url' && status === 'completed' && <Link args={args} />}
       {status === 'running' && auditId && <RunProgress auditId={auditId} action={formatToolName(name)} />}
-      {waits !== null && <Waits id={waits} wait={wait} />}
+      {approvalId !== null && <ApprovalRow id={approvalId} {...approvalStatus} />}
     </li>
   )
 }
 
-/** A link that the assistant shows; its whole address is seen before it is followed. */
-function Link({ args }: { readonly args: unknown }) {
-  const to = String((args as { url?: unknown } | null)?.url)
-  if (!to.startsWith('https://')) {
+/** Shows the full URL, so that the user can check it before following it. */
+function ExternalLink({ args }: { readonly args: unknown }) {
+  const url = String((args as { url?: unknown } | null)?.url)
+  if (!url.startsWith('https://')) {
     return null
   }
   return (
-    <p className="chat-waits">
-      <a className="detail-link" href={to} target="_blank" rel="noopener noreferrer">
-        {to}
+    <p className="chat-tool-row">
+      <a className="link" href={url} target="_blank" rel="noopener noreferrer">
+        {url}
       </a>
     </p>
   )
 }
 
-function Waits({ id, wait: { approval, state } }: { id: string; wait: ApprovalStatus }) {
-  return (
-    <p className="chat-waits">
-      {approval && (
-        <>
-          {approval.plan.summary}{' '}
-          <button type="button" className="btn btn-strong" onClick={() => openApprovalDialog(approval)}>
-            Decide
-          </button>{' '}
-        </>
-      )}
-      {state !== 'gone' && (
-        <a href={buildPath('approvals', id)}>
-          {approval ? 'The plan' : state === null ? 'Read the plan and decide' : 'What became of it'}
-        </a>
-      )}
-    </p>
-  )
-}
+const ApprovalRow = ({ id, approval, state }: ApprovalStatus & { readonly id: string }) => (
+  <p className="chat-tool-row">
+    {approval && (
+      <>
+        {approval.plan.summary}{' '}
+        <button type="button" className="btn btn-strong" onClick={() => openApprovalDialog(approval)}>
+          Review request
+        </button>{' '}
+      </>
+    )}
+    {state !== 'gone' && (
+      <Link className="link" to={buildPath('approvals', id)}>
+        {state === null || state === 'requested' ? 'View plan' : 'View result'}
+      </Link>
+    )}
+  </p>
+)

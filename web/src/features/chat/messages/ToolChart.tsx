@@ -1,11 +1,9 @@
-import { useEffect } from 'react'
-import { loadMetrics } from '../../history/loadMetrics.ts'
 import { cpuChart, diskChart, diskIoChart, memoryChart, networkChart } from '../../history/chartDefinitions.ts'
 import { MetricCharts } from '../../history/MetricHistorySection.tsx'
 import { useClusterStore } from '../../clusters/store.ts'
 import type { Cluster } from '../../clusters/clusterState.ts'
 import { type TimeRange, TIME_RANGES } from '../../history/timeRangeStore.ts'
-import { useCachedMetricHistory } from '../../history/useCachedMetricHistory.ts'
+import { useMetricHistory } from '../../history/useMetricHistory.ts'
 import '../../history/metric-history.css'
 
 const CHARTS = {
@@ -21,9 +19,9 @@ const CHARTS = {
 const isMetric = (metric: unknown): metric is keyof typeof CHARTS =>
   typeof metric === 'string' && metric in CHARTS
 
-/** Where the record of what a call named is kept; null when there is none of this name. */
-function placeOf(cluster: Cluster, named: string): string | null {
-  const target = named.replace(/^(?:guest|node|storage)\//, '')
+/** Resolves a name or id to a target of the metrics API, or null if the cluster has no such resource. */
+function findMetricTarget(cluster: Cluster, nameOrId: string): string | null {
+  const target = nameOrId.replace(/^(?:guest|node|storage)\//, '')
   const guest = [...cluster.guests.values()].find(
     ({ vmid, name }) => name === target || String(vmid) === target,
   )
@@ -37,29 +35,28 @@ function placeOf(cluster: Cluster, named: string): string | null {
   return storage ? `storage/${storage.id}` : null
 }
 
-/** The numbers that a call looked at, drawn. */
-export default function ToolChart({ args }: { args: unknown }) {
+/** Charts the metric that a `get_metrics_history` call read. */
+export default function ToolChart({ args }: { readonly args: unknown }) {
   const { target, metric, range = 'hour', cluster } = args as Record<string, unknown>
-  const clusters = useClusterStore(({ clusters: all }) => all)
-  const among = Object.values(clusters).filter(({ key }) => cluster === undefined || key === cluster)
-  const found = among
-    .map((each) => ({ key: each.key, place: placeOf(each, String(target)) }))
-    .find(({ place }) => place !== null)
-  if (!found?.place || !isMetric(metric) || !TIME_RANGES.includes(range as TimeRange)) {
+  const clusters = useClusterStore((state) => state.clusters)
+  const match = Object.values(clusters)
+    .filter(({ key }) => cluster === undefined || key === cluster)
+    .map((candidate) => ({ cluster: candidate.key, target: findMetricTarget(candidate, String(target)) }))
+    .find((candidate) => candidate.target !== null)
+  if (!match?.target || !isMetric(metric) || !TIME_RANGES.includes(range as TimeRange)) {
     return null
   }
-  return <Drawn cluster={found.key} place={found.place} metric={metric} range={range as TimeRange} />
+  return <Chart cluster={match.cluster} target={match.target} metric={metric} range={range as TimeRange} />
 }
 
-interface DrawnProps {
+interface ChartProps {
   readonly cluster: string
-  readonly place: string
+  readonly target: string
   readonly metric: keyof typeof CHARTS
   readonly range: TimeRange
 }
 
-function Drawn({ cluster, place, metric, range }: DrawnProps) {
-  useEffect(() => void loadMetrics(cluster, place, range), [cluster, place, range])
-  const metrics = useCachedMetricHistory(cluster, place, range)?.metrics
-  return metrics ? <MetricCharts metrics={metrics} charts={CHARTS[metric]} /> : null
+function Chart({ cluster, target, metric, range }: ChartProps) {
+  const { data } = useMetricHistory(cluster, target, range)
+  return data ? <MetricCharts metrics={data} charts={CHARTS[metric]} /> : null
 }

@@ -1,47 +1,58 @@
 import type { ChatLine, ChatToolLine } from '../../../contract/rest.gen.ts'
+import type { StreamingReply } from '../store.ts'
 
 const isOpen = ({ status }: ChatToolLine) => status === 'running' || status === 'awaitingApproval'
 
-/** The lines, with each call that went on after its answer as it ended: what became of it is told further down. */
+/** Updates each call that outlasted its answer with the result from a later outcome line. */
 export function applyToolOutcomes(lines: readonly ChatLine[]): readonly ChatLine[] {
-  // Told under the id of the run, or of the approval that it waited for.
-  const ends = new Map(
+  // An outcome carries the id of the run or of the approval.
+  const outcomes = new Map(
     lines
       .filter(({ role }) => role === 'outcome')
       .flatMap(({ tools }) => tools.flatMap((tool) => [tool.callId, tool.auditId].map((id) => [id, tool]))),
   )
-  if (ends.size === 0) {
+  if (outcomes.size === 0) {
     return lines
   }
-  const ended = (tool: ChatToolLine): ChatToolLine => {
-    const end = isOpen(tool) ? ends.get(tool.approvalId ?? tool.auditId) : undefined
-    if (!end) {
+  const applyOutcome = (tool: ChatToolLine): ChatToolLine => {
+    const outcome = isOpen(tool) ? outcomes.get(tool.approvalId ?? tool.auditId) : undefined
+    if (!outcome) {
       return tool
     }
     // The stored time and summary describe only the part of the call that the answer waited for.
-    const { status, verdict, isError } = end
+    const { status, verdict, isError } = outcome
     return { ...tool, status, verdict, isError, summary: null, milliseconds: null }
   }
-  return lines.map((line) => (line.role === 'assistant' ? { ...line, tools: line.tools.map(ended) } : line))
+  return lines.map((line) => (line.role === 'assistant' ? { ...line, tools: line.tools.map(applyOutcome) } : line))
 }
 
-/** Something was changed in it, or may yet be: asked again it would be done twice. */
-const hasDeeds = (lines: readonly ChatLine[]): boolean =>
+/** True if these lines made a change or still may, so that regenerating them would repeat it. */
+const hasActions = (lines: readonly ChatLine[]): boolean =>
   lines.some(
     ({ role, tools }) =>
       role === 'outcome' ||
       tools.some(({ tier, status }) => tier !== null && tier !== 'green' && status !== 'refused'),
   )
 
-interface Asked {
+interface LastUserMessage {
   readonly last: ChatLine | null
-  /** Null when what was done would be done twice, or taken out of the record. */
+  /** Null if replacing the message would repeat an action or remove it from the transcript. */
   readonly replaceable: ChatLine | null
 }
 
-/** What the person said last, and whether it may be said anew in its place. */
-export function getLastUserMessage(lines: readonly ChatLine[]): Asked {
-  const at = lines.findLastIndex(({ role }) => role === 'user')
-  const last = lines[at] ?? null
-  return { last, replaceable: hasDeeds(lines.slice(at + 1)) ? null : last }
+export function getLastUserMessage(lines: readonly ChatLine[]): LastUserMessage {
+  const index = lines.findLastIndex(({ role }) => role === 'user')
+  const last = lines[index] ?? null
+  return { last, replaceable: hasActions(lines.slice(index + 1)) ? null : last }
 }
+
+/** Converts an answer in progress to the shape of a stored line. */
+export const toChatLine = ({ text, provider, tools, model, reasons, unproven, proposals }: StreamingReply): ChatLine => ({
+  number: 0,
+  role: 'assistant',
+  text,
+  at: '',
+  provider,
+  tools,
+  details: { model, reasons, usage: null, unproven, proposals, error: null, stopped: false, cut: null, timing: null },
+})

@@ -1,35 +1,39 @@
+import { skipToken, useQuery } from '@tanstack/react-query'
 import { useEffect } from 'react'
-import { getApproval as read } from '../../actions/api.ts'
 import type { ApprovalState, ApprovalView } from '../../../contract/rest.gen.ts'
-import { useAnswer } from '../../../hooks/useAnswer.ts'
 import { useClockStore } from '../../../lib/clockStore.ts'
+import { describeError } from '../../../lib/errors.ts'
+import { getApproval } from '../../actions/api.ts'
 import { useGateStore } from '../../approvals/store.ts'
 
 export interface ApprovalStatus {
-  /** Null for what can no longer be decided, and for who may not decide. */
+  /** Null if the request can no longer be decided, or the user may not decide it. */
   readonly approval: ApprovalView | null
-  /** Null while it is not known. */
+  /** Null while the state is unknown. */
   readonly state: ApprovalState | 'gone' | null
 }
 
-/** How a call stands that waited for a person when its answer was given; null asks nothing. */
+/** The current state of an approval that an answer requested. */
 export function useApprovalStatus(id: string | null): ApprovalStatus {
-  // Whoever may not decide is not told who waits.
-  const waiting = useGateStore((gate) => (id === null ? null : gate.pendingApprovals))
-  const listed = waiting?.find((each) => each.id === id)
-  const asks = id !== null && waiting !== null && !listed
-  const { value, refusal, reload } = useAnswer(asks ? `approval ${id}` : null, () => read(id ?? ''))
-  const known = listed ?? value
-  const stale = asks && value?.state === 'requested'
+  // The list is null for users who may not approve.
+  const pendingApprovals = useGateStore((gate) => (id === null ? null : gate.pendingApprovals))
+  const pending = pendingApprovals?.find((approval) => approval.id === id)
+  const needsLookup = id !== null && pendingApprovals !== null && !pending
+  const { data, error, refetch } = useQuery({
+    queryKey: ['chatApproval', null, id],
+    queryFn: needsLookup ? () => getApproval(id) : skipToken,
+  })
+  const mayBeOutdated = needsLookup && data?.state === 'requested'
   useEffect(() => {
-    if (waiting && stale) {
-      reload()
+    if (pendingApprovals && mayBeOutdated) {
+      void refetch()
     }
-  }, [waiting, stale, reload])
-  const late = useClockStore(({ now }) => known?.state === 'requested' && Date.parse(known.expiresAt) <= now)
-  if (!known) {
-    return { approval: null, state: refusal?.status === 404 ? 'gone' : null }
+  }, [pendingApprovals, mayBeOutdated, refetch])
+  const approval = pending ?? data
+  const isExpired = useClockStore(({ now }) => approval?.state === 'requested' && Date.parse(approval.expiresAt) <= now)
+  if (!approval) {
+    return { approval: null, state: describeError(error).status === 404 ? 'gone' : null }
   }
-  const state = late ? 'expired' : known.state
-  return { approval: state === 'requested' ? known : null, state }
+  const state = isExpired ? 'expired' : approval.state
+  return { approval: state === 'requested' ? approval : null, state }
 }

@@ -1,8 +1,7 @@
+import { useMutation, useQuery } from '@tanstack/react-query'
 import { useState } from 'react'
 import { getCameraSettings, deleteNvr } from '../../cameras/api.ts'
 import type { CameraSettingsView } from '../../../contract/rest.gen.ts'
-import { useAnswer } from '../../../hooks/useAnswer.ts'
-import { useOrder } from '../../../hooks/useOrder.ts'
 import { TitledDialog, ConfirmDialog } from '../../../components/TitledDialog.tsx'
 import { StatusIcon } from '../../../components/StatusIcon.tsx'
 import { Notice } from '../../../components/Notice.tsx'
@@ -13,13 +12,13 @@ import { CameraRulesForm } from './CameraRulesForm.tsx'
 import './camera-settings.css'
 
 export default function CameraSettings() {
-  const asked = useAnswer('camera settings', getCameraSettings)
+  const query = useQuery({ queryKey: ['cameraSettings'], queryFn: getCameraSettings })
   return (
-    <QueryBoundary subject="the settings of cameras" query={asked}>
+    <QueryBoundary subject="camera settings" query={query}>
       {(view) => (
         <>
-          <Nvr view={view} onChange={asked.reload} />
-          <CameraRulesForm key={JSON.stringify(view.rules)} view={view} onChange={asked.reload} />
+          <FrigateConnection view={view} onChange={() => void query.refetch()} />
+          <CameraRulesForm key={JSON.stringify(view.rules)} view={view} onChange={() => void query.refetch()} />
         </>
       )}
     </QueryBoundary>
@@ -31,23 +30,19 @@ interface Props {
   readonly onChange: () => void
 }
 
-function Nvr({ view, onChange }: Props) {
+function FrigateConnection({ view, onChange }: Props) {
   const { nvr, told, brokerTrouble } = view
-  const [asking, setAsking] = useState<'edit' | 'remove' | null>(null)
-  const { busy, refusal, run } = useOrder()
-  const done = () => {
-    setAsking(null)
-    onChange()
-  }
-  return (
+  const [dialog, setDialog] = useState<'edit' | 'remove' | null>(null)
+  const onSaved = () => {
+    setDialog(null)
+    onChange() }; const remove = useMutation({ mutationFn: deleteNvr, onSuccess: onSaved }); return (
     <section className="settings-block">
       <p>
-        Jarvis shows the cameras of Frigate (0.13 to 0.17), tells you who is at the door, and can say what a
-        picture shows. Pictures reach a browser through this server alone.
+        Connect Frigate (0.13 to 0.17) for live views, visitor alerts and image analysis. Browsers load images only through this server.
       </p>
       {nvr === null ? (
         <Notice title="Frigate is not connected">
-          {view.cameras.length > 0 && <p>What you see are the cameras of the demo.</p>}
+          {view.cameras.length > 0 && <p>The current cameras are simulated.</p>}
         </Notice>
       ) : (
         <ul className="rows" aria-label="Frigate">
@@ -55,48 +50,39 @@ function Nvr({ view, onChange }: Props) {
             <div className="row-main">
               <b>{nvr.address}</b>
               <span className="row-about">
-                {nvr.broker === null ? (
-                  'Asked every five seconds what the cameras see.'
-                ) : told ? (
-                  <>
-                    <StatusIcon shape="disc" tone="good" /> Tells by {nvr.broker.address} what the cameras see.
-                  </>
-                ) : (
-                  <>
-                    <StatusIcon shape="triangle" tone="warn" /> Asked every five seconds, for {nvr.broker.address}{' '}
-                    tells nothing yet. {brokerTrouble}
-                  </>
-                )}
+                {nvr.broker === null && 'Polling for events every 5 seconds.'}
+{nvr.broker && told && <><StatusIcon shape="disc" tone="good" /> Receiving events from {nvr.broker.address}.</>}
+{nvr.broker && !told && <><StatusIcon shape="triangle" tone="warn" /> No events from {nvr.broker.address} yet; polling every 5 seconds. {brokerTrouble}</>}
               </span>
             </div>
           </li>
         </ul>
       )}
       <div className="form-buttons">
-        <button type="button" className="btn btn-strong" onClick={() => setAsking('edit')}>
-          {nvr === null ? 'Connect Frigate' : 'Change'}
+        <button type="button" className="btn btn-strong" onClick={() => setDialog('edit')}>
+          {nvr === null ? 'Connect Frigate' : 'Edit connection'}
         </button>
         {nvr !== null && (
-          <button type="button" className="btn btn-danger" onClick={() => setAsking('remove')}>
+          <button type="button" className="btn btn-danger" onClick={() => setDialog('remove')}>
             Remove
           </button>
         )}
       </div>
-      {asking === 'edit' && (
-        <TitledDialog title="Frigate" onClose={() => setAsking(null)}>
-          <NvrForm before={nvr} onDone={done} onCancel={() => setAsking(null)} />
+      {dialog === 'edit' && (
+        <TitledDialog title="Frigate" onClose={() => setDialog(null)}>
+          <NvrForm saved={nvr} onDone={onSaved} onCancel={() => setDialog(null)} />
         </TitledDialog>
       )}
-      {asking === 'remove' && (
+      {dialog === 'remove' && (
         <ConfirmDialog
           title="Remove Frigate?"
-          action="Remove"
-          busy={busy}
-          onClose={() => setAsking(null)}
-          onConfirm={() => void run(deleteNvr).then((ok) => ok && done())}
+          confirmLabel="Remove"
+          busy={remove.isPending}
+          onClose={() => setDialog(null)}
+          onConfirm={() => remove.mutate()}
         >
-          <p>Its cameras are no longer shown, and its passwords are deleted here. Frigate itself goes on.</p>
-          <ErrorMessage error={refusal} />
+          <p>This removes the cameras and stored passwords from Jarvis. Frigate is not changed.</p>
+          <ErrorMessage error={remove.error} />
         </ConfirmDialog>
       )}
     </section>

@@ -1,9 +1,10 @@
+import { useMutation } from '@tanstack/react-query'
+import { Checkbox } from '../../../components/Checkbox.tsx'
 import { useState } from 'react'
 import { type ServerConnection, updateNvr } from '../../cameras/api.ts'
 import type { NvrView } from '../../../contract/rest.gen.ts'
-import { useOrder } from '../../../hooks/useOrder.ts'
 import { Field } from '../../../components/Field.tsx'
-import { Form } from '../../../components/Form.tsx'
+import { describeError } from '../../../lib/errors.ts'; import { Form } from '../../../components/Form.tsx'
 
 interface Draft {
   readonly address: string
@@ -12,21 +13,21 @@ interface Draft {
   readonly fingerprint: string
 }
 
-interface Kept {
+interface SavedConnection {
   readonly address: string
   readonly user: string | null
   readonly fingerprint: string | null
 }
 
-const draftOf = (before: Kept | null | undefined): Draft => ({
-  address: before?.address ?? '',
-  user: before?.user ?? '',
+const toDraft = (saved: SavedConnection | null | undefined): Draft => ({
+  address: saved?.address ?? '',
+  user: saved?.user ?? '',
   password: '',
-  fingerprint: before?.fingerprint ?? '',
+  fingerprint: saved?.fingerprint ?? '',
 })
 
-/** Without a user there is no password; an empty field keeps the one that is there. */
-const placeOf = ({ address, user, password, fingerprint }: Draft): ServerConnection => ({
+/** Without a user the password is cleared. An empty field keeps the stored password. */
+const toConnection = ({ address, user, password, fingerprint }: Draft): ServerConnection => ({
   address,
   user: user || null,
   password: user === '' ? '' : password || null,
@@ -34,46 +35,44 @@ const placeOf = ({ address, user, password, fingerprint }: Draft): ServerConnect
 })
 
 interface Props {
-  readonly before: NvrView | null
+  readonly saved: NvrView | null
   readonly onDone: () => void
   readonly onCancel: () => void
 }
 
-export function NvrForm({ before, onDone, onCancel }: Props) {
-  const { busy, refusal, run } = useOrder()
-  const [nvr, setPlace] = useState(draftOf(before))
-  const [broker, setBroker] = useState(draftOf(before?.broker))
-  const [topic, setTopic] = useState(before?.broker?.topic ?? 'frigate')
+export function NvrForm({ saved, onDone, onCancel }: Props) {
+  const save = useMutation({ mutationFn: updateNvr, onSuccess: onDone })
+  const [nvr, setNvr] = useState(toDraft(saved))
+  const [broker, setBroker] = useState(toDraft(saved?.broker))
+  const [topic, setTopic] = useState(saved?.broker?.topic ?? 'frigate')
   const [untried, setUntried] = useState(false)
   const send = () =>
-    run(() =>
-      updateNvr({
-        ...placeOf(nvr),
-        broker: broker.address.trim() ? { ...placeOf(broker), topic } : null,
+    save.mutate({
+        ...toConnection(nvr),
+        broker: broker.address.trim() ? { ...toConnection(broker), topic } : null,
         untried,
-      }),
-    ).then((ok) => ok && onDone())
+      })
   return (
-    <Form submitLabel="Connect" busyLabel="Asking it…" busy={busy} error={refusal} onSubmit={send} onCancel={onCancel}>
-      <PlaceFields
-        of="Frigate"
+    <Form submitLabel="Connect" busyLabel="Connecting…" busy={save.isPending} error={save.error} onSubmit={send} onCancel={onCancel}>
+      <ConnectionFields
+        serverName="Frigate"
         draft={nvr}
-        kept={before?.hasPassword ?? false}
+        hasPassword={saved?.hasPassword ?? false}
         example="http://frigate.lan:5000"
-        hint="Port 5000 wants no password, for your own network; port 8971 does, with https://."
+        hint="Port 5000 has no authentication. Port 8971 needs https:// and a password."
         required
-        onChange={setPlace}
+        onChange={setNvr}
       />
       <details open={broker.address !== ''}>
-        <summary>A broker (MQTT) tells at once what happens</summary>
+        <summary>MQTT broker (optional)</summary>
         <div className="form">
           <p className="entry-hint">
-            The one that Frigate itself is set up with. Without it Frigate is asked every five seconds.
+            Use Frigate’s broker for instant events. Without it, Jarvis polls every 5 seconds.
           </p>
-          <PlaceFields
-            of="the broker"
+          <ConnectionFields
+            serverName="Broker"
             draft={broker}
-            kept={before?.broker?.hasPassword ?? false}
+            hasPassword={saved?.broker?.hasPassword ?? false}
             example="mqtts://broker.lan:8883"
             onChange={setBroker}
           />
@@ -86,34 +85,31 @@ export function NvrForm({ before, onDone, onCancel }: Props) {
           />
         </div>
       </details>
-      {refusal?.code === 'CAMERAS_SILENT' && (
-        <label className="tick">
-          <input type="checkbox" checked={untried} onChange={(event) => setUntried(event.target.checked)} />
-          <span>Keep it though it does not answer now.</span>
-        </label>
+      {describeError(save.error).code === 'CAMERAS_SILENT' && (
+        <Checkbox label="Save even though the test failed" checked={untried} onChange={(checked) => setUntried(checked)} />
       )}
     </Form>
   )
 }
 
 interface FieldsProps {
-  readonly of: string
+  readonly serverName: string
   readonly draft: Draft
-  readonly kept: boolean
+  readonly hasPassword: boolean
   readonly example: string
   readonly hint?: string
   readonly required?: boolean
   readonly onChange: (draft: Draft) => void
 }
 
-function PlaceFields({ of, draft, kept, example, hint, required = false, onChange }: FieldsProps) {
-  const plain = { className: 'mono-field', autoComplete: 'off', autoCapitalize: 'none', spellCheck: false }
+function ConnectionFields({ serverName, draft, hasPassword, example, hint, required = false, onChange }: FieldsProps) {
+  const inputProps = { className: 'mono-field', autoComplete: 'off', autoCapitalize: 'none', spellCheck: false }
   const encrypted = /^(https|mqtts):/.test(draft.address)
   return (
     <>
       <Field
-        {...plain}
-        label={`Address of ${of}`}
+        {...inputProps}
+        label={`${serverName} address`}
         value={draft.address}
         onChange={(event) => onChange({ ...draft, address: event.target.value })}
         placeholder={example}
@@ -121,31 +117,31 @@ function PlaceFields({ of, draft, kept, example, hint, required = false, onChang
         maxLength={300}
         required={required}
       />
-      <div className="entry-pair">
+      <div className="field-row">
         <Field
-          {...plain}
-          label={`User at ${of}, if it wants one`}
+          {...inputProps}
+          label={`${serverName} user (optional)`}
           value={draft.user}
           onChange={(event) => onChange({ ...draft, user: event.target.value })}
           maxLength={100}
         />
         <Field
-          {...plain}
-          label={`Password at ${of}`}
+          {...inputProps}
+          label={`${serverName} password`}
           type="password"
           value={draft.password}
           onChange={(event) => onChange({ ...draft, password: event.target.value })}
-          hint={kept ? 'Empty keeps the one that is there.' : undefined}
+          hint={hasPassword ? 'Leave empty to keep the current password.' : undefined}
           maxLength={500}
         />
       </div>
       {encrypted && (
         <Field
-          {...plain}
-          label={`Fingerprint of the certificate of ${of}`}
+          {...inputProps}
+          label={`${serverName} certificate fingerprint`}
           value={draft.fingerprint}
           onChange={(event) => onChange({ ...draft, fingerprint: event.target.value })}
-          hint="Only for a certificate that no authority vouches for; it is told when you connect."
+          hint="Only for a self-signed certificate. The connection test reports it."
           maxLength={200}
         />
       )}

@@ -1,8 +1,8 @@
+import { useMutation, useQuery } from '@tanstack/react-query'
+import { Panel } from '../../../components/Panel.tsx'
 import { useState } from 'react'
 import { searchEntities, updateHomeSettings } from '../../home/api.ts'
 import type { HomeEntityView, HomeSettings } from '../../../contract/rest.gen.ts'
-import { useAnswer } from '../../../hooks/useAnswer.ts'
-import { useOrder } from '../../../hooks/useOrder.ts'
 import { formatCount } from '../../../lib/format.ts'
 import { TitledDialog } from '../../../components/TitledDialog.tsx'
 import { Field } from '../../../components/Field.tsx'
@@ -14,21 +14,18 @@ interface Props {
   readonly onChange: () => void
 }
 
-/** What of the house is shown and may be used, under which names. */
 export function ExposedEntities({ settings, onChange }: Props) {
-  const { busy, refusal, run } = useOrder()
+  const update = useMutation({ mutationFn: updateHomeSettings, onSuccess: onChange })
   const [adding, setAdding] = useState(false)
   const exposed = settings.entities
   const save = (next: HomeSettings['entities']) =>
-    run(async () => void (await updateHomeSettings({ ...settings, entities: next }))).then((ok) => ok && onChange())
+    update.mutate({ ...settings, entities: next })
   return (
-    <section className="settings-block">
-      <h2>What is exposed</h2>
+    <Panel title="Exposed entities"><div className="stack">
       <p>
-        Jarvis and its assistant see and use these alone, by the names that they have here. Unlocking always
-        asks for a person’s consent.
+        Jarvis can see and control only these entities, by the names shown here. Unlocking a door always needs confirmation.
       </p>
-      <ul className="rows" aria-label="What is exposed">
+      <ul className="rows" aria-label="Exposed entities">
         {exposed.map(({ id, name }) => (
           <li key={id}>
             <div className="row-main">
@@ -39,8 +36,8 @@ export function ExposedEntities({ settings, onChange }: Props) {
               <button
                 type="button"
                 className="btn btn-danger"
-                disabled={busy}
-                onClick={() => void save(exposed.filter((each) => each.id !== id))}
+                disabled={update.isPending}
+                onClick={() => void save(exposed.filter((entity) => entity.id !== id))}
               >
                 Remove<span className="sr-only"> {name}</span>
               </button>
@@ -50,38 +47,38 @@ export function ExposedEntities({ settings, onChange }: Props) {
       </ul>
       <div className="form-buttons">
         <button type="button" className="btn" onClick={() => setAdding(true)}>
-          Expose something
+          Expose entities
         </button>
       </div>
-      {!adding && <ErrorMessage error={refusal} />}
+      {!adding && <ErrorMessage error={update.error} />}
       {adding && (
-        <TitledDialog title="Expose something" onClose={() => setAdding(false)}>
-          <Choice
-            taken={exposed.map(({ id }) => id)}
-            busy={busy}
-            onChoose={({ id, name }) => void save([...exposed, { id, name: name.slice(0, 60) }])}
+        <TitledDialog title="Expose entities" onClose={() => setAdding(false)}>
+          <EntityPicker
+            exposedIds={exposed.map(({ id }) => id)}
+            busy={update.isPending}
+            onSelect={({ id, name }) => void save([...exposed, { id, name: name.slice(0, 60) }])}
           />
-          <ErrorMessage error={refusal} />
-          <div className="ask-buttons">
+          <ErrorMessage error={update.error} />
+          <div className="dialog-actions">
             <button type="button" className="btn" onClick={() => setAdding(false)}>
               Done
             </button>
           </div>
         </TitledDialog>
       )}
-    </section>
+    </div></Panel>
   )
 }
 
-interface ChoiceProps {
-  readonly taken: readonly string[]
+interface EntityPickerProps {
+  readonly exposedIds: readonly string[]
   readonly busy: boolean
-  readonly onChoose: (thing: HomeEntityView) => void
+  readonly onSelect: (entity: HomeEntityView) => void
 }
 
-function Choice({ taken, busy, onChoose }: ChoiceProps) {
+function EntityPicker({ exposedIds, busy, onSelect }: EntityPickerProps) {
   const [text, setText] = useState('')
-  const asked = useAnswer(`entities ${text}`, () => searchEntities(text))
+  const query = useQuery({ queryKey: ['homeEntities', null, text], queryFn: () => searchEntities(text) })
   return (
     <>
       <Field
@@ -92,28 +89,28 @@ function Choice({ taken, busy, onChoose }: ChoiceProps) {
         maxLength={100}
         autoComplete="off"
       />
-      <QueryBoundary subject="what Home Assistant has" query={asked} lines={3}>
+      <QueryBoundary subject="entities" query={query} lines={3}>
         {({ items, total }) => (
           <>
-            <ul className="rows table-box table-tall" aria-label="What Home Assistant has">
+            <ul className="rows" aria-label="Available entities">
               {items
-                .filter(({ id }) => !taken.includes(id))
-                .map((thing) => (
-                  <li key={thing.id}>
+                .filter(({ id }) => !exposedIds.includes(id))
+                .map((entity) => (
+                  <li key={entity.id}>
                     <div className="row-main">
-                      <b>{thing.name}</b>
+                      <b>{entity.name}</b>
                       <span className="row-about">
-                        {thing.id} · {thing.state}
+                        {entity.id} · {entity.state}
                       </span>
                     </div>
-                    <button type="button" className="btn" disabled={busy} onClick={() => onChoose(thing)}>
-                      Expose<span className="sr-only"> {thing.name}</span>
+                    <button type="button" className="btn" disabled={busy} onClick={() => onSelect(entity)}>
+                      Expose<span className="sr-only"> {entity.name}</span>
                     </button>
                   </li>
                 ))}
             </ul>
             {total > items.length && (
-              <p className="row-about">{formatCount(total - items.length, 'more')}: search for them.</p>
+              <p className="row-about">{formatCount(total - items.length, 'more entity', 'more entities')}. Refine the search.</p>
             )}
           </>
         )}

@@ -1,7 +1,8 @@
+import { useMutation } from '@tanstack/react-query'
+import { Panel } from '../../../components/Panel.tsx'
 import { useState } from 'react'
 import { connectHome, disconnectHome } from '../../home/api.ts'
 import type { HomeSetupView } from '../../../contract/rest.gen.ts'
-import { useOrder } from '../../../hooks/useOrder.ts'
 import { ConfirmDialog } from '../../../components/TitledDialog.tsx'
 import { Field } from '../../../components/Field.tsx'
 import { Form } from '../../../components/Form.tsx'
@@ -14,53 +15,41 @@ interface Props {
   readonly onChange: () => void
 }
 
-const words = {
-  none: 'No Home Assistant is connected.',
-  connecting: 'Home Assistant is being asked.',
-  online: 'Home Assistant is followed.',
-  offline: 'Home Assistant does not answer.',
+const linkIcons = { none: { shape: 'ring', tone: 'off' }, connecting: { shape: 'ring', tone: 'off' }, online: { shape: 'disc', tone: 'good' }, offline: { shape: 'triangle', tone: 'warn' } } as const; const linkLabels = {
+  none: 'Not connected.',
+  connecting: 'Connecting…',
+  online: 'Connected.',
+  offline: 'Home Assistant is unreachable.',
 } as const
 
-/** Its version is not known before it has answered. */
-const called = ({ name, version }: HomeSetupView['link']) =>
+/** The version is unknown until Home Assistant responds. */
+const describeInstance = ({ name, version }: HomeSetupView['link']) =>
   name && `${[name, version && `version ${version}`].filter(Boolean).join(', ')}.`
 
-/** Where Home Assistant is, tried before it is kept. */
+/** The server tests the connection before saving it. */
 export function HomeAssistantConnection({ setup: { link, address }, admin, onChange }: Props) {
-  const { busy, refusal, run } = useOrder()
-  const [to, setTo] = useState(link.simulated ? '' : (address ?? ''))
+  const [url, setUrl] = useState(link.simulated ? '' : (address ?? ''))
   const [token, setToken] = useState('')
-  const [leaving, setLeaving] = useState(false)
-  const own = address !== null && !link.simulated
-  const after = (ok: boolean) => {
-    if (!ok) {
-      return
-    }
-    setToken('')
-    setLeaving(false)
-    onChange()
-  }
+  const [confirmingDisconnect, setConfirmingDisconnect] = useState(false)
+  const canDisconnect = address !== null && !link.simulated
+  const onSuccess = () => { setToken(''); setConfirmingDisconnect(false); onChange() }
+  const connect = useMutation({ mutationFn: () => connectHome(url, token), onSuccess })
+  const disconnect = useMutation({ mutationFn: disconnectHome, onSuccess })
   return (
-    <section className="settings-block">
-      <h2>Home Assistant</h2>
+    <Panel title="Home Assistant"><div className="stack">
       <p role="status">
-        <StatusIcon
-          shape={link.state === 'online' ? 'disc' : link.state === 'offline' ? 'triangle' : 'ring'}
-          tone={link.state === 'online' ? 'good' : link.state === 'offline' ? 'warn' : 'off'}
-        />{' '}
-        {words[link.state]} {called(link)} {link.simulated && 'It is simulated, until you connect your own.'}{' '}
+        <StatusIcon {...linkIcons[link.state]} />{' '}
+        {linkLabels[link.state]} {describeInstance(link)} {link.simulated && 'This is a simulation until you connect your own.'}{' '}
         {link.why}
       </p>
       {admin && (
         <Form
           submitLabel="Connect"
-          busyLabel="Trying…"
-          busy={busy}
-          error={leaving ? null : refusal}
-          onSubmit={() => run(async () => void (await connectHome(to, token))).then(after)}
+          busyLabel="Connecting…"
+          busy={connect.isPending} error={connect.error} onSubmit={() => connect.mutate()}
           extraActions={
-            own && (
-              <button type="button" className="btn btn-danger" onClick={() => setLeaving(true)}>
+            canDisconnect && (
+              <button type="button" className="btn btn-danger" onClick={() => setConfirmingDisconnect(true)}>
                 Disconnect
               </button>
             )
@@ -68,8 +57,8 @@ export function HomeAssistantConnection({ setup: { link, address }, admin, onCha
         >
           <Field
             label="Address"
-            value={to}
-            onChange={(event) => setTo(event.target.value)}
+            value={url}
+            onChange={(event) => setUrl(event.target.value)}
             className="mono-field"
             placeholder="http://homeassistant.local:8123"
             inputMode="url"
@@ -85,7 +74,7 @@ export function HomeAssistantConnection({ setup: { link, address }, admin, onCha
             value={token}
             onChange={(event) => setToken(event.target.value)}
             className="mono-field"
-            hint="Made in Home Assistant: your profile, Security, at the bottom. An account of its own for Jarvis is best."
+            hint="Create it in Home Assistant under Profile → Security, preferably in a separate account for Jarvis."
             maxLength={2_000}
             autoComplete="off"
             spellCheck={false}
@@ -93,18 +82,18 @@ export function HomeAssistantConnection({ setup: { link, address }, admin, onCha
           />
         </Form>
       )}
-      {leaving && (
+      {confirmingDisconnect && (
         <ConfirmDialog
           title="Disconnect Home Assistant?"
-          action="Disconnect"
-          busy={busy}
-          onClose={() => setLeaving(false)}
-          onConfirm={() => void run(async () => void (await disconnectHome())).then(after)}
+          confirmLabel="Disconnect"
+          busy={disconnect.isPending}
+          onClose={() => setConfirmingDisconnect(false)}
+          onConfirm={() => disconnect.mutate()}
         >
-          <p>Its token and what is exposed of it are deleted here. Who lives there stays.</p>
-          <ErrorMessage error={refusal} />
+          <p>This deletes the token and the list of exposed entities. Residents are kept.</p>
+          <ErrorMessage error={disconnect.error} />
         </ConfirmDialog>
       )}
-    </section>
+    </div></Panel>
   )
 }

@@ -1,7 +1,8 @@
+import { useMutation } from '@tanstack/react-query'
+import { Panel } from '../../../components/Panel.tsx'
 import { useState } from 'react'
 import { updateHomeSettings } from '../../home/api.ts'
 import type { HomeSettings } from '../../../contract/rest.gen.ts'
-import { useOrder } from '../../../hooks/useOrder.ts'
 import { Field } from '../../../components/Field.tsx'
 import { Form } from '../../../components/Form.tsx'
 
@@ -11,59 +12,57 @@ interface Props {
   readonly onChange: () => void
 }
 
-/** How far thermostats may be turned, and whose services may be called. */
+/** The allowed thermostat range and service domains. */
 export function HomeLimitsForm({ settings, unit, onChange }: Props) {
-  const { busy, refusal, run } = useOrder()
-  const [least, setLeast] = useState(String(settings.leastTemperature))
-  const [most, setMost] = useState(String(settings.mostTemperature))
+  const save = useMutation({ mutationFn: updateHomeSettings, onSuccess: onChange })
+  const [min, setMin] = useState(String(settings.leastTemperature))
+  const [max, setMax] = useState(String(settings.mostTemperature))
   const [domains, setDomains] = useState(settings.domains.join(', '))
   const draft = {
     ...settings,
-    leastTemperature: Number(least),
-    mostTemperature: Number(most),
+    leastTemperature: Number(min),
+    mostTemperature: Number(max),
     domains: domains.split(/[\s,]+/).filter(Boolean),
   }
-  const send = () => run(async () => void (await updateHomeSettings(draft))).then((ok) => ok && onChange())
   return (
-    <section className="settings-block">
-      <h2>Bounds</h2>
+    <Panel title="Limits"><div className="stack">
       <Form
-        submitLabel="Save the bounds"
+        submitLabel="Save limits"
         busyLabel="Saving…"
-        busy={busy}
+        busy={save.isPending}
         canSubmit={JSON.stringify(draft) !== JSON.stringify(settings)}
-        error={refusal}
-        onSubmit={send}
+        error={save.error}
+        onSubmit={() => save.mutate(draft)}
       >
-        <div className="entry-pair">
+        <div className="field-row">
           <Field
-            label={`Thermostats at least, in ${unit}`}
+            label={`Minimum temperature (${unit})`}
             type="number"
             step={0.5}
-            value={least}
-            onChange={(event) => setLeast(event.target.value)}
+            value={min}
+            onChange={(event) => setMin(event.target.value)}
             required
           />
           <Field
-            label={`Thermostats at most, in ${unit}`}
+            label={`Maximum temperature (${unit})`}
             type="number"
             step={0.5}
-            value={most}
-            onChange={(event) => setMost(event.target.value)}
+            value={max}
+            onChange={(event) => setMax(event.target.value)}
             required
           />
         </div>
         <Field
-          label="Domains whose services may be called"
+          label="Allowed service domains"
           value={domains}
           onChange={(event) => setDomains(event.target.value)}
           className="mono-field"
-          hint="Each call waits for a person’s consent. Locks and thermostats have tools of their own."
+          hint="Every call needs confirmation. Locks and thermostats have their own tools."
           autoComplete="off"
           autoCapitalize="none"
           spellCheck={false}
         />
       </Form>
-    </section>
+    </div></Panel>
   )
 }

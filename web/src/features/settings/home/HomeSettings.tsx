@@ -1,7 +1,7 @@
-import { useEffect } from 'react'
+import { useQuery } from '@tanstack/react-query'
+
 import { getHomeSettings } from '../../home/api.ts'
-import { useAnswer } from '../../../hooks/useAnswer.ts'
-import { sleep } from '../../../lib/sleep.ts'
+
 import { useHasRole } from '../../auth/store.ts'
 import { QueryBoundary } from '../../../components/QueryBoundary.tsx'
 import { HomeLimitsForm } from './HomeLimitsForm.tsx'
@@ -9,25 +9,14 @@ import { HomeAssistantConnection } from './HomeAssistantConnection.tsx'
 import { ExposedEntities } from './ExposedEntities.tsx'
 import { ResidentList } from './ResidentList.tsx'
 
-/** While Home Assistant is being asked, it is looked again so soon. */
-const AGAIN = 1_000
+const CONNECTING_POLL_INTERVAL_MS = 1_000
 
-/** Home Assistant, what of it is exposed, and who lives in the house. */
 export default function HomeSettings() {
-  const asked = useAnswer('home setup', getHomeSettings)
+  const query = useQuery({ queryKey: ['homeSettings'], queryFn: getHomeSettings, refetchInterval: ({ state }) => (state.data?.link.state === 'connecting' ? CONNECTING_POLL_INTERVAL_MS : false) })
   const admin = useHasRole('admin')
-  const { busy, reload } = asked
-  const waits = asked.value?.link.state === 'connecting' && !busy
-  useEffect(() => {
-    if (!waits) {
-      return
-    }
-    const left = new AbortController()
-    void sleep(AGAIN, left.signal).then(() => left.signal.aborted || reload())
-    return () => left.abort()
-  }, [waits, reload])
+  const reload = () => query.refetch()
   return (
-    <QueryBoundary subject="how the house is set up" query={asked}>
+    <QueryBoundary subject="smart home settings" query={query}>
       {(setup) => (
         <>
           <HomeAssistantConnection setup={setup} admin={admin} onChange={reload} />

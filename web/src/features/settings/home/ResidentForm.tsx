@@ -1,26 +1,26 @@
-import { type ComponentProps, useState } from 'react'
+import {  useState } from 'react'
 import type { Resident } from '../../../contract/rest.gen.ts'
 import { Field } from '../../../components/Field.tsx'
 import { Form } from '../../../components/Form.tsx'
 
 interface Props {
-  readonly before: Resident
+  readonly resident: Resident
   readonly busy: boolean
-  readonly refusal: ComponentProps<typeof Form>['error']
+  readonly error: unknown
   readonly onSave: (person: Resident) => void
   readonly onCancel: () => void
 }
 
-/** Somebody, and how it is known where they are: one way is enough. */
-export function ResidentForm({ before, busy, refusal, onSave, onCancel }: Props) {
-  const [person, setPerson] = useState(before)
-  const set = (change: Partial<Resident>) => setPerson((now) => ({ ...now, ...change }))
+/** One presence source per resident is enough. */
+export function ResidentForm({ resident, busy, error, onSave, onCancel }: Props) {
+  const [person, setPerson] = useState(resident)
+  const set = (change: Partial<Resident>) => setPerson((current) => ({ ...current, ...change }))
   return (
     <Form
       submitLabel="Save"
       busyLabel="Saving…"
       busy={busy}
-      error={refusal ?? null}
+      error={error}
       onSubmit={() => onSave(person)}
       onCancel={onCancel}
     >
@@ -33,33 +33,33 @@ export function ResidentForm({ before, busy, refusal, onSave, onCancel }: Props)
         required
       />
       <Field
-        label="In Home Assistant"
+        label="Home Assistant entity"
         value={person.entity ?? ''}
         onChange={(event) => set({ entity: event.target.value.trim() || null })}
         className="mono-field"
         placeholder="person.anna"
-        hint="A person or device_tracker; best, where there is one."
+        hint="A person or device_tracker entity. This is the most reliable source."
         maxLength={255}
         autoComplete="off"
         autoCapitalize="none"
         spellCheck={false}
       />
       <Field
-        label="Address of their phone"
+        label="Phone IP address"
         value={person.phone ?? ''}
         onChange={(event) => set({ phone: event.target.value.trim() || null })}
         className="mono-field"
         placeholder="192.168.1.20"
-        hint="Fixed in your router; a node looks for it once a minute."
+        hint="Reserve it in your router. A node checks it once a minute."
         maxLength={45}
         autoComplete="off"
         spellCheck={false}
       />
       <Field
-        label="What the cameras call their face"
+        label="Face name in Frigate"
         value={person.face ?? ''}
         onChange={(event) => set({ face: event.target.value.trim() || null })}
-        hint="Empty where it is their name."
+        hint="Default: the resident’s name"
         maxLength={60}
         autoComplete="off"
       />

@@ -1,7 +1,8 @@
+import { useMutation } from '@tanstack/react-query'
+import { Panel } from '../../../components/Panel.tsx'
 import { useState } from 'react'
 import { updateHomeSettings } from '../../home/api.ts'
 import type { HomeSettings, Resident } from '../../../contract/rest.gen.ts'
-import { useOrder } from '../../../hooks/useOrder.ts'
 import { useClusterStore } from '../../clusters/store.ts'
 import { TitledDialog } from '../../../components/TitledDialog.tsx'
 import { ErrorMessage } from '../../../components/ErrorMessage.tsx'
@@ -14,40 +15,30 @@ interface Props {
   readonly onChange: () => void
 }
 
-const blank: Resident = { name: '', entity: null, phone: null, face: null }
+const emptyResident: Resident = { name: '', entity: null, phone: null, face: null }
 
-/** Who lives there, and whether it is noted when they come and go. */
 export function ResidentList({ settings, onChange }: Props) {
-  const { busy, refusal, run } = useOrder()
-  const [asking, setAsking] = useState<number | null>(null)
+  const update = useMutation({ mutationFn: updateHomeSettings, onSuccess: () => { setEditingIndex(null); onChange() } })
+  const [editingIndex, setEditingIndex] = useState<number | null>(null)
   const { presence } = settings
   const { people } = presence
   const clusters = useClusterStore((state) => state.clusters)
   const nodes = Object.entries(clusters).flatMap(([key, { header, nodes: all }]) =>
-    [...(all?.keys() ?? [])].map((node) => [`${key}/${node}`, `${node} of ${header.name}`] as const),
+    [...(all?.keys() ?? [])].map((node) => [`${key}/${node}`, `${node} (${header.name})`] as const),
   )
   const save = (change: Partial<HomeSettings['presence']>) =>
-    run(async () => void (await updateHomeSettings({ ...settings, presence: { ...presence, ...change } }))).then(
-      (ok) => {
-        if (!ok) {
-          return
-        }
-        setAsking(null)
-        onChange()
-      },
-    )
+    update.mutate({ ...settings, presence: { ...presence, ...change } })
   const from = presence.node === null ? '' : `${presence.cluster}/${presence.node}`
   return (
-    <section className="settings-block">
-      <h2>Who lives here</h2>
+    <Panel title="Residents"><div className="stack">
       <Switch
-        label="Note who is at home"
-        description={`Kept for ${presence.keepDays} days. Switched off, this record is deleted; what the feed of events told of it leaves that later.`}
+        label="Track presence"
+        description={`History is kept for ${presence.keepDays} days. Turning this off deletes it; presence events stay until they expire.`}
         checked={presence.on}
-        disabled={busy}
+        disabled={update.isPending}
         onChange={(on) => void save({ on })}
       />
-      <ul className="rows" aria-label="Who lives here">
+      <ul className="rows" aria-label="Residents">
         {people.map((person, i) => (
           <li key={person.name}>
             <div className="row-main">
@@ -55,14 +46,14 @@ export function ResidentList({ settings, onChange }: Props) {
               <span className="row-about">{[person.entity, person.phone].filter(Boolean).join(' · ')}</span>
             </div>
             <div className="row-buttons">
-              <button type="button" className="btn" disabled={busy} onClick={() => setAsking(i)}>
+              <button type="button" className="btn" disabled={update.isPending} onClick={() => setEditingIndex(i)}>
                 Edit<span className="sr-only"> {person.name}</span>
               </button>
               <button
                 type="button"
                 className="btn btn-danger"
-                disabled={busy}
-                onClick={() => void save({ people: people.filter((_, each) => each !== i) })}
+                disabled={update.isPending}
+                onClick={() => void save({ people: people.filter((_, index) => index !== i) })}
               >
                 Remove<span className="sr-only"> {person.name}</span>
               </button>
@@ -71,35 +62,35 @@ export function ResidentList({ settings, onChange }: Props) {
         ))}
       </ul>
       <div className="form-buttons">
-        <button type="button" className="btn" onClick={() => setAsking(people.length)}>
-          Add a person
+        <button type="button" className="btn" onClick={() => setEditingIndex(people.length)}>
+          Add resident
         </button>
       </div>
       {nodes.length > 0 && (
         <Select
-          label="Phones are looked for by"
+          label="Node that detects phones"
           value={from}
-          options={[['', 'no node'], ...nodes]}
-          onChange={(to) => {
-            const [cluster = null, node = null] = to === '' ? [] : to.split('/')
+          options={[['', 'None'], ...nodes]}
+          onChange={(value) => {
+            const [cluster = null, node = null] = value === '' ? [] : value.split('/')
             void save({ cluster, node })
           }}
         />
       )}
-      {asking === null && <ErrorMessage error={refusal} />}
-      {asking !== null && (
-        <TitledDialog title={people[asking]?.name ?? 'Add a person'} onClose={() => setAsking(null)}>
+      {editingIndex === null && <ErrorMessage error={update.error} />}
+      {editingIndex !== null && (
+        <TitledDialog title={people[editingIndex]?.name ?? 'Add resident'} onClose={() => setEditingIndex(null)}>
           <ResidentForm
-            before={people[asking] ?? blank}
-            busy={busy}
-            refusal={refusal}
+            resident={people[editingIndex] ?? emptyResident}
+            busy={update.isPending}
+            error={update.error}
             onSave={(person) =>
-              void save({ people: [...people.slice(0, asking), person, ...people.slice(asking + 1)] })
+              void save({ people: [...people.slice(0, editingIndex), person, ...people.slice(editingIndex + 1)] })
             }
-            onCancel={() => setAsking(null)}
+            onCancel={() => setEditingIndex(null)}
           />
         </TitledDialog>
       )}
-    </section>
+    </div></Panel>
   )
 }

@@ -1,65 +1,56 @@
+import { useMutation } from '@tanstack/react-query'
 import { useState } from 'react'
 import { acceptMemory, updateMemory, deleteMemory } from './api.ts'
 import type { MemoryEntry } from '../../../contract/rest.gen.ts'
-import { useOrder } from '../../../hooks/useOrder.ts'
-import { formatDate, formatPercent } from '../../../lib/format.ts'
+import { formatShortDate, formatPercent } from '../../../lib/format.ts'
 import { StatusIcon } from '../../../components/StatusIcon.tsx'
 import { ErrorMessage } from '../../../components/ErrorMessage.tsx'
 import { memoryTierLabels } from './memoryTiers.ts'
 
-const aboutOf = ({ source, confidence, at, expiresAt }: MemoryEntry) =>
+const describeOrigin = ({ source, confidence, at, expiresAt }: MemoryEntry) =>
   [
     source,
-    confidence < 1 ? `${formatPercent(confidence)} sure` : '',
-    formatDate(at),
-    expiresAt === null ? '' : `until ${formatDate(expiresAt)}`,
+    confidence < 1 ? `${formatPercent(confidence)} confidence` : '',
+    formatShortDate(at),
+    expiresAt === null ? '' : `until ${formatShortDate(expiresAt)}`,
   ]
     .filter(Boolean)
     .join(' · ')
 
 interface Props {
-  readonly of: MemoryEntry
+  readonly memory: MemoryEntry
   readonly onChanged: () => void
-  readonly onForgotten: (memory: MemoryEntry) => void
+  readonly onDeleted: (memory: MemoryEntry) => void
 }
 
-/** A memory with where it comes from, and what can be done with it. */
-export function MemoryRow({ of, onChanged, onForgotten }: Props) {
-  const [words, setWords] = useState<string | null>(null)
-  const { busy, refusal, run, clear } = useOrder()
-  const close = () => {
-    clear()
-    setWords(null)
-  }
-  const save = () =>
-    run(async () => void (await updateMemory(of.id, words ?? ''))).then((done) => {
-      if (!done) {
-        return
-      }
-      close()
-      onChanged()
-    })
-  const name = <span className="sr-only"> “{of.text}”</span>
+export function MemoryRow({ memory, onChanged, onDeleted }: Props) {
+  const [draft, setDraft] = useState<string | null>(null)
+  const update = useMutation({ mutationFn: () => updateMemory(memory.id, draft ?? ''), onSuccess: () => { setDraft(null); onChanged() } })
+  const accept = useMutation({ mutationFn: () => acceptMemory(memory.id), onSuccess: onChanged })
+  const remove = useMutation({ mutationFn: () => deleteMemory(memory.id), onSuccess: () => onDeleted(memory) })
+  const busy = update.isPending || accept.isPending || remove.isPending
+  const close = () => { update.reset(); setDraft(null) }
+  const name = <span className="sr-only"> “{memory.text}”</span>
   return (
     <li>
-      {words === null ? (
+      {draft === null ? (
         <div className="row-main">
-          <p className="memory-text">{of.text}</p>
-          <span className="tag">{memoryTierLabels[of.tier].one}</span>
-          {of.proposed && <span className="tag tag-strong">proposed</span>}
-          {of.tainted && (
-            <span className="tag" title="It was written after something from outside had been read.">
-              <StatusIcon shape="triangle" tone="warn" /> from outside
+          <p className="memory-text">{memory.text}</p>
+          <span className="tag">{memoryTierLabels[memory.tier].one}</span>
+          {memory.proposed && <span className="tag tag-strong">Proposed</span>}
+          {memory.tainted && (
+            <span className="tag" title="Saved after the assistant read untrusted text.">
+              <StatusIcon shape="triangle" tone="warn" /> Untrusted
             </span>
           )}
-          <span className="memory-about">{aboutOf(of)}</span>
+          <span className="memory-about">{describeOrigin(memory)}</span>
         </div>
       ) : (
         <form
           className="memory-edit"
           onSubmit={(event) => {
             event.preventDefault()
-            void save()
+            update.mutate()
           }}
         >
           <textarea
@@ -69,11 +60,11 @@ export function MemoryRow({ of, onChanged, onForgotten }: Props) {
                 field?.focus()
               }
             }}
-            aria-label="What is remembered"
+            aria-label="Memory text"
             required
-            maxLength={of.tier === 'conversation' ? 2000 : 500}
-            value={words}
-            onChange={(event) => setWords(event.target.value)}
+            maxLength={memory.tier === 'conversation' ? 2000 : 500}
+            value={draft}
+            onChange={(event) => setDraft(event.target.value)}
             onKeyDown={(event) => event.key === 'Escape' && close()}
           />
           <div className="row-buttons">
@@ -86,33 +77,33 @@ export function MemoryRow({ of, onChanged, onForgotten }: Props) {
           </div>
         </form>
       )}
-      {words === null && (
+      {draft === null && (
         <div className="row-buttons">
-          {of.proposed && (
+          {memory.proposed && (
             <button
               type="button"
               className="btn btn-strong"
               disabled={busy}
-              onClick={() => void run(() => acceptMemory(of.id)).then((done) => done && onChanged())}
+              onClick={() => accept.mutate()}
             >
               Accept{name}
             </button>
           )}
-          <button type="button" className="btn" disabled={busy} onClick={() => setWords(of.text)}>
+          <button type="button" className="btn" disabled={busy} onClick={() => setDraft(memory.text)}>
             Edit{name}
           </button>
           <button
             type="button"
             className="btn btn-danger"
             disabled={busy}
-            onClick={() => void run(() => deleteMemory(of.id)).then((done) => done && onForgotten(of))}
+            onClick={() => remove.mutate()}
           >
-            {of.proposed ? 'Dismiss' : 'Forget'}
+            {memory.proposed ? 'Dismiss' : 'Delete'}
             {name}
           </button>
         </div>
       )}
-      <ErrorMessage error={refusal} />
+      <ErrorMessage error={update.error ?? accept.error ?? remove.error} />
     </li>
   )
 }

@@ -1,9 +1,8 @@
+import { useMutation, useQuery } from '@tanstack/react-query'
 import { useDeferredValue, useState } from 'react'
 import { exportMemories, deleteAllMemories, getMemories, restoreMemory } from './api.ts'
 import type { MemoryEntry, MemoryPage } from '../../../contract/rest.gen.ts'
-import { useAnswer } from '../../../hooks/useAnswer.ts'
-import { useOrder } from '../../../hooks/useOrder.ts'
-import { saveTextFile } from '../../../lib/saveFile.ts'
+import { formatCount } from '../../../lib/format.ts'; import { saveTextFile } from '../../../lib/saveFile.ts'
 import { ConfirmDialog } from '../../../components/TitledDialog.tsx'
 import { Field } from '../../../components/Field.tsx'
 import { Notice } from '../../../components/Notice.tsx'
@@ -17,76 +16,69 @@ import './memory-settings.css'
 const total = ({ counts }: MemoryPage) => memoryTiers.reduce((sum, tier) => sum + (counts[tier] ?? 0), 0)
 
 export default function MemorySettings() {
-  const [words, setWords] = useState('')
+  const [searchText, setSearchText] = useState('')
   const [kind, setKind] = useState('')
-  const [gone, setGone] = useState<MemoryEntry | null>(null)
-  const search = useDeferredValue(words.trim())
-  const tier = memoryTiers.find((each) => each === kind) ?? null
-  const asked = useAnswer(`memory ${kind} ${search}`, () => getMemories(tier, search))
-  const { busy, refusal, run } = useOrder()
-  const counts = asked.value?.counts
+  const [deleted, setDeleted] = useState<MemoryEntry | null>(null)
+  const search = useDeferredValue(searchText.trim())
+  const tier = memoryTiers.find((option) => option === kind) ?? null
+  const query = useQuery({ queryKey: ['memories', null, tier, search], queryFn: () => getMemories(tier, search), staleTime: 0 })
+  const restore = useMutation({ mutationFn: restoreMemory, onSuccess: () => { setDeleted(null); return query.refetch() } })
+  const counts = query.data?.counts
   return (
     <section className="settings-block">
       <p>
-        What the assistant remembers of you, and uses in its answers. Nobody else sees it. Tell it “remember
-        that …” to add something.
+        The assistant uses these memories in its answers. Only you can see them. To add one, say “remember that …”.
       </p>
       <div className="memory-find">
         <Field
           label="Search"
           type="search"
-          value={words}
+          value={searchText}
           maxLength={200}
           placeholder="Where do the backups go?"
-          onChange={(event) => setWords(event.target.value)}
+          onChange={(event) => setSearchText(event.target.value)}
         />
         <Select
           label="Show"
           value={kind}
           options={[
-            ['', 'everything'],
-            ...memoryTiers.map((each) => [each, `${memoryTierLabels[each].many} (${counts?.[each] ?? '…'})`] as const),
+            ['', 'All memories'],
+            ...memoryTiers.map((option) => [option, `${memoryTierLabels[option].many} (${counts?.[option] ?? '…'})`] as const),
           ]}
           onChange={setKind}
         />
       </div>
-      {gone && (
-        <div className="memory-gone" role="status">
-          <p>Forgotten: “{gone.text}”</p>
+      {deleted && (
+        <div className="memory-deleted" role="status">
+          <p>Deleted: “{deleted.text}”</p>
           <button
             type="button"
             className="btn"
-            disabled={busy}
+            disabled={restore.isPending}
             onClick={() =>
-              void run(() => restoreMemory(gone.id)).then((done) => {
-                if (!done) {
-                  return
-                }
-                setGone(null)
-                asked.reload()
-              })
+              restore.mutate(deleted.id)
             }
           >
             Undo
           </button>
         </div>
       )}
-      <ErrorMessage error={refusal} />
-      <QueryBoundary subject="memories" query={asked}>
+      <ErrorMessage error={restore.error} />
+      <QueryBoundary subject="memories" query={query}>
         {(page) => (
           <>
             {page.items.length === 0 ? (
-              <Nothing searched={search !== '' || tier !== null} />
+              <EmptyList searched={search !== '' || tier !== null} />
             ) : (
               <ul className="rows" aria-label="Memories">
                 {page.items.map((memory) => (
                   <MemoryRow
                     key={memory.id}
-                    of={memory}
-                    onChanged={asked.reload}
-                    onForgotten={(memory) => {
-                      setGone(memory)
-                      asked.reload()
+                    memory={memory}
+                    onChanged={() => void query.refetch()}
+                    onDeleted={(memory) => {
+                      setDeleted(memory)
+                      void query.refetch()
                     }}
                   />
                 ))}
@@ -99,11 +91,11 @@ export default function MemorySettings() {
               </p>
             )}
             {total(page) > 0 && (
-              <All
+              <BulkButtons
                 count={total(page)}
                 onCleared={() => {
-                  setGone(null)
-                  asked.reload()
+                  setDeleted(null)
+                  void query.refetch()
                 }}
               />
             )}
@@ -114,57 +106,47 @@ export default function MemorySettings() {
   )
 }
 
-const Nothing = ({ searched }: { searched: boolean }) =>
+const EmptyList = ({ searched }: { searched: boolean }) =>
   searched ? (
-    <Notice title="Nothing like that" />
+    <Notice title="No results" />
   ) : (
-    <Notice title="Nothing is remembered yet">
-      <p>Say “remember that backups go to tank” in the chat, and it stands here.</p>
+    <Notice title="No memories">
+      <p>Say “remember that backups go to tank” to the assistant to add one.</p>
     </Notice>
   )
 
-/** All of it as a file, or gone. */
-function All({ count, onCleared }: { count: number; onCleared: () => void }) {
-  const [sure, setSure] = useState(false)
-  const { busy, refusal, run, clear } = useOrder()
-  const close = () => {
-    clear()
-    setSure(false)
-  }
+function BulkButtons({ count, onCleared }: { count: number; onCleared: () => void }) {
+  const [confirming, setConfirming] = useState(false)
+  const download = useMutation({ mutationFn: async () => saveTextFile('memory.json', await exportMemories(), 'application/json') })
+  const deleteAll = useMutation({ mutationFn: deleteAllMemories, onSuccess: () => { setConfirming(false); onCleared() } })
+  const close = () => { deleteAll.reset(); setConfirming(false) }
   return (
     <>
       <div className="form-buttons">
         <button
           type="button"
           className="btn"
-          disabled={busy}
-          onClick={() => void run(async () => saveTextFile('memory.json', await exportMemories(), 'application/json'))}
+          disabled={download.isPending} onClick={() => download.mutate()}
         >
           Export
         </button>
-        <button type="button" className="btn btn-danger" onClick={() => setSure(true)}>
-          Delete everything
+        <button type="button" className="btn btn-danger" onClick={() => setConfirming(true)}>
+          Delete all memories
         </button>
       </div>
-      {!sure && <ErrorMessage error={refusal} />}
-      {sure && (
+      <ErrorMessage error={download.error} />
+      {confirming && (
         <ConfirmDialog
-          title="Delete everything?"
-          action="Delete everything"
-          busy={busy}
+          title="Delete all memories?"
+          confirmLabel="Delete all memories"
+          busy={deleteAll.isPending}
           onClose={close}
           onConfirm={() =>
-            void run(deleteAllMemories).then((done) => {
-              if (!done) {
-                return
-              }
-              close()
-              onCleared()
-            })
+            deleteAll.mutate()
           }
         >
-          <p>All {count.toLocaleString()} memories of yours are deleted for good. This cannot be undone.</p>
-          <ErrorMessage error={refusal} />
+          <p>This permanently deletes {formatCount(count, 'memory')}. This cannot be undone.</p>
+          <ErrorMessage error={deleteAll.error} />
         </ConfirmDialog>
       )}
     </>

@@ -2,19 +2,19 @@ import type { MemoryEntry, MemoryPage, MemoryTier } from '../../../contract/rest
 import { buildPath } from '../../../lib/urlPath.ts'
 import { requestVoid, request, requestText } from '../../../lib/request.ts'
 
-const at = (id: number, ...rest: readonly string[]) => buildPath('api', 'memory', String(id), ...rest)
+const memoryUrl = (id: number, ...rest: readonly string[]) => buildPath('api', 'memory', String(id), ...rest)
 
 export const getMemories = (tier: MemoryTier | null, search: string): Promise<MemoryPage> =>
   request('/api/memory', { query: { tier, search: search === '' ? null : search } })
 
-export const acceptMemory = (id: number): Promise<void> => requestVoid(at(id, 'accept'), { method: 'POST' })
+export const acceptMemory = (id: number): Promise<void> => requestVoid(memoryUrl(id, 'accept'), { method: 'POST' })
 
-export const updateMemory = (id: number, words: string): Promise<MemoryEntry> =>
-  request(at(id), { method: 'PATCH', body: { text: words } })
+export const updateMemory = (id: number, text: string): Promise<MemoryEntry> =>
+  request(memoryUrl(id), { method: 'PATCH', body: { text } })
 
-export const deleteMemory = (id: number): Promise<void> => requestVoid(at(id), { method: 'DELETE' })
+export const deleteMemory = (id: number): Promise<void> => requestVoid(memoryUrl(id), { method: 'DELETE' })
 
-export const restoreMemory = (id: number): Promise<void> => requestVoid(at(id, 'restore'), { method: 'POST' })
+export const restoreMemory = (id: number): Promise<void> => requestVoid(memoryUrl(id, 'restore'), { method: 'POST' })
 
 export const deleteAllMemories = (): Promise<void> => requestVoid('/api/memory', { method: 'DELETE' })
 

@@ -1,10 +1,9 @@
 import type { MemoryTier } from '../../../contract/rest.gen.ts'
 
-/** What each kind of memory is called. */
 export const memoryTierLabels: Readonly<Record<MemoryTier, { readonly one: string; readonly many: string }>> = {
-  semantic: { one: 'fact', many: 'facts' },
-  episodic: { one: 'done', many: 'what was done' },
-  conversation: { one: 'conversation', many: 'conversations' },
+  semantic: { one: 'Fact', many: 'Facts' },
+  episodic: { one: 'Action', many: 'Actions' },
+  conversation: { one: 'Conversation', many: 'Conversations' },
 }
 
 export const memoryTiers = ['semantic', 'episodic', 'conversation'] as const satisfies readonly MemoryTier[]

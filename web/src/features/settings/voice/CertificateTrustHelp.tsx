@@ -1,3 +1,4 @@
+import { Panel } from '../../../components/Panel.tsx'
 import type { AuthorityView } from '../../../contract/rest.gen.ts'
 import { saveTextFile } from '../../../lib/saveFile.ts'
 
@@ -17,23 +18,20 @@ const DEVICES = [
   ['macOS', 'Open the file, find it in Keychain Access under System, and set it to Always Trust.'],
   [
     'Linux, and Firefox anywhere',
-    'In the settings of the browser search for certificates, choose Authorities → Import, and let it identify websites.',
+    'In the browser’s certificate settings, choose Authorities → Import and trust it to identify websites.',
   ],
 ] as const
 
-/** How a device gets to let this page hear. */
 export const CertificateTrustHelp = ({ authority }: { readonly authority: AuthorityView | null }) => (
-  <section className="settings-block" aria-labelledby="trust-title">
-    <h2 id="trust-title">The microphone</h2>
+  <Panel title="Microphone access"><div className="stack">
     <p>
-      Browsers let a page hear only when it came from their own machine, or by HTTPS with a certificate that
-      the device trusts.
-      {authority === null && globalThis.isSecureContext && ' This one may: you are asked once.'}
+      Browsers allow the microphone only on localhost, or over HTTPS with a trusted certificate.
+      {authority === null && globalThis.isSecureContext && ' This page qualifies, and the browser asks for permission once.'}
     </p>
     {authority !== null && (
       <ol className="voice-steps">
         <li>
-          <p>Get the authority that signs the certificates of this server.</p>
+          <p>Download this server’s CA certificate.</p>
           <button
             type="button"
             className="btn"
@@ -43,7 +41,7 @@ export const CertificateTrustHelp = ({ authority }: { readonly authority: Author
           </button>
         </li>
         <li>
-          <p>Compare its SHA-256 fingerprint with the one that the log of the server names when it starts.</p>
+          <p>Compare its SHA-256 fingerprint with the one in the server’s startup log.</p>
           <code className="mono">{authority.fingerprint}</code>
         </li>
         <li>
@@ -56,9 +54,9 @@ export const CertificateTrustHelp = ({ authority }: { readonly authority: Author
           ))}
         </li>
         <li>
-          <p>Close the browser and open this page again: it comes without a warning.</p>
+          <p>Restart the browser. This page should load without a warning.</p>
         </li>
       </ol>
     )}
-  </section>
+  </div></Panel>
 )

@@ -1,7 +1,8 @@
+import { useQuery } from '@tanstack/react-query'
+import { Panel } from '../../../components/Panel.tsx'
 import { useState } from 'react'
 import { getVoiceStatus } from '../../voice/api.ts'
 import type { VoiceChoice, VoicePart } from '../../../contract/rest.gen.ts'
-import { useAnswer } from '../../../hooks/useAnswer.ts'
 import { stopSpeaking, readAloud } from '../../voice/live.ts'
 import { useVoiceStore, useVoicePreferences } from '../../voice/store.ts'
 import { CommandSnippet } from '../../../components/CommandSnippet.tsx'
@@ -12,89 +13,86 @@ import { QueryBoundary } from '../../../components/QueryBoundary.tsx'
 import { CertificateTrustHelp } from './CertificateTrustHelp.tsx'
 import './voice-settings.css'
 
-const TEST = 'This is how I sound. All nodes are online, and nothing waits for you.'
+const TEST_SENTENCE = 'This is how I sound. All nodes are online, and no approvals are pending.'
 const SPEEDS = [
   ['0.75', 'Slow'],
-  ['1', 'Usual'],
+  ['1', 'Normal'],
   ['1.25', 'Fast'],
   ['1.5', 'Faster'],
 ] as const
 
-/** What this device says and hears, and what the server has for it. */
 export default function VoiceSettings() {
-  const asked = useAnswer('voice', getVoiceStatus)
+  const query = useQuery({ queryKey: ['voice'], queryFn: getVoiceStatus })
   const { alerts, answers, wake } = useVoicePreferences()
   return (
     <>
       <section className="settings-block">
-        <p>These choices are kept in this browser.</p>
+        <p>These settings are stored in this browser.</p>
         <Switch
           label="Read alerts aloud"
-          description="As they come, while a page of Jarvis is open here. The quiet hours of your notifications hold for them, too."
+          description="While Jarvis is open in this browser. Notification quiet hours apply."
           checked={alerts}
           onChange={(on) => useVoicePreferences.setState({ alerts: on })}
         />
         <Switch
           label="Read answers aloud"
-          description="To what you type in the chat; what you speak is answered aloud anyway."
+          description="For typed messages. Spoken requests are always answered aloud."
           checked={answers}
           onChange={(on) => useVoicePreferences.setState({ answers: on })}
         />
         <Switch
           label="Listen for “hey Jarvis”"
-          description="As long as the chat is open in this browser. Until the name was said, nothing leaves the machine of the server."
+          description="While the Assistant page is open. No audio leaves the server before the wake word."
           checked={wake}
           onChange={(on) => useVoicePreferences.setState({ wake: on })}
         />
       </section>
-      <section className="settings-block" aria-labelledby="sound-title">
-        <h2 id="sound-title">How it sounds</h2>
-        <Sound voices={asked.value?.voices ?? []} />
-      </section>
-      <section className="settings-block" aria-labelledby="parts-title">
-        <h2 id="parts-title">What it takes</h2>
-        <QueryBoundary subject="what is installed" query={asked}>
+      <Panel title="Speech output"><div className="stack">
+        <SpeechOutput voices={query.data?.voices ?? []} />
+      </div></Panel>
+      <Panel title="Components"><div className="stack">
+        <QueryBoundary subject="voice components" query={query}>
           {({ parts }) => (
-            <ul className="rows" aria-label="Parts">
+            <ul className="rows" aria-label="Components">
               {parts.map((part) => (
-                <Part key={part.name} of={part} />
+                <ComponentRow key={part.name} part={part} />
               ))}
             </ul>
           )}
         </QueryBoundary>
-      </section>
-      <CertificateTrustHelp authority={asked.value?.authority ?? null} />
+      </div></Panel>
+      <CertificateTrustHelp authority={query.data?.authority ?? null} />
     </>
   )
 }
 
-function Sound({ voices }: { readonly voices: readonly VoiceChoice[] }) {
+function SpeechOutput({ voices }: { readonly voices: readonly VoiceChoice[] }) {
   const { voice, speed, volume } = useVoicePreferences()
-  const { reading, error: failure } = useVoiceStore()
-  // What went wrong before, elsewhere, is not told here.
-  const [tried, setTried] = useState(false)
-  const press = () => {
-    setTried(true)
+  const { reading, error } = useVoiceStore()
+  // Errors from before the test are not shown here.
+  const [tested, setTested] = useState(false)
+  const toggleTest = () => {
+    setTested(true)
     if (reading === null) {
-      void readAloud(TEST, 'test')
+      void readAloud(TEST_SENTENCE, 'test')
     } else {
       stopSpeaking()
     }
   }
   return (
     <>
-      <div className="entry-pair">
+      <div className="field-row">
         <Select
           label="Voice"
           value={voice ?? ''}
-          options={[['', 'The usual one'], ...voices.map(({ id, title }) => [id, title] as const)]}
+          options={[['', 'Default'], ...voices.map(({ id, title }) => [id, title] as const)]}
           onChange={(id) => useVoicePreferences.setState({ voice: id === '' ? null : id })}
         />
         <Select
           label="Speed"
           value={String(speed)}
           options={SPEEDS}
-          onChange={(words) => useVoicePreferences.setState({ speed: Number(words) })}
+          onChange={(value) => useVoicePreferences.setState({ speed: Number(value) })}
         />
       </div>
       <label className="entry voice-volume">
@@ -105,41 +103,41 @@ function Sound({ voices }: { readonly voices: readonly VoiceChoice[] }) {
           max={1}
           step={0.05}
           value={volume}
-          aria-valuetext={`${Math.round(volume * 100)} %`}
+          aria-valuetext={`${Math.round(volume * 100)}%`}
           onChange={(event) => useVoicePreferences.setState({ volume: event.target.valueAsNumber })}
         />
       </label>
       <div className="form-buttons">
-        <button type="button" className="btn" onClick={press}>
-          {reading === null ? 'Say something' : 'Be quiet'}
+        <button type="button" className="btn" onClick={toggleTest}>
+          {reading === null ? 'Test voice' : 'Stop speaking'}
         </button>
-        {tried && failure !== null && <p role="alert">{failure}</p>}
+        {tested && error !== null && <p role="alert">{error}</p>}
       </div>
     </>
   )
 }
 
-const faceOf = ({ install, needed, lastError }: VoicePart) => {
+const getStatusIcon = ({ install, needed, lastError }: VoicePart) => {
   if (lastError) {
     return { shape: 'triangle', tone: 'warn', label: 'failing' } as const
   }
   if (install === null) {
-    return { shape: 'disc', tone: 'good', label: 'there' } as const
+    return { shape: 'disc', tone: 'good', label: 'installed' } as const
   }
   return needed
     ? ({ shape: 'cross', tone: 'bad', label: 'missing' } as const)
     : ({ shape: 'triangle', tone: 'warn', label: 'missing' } as const)
 }
 
-const Part = ({ of }: { readonly of: VoicePart }) => (
+const ComponentRow = ({ part }: { readonly part: VoicePart }) => (
   <li>
     <div className="row-main">
       <b>
-        <StatusIcon {...faceOf(of)} /> {of.name}
+        <StatusIcon {...getStatusIcon(part)} /> {part.name}
       </b>
-      <span className="row-about">{of.does}</span>
-      {of.lastError && <span className="row-about">The last request failed: {of.lastError}</span>}
-      {of.install !== null && <CommandSnippet lines={[of.install]} />}
+      <span className="row-about">{part.does}</span>
+      {part.lastError && <span className="row-about">The last request failed: {part.lastError}</span>}
+      {part.install !== null && <CommandSnippet commands={[part.install]} />}
     </div>
   </li>
 )
