@@ -16,7 +16,7 @@ test.afterAll(async () => {
   await lab?.stop()
 })
 
-test('an alert is read aloud where somebody wants that, in one of the pages that are open', async ({
+test('reads an alert aloud in exactly one tab', async ({
   page,
   context,
 }) => {
@@ -24,11 +24,11 @@ test('an alert is read aloud where somebody wants that, in one of the pages that
   const played = await recordAudioOutput(page)
   await signIn(page, server.url, '/settings/voice')
   await checkAccessibility(page, 'the settings of voice')
-  await page.getByRole('button', { name: 'Say something' }).click()
-  await expect(page.getByRole('button', { name: 'Be quiet' })).toBeVisible()
+  await page.getByRole('button', { name: 'Test voice' }).click()
+  await expect(page.getByRole('button', { name: 'Stop speaking' })).toBeVisible()
   await expect.poll(async () => (await played()).seconds).toBeGreaterThan(2)
-  await page.getByRole('button', { name: 'Be quiet' }).click()
-  await expect(page.getByRole('button', { name: 'Say something' })).toBeVisible()
+  await page.getByRole('button', { name: 'Stop speaking' }).click()
+  await expect(page.getByRole('button', { name: 'Test voice' })).toBeVisible()
 
   await page.getByRole('switch', { name: /Read alerts aloud/ }).check()
   const second = await context.newPage()
@@ -43,7 +43,7 @@ test('an alert is read aloud where somebody wants that, in one of the pages that
   expect(found).toEqual([])
 })
 
-test('answers to what is typed are read aloud, each on request or all of them', async ({ page }) => {
+test('reads typed answers aloud on request or automatically', async ({ page }) => {
   const played = await recordAudioOutput(page)
   await signIn(page, server.url, '/chat')
   const ask = async (words: string) => {
@@ -60,15 +60,15 @@ test('answers to what is typed are read aloud, each on request or all of them', 
   await page.goto(`${server.url}/chat`)
   await ask('Is VM 101 running?')
   await expect.poll(async () => (await played()).seconds).toBeGreaterThan(0.5)
-  await expect(page.getByRole('button', { name: 'Be quiet' })).toBeHidden()
+  await expect(page.getByRole('button', { name: 'Stop speaking' })).toBeHidden()
 })
 
-test('who speaks while the server is out of reach is told so', async ({ page }) => {
+test('warns that the server is unreachable during push-to-talk', async ({ page }) => {
   await signIn(page, server.url, '/chat')
   await server.stop()
   await page.getByRole('button', { name: 'Hold to speak' }).hover()
   await page.mouse.down()
-  await expect(page.getByText('The server is out of reach, and hears nothing yet')).toBeVisible()
+  await expect(page.getByText('Not listening: the server is unreachable')).toBeVisible()
   await page.mouse.up()
-  await expect(page.getByText('The server is out of reach, and nothing was heard.')).toBeVisible()
+  await expect(page.getByText('The server is unreachable. Nothing was recorded.')).toBeVisible()
 })

@@ -1,7 +1,7 @@
 import type { LLMock } from '@copilotkit/aimock'
 import { expect, type Page, test } from '@playwright/test'
 import { MOCK_API_KEY, startMockLlm } from '../support/models.ts'
-import { checkAccessibility, signIn } from '../support/pageHelpers.ts'
+import { checkAccessibility, signIn, waitForPageLoad } from '../support/pageHelpers.ts'
 import { admin, Server, Simulator } from '../support/stack.ts'
 
 let models: LLMock
@@ -19,7 +19,7 @@ test.afterAll(() => models?.stop())
 
 const press = (page: Page, name: string | RegExp) => page.getByRole('button', { name }).click()
 
-test('a model is added in the settings, answers in the chat, and its cost is on the screen', async ({
+test('adds a model, answers with it and shows the cost', async ({
   page,
 }) => {
   const lab = await Simulator.start('--scenario', 'three-nodes')
@@ -31,46 +31,47 @@ test('a model is added in the settings, answers in the chat, and its cost is on 
   await checkAccessibility(page, 'no models')
   await press(page, 'Add Claude')
   await page.getByLabel('API key').fill('sk-wrong')
-  await press(page, 'Add it')
+  await press(page, 'Add model')
   await expect(page.getByRole('alert')).toContainText('Claude rejected the API key')
   await checkAccessibility(page, 'a refused key')
   await page.getByLabel('API key').fill(MOCK_API_KEY)
-  await press(page, 'Add it')
+  await press(page, 'Add model')
   await expect(page.getByRole('list', { name: 'Models' })).toContainText('Claude')
   await press(page, 'Test Claude')
-  await expect(page.getByText(/It answered in/)).toBeVisible()
+  await expect(page.getByText(/Responded in/)).toBeVisible()
 
   await page.goto(`${server.url}/chat`)
   await page.getByLabel('Message').fill('spin me a tale')
   await page.getByLabel('Message').press('Enter')
   await expect(page.getByRole('log')).toContainText('a node that never slept')
-  const today = page.getByRole('link', { name: /^Models cost \$0\.03 of \$2\.00 today/ })
+  const today = page.getByRole('link', { name: /^AI spending today: \$0\.03 of \$2\.00/ })
   await expect(today).toBeVisible()
   await today.click()
-  await expect(page.getByRole('heading', { name: 'What models cost' })).toBeVisible()
-  await checkAccessibility(page, 'what was spent')
+  await expect(page.getByRole('heading', { name: 'AI spending' })).toBeVisible()
+  await checkAccessibility(page, 'spending')
   await page.getByRole('link', { name: 'spin me a tale' }).click()
   await expect(page.getByRole('log')).toContainText('a node that never slept')
   await server.stop()
   await lab.stop()
 })
 
-test('a newcomer sets up a model of his own on the way, with a cap', async ({ page }) => {
+test('adds a self-hosted model with a cap in the wizard', async ({ page }) => {
   const server = await Server.start([], { Jarvis__Demo__First: 'three-nodes' })
   await page.goto(server.url)
   await page.getByLabel('User').fill(admin.user)
   await page.getByLabel('Password').fill(admin.password)
   await press(page, 'Sign in')
-  await press(page, /^Keep the simulated home lab/)
+  await waitForPageLoad(page)
+  await page.goto(`${server.url}/setup/assistant`)
   await press(page, /^Use a model of your own/)
   await page.getByLabel('Name', { exact: true }).fill('Qwen')
   await page.getByLabel('Address', { exact: true }).fill(`${models.url}/v1`)
   await page.getByLabel('Model', { exact: true }).fill('qwen2.5')
   await page.getByLabel('API key').fill(MOCK_API_KEY)
-  await page.getByLabel(/cost a day/).fill('1.5')
+  await page.getByLabel(/Daily cap/).fill('1.5')
   await checkAccessibility(page, 'a model of one’s own')
-  await press(page, 'Add it')
-  await expect(page.getByRole('heading', { name: 'Approval keyword' })).toBeVisible()
+  await press(page, 'Add model')
+  await expect(page.getByRole('heading', { name: 'Approval passphrase' })).toBeVisible()
   const set = await server.api<{ models: { name: string }[]; caps: { dailyUsd: number } }>('/api/models')
   expect([set.models.map(({ name }) => name), set.caps.dailyUsd]).toEqual([['Qwen'], 1.5])
   await server.stop()

@@ -31,7 +31,7 @@ const drawn = (page: Page, at: string) =>
 async function plays(page: Page) {
   const parts = new Set<number>()
   page.on('response', (answer) => answer.url().includes('/clip.mp4') && parts.add(answer.status()))
-  const film = page.locator('dialog video')
+  const film = page.locator('[role=dialog] video')
   const at = () => film.evaluate((video) => (video as HTMLVideoElement).currentTime)
   await film.evaluate((video) => (video as HTMLVideoElement).play())
   await expect.poll(at).toBeGreaterThan(0.5)
@@ -48,7 +48,7 @@ async function plays(page: Page) {
   expect([...parts]).toEqual([206])
 }
 
-test('somebody at the door is shown with a picture, which leads to what the camera sees', async ({
+test('shows a visitor toast that links to the camera', async ({
   page,
 }) => {
   const found = collectPageErrors(page)
@@ -60,14 +60,14 @@ test('somebody at the door is shown with a picture, which leads to what the came
     .filter({ hasText: 'An unknown person is at the camera Front door.' })
   await expect(toast).toBeVisible({ timeout: VISIT })
   await drawn(page, '[data-sonner-toast]')
-  await toast.getByText('Show').click()
+  await toast.getByText('View camera').click()
   await expect(page).toHaveURL(/\/cameras\/front_door$/)
   await drawn(page, '.cameras-live')
   await checkAccessibility(page, 'one camera')
   expect(found).toEqual([])
 })
 
-test('a camera is seen as a video that goes on, and as pictures where there is none', async ({ page }) => {
+test('plays live video and falls back to still images', async ({ page }) => {
   const found = collectPageErrors(page)
   await signIn(page, server.url, '/cameras/front_door')
   const video = page.getByLabel('Front door, live')
@@ -90,7 +90,7 @@ test('a camera is seen as a video that goes on, and as pictures where there is n
   })
   await page.goto(`${server.url}/cameras/garden`)
   await expect(
-    page.getByText('Single pictures: go2rtc, in Frigate, does not have this camera.'),
+    page.getByText('Showing still images: this camera has no go2rtc stream in Frigate.'),
   ).toBeVisible()
   await expect
     .poll(() =>
@@ -100,18 +100,18 @@ test('a camera is seen as a video that goes on, and as pictures where there is n
   expect(found).toEqual([])
 })
 
-test('a video that did not come at first takes the place of the pictures when it does', async ({ page }) => {
+test('replaces still images once video is available', async ({ page }) => {
   await page.clock.install()
   await page.route(/live\.mp4/, (route) => route.fulfill({ status: 502 }))
   await signIn(page, server.url, '/cameras/front_door')
-  await expect(page.getByText('Single pictures: no video comes from this camera.')).toBeVisible()
+  await expect(page.getByText('Showing still images: the camera is not sending video.')).toBeVisible()
   await page.unroute(/live\.mp4/)
   await page.clock.fastForward(60_000)
-  await expect(page.getByText('Single pictures')).toHaveCount(0)
+  await expect(page.getByText('Showing still images')).toHaveCount(0)
   await expect(page.getByLabel('Front door, live')).toBeVisible()
 })
 
-test('a browser that takes no stream plays the same video by a playlist', async ({ page }) => {
+test('plays HLS without Media Source Extensions', async ({ page }) => {
   await page.addInitScript(() => Object.assign(globalThis, { MediaSource: undefined }))
   const found = collectPageErrors(page)
   await signIn(page, server.url, '/cameras/front_door')
@@ -125,11 +125,11 @@ test('a browser that takes no stream plays the same video by a playlist', async 
   expect(found).toEqual([])
 })
 
-test('what was seen is found by its kind, and faces by their names', async ({ page }) => {
+test('filters events by object and lists known faces', async ({ page }) => {
   const found = collectPageErrors(page)
   await signIn(page, server.url, '/cameras/seen')
-  await page.getByLabel('What', { exact: true }).selectOption('person')
-  const seen = page.getByRole('list', { name: 'Seen, newest first' })
+  await page.getByLabel('Object', { exact: true }).selectOption('person')
+  const seen = page.getByRole('list', { name: 'Events, newest first' })
   await expect(
     seen
       .getByRole('listitem')
@@ -138,23 +138,23 @@ test('what was seen is found by its kind, and faces by their names', async ({ pa
   ).toBeVisible()
   await expect(seen.getByText('Cat')).toHaveCount(0)
   // There is a film once they have gone.
-  await seen.getByRole('button').filter({ hasNotText: 'still there' }).first().click()
+  await seen.getByRole('button').filter({ hasNotText: 'in progress' }).first().click()
   await plays(page)
   await checkAccessibility(page, 'what was seen, whole')
   await page.getByRole('button', { name: 'Close', exact: true }).click()
   await page.getByRole('link', { name: 'Faces' }).click()
-  const known = page.getByRole('region', { name: 'Known', exact: true })
+  const known = page.getByRole('region', { name: 'Known people', exact: true })
   await expect(known.getByText('Anna')).toBeVisible()
   await drawn(page, '.cameras-part')
   await checkAccessibility(page, 'faces')
   expect(found).toEqual([])
 })
 
-test('Frigate is connected by an administrator, and a wrong address is told plainly', async ({ page }) => {
+test('reports an unreachable Frigate and saves the rules', async ({ page }) => {
   await signIn(page, server.url, '/settings/cameras')
-  await expect(page.getByText('What you see are the cameras of the demo.')).toBeVisible()
+  await expect(page.getByText('The current cameras are simulated.')).toBeVisible()
   await page.getByRole('button', { name: 'Connect Frigate' }).click()
-  await page.getByLabel('Address of Frigate').fill('http://127.0.0.1:1')
+  await page.getByLabel('Frigate address').fill('http://127.0.0.1:1')
   await checkAccessibility(page, 'the form of Frigate')
   await page.getByRole('button', { name: 'Connect', exact: true }).click()
   await expect(page.getByRole('alert')).toContainText('cannot be reached')
@@ -166,7 +166,7 @@ test('Frigate is connected by an administrator, and a wrong address is told plai
   expect(rules.entrances).toEqual(['front_door', 'driveway', 'garden'])
 })
 
-test('a camera is shown live in the chat until that is closed', async ({ page }) => {
+test('shows a live view in the chat until it is closed', async ({ page }) => {
   await signIn(page, server.url, '/chat')
   const say = async (text: string) => {
     await page.getByLabel('Message').fill(text)
@@ -181,7 +181,7 @@ test('a camera is shown live in the chat until that is closed', async ({ page })
   await expect(video).toHaveCount(0)
 })
 
-test('a picture that was asked for in the chat is the same after a reload', async ({ page }) => {
+test('keeps a chat snapshot after a reload', async ({ page }) => {
   await signIn(page, server.url, '/chat')
   await page.getByLabel('Message').fill('take a picture of the garden')
   await page.getByLabel('Message').press('Enter')

@@ -26,7 +26,7 @@ const statuses = async () =>
     (await getClusterResources(lab)).flatMap(({ vmid, status }) => (vmid === undefined ? [] : [[vmid, status]])),
   )
 
-test('a newcomer asks, has something started, and is shown the plan of what does harm', {
+test('answers a question, starts a guest and asks for approval of a shutdown', {
   tag: '@journey',
 }, async ({ page }) => {
   const before = await statuses()
@@ -51,24 +51,24 @@ test('a newcomer asks, has something started, and is shown the plan of what does
 
   await message.fill('please shut down vm 104')
   await message.press('Enter')
-  await expect(log.getByRole('link', { name: 'The plan' })).toBeVisible()
+  await expect(log.getByRole('link', { name: 'View plan' })).toBeVisible()
   expect(await statuses()).toEqual({ ...before, 105: 'running' })
   const address = page.url()
   await page.reload()
   await expect(log).toContainText('That needs your approval')
   expect(page.url()).toBe(address)
-  await log.getByRole('button', { name: 'Decide' }).click()
+  await log.getByRole('button', { name: 'Review request' }).click()
   await page.getByRole('dialog').getByRole('button', { name: 'Approve' }).click()
   await expect.poll(statuses).toEqual({ ...before, 104: 'stopped', 105: 'running' })
   await expect(log).toContainText(/Approved by \S+\. Shut down/)
 })
 
-test('what is asked before the connection stands is sent once it does', { tag: '@journey' }, async ({
+test('sends a message once the connection is established', { tag: '@journey' }, async ({
   page,
 }) => {
-  let open = () => {}
+  let release = () => {}
   const held = new Promise<void>((resolve) => {
-    open = resolve
+    release = resolve
   })
   await page.route('**/hubs/chat/negotiate*', async (route) => {
     await held
@@ -78,7 +78,7 @@ test('what is asked before the connection stands is sent once it does', { tag: '
   await page.getByLabel('Message').fill('is vm 104 running?')
   await page.getByLabel('Message').press('Enter')
   await expect(page.getByRole('button', { name: 'Sending…' })).toBeVisible()
-  open()
+  release()
   await expect(page.getByRole('log')).toContainText('built-in')
   await expect(page.getByLabel('Message')).toHaveValue('')
   await expect(page.getByLabel('Message')).toBeFocused()

@@ -17,7 +17,7 @@ const house = () => server.api<HomeView>('/api/home')
 const lockOf = async (id: string) => (await house()).locks.find((lock) => lock.id === id)?.state
 const dialog = (page: Page) => page.getByRole('dialog')
 
-test('the heating is set, and a door is unlocked once a person has read what that means', async ({
+test('sets a thermostat, and unlocks a door after confirmation', async ({
   page,
 }) => {
   const found = collectPageErrors(page)
@@ -27,7 +27,7 @@ test('the heating is set, and a door is unlocked once a person has read what tha
 
   await page.getByLabel('Temperature of Bedroom').fill('21')
   await page.getByRole('button', { name: 'Set to 21 °C' }).click()
-  await expect(page.getByText(/(set|heats) to 21 °C/)).toBeVisible()
+  await expect(page.getByText(/(set|heating) to 21 °C/)).toBeVisible()
   expect((await house()).thermostats.find(({ name }) => name === 'Bedroom')?.target).toBe(21)
 
   const door = page
@@ -41,44 +41,44 @@ test('the heating is set, and a door is unlocked once a person has read what tha
   expect(await lockOf('lock.front_door')).toBe('locked')
 
   await door.getByRole('button', { name: 'Unlock' }).click()
-  await dialog(page).getByRole('button', { name: 'Do it' }).click()
-  // On its way it “is being unlocked”.
-  await expect(door.getByText(/^unlocked since/)).toBeVisible()
+  await dialog(page).getByRole('button', { name: /^(Unlock door|Call home service)$/ }).click()
+  // The lock reports “Unlocking” first.
+  await expect(door.getByText(/^Unlocked since/)).toBeVisible()
   expect(await lockOf('lock.front_door')).toBe('unlocked')
   await door.getByRole('button', { name: 'Lock', exact: true }).click()
   await expect.poll(() => lockOf('lock.front_door')).toBe('locked')
 
   await page.getByRole('button', { name: 'Turn on' }).click()
   await expect(dialog(page)).toContainText('Turn on Porch light (currently off).')
-  await dialog(page).getByRole('button', { name: 'Do it' }).click()
+  await dialog(page).getByRole('button', { name: /^(Unlock door|Call home service)$/ }).click()
   await expect(page.getByRole('button', { name: 'Turn off' })).toBeVisible()
   expect((await house()).things.find(({ name }) => name === 'Porch light')?.state).toBe('on')
 
   const row = (name: string) =>
-    page.getByRole('region', { name: 'Also exposed' }).getByRole('listitem').filter({ hasText: name })
+    page.getByRole('region', { name: 'Other entities' }).getByRole('listitem').filter({ hasText: name })
   await expect(row('Movie night')).toContainText('never activated')
   await row('Movie night').getByRole('button', { name: 'Activate' }).click()
-  await dialog(page).getByRole('button', { name: 'Do it' }).click()
+  await dialog(page).getByRole('button', { name: /^(Unlock door|Call home service)$/ }).click()
   await expect(row('Living room blinds')).toContainText('closed')
   await expect(row('Porch light')).toContainText('off')
   await expect(row('Movie night')).not.toContainText('never')
   await row('Living room blinds').getByRole('button', { name: 'Open' }).click()
-  await dialog(page).getByRole('button', { name: 'Do it' }).click()
+  await dialog(page).getByRole('button', { name: /^(Unlock door|Call home service)$/ }).click()
   await expect(row('Living room blinds').getByRole('button', { name: 'Close' })).toBeVisible()
   await expect(row('Living room blinds').getByRole('button', { name: 'Open' })).toHaveCount(0)
   expect(found).toEqual([])
 })
 
-test('what is exposed is chosen in the settings, and a wrong token is refused in words', async ({ page }) => {
+test('exposes an entity and reports a failed connection', async ({ page }) => {
   await signIn(page, server.url, '/settings/home')
-  await expect(page.getByText('Home Assistant is followed.')).toBeVisible()
+  await expect(page.getByText('Connected.')).toBeVisible()
   await checkAccessibility(page, 'the settings of the house')
 
-  await page.getByRole('button', { name: 'Expose something' }).click()
+  await page.getByRole('button', { name: 'Expose entities' }).click()
   await dialog(page).getByLabel('Search').fill('coffee')
   await dialog(page).getByRole('button', { name: 'Expose Coffee machine' }).click()
   await dialog(page).getByRole('button', { name: 'Done' }).click()
-  await expect(page.getByRole('list', { name: 'What is exposed' })).toContainText('Coffee machine')
+  await expect(page.getByRole('list', { name: 'Exposed entities' })).toContainText('Coffee machine')
 
   await page.getByLabel('Address', { exact: true }).fill('http://127.0.0.1:9')
   await page.getByLabel('Long-lived access token').fill('a-token-that-nobody-made')

@@ -16,11 +16,11 @@ test.afterAll(async () => {
   await lab?.stop()
 })
 
-test('what the chat was told is seen, found, changed, forgotten, had back, exported and deleted', async ({
+test('lists, searches, edits, deletes, restores and exports memories', async ({
   page,
 }) => {
   await signIn(page, server.url, '/settings/memory')
-  await expect(page.getByText('Nothing is remembered yet')).toBeVisible()
+  await expect(page.getByText('No memories')).toBeVisible()
   await page.goto(`${server.url}/chat`)
   const message = page.getByLabel('Message')
   for (const [i, fact] of ['backups go to tank', 'the nas stands in the cellar'].entries()) {
@@ -38,15 +38,15 @@ test('what the chat was told is seen, found, changed, forgotten, had back, expor
   await page.getByLabel('Search', { exact: true }).fill('cellar')
   await expect(list.getByRole('listitem')).toHaveCount(1)
   await page.getByRole('button', { name: 'Edit' }).click()
-  await page.getByLabel('What is remembered').fill('The password of nas is hunter2')
+  await page.getByLabel('Memory text').fill('The password of nas is hunter2')
   await page.getByRole('button', { name: 'Save' }).click()
   await expect(list).toContainText('so it was not saved')
-  await page.getByLabel('What is remembered').fill('The nas stands in the attic, no longer in the cellar')
+  await page.getByLabel('Memory text').fill('The nas stands in the attic, no longer in the cellar')
   await page.getByRole('button', { name: 'Save' }).click()
   await expect(list).toContainText('in the attic')
 
-  await page.getByRole('button', { name: 'Forget' }).click()
-  await expect(page.getByText('Nothing like that')).toBeVisible()
+  await page.getByRole('button', { name: /^Delete “/ }).click()
+  await expect(page.getByText('No results')).toBeVisible()
   await page.getByRole('button', { name: 'Undo' }).click()
   await expect(list).toContainText('in the attic')
 
@@ -55,8 +55,8 @@ test('what the chat was told is seen, found, changed, forgotten, had back, expor
   const file = page.waitForEvent('download')
   await page.getByRole('button', { name: 'Export' }).click()
   expect(JSON.parse(readFileSync(await (await file).path(), 'utf8'))).toHaveLength(2)
-  await page.getByRole('button', { name: 'Delete everything' }).click()
+  await page.getByRole('button', { name: 'Delete all memories' }).click()
   await expect(page.getByRole('dialog')).toContainText('cannot be undone')
-  await page.getByRole('dialog').getByRole('button', { name: 'Delete everything' }).click()
-  await expect(page.getByText('Nothing is remembered yet')).toBeVisible()
+  await page.getByRole('dialog').getByRole('button', { name: 'Delete all memories' }).click()
+  await expect(page.getByText('No memories')).toBeVisible()
 })

@@ -42,7 +42,7 @@ const getGuestStatuses = async () =>
 const chatLog = (page: Page) => page.getByRole('log')
 const sendMessage = async (page: Page, message: string, model?: string) => {
   if (model) {
-    await page.getByLabel('Who answers').selectOption(model)
+    await page.getByLabel('Model').selectOption(model)
   }
   await page.getByLabel('Message').fill(message)
   await expect(page.locator('[role="log"][aria-busy="true"]')).toHaveCount(0)
@@ -64,14 +64,14 @@ test('a tool call is approved in the chat, and its result is reported', async ({
   await signIn(page, server.url, '/chat')
   await sendMessage(page, 'please shut down vm 104, I want to dust it', 'Claude')
   await expect(chatLog(page)).toContainText('Waiting for your approval.')
-  await expect(chatLog(page).getByText('waits for consent')).toBeVisible()
+  await expect(chatLog(page).getByText('Awaiting approval')).toBeVisible()
   expect(await getGuestStatuses()).toEqual(before)
   await checkAccessibility(page, 'a pending approval in the chat')
-  await chatLog(page).getByRole('button', { name: 'Decide' }).click()
+  await chatLog(page).getByRole('button', { name: 'Review request' }).click()
   await page.getByRole('dialog').getByRole('button', { name: 'Approve' }).click()
   await expect.poll(getGuestStatuses).toEqual({ ...before, 104: 'stopped' })
   await expect(chatLog(page)).toContainText(/Approved by \S+\. Shut down/)
-  await expect(chatLog(page).getByText('waits for consent')).toHaveCount(0)
+  await expect(chatLog(page).getByText('Awaiting approval')).toHaveCount(0)
   await expect(chatLog(page)).toContainText('The machine is down; dust away.')
 })
 
@@ -133,8 +133,8 @@ test('a streaming answer survives a reload, appears in a second tab and can be s
   await expect(page.getByRole('button', { name: 'Stop' })).toBeVisible()
   // The answer would stream for longer than the test may run, so only the button can end it.
   await page.getByRole('button', { name: 'Stop' }).click()
-  await expect(chatLog(other).getByText('stopped', { exact: true })).toBeVisible()
-  await expect(chatLog(page).getByText('stopped', { exact: true })).toBeVisible()
+  await expect(chatLog(other).getByText('Stopped', { exact: true })).toBeVisible()
+  await expect(chatLog(page).getByText('Stopped', { exact: true })).toBeVisible()
   await other.close()
 })
 
@@ -150,11 +150,11 @@ test('an action that the user did not request is offered and runs only after con
   const before = await getGuestStatuses()
   await signIn(page, server.url, '/chat')
   await sendMessage(page, 'I think the thing numbered 105 feels lonely', 'Claude')
-  await expect(page.getByRole('button', { name: 'Yes, do it' })).toBeVisible()
-  await expect(chatLog(page)).toContainText('Nothing here shows that this was done')
+  await expect(page.getByRole('button', { name: 'Run action' })).toBeVisible()
+  await expect(chatLog(page)).toContainText('No tool call confirms this')
   await checkAccessibility(page, 'an offer and a claim')
   expect(await getGuestStatuses()).toEqual(before)
-  await page.getByRole('button', { name: 'Yes, do it' }).click()
+  await page.getByRole('button', { name: 'Run action' }).click()
   await expect.poll(getGuestStatuses).toEqual({ ...before, 105: 'running' })
 })
 
@@ -171,7 +171,7 @@ test('Markdown renders without fetching images; a conversation can be searched, 
   await sendMessage(page, 'some markdown', 'Claude')
   await expect(chatLog(page).getByRole('table')).toBeVisible()
   await expect(chatLog(page).getByRole('button', { name: 'Copy' })).toBeVisible()
-  await expect(chatLog(page)).toContainText('[picture: spy]')
+  await expect(chatLog(page)).toContainText('[image: spy]')
   expect(requestedUrls.filter((url) => url.includes('192.0.2.1'))).toEqual([])
   await checkAccessibility(page, 'Markdown')
 
@@ -244,8 +244,8 @@ test('with only a self-hosted model, tools run and approvals work', async ({ pag
     .on({ userMessage: /Server notice, not a user message/ }, { content: 'Dust away.' })
   const before = await getGuestStatuses()
   await withServer(page, qwenSettings(models.url), async () => {
-    await expect(page.getByLabel('Who answers').getByRole('option')).toHaveText([
-      'Whoever suits',
+    await expect(page.getByLabel('Model').getByRole('option')).toHaveText([
+      'Automatic',
       'Qwen (qwen2.5)',
       'built-in',
     ])
@@ -253,7 +253,7 @@ test('with only a self-hosted model, tools run and approvals work', async ({ pag
     await expect(chatLog(page)).toContainText('Waiting for your approval.')
     await expect(chatLog(page).getByText('Get guest status')).toBeVisible()
     expect(await getGuestStatuses()).toEqual(before)
-    await chatLog(page).getByRole('button', { name: 'Decide' }).click()
+    await chatLog(page).getByRole('button', { name: 'Review request' }).click()
     await page.getByRole('dialog').getByRole('button', { name: 'Approve' }).click()
     await expect.poll(getGuestStatuses).toEqual({ ...before, 100: 'stopped' })
     await expect(chatLog(page)).toContainText('Dust away.')

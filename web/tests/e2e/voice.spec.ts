@@ -71,7 +71,7 @@ const words = (said: readonly (readonly [string, string, ...unknown[]])[]) =>
 
 for (const noisy of process.env.JARVIS_LONG ? [false, true] : [false]) {
   const commands = process.env.JARVIS_LONG ? all : all.filter(([said]) => FEW.includes(said))
-  test(`${commands.length} things are said${noisy ? ' beside a fan' : ''}, heard, done and answered aloud`, async ({
+  test(`${commands.length} spoken commands${noisy ? ' beside a fan' : ''} are recognized, run and answered aloud`, async ({
     page,
   }) => {
     test.setTimeout(240_000 + commands.length * 30_000)
@@ -82,7 +82,7 @@ for (const noisy of process.env.JARVIS_LONG ? [false, true] : [false]) {
     const played = await recordAudioOutput(page)
     const next = trackVoiceTurns(page)
     await signIn(page, server.url, '/chat')
-    await page.getByRole('heading', { name: 'Chat' }).waitFor({ state: 'attached' })
+    await page.getByRole('heading', { name: 'Assistant' }).waitFor({ state: 'attached' })
     await page.evaluate(() => (document.activeElement as HTMLElement | null)?.blur())
 
     const heard: string[] = []
@@ -131,7 +131,7 @@ for (const noisy of process.env.JARVIS_LONG ? [false, true] : [false]) {
   })
 }
 
-test('an open microphone hears its name, and is closed when one leaves the chat', async ({ page }) => {
+test('listens for the wake word until the page is left', async ({ page }) => {
   synthesizeMicrophoneInput('hey jarvis is v m one oh four running')
   const played = await recordAudioOutput(page)
   await page.addInitScript(() => {
@@ -155,6 +155,6 @@ test('an open microphone hears its name, and is closed when one leaves the chat'
   const opened = () =>
     page.evaluate(() => (Reflect.get(globalThis, 'tracks') as MediaStreamTrack[]).map((t) => t.readyState))
   expect(await opened()).toEqual(['live'])
-  await page.getByRole('link', { name: 'Feed' }).first().click()
+  await page.getByRole('link', { name: 'Activity' }).first().click()
   await expect.poll(opened).toEqual(['ended'])
 })

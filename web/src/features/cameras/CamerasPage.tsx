@@ -1,21 +1,21 @@
 import { Link } from '@tanstack/react-router'
-import type { PageProps } from '../../lib/pageProps.ts'
-import type { CamerasView, CameraView } from '../../contract/rest.gen.ts'
-import { useCameras } from './useCameras.ts'
-import { buildPath } from '../../lib/urlPath.ts'
-import { Page } from '../../components/Page.tsx'
-import { LiveView } from './LiveView.tsx'
-import { useClockStore } from '../../lib/clockStore.ts'
-import { useHasRole } from '../auth/store.ts'
-import { StatusIcon } from '../../components/StatusIcon.tsx'
+import { CameraSnapshot } from '../../components/CameraSnapshot.tsx'
 import { NotFound } from '../../components/NotFound.tsx'
 import { Notice } from '../../components/Notice.tsx'
-import { CameraSnapshot } from '../../components/CameraSnapshot.tsx'
+import { Page } from '../../components/Page.tsx'
 import { PageTabs } from '../../components/PageTabs.tsx'
-import { statusAppearance } from '../../components/statusAppearance.ts'
 import { QueryBoundary } from '../../components/QueryBoundary.tsx'
+import { StatusIcon } from '../../components/StatusIcon.tsx'
+import { statusAppearance } from '../../components/statusAppearance.ts'
+import type { CamerasView, CameraView } from '../../contract/rest.gen.ts'
+import { useClockStore } from '../../lib/clockStore.ts'
+import type { PageProps } from '../../lib/pageProps.ts'
+import { buildPath } from '../../lib/urlPath.ts'
+import { useHasRole } from '../auth/store.ts'
+import { CameraDetections, DetectionList } from './DetectionList.tsx'
 import { FaceList } from './FaceList.tsx'
-import { DetectionList, CameraDetections } from './DetectionList.tsx'
+import { LiveView } from './LiveView.tsx'
+import { useCameras } from './useCameras.ts'
 
 import './cameras-page.css'
 
@@ -26,11 +26,13 @@ const getCameraStatus = ({ enabled, online }: CameraView) => {
   if (!enabled) {
     return 'stopped'
   }
-  if (online === null) { return 'unknown' }; return online ? 'online' : 'offline'
+  if (online === null) {
+    return 'unknown'
+  }
+  return online ? 'online' : 'offline'
 }
 
 export default function CamerasPage({ params: { what } }: PageProps) {
-  
   const query = useCameras()
   const tabs = [
     { title: 'Live', href: '/cameras', current: what !== EVENTS_TAB && what !== FACES_TAB },
@@ -51,7 +53,9 @@ export default function CamerasPage({ params: { what } }: PageProps) {
               )}
               {what === EVENTS_TAB && <DetectionList cameras={view.cameras} />}
               {what === FACES_TAB && <FaceList cameras={view.cameras} />}
-              {what !== EVENTS_TAB && what !== FACES_TAB && <LiveCameras view={view} selectedName={what ?? null} />}
+              {what !== EVENTS_TAB && what !== FACES_TAB && (
+                <LiveCameras view={view} selectedName={what ?? null} />
+              )}
             </>
           ) : (
             <NoCameras />
@@ -80,7 +84,13 @@ function NoCameras() {
   )
 }
 
-function LiveCameras({ view, selectedName }: { readonly view: CamerasView; readonly selectedName: string | null }) {
+function LiveCameras({
+  view,
+  selectedName,
+}: {
+  readonly view: CamerasView
+  readonly selectedName: string | null
+}) {
   const tick = useClockStore(({ now }) => Math.floor(now / 10_000))
   const camera = view.cameras.find(({ name }) => name === selectedName)
   if (selectedName !== null && !camera && view.cameras.length > 0) {
@@ -94,7 +104,8 @@ function LiveCameras({ view, selectedName }: { readonly view: CamerasView; reado
     return (
       <section className="cameras-live" aria-label={camera.title}>
         <h2>
-          <StatusIcon {...statusAppearance(getCameraStatus(camera))} label={getCameraStatus(camera)} /> {camera.title}
+          <StatusIcon {...statusAppearance(getCameraStatus(camera))} label={getCameraStatus(camera)} />{' '}
+          {camera.title}
         </h2>
         <LiveView key={camera.name} camera={camera} />
         <p>
@@ -117,7 +128,8 @@ function LiveCameras({ view, selectedName }: { readonly view: CamerasView; reado
               <span className="still cameras-dark">{item.enabled ? 'No signal' : 'Disabled'}</span>
             )}
             <span className="still-name">
-              <StatusIcon {...statusAppearance(getCameraStatus(item))} label={getCameraStatus(item)} /> {item.title}
+              <StatusIcon {...statusAppearance(getCameraStatus(item))} label={getCameraStatus(item)} />{' '}
+              {item.title}
             </span>
           </Link>
         </li>

@@ -1,11 +1,11 @@
 import { useQuery } from '@tanstack/react-query'
 import { useState } from 'react'
-import { refreshDetection } from './api.ts'
-import type { CameraView, DetectionView } from '../../contract/rest.gen.ts'
-import { capitalize, formatTimestamp } from '../../lib/format.ts'
-import { TitledDialog } from '../../components/TitledDialog.tsx'
 import { CameraSnapshot } from '../../components/CameraSnapshot.tsx'
 import { QueryBoundary } from '../../components/QueryBoundary.tsx'
+import { TitledDialog } from '../../components/TitledDialog.tsx'
+import type { CameraView, DetectionView } from '../../contract/rest.gen.ts'
+import { capitalize, formatTimestamp } from '../../lib/format.ts'
+import { refreshDetection } from './api.ts'
 
 export const getCameraTitle = (cameras: readonly CameraView[], camera: string): string =>
   cameras.find(({ name }) => name === camera)?.title ?? camera
@@ -54,7 +54,12 @@ export function DetectionCard({ detection, cameras }: Props) {
 
 /** The clip, or else the snapshot. Loads new URLs, because those in the list may have expired. */
 function Recording({ detection, alt }: { readonly detection: DetectionView; readonly alt: string }) {
-  const query = useQuery({ queryKey: ['detection', null, detection.id], queryFn: () => refreshDetection(detection), staleTime: Infinity, gcTime: 0 })
+  const query = useQuery({
+    queryKey: ['detection', null, detection.id],
+    queryFn: () => refreshDetection(detection),
+    staleTime: Infinity,
+    gcTime: 0,
+  })
   return (
     <QueryBoundary subject="the recording" query={query} lines={8}>
       {({ thumbnail, snapshot, clip }) =>

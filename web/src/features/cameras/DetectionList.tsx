@@ -1,12 +1,12 @@
 import { useInfiniteQuery, useQuery } from '@tanstack/react-query'
 import { useState } from 'react'
-import { type DetectionFilter, getDetections } from './api.ts'
+import { QueryBoundary } from '../../components/QueryBoundary.tsx'
+import { Select } from '../../components/Select.tsx'
 import type { CameraView } from '../../contract/rest.gen.ts'
 import { useOnEvent } from '../activity/events/useOnEvent.ts'
-import { SIGNED_URL_CACHE_MS } from './useCameras.ts'
-import { Select } from '../../components/Select.tsx'
-import { QueryBoundary } from '../../components/QueryBoundary.tsx'
+import { type DetectionFilter, getDetections } from './api.ts'
 import { DetectionCard } from './DetectionCard.tsx'
+import { SIGNED_URL_CACHE_MS } from './useCameras.ts'
 
 const ALL = ''
 const OBJECT_OPTIONS = [
@@ -44,17 +44,38 @@ export function DetectionList({ cameras }: { readonly cameras: readonly CameraVi
           options={OBJECT_OPTIONS}
           onChange={(label) => setFilter({ ...filter, label: label || null })}
         />
-        <button type="button" className="btn" disabled={query.isFetching} onClick={() => void query.refetch()}>
+        <button
+          type="button"
+          className="btn"
+          disabled={query.isFetching}
+          onClick={() => void query.refetch()}
+        >
           {query.isFetching ? 'Refreshing…' : 'Refresh'}
         </button>
       </div>
       <QueryBoundary subject="events" query={query} lines={8}>
-        {(items) => items.length === 0 ? <p className="dim">No events</p> : (
-<ul className="still-grid cameras-small" aria-label="Events, newest first">
-{items.map((item) => <DetectionCard key={item.id} detection={item} cameras={cameras} />)}
-</ul>)}
-</QueryBoundary>
-{query.hasNextPage && <button type="button" className="btn" disabled={query.isFetching} onClick={() => void query.fetchNextPage()}>{query.isFetchingNextPage ? 'Loading…' : 'Load older events'}</button>}
+        {(items) =>
+          items.length === 0 ? (
+            <p className="dim">No events</p>
+          ) : (
+            <ul className="still-grid cameras-small" aria-label="Events, newest first">
+              {items.map((item) => (
+                <DetectionCard key={item.id} detection={item} cameras={cameras} />
+              ))}
+            </ul>
+          )
+        }
+      </QueryBoundary>
+      {query.hasNextPage && (
+        <button
+          type="button"
+          className="btn"
+          disabled={query.isFetching}
+          onClick={() => void query.fetchNextPage()}
+        >
+          {query.isFetchingNextPage ? 'Loading…' : 'Load older events'}
+        </button>
+      )}
     </section>
   )
 }
@@ -62,7 +83,11 @@ export function DetectionList({ cameras }: { readonly cameras: readonly CameraVi
 const MAX_RECENT_EVENTS = 8
 
 export function CameraDetections({ camera }: { readonly camera: CameraView }) {
-  const query = useQuery({ queryKey: ['recentDetections', null, camera.name], queryFn: () => getDetections({ camera: camera.name, label: null }, null), gcTime: SIGNED_URL_CACHE_MS })
+  const query = useQuery({
+    queryKey: ['recentDetections', null, camera.name],
+    queryFn: () => getDetections({ camera: camera.name, label: null }, null),
+    gcTime: SIGNED_URL_CACHE_MS,
+  })
   useOnEvent(null, ['camera.person', 'camera.face'], () => void query.refetch())
   return (
     <section className="cameras-part" aria-labelledby="recent-events">
@@ -83,4 +108,3 @@ export function CameraDetections({ camera }: { readonly camera: CameraView }) {
     </section>
   )
 }
-

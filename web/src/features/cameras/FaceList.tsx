@@ -1,9 +1,9 @@
 import { useQuery } from '@tanstack/react-query'
-import { getFaces } from './api.ts'
-import type { CameraView, FaceView } from '../../contract/rest.gen.ts'
-import { formatCount, formatTimestamp } from '../../lib/format.ts'
 import { CameraSnapshot } from '../../components/CameraSnapshot.tsx'
 import { QueryBoundary } from '../../components/QueryBoundary.tsx'
+import type { CameraView, FaceView } from '../../contract/rest.gen.ts'
+import { formatCount, formatTimestamp } from '../../lib/format.ts'
+import { getFaces } from './api.ts'
 import { DetectionCard, getCameraTitle } from './DetectionCard.tsx'
 
 /** Known people with their last sighting, and recent unknown people. */

@@ -1,7 +1,7 @@
 import { act, cleanup, fireEvent, render, screen, waitFor } from '@testing-library/react'
 import { afterEach, expect, it, vi } from 'vitest'
-import type { CameraView } from '../../contract/rest.gen.ts'
 import { CameraSnapshot } from '../../components/CameraSnapshot.tsx'
+import type { CameraView } from '../../contract/rest.gen.ts'
 import { LiveView } from './LiveView.tsx'
 
 afterEach(() => {
@@ -24,7 +24,7 @@ const camera = (live: string): CameraView => ({
 })
 const source = (alt: string) => screen.getByAltText(alt).getAttribute('src')
 
-it('live pictures go on while their address is renewed, and take the new one when the old is refused', () => {
+it('keeps the image stream until its URL is rejected', () => {
   const { rerender } = render(<LiveView camera={camera('/live?until=1')} />)
   rerender(<LiveView camera={camera('/live?until=2')} />)
   expect(source('Front door, live')).toBe('/live?until=1')
@@ -34,13 +34,13 @@ it('live pictures go on while their address is renewed, and take the new one whe
   expect(screen.queryByRole('status')).toBeNull()
 
   fireEvent.error(screen.getByAltText('Front door, live'))
-  expect(screen.getByRole('status').textContent).toContain('No pictures come from Front door.')
+  expect(screen.getByRole('status').textContent).toContain('No images from Front door.')
   rerender(<LiveView camera={camera('/live?until=3')} />)
   expect(source('Front door, live')).toBe('/live?until=3')
   expect(screen.queryByRole('status')).toBeNull()
 })
 
-it('a picture stays while its address is renewed, and takes the new one when the old is refused', () => {
+it('keeps a snapshot until its URL is rejected', () => {
   const { rerender } = render(<CameraSnapshot src="/still?until=1" alt="Anna" />)
   rerender(<CameraSnapshot src="/still?until=2" alt="Anna" />)
   expect(source('Anna')).toBe('/still?until=1')
@@ -51,22 +51,22 @@ it('a picture stays while its address is renewed, and takes the new one when the
 })
 
 it.each([
-  ['no video comes from this camera', new Response(null, { status: 502 }), true],
+  ['the camera is not sending video', new Response(null, { status: 502 }), true],
   [
-    'this browser cannot play the video of this camera',
+    'this browser does not support the video format',
     new Response('', { headers: { 'content-type': 'video/mp4; codecs="hvc1.1.6.L153.B0"' } }),
     false,
   ],
-])('where a video cannot be had there are pictures, and why: %s', async (why, answer, plays) => {
+])('falls back to still images: %s', async (why, answer, plays) => {
   vi.stubGlobal('MediaSource', { isTypeSupported: () => plays })
   vi.stubGlobal('fetch', async () => answer)
   render(<LiveView camera={{ ...camera('/live'), video: '/live.mp4' }} />)
   expect(screen.getByLabelText('Front door, live').tagName).toBe('VIDEO')
-  await screen.findByText(`Single pictures: ${why}.`)
+  await screen.findByText(`Showing still images: ${why}.`)
   await waitFor(() => expect(source('Front door, live')).toBe('/live'))
 })
 
-it('pictures go on while a video is asked for again, until it plays', async () => {
+it('shows still images until a retried video plays', async () => {
   vi.useFakeTimers()
   vi.stubGlobal('MediaSource', { isTypeSupported: () => true })
   const asked = vi.fn(async () => new Response(null, { status: 502 }))
@@ -86,7 +86,7 @@ it('pictures go on while a video is asked for again, until it plays', async () =
   expect(screen.queryByAltText('Front door, live')).toBeNull()
 })
 
-it('a browser that takes no stream plays a playlist, by addresses that are renewed in time', async () => {
+it('plays HLS without Media Source Extensions and renews its URL', async () => {
   vi.useFakeTimers()
   vi.stubGlobal('MediaSource', undefined)
   vi.spyOn(HTMLMediaElement.prototype, 'canPlayType').mockReturnValue('maybe')
@@ -111,10 +111,10 @@ it('a browser that takes no stream plays a playlist, by addresses that are renew
   Object.defineProperty(video, 'error', { value: {} })
   fireEvent.error(video)
   await act(() => vi.advanceTimersByTimeAsync(60_000))
-  expect(screen.getByText('Single pictures: no video comes from this camera.')).toBeTruthy()
+  expect(screen.getByText('Showing still images: the camera is not sending video.')).toBeTruthy()
 })
 
-it('a video is not fetched for a page that nobody sees', async () => {
+it('stops loading video in a hidden tab', async () => {
   const asked: AbortSignal[] = []
   vi.stubGlobal('MediaSource', { isTypeSupported: () => true })
   vi.stubGlobal('fetch', (_: string, { signal }: { readonly signal: AbortSignal }) => {

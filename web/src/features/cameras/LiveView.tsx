@@ -2,7 +2,13 @@ import { useCallback, useEffect, useRef, useState, useSyncExternalStore } from '
 import type { CameraView } from '../../contract/rest.gen.ts'
 import { sleep } from '../../lib/sleep.ts'
 import { LiveImageStream } from './LiveImageStream.tsx'
-import { type PlaybackFailure, getMediaSourceClass, supportsNativeHls, playMseStream, playHlsStream } from './videoPlayback.ts'
+import {
+  getMediaSourceClass,
+  type PlaybackFailure,
+  playHlsStream,
+  playMseStream,
+  supportsNativeHls,
+} from './videoPlayback.ts'
 
 const fallbackReasons = {
   unknown: 'this camera has no go2rtc stream in Frigate',

@@ -6,7 +6,7 @@ import type {
   DetectionView,
   FacesView,
 } from '../../contract/rest.gen.ts'
-import { fetchWithAuth, requestVoid, request } from '../../lib/request.ts'
+import { fetchWithAuth, request, requestVoid } from '../../lib/request.ts'
 
 /** Testing Frigate and its broker can take a while. */
 const CONNECT_TIMEOUT_MS = 45_000
@@ -48,7 +48,8 @@ export async function refreshDetection({ id, camera, label, at }: DetectionView)
 export const getFaces = (): Promise<FacesView> => request('/api/cameras/faces')
 
 /** Opens an endless fragmented MP4 stream. */
-export const openLiveStream = (path: string, signal: AbortSignal): Promise<Response> => fetchWithAuth(path, { signal })
+export const openLiveStream = (path: string, signal: AbortSignal): Promise<Response> =>
+  fetchWithAuth(path, { signal })
 
 /** Loads an image that has no signed URL. */
 export const getImage = async (path: string): Promise<Blob> => (await fetchWithAuth(path, {})).blob()

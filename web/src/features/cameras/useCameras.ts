@@ -5,4 +5,10 @@ import { getCameras } from './api.ts'
 export const SIGNED_URL_CACHE_MS = 60_000
 
 export const useCameras = () =>
-  useQuery({ queryKey: ['cameras'], queryFn: getCameras, refetchInterval: SIGNED_URL_CACHE_MS, refetchIntervalInBackground: true, gcTime: SIGNED_URL_CACHE_MS })
+  useQuery({
+    queryKey: ['cameras'],
+    queryFn: getCameras,
+    refetchInterval: SIGNED_URL_CACHE_MS,
+    refetchIntervalInBackground: true,
+    gcTime: SIGNED_URL_CACHE_MS,
+  })

@@ -1,5 +1,5 @@
-import { openLiveStream } from './api.ts'
 import { sleep } from '../../lib/sleep.ts'
+import { openLiveStream } from './api.ts'
 
 /** Why playback ended. */
 export type PlaybackFailure = 'unsupported' | 'noSignal'

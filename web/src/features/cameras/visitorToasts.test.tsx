@@ -39,7 +39,7 @@ afterEach(() => {
   vi.unstubAllGlobals()
 })
 
-it('somebody at the door is shown with a picture, and named when the face is recognised later', async () => {
+it('shows a visitor with a thumbnail and adds the name later', async () => {
   act(() => addEvents([event('camera.person', 'An unknown person is at the camera Front door.', visitor)]))
   expect(await screen.findByText('An unknown person is at the camera Front door.')).toBeTruthy()
   await waitFor(() =>
@@ -47,11 +47,11 @@ it('somebody at the door is shown with a picture, and named when the face is rec
   )
 
   act(() => addEvents([event('camera.face', 'Anna was recognised.', { name: 'Anna' })]))
-  expect(await screen.findByText('It is Anna, at the camera Front door.')).toBeTruthy()
+  expect(await screen.findByText('Anna was recognized at Front door.')).toBeTruthy()
   expect(screen.queryByText('An unknown person is at the camera Front door.')).toBeNull()
 })
 
-it('who came while nobody was connected is history', () => {
+it('ignores old events', () => {
   act(() => addEvents([event('camera.person', 'Somebody came long ago.', visitor, Date.now() - 600_000)]))
   expect(screen.queryByText('Somebody came long ago.')).toBeNull()
 })

@@ -1,10 +1,10 @@
 import { toast } from 'sonner'
-import { useImageUrl } from './useImageUrl.ts'
+import { StatusIcon } from '../../components/StatusIcon.tsx'
+import { showBrowserNotification } from '../../lib/browserNotifications.ts'
+import { navigate } from '../../lib/navigation.ts'
 import { buildPath } from '../../lib/urlPath.ts'
 import { useEventStore } from '../activity/events/store.ts'
-import { navigate } from '../../lib/navigation.ts'
-import { showBrowserNotification } from '../../lib/browserNotifications.ts'
-import { StatusIcon } from '../../components/StatusIcon.tsx'
+import { useImageUrl } from './useImageUrl.ts'
 
 /** Older events, such as those replayed after a reconnect, are not shown. */
 const MAX_EVENT_AGE_MS = 120_000

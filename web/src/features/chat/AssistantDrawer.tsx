@@ -91,7 +91,12 @@ export default function AssistantDrawer({ context, onClose }: Props) {
             <span className="cut">
               Context: <b>{contextLabel}</b>
             </span>
-            <button type="button" className="btn btn-bare btn-icon" aria-label="Remove context" onClick={toggleContext}>
+            <button
+              type="button"
+              className="btn btn-bare btn-icon"
+              aria-label="Remove context"
+              onClick={toggleContext}
+            >
               <X size={14} />
             </button>
           </p>

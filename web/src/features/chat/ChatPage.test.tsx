@@ -1,13 +1,14 @@
-import { act, cleanup, fireEvent, render, screen, waitFor } from '@testing-library/react'
+import { act, cleanup, fireEvent, screen, waitFor } from '@testing-library/react'
 import { afterEach, beforeEach, expect, it, vi } from 'vitest'
-import { type RecordedRequest, mockFetch } from '../../../tests/support/mockFetch.ts'
+import { mockFetch, type RecordedRequest } from '../../../tests/support/mockFetch.ts'
+import { renderWithProviders } from '../../../tests/support/render.tsx'
 import type { ChatClient, TurnEvent } from '../../contract/hubs.gen.ts'
 import type { ChatLine } from '../../contract/rest.gen.ts'
-import { subscribeToChat } from './live.ts'
-import { useAnswers } from '../../hooks/answers.ts'
-import { resetChatStore, setConversationState } from './store.ts'
-import { navigate, useLocation } from '../../lib/navigation.ts'
+import { navigate, usePathname } from '../../lib/navigation.ts'
+import AssistantDrawer from './AssistantDrawer.tsx'
 import ChatPage from './ChatPage.tsx'
+import { subscribeToChat } from './live.ts'
+import { resetChatStore, setConversationState } from './store.ts'
 
 type Handlers = { [K in keyof ChatClient]: ChatClient[K] }
 
@@ -17,12 +18,12 @@ const hub = vi.hoisted(() => ({
   connected: () => {},
 }))
 vi.mock('../../lib/realtime.ts', () => ({
-  connect: () => ({
+  createHubClient: () => ({
     on: (name: string, handler: (...args: never[]) => void) => {
       hub.handlers[name] = handler
     },
-    call: hub.call,
-    keep: (signal: AbortSignal, { connected }: { connected: () => void }) => {
+    invoke: hub.call,
+    keepConnected: (signal: AbortSignal, { onConnected: connected }: { onConnected: () => void }) => {
       hub.connected = connected
       connected()
       return new Promise((resolve) => signal.addEventListener('abort', resolve))
@@ -48,7 +49,8 @@ let asked: readonly RecordedRequest[] = []
 
 const tell = (cursor: number, happened: TurnEvent) =>
   act(() => client.Told({ runId: 'r1', cursor, happened }))
-const show = (id?: string) => render(<ChatPage cluster="" params={id === undefined ? {} : { id }} />)
+const show = (id?: string) =>
+  renderWithProviders(<ChatPage cluster="" params={id === undefined ? {} : { id }} />)
 const say = (text: string) => {
   fireEvent.change(screen.getByLabelText('Message'), { target: { value: text } })
   fireEvent.click(screen.getByRole('button', { name: 'Send' }))
@@ -56,7 +58,6 @@ const say = (text: string) => {
 const sent = () => hub.call.mock.calls.filter(([method]) => method === 'Send').map(([, request]) => request)
 
 beforeEach(() => {
-  useAnswers.setState({ all: {} })
   resetChatStore()
   navigate('/chat')
   Element.prototype.scrollTo = vi.fn()
@@ -69,7 +70,7 @@ beforeEach(() => {
   )
   asked = mockFetch({
     'GET /api/chat/sessions': { status: 200, body: [] },
-    // As it is when it is asked for.
+    // Evaluated on each request.
     'GET /api/chat/sessions/s1': {
       status: 200,
       get body() {
@@ -86,21 +87,23 @@ afterEach(() => {
   vi.unstubAllGlobals()
 })
 
-it('an answer is seen as it comes, and is a line when it is over', async () => {
+it('streams an answer and shows it once when it is stored', async () => {
   show('s1')
   await waitFor(() => expect(screen.getByLabelText('Message')).toBeTruthy())
   lines = [line(1, 'user', 'how is it going?')]
   runId = 'r1'
   say('how is it going?')
   await waitFor(() => expect(screen.getByText('how is it going?')).toBeTruthy())
-  expect(sent()).toEqual([{ message: 'how is it going?', sessionId: 's1', provider: null, from: null }])
+  expect(sent()).toEqual([
+    { message: 'how is it going?', sessionId: 's1', provider: null, from: null, context: null },
+  ])
   tell(1, { $type: 'routed', provider: 'Claude', model: 'm', reasons: ['It is the first.'] })
   tell(2, { $type: 'token', text: 'All is ' })
   tell(3, { $type: 'token', text: 'well.' })
-  // Told once more after a connection was lost.
+  // A reconnect replays this event.
   tell(2, { $type: 'token', text: 'All is ' })
   await waitFor(() => expect(screen.getByText('All is well.')).toBeTruthy())
-  expect(screen.getByRole('button', { name: 'Stop' })).toBeTruthy()
+  expect(screen.getByRole('button', { name: 'Stop answer' })).toBeTruthy()
   tell(4, { $type: 'finished', reason: 'stop' })
   lines = [...lines, line(2, 'assistant', 'All is well.')]
   runId = null
@@ -109,14 +112,14 @@ it('an answer is seen as it comes, and is a line when it is over', async () => {
   expect(screen.getAllByText('All is well.')).toHaveLength(1)
 })
 
-it('a new conversation has its address once the first message was taken', async () => {
+it('opens the URL of a new conversation after the first message', async () => {
   show()
   await waitFor(() => expect(screen.queryByText('Connecting…')).toBeNull())
   say('how is it going?')
-  await waitFor(() => expect(useLocation.getState().path).toBe('/chat/s1'))
+  await waitFor(() => expect(usePathname.getState().path).toBe('/chat/s1'))
 })
 
-it('what was refused is told, and its words are not lost', async () => {
+it('shows a rejection and keeps the draft', async () => {
   hub.call.mockResolvedValue({
     sessionId: null,
     runId: null,
@@ -129,7 +132,7 @@ it('what was refused is told, and its words are not lost', async () => {
   expect((screen.getByLabelText('Message') as HTMLTextAreaElement).value).toBe('start plex')
 })
 
-it('an answer is taken up where it was left, and stopped', async () => {
+it('resumes an answer after a reconnect and stops it', async () => {
   lines = [line(1, 'user', 'tell me all')]
   runId = 'r1'
   show('s1')
@@ -137,11 +140,11 @@ it('an answer is taken up where it was left, and stopped', async () => {
   tell(7, { $type: 'token', text: 'So far' })
   hub.connected()
   await waitFor(() => expect(hub.call).toHaveBeenCalledWith('Attach', 'r1', 7))
-  fireEvent.click(screen.getByRole('button', { name: 'Stop' }))
+  fireEvent.click(screen.getByRole('button', { name: 'Stop answer' }))
   await waitFor(() => expect(hub.call).toHaveBeenCalledWith('Cancel', 'r1'))
 })
 
-it('after a lost connection only the conversation on the screen is read again', async () => {
+it('reloads only the open conversation after a reconnect', async () => {
   show('s1')
   await waitFor(() => expect(screen.getByLabelText('Message')).toBeTruthy())
   act(() => setConversationState('s2', { lines: [], error: null }))
@@ -151,7 +154,7 @@ it('after a lost connection only the conversation on the screen is read again', 
   await waitFor(() => expect(read().slice(before)).toEqual(['/api/chat/sessions/s1']))
 })
 
-it('a call that waits leads to its plan, a claim without a receipt is marked, an offer is taken by a yes', async () => {
+it('links to a pending plan, flags an unverified claim and confirms a proposal', async () => {
   const tool = {
     callId: 'c1',
     name: 'shutdown_vm',
@@ -178,16 +181,16 @@ it('a call that waits leads to its plan, a claim without a receipt is marked, an
   } as const
   lines = [line(1, 'user', 'shut down nas'), line(2, 'assistant', 'It waits.', { tools: [tool], details })]
   show('s1')
-  const link = await screen.findByRole('link', { name: 'Read the plan and decide' })
+  const link = await screen.findByRole('link', { name: 'View plan' })
   expect(link.getAttribute('href')).toBe('/approvals/p1')
-  expect(screen.getByText(/Nothing here shows that this was done/)).toBeTruthy()
-  expect(screen.getByText(/cut at its length limit/)).toBeTruthy()
-  expect(screen.getByText('4.2 s').title).toBe('Its first words came after 800 ms')
-  fireEvent.click(screen.getByRole('button', { name: 'Yes, do it' }))
+  expect(screen.getByText(/No tool call confirms this/)).toBeTruthy()
+  expect(screen.getByText(/cut off at the model’s output limit/)).toBeTruthy()
+  expect(screen.getByText('4.2 s').title).toBe('Time to first token: 800 ms')
+  fireEvent.click(screen.getByRole('button', { name: 'Run action' }))
   await waitFor(() => expect(sent().map(({ message }) => message)).toEqual(['yes']))
 })
 
-it('what was asked last is asked in other words, in its place', async () => {
+it('replaces the last message when it is edited', async () => {
   lines = [line(1, 'user', 'is nas up?'), line(2, 'assistant', 'Yes.')]
   show('s1')
   fireEvent.click(await screen.findByRole('button', { name: 'Edit' }))
@@ -195,7 +198,7 @@ it('what was asked last is asked in other words, in its place', async () => {
   await waitFor(() => expect(sent()).toEqual([expect.objectContaining({ message: 'is web up?', from: 1 })]))
 })
 
-it('what a model wrote is drawn, and nothing is fetched for it', async () => {
+it('renders Markdown without images, HTML or script links', async () => {
   lines = [
     line(
       1,
@@ -207,4 +210,33 @@ it('what a model wrote is drawn, and nothing is fetched for it', async () => {
   await waitFor(() => expect(document.querySelector('.chat-text strong')?.textContent).toBe('well'))
   expect(document.querySelector('.chat-text img')).toBeNull()
   expect(document.querySelector('.chat-text a')?.getAttribute('href') ?? '').not.toContain('javascript')
+})
+
+it('sends the page context from the drawer until it is removed, and stays on the page', async () => {
+  hub.call.mockImplementation(() => Promise.resolve({ sessionId: 's1', runId: 'r1', refusal: null }))
+  const drawer = (vmid: number) => (
+    <AssistantDrawer
+      context={{ cluster: 'lab', path: '', title: `guest ${vmid}`, vmid }}
+      onClose={() => {}}
+    />
+  )
+  const ask = async (count: number) => {
+    say('restart it')
+    await waitFor(() => expect(sent()).toHaveLength(count))
+    await waitFor(() => expect(screen.getByLabelText<HTMLTextAreaElement>('Message').value).toBe(''))
+    await screen.findByRole('button', { name: 'Send' })
+  }
+  const { rerender } = renderWithProviders(drawer(100), { path: '/c/lab/guest/100' })
+  expect(screen.getByText('guest 100')).toBeTruthy()
+  await ask(1)
+  fireEvent.click(screen.getByRole('button', { name: 'Remove context' }))
+  await ask(2)
+  rerender(drawer(101))
+  await ask(3)
+  expect(sent().map(({ sessionId, context }) => [sessionId, context])).toEqual([
+    [null, { cluster: 'lab', vmid: 100, node: null }],
+    ['s1', null],
+    ['s1', { cluster: 'lab', vmid: 101, node: null }],
+  ])
+  expect(usePathname.getState().path).toBe('/c/lab/guest/100')
 })

@@ -20,7 +20,12 @@ export default function ChatPage({ params }: PageProps) {
   const [historyOpen, setHistoryOpen] = useState(false)
   const actions = (
     <>
-      <button type="button" className="btn chat-history-toggle" aria-expanded={historyOpen} onClick={() => setHistoryOpen(!historyOpen)}>
+      <button
+        type="button"
+        className="btn chat-history-toggle"
+        aria-expanded={historyOpen}
+        onClick={() => setHistoryOpen(!historyOpen)}
+      >
         History
       </button>
       <Link className="btn" to="/chat" activeOptions={{ exact: true }}>
@@ -32,7 +37,13 @@ export default function ChatPage({ params }: PageProps) {
     <Page title="Assistant" className="chat-page" actions={actions}>
       <div className="chat-layout" data-history-open={historyOpen}>
         <ConversationList selectedId={id} onSelect={() => setHistoryOpen(false)} />
-        <Conversation key={id ?? 'new'} id={id} placement="page" context={null} onCreated={openNewConversation} />
+        <Conversation
+          key={id ?? 'new'}
+          id={id}
+          placement="page"
+          context={null}
+          onCreated={openNewConversation}
+        />
       </div>
     </Page>
   )

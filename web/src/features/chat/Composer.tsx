@@ -27,7 +27,17 @@ interface Props {
   readonly onCancelEdit: () => void
 }
 
-export function Composer({ text, editMode, sending, focusOnMount, voiceInput, onChange, onSend, onStop, onCancelEdit }: Props) {
+export function Composer({
+  text,
+  editMode,
+  sending,
+  focusOnMount,
+  voiceInput,
+  onChange,
+  onSend,
+  onStop,
+  onCancelEdit,
+}: Props) {
   const connected = useChatStore((state) => state.connected)
   const input = useRef<HTMLTextAreaElement>(null)
   const shouldFocus = focusOnMount || editMode !== null

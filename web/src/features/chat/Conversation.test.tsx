@@ -1,15 +1,15 @@
-import { act, cleanup, fireEvent, render, screen, waitFor } from '@testing-library/react'
+import { act, cleanup, fireEvent, screen, waitFor } from '@testing-library/react'
 import { afterEach, beforeEach, expect, it, vi } from 'vitest'
-import { type RecordedRequest, mockFetch } from '../../../tests/support/mockFetch.ts'
+import { mockFetch, type RecordedRequest } from '../../../tests/support/mockFetch.ts'
+import { renderWithProviders } from '../../../tests/support/render.tsx'
 import type { ChatDetails, ChatLine, ChatToolLine } from '../../contract/rest.gen.ts'
-import { sendChatMessage } from './live.ts'
-import { useAnswers } from '../../hooks/answers.ts'
-import { resetChatStore, setConversationState, useChatStore } from './store.ts'
-import { navigate, useLocation } from '../../lib/navigation.ts'
+import { navigate, usePathname } from '../../lib/navigation.ts'
 import ChatPage from './ChatPage.tsx'
+import { sendChatMessage } from './live.ts'
 import { Message } from './messages/Message.tsx'
+import { resetChatStore, setConversationState, useChatStore } from './store.ts'
 
-vi.mock('./live.ts', () => ({ read: vi.fn(), stop: vi.fn(), send: vi.fn() }))
+vi.mock('./live.ts', () => ({ loadConversation: vi.fn(), cancelChatRun: vi.fn(), sendChatMessage: vi.fn() }))
 
 const line = (number: number, role: string, text: string, more: Partial<ChatLine> = {}): ChatLine => ({
   number,
@@ -48,14 +48,17 @@ const snapshot: ChatToolLine = {
 const talk = (...lines: ChatLine[]) => act(() => setConversationState('s1', { lines, error: null }))
 const box = () => screen.getByLabelText<HTMLTextAreaElement>('Message')
 const write = (value: string) => fireEvent.change(box(), { target: { value } })
-const press = (name: string) => act(async () => void fireEvent.click(screen.getByRole('button', { name })))
+const press = async (name: string) => {
+  const button = await screen.findByRole('button', { name })
+  await act(async () => void fireEvent.click(button))
+}
 const sent = () => vi.mocked(sendChatMessage).mock.calls.map(([{ message, from }]) => [message, from])
 
 const searches = (asked: readonly RecordedRequest[]) => asked.filter(({ url }) => url.includes('search='))
 
-/** As the app draws it: anew at each address. */
+/** Remounts the page for each URL, as the router does. */
 function At() {
-  const path = useLocation((location) => location.path)
+  const path = usePathname((location) => location.path)
   const id = path.split('/')[2]
   return <ChatPage key={path} cluster="" params={id === undefined ? {} : { id }} />
 }
@@ -63,7 +66,6 @@ function At() {
 let asked: readonly RecordedRequest[] = []
 
 beforeEach(() => {
-  useAnswers.setState({ all: {} })
   resetChatStore()
   useChatStore.setState({ connected: true })
   Element.prototype.scrollTo = vi.fn()
@@ -86,17 +88,17 @@ afterEach(() => {
   vi.unstubAllGlobals()
 })
 
-it('what was asked last is no longer replaced once more was said, and its new words are kept', async () => {
+it('sends an edit as a new message once newer messages exist', async () => {
   navigate('/chat/s1')
-  render(<At />)
+  renderWithProviders(<At />)
   talk(line(1, 'user', 'is nas up?'), line(2, 'assistant', 'Yes.'))
   write('half a thought')
   await press('Edit')
   write('is web up?')
-  expect(screen.getByText(/takes the place/)).toBeTruthy()
+  expect(screen.getByText(/replaces your last/)).toBeTruthy()
   vi.mocked(sendChatMessage).mockRejectedValueOnce(new Error('More was said in this conversation meanwhile.'))
   await press('Send')
-  expect(screen.getByText(/More was said/)).toBeTruthy()
+  expect(await screen.findByText(/More was said/)).toBeTruthy()
   expect(box().value).toBe('is web up?')
   talk(
     line(1, 'user', 'is nas up?'),
@@ -113,9 +115,9 @@ it('what was asked last is no longer replaced once more was said, and its new wo
   expect(box().value).toBe('half a thought')
 })
 
-it('what was done is not done again by a button, and its words are sent anew', async () => {
+it('does not offer to repeat an action', async () => {
   navigate('/chat/s1')
-  render(<At />)
+  renderWithProviders(<At />)
   talk(line(1, 'user', 'snapshot db'), line(2, 'assistant', 'Done.', { tools: [snapshot] }))
   expect(screen.queryByRole('button', { name: 'Ask again' })).toBeNull()
   await press('Edit')
@@ -128,17 +130,17 @@ it('what was done is not done again by a button, and its words are sent anew', a
   expect(screen.getByRole('button', { name: 'Ask again' })).toBeTruthy()
 })
 
-it('an answer to an offer leaves what is being written alone, taken or refused', async () => {
+it('keeps the draft when a proposal is confirmed', async () => {
   navigate('/chat/s1')
-  render(<At />)
+  renderWithProviders(<At />)
   const proposals = [{ tool: 'start_vm', args: { guest: 'web' } }]
   const details = { ...nothing, proposals }
   talk(line(1, 'user', 'web feels lonely'), line(2, 'assistant', 'Shall I?', { details }))
   write('and what of')
   vi.mocked(sendChatMessage).mockRejectedValueOnce(new Error('It is being answered.'))
-  await press('Yes, do it')
+  await press('Run action')
   expect(box().value).toBe('and what of')
-  await press('Yes, do it')
+  await press('Run action')
   expect(box().value).toBe('and what of')
   expect(sent()).toEqual([
     ['yes', null],
@@ -146,36 +148,38 @@ it('an answer to an offer leaves what is being written alone, taken or refused',
   ])
 })
 
-it('the first message takes neither the focus nor other words away', async () => {
+it('keeps the focus and the draft after the first message', async () => {
   navigate('/chat')
-  render(<At />)
+  renderWithProviders(<At />)
   box().focus()
   write('hello')
   await press('Send')
-  await waitFor(() => expect(useLocation.getState().path).toBe('/chat/s1'))
+  await waitFor(() => expect(usePathname.getState().path).toBe('/chat/s1'))
   expect(box().value).toBe('')
   expect(document.activeElement).toBe(box())
   act(() => navigate('/chat'))
   expect(document.activeElement).not.toBe(box())
   write('half a thought')
   await press('Is everything all right?')
-  await waitFor(() => expect(useLocation.getState().path).toBe('/chat/s1'))
+  await waitFor(() => expect(usePathname.getState().path).toBe('/chat/s1'))
   expect(box().value).toBe('half a thought')
 })
 
-it('why no model answered is told beside the answer, and why one was chosen is not', async () => {
+it('shows provider errors but not routing reasons', async () => {
   const reasons = ['It is about the cluster.', 'Claude refused the key (HTTP 401).']
-  const props = { newest: true, onSay: () => {}, onAgain: null, onEdit: null }
+
   const given = line(2, 'assistant', 'It runs.', { provider: 'built-in', details: { ...nothing, reasons } })
-  const { container } = render(<Message line={given} {...props} />)
+  const { container } = renderWithProviders(<Message line={given} />)
   await waitFor(() =>
-    expect(container.querySelector('.chat-instead')?.textContent).toBe('Claude refused the key (HTTP 401).'),
+    expect(container.querySelector('.chat-provider-errors')?.textContent).toBe(
+      'Claude refused the key (HTTP 401).',
+    ),
   )
 })
 
-it('past conversations are searched once somebody has paused', async () => {
+it('debounces the conversation search', async () => {
   navigate('/chat')
-  render(<At />)
+  renderWithProviders(<At />)
   vi.useFakeTimers()
   const search = screen.getByRole('searchbox')
   for (const value of ['p', 'pl', 'ple', 'plex']) {

@@ -38,7 +38,9 @@ interface EditedMessage {
 export function Conversation({ id, placement, context, onCreated, children }: Props) {
   const storedLines = useChatStore((state) => (id === null ? null : state.conversations[id]?.lines))
   const reply = useChatStore((state) => (id === null ? undefined : state.streamingReplies[id]))
-  const carriedOver = useChatStore(({ newConversation }) => (newConversation?.id === id ? newConversation : null))
+  const carriedOver = useChatStore(({ newConversation }) =>
+    newConversation?.id === id ? newConversation : null,
+  )
   const [draft, setDraft] = useDraft(`chat ${placement}`, carriedOver?.draft ?? '')
   // An edit has its own text, so that the draft is kept.
   const [edited, setEdited] = useDraft<EditedMessage | null>(`chat ${placement} edit`, null)
@@ -51,10 +53,11 @@ export function Conversation({ id, placement, context, onCreated, children }: Pr
 
   useEffect(() => {
     useChatStore.setState({ enabled: true, newConversation: null })
-    if (id !== null) {
-      void loadConversation(id)
-      return markConversationOpen(id)
+    if (id === null) {
+      return
     }
+    void loadConversation(id)
+    return markConversationOpen(id)
   }, [id])
 
   const list = useRef<HTMLDivElement>(null)
@@ -70,7 +73,11 @@ export function Conversation({ id, placement, context, onCreated, children }: Pr
   const editMode: EditMode = edited?.number === replaceable?.number ? 'replace' : 'resend'
 
   /** Resolves to false if the message was not sent. */
-  const sendMessage = async (text: string, from: number | null = null, remainingDraft = draft): Promise<boolean> => {
+  const sendMessage = async (
+    text: string,
+    from: number | null = null,
+    remainingDraft = draft,
+  ): Promise<boolean> => {
     const message = text.trim()
     if (message === '' || isSending.current || answering) {
       return false
@@ -81,7 +88,9 @@ export function Conversation({ id, placement, context, onCreated, children }: Pr
     const inputFocused = document.activeElement?.closest('.composer') != null
     const provider = useChatStore.getState().selectedProvider || null
     // The mutation holds the error for display.
-    const sessionId = await send.mutateAsync({ message, sessionId: id, provider, from, context }).catch(() => null)
+    const sessionId = await send
+      .mutateAsync({ message, sessionId: id, provider, from, context })
+      .catch(() => null)
     isSending.current = false
     if (sessionId === null) {
       return false
@@ -111,8 +120,12 @@ export function Conversation({ id, placement, context, onCreated, children }: Pr
         key={line.number}
         line={line}
         onReply={isLatest ? (text) => void sendMessage(text) : undefined}
-        onRegenerate={isLatest && replaceable ? () => void sendMessage(replaceable.text, replaceable.number) : undefined}
-        onEdit={!answering && line === last ? () => setEdited({ number: line.number, text: line.text }) : undefined}
+        onRegenerate={
+          isLatest && replaceable ? () => void sendMessage(replaceable.text, replaceable.number) : undefined
+        }
+        onEdit={
+          !answering && line === last ? () => setEdited({ number: line.number, text: line.text }) : undefined
+        }
       />
     )
   }
@@ -131,7 +144,11 @@ export function Conversation({ id, placement, context, onCreated, children }: Pr
           followsEnd.current = scrollHeight - scrollTop - clientHeight < AUTO_SCROLL_DISTANCE_PX
         }}
       >
-        {id === null ? <Welcome context={context} onSelect={(text) => void sendMessage(text)} /> : <LoadStatus id={id} />}
+        {id === null ? (
+          <Welcome context={context} onSelect={(text) => void sendMessage(text)} />
+        ) : (
+          <LoadStatus id={id} />
+        )}
         {lines.map(renderLine)}
         {reply && <Message line={toChatLine(reply)} progress={reply.progress} streaming={answering} />}
       </div>
@@ -158,7 +175,10 @@ function LoadStatus({ id }: { readonly id: string }) {
   const conversation = useChatStore((state) => state.conversations[id])
   if (conversation?.error) {
     return (
-      <Notice title={conversation.lines ? 'Cannot refresh this conversation' : 'Cannot load this conversation'} tone="bad">
+      <Notice
+        title={conversation.lines ? 'Cannot refresh this conversation' : 'Cannot load this conversation'}
+        tone="bad"
+      >
         <p>{conversation.error.message}</p>
         <button type="button" className="btn btn-small" onClick={() => void loadConversation(id)}>
           Retry
@@ -169,9 +189,15 @@ function LoadStatus({ id }: { readonly id: string }) {
   return conversation?.lines ? null : <Loading subject="this conversation" lines={4} />
 }
 
-const Welcome = ({ context, onSelect }: Pick<Props, 'context'> & { readonly onSelect: (text: string) => void }) => (
+const Welcome = ({
+  context,
+  onSelect,
+}: Pick<Props, 'context'> & { readonly onSelect: (text: string) => void }) => (
   <div className="chat-welcome">
-    <p>Ask about a node, guest, storage, backup or task, or request an action. Risky actions ask for confirmation.</p>
+    <p>
+      Ask about a node, guest, storage, backup or task, or request an action. Risky actions ask for
+      confirmation.
+    </p>
     <ul>
       {getExamplePrompts(context).map((prompt) => (
         <li key={prompt}>

@@ -29,7 +29,8 @@ export function ConversationList({ selectedId, onSelect }: Props) {
   const search = useDebouncedValue(searchText.trim())
   const query = useConversations(search)
   const download = useMutation({
-    mutationFn: async ({ id, title }: ChatSession) => saveTextFile(`${title}.md`, await exportConversation(id), 'text/markdown'),
+    mutationFn: async ({ id, title }: ChatSession) =>
+      saveTextFile(`${title}.md`, await exportConversation(id), 'text/markdown'),
   })
   const remove = useMutation({
     mutationFn: deleteConversation,
@@ -45,7 +46,12 @@ export function ConversationList({ selectedId, onSelect }: Props) {
   })
   const renderItem = (conversation: ChatSession) => (
     <li key={conversation.id}>
-      <Link className="cut" to={buildPath('chat', conversation.id)} title={conversation.title} onClick={onSelect}>
+      <Link
+        className="cut"
+        to={buildPath('chat', conversation.id)}
+        title={conversation.title}
+        onClick={onSelect}
+      >
         {conversation.title}
       </Link>
       <Menu
@@ -73,14 +79,22 @@ export function ConversationList({ selectedId, onSelect }: Props) {
       />
       <ErrorMessage error={remove.error ?? download.error} />
       <QueryBoundary subject="conversations" query={query}>
-        {(items) => (items.length === 0 ? <p className="dim">{emptyText}</p> : <ul>{items.map(renderItem)}</ul>)}
+        {(items) =>
+          items.length === 0 ? <p className="dim">{emptyText}</p> : <ul>{items.map(renderItem)}</ul>
+        }
       </QueryBoundary>
       {renaming && <RenameDialog conversation={renaming} onClose={() => setRenaming(null)} />}
     </nav>
   )
 }
 
-function RenameDialog({ conversation, onClose }: { readonly conversation: ChatSession; readonly onClose: () => void }) {
+function RenameDialog({
+  conversation,
+  onClose,
+}: {
+  readonly conversation: ChatSession
+  readonly onClose: () => void
+}) {
   const client = useQueryClient()
   const [title, setTitle] = useState(conversation.title)
   const rename = useMutation({
@@ -89,8 +103,21 @@ function RenameDialog({ conversation, onClose }: { readonly conversation: ChatSe
   })
   return (
     <TitledDialog title="Rename conversation" onClose={onClose}>
-      <Form submitLabel="Save" busyLabel="Saving…" busy={rename.isPending} error={rename.error} onSubmit={() => rename.mutate()} onCancel={onClose}>
-        <Field label="Title" required maxLength={200} value={title} onChange={(event) => setTitle(event.target.value)} />
+      <Form
+        submitLabel="Save"
+        busyLabel="Saving…"
+        busy={rename.isPending}
+        error={rename.error}
+        onSubmit={() => rename.mutate()}
+        onCancel={onClose}
+      >
+        <Field
+          label="Title"
+          required
+          maxLength={200}
+          value={title}
+          onChange={(event) => setTitle(event.target.value)}
+        />
       </Form>
     </TitledDialog>
   )

@@ -1,6 +1,6 @@
 import type { ChatConversation, ChatProvider, ChatSession } from '../../contract/rest.gen.ts'
+import { request, requestText, requestVoid } from '../../lib/request.ts'
 import { buildPath } from '../../lib/urlPath.ts'
-import { requestVoid, request, requestText } from '../../lib/request.ts'
 
 const conversationUrl = (id: string) => buildPath('api', 'chat', 'sessions', id)
 
@@ -9,7 +9,8 @@ export const getConversations = (search: string): Promise<readonly ChatSession[]
 
 export const getConversation = (id: string): Promise<ChatConversation> => request(conversationUrl(id))
 
-export const deleteConversation = (id: string): Promise<void> => requestVoid(conversationUrl(id), { method: 'DELETE' })
+export const deleteConversation = (id: string): Promise<void> =>
+  requestVoid(conversationUrl(id), { method: 'DELETE' })
 
 export const renameConversation = (id: string, title: string): Promise<void> =>
   requestVoid(conversationUrl(id), { method: 'PATCH', body: { title } })

@@ -1,19 +1,19 @@
 import { expect, it, vi } from 'vitest'
-import { getConversation } from './api.ts'
 import type { ChatConversation } from '../../contract/rest.gen.ts'
-import { useChatStore } from './store.ts'
+import { getConversation } from './api.ts'
 import { loadConversation } from './live.ts'
+import { useChatStore } from './store.ts'
 
 vi.mock('./api.ts')
 
-it('an answer that is over is not brought back by an older look at its conversation', async () => {
-  const waiting: ((seen: ChatConversation) => void)[] = []
-  vi.mocked(getConversation).mockImplementation(() => new Promise((resolve) => waiting.push(resolve)))
+it('ignores a late response that would restore a finished run', async () => {
+  const resolvers: ((conversation: ChatConversation) => void)[] = []
+  vi.mocked(getConversation).mockImplementation(() => new Promise((resolve) => resolvers.push(resolve)))
   const [older, newer] = [loadConversation('s1'), loadConversation('s1')]
-  waiting[1]?.({ id: 's1', lines: [], runId: null })
+  resolvers[1]?.({ id: 's1', lines: [], runId: null })
   await newer
-  waiting[0]?.({ id: 's1', lines: [], runId: 'r1' })
+  resolvers[0]?.({ id: 's1', lines: [], runId: 'r1' })
   await older
-  expect(useChatStore.getState().conversations).toEqual({ s1: { lines: [], refusal: null } })
+  expect(useChatStore.getState().conversations).toEqual({ s1: { lines: [], error: null } })
   expect(useChatStore.getState().streamingReplies).toEqual({})
 })

@@ -4,9 +4,16 @@ import { type ConnectionCallbacks, createHubClient, type HubClient } from '../..
 import { getSessionEpoch } from '../../lib/sessionEpoch.ts'
 import { waitForState } from '../../lib/waitForState.ts'
 import { getConversation } from './api.ts'
-import { applyRunEvent, createStreamingReply, setConversationState, setStreamingReply, useChatStore } from './store.ts'
+import {
+  applyRunEvent,
+  createStreamingReply,
+  setConversationState,
+  setStreamingReply,
+  useChatStore,
+} from './store.ts'
 
-const NOT_CONNECTED_MESSAGE = 'The message was not sent because the server is unreachable. Try again once it reconnects.'
+const NOT_CONNECTED_MESSAGE =
+  'The message was not sent because the server is unreachable. Try again once it reconnects.'
 const CONNECT_TIMEOUT_MS = 10_000
 
 let hub: HubClient<ChatHub, ChatClient> | null = null
@@ -14,7 +21,10 @@ let hub: HubClient<ChatHub, ChatClient> | null = null
 const latestLoads = new Map<string, number>()
 
 /** Connects to the chat hub once the assistant is first opened. */
-export async function subscribeToChat(signal: AbortSignal, beforeConnect: ConnectionCallbacks['beforeConnect']): Promise<void> {
+export async function subscribeToChat(
+  signal: AbortSignal,
+  beforeConnect: ConnectionCallbacks['beforeConnect'],
+): Promise<void> {
   if (!(await waitForState(useChatStore, (state) => state.enabled, signal))) {
     return
   }
@@ -74,7 +84,8 @@ async function waitForHub(): Promise<HubClient<ChatHub, ChatClient>> {
   return hub
 }
 
-const attachToRun = (runId: string, cursor: number): void => void hub?.invoke('Attach', runId, cursor).catch(() => {})
+const attachToRun = (runId: string, cursor: number): void =>
+  void hub?.invoke('Attach', runId, cursor).catch(() => {})
 
 function followRun(runId: string, sessionId: string): void {
   if (useChatStore.getState().streamingReplies[sessionId]?.runId !== runId) {

@@ -24,5 +24,10 @@ export function getExamplePrompts(context: ChatContext | null): readonly string[
   if (context?.node != null) {
     return ['How is it doing?', 'Why is it slow?', 'What is running on it?']
   }
-  return ['Is everything all right?', 'What uses the most memory?', 'Which guests have no backup?', 'What happened last night?']
+  return [
+    'Is everything all right?',
+    'What uses the most memory?',
+    'Which guests have no backup?',
+    'What happened last night?',
+  ]
 }

@@ -100,14 +100,23 @@ export function setStreamingReply(session: string, reply: StreamingReply | null)
   }))
 }
 
-const updateTool = (reply: StreamingReply, callId: string, changes: Partial<ChatToolLine>): StreamingReply => ({
+const updateTool = (
+  reply: StreamingReply,
+  callId: string,
+  changes: Partial<ChatToolLine>,
+): StreamingReply => ({
   ...reply,
   tools: reply.tools.map((tool) => (tool.callId === callId ? { ...tool, ...changes } : tool)),
 })
 
 const endParagraph = (text: string) => (text === '' || text.endsWith('\n') ? text : `${text}\n\n`)
 
-type EventReducers = { [K in TurnEvent['$type']]: (reply: StreamingReply, event: Extract<TurnEvent, { $type: K }>) => StreamingReply }
+type EventReducers = {
+  [K in TurnEvent['$type']]: (
+    reply: StreamingReply,
+    event: Extract<TurnEvent, { $type: K }>,
+  ) => StreamingReply
+}
 
 const reducers: EventReducers = {
   begun: (reply) => reply,
@@ -158,7 +167,9 @@ const reducers: EventReducers = {
 
 /** Applies an event to its streaming reply. Events that a reconnect replays are skipped. */
 export function applyRunEvent({ runId, cursor, happened: event }: RunEvent): void {
-  const reply = Object.values(useChatStore.getState().streamingReplies).find((candidate) => candidate.runId === runId)
+  const reply = Object.values(useChatStore.getState().streamingReplies).find(
+    (candidate) => candidate.runId === runId,
+  )
   if (!reply || cursor <= reply.cursor) {
     return
   }

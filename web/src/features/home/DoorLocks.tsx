@@ -1,10 +1,10 @@
 import { Panel } from '../../components/Panel.tsx'
+import { StatusIcon } from '../../components/StatusIcon.tsx'
 import type { LockView } from '../../contract/rest.gen.ts'
 import { formatTimestamp } from '../../lib/format.ts'
 import { ActionButtons } from '../actions/ActionButtons.tsx'
 import type { ResourceAction } from '../actions/store.ts'
 import { lockStateDisplay } from './stateDisplay.ts'
-import { StatusIcon } from '../../components/StatusIcon.tsx'
 
 interface Props {
   readonly locks: readonly LockView[]

@@ -1,26 +1,35 @@
-import { Panel } from '../../components/Panel.tsx'
-import type { HomeEntityView, HomeView } from '../../contract/rest.gen.ts'
-import { useHome } from './useHome.ts'
-import { formatTimestamp } from '../../lib/format.ts'
 import { Link } from '@tanstack/react-router'
+import { Notice } from '../../components/Notice.tsx'
 import { Page } from '../../components/Page.tsx'
+import { Panel } from '../../components/Panel.tsx'
+import { QueryBoundary } from '../../components/QueryBoundary.tsx'
+import type { HomeEntityView, HomeView } from '../../contract/rest.gen.ts'
+import { formatTimestamp } from '../../lib/format.ts'
 import { ActionButtons } from '../actions/ActionButtons.tsx'
 import type { ResourceAction } from '../actions/store.ts'
-import { getStaleReason } from './stateDisplay.ts'
 import { useHasRole } from '../auth/store.ts'
-import { Notice } from '../../components/Notice.tsx'
-import { QueryBoundary } from '../../components/QueryBoundary.tsx'
 import { DoorLocks } from './DoorLocks.tsx'
 import { PresenceList } from './PresenceList.tsx'
+import { getStaleReason } from './stateDisplay.ts'
 import { Thermostats } from './Thermostats.tsx'
+import { useHome } from './useHome.ts'
 import './home-page.css'
 
 export default function HomePage() {
-  
   const query = useHome()
   const isAdmin = useHasRole('admin')
   return (
-    <Page title="Home" description={query.data?.link.name} actions={isAdmin && <Link className="btn" to="/settings/home">Edit settings</Link>}>
+    <Page
+      title="Home"
+      description={query.data?.link.name}
+      actions={
+        isAdmin && (
+          <Link className="btn" to="/settings/home">
+            Edit settings
+          </Link>
+        )
+      }
+    >
       <QueryBoundary subject="the smart home" query={query}>
         {(home) => <HomePanels home={home} />}
       </QueryBoundary>

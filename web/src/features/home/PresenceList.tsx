@@ -1,12 +1,12 @@
 import { useQuery } from '@tanstack/react-query'
 import { Panel } from '../../components/Panel.tsx'
-import { getPresenceHistory } from './api.ts'
+import { QueryBoundary } from '../../components/QueryBoundary.tsx'
+import { StatusIcon } from '../../components/StatusIcon.tsx'
 import type { PersonView } from '../../contract/rest.gen.ts'
 import { formatTimestamp } from '../../lib/format.ts'
-import { presenceDisplay } from './stateDisplay.ts'
 import { useOnEvent } from '../activity/events/useOnEvent.ts'
-import { StatusIcon } from '../../components/StatusIcon.tsx'
-import { QueryBoundary } from '../../components/QueryBoundary.tsx'
+import { getPresenceHistory } from './api.ts'
+import { presenceDisplay } from './stateDisplay.ts'
 
 interface Props {
   readonly people: readonly PersonView[]

@@ -1,10 +1,10 @@
-import { Panel } from '../../components/Panel.tsx'
 import { useState } from 'react'
+import { Field } from '../../components/Field.tsx'
+import { Panel } from '../../components/Panel.tsx'
 import type { ThermostatView } from '../../contract/rest.gen.ts'
 import { ActionButtons } from '../actions/ActionButtons.tsx'
-import { formatTemperature } from './stateDisplay.ts'
 import { useHasRole } from '../auth/store.ts'
-import { Field } from '../../components/Field.tsx'
+import { formatTemperature } from './stateDisplay.ts'
 
 interface Props {
   readonly thermostats: readonly ThermostatView[]
@@ -34,7 +34,8 @@ function Thermostat({ thermostat, unit, live }: { thermostat: ThermostatView; un
   const canOperate = useHasRole('operator')
   const [input, setInput] = useState<string | null>(null)
   const temperature = Number(input ?? target ?? '')
-  const isValidChange = input !== null && input !== '' && temperature >= min && temperature <= max && temperature !== target
+  const isValidChange =
+    input !== null && input !== '' && temperature >= min && temperature <= max && temperature !== target
   const createAction = (label: string, args: Readonly<Record<string, unknown>>) => ({
     label,
     title: `${name}: ${label}`,
@@ -46,7 +47,8 @@ function Thermostat({ thermostat, unit, live }: { thermostat: ThermostatView; un
     <li>
       <span className="home-name">{name}</span>
       <span>
-        <b className="home-warmth">{formatTemperature(current, unit)}</b> <span className="dim">{describeActivity(thermostat, unit)}</span>
+        <b className="home-warmth">{formatTemperature(current, unit)}</b>{' '}
+        <span className="dim">{describeActivity(thermostat, unit)}</span>
       </span>
       {live && canOperate && (
         <div className="home-heat">
@@ -64,9 +66,13 @@ function Thermostat({ thermostat, unit, live }: { thermostat: ThermostatView; un
           <ActionButtons
             label={`Actions for ${name}`}
             actions={[
-              ...(isValidChange ? [createAction(`Set to ${formatTemperature(temperature, unit)}`, { temperature })] : []),
+              ...(isValidChange
+                ? [createAction(`Set to ${formatTemperature(temperature, unit)}`, { temperature })]
+                : []),
               ...(mode !== 'off' && modes.includes('off') ? [createAction('Turn off', { mode: 'off' })] : []),
-              ...(mode === 'off' && modes.includes('heat') ? [createAction('Turn on', { mode: 'heat' })] : []),
+              ...(mode === 'off' && modes.includes('heat')
+                ? [createAction('Turn on', { mode: 'heat' })]
+                : []),
             ]}
           />
         </div>

@@ -1,4 +1,10 @@
-import type { EntityPage, HomeSettings, HomeSetupView, HomeView, PresenceRow } from '../../contract/rest.gen.ts'
+import type {
+  EntityPage,
+  HomeSettings,
+  HomeSetupView,
+  HomeView,
+  PresenceRow,
+} from '../../contract/rest.gen.ts'
 import { request } from '../../lib/request.ts'
 
 /** Testing the connection can take a while. */

@@ -28,7 +28,8 @@ const unknownPresence: StateDisplay = { shape: 'question', tone: 'off', text: 'U
 
 export const lockStateDisplay = (state: LockState): StateDisplay => locks[state]
 
-export const presenceDisplay = ({ state }: PersonView): StateDisplay => (state === null ? unknownPresence : people[state])
+export const presenceDisplay = ({ state }: PersonView): StateDisplay =>
+  state === null ? unknownPresence : people[state]
 
 /** The reason why the data may be out of date, or null while Home Assistant is connected. */
 export const getStaleReason = ({ state, why }: HomeLinkView): string | null =>

@@ -1,7 +1,7 @@
-import { cleanup, render, screen, within } from '@testing-library/react'
-import { afterEach, beforeEach, expect, it, vi } from 'vitest'
+import { cleanup, screen, within } from '@testing-library/react'
+import { afterEach, expect, it, vi } from 'vitest'
 import { mockFetch, problemResponse } from '../../../tests/support/mockFetch.ts'
-import { forgetAnswers } from '../../hooks/answers.ts'
+import { renderWithProviders } from '../../../tests/support/render.tsx'
 import Spend from './SpendingPage.tsx'
 
 const today = new Date().toISOString().slice(0, 10)
@@ -26,15 +26,14 @@ const view = (...lines: unknown[]) => ({
   priced: true,
   lines,
 })
-const show = () => render(<Spend />)
+const show = () => renderWithProviders(<Spend />)
 
-beforeEach(() => forgetAnswers())
 afterEach(() => {
   cleanup()
   vi.unstubAllGlobals()
 })
 
-it('what was spent stands by day, by model and by conversation, those of others as one', async () => {
+it('shows spending by day, model and conversation', async () => {
   mockFetch({
     'GET /api/spend': {
       status: 200,
@@ -45,19 +44,24 @@ it('what was spent stands by day, by model and by conversation, those of others 
   show()
   const link = await screen.findByRole('link', { name: 'Why is plex slow?' })
   expect(link.getAttribute('href')).toBe('/chat/mine')
-  expect(within(screen.getByRole('figure', { name: 'Per day' })).getAllByRole('listitem')).toHaveLength(30)
+  expect(within(screen.getByRole('figure', { name: 'Cost per day' })).getAllByRole('listitem')).toHaveLength(
+    30,
+  )
   const rows = screen.getAllByRole('row').map((row) => row.textContent)
   expect(rows).toContain('Claude sonnet440040$2.10')
-  expect(rows).toContain('Of other people, or deleted220020$0.60')
-  expect(screen.getByText(/only what costs nothing answers/)).toBeTruthy()
+  expect(rows).toContain('Other users and deleted conversations220020$0.60')
+  expect(screen.getByText(/Only free models answer/)).toBeTruthy()
 })
 
-it('nothing spent and not known are told apart', async () => {
+it('distinguishes an error from no spending', async () => {
   mockFetch({
-    'GET /api/spend': [problemResponse(503, 'X', 'The database is out of reach.'), { status: 200, body: view() }],
+    'GET /api/spend': [
+      problemResponse(503, 'X', 'The database is out of reach.'),
+      { status: 200, body: view() },
+    ],
   })
   show()
   expect(await screen.findByText('The database is out of reach.')).toBeTruthy()
-  screen.getByRole('button', { name: 'Try again' }).click()
-  expect(await screen.findByText('Nothing was spent')).toBeTruthy()
+  screen.getByRole('button', { name: 'Retry' }).click()
+  expect(await screen.findByText('No spending')).toBeTruthy()
 })

@@ -37,7 +37,10 @@ const countColumn = (id: 'calls' | 'input' | 'output', header: string): Column<S
   descFirst: true,
 })
 
-const createColumns = (header: string, cell: (row: SpendingTotal) => ReactNode): readonly Column<SpendingTotal>[] => [
+const createColumns = (
+  header: string,
+  cell: (row: SpendingTotal) => ReactNode,
+): readonly Column<SpendingTotal>[] => [
   { id: 'name', header, cell, rowHeader: true, wrap: true },
   { ...countColumn('calls', 'Calls'), width: 70 },
   { ...countColumn('input', 'Input tokens'), hideBelow: 'sm' },
@@ -83,11 +86,16 @@ export default function SpendingPage() {
 
 function SpendingReport({ spend }: { readonly spend: SpendView }) {
   const conversations = useConversations('')
-  const byModel = useMemo(() => sumBy(spend.lines, ({ provider, model }) => `${provider}\n${model}`), [spend.lines])
+  const byModel = useMemo(
+    () => sumBy(spend.lines, ({ provider, model }) => `${provider}\n${model}`),
+    [spend.lines],
+  )
   if (spend.lines.length === 0) {
     return (
       <EmptyState title="No spending">
-        {spend.priced ? `No model was used in the last ${HISTORY_DAYS} days.` : 'No paid model is configured. The built-in assistant is free.'}
+        {spend.priced
+          ? `No model was used in the last ${HISTORY_DAYS} days.`
+          : 'No paid model is configured. The built-in assistant is free.'}
       </EmptyState>
     )
   }
@@ -99,7 +107,11 @@ function SpendingReport({ spend }: { readonly spend: SpendView }) {
         <CapPanel title="This month" spent={spend.thisMonth} cap={spend.monthlyCap} />
         <Panel title="Remaining">
           <p className={capReached ? 'figure text-bad' : 'figure'}>{formatUsd(spend.left)}</p>
-          <p className="dim">{capReached ? 'Cap reached. Only free models answer until it resets.' : 'Caps reset at midnight UTC.'}</p>
+          <p className="dim">
+            {capReached
+              ? 'Cap reached. Only free models answer until it resets.'
+              : 'Caps reset at midnight UTC.'}
+          </p>
         </Panel>
       </div>
       <Panel title={`Last ${HISTORY_DAYS} days`}>
@@ -117,7 +129,15 @@ function SpendingReport({ spend }: { readonly spend: SpendView }) {
   )
 }
 
-const CapPanel = ({ title, spent, cap }: { readonly title: string; readonly spent: number; readonly cap: number }) => (
+const CapPanel = ({
+  title,
+  spent,
+  cap,
+}: {
+  readonly title: string
+  readonly spent: number
+  readonly cap: number
+}) => (
   <Panel title={title}>
     <p className="figure">{formatUsd(spent)}</p>
     <UsageBar

@@ -1,10 +1,10 @@
-import { getSpending } from '../settings/models/api.ts'
 import { queryClient } from '../../lib/queryClient.ts'
-import { sleep } from '../../lib/sleep.ts'
-import { useChatStore } from '../chat/store.ts'
 import { getSessionEpoch } from '../../lib/sessionEpoch.ts'
+import { sleep } from '../../lib/sleep.ts'
 import { useEventStore } from '../activity/events/store.ts'
 import { hasRole, useSessionStore } from '../auth/store.ts'
+import { useChatStore } from '../chat/store.ts'
+import { getSpending } from '../settings/models/api.ts'
 import { useSpendStore } from './store.ts'
 
 /** Other users and API clients also spend, and no event reports that. */
@@ -35,7 +35,10 @@ export async function subscribeToSpending(signal: AbortSignal): Promise<void> {
     }
   })
   const unsubscribeFromEvents = useEventStore.subscribe(({ latestEvents }, previous) => {
-    if (latestEvents !== previous.latestEvents && latestEvents.some(({ type }) => /^(model|spend)\./.test(type))) {
+    if (
+      latestEvents !== previous.latestEvents &&
+      latestEvents.some(({ type }) => /^(model|spend)\./.test(type))
+    ) {
       void refreshSpending()
     }
   })

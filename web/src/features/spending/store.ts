@@ -1,8 +1,10 @@
-import { createStore } from '../../lib/createStore.ts'
 import type { SpendView } from '../../contract/rest.gen.ts'
+import { createStore } from '../../lib/createStore.ts'
 
 /** Null until it is loaded, and for users who may not see it. */
-export const useSpendStore = createStore<{ readonly spend: SpendView | null }>('spending', () => ({ spend: null }))
+export const useSpendStore = createStore<{ readonly spend: SpendView | null }>('spending', () => ({
+  spend: null,
+}))
 
 export type SpendLevel = 'normal' | 'near' | 'over'
 
@@ -18,5 +20,7 @@ export function getSpendLevel({
   if (today >= dailyCap || thisMonth >= monthlyCap) {
     return 'over'
   }
-  return today >= dailyCap * NEAR_CAP_FRACTION || thisMonth >= monthlyCap * NEAR_CAP_FRACTION ? 'near' : 'normal'
+  return today >= dailyCap * NEAR_CAP_FRACTION || thisMonth >= monthlyCap * NEAR_CAP_FRACTION
+    ? 'near'
+    : 'normal'
 }

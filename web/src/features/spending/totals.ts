@@ -11,7 +11,10 @@ export interface SpendingTotal {
 }
 
 /** Groups lines by key and sums them, most expensive first. */
-export function sumBy(lines: readonly SpendLine[], getKey: (line: SpendLine) => string): readonly SpendingTotal[] {
+export function sumBy(
+  lines: readonly SpendLine[],
+  getKey: (line: SpendLine) => string,
+): readonly SpendingTotal[] {
   const totals = new Map<string, SpendingTotal>()
   for (const line of lines) {
     const key = getKey(line)

@@ -1,12 +1,17 @@
 import { act, cleanup, fireEvent, render, screen } from '@testing-library/react'
 import { afterEach, beforeEach, expect, it, vi } from 'vitest'
-import { stopSpeaking, startListening, readAloud, stopListening } from './live.ts'
 import { useConnectionStore } from '../../lib/connectionStore.ts'
-import { useLocation } from '../../lib/navigation.ts'
+import { usePathname } from '../../lib/navigation.ts'
+import { readAloud, startListening, stopListening, stopSpeaking } from './live.ts'
 import { resetVoice, useVoiceStore } from './store.ts'
-import { VoiceTranscript, ReadAloudButton, PushToTalkButton } from './VoiceControls.tsx'
+import { PushToTalkButton, ReadAloudButton, VoiceTranscript } from './VoiceControls.tsx'
 
-vi.mock('./live.ts', () => ({ listen: vi.fn(), release: vi.fn(), read: vi.fn(), hush: vi.fn() }))
+vi.mock('./live.ts', () => ({
+  startListening: vi.fn(),
+  stopListening: vi.fn(),
+  readAloud: vi.fn(),
+  stopSpeaking: vi.fn(),
+}))
 
 beforeEach(() => {
   vi.clearAllMocks()
@@ -14,7 +19,7 @@ beforeEach(() => {
 })
 afterEach(cleanup)
 
-it('listens while the space bar is held, but not when somebody types', () => {
+it('records while the space bar is held, except in a text field', () => {
   render(
     <>
       <textarea />
@@ -31,16 +36,16 @@ it('listens while the space bar is held, but not when somebody types', () => {
   expect(stopListening).toHaveBeenCalledTimes(1)
 })
 
-it('opens the conversation that was spoken in, once', () => {
+it('opens the conversation of a spoken request once', () => {
   render(<PushToTalkButton />)
   useVoiceStore.setState({ session: 'abc' })
   return vi.waitFor(() => {
-    expect(useLocation.getState().path).toBe('/chat/abc')
+    expect(usePathname.getState().path).toBe('/chat/abc')
     expect(useVoiceStore.getState().session).toBeNull()
   })
 })
 
-it('shows the words that approve, and why nothing was understood', () => {
+it('shows the approval phrase and errors', () => {
   resetVoice({ approvalPhrase: 'amber falcon' })
   const { rerender } = render(<VoiceTranscript />)
   expect(screen.getByRole('status').textContent).toContain('amber falcon')
@@ -49,18 +54,18 @@ it('shows the words that approve, and why nothing was understood', () => {
   expect(screen.getByRole('status').textContent).toBe('Nothing was said.')
 })
 
-it('whoever holds the button while the server is out of reach is told that nobody listens', () => {
+it('does not claim to listen while the server is unreachable', () => {
   useVoiceStore.setState({ connected: false })
   useConnectionStore.setState({ status: 'reconnecting' })
   resetVoice({ state: 'listening' })
   render(<VoiceTranscript />)
-  expect(screen.getByRole('status').textContent).toContain('The server is out of reach')
+  expect(screen.getByRole('status').textContent).toContain('the server is unreachable')
   act(() => useVoiceStore.setState({ connected: true, microphoneMode: 'push' }))
   expect(screen.getByRole('status').textContent).toContain('Listening')
 })
 
-it('an answer is read aloud, and that is ended by the same button', () => {
-  render(<ReadAloudButton text="All is **well**." as="now" />)
+it('starts and stops reading with the same button', () => {
+  render(<ReadAloudButton text="All is **well**." id="now" />)
   fireEvent.click(screen.getByRole('button', { name: 'Read aloud' }))
   expect(readAloud).toHaveBeenCalledWith('All is **well**.', 'now')
   act(() => useVoiceStore.setState({ reading: 'now' }))

@@ -21,7 +21,9 @@ const stateLabels: Record<VoiceState, string> = {
 /** The space bar keeps its usual function in these elements. */
 const usesSpaceBar = (target: EventTarget | null) =>
   target instanceof Element &&
-  target.closest('input, textarea, select, summary, a, button:not(.voice-push-to-talk), [role=menu], [contenteditable]') !== null
+  target.closest(
+    'input, textarea, select, summary, a, button:not(.voice-push-to-talk), [role=menu], [contenteditable]',
+  ) !== null
 
 /** Records while the button or the space bar is held. */
 export function PushToTalkButton() {
@@ -88,7 +90,11 @@ export function WakeWordButton() {
 export function ReadAloudButton({ text, id }: { readonly text: string; readonly id: string }) {
   const isReading = useVoiceStore((state) => state.reading === id)
   return (
-    <button type="button" className="btn btn-bare btn-small" onClick={() => (isReading ? stopSpeaking() : void readAloud(text, id))}>
+    <button
+      type="button"
+      className="btn btn-bare btn-small"
+      onClick={() => (isReading ? stopSpeaking() : void readAloud(text, id))}
+    >
       {isReading ? 'Stop reading' : 'Read aloud'}
     </button>
   )
@@ -104,7 +110,9 @@ function getStatusLabel(voice: VoiceStoreState, serverReachable: boolean, wakeWo
     return stateLabels.speaking
   }
   if (expectsSpeech && voice.microphoneMode === null) {
-    return navigator.userActivation?.hasBeenActive === false ? 'Click anywhere to turn on the microphone' : 'Turning on the microphone'
+    return navigator.userActivation?.hasBeenActive === false
+      ? 'Click anywhere to turn on the microphone'
+      : 'Turning on the microphone'
   }
   return voice.microphoneMode === 'wake' && expectsSpeech ? 'Say “hey Jarvis”' : stateLabels[voice.state]
 }
@@ -129,7 +137,9 @@ export function VoiceTranscript({ voiceInput = true }: { readonly voiceInput?: b
     )
   return (
     <div className="voice-transcript">
-      {microphoneMode && <i style={{ backgroundSize: `${Math.round(100 * Math.sqrt(level))}% 100%` }} aria-hidden="true" />}
+      {microphoneMode && (
+        <i style={{ backgroundSize: `${Math.round(100 * Math.sqrt(level))}% 100%` }} aria-hidden="true" />
+      )}
       <p role="status">{error ?? status}</p>
       {playing && latencyMs !== null && (
         <span className="dim" title="Time from the end of your request to the start of the spoken answer">

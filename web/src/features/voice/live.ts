@@ -1,14 +1,21 @@
 import { MessagePackHubProtocol } from '@microsoft/signalr-protocol-msgpack'
-import { getVoiceChallenge } from './api.ts'
 import type { VoiceClient, VoiceHub, VoiceMode } from '../../contract/hubs.gen.ts'
 import { anySignal } from '../../lib/anySignal.ts'
-import { openMicrophone } from './microphone.ts'
-import { BUFFER_AHEAD_SECONDS, waitForAudioUnlock, prewarmPlayer, type SpeechPlayer, getSpeechFormat, acquirePlayer } from './speechPlayer.ts'
-import { waitForState } from '../../lib/waitForState.ts'
-import { resetVoice, useVoiceStore, useVoicePreferences } from './store.ts'
-import { createHubClient, type HubClient } from '../../lib/realtime.ts'
 import { describeError } from '../../lib/errors.ts'
+import { createHubClient, type HubClient } from '../../lib/realtime.ts'
+import { waitForState } from '../../lib/waitForState.ts'
+import { getVoiceChallenge } from './api.ts'
+import { openMicrophone } from './microphone.ts'
+import {
+  acquirePlayer,
+  BUFFER_AHEAD_SECONDS,
+  getSpeechFormat,
+  prewarmPlayer,
+  type SpeechPlayer,
+  waitForAudioUnlock,
+} from './speechPlayer.ts'
 import { claimSpokenAlertsLock, watchSpokenAlertsLock } from './spokenAlerts.ts'
+import { resetVoice, useVoicePreferences, useVoiceStore } from './store.ts'
 import { watchWakeWord } from './wakeWord.ts'
 
 interface VoiceSession {
@@ -102,7 +109,13 @@ export const stopListening = (): void => pushToTalk?.abort()
 async function listenForWakeWord(signal: AbortSignal): Promise<void> {
   getOrCreateHub()
   await waitForAudioUnlock(signal)
-  while (await waitForState(useVoiceStore, ({ connected, state }) => connected && state === 'idle' && pushToTalk === null, signal)) {
+  while (
+    await waitForState(
+      useVoiceStore,
+      ({ connected, state }) => connected && state === 'idle' && pushToTalk === null,
+      signal,
+    )
+  ) {
     const controller = new AbortController()
     wakeWordListener = controller
     try {
@@ -138,7 +151,10 @@ export function stopSpeaking(): void {
   session?.hub?.invoke('Hush').catch(() => {})
 }
 
-async function requestSpeech(id: string, invoke: (hub: HubClient<VoiceHub, VoiceClient>) => Promise<void>): Promise<void> {
+async function requestSpeech(
+  id: string,
+  invoke: (hub: HubClient<VoiceHub, VoiceClient>) => Promise<void>,
+): Promise<void> {
   stopPlayback()
   useVoiceStore.setState({ reading: id, error: null })
   try {
@@ -149,7 +165,11 @@ async function requestSpeech(id: string, invoke: (hub: HubClient<VoiceHub, Voice
 }
 
 /** Streams microphone audio until `signal` aborts. */
-async function streamMicrophone(hub: HubClient<VoiceHub, VoiceClient>, mode: VoiceMode, signal: AbortSignal): Promise<void> {
+async function streamMicrophone(
+  hub: HubClient<VoiceHub, VoiceClient>,
+  mode: VoiceMode,
+  signal: AbortSignal,
+): Promise<void> {
   await hub.invoke('Start', mode, getSpeechFormat())
   let sequence = 0
   const close = await openMicrophone((samples) => {
@@ -222,7 +242,8 @@ function getOrCreateHub(): HubClient<VoiceHub, VoiceClient> | null {
       sendPreferences()
     },
     // A recording in progress keeps its state.
-    onDisconnected: () => useVoiceStore.setState({ connected: false, ...(pushToTalk === null && { state: 'idle' }) }),
+    onDisconnected: () =>
+      useVoiceStore.setState({ connected: false, ...(pushToTalk === null && { state: 'idle' }) }),
   })
   return hub
 }
@@ -242,7 +263,9 @@ function playPacket(runId: string, bytes: Uint8Array): void {
   }
   if (runId !== currentRunId) {
     useVoiceStore.setState(
-      speechEndedAt === null ? { transcript: '', latencyMs: null } : { latencyMs: performance.now() - speechEndedAt + BUFFER_AHEAD_SECONDS * 1_000 },
+      speechEndedAt === null
+        ? { transcript: '', latencyMs: null }
+        : { latencyMs: performance.now() - speechEndedAt + BUFFER_AHEAD_SECONDS * 1_000 },
     )
   }
   speechEndedAt = null
@@ -266,8 +289,10 @@ async function loadApprovalPhrase(): Promise<void> {
     const challenge = await getVoiceChallenge()
     useVoiceStore.setState({ approvalPhrase: challenge?.words ?? null })
   } catch (error) {
-    const { status, message: message } = describeError(error)
+    const { status, message } = describeError(error)
     // Users who may not approve get a 403 response.
-    useVoiceStore.setState(status === 403 ? { approvalPhrase: null } : { approvalPhrase: null, error: message })
+    useVoiceStore.setState(
+      status === 403 ? { approvalPhrase: null } : { approvalPhrase: null, error: message },
+    )
   }
 }

@@ -1,5 +1,7 @@
 /** Streams 16-bit samples at 16 kHz from the microphone. Resolves to the function that closes it. */
-export async function openMicrophone(onSamples: (samples: Int16Array<ArrayBuffer>) => void): Promise<() => void> {
+export async function openMicrophone(
+  onSamples: (samples: Int16Array<ArrayBuffer>) => void,
+): Promise<() => void> {
   // Browsers provide the microphone only in secure contexts.
   if (!navigator.mediaDevices) {
     throw new Error('The microphone requires HTTPS or localhost.')

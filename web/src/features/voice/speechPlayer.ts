@@ -42,7 +42,8 @@ function openPlayer(onFinished: () => void): SpeechPlayer {
       notifyIfFinished()
     }
   }
-  const notifyIfFinished = () => streamEnded && pendingBuffers === 0 && context.state !== 'closed' && onFinished()
+  const notifyIfFinished = () =>
+    streamEnded && pendingBuffers === 0 && context.state !== 'closed' && onFinished()
   const close = () => context.state !== 'closed' && void context.close()
   const shared = {
     setVolume: (volume: number) => {

@@ -1,6 +1,6 @@
 import { anySignal } from '../../lib/anySignal.ts'
-import { waitForAudioUnlock } from './speechPlayer.ts'
 import { waitForState } from '../../lib/waitForState.ts'
+import { waitForAudioUnlock } from './speechPlayer.ts'
 import { useVoicePreferences } from './store.ts'
 
 const LOCK_NAME = 'jarvis-alerts-aloud'
@@ -11,7 +11,10 @@ type OwnershipCallback = (isOwner: boolean) => void
 let disabledSignal: AbortSignal = AbortSignal.abort()
 
 /** Reports whether this tab reads alerts aloud. A lock selects one of the tabs that can play audio. */
-export async function watchSpokenAlertsLock(signal: AbortSignal, onOwnershipChange: OwnershipCallback): Promise<void> {
+export async function watchSpokenAlertsLock(
+  signal: AbortSignal,
+  onOwnershipChange: OwnershipCallback,
+): Promise<void> {
   while (await waitForState(useVoicePreferences, ({ alerts }) => alerts, signal)) {
     const disabled = new AbortController()
     disabledSignal = anySignal(signal, disabled.signal)

@@ -39,9 +39,14 @@ const idleTurn: VoiceTurn = {
   playing: false,
 }
 
-export const useVoiceStore = createStore<VoiceStoreState>('voice', () => ({ ...idleTurn, connected: false, latencyMs: null }))
+export const useVoiceStore = createStore<VoiceStoreState>('voice', () => ({
+  ...idleTurn,
+  connected: false,
+  latencyMs: null,
+}))
 
-export const resetVoice = (overrides: Partial<VoiceTurn> = {}): void => useVoiceStore.setState({ ...idleTurn, ...overrides })
+export const resetVoice = (overrides: Partial<VoiceTurn> = {}): void =>
+  useVoiceStore.setState({ ...idleTurn, ...overrides })
 
 /** Stored in the browser under these field names. */
 interface VoicePreferences {
@@ -59,8 +64,18 @@ interface VoicePreferences {
 }
 
 export const useVoicePreferences = create<VoicePreferences>()(
-  persist((): VoicePreferences => ({ alerts: false, answers: false, wake: false, voice: null, speed: 1, volume: 1 }), {
-    name: 'jarvis-voice',
-    version: 1,
-  }),
+  persist(
+    (): VoicePreferences => ({
+      alerts: false,
+      answers: false,
+      wake: false,
+      voice: null,
+      speed: 1,
+      volume: 1,
+    }),
+    {
+      name: 'jarvis-voice',
+      version: 1,
+    },
+  ),
 )

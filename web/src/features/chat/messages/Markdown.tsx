@@ -33,7 +33,9 @@ const MarkdownLink = ({ href = '', children }: ComponentProps<'a'>) => {
   // The server renders /docs and /api itself, so the router cannot open them.
   const isAppRoute = /^\/(?![/\\]|(?:docs|api)\b)/.test(href)
   return isAppRoute ? (
-    <Link to={href} href={href}>{children}</Link>
+    <Link to={href} href={href}>
+      {children}
+    </Link>
   ) : (
     <a href={href} title={href} target="_blank" rel="noreferrer noopener nofollow">
       {children}

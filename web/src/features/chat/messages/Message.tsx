@@ -76,7 +76,9 @@ function Answer({ line, progress = {}, streaming = false, onReply, onRegenerate 
       </div>
       {details?.cut && <Warning>{truncationNotices[details.cut]}</Warning>}
       {details?.unproven && <Warning>Unverified: “{details.unproven}” No tool call confirms this.</Warning>}
-      {onReply && details && details.proposals.length > 0 && <Proposals proposals={details.proposals} onReply={onReply} />}
+      {onReply && details && details.proposals.length > 0 && (
+        <Proposals proposals={details.proposals} onReply={onReply} />
+      )}
       {provider === BUILT_IN_PROVIDER && details && <ProviderErrors reasons={details.reasons} />}
       <div className="chat-footer">
         {provider !== null && <ProviderBadge provider={provider} details={details} />}
@@ -112,7 +114,13 @@ function ProviderErrors({ reasons }: { readonly reasons: readonly string[] }) {
 }
 
 /** Names the provider, and expands to the reasons why it was selected. */
-function ProviderBadge({ provider, details }: { readonly provider: string; readonly details: ChatDetails | null }) {
+function ProviderBadge({
+  provider,
+  details,
+}: {
+  readonly provider: string
+  readonly details: ChatDetails | null
+}) {
   if (!details || details.reasons.length === 0) {
     return <span className="tag">{provider}</span>
   }
@@ -141,7 +149,12 @@ function Cost({ usage }: { readonly usage: NonNullable<ChatDetails['usage']> }) 
 }
 
 const Duration = ({ timing }: { readonly timing: NonNullable<ChatDetails['timing']> }) => (
-  <span className="dim" title={timing.firstWords === null ? undefined : `Time to first token: ${formatElapsed(timing.firstWords)}`}>
+  <span
+    className="dim"
+    title={
+      timing.firstWords === null ? undefined : `Time to first token: ${formatElapsed(timing.firstWords)}`
+    }
+  >
     {formatElapsed(timing.whole)}
   </span>
 )

@@ -1,8 +1,8 @@
-import { act, cleanup, fireEvent, render, screen } from '@testing-library/react'
+import { act, cleanup, fireEvent, screen } from '@testing-library/react'
 import { afterEach, beforeEach, expect, it, vi } from 'vitest'
 import { mockFetch, problemResponse } from '../../../../tests/support/mockFetch.ts'
+import { renderWithProviders } from '../../../../tests/support/render.tsx'
 import type { ChatToolLine } from '../../../contract/rest.gen.ts'
-import { useAnswers } from '../../../hooks/answers.ts'
 import { ToolCard } from './ToolCard.tsx'
 
 const backup = (change: Partial<ChatToolLine> = {}): ChatToolLine => ({
@@ -27,7 +27,6 @@ const advance = (ms: number) => act(() => vi.advanceTimersByTimeAsync(ms))
 
 beforeEach(() => {
   vi.useFakeTimers({ toFake: ['setInterval', 'clearInterval'] })
-  useAnswers.setState({ all: {} })
 })
 afterEach(() => {
   cleanup()
@@ -43,13 +42,13 @@ it('shows the progress of a stored running action until it ends', async () => {
       { status: 200, body: { outcome: 'completed', progress: null } },
     ],
   })
-  render(<ToolCard tool={backup()} progress={null} />)
+  renderWithProviders(<ToolCard tool={backup()} progress={null} />)
   await screen.findByText('INFO: 10%')
   await advance(1_000)
   await screen.findByText('INFO: 60%')
   await advance(1_000)
   await advance(5_000)
-  expect(screen.queryByRole('button')).toBeNull()
+  await vi.waitFor(() => expect(screen.queryByRole('button')).toBeNull())
   expect(asked).toHaveLength(3)
 })
 
@@ -58,17 +57,17 @@ it('shows why an action could not be cancelled', async () => {
     'GET /api/tools/runs/a1': running('INFO: 10%'),
     'POST /api/tools/runs/a1/cancel': problemResponse(404, 'RUN_UNKNOWN', 'No such run.'),
   })
-  render(<ToolCard tool={backup()} progress={null} />)
+  renderWithProviders(<ToolCard tool={backup()} progress={null} />)
   fireEvent.click(screen.getByRole('button', { name: /^Cancel action/ }))
   expect((await screen.findByRole('alert')).textContent).toBe('No such run.')
 })
 
 it.each([
-  [{ status: 'queued', verdict: 'QUEUED', auditId: '' }, 'queued'],
-  [{ status: 'refused', verdict: 'SKIPPED', auditId: '' }, 'skipped'],
+  [{ status: 'queued', verdict: 'QUEUED', auditId: '' }, 'Queued'],
+  [{ status: 'refused', verdict: 'SKIPPED', auditId: '' }, 'Skipped'],
 ] as const)('labels a step that has not run: %o', (change, label) => {
   const asked = mockFetch({})
-  render(<ToolCard tool={backup(change)} progress={null} />)
+  renderWithProviders(<ToolCard tool={backup(change)} progress={null} />)
   expect(screen.getByText(label)).toBeTruthy()
   expect(asked).toEqual([])
 })

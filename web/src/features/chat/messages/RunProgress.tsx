@@ -24,14 +24,23 @@ export function RunProgress({ auditId, action }: Props) {
   })
   const cancel = useMutation({ mutationFn: () => cancelRun(auditId) })
   if (hasEnded(run, error)) {
-    return cancel.isSuccess ? <p className="chat-tool-row">Cancellation sent. Waiting for the result…</p> : null
+    return cancel.isSuccess ? (
+      <p className="chat-tool-row">Cancellation sent. Waiting for the result…</p>
+    ) : null
   }
   const progress = run?.progress ? formatProgress(run.progress) : 'Starting…'
   return (
     // The conversation is a live region, and a line that changes every second would drown out the rest.
     <p className="chat-tool-row" aria-live="off">
-      <span className="chat-progress mono dim cut">{error ? `Progress is unavailable: ${describeError(error).message}` : progress}</span>
-      <button type="button" className="btn" aria-label={`Cancel action: ${action}`} onClick={() => cancel.mutate()}>
+      <span className="chat-progress mono dim cut">
+        {error ? `Progress is unavailable: ${describeError(error).message}` : progress}
+      </span>
+      <button
+        type="button"
+        className="btn"
+        aria-label={`Cancel action: ${action}`}
+        onClick={() => cancel.mutate()}
+      >
         Cancel action
       </button>
       {cancel.error && <span role="alert">{describeError(cancel.error).message}</span>}

@@ -14,7 +14,10 @@ const useIsLatestLiveFeed = (callId: string): boolean =>
     openConversationIds.some((id) => {
       const stored = (conversations[id]?.lines ?? []).flatMap((line) => line.tools)
       const calls = [...stored, ...(streamingReplies[id]?.tools ?? [])]
-      return calls.findLast(({ name, status }) => LIVE_FEED_TOOLS.includes(name) && status === 'completed')?.callId === callId
+      return (
+        calls.findLast(({ name, status }) => LIVE_FEED_TOOLS.includes(name) && status === 'completed')
+          ?.callId === callId
+      )
     }),
   )
 
@@ -50,7 +53,9 @@ const splitWords = (text: string) =>
 
 /** Matches as the camera tools do: by name or title, or else the only camera that has all the words. */
 function findCamera(cameras: readonly CameraView[], text: string): CameraView | undefined {
-  const exact = cameras.find(({ name, title }) => [name.toLowerCase(), title.toLowerCase()].includes(text.toLowerCase()))
+  const exact = cameras.find(({ name, title }) =>
+    [name.toLowerCase(), title.toLowerCase()].includes(text.toLowerCase()),
+  )
   const words = splitWords(text)
   const similar = cameras.filter(({ name, title }) => {
     const cameraWords = splitWords(`${name} ${title}`)
@@ -67,5 +72,7 @@ export default function ToolCameraView({ tool }: { readonly tool: ChatToolLine }
   if (LIVE_FEED_TOOLS.includes(tool.name)) {
     return camera ? <LiveFeed callId={tool.callId} camera={camera} /> : null
   }
-  return tool.auditId === null ? null : <Snapshot auditId={tool.auditId} title={camera?.title ?? cameraName} />
+  return tool.auditId === null ? null : (
+    <Snapshot auditId={tool.auditId} title={camera?.title ?? cameraName} />
+  )
 }

@@ -1,13 +1,13 @@
-import { act, cleanup, render, screen, waitFor } from '@testing-library/react'
+import { act, cleanup, screen, waitFor } from '@testing-library/react'
 import { afterEach, beforeEach, expect, it, vi } from 'vitest'
 import { mockFetch, problemResponse } from '../../../../tests/support/mockFetch.ts'
+import { renderWithProviders } from '../../../../tests/support/render.tsx'
 import { buildApproval } from '../../../../tests/support/toolFixtures.ts'
 import type { ChatLine, ChatToolLine } from '../../../contract/rest.gen.ts'
-import { useAnswers } from '../../../hooks/answers.ts'
 import { useClockStore } from '../../../lib/clockStore.ts'
 import { useGateStore } from '../../approvals/store.ts'
-import { applyToolOutcomes } from './transcript.ts'
 import { ToolCard } from './ToolCard.tsx'
+import { applyToolOutcomes } from './transcript.ts'
 
 const call = (change: Partial<ChatToolLine> = {}): ChatToolLine => ({
   callId: 'c1',
@@ -34,7 +34,6 @@ const line = (number: number, role: string, tool: ChatToolLine): ChatLine => ({
 })
 
 beforeEach(() => {
-  useAnswers.setState({ all: {} })
   useClockStore.setState({ now: Date.now() })
   useGateStore.setState({ pendingApprovals: [buildApproval()] })
 })
@@ -44,36 +43,38 @@ afterEach(() => {
 })
 
 it.each([
-  ['denied', 'denied'],
-  ['consumed', 'approved'],
-  ['expired', 'not decided in time'],
-] as const)('a call that was %s no longer asks for a decision', async (state, words) => {
+  ['denied', 'Denied'],
+  ['consumed', 'Approved'],
+  ['expired', 'Expired'],
+] as const)('offers no review once the approval is %s', async (state, words) => {
   mockFetch({ 'GET /api/approvals/one': { status: 200, body: buildApproval({ state }) } })
-  render(<ToolCard tool={call()} progress={null} />)
-  expect(screen.getByText('waits for consent')).toBeTruthy()
-  expect(screen.getByRole('button', { name: 'Decide' })).toBeTruthy()
+  renderWithProviders(<ToolCard tool={call()} progress={null} />)
+  expect(screen.getByText('Awaiting approval')).toBeTruthy()
+  expect(screen.getByRole('button', { name: 'Review request' })).toBeTruthy()
   act(() => useGateStore.setState({ pendingApprovals: [] }))
   await waitFor(() => expect(screen.getByText(words)).toBeTruthy())
-  expect(screen.queryByRole('button', { name: 'Decide' })).toBeNull()
-  expect(screen.getByRole('link').textContent).toBe('What became of it')
+  expect(screen.queryByRole('button', { name: 'Review request' })).toBeNull()
+  expect(screen.getByRole('link').textContent).toBe('View result')
 })
 
-it('a call whose time runs out while it is looked at can no longer be decided', () => {
-  render(<ToolCard tool={call()} progress={null} />)
+it('offers no review after the approval expires', () => {
+  renderWithProviders(<ToolCard tool={call()} progress={null} />)
   act(() => useClockStore.setState({ now: Date.now() + 3_600_000 }))
-  expect(screen.getByText('not decided in time')).toBeTruthy()
-  expect(screen.queryByRole('button', { name: 'Decide' })).toBeNull()
+  expect(screen.getByText('Expired')).toBeTruthy()
+  expect(screen.queryByRole('button', { name: 'Review request' })).toBeNull()
 })
 
-it('a call of which nothing is known any more leads nowhere', async () => {
+it('shows no link for an unknown approval', async () => {
   useGateStore.setState({ pendingApprovals: [] })
-  mockFetch({ 'GET /api/approvals/one': problemResponse(404, 'APPROVAL_UNKNOWN', 'There is no such approval.') })
-  render(<ToolCard tool={call()} progress={null} />)
-  await waitFor(() => expect(screen.getByText('no longer waits')).toBeTruthy())
+  mockFetch({
+    'GET /api/approvals/one': problemResponse(404, 'APPROVAL_UNKNOWN', 'There is no such approval.'),
+  })
+  renderWithProviders(<ToolCard tool={call()} progress={null} />)
+  await waitFor(() => expect(screen.getByText('No longer pending')).toBeTruthy())
   expect(screen.queryByRole('link')).toBeNull()
 })
 
-it('what the conversation tells of a call later is shown where it was made', () => {
+it('applies a later outcome to the original call', () => {
   const lines = applyToolOutcomes([
     line(2, 'assistant', call()),
     line(3, 'assistant', call({ status: 'running', approvalId: null, auditId: 'a2' })),

@@ -70,7 +70,9 @@ export function ToolCard({ tool, progress }: Props) {
           {tier !== null && tier !== 'green' && <TierBadge tier={tier} />}
           <span className="chat-tool-arguments cut">{formatToolArguments(args)}</span>
           <span className="chat-tool-status">{status === null ? (progress ?? label) : label}</span>
-          {milliseconds !== null && !isPending && <span className="chat-tool-duration dim">{formatElapsed(milliseconds)}</span>}
+          {milliseconds !== null && !isPending && (
+            <span className="chat-tool-duration dim">{formatElapsed(milliseconds)}</span>
+          )}
         </summary>
         {/* biome-ignore lint/a11y/noNoninteractiveTabindex: a scrollable region must be reachable by keyboard */}
         <pre tabIndex={0}>{JSON.stringify(args, null, 1)}</pre>

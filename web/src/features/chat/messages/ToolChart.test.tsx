@@ -1,16 +1,19 @@
-import { cleanup, render, screen } from '@testing-library/react'
+import { cleanup, screen } from '@testing-library/react'
 import { afterEach, beforeEach, expect, it, vi } from 'vitest'
+import { buildClusterView, buildGuest } from '../../../../tests/support/clusterFixtures.ts'
 import { mockFetch } from '../../../../tests/support/mockFetch.ts'
-import { buildGuest, buildClusterView } from '../../../../tests/support/clusterFixtures.ts'
+import { renderWithProviders } from '../../../../tests/support/render.tsx'
 import type { ChatToolLine, MetricsResponse } from '../../../contract/rest.gen.ts'
-import { useClusterStore } from '../../clusters/store.ts'
 import { clusterFromView } from '../../clusters/clusterState.ts'
-import { useMetricsStore } from '../../history/metricsStore.ts'
+import { useClusterStore } from '../../clusters/store.ts'
+
 import { ToolCard } from './ToolCard.tsx'
 import ToolChart from './ToolChart.tsx'
 
-// Canvas is the browser's; what is said about the curve is ours.
-vi.mock('../../../components/uplotChart.ts', () => ({ plot: () => ({ point: () => {}, show: () => {}, end: () => {} }) }))
+// jsdom has no canvas. The tests check the accessible description.
+vi.mock('../../../components/uplotChart.ts', () => ({
+  createChart: () => new Proxy({}, { get: () => () => {} }),
+}))
 
 const call = (args: object, change: Partial<ChatToolLine> = {}): ChatToolLine => ({
   callId: 'c1',
@@ -36,7 +39,6 @@ const record = (cluster: string, target: string, range: string, series: MetricsR
   })
 
 beforeEach(() => {
-  useMetricsStore.setState({ histories: {} })
   useClusterStore.setState({
     clusters: {
       lab: clusterFromView(buildClusterView('lab', [buildGuest(102, { name: 'nas' })]), 1),
@@ -53,26 +55,26 @@ it.each([
   [{ target: 'guest/102', range: 'day' }, 'lab', 'guest/102', 'day'],
   [{ target: 'nas', cluster: 'shed' }, 'shed', 'guest/205', 'hour'],
   [{ target: 'pve2', range: 'week' }, 'lab', 'node/pve2', 'week'],
-])('the numbers that a call with %o looked at are drawn below it', async (args, cluster, target, range) => {
+])('charts the metric of a call with %o', async (args, cluster, target, range) => {
   record(cluster, target, range, { cpu: [0.25, 0.5], memory: [1, 2] })
-  render(<ToolCard tool={call({ ...args, metric: 'cpu' })} progress={null} />)
+  renderWithProviders(<ToolCard tool={call({ ...args, metric: 'cpu' })} progress={null} />)
   const curve = await screen.findByRole('slider')
   expect(curve.getAttribute('aria-valuetext')).toContain('CPU 50%')
   expect(screen.queryByText('Memory')).toBeNull()
 })
 
-it('a record without those numbers says so, and draws no zero', async () => {
+it('shows no data instead of zero for a missing series', async () => {
   record('lab', 'guest/102', 'hour', { cpu: [0.25, 0.5] })
-  render(<ToolCard tool={call({ target: 'nas', metric: 'memory' })} progress={null} />)
-  await screen.findByText('Nothing recorded')
+  renderWithProviders(<ToolCard tool={call({ target: 'nas', metric: 'memory' })} progress={null} />)
+  await screen.findByText('No data for this time range')
   expect(screen.queryByRole('slider')).toBeNull()
 })
 
-it('a call that failed has no chart', async () => {
+it('shows no chart for a failed call', async () => {
   record('lab', 'guest/102', 'hour', { cpu: [0.25, 0.5] })
   const args = { target: 'nas', metric: 'cpu' }
-  render(<ToolCard tool={call(args, { status: 'failed', isError: true })} progress={null} />)
-  render(<ToolCard tool={call(args)} progress={null} />)
+  renderWithProviders(<ToolCard tool={call(args, { status: 'failed', isError: true })} progress={null} />)
+  renderWithProviders(<ToolCard tool={call(args)} progress={null} />)
   expect(await screen.findAllByRole('slider')).toHaveLength(1)
 })
 
@@ -81,8 +83,8 @@ it.each([
   { target: 'nas', metric: 'mood' },
   { target: 'nas', metric: 'cpu', range: 'decade' },
   { target: 'nas', metric: 'cpu', cluster: 'gone' },
-])('nothing is asked for or drawn of %o', (args) => {
+])('loads and renders nothing for %o', (args) => {
   const asked = mockFetch({})
-  expect(render(<ToolChart args={args} />).container.innerHTML).toBe('')
+  expect(renderWithProviders(<ToolChart args={args} />).container.innerHTML).toBe('')
   expect(asked).toEqual([])
 })

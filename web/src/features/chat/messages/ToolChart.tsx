@@ -1,8 +1,14 @@
-import { cpuChart, diskChart, diskIoChart, memoryChart, networkChart } from '../../history/chartDefinitions.ts'
-import { MetricCharts } from '../../history/MetricHistorySection.tsx'
-import { useClusterStore } from '../../clusters/store.ts'
 import type { Cluster } from '../../clusters/clusterState.ts'
-import { type TimeRange, TIME_RANGES } from '../../history/timeRangeStore.ts'
+import { useClusterStore } from '../../clusters/store.ts'
+import {
+  cpuChart,
+  diskChart,
+  diskIoChart,
+  memoryChart,
+  networkChart,
+} from '../../history/chartDefinitions.ts'
+import { MetricCharts } from '../../history/MetricHistorySection.tsx'
+import { TIME_RANGES, type TimeRange } from '../../history/timeRangeStore.ts'
 import { useMetricHistory } from '../../history/useMetricHistory.ts'
 import '../../history/metric-history.css'
 

@@ -23,7 +23,9 @@ export function applyToolOutcomes(lines: readonly ChatLine[]): readonly ChatLine
     const { status, verdict, isError } = outcome
     return { ...tool, status, verdict, isError, summary: null, milliseconds: null }
   }
-  return lines.map((line) => (line.role === 'assistant' ? { ...line, tools: line.tools.map(applyOutcome) } : line))
+  return lines.map((line) =>
+    line.role === 'assistant' ? { ...line, tools: line.tools.map(applyOutcome) } : line,
+  )
 }
 
 /** True if these lines made a change or still may, so that regenerating them would repeat it. */
@@ -47,12 +49,30 @@ export function getLastUserMessage(lines: readonly ChatLine[]): LastUserMessage 
 }
 
 /** Converts an answer in progress to the shape of a stored line. */
-export const toChatLine = ({ text, provider, tools, model, reasons, unproven, proposals }: StreamingReply): ChatLine => ({
+export const toChatLine = ({
+  text,
+  provider,
+  tools,
+  model,
+  reasons,
+  unproven,
+  proposals,
+}: StreamingReply): ChatLine => ({
   number: 0,
   role: 'assistant',
   text,
   at: '',
   provider,
   tools,
-  details: { model, reasons, usage: null, unproven, proposals, error: null, stopped: false, cut: null, timing: null },
+  details: {
+    model,
+    reasons,
+    usage: null,
+    unproven,
+    proposals,
+    error: null,
+    stopped: false,
+    cut: null,
+    timing: null,
+  },
 })

@@ -30,7 +30,9 @@ export function useApprovalStatus(id: string | null): ApprovalStatus {
     }
   }, [pendingApprovals, mayBeOutdated, refetch])
   const approval = pending ?? data
-  const isExpired = useClockStore(({ now }) => approval?.state === 'requested' && Date.parse(approval.expiresAt) <= now)
+  const isExpired = useClockStore(
+    ({ now }) => approval?.state === 'requested' && Date.parse(approval.expiresAt) <= now,
+  )
   if (!approval) {
     return { approval: null, state: describeError(error).status === 404 ? 'gone' : null }
   }

@@ -1,14 +1,14 @@
 import { useMutation, useQuery } from '@tanstack/react-query'
 import { useState } from 'react'
-import { getCameraSettings, deleteNvr } from '../../cameras/api.ts'
-import type { CameraSettingsView } from '../../../contract/rest.gen.ts'
-import { TitledDialog, ConfirmDialog } from '../../../components/TitledDialog.tsx'
-import { StatusIcon } from '../../../components/StatusIcon.tsx'
-import { Notice } from '../../../components/Notice.tsx'
 import { ErrorMessage } from '../../../components/ErrorMessage.tsx'
+import { Notice } from '../../../components/Notice.tsx'
 import { QueryBoundary } from '../../../components/QueryBoundary.tsx'
-import { NvrForm } from './NvrForm.tsx'
+import { StatusIcon } from '../../../components/StatusIcon.tsx'
+import { ConfirmDialog, TitledDialog } from '../../../components/TitledDialog.tsx'
+import type { CameraSettingsView } from '../../../contract/rest.gen.ts'
+import { deleteNvr, getCameraSettings } from '../../cameras/api.ts'
 import { CameraRulesForm } from './CameraRulesForm.tsx'
+import { NvrForm } from './NvrForm.tsx'
 import './camera-settings.css'
 
 export default function CameraSettings() {
@@ -18,7 +18,11 @@ export default function CameraSettings() {
       {(view) => (
         <>
           <FrigateConnection view={view} onChange={() => void query.refetch()} />
-          <CameraRulesForm key={JSON.stringify(view.rules)} view={view} onChange={() => void query.refetch()} />
+          <CameraRulesForm
+            key={JSON.stringify(view.rules)}
+            view={view}
+            onChange={() => void query.refetch()}
+          />
         </>
       )}
     </QueryBoundary>
@@ -35,10 +39,14 @@ function FrigateConnection({ view, onChange }: Props) {
   const [dialog, setDialog] = useState<'edit' | 'remove' | null>(null)
   const onSaved = () => {
     setDialog(null)
-    onChange() }; const remove = useMutation({ mutationFn: deleteNvr, onSuccess: onSaved }); return (
+    onChange()
+  }
+  const remove = useMutation({ mutationFn: deleteNvr, onSuccess: onSaved })
+  return (
     <section className="settings-block">
       <p>
-        Connect Frigate (0.13 to 0.17) for live views, visitor alerts and image analysis. Browsers load images only through this server.
+        Connect Frigate (0.13 to 0.17) for live views, visitor alerts and image analysis. Browsers load images
+        only through this server.
       </p>
       {nvr === null ? (
         <Notice title="Frigate is not connected">
@@ -51,8 +59,17 @@ function FrigateConnection({ view, onChange }: Props) {
               <b>{nvr.address}</b>
               <span className="row-about">
                 {nvr.broker === null && 'Polling for events every 5 seconds.'}
-{nvr.broker && told && <><StatusIcon shape="disc" tone="good" /> Receiving events from {nvr.broker.address}.</>}
-{nvr.broker && !told && <><StatusIcon shape="triangle" tone="warn" /> No events from {nvr.broker.address} yet; polling every 5 seconds. {brokerTrouble}</>}
+                {nvr.broker && told && (
+                  <>
+                    <StatusIcon shape="disc" tone="good" /> Receiving events from {nvr.broker.address}.
+                  </>
+                )}
+                {nvr.broker && !told && (
+                  <>
+                    <StatusIcon shape="triangle" tone="warn" /> No events from {nvr.broker.address} yet;
+                    polling every 5 seconds. {brokerTrouble}
+                  </>
+                )}
               </span>
             </div>
           </li>

@@ -1,10 +1,10 @@
 import { useMutation } from '@tanstack/react-query'
-import { Checkbox } from '../../../components/Checkbox.tsx'
 import { useState } from 'react'
-import { type ServerConnection, updateNvr } from '../../cameras/api.ts'
+import { Checkbox } from '../../../components/Checkbox.tsx'
+import { Field } from '../../../components/Field.tsx'import { Form } from '../../../components/Form.tsx'
 import type { NvrView } from '../../../contract/rest.gen.ts'
-import { Field } from '../../../components/Field.tsx'
-import { describeError } from '../../../lib/errors.ts'; import { Form } from '../../../components/Form.tsx'
+import { describeError } from '../../../lib/errors.ts'; 
+import { type ServerConnection, updateNvr } from '../../cameras/api.ts'
 
 interface Draft {
   readonly address: string

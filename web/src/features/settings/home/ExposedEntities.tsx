@@ -1,13 +1,13 @@
 import { useMutation, useQuery } from '@tanstack/react-query'
-import { Panel } from '../../../components/Panel.tsx'
 import { useState } from 'react'
-import { searchEntities, updateHomeSettings } from '../../home/api.ts'
+import { ErrorMessage } from '../../../components/ErrorMessage.tsx'
+import { Field } from '../../../components/Field.tsx'
+import { Panel } from '../../../components/Panel.tsx'
+import { QueryBoundary } from '../../../components/QueryBoundary.tsx'
+import { TitledDialog } from '../../../components/TitledDialog.tsx'
 import type { HomeEntityView, HomeSettings } from '../../../contract/rest.gen.ts'
 import { formatCount } from '../../../lib/format.ts'
-import { TitledDialog } from '../../../components/TitledDialog.tsx'
-import { Field } from '../../../components/Field.tsx'
-import { ErrorMessage } from '../../../components/ErrorMessage.tsx'
-import { QueryBoundary } from '../../../components/QueryBoundary.tsx'
+import { searchEntities, updateHomeSettings } from '../../home/api.ts'
 
 interface Props {
   readonly settings: HomeSettings
@@ -18,55 +18,57 @@ export function ExposedEntities({ settings, onChange }: Props) {
   const update = useMutation({ mutationFn: updateHomeSettings, onSuccess: onChange })
   const [adding, setAdding] = useState(false)
   const exposed = settings.entities
-  const save = (next: HomeSettings['entities']) =>
-    update.mutate({ ...settings, entities: next })
+  const save = (next: HomeSettings['entities']) => update.mutate({ ...settings, entities: next })
   return (
-    <Panel title="Exposed entities"><div className="stack">
-      <p>
-        Jarvis can see and control only these entities, by the names shown here. Unlocking a door always needs confirmation.
-      </p>
-      <ul className="rows" aria-label="Exposed entities">
-        {exposed.map(({ id, name }) => (
-          <li key={id}>
-            <div className="row-main">
-              <b>{name}</b>
-              <span className="row-about">{id}</span>
-            </div>
-            <div className="row-buttons">
-              <button
-                type="button"
-                className="btn btn-danger"
-                disabled={update.isPending}
-                onClick={() => void save(exposed.filter((entity) => entity.id !== id))}
-              >
-                Remove<span className="sr-only"> {name}</span>
+    <Panel title="Exposed entities">
+      <div className="stack">
+        <p>
+          Jarvis can see and control only these entities, by the names shown here. Unlocking a door always
+          needs confirmation.
+        </p>
+        <ul className="rows" aria-label="Exposed entities">
+          {exposed.map(({ id, name }) => (
+            <li key={id}>
+              <div className="row-main">
+                <b>{name}</b>
+                <span className="row-about">{id}</span>
+              </div>
+              <div className="row-buttons">
+                <button
+                  type="button"
+                  className="btn btn-danger"
+                  disabled={update.isPending}
+                  onClick={() => void save(exposed.filter((entity) => entity.id !== id))}
+                >
+                  Remove<span className="sr-only"> {name}</span>
+                </button>
+              </div>
+            </li>
+          ))}
+        </ul>
+        <div className="form-buttons">
+          <button type="button" className="btn" onClick={() => setAdding(true)}>
+            Expose entities
+          </button>
+        </div>
+        {!adding && <ErrorMessage error={update.error} />}
+        {adding && (
+          <TitledDialog title="Expose entities" onClose={() => setAdding(false)}>
+            <EntityPicker
+              exposedIds={exposed.map(({ id }) => id)}
+              busy={update.isPending}
+              onSelect={({ id, name }) => void save([...exposed, { id, name: name.slice(0, 60) }])}
+            />
+            <ErrorMessage error={update.error} />
+            <div className="dialog-actions">
+              <button type="button" className="btn" onClick={() => setAdding(false)}>
+                Done
               </button>
             </div>
-          </li>
-        ))}
-      </ul>
-      <div className="form-buttons">
-        <button type="button" className="btn" onClick={() => setAdding(true)}>
-          Expose entities
-        </button>
+          </TitledDialog>
+        )}
       </div>
-      {!adding && <ErrorMessage error={update.error} />}
-      {adding && (
-        <TitledDialog title="Expose entities" onClose={() => setAdding(false)}>
-          <EntityPicker
-            exposedIds={exposed.map(({ id }) => id)}
-            busy={update.isPending}
-            onSelect={({ id, name }) => void save([...exposed, { id, name: name.slice(0, 60) }])}
-          />
-          <ErrorMessage error={update.error} />
-          <div className="dialog-actions">
-            <button type="button" className="btn" onClick={() => setAdding(false)}>
-              Done
-            </button>
-          </div>
-        </TitledDialog>
-      )}
-    </div></Panel>
+    </Panel>
   )
 }
 
@@ -110,7 +112,9 @@ function EntityPicker({ exposedIds, busy, onSelect }: EntityPickerProps) {
                 ))}
             </ul>
             {total > items.length && (
-              <p className="row-about">{formatCount(total - items.length, 'more entity', 'more entities')}. Refine the search.</p>
+              <p className="row-about">
+                {formatCount(total - items.length, 'more entity', 'more entities')}. Refine the search.
+              </p>
             )}
           </>
         )}

@@ -1,10 +1,10 @@
 import { useMutation } from '@tanstack/react-query'
-import { Panel } from '../../../components/Panel.tsx'
 import { useState } from 'react'
-import { updateHomeSettings } from '../../home/api.ts'
-import type { HomeSettings } from '../../../contract/rest.gen.ts'
 import { Field } from '../../../components/Field.tsx'
 import { Form } from '../../../components/Form.tsx'
+import { Panel } from '../../../components/Panel.tsx'
+import type { HomeSettings } from '../../../contract/rest.gen.ts'
+import { updateHomeSettings } from '../../home/api.ts'
 
 interface Props {
   readonly settings: HomeSettings
@@ -25,44 +25,46 @@ export function HomeLimitsForm({ settings, unit, onChange }: Props) {
     domains: domains.split(/[\s,]+/).filter(Boolean),
   }
   return (
-    <Panel title="Limits"><div className="stack">
-      <Form
-        submitLabel="Save limits"
-        busyLabel="Saving…"
-        busy={save.isPending}
-        canSubmit={JSON.stringify(draft) !== JSON.stringify(settings)}
-        error={save.error}
-        onSubmit={() => save.mutate(draft)}
-      >
-        <div className="field-row">
+    <Panel title="Limits">
+      <div className="stack">
+        <Form
+          submitLabel="Save limits"
+          busyLabel="Saving…"
+          busy={save.isPending}
+          canSubmit={JSON.stringify(draft) !== JSON.stringify(settings)}
+          error={save.error}
+          onSubmit={() => save.mutate(draft)}
+        >
+          <div className="field-row">
+            <Field
+              label={`Minimum temperature (${unit})`}
+              type="number"
+              step={0.5}
+              value={min}
+              onChange={(event) => setMin(event.target.value)}
+              required
+            />
+            <Field
+              label={`Maximum temperature (${unit})`}
+              type="number"
+              step={0.5}
+              value={max}
+              onChange={(event) => setMax(event.target.value)}
+              required
+            />
+          </div>
           <Field
-            label={`Minimum temperature (${unit})`}
-            type="number"
-            step={0.5}
-            value={min}
-            onChange={(event) => setMin(event.target.value)}
-            required
+            label="Allowed service domains"
+            value={domains}
+            onChange={(event) => setDomains(event.target.value)}
+            className="mono-field"
+            hint="Every call needs confirmation. Locks and thermostats have their own tools."
+            autoComplete="off"
+            autoCapitalize="none"
+            spellCheck={false}
           />
-          <Field
-            label={`Maximum temperature (${unit})`}
-            type="number"
-            step={0.5}
-            value={max}
-            onChange={(event) => setMax(event.target.value)}
-            required
-          />
-        </div>
-        <Field
-          label="Allowed service domains"
-          value={domains}
-          onChange={(event) => setDomains(event.target.value)}
-          className="mono-field"
-          hint="Every call needs confirmation. Locks and thermostats have their own tools."
-          autoComplete="off"
-          autoCapitalize="none"
-          spellCheck={false}
-        />
-      </Form>
-    </div></Panel>
+        </Form>
+      </div>
+    </Panel>
   )
 }

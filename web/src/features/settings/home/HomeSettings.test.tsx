@@ -1,7 +1,7 @@
-import { act, cleanup, render, screen } from '@testing-library/react'
+import { act, cleanup, screen } from '@testing-library/react'
 import { afterEach, beforeEach, expect, it, vi } from 'vitest'
 import { mockFetch } from '../../../../tests/support/mockFetch.ts'
-import { forgetAnswers } from '../../../hooks/answers.ts'
+import { renderWithProviders } from '../../../../tests/support/render.tsx'
 import { useSessionStore } from '../../auth/store.ts'
 import HomeSettings from './HomeSettings.tsx'
 
@@ -24,7 +24,6 @@ const setup = (address: string | null, state: 'none' | 'connecting' | 'online', 
 beforeEach(() => {
   useSessionStore.setState({ role: 'admin' })
   sessionStorage.clear()
-  forgetAnswers()
 })
 afterEach(() => {
   cleanup()
@@ -32,7 +31,7 @@ afterEach(() => {
   vi.useRealTimers()
 })
 
-it('while Home Assistant is being asked it is looked again until it answers', async () => {
+it('polls until Home Assistant is connected', async () => {
   const asked = mockFetch({
     'GET /api/home/settings': [
       setup('http://ha.lan/', 'connecting', 'ha.lan'),
@@ -40,21 +39,21 @@ it('while Home Assistant is being asked it is looked again until it answers', as
       setup('http://ha.lan/', 'online', 'Our house'),
     ],
   })
-  vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout'] })
+  vi.useFakeTimers({ toFake: ['setInterval', 'clearInterval'] })
   const advance = (milliseconds: number) => act(() => vi.advanceTimersByTimeAsync(milliseconds))
-  render(<HomeSettings />)
+  renderWithProviders(<HomeSettings />)
   await advance(0)
-  expect(screen.getByText(/is being asked. ha.lan/)).toBeTruthy()
+  expect(await screen.findByText(/Connecting… ha.lan/)).toBeTruthy()
   await advance(1_000)
-  expect(screen.getByText(/is being asked. ha.lan/)).toBeTruthy()
+  expect(await screen.findByText(/Connecting… ha.lan/)).toBeTruthy()
   await advance(1_000)
-  expect(screen.getByText(/is followed. Our house/)).toBeTruthy()
+  expect(await screen.findByText(/Connected. Our house/)).toBeTruthy()
   expect(asked.length).toBe(3)
 })
 
-it('who lives there is entered without a Home Assistant, and nothing of a house exposed', async () => {
+it('shows residents but no entities without Home Assistant', async () => {
   mockFetch({ 'GET /api/home/settings': setup(null, 'none', '') })
-  render(<HomeSettings />)
-  expect(await screen.findByRole('heading', { name: 'Who lives here' })).toBeTruthy()
-  expect(screen.queryByRole('heading', { name: 'What is exposed' })).toBeNull()
+  renderWithProviders(<HomeSettings />)
+  expect(await screen.findByRole('heading', { name: 'Residents' })).toBeTruthy()
+  expect(screen.queryByRole('heading', { name: 'Exposed entities' })).toBeNull()
 })

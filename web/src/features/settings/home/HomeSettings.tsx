@@ -1,18 +1,22 @@
 import { useQuery } from '@tanstack/react-query'
-
-import { getHomeSettings } from '../../home/api.ts'
+import { QueryBoundary } from '../../../components/QueryBoundary.tsx'
 
 import { useHasRole } from '../../auth/store.ts'
-import { QueryBoundary } from '../../../components/QueryBoundary.tsx'
-import { HomeLimitsForm } from './HomeLimitsForm.tsx'
-import { HomeAssistantConnection } from './HomeAssistantConnection.tsx'
+import { getHomeSettings } from '../../home/api.ts'
 import { ExposedEntities } from './ExposedEntities.tsx'
+import { HomeAssistantConnection } from './HomeAssistantConnection.tsx'
+import { HomeLimitsForm } from './HomeLimitsForm.tsx'
 import { ResidentList } from './ResidentList.tsx'
 
 const CONNECTING_POLL_INTERVAL_MS = 1_000
 
 export default function HomeSettings() {
-  const query = useQuery({ queryKey: ['homeSettings'], queryFn: getHomeSettings, refetchInterval: ({ state }) => (state.data?.link.state === 'connecting' ? CONNECTING_POLL_INTERVAL_MS : false) })
+  const query = useQuery({
+    queryKey: ['homeSettings'],
+    queryFn: getHomeSettings,
+    refetchInterval: ({ state }) =>
+      state.data?.link.state === 'connecting' ? CONNECTING_POLL_INTERVAL_MS : false,
+  })
   const admin = useHasRole('admin')
   const reload = () => query.refetch()
   return (

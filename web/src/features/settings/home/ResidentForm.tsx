@@ -1,7 +1,7 @@
-import {  useState } from 'react'
-import type { Resident } from '../../../contract/rest.gen.ts'
+import { useState } from 'react'
 import { Field } from '../../../components/Field.tsx'
 import { Form } from '../../../components/Form.tsx'
+import type { Resident } from '../../../contract/rest.gen.ts'
 
 interface Props {
   readonly resident: Resident

@@ -1,10 +1,10 @@
 import { useMutation } from '@tanstack/react-query'
 import { useState } from 'react'
-import { acceptMemory, updateMemory, deleteMemory } from './api.ts'
-import type { MemoryEntry } from '../../../contract/rest.gen.ts'
-import { formatShortDate, formatPercent } from '../../../lib/format.ts'
-import { StatusIcon } from '../../../components/StatusIcon.tsx'
 import { ErrorMessage } from '../../../components/ErrorMessage.tsx'
+import { StatusIcon } from '../../../components/StatusIcon.tsx'
+import type { MemoryEntry } from '../../../contract/rest.gen.ts'
+import { formatPercent, formatShortDate } from '../../../lib/format.ts'
+import { acceptMemory, deleteMemory, updateMemory } from './api.ts'
 import { memoryTierLabels } from './memoryTiers.ts'
 
 const describeOrigin = ({ source, confidence, at, expiresAt }: MemoryEntry) =>
@@ -25,11 +25,23 @@ interface Props {
 
 export function MemoryRow({ memory, onChanged, onDeleted }: Props) {
   const [draft, setDraft] = useState<string | null>(null)
-  const update = useMutation({ mutationFn: () => updateMemory(memory.id, draft ?? ''), onSuccess: () => { setDraft(null); onChanged() } })
+  const update = useMutation({
+    mutationFn: () => updateMemory(memory.id, draft ?? ''),
+    onSuccess: () => {
+      setDraft(null)
+      onChanged()
+    },
+  })
   const accept = useMutation({ mutationFn: () => acceptMemory(memory.id), onSuccess: onChanged })
-  const remove = useMutation({ mutationFn: () => deleteMemory(memory.id), onSuccess: () => onDeleted(memory) })
+  const remove = useMutation({
+    mutationFn: () => deleteMemory(memory.id),
+    onSuccess: () => onDeleted(memory),
+  })
   const busy = update.isPending || accept.isPending || remove.isPending
-  const close = () => { update.reset(); setDraft(null) }
+  const close = () => {
+    update.reset()
+    setDraft(null)
+  }
   const name = <span className="sr-only"> “{memory.text}”</span>
   return (
     <li>
@@ -80,24 +92,14 @@ export function MemoryRow({ memory, onChanged, onDeleted }: Props) {
       {draft === null && (
         <div className="row-buttons">
           {memory.proposed && (
-            <button
-              type="button"
-              className="btn btn-strong"
-              disabled={busy}
-              onClick={() => accept.mutate()}
-            >
+            <button type="button" className="btn btn-strong" disabled={busy} onClick={() => accept.mutate()}>
               Accept{name}
             </button>
           )}
           <button type="button" className="btn" disabled={busy} onClick={() => setDraft(memory.text)}>
             Edit{name}
           </button>
-          <button
-            type="button"
-            className="btn btn-danger"
-            disabled={busy}
-            onClick={() => remove.mutate()}
-          >
+          <button type="button" className="btn btn-danger" disabled={busy} onClick={() => remove.mutate()}>
             {memory.proposed ? 'Dismiss' : 'Delete'}
             {name}
           </button>

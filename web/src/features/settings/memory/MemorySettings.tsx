@@ -1,16 +1,17 @@
 import { useMutation, useQuery } from '@tanstack/react-query'
 import { useDeferredValue, useState } from 'react'
-import { exportMemories, deleteAllMemories, getMemories, restoreMemory } from './api.ts'
-import type { MemoryEntry, MemoryPage } from '../../../contract/rest.gen.ts'
-import { formatCount } from '../../../lib/format.ts'; import { saveTextFile } from '../../../lib/saveFile.ts'
-import { ConfirmDialog } from '../../../components/TitledDialog.tsx'
+import { ErrorMessage } from '../../../components/ErrorMessage.tsx'
 import { Field } from '../../../components/Field.tsx'
 import { Notice } from '../../../components/Notice.tsx'
-import { ErrorMessage } from '../../../components/ErrorMessage.tsx'
-import { Select } from '../../../components/Select.tsx'
 import { QueryBoundary } from '../../../components/QueryBoundary.tsx'
-import { memoryTierLabels, memoryTiers } from './memoryTiers.ts'
+import { Select } from '../../../components/Select.tsx'
+import { ConfirmDialog } from '../../../components/TitledDialog.tsx'
+import type { MemoryEntry, MemoryPage } from '../../../contract/rest.gen.ts'
+import { formatCount } from '../../../lib/format.ts'
+import { saveTextFile } from '../../../lib/saveFile.ts'
+import { deleteAllMemories, exportMemories, getMemories, restoreMemory } from './api.ts'
 import { MemoryRow } from './MemoryRow.tsx'
+import { memoryTierLabels, memoryTiers } from './memoryTiers.ts'
 import './memory-settings.css'
 
 const total = ({ counts }: MemoryPage) => memoryTiers.reduce((sum, tier) => sum + (counts[tier] ?? 0), 0)
@@ -21,13 +22,24 @@ export default function MemorySettings() {
   const [deleted, setDeleted] = useState<MemoryEntry | null>(null)
   const search = useDeferredValue(searchText.trim())
   const tier = memoryTiers.find((option) => option === kind) ?? null
-  const query = useQuery({ queryKey: ['memories', null, tier, search], queryFn: () => getMemories(tier, search), staleTime: 0 })
-  const restore = useMutation({ mutationFn: restoreMemory, onSuccess: () => { setDeleted(null); return query.refetch() } })
+  const query = useQuery({
+    queryKey: ['memories', null, tier, search],
+    queryFn: () => getMemories(tier, search),
+    staleTime: 0,
+  })
+  const restore = useMutation({
+    mutationFn: restoreMemory,
+    onSuccess: () => {
+      setDeleted(null)
+      return query.refetch()
+    },
+  })
   const counts = query.data?.counts
   return (
     <section className="settings-block">
       <p>
-        The assistant uses these memories in its answers. Only you can see them. To add one, say “remember that …”.
+        The assistant uses these memories in its answers. Only you can see them. To add one, say “remember
+        that …”.
       </p>
       <div className="memory-find">
         <Field
@@ -43,7 +55,9 @@ export default function MemorySettings() {
           value={kind}
           options={[
             ['', 'All memories'],
-            ...memoryTiers.map((option) => [option, `${memoryTierLabels[option].many} (${counts?.[option] ?? '…'})`] as const),
+            ...memoryTiers.map(
+              (option) => [option, `${memoryTierLabels[option].many} (${counts?.[option] ?? '…'})`] as const,
+            ),
           ]}
           onChange={setKind}
         />
@@ -55,9 +69,7 @@ export default function MemorySettings() {
             type="button"
             className="btn"
             disabled={restore.isPending}
-            onClick={() =>
-              restore.mutate(deleted.id)
-            }
+            onClick={() => restore.mutate(deleted.id)}
           >
             Undo
           </button>
@@ -117,17 +129,24 @@ const EmptyList = ({ searched }: { searched: boolean }) =>
 
 function BulkButtons({ count, onCleared }: { count: number; onCleared: () => void }) {
   const [confirming, setConfirming] = useState(false)
-  const download = useMutation({ mutationFn: async () => saveTextFile('memory.json', await exportMemories(), 'application/json') })
-  const deleteAll = useMutation({ mutationFn: deleteAllMemories, onSuccess: () => { setConfirming(false); onCleared() } })
-  const close = () => { deleteAll.reset(); setConfirming(false) }
+  const download = useMutation({
+    mutationFn: async () => saveTextFile('memory.json', await exportMemories(), 'application/json'),
+  })
+  const deleteAll = useMutation({
+    mutationFn: deleteAllMemories,
+    onSuccess: () => {
+      setConfirming(false)
+      onCleared()
+    },
+  })
+  const close = () => {
+    deleteAll.reset()
+    setConfirming(false)
+  }
   return (
     <>
       <div className="form-buttons">
-        <button
-          type="button"
-          className="btn"
-          disabled={download.isPending} onClick={() => download.mutate()}
-        >
+        <button type="button" className="btn" disabled={download.isPending} onClick={() => download.mutate()}>
           Export
         </button>
         <button type="button" className="btn btn-danger" onClick={() => setConfirming(true)}>
@@ -141,9 +160,7 @@ function BulkButtons({ count, onCleared }: { count: number; onCleared: () => voi
           confirmLabel="Delete all memories"
           busy={deleteAll.isPending}
           onClose={close}
-          onConfirm={() =>
-            deleteAll.mutate()
-          }
+          onConfirm={() => deleteAll.mutate()}
         >
           <p>This permanently deletes {formatCount(count, 'memory')}. This cannot be undone.</p>
           <ErrorMessage error={deleteAll.error} />

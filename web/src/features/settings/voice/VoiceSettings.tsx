@@ -1,15 +1,15 @@
 import { useQuery } from '@tanstack/react-query'
-import { Panel } from '../../../components/Panel.tsx'
 import { useState } from 'react'
-import { getVoiceStatus } from '../../voice/api.ts'
-import type { VoiceChoice, VoicePart } from '../../../contract/rest.gen.ts'
-import { stopSpeaking, readAloud } from '../../voice/live.ts'
-import { useVoiceStore, useVoicePreferences } from '../../voice/store.ts'
 import { CommandSnippet } from '../../../components/CommandSnippet.tsx'
-import { StatusIcon } from '../../../components/StatusIcon.tsx'
-import { Select } from '../../../components/Select.tsx'
-import { Switch } from '../../../components/Switch.tsx'
+import { Panel } from '../../../components/Panel.tsx'
 import { QueryBoundary } from '../../../components/QueryBoundary.tsx'
+import { Select } from '../../../components/Select.tsx'
+import { StatusIcon } from '../../../components/StatusIcon.tsx'
+import { Switch } from '../../../components/Switch.tsx'
+import type { VoiceChoice, VoicePart } from '../../../contract/rest.gen.ts'
+import { getVoiceStatus } from '../../voice/api.ts'
+import { readAloud, stopSpeaking } from '../../voice/live.ts'
+import { useVoicePreferences, useVoiceStore } from '../../voice/store.ts'
 import { CertificateTrustHelp } from './CertificateTrustHelp.tsx'
 import './voice-settings.css'
 
@@ -47,20 +47,24 @@ export default function VoiceSettings() {
           onChange={(on) => useVoicePreferences.setState({ wake: on })}
         />
       </section>
-      <Panel title="Speech output"><div className="stack">
-        <SpeechOutput voices={query.data?.voices ?? []} />
-      </div></Panel>
-      <Panel title="Components"><div className="stack">
-        <QueryBoundary subject="voice components" query={query}>
-          {({ parts }) => (
-            <ul className="rows" aria-label="Components">
-              {parts.map((part) => (
-                <ComponentRow key={part.name} part={part} />
-              ))}
-            </ul>
-          )}
-        </QueryBoundary>
-      </div></Panel>
+      <Panel title="Speech output">
+        <div className="stack">
+          <SpeechOutput voices={query.data?.voices ?? []} />
+        </div>
+      </Panel>
+      <Panel title="Components">
+        <div className="stack">
+          <QueryBoundary subject="voice components" query={query}>
+            {({ parts }) => (
+              <ul className="rows" aria-label="Components">
+                {parts.map((part) => (
+                  <ComponentRow key={part.name} part={part} />
+                ))}
+              </ul>
+            )}
+          </QueryBoundary>
+        </div>
+      </Panel>
       <CertificateTrustHelp authority={query.data?.authority ?? null} />
     </>
   )
