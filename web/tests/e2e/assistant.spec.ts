@@ -63,7 +63,7 @@ test('adds a self-hosted model with a cap in the wizard', async ({ page }) => {
   await press(page, 'Sign in')
   await waitForPageLoad(page)
   await page.goto(`${server.url}/setup/assistant`)
-  await press(page, /^Use a model of your own/)
+  await press(page, /^Use an OpenAI-compatible model/)
   await page.getByLabel('Name', { exact: true }).fill('Qwen')
   await page.getByLabel('Address', { exact: true }).fill(`${models.url}/v1`)
   await page.getByLabel('Model', { exact: true }).fill('qwen2.5')

@@ -42,7 +42,7 @@ const getGuestStatuses = async () =>
 const chatLog = (page: Page) => page.getByRole('log')
 const sendMessage = async (page: Page, message: string, model?: string) => {
   if (model) {
-    await page.getByLabel('Model').selectOption(model)
+    await page.getByLabel('Model', { exact: true }).selectOption(model)
   }
   await page.getByLabel('Message').fill(message)
   await expect(page.locator('[role="log"][aria-busy="true"]')).toHaveCount(0)
@@ -244,7 +244,7 @@ test('with only a self-hosted model, tools run and approvals work', async ({ pag
     .on({ userMessage: /Server notice, not a user message/ }, { content: 'Dust away.' })
   const before = await getGuestStatuses()
   await withServer(page, qwenSettings(models.url), async () => {
-    await expect(page.getByLabel('Model').getByRole('option')).toHaveText([
+    await expect(page.getByLabel('Model', { exact: true }).getByRole('option')).toHaveText([
       'Automatic',
       'Qwen (qwen2.5)',
       'built-in',

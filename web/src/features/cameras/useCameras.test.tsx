@@ -1,8 +1,14 @@
-import { QueryClientProvider } from '@tanstack/react-query'; 
-import { act, cleanup, renderHook, waitFor } from '@testing-library/react'import type { ReactNode } from 'react'; 
+import { QueryClientProvider } from '@tanstack/react-query'
+import { act, cleanup, renderHook, waitFor } from '@testing-library/react'
+import type { ReactNode } from 'react'
 import { afterEach, expect, it, vi } from 'vitest'
-import { mockFetch } from '../../../tests/support/mockFetch.ts'import { queryClient } from '../../lib/queryClient.ts'; 
-import { useCameras } from './useCameras.ts'const wrapper = ({ children }: { children: ReactNode }) => <QueryClientProvider client={queryClient}>{children}</QueryClientProvider>
+import { mockFetch } from '../../../tests/support/mockFetch.ts'
+import { queryClient } from '../../lib/queryClient.ts'
+import { useCameras } from './useCameras.ts'
+
+const wrapper = ({ children }: { children: ReactNode }) => (
+  <QueryClientProvider client={queryClient}>{children}</QueryClientProvider>
+)
 
 afterEach(() => {
   cleanup()

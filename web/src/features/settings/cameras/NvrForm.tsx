@@ -1,9 +1,10 @@
 import { useMutation } from '@tanstack/react-query'
 import { useState } from 'react'
 import { Checkbox } from '../../../components/Checkbox.tsx'
-import { Field } from '../../../components/Field.tsx'import { Form } from '../../../components/Form.tsx'
+import { Field } from '../../../components/Field.tsx'
+import { Form } from '../../../components/Form.tsx'
 import type { NvrView } from '../../../contract/rest.gen.ts'
-import { describeError } from '../../../lib/errors.ts'; 
+import { describeError } from '../../../lib/errors.ts'
 import { type ServerConnection, updateNvr } from '../../cameras/api.ts'
 
 interface Draft {
@@ -48,12 +49,19 @@ export function NvrForm({ saved, onDone, onCancel }: Props) {
   const [untried, setUntried] = useState(false)
   const send = () =>
     save.mutate({
-        ...toConnection(nvr),
-        broker: broker.address.trim() ? { ...toConnection(broker), topic } : null,
-        untried,
-      })
+      ...toConnection(nvr),
+      broker: broker.address.trim() ? { ...toConnection(broker), topic } : null,
+      untried,
+    })
   return (
-    <Form submitLabel="Connect" busyLabel="Connecting…" busy={save.isPending} error={save.error} onSubmit={send} onCancel={onCancel}>
+    <Form
+      submitLabel="Connect"
+      busyLabel="Connecting…"
+      busy={save.isPending}
+      error={save.error}
+      onSubmit={send}
+      onCancel={onCancel}
+    >
       <ConnectionFields
         serverName="Frigate"
         draft={nvr}
@@ -86,7 +94,11 @@ export function NvrForm({ saved, onDone, onCancel }: Props) {
         </div>
       </details>
       {describeError(save.error).code === 'CAMERAS_SILENT' && (
-        <Checkbox label="Save even though the test failed" checked={untried} onChange={(checked) => setUntried(checked)} />
+        <Checkbox
+          label="Save even though the test failed"
+          checked={untried}
+          onChange={(checked) => setUntried(checked)}
+        />
       )}
     </Form>
   )
@@ -102,8 +114,21 @@ interface FieldsProps {
   readonly onChange: (draft: Draft) => void
 }
 
-function ConnectionFields({ serverName, draft, hasPassword, example, hint, required = false, onChange }: FieldsProps) {
-  const inputProps = { className: 'mono-field', autoComplete: 'off', autoCapitalize: 'none', spellCheck: false }
+function ConnectionFields({
+  serverName,
+  draft,
+  hasPassword,
+  example,
+  hint,
+  required = false,
+  onChange,
+}: FieldsProps) {
+  const inputProps = {
+    className: 'mono-field',
+    autoComplete: 'off',
+    autoCapitalize: 'none',
+    spellCheck: false,
+  }
   const encrypted = /^(https|mqtts):/.test(draft.address)
   return (
     <>
