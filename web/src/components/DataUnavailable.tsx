@@ -3,7 +3,7 @@ import { Loading, Notice } from './Notice.tsx'
 
 interface Props {
   readonly subject: string
-  readonly availability: 'loading' | 'waiting' | 'blind' | 'hidden'
+  readonly availability: 'loading' | 'waiting' | 'unreachable' | 'hidden'
   readonly missingPrivileges: readonly string[]
   readonly fixCommands: readonly string[]
 }
@@ -13,7 +13,7 @@ export function DataUnavailable({ subject, availability, missingPrivileges, fixC
   if (availability === 'loading' || availability === 'waiting') {
     return <Loading subject={subject} />
   }
-  if (availability === 'blind') {
+  if (availability === 'unreachable') {
     return (
       <Notice title={`Cannot load ${subject}`} tone="bad">
         <p>The cluster is unreachable.</p>

@@ -3,12 +3,14 @@ import type { ReactNode } from 'react'
 interface Props {
   readonly title: string
   readonly tone?: 'calm' | 'warn' | 'bad'
+  /** A compact strip above other content, instead of a centered placeholder. */
+  readonly banner?: boolean
   readonly children?: ReactNode
 }
 
-export function Notice({ title, tone = 'calm', children }: Props) {
+export function Notice({ title, tone = 'calm', banner = false, children }: Props) {
   return (
-    <div className="notice" data-tone={tone}>
+    <div className={banner ? 'notice notice-banner' : 'notice'} data-tone={tone}>
       <p className="notice-title">{title}</p>
       {children}
     </div>

@@ -1,8 +1,12 @@
 import type { UseQueryResult } from '@tanstack/react-query'
-import type { ReactNode } from 'react'
+import { type ReactNode, useCallback } from 'react'
+import { useInterval } from '../hooks/useInterval.ts'
 import { describeError } from '../lib/errors.ts'
 import { CommandSnippet } from './CommandSnippet.tsx'
 import { Loading, Notice } from './Notice.tsx'
+
+/** The server's budget for Proxmox calls refills within a minute. */
+const RATE_LIMIT_RETRY_MS = 10_000
 
 interface Props<T> {
   /** What is loaded, as it reads in "Cannot load backups". */
@@ -10,15 +14,20 @@ interface Props<T> {
   readonly query: UseQueryResult<T, unknown>
   /** The number of lines in the loading skeleton. */
   readonly lines?: number | undefined
+  /** Shown below an error, such as a link to the setting that fixes it. */
+  readonly errorAction?: ReactNode
   readonly children: (data: T) => ReactNode
 }
 
 /** Renders a query's loading state, error or data. Cached data stays visible when a refetch fails. */
-export function QueryBoundary<T>({ subject, query, lines = 4, children }: Props<T>) {
+export function QueryBoundary<T>({ subject, query, lines = 4, errorAction, children }: Props<T>) {
   const { data, isFetching, refetch } = query
   const error = query.error ? describeError(query.error) : null
+  const isRateLimited = error?.code === 'OBSERVER_BUDGET'
+  const retry = useCallback(() => void refetch(), [refetch])
+  useInterval(retry, RATE_LIMIT_RETRY_MS, isRateLimited)
   const retryButton = (
-    <button type="button" className="btn btn-small" disabled={isFetching} onClick={() => void refetch()}>
+    <button type="button" className="btn btn-small" disabled={isFetching} onClick={retry}>
       {isFetching ? 'Retrying…' : 'Retry'}
     </button>
   )
@@ -37,6 +46,14 @@ export function QueryBoundary<T>({ subject, query, lines = 4, children }: Props<
   if (!error) {
     return <Loading subject={subject} lines={lines} />
   }
+  if (isRateLimited) {
+    return (
+      <Notice title="Rate limited; retrying…" tone="warn">
+        <p>{error.message}</p>
+        {retryButton}
+      </Notice>
+    )
+  }
   const forbidden = error.code === 'PROXMOX_FORBIDDEN'
   return (
     <Notice
@@ -45,6 +62,7 @@ export function QueryBoundary<T>({ subject, query, lines = 4, children }: Props<
     >
       <p>{error.message}</p>
       <CommandSnippet commands={error.commands} />
+      {errorAction}
       {retryButton}
     </Notice>
   )

@@ -44,8 +44,3 @@ export function UsageBar({
     </span>
   )
 }
-
-/** A usage bar with its label and value above it. */
-export function Gauge({ value, ...bar }: Omit<Props, 'text' | 'showLabel'> & { readonly value: string }) {
-  return <UsageBar {...bar} text={value} showLabel />
-}

@@ -44,7 +44,7 @@ it('lists guests without a backup first and links a failed backup to its log', a
   const failed = { ...buildItem(101, 'failed'), lastResult: 'failed', lastTask: 'UPID:pve1:1' } as const
   mockFetch({ [COVERAGE]: respondWith(buildItem(100, 'ok'), failed, buildItem(102, 'none')) })
   renderPage()
-  expect(await screen.findAllByText('Back up now')).toHaveLength(3)
+  expect(await screen.findAllByText('Back up now…')).toHaveLength(3)
   expect(getStatuses()).toEqual(['No backup', 'Failed', 'Backed up'])
   const logUrl = decodeURIComponent(screen.getByText('Failed (log)').getAttribute('href') ?? '')
   expect(logUrl).toBe('/c/lab/tasks?upid=UPID:pve1:1')

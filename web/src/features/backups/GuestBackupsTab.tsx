@@ -6,7 +6,7 @@ import { Panel } from '../../components/Panel.tsx'
 import { QueryBoundary } from '../../components/QueryBoundary.tsx'
 import type { BackupView } from '../../contract/rest.gen.ts'
 import { downloadCsv } from '../../lib/csv.ts'
-import { formatBytes, formatTimestamp } from '../../lib/format.ts'
+import { formatBytes } from '../../lib/format.ts'
 import { ActionButton } from '../actions/ActionButton.tsx'
 import { useHasRole } from '../auth/store.ts'
 import type { GuestProps } from '../guests/detail/guestProps.ts'
@@ -14,7 +14,9 @@ import { useGuestQuery } from '../guests/detail/useGuestQuery.ts'
 import { getGuestBackups } from './api.ts'
 import { BackUpButton } from './BackUpButton.tsx'
 import { toBackupCsvRows } from './backupCsv.ts'
+import { formatBackupTime } from './formatBackupTime.ts'
 import { UnavailableSources } from './UnavailableSources.tsx'
+import '../guests/guests.css'
 
 const NEWEST_FIRST: Sort = { id: 'created', desc: true }
 
@@ -23,7 +25,14 @@ const COLUMNS: readonly Column<BackupView>[] = [
     id: 'created',
     header: 'Created',
     value: ({ at }) => (at === null ? null : Date.parse(at)),
-    cell: ({ at, volume }) => <span title={volume}>{at === null ? 'Unknown' : formatTimestamp(at)}</span>,
+    cell: ({ at, volume, bytes, storage }) => (
+      <>
+        <span title={volume}>{at === null ? 'Unknown' : formatBackupTime(at)}</span>
+        <span className="guest-phone-details cut">
+          {formatBytes(bytes)} · {storage}
+        </span>
+      </>
+    ),
     width: 150,
     rowHeader: true,
     descFirst: true,
@@ -36,8 +45,9 @@ const COLUMNS: readonly Column<BackupView>[] = [
     width: 90,
     align: 'right',
     descFirst: true,
+    hideBelow: 'sm',
   },
-  { id: 'storage', header: 'Storage', value: ({ storage }) => storage, width: 130 },
+  { id: 'storage', header: 'Storage', value: ({ storage }) => storage, width: 130, hideBelow: 'sm' },
   {
     id: 'notes',
     header: 'Notes',

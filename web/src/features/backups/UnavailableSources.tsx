@@ -7,7 +7,7 @@ export function UnavailableSources({ sources }: { readonly sources: readonly Una
     return null
   }
   return (
-    <Notice title="Some backups cannot be listed" tone="warn">
+    <Notice title="Some backups cannot be listed" tone="warn" banner>
       <ul>
         {sources.map(({ cluster, storage, reason }) => (
           <li key={`${cluster}/${storage}/${reason}`}>

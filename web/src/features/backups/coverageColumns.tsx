@@ -2,7 +2,7 @@ import { Link } from '@tanstack/react-router'
 import { Badge } from '../../components/Badge.tsx'
 import type { Column } from '../../components/DataTable.tsx'
 import type { BackupResult, GuestBackupCoverage } from '../../contract/rest.gen.ts'
-import { formatBytes, formatTimestamp, UNKNOWN } from '../../lib/format.ts'
+import { formatBytes, UNKNOWN } from '../../lib/format.ts'
 import { guestPath, scopedPath } from '../../lib/paths.ts'
 import { useRunningAction } from '../actions/useRunningAction.ts'
 import { useClusterStore } from '../clusters/store.ts'
@@ -10,6 +10,7 @@ import { Elapsed } from '../guests/Elapsed.tsx'
 import { formatGuestId } from '../guests/guestFacts.ts'
 import { BackUpButton } from './BackUpButton.tsx'
 import { BACKUP_STATES, getBackupTime } from './backupStates.ts'
+import { formatBackupTime } from './formatBackupTime.ts'
 
 interface CellProps {
   readonly item: GuestBackupCoverage
@@ -81,7 +82,7 @@ export function getCoverageColumns(
       id: 'lastBackup',
       header: 'Last backup',
       value: getBackupTime,
-      cell: ({ lastBackupAt }) => (lastBackupAt ? formatTimestamp(lastBackupAt) : UNKNOWN),
+      cell: ({ lastBackupAt }) => (lastBackupAt ? formatBackupTime(lastBackupAt) : UNKNOWN),
       width: 108,
       hideBelow: 'md',
     },
@@ -129,8 +130,8 @@ export function getCoverageColumns(
     {
       id: 'details',
       header: 'Details',
-      cell: ({ reason }) => reason,
-      width: 220,
+      cell: ({ state, reason }) => (state === 'none' ? null : reason),
+      width: 250,
       wrap: true,
       hideBelow: 'lg',
     },
@@ -138,7 +139,7 @@ export function getCoverageColumns(
       id: 'actions',
       header: 'Actions',
       cell: (item) => <ActionCell item={item} />,
-      width: 124,
+      width: 136,
       wrap: true,
       align: 'right',
       hideHeader: true,

@@ -6,7 +6,7 @@ import { getBackupCoverage } from './api.ts'
 const REFETCH_INTERVAL_MS = 60_000
 
 /** A task that creates or deletes a backup. */
-export const isBackupTask = ({ type }: TaskView): boolean => type === 'vzdump' || type === 'imgdel'
+const isBackupTask = ({ type }: TaskView): boolean => type === 'vzdump' || type === 'imgdel'
 
 /** The backup state of every guest, worst first. An empty `cluster` means all clusters. */
 export function useBackupCoverage(cluster: string) {

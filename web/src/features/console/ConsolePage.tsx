@@ -3,6 +3,7 @@ import { useEffect, useRef, useState } from 'react'
 import { Badge, type BadgeTone } from '../../components/Badge.tsx'
 import { Checkbox } from '../../components/Checkbox.tsx'
 import { useDocumentTitle } from '../../hooks/useDocumentTitle.ts'
+import { onNextFrame } from '../../lib/onNextFrame.ts'
 import type { PageProps } from '../../lib/pageProps.ts'
 import { useHasRole } from '../auth/store.ts'
 import { ConsoleNotice } from './ConsoleNotice.tsx'
@@ -73,8 +74,7 @@ function GuestConsole({ cluster, vmid }: { readonly cluster: string; readonly vm
       return undefined
     }
     // Waits for a closing dialog to return the focus to its button.
-    const frame = requestAnimationFrame(() => viewer.focus())
-    return () => cancelAnimationFrame(frame)
+    return onNextFrame(() => viewer.focus())
   }, [viewer, isPasting])
 
   const sendCtrlAltDel = () => {

@@ -69,7 +69,12 @@ function PathView({ file }: { readonly file: FileLocation }) {
   return (
     <div className="stack">
       <PathBreadcrumb file={file} />
-      <QueryBoundary subject={file.path} query={query} lines={8}>
+      <QueryBoundary
+        errorAction={query.error && <SshSetupLink error={query.error} />}
+        subject={file.path}
+        query={query}
+        lines={8}
+      >
         {(info) =>
           info.kind === 'directory' ? (
             <FolderListing directory={file} />
@@ -78,11 +83,6 @@ function PathView({ file }: { readonly file: FileLocation }) {
           )
         }
       </QueryBoundary>
-      {query.data === undefined && query.error && (
-        <p>
-          <SshSetupLink error={query.error} />
-        </p>
-      )}
     </div>
   )
 }

@@ -81,7 +81,7 @@ function UnknownGuest({ cluster, vmid }: { readonly cluster: string; readonly vm
 function StatusNotice({ guest }: { readonly guest: GuestView }) {
   if (guest.missing) {
     return (
-      <Notice title="Proxmox no longer lists this guest" tone="warn">
+      <Notice title="Proxmox no longer lists this guest" tone="warn" banner>
         <p>This page shows its last known state.</p>
       </Notice>
     )
@@ -89,14 +89,14 @@ function StatusNotice({ guest }: { readonly guest: GuestView }) {
   const halt = getHaltReason(guest)
   if (halt) {
     return (
-      <Notice title={`${guest.name} is halted: ${halt.cause}`} tone="bad">
+      <Notice title={`${guest.name} is halted: ${halt.cause}`} tone="bad" banner>
         <p>{halt.fix}</p>
       </Notice>
     )
   }
   if (guest.status === 'unknown') {
     return (
-      <Notice title="Status unknown" tone="warn">
+      <Notice title="Status unknown" tone="warn" banner>
         <p>Node {guest.node} is not reporting. The guest may still be running.</p>
       </Notice>
     )

@@ -19,6 +19,7 @@ import { toGuestCsvRows } from './table/guestCsv.ts'
 import { buildGuestRows, countRows, type GuestRow, getGrouping, getRowTone } from './table/guestRows.ts'
 import { rowShortcuts } from './table/rowShortcuts.ts'
 import { SelectionBar } from './table/SelectionBar.tsx'
+import { UnknownGuestsNotice } from './table/UnknownGuestsNotice.tsx'
 import { useGuestAddresses } from './table/useGuestAddresses.ts'
 import './guests.css'
 
@@ -85,6 +86,7 @@ export function GuestTable({ cluster, node }: Props) {
   return (
     <div className="guest-table stack" {...rowShortcuts}>
       {notices}
+      <UnknownGuestsNotice rows={allRows} />
       {filtersByBackup && (
         <QueryBoundary query={coverage} subject="backup status" lines={1}>
           {({ unavailable }) => <UnavailableSources sources={unavailable} />}

@@ -20,8 +20,12 @@ export const formatGuestType = ({ type }: Pick<GuestView, 'type'>): string => (t
 export const formatGuestId = (guest: Pick<GuestView, 'type' | 'vmid'>): string =>
   `${formatGuestType(guest)} ${guest.vmid}`
 
-/** Proxmox reports 0 for a VM's disk and for a stopped container's, which means unknown. */
-export const getDiskUsed = (guest: GuestView): number | null => guest.disk || null
+/**
+ * Proxmox reports 0 for a VM's disk and for a stopped container's, which means unknown.
+ * The value of a guest that is not reporting is out of date.
+ */
+export const getDiskUsed = (guest: GuestView): number | null =>
+  guest.status === 'unknown' || guest.missing ? null : guest.disk || null
 
 /** "26 guests, 23 running, 1 template", or "3 of 26 guests, 2 running" when filtered. */
 export function formatGuestCounts(shown: GuestCounts, all: GuestCounts): string {

@@ -91,7 +91,7 @@ function NodeUsage({ node }: { readonly node: NodeView }) {
     <section className="card resource-usage" aria-label="Usage">
       <UsageBar
         showLabel
-        label={node.maxCpu === null ? 'CPU' : `CPU, ${formatCount(node.maxCpu, 'core')}`}
+        label={node.maxCpu === null ? 'CPU' : `CPU (${formatCount(node.maxCpu, 'core')})`}
         fraction={node.cpu}
       />
       {capacities.map(({ label, used, total }) =>
@@ -123,6 +123,7 @@ function OfflineNotice({ cluster, node }: { readonly cluster: string; readonly n
     <Notice
       title={offlineTitles[status] ?? 'Node status unknown'}
       tone={status === 'offline' ? 'bad' : 'warn'}
+      banner
     >
       <p>
         {since === null ? `As of ${formatTimestamp(node.observedAt)}` : `Since ${formatTimestamp(since)}`}.

@@ -15,13 +15,13 @@ import type { PanelProps } from './panelProps.ts'
 const MAX_GUESTS = 3
 
 const STATES: Readonly<Record<BackupCoverageState, { readonly label: string; readonly tone: string }>> = {
-  ok: { label: 'Up to date', tone: 'ok' },
+  ok: { label: 'Backed up', tone: 'ok' },
   overdue: { label: 'Overdue', tone: 'warn' },
   damaged: { label: 'Damaged', tone: 'bad' },
   failed: { label: 'Failed', tone: 'bad' },
   none: { label: 'No backup', tone: 'bad' },
   ignored: { label: 'Ignored', tone: 'neutral' },
-  unknown: { label: 'Unknown', tone: 'neutral' },
+  unknown: { label: 'Unknown', tone: 'unknown' },
 }
 
 export function BackupCoveragePanel({ scope, clusters }: PanelProps) {

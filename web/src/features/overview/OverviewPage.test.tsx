@@ -118,14 +118,14 @@ it('links a failed backup to its task log and offers the fix as a button', async
 
 it('shows nothing as healthy once the cluster is unreachable', async () => {
   renderOverview('a')
-  await screen.findByText(/Up to date: 1/)
+  await screen.findByText(/Backed up: 1/)
   act(() => addCluster('a', { header: { ...clusterHeader, blindSince: '2026-01-31T12:00:00Z' } }))
 
   expect(screen.getByTestId('health').dataset.level).toBe('critical')
   expect(screen.getByTestId('health').textContent).toContain('Unreachable')
   expect(screen.getByRole('link', { name: 'pve1, unknown' })).toBeTruthy()
   expect(screen.getByRole('img', { name: 'No current data' })).toBeTruthy()
-  expect(screen.queryByText(/Up to date/)).toBeNull()
+  expect(screen.queryByText(/Backed up/)).toBeNull()
 })
 
 it('does not report all clusters as healthy while one has no data', () => {

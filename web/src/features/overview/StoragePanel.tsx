@@ -2,7 +2,7 @@ import { Link } from '@tanstack/react-router'
 import { Panel } from '../../components/Panel.tsx'
 import { UsageBar } from '../../components/UsageBar.tsx'
 import type { StorageView } from '../../contract/hubs.gen.ts'
-import { capitalize, formatBytes, safeRatio } from '../../lib/format.ts'
+import { capitalize, formatBytes, formatCount, safeRatio } from '../../lib/format.ts'
 import { scopedPath, storagePath } from '../../lib/paths.ts'
 import { DataNotices } from './DataNotices.tsx'
 import type { PanelProps } from './panelProps.ts'
@@ -12,6 +12,9 @@ const MAX_STORAGES = 7
 
 export function StoragePanel({ scope, clusters }: PanelProps) {
   const rows = rankStorages(clusters, MAX_STORAGES)
+  const offlineNodes = clusters
+    .flatMap(({ state }) => [...(state?.nodes.values() ?? [])])
+    .filter(({ status }) => status === 'offline')
   return (
     <Panel
       title="Storage"
@@ -24,6 +27,11 @@ export function StoragePanel({ scope, clusters }: PanelProps) {
         emptyTitle="No storage"
         isEmpty={rows.length === 0}
       />
+      {offlineNodes.length > 0 && (
+        <p className="overview-notice text-warn">
+          No data for local storage on {formatCount(offlineNodes.length, 'offline node')}.
+        </p>
+      )}
       <ul className="overview-list">
         {rows.map((row) => (
           <StorageRow key={`${row.cluster.key} ${row.item.id}`} row={row} showCluster={clusters.length > 1} />

@@ -24,6 +24,7 @@ import type { StorageRow } from './storageRows.ts'
 import { getContentName, USAGE_THRESHOLDS } from './storageText.ts'
 import { useStorageRows } from './useStorageRows.ts'
 import '../nodes/nodes.css'
+import './storage.css'
 
 const DOWNLOADABLE_CONTENT = ['iso', 'vztmpl', 'import']
 const GUEST_CONTENT = ['iso', 'vztmpl', 'import', 'images', 'rootdir']
@@ -87,7 +88,7 @@ export default function StoragePage({ cluster, params }: PageProps) {
           />
         </section>
       </div>
-      <div className="panel-grid">
+      <div className="storage-overview">
         <SummaryPanel row={row} />
         <MetricHistorySection cluster={cluster} target={`storage/${id}`} charts={charts} />
       </div>
@@ -117,7 +118,7 @@ function UnavailableNotice({ storage }: { readonly storage: StorageView }) {
   )
   if (storage.missing) {
     return (
-      <Notice title="Proxmox no longer lists this storage" tone="warn">
+      <Notice title="Proxmox no longer lists this storage" tone="warn" banner>
         {detail}
       </Notice>
     )
@@ -127,6 +128,7 @@ function UnavailableNotice({ storage }: { readonly storage: StorageView }) {
     <Notice
       title={isUnavailable ? 'Storage unavailable' : 'Storage status unknown'}
       tone={isUnavailable ? 'bad' : 'warn'}
+      banner
     >
       {detail}
     </Notice>

@@ -28,7 +28,7 @@ function NodesCell({ row }: { readonly row: StorageRow }) {
     const text = problems.map(({ node, status }) => `${capitalize(status)} on ${node}`).join(', ')
     return (
       <span className="text-warn" title={text}>
-        {text}
+        Shared · {text}
       </span>
     )
   }
@@ -48,7 +48,7 @@ const allColumns: readonly Column<StorageRow>[] = [
   {
     id: 'nodes',
     header: 'Nodes',
-    width: 160,
+    width: 210,
     wrap: true,
     value: ({ storage }) => storage.node ?? '',
     cell: (row) => <NodesCell row={row} />,

@@ -76,7 +76,7 @@ function OnlineNodePanel({ cluster, node: { name }, title, expanded = false }: P
                   {hasUpdates && (
                     <button
                       type="button"
-                      className="btn btn-bare"
+                      className="btn btn-small"
                       aria-expanded={showPackages}
                       onClick={() => setShowPackages(!showPackages)}
                     >

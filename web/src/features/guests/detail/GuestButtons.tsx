@@ -31,7 +31,7 @@ export function GuestButtons({ cluster, guest }: GuestProps) {
       )}
       <GuestActions cluster={cluster} guest={guest} />
       {link.data?.url && (
-        <a className="btn" href={link.data.url} target="_blank" rel="noreferrer">
+        <a className="btn btn-bare" href={link.data.url} target="_blank" rel="noreferrer">
           Open in Proxmox <ExternalLink size={14} />
         </a>
       )}

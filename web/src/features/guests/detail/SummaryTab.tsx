@@ -107,8 +107,10 @@ function UsagePanel({ guest }: GuestProps) {
           rows={[
             ...(diskUsed === null ? [['Disk size', formatBytes(guest.maxDisk)] as const] : []),
             ['Host memory usage', formatBytes(guest.memoryHost)],
-            ['Network in / out', `${formatByteRate(guest.netIn)} / ${formatByteRate(guest.netOut)}`],
-            ['Disk read / write', `${formatByteRate(guest.diskRead)} / ${formatByteRate(guest.diskWrite)}`],
+            ['Network in', formatByteRate(guest.netIn)],
+            ['Network out', formatByteRate(guest.netOut)],
+            ['Disk read', formatByteRate(guest.diskRead)],
+            ['Disk write', formatByteRate(guest.diskWrite)],
           ]}
         />
       </div>

@@ -15,6 +15,15 @@ export interface HardwareRow {
 type Formatter = (value: string) => string
 type Setting = readonly [keys: RegExp, label: string, format?: Formatter]
 
+const OS_TYPES: Readonly<Record<string, string>> = {
+  l24: 'Linux (2.4 kernel)',
+  l26: 'Linux (2.6 kernel or later)',
+  win7: 'Windows 7 / 2008 R2',
+  win8: 'Windows 8 / 2012',
+  win10: 'Windows 10 / 2016 / 2019',
+  win11: 'Windows 11 / 2022 / 2025',
+}
+
 const MIB = 2 ** 20
 const SIZE_UNITS = 'KMGT'
 const MAC_ADDRESS = /^([0-9a-f]{2}:){5}[0-9a-f]{2}$/i
@@ -135,7 +144,7 @@ const OPTIONS: readonly Setting[] = [
   [/^onboot$/, 'Start at boot', formatFlag],
   [/^startup$/, 'Start and shutdown order'],
   [/^boot$/, 'Boot order', formatList],
-  [/^ostype$/, 'OS type'],
+  [/^ostype$/, 'OS type', (type) => OS_TYPES[type] ?? type],
   [/^arch$/, 'Architecture'],
   [/^agent$/, 'QEMU guest agent', formatFlag],
   [/^unprivileged$/, 'Unprivileged', formatFlag],

@@ -9,7 +9,7 @@ import { LastBackup } from '../../backups/LastBackup.tsx'
 import { ConsoleButton } from '../../console/ConsoleButton.tsx'
 import { Elapsed } from '../Elapsed.tsx'
 import { GuestStatus } from '../GuestStatus.tsx'
-import { GuestTags } from '../GuestTags.tsx'
+import { FirstGuestTag } from '../GuestTags.tsx'
 import { formatGuestId, getDiskUsed, getGuestStatus, isActive, isRunning } from '../guestFacts.ts'
 import {
   AddressCell,
@@ -59,7 +59,7 @@ export function getGuestColumns({
       header: 'ID',
       value: ({ guest }) => guest.vmid,
       cell: ({ guest }) => <span title={String(guest.vmid)}>{formatGuestId(guest)}</span>,
-      width: 68,
+      width: 72,
       hideBelow: 'sm',
     },
     showCluster && {
@@ -150,7 +150,7 @@ export function getGuestColumns({
         const startedAt = getStartTime(row)
         return startedAt === null ? NO_VALUE : <Elapsed since={startedAt} />
       },
-      width: 70,
+      width: 68,
       align: 'right',
       descFirst: true,
       hideBelow: 'lg',
@@ -160,7 +160,7 @@ export function getGuestColumns({
       header: 'IP address',
       value: ({ ip }) => ip?.addresses[0],
       cell: (row) => <AddressCell row={row} />,
-      width: 112,
+      width: 118,
       hideBelow: showCluster ? 'lg' : 'md',
     },
     {
@@ -176,8 +176,8 @@ export function getGuestColumns({
       id: 'tags',
       header: 'Tags',
       value: ({ guest }) => guest.tags.join(' ') || null,
-      cell: ({ guest }) => <GuestTags tags={guest.tags} />,
-      width: 100,
+      cell: ({ guest }) => <FirstGuestTag tags={guest.tags} />,
+      width: 108,
       hideBelow: 'lg',
       // The Cluster column takes its space.
       defaultHidden: showCluster,
@@ -187,7 +187,7 @@ export function getGuestColumns({
       header: 'Console',
       cell: ({ cluster, guest }) =>
         isRunning(guest) && <ConsoleButton cluster={cluster} guest={guest} className="guest-console link" />,
-      width: 62,
+      width: 68,
       hideHeader: true,
       hideBelow: 'sm',
       alwaysVisible: true,

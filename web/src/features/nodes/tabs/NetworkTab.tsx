@@ -9,6 +9,7 @@ const typeNames: Readonly<Record<string, string>> = {
   bridge: 'Linux bridge',
   bond: 'Linux bond',
   vlan: 'Linux VLAN',
+  unknown: 'Unknown',
 }
 
 const joinPresent = (...parts: readonly (string | false | null | undefined)[]) =>

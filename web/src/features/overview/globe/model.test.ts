@@ -38,7 +38,7 @@ it('keeps the problems of a large cluster when it samples the guests', () => {
   expect(states).toContain('problem')
 })
 
-it.each(['blind', 'stale', 'paused', 'reconnecting'] as const)(
+it.each(['unreachable', 'stale', 'paused', 'reconnecting'] as const)(
   'shows no guest as running while %s',
   (live) => {
     expect(getPointStates([buildGuest(100)], live)).not.toContain('running')

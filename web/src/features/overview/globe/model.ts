@@ -35,7 +35,7 @@ function halton(index: number, base: number): number {
 }
 
 function getNodeState({ live }: ClusterStatus, node: NodeView): NodeSector['state'] {
-  if (live === 'blind' || (live === 'live' && node.status === 'offline')) {
+  if (live === 'unreachable' || (live === 'live' && node.status === 'offline')) {
     return 'down'
   }
   return live === 'live' && node.status === 'online' && !node.missing ? 'online' : 'unknown'

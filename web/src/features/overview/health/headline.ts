@@ -12,7 +12,7 @@ const SEVERITY = { critical: 3, warning: 2, unknown: 1, good: 0 } as const
 
 export function getHeadline({ live, health }: ClusterStatus): Headline {
   const { level, summary, findings, unlistedCount } = health
-  if (live === 'blind') {
+  if (live === 'unreachable') {
     return { level: 'critical', label: 'Unreachable', text: summary }
   }
   if (level === 'warning' || level === 'critical') {

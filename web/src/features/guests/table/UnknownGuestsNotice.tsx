@@ -1,0 +1,21 @@
+import { Notice } from '../../../components/Notice.tsx'
+import { formatCount } from '../../../lib/format.ts'
+import { getGuestStatus } from '../guestFacts.ts'
+import type { GuestRow } from './guestRows.ts'
+
+const MAX_NAMED_NODES = 3
+
+/** Explains why guests have no status. */
+export function UnknownGuestsNotice({ rows }: { readonly rows: readonly GuestRow[] }) {
+  const unknown = rows.filter(({ guest }) => getGuestStatus(guest) === 'unknown')
+  if (unknown.length === 0) {
+    return null
+  }
+  const nodes = [...new Set(unknown.map(({ guest }) => guest.node))]
+  const source = nodes.length > MAX_NAMED_NODES ? formatCount(nodes.length, 'node') : nodes.join(', ')
+  return (
+    <Notice title={`No status for ${formatCount(unknown.length, 'guest')}`} tone="warn" banner>
+      <p>Proxmox reports no current data from {source}.</p>
+    </Notice>
+  )
+}
