@@ -29,7 +29,7 @@ const searchResults = (page: Page) => page.getByRole('listbox', { name: 'Results
 
 async function search(page: Page, text: string) {
   await page.keyboard.press('Control+k')
-  await expect(page.getByRole('combobox', { name: 'Search' })).toBeFocused()
+  await expect(page.getByRole('combobox', { name: 'Search', exact: true })).toBeFocused()
   await page.keyboard.type(text)
 }
 
@@ -131,7 +131,7 @@ test('pausing, resuming and removing a cluster updates other browsers', async ({
   await expect(onEast.getByRole('button', { name: /^Cluster:/ })).toHaveCount(0)
   await onWest.reload()
   await expect(onWest.getByText('Cluster not found')).toBeVisible()
-  await expect(liveIndicator(onWest)).toHaveText('No clusters')
+  await expect(liveIndicator(onWest)).toHaveCount(0)
   await expect(onWest.locator('.loading, .card')).toHaveCount(0)
   await onWest.getByRole('link', { name: 'Go to the overview' }).click()
   await expect(onWest).toHaveURL(`${server.url}/c/east`)

@@ -267,6 +267,6 @@ test('maintenance needs the passphrase, and a node’s guests migrate to the sel
   await page.getByRole('button', { name: 'Migrate all guests…' }).click()
   await dialog(page).getByRole('checkbox', { name: /^pve2/ }).uncheck()
   await checkAccessibility(page, 'the migrate all guests dialog')
-  await dialogButton(page, 'Migrate all guests').click()
+  await dialogButton(page, 'Migrate guests').click()
   await expect.poll(async () => (await findGuest('ci'))?.node, TASK).toBe('pve1')
 })

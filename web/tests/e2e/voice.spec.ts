@@ -145,7 +145,7 @@ test('listens for the wake word until the page is left', async ({ page }) => {
     }
   })
   await signIn(page, server.url, '/chat')
-  const open = page.getByRole('button', { name: 'Hey Jarvis' })
+  const open = page.getByRole('button', { name: 'Listen for “hey Jarvis”' })
   await open.click()
   await expect(open).toHaveAttribute('aria-pressed', 'true')
   await expect(page.getByRole('log')).toContainText('is vm 104 running')

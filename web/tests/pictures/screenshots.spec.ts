@@ -19,7 +19,7 @@ interface Shot {
   readonly name: string
   readonly path: string
   readonly as: string
-  /** The buttons or menu items to click, in order. The last one opens a dialog. */
+  /** The buttons or menu items to click, in order. The last one opens a dialog or the assistant drawer. */
   readonly clicks?: readonly string[]
 }
 
@@ -33,6 +33,8 @@ const dialog = (name: string, path: string, ...clicks: string[]): Shot => ({
 const shots: readonly Shot[] = [
   ...pageRoutes,
   dialog('migrate', '/guest/{vmid}', 'Migrate…'),
+  // The first VM has local snapshots and cannot migrate. jellyfin (110) can.
+  dialog('migrate with targets', '/guest/110', 'Migrate…'),
   dialog('edit', '/guest/{vmid}', 'Edit…'),
   dialog('shut down', '/guest/{vmid}', 'Shut down'),
   dialog('resize', '/guest/{vmid}', 'More actions', 'Resize disk…'),
@@ -45,6 +47,7 @@ const shots: readonly Shot[] = [
   dialog('create container', '/guests', 'Create container…'),
   dialog('migrate all guests', '/node/{node}', 'Migrate all guests…'),
   dialog('search', '', 'Search'),
+  { name: 'Assistant drawer', path: '/c/{cluster}/guest/{vmid}', as: 'admin', clicks: ['Assistant'] },
 ]
 
 const outageShots: readonly Shot[] = [
@@ -73,7 +76,7 @@ function trackLoading(page: Page): () => Promise<void> {
     const isLoading = async () =>
       pending.size > 0 ||
       Date.now() - lastActivity < 150 ||
-      (await page.locator('.loading, main[aria-busy="true"]').count()) > 0
+      (await page.locator('.loading, main[aria-busy="true"], .action-plan[aria-busy="true"]').count()) > 0
     do {
       await page.waitForTimeout(80)
     } while (Date.now() < deadline && (await isLoading()))
@@ -91,12 +94,15 @@ async function saveBothSizes(page: Page, name: string): Promise<void> {
   await page.setViewportSize(DESKTOP)
 }
 
+const getOverlay = (page: Page) =>
+  page.getByRole('dialog').or(page.getByRole('complementary', { name: 'Assistant' })).first()
+
 async function openDialog(page: Page, clicks: readonly string[]): Promise<void> {
   for (const name of clicks) {
     const control = page.getByRole('menuitem', { name }).or(page.getByRole('button', { name }))
     await control.first().click({ timeout: STEP_TIMEOUT_MS })
   }
-  await page.getByRole('dialog').first().waitFor({ timeout: STEP_TIMEOUT_MS })
+  await getOverlay(page).waitFor({ timeout: STEP_TIMEOUT_MS })
 }
 
 /** Navigates without reloading the application, which is several times faster. */
@@ -136,7 +142,7 @@ async function capture(
     }
     if (clicks) {
       await page.keyboard.press('Escape')
-      if (await page.getByRole('dialog').first().isVisible()) {
+      if (await getOverlay(page).isVisible()) {
         await page.reload()
         await waitForIdle()
       }

@@ -98,7 +98,7 @@ export default function CommandPalette() {
         aria-controls="palette-list"
         aria-autocomplete="list"
         aria-activedescendant={results.length > 0 ? `palette-${activeIndex}` : undefined}
-        placeholder="Search guests, nodes, pages and commands"
+        placeholder="Search guests, pages, commands"
         autoComplete="off"
         autoCapitalize="none"
         spellCheck={false}

@@ -6,6 +6,7 @@ import { Wordmark } from '../../components/Wordmark.tsx'
 import { ApprovalsMenu } from '../../features/approvals/ApprovalsMenu.tsx'
 import { KillSwitch } from '../../features/approvals/KillSwitch.tsx'
 import { useHasRole } from '../../features/auth/store.ts'
+import { useClusterListStore } from '../../features/clusters/clusterListStore.ts'
 import { liveStatusAppearance } from '../../features/clusters/liveStatusAppearance.ts'
 import { useClusterStore } from '../../features/clusters/store.ts'
 import { scopedPath } from '../../lib/paths.ts'
@@ -67,7 +68,13 @@ export function Header() {
 }
 
 function ConnectionStatus({ scope }: { readonly scope: string }) {
-  const { shape, tone, word } = liveStatusAppearance[useScopeStatus(scope)]
+  const status = useScopeStatus(scope)
+  const { shape, tone, word } = liveStatusAppearance[status]
+  const hasClusters = useClusterListStore(({ list }) => Boolean(list?.length))
+  if (hasClusters && status === 'idle') {
+    // The URL names an unknown cluster. The page says so, and "No clusters" would be wrong.
+    return null
+  }
   return (
     <span className="header-connection" data-tone={tone} data-testid="live">
       <StatusIcon shape={shape} tone={tone} />

@@ -67,6 +67,7 @@ function NavigationLink({ item }: { readonly item: NavigationItem }) {
         <span
           className="rail-badge"
           data-problem={badge.problem !== undefined}
+          data-warning={badge.warningOnly}
           title={badge.problem && `${badge.count} ${badge.problem}`}
         >
           {badge.count.toLocaleString('en')}

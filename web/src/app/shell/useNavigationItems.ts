@@ -16,7 +16,7 @@ import {
 import { useShallow } from 'zustand/react/shallow'
 import type { Cluster } from '../../features/clusters/clusterState.ts'
 import { useClusterStore } from '../../features/clusters/store.ts'
-import { useIncidentCount } from '../../features/incidents/useIncidentCount.ts'
+import { useHasCriticalIncident, useIncidentCount } from '../../features/incidents/useIncidentCount.ts'
 import { usePathname } from '../../lib/navigation.ts'
 import { destinations, getDestinationPath } from '../routing/destinations.ts'
 import { getScopedPage, useScope } from '../routing/scope.ts'
@@ -28,6 +28,8 @@ export interface NavigationBadge {
   readonly count: number
   /** Set if the count is of problems. Screen readers read it after the number. */
   readonly problem?: string
+  /** Shows the problems in amber, because none is critical. */
+  readonly warningOnly?: boolean
 }
 
 export interface NavigationItem {
@@ -88,12 +90,13 @@ function useBadges(scope: string): Partial<Record<SectionId, NavigationBadge>> {
     ),
   )
   const incidentCount = useIncidentCount(scope)
+  const hasCriticalIncident = useHasCriticalIncident(scope)
   return {
     guests: { count: counts.guests },
     nodes:
       counts.offlineNodes > 0 ? { count: counts.offlineNodes, problem: 'offline' } : { count: counts.nodes },
     storage: { count: counts.unavailableStorages, problem: 'unavailable' },
-    incidents: { count: incidentCount ?? 0, problem: 'open' },
+    incidents: { count: incidentCount, problem: 'open', warningOnly: !hasCriticalIncident },
   }
 }
 

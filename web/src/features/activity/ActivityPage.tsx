@@ -3,6 +3,7 @@ import { Page } from '../../components/Page.tsx'
 import { PageTabs } from '../../components/PageTabs.tsx'
 import { scopedPath } from '../../lib/paths.ts'
 import { useHasRole } from '../auth/store.ts'
+import './activity.css'
 
 interface Props {
   readonly cluster: string
@@ -22,7 +23,7 @@ export function ActivityPage({ cluster, tab, actions, children }: Props) {
   return (
     <Page title="Activity" documentTitle={tab} actions={actions}>
       <PageTabs label="Activity" tabs={tabs.map((entry) => ({ ...entry, current: entry.title === tab }))} />
-      {children}
+      <div className="activity">{children}</div>
     </Page>
   )
 }

@@ -41,7 +41,7 @@ export default function ApprovalPage({ params }: PageProps) {
       status={data && <TierBadge tier={data.tier} />}
     >
       {describeError(query.error).status === 404 ? (
-        <EmptyState title="Approval not found">The link is wrong, or the request is too old.</EmptyState>
+        <EmptyState title="Approval not found">The link is invalid, or the request has expired.</EmptyState>
       ) : (
         <QueryBoundary subject="the approval" query={query}>
           {(approval) => <ApprovalDetails approval={approval} />}

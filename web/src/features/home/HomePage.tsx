@@ -81,12 +81,19 @@ function formatState(entity: Entity): string {
 
 function HomePanels({ home }: { readonly home: HomeView }) {
   const { link, thermostats, locks, things, unit } = home
+  const isAdmin = useHasRole('admin')
   const staleReason = getStaleReason(link)
   const live = link.state === 'online'
   if (link.state === 'none' && home.people.length === 0) {
     return (
       <Notice title="Home Assistant is not connected">
-        <p>An administrator can connect it under Settings → Home.</p>
+        {isAdmin ? (
+          <Link className="btn btn-strong" to="/settings/home">
+            Connect Home Assistant
+          </Link>
+        ) : (
+          <p>An administrator can connect it under Settings → Home.</p>
+        )}
       </Notice>
     )
   }

@@ -39,7 +39,7 @@ export function IncidentDetail({ cluster, id }: { readonly cluster: string; read
   if (describeError(details.error).status === 404) {
     return (
       <Page title="Incident" breadcrumb={breadcrumb}>
-        <EmptyState title="Incident not found">The link is wrong, or the incident has expired.</EmptyState>
+        <EmptyState title="Incident not found">The link is invalid, or the incident has expired.</EmptyState>
       </Page>
     )
   }

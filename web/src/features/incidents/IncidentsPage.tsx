@@ -78,10 +78,10 @@ function OpenIncident({ scope, incident }: { readonly scope: string; readonly in
       meta={
         <>
           {INCIDENT_STATE_LABELS[state]} · Opened <ElapsedTime since={openedAt} /> ago
-          {proposal !== null && ` · Proposed fix: ${proposal.inWords}`}
-          {blocked !== null && ` · Automatic fix blocked: ${blocked}`}
         </>
       }
+      lead={proposal && `Proposed fix: ${proposal.inWords}`}
+      note={blocked && `Automatic fix blocked: ${blocked}`}
     >
       {proposal !== null && <ReviewFixButton incidentId={incident.id} />}
       <AlertControls collection="incidents" item={incident} />

@@ -14,6 +14,10 @@ interface Props {
   readonly summary: string
   readonly href: string
   readonly meta: ReactNode
+  /** Shown between the title and `meta`. */
+  readonly lead?: ReactNode
+  /** Shown under `meta`. */
+  readonly note?: ReactNode
   readonly evidence?: readonly Evidence[]
   /** The row's buttons. */
   readonly children?: ReactNode
@@ -27,6 +31,8 @@ export function ProblemRow({
   summary,
   href,
   meta,
+  lead,
+  note,
   evidence = [],
   children,
 }: Props) {
@@ -40,10 +46,12 @@ export function ProblemRow({
             {summary}
           </Link>
         </p>
+        {lead && <p>{lead}</p>}
         <p className="problem-meta">
           {clusterLabel && `${clusterLabel} · `}
           {meta}
         </p>
+        {note && <p className="problem-meta problem-note">{note}</p>}
         {evidence.length > 0 && (
           <details>
             <summary>Details</summary>

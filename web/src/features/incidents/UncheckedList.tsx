@@ -40,7 +40,10 @@ export function UncheckedList({ cluster }: { readonly cluster: string }) {
         {({ items }) => {
           const groups = groupUnchecked(items.filter((item) => cluster === '' || item.cluster === cluster))
           if (groups.length === 0) {
-            return states.length > 0 && !isStarting && <p className="dim">No failed or skipped checks</p>
+            return (
+              states.length > 0 &&
+              !isStarting && <p className="dim">Monitoring reports no failed or skipped checks</p>
+            )
           }
           return (
             <ul>

@@ -7,3 +7,12 @@ export const useIncidentCount = (cluster: string): number =>
       .filter(([key]) => cluster === '' || key === cluster)
       .reduce((total, [, health]) => total + health.state.incidentCount, 0),
   )
+
+export const useHasCriticalIncident = (cluster: string): boolean =>
+  useHealthStore(({ all }) =>
+    Object.entries(all).some(
+      ([key, { problems }]) =>
+        (cluster === '' || key === cluster) &&
+        problems.some(({ level, incidentId }) => level === 'critical' && incidentId !== null),
+    ),
+  )

@@ -11,6 +11,7 @@ import { useDocumentTitle } from '../../hooks/useDocumentTitle.ts'
 import { navigate } from '../../lib/navigation.ts'
 import type { PageProps } from '../../lib/pageProps.ts'
 import { useSessionStore } from '../auth/store.ts'
+import { getNotifications } from '../settings/notifications/api.ts'
 import { finishSetup, getSetupState } from './api.ts'
 import { SetupComplete } from './SetupComplete.tsx'
 import { steps } from './steps.ts'
@@ -90,7 +91,17 @@ function Wizard({ state, stepId, onChanged }: WizardProps) {
   const skip = useMutation({ mutationFn: () => finishSetup(), onSuccess: () => navigate('/') })
   const index = findStepIndex(state, stepId)
   const step = steps[index]
-  const isDone = (id: string) => state.steps.some((progress) => progress.id === id && progress.done)
+  // The server's setup state does not include the notifications step.
+  const notifications = useQuery({
+    queryKey: ['notifications'],
+    queryFn: () => getNotifications(),
+    enabled: index > steps.findIndex(({ id }) => id === 'notifications'),
+  })
+  // A skipped step gets no check mark.
+  const isDone = (id: string) =>
+    id === 'notifications'
+      ? Boolean(notifications.data?.channels.length)
+      : state.steps.some((progress) => progress.id === id && progress.done)
   const goBack = () => openStep(index - 1)
   const goNext = () => {
     onChanged()
@@ -100,11 +111,7 @@ function Wizard({ state, stepId, onChanged }: WizardProps) {
     <>
       <ol className="setup-steps" aria-label="Setup steps">
         {steps.map(({ id, title }, position) => (
-          <li
-            key={id}
-            aria-current={position === index ? 'step' : undefined}
-            data-done={position < index || isDone(id)}
-          >
+          <li key={id} aria-current={position === index ? 'step' : undefined} data-done={isDone(id)}>
             {title}
           </li>
         ))}

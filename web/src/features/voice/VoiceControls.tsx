@@ -81,7 +81,7 @@ export function WakeWordButton() {
       title="Keep the microphone on and start each request with “hey Jarvis”"
       onClick={() => useVoicePreferences.setState({ wake: !enabled })}
     >
-      Hey Jarvis
+      Listen for “hey Jarvis”
     </button>
   )
 }

@@ -37,7 +37,7 @@ export function CloneForm({ cluster, guest, onClose }: GuestFormProps) {
   }
   return (
     <ActionForm form={form} request={request} submitLabel="Clone" onClose={onClose}>
-      <div className="field-row">
+      <div className="field-row action-wide-first">
         <TextInput name="name" label="Name" />
         <NewVmidInput options={options.data} />
       </div>

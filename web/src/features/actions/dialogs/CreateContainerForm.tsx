@@ -81,7 +81,7 @@ export function CreateContainerForm({ cluster, onClose, ...defaults }: Provision
         <TextInput name="name" label="Name" autoFocus />
         <PasswordInput label="Root password" />
       </div>
-      <div className="field-row">
+      <div className="field-row action-wide-first">
         <NodeSelect name="node" nodes={nodes} />
         <NewVmidInput options={options.data} />
       </div>

@@ -30,7 +30,7 @@ const toOption = ({ node, available, reason, freeMemory, cpu, warnings }: Migrat
   detail: (
     <>
       {freeMemory !== null && `${formatBytes(freeMemory)} memory free, CPU ${formatPercent(cpu)}`}{' '}
-      <span className="text-warn">{warnings.join(' ')}</span>
+      {warnings.length > 0 && <span className="text-warn">{warnings.join(' ')}</span>}
     </>
   ),
   disabledReason: available ? null : (reason ?? 'Unavailable'),

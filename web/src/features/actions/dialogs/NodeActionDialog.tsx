@@ -45,7 +45,7 @@ export function NodeActionDialog({ dialog: { kind, cluster, node }, onClose }: P
       <ActionForm
         form={form}
         request={request}
-        submitLabel={isMaintenance ? `${label} ${node}` : 'Migrate all guests'}
+        submitLabel={isMaintenance ? `${label} ${node}` : 'Migrate guests'}
         onClose={onClose}
       >
         {isMaintenance && (
@@ -55,7 +55,7 @@ export function NodeActionDialog({ dialog: { kind, cluster, node }, onClose }: P
             <CheckboxInput name="restart" label="Reboot" />
           </>
         )}
-        <fieldset className="action-checkboxes">
+        <fieldset className="action-checkboxes action-target-nodes">
           <legend>Target nodes</legend>
           {otherNodes.length === 0 && <p className="dim">This cluster has no other node.</p>}
           {otherNodes.map((other) => (

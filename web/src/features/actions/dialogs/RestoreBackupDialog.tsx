@@ -1,10 +1,10 @@
 import { ErrorMessage } from '../../../components/ErrorMessage.tsx'
 import { TitledDialog } from '../../../components/TitledDialog.tsx'
 import type { BackupView } from '../../../contract/rest.gen.ts'
-import { formatBytes, formatTimestamp } from '../../../lib/format.ts'
+import { formatBytes, formatShortDate, formatShortTime } from '../../../lib/format.ts'
 import { useClusterStore } from '../../clusters/store.ts'
 import { ActionForm } from '../form/ActionForm.tsx'
-import { useFormModel } from '../form/FormModel.ts'
+import { type FormModel, useFormModel } from '../form/FormModel.ts'
 import { SelectInput } from '../form/inputs.tsx'
 import { formatGuest } from '../resourceActions.ts'
 import type { RestoreDialog } from '../store.ts'
@@ -21,6 +21,8 @@ import {
 } from './pickers.tsx'
 import { useBackups, useProvisioningOptions } from './queries.ts'
 
+const formatBackupTime = (at: string) => `${formatShortDate(at)} ${formatShortTime(at)}`
+
 interface Props {
   readonly dialog: RestoreDialog
   readonly onClose: () => void
@@ -33,12 +35,20 @@ function toOptions(backups: readonly BackupView[], preselected: string | undefin
     .sort((a, b) => (b.at ?? '').localeCompare(a.at ?? ''))
     .map(({ volume, at, storage, bytes }) => ({
       value: volume,
-      label: `${at ? formatTimestamp(at) : volume} (${storage}, ${formatBytes(bytes)})`,
+      label: `${at ? formatBackupTime(at) : volume} (${storage}, ${formatBytes(bytes)})`,
     }))
   if (preselected && !options.some(({ value }) => value === preselected)) {
     options.unshift({ value: preselected, label: preselected })
   }
   return options
+}
+
+const needsGuestSelection = ({ vmid, volume }: RestoreDialog) => vmid === undefined && volume === undefined
+
+function readSourceVmid(form: FormModel, dialog: RestoreDialog) {
+  return needsGuestSelection(dialog)
+    ? form.required(Number(form.raw('source')) || undefined, 'Select a guest.')
+    : dialog.vmid
 }
 
 export function RestoreBackupDialog({ dialog, onClose }: Props) {
@@ -50,10 +60,7 @@ export function RestoreBackupDialog({ dialog, onClose }: Props) {
     volume: dialog.volume ?? '',
     node: dialog.node ?? guest?.node ?? suggestNode(nodes),
   })
-  const asksForGuest = dialog.vmid === undefined && dialog.volume === undefined
-  const vmid = asksForGuest
-    ? form.required(Number(form.raw('source')) || undefined, 'Select a guest.')
-    : dialog.vmid
+  const vmid = readSourceVmid(form, dialog)
   // A backup can outlive its guest, whose other backups then cannot be listed.
   const backups = useBackups(cluster, guest || !dialog.volume ? vmid : undefined)
   const volumes = toOptions(backups.data?.items ?? [], dialog.volume)
@@ -80,7 +87,7 @@ export function RestoreBackupDialog({ dialog, onClose }: Props) {
     <TitledDialog title={guest ? `Restore ${formatGuest(guest)}` : 'Restore a backup'} wide onClose={onClose}>
       <ActionForm form={form} request={request} submitLabel="Restore" onClose={onClose}>
         <p>The backup is restored as a new guest. Existing guests stay as they are.</p>
-        {asksForGuest && (
+        {needsGuestSelection(dialog) && (
           <SelectInput
             name="source"
             label="Guest"

@@ -25,7 +25,11 @@ const planned = (seen: string, verdict = 'NEEDS_HUMAN') =>
     outcome: 'planned',
     verdict,
     seen,
-    plan: buildPlan({ tool: 'update_guest', summary: `Plan ${seen}` }),
+    plan: buildPlan({
+      tool: 'update_guest',
+      summary: `Plan ${seen}`,
+      warnings: ['A safety snapshot is taken first.'],
+    }),
   })
 const completed = ok({ outcome: 'completed', auditId: 'run', result: null })
 const storage = {
@@ -42,7 +46,7 @@ const settings = {
   net0: 'virtio=AA,bridge=vmbr0,tag=5',
 }
 const routes = {
-  'GET /api/tools': ok([{ ...buildTool('update_guest', 'red', []), snapshotFirst: true }]),
+  'GET /api/tools': ok([buildTool('update_guest', 'red', [])]),
   [`${GUEST}/config`]: ok({ entries: Object.entries(settings).map(([key, value]) => ({ key, value })) }),
   [`${GUEST}/snapshots`]: ok([
     { name: 'old', at: '2026-01-01T00:00:00Z' },
@@ -225,12 +229,7 @@ it.each([
     { name: expect.stringMatching(/^snap-\d{8}-\d{6}$/) },
   ],
   [{ ...edit, kind: 'restore' }, 'Restore', 'restore_backup', { volume: 'tank:backup/a', node: 'pve1' }],
-  [
-    { kind: 'evacuate', cluster: 'lab', node: 'pve1' },
-    'Migrate all guests',
-    'evacuate_node',
-    { node: 'pve1' },
-  ],
+  [{ kind: 'evacuate', cluster: 'lab', node: 'pve1' }, 'Migrate guests', 'evacuate_node', { node: 'pve1' }],
   [
     { kind: 'maintenance', cluster: 'lab', node: 'pve1' },
     'Update and reboot pve1',

@@ -81,7 +81,7 @@ export function BridgeFields({ bridges, defaultLabel }: BridgeFieldsProps) {
     return { value: name, label: details ? `${name} (${details})` : name }
   })
   return (
-    <div className="field-row">
+    <div className="field-row action-wide-first">
       <SelectInput
         name="bridge"
         label="Bridge"

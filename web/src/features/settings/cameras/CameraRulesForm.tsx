@@ -57,6 +57,7 @@ export function CameraRulesForm({ view: { rules: savedRules, cameras }, onChange
           />
           <fieldset className="pick-cameras">
             <legend>Entrances</legend>
+            {cameras.length === 0 && <p className="dim">No cameras</p>}
             {cameras.map(({ name, title }) => (
               <Checkbox
                 key={name}
@@ -73,6 +74,7 @@ export function CameraRulesForm({ view: { rules: savedRules, cameras }, onChange
             <p className="entry-hint">
               Images are sent only on request. Local models can analyze every camera.
             </p>
+            {cameras.length === 0 && <p className="dim">No cameras</p>}
             {cameras.map(({ name, title }) => (
               <Checkbox
                 key={name}

@@ -26,7 +26,7 @@ const roleOptions = [
   {
     value: 'operator',
     label: 'Operator',
-    detail: 'Can also run actions. Actions above the ceiling need approval.',
+    detail: 'Can also run actions. You choose which need approval.',
   },
 ] as const
 const ceilingOptions = [

@@ -2,6 +2,7 @@ import { useMutation, useQuery } from '@tanstack/react-query'
 import { ErrorMessage } from '../../../../components/ErrorMessage.tsx'
 import { QueryBoundary } from '../../../../components/QueryBoundary.tsx'
 import { getMonitorStatus, updateAutonomy } from '../../../incidents/api.ts'
+import { AUTONOMY_LEVELS } from '../../../incidents/incidentDisplay.ts'
 import { OptionButton } from '../../OptionButton.tsx'
 import { StepButtons } from '../../StepButtons.tsx'
 import type { StepProps } from '../../step.ts'
@@ -26,6 +27,11 @@ export default function AutonomyStep({ onDone, onBack }: StepProps) {
   const query = useQuery({ queryKey: ['monitorStatus'], queryFn: () => getMonitorStatus() })
   const realClusters = query.data?.clusters.filter(({ demo }) => !demo) ?? []
   const hasRealClusters = realClusters.length > 0
+  const currentLevels = new Set(
+    realClusters.map(
+      ({ level }) => levels.find((option) => option.level === level)?.title ?? AUTONOMY_LEVELS[level]?.name,
+    ),
+  )
   const save = useMutation({
     mutationFn: async (level: number) => {
       for (const { cluster } of realClusters) {
@@ -59,6 +65,7 @@ export default function AutonomyStep({ onDone, onBack }: StepProps) {
                 onClick={() => save.mutate(level)}
               />
             ))}
+          {hasRealClusters && <p className="dim">Current setting: {[...currentLevels].join(', ')}</p>}
           <ErrorMessage error={save.error} />
           <StepButtons onBack={onBack}>
             <button type="button" className="btn" onClick={onDone}>
