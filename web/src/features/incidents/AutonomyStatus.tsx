@@ -46,7 +46,7 @@ function ClusterAutonomy({
   const level = AUTONOMY_LEVELS[monitored.level]
   return (
     <>
-      <Link className="link" to="/settings/monitoring" title={level?.description}>
+      <Link className="link incident-autonomy" to="/settings/monitoring" title={level?.description}>
         {clusterLabel ? `Autonomy in ${clusterLabel}` : 'Autonomy'}: {level?.name}
       </Link>
       {monitored.mayAct === false && <span>Monitor only: the API token cannot apply fixes.</span>}
