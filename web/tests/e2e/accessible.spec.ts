@@ -1,5 +1,6 @@
 import { expect, type Page, test } from '@playwright/test'
 import { FastClock } from '../support/clock.ts'
+import { clickButton } from '../support/connect.ts'
 import {
   checkAccessibility,
   liveIndicator,
@@ -21,11 +22,11 @@ test.beforeAll(async () => {
   lab = await Simulator.start('--scenario', 'homelab', ...clock.flags)
   server = await Server.start([{ key: 'home', name: 'Home lab', simulator: lab }], clock.settings)
   emptyServer = await Server.startWithoutAccount()
-  await server.api('/api/users', { name: 'somebody', role: 'viewer', password: admin.password })
+  await server.api('/api/users', { name: 'vera', role: 'viewer', password: admin.password })
   const { endpoints, fingerprints, token } = lab.ready
   await server.api('/api/clusters', {
-    key: 'again',
-    name: 'Again',
+    key: 'second',
+    name: 'Second',
     address: endpoints[0],
     fingerprint: Object.values(fingerprints)[0],
     token,
@@ -60,19 +61,19 @@ const extraVariants = [
   ['light', 1440, 900],
 ] as const
 
-const long = Boolean(process.env.JARVIS_LONG)
+const isLongRun = Boolean(process.env.JARVIS_LONG)
 
-for (const [variantIndex, [scheme, width, height]] of (long
+for (const [variantIndex, [scheme, width, height]] of (isLongRun
   ? [...variants, ...extraVariants]
   : variants
 ).entries()) {
-  test(`axe finds nothing on any page, ${scheme} resolvePath ${width}×${height}`, async ({ page }) => {
+  test(`has no accessibility violations on any page, ${scheme} at ${width}×${height}`, async ({ page }) => {
     await page.setViewportSize({ width, height })
     await setScheme(page, scheme)
     const resolvePath = await createPathResolver(server, 'home')
     const visit = async (visitor: string, url: string) => {
       // Each page is checked in one variant, or in all variants in the long run.
-      const routes = pageRoutes.filter((_, i) => long || i % variants.length === variantIndex)
+      const routes = pageRoutes.filter((_, i) => isLongRun || i % variants.length === variantIndex)
       for (const { name, path } of routes.filter(({ as }) => as === visitor)) {
         await checkPage(page, url + resolvePath(path), name)
       }
@@ -89,7 +90,7 @@ for (const [variantIndex, [scheme, width, height]] of (long
     }
   })
 
-  test(`axe finds nothing in dialogs and menus, ${scheme} resolvePath ${width}×${height}`, async ({
+  test(`has no accessibility violations in dialogs and menus, ${scheme} at ${width}×${height}`, async ({
     page,
   }) => {
     await page.setViewportSize({ width, height })
@@ -100,11 +101,11 @@ for (const [variantIndex, [scheme, width, height]] of (long
     await expect(page.getByRole('combobox', { name: 'Search', exact: true })).toBeFocused()
     await checkAccessibility(page, 'palette')
     await page.keyboard.type('zzzzzz')
-    await checkAccessibility(page, 'a palette that finds nothing')
+    await checkAccessibility(page, 'palette without results')
     await page.keyboard.press('Escape')
     await page.keyboard.press('?')
     await expect(page.getByRole('dialog', { name: 'Keyboard shortcuts' })).toBeVisible()
-    await checkAccessibility(page, 'keyboard map')
+    await checkAccessibility(page, 'shortcut list')
     await page.keyboard.press('Escape')
     await page.getByRole('button', { name: /^User menu/ }).click()
     await checkAccessibility(page, 'user menu')
@@ -117,10 +118,10 @@ for (const [variantIndex, [scheme, width, height]] of (long
     await checkAccessibility(page, 'assistant drawer')
     for (const [path, button, dialog] of [
       ['/settings/users', 'Add user', 'Add user'],
-      ['/settings/users', /^Reset password.*somebody/, /password.*somebody/],
-      ['/settings/users', 'Remove somebody', 'Remove somebody?'],
-      ['/settings/clusters', 'Edit Again', 'Again'],
-      ['/settings/clusters', 'Remove Again', 'Remove Again?'],
+      ['/settings/users', /^Reset password.*vera/, /password.*vera/],
+      ['/settings/users', 'Remove vera', 'Remove vera?'],
+      ['/settings/clusters', 'Edit Second', 'Second'],
+      ['/settings/clusters', 'Remove Second', 'Remove Second?'],
     ] as const) {
       await page.goto(server.url + path)
       await page.getByRole('button', { name: button }).click()
@@ -137,53 +138,52 @@ for (const [variantIndex, [scheme, width, height]] of (long
   })
 }
 
-test('axe finds nothing while connecting a cluster', async ({ page }) => {
-  const press = (name: string | RegExp) => page.getByRole('button', { name }).click()
+test('has no accessibility violations while connecting a cluster', async ({ page }) => {
   await signIn(page, server.url, '/settings/clusters')
-  await press(/demo/i)
-  await checkAccessibility(page, 'the demos')
+  await clickButton(page, 'Start demo')
+  await checkAccessibility(page, 'demo form')
   await page.goto(`${server.url}/settings/clusters`)
-  await press('Connect cluster')
+  await clickButton(page, 'Connect cluster')
   await checkAccessibility(page, 'address')
   await page.getByLabel('Node address').fill('127.0.0.1:1')
-  await press(/^Connect$/)
+  await clickButton(page, /^Connect$/)
   await expect(page.getByRole('alert')).toBeVisible()
   await checkAccessibility(page, 'unreachable address')
   await page.getByLabel('Node address').fill(lab.ready.endpoints[0] ?? '')
-  await press(/^Connect$/)
+  await clickButton(page, /^Connect$/)
   await expect(page.getByTestId('fingerprint')).toBeVisible()
   await checkAccessibility(page, 'fingerprint')
   await page.getByLabel(/I verified/).check()
-  await press('Trust certificate')
+  await clickButton(page, 'Trust certificate')
   await page.getByLabel('API token').fill('nonsense')
-  await press('Test connection')
+  await clickButton(page, 'Test connection')
   await expect(page.locator('[aria-invalid=true]')).toBeVisible()
   await checkAccessibility(page, 'invalid token')
   await page.getByLabel('API token').fill(lab.ready.token)
-  await press('Test connection')
+  await clickButton(page, 'Test connection')
   await expect(page.getByLabel('Display name')).toBeVisible()
   await checkAccessibility(page, 'privileges')
 })
 
-test('axe finds nothing on a wall display or its link', async ({ page, browser }) => {
+test('has no accessibility violations on a wall display or its link', async ({ page, browser }) => {
   await signIn(page, server.url, '/settings/wall')
   await page.getByRole('textbox', { name: 'Name' }).fill('Hall')
   await page.getByRole('button', { name: 'Create link' }).click()
   const link = page.getByText(/\/wall#/)
   await expect(link).toBeVisible()
-  await checkAccessibility(page, 'the link')
+  await checkAccessibility(page, 'wall display link')
   const display = await (await browser.newContext()).newPage()
   await display.goto(/http\S+/.exec((await link.textContent()) ?? '')?.[0] ?? '')
-  await expect(display.locator('.wall-sentence')).toContainText(/\w+/)
-  await checkAccessibility(display, 'the display')
+  await expect(display.locator('.wall-summary')).toContainText(/\w+/)
+  await checkAccessibility(display, 'wall display')
   await display.context().close()
   await page.getByRole('button', { name: 'Done' }).click()
   await page.getByRole('button', { name: 'Revoke Hall' }).click()
   await expect(page.getByRole('dialog', { name: 'Revoke Hall?' })).toBeVisible()
-  await checkAccessibility(page, 'before revoking')
+  await checkAccessibility(page, 'revoke dialog')
 })
 
-test('axe finds nothing while the cluster is unreachable', async ({ page }) => {
+test('has no accessibility violations while the cluster is unreachable', async ({ page }) => {
   await signIn(page, server.url, '/c/home')
   const fault = await lab.injectFault('errors', '*', { status: '596' })
   await expect(liveIndicator(page)).toHaveText('Unreachable', { timeout: 90_000 })
@@ -218,8 +218,8 @@ test('reaches the whole page by keyboard and respects reduced motion', async ({ 
     )
   }
   expect([...labels]).toEqual(expect.arrayContaining(['Main', 'Assistant']))
-  const moving = await page.evaluate(
+  const runningAnimations = await page.evaluate(
     () => document.getAnimations().filter((animation) => animation.playState === 'running').length,
   )
-  expect(moving).toBe(0)
+  expect(runningAnimations).toBe(0)
 })

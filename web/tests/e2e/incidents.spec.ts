@@ -6,14 +6,14 @@ import { proxmoxRequest } from '../support/proxmox.ts'
 import { sendApiRequest } from '../support/send.ts'
 import { Server, Simulator } from '../support/stack.ts'
 
-interface Lab {
+interface SimulatorState {
   readonly state: { readonly guests: Readonly<Record<string, { readonly status: string }>> }
 }
 
 let clock: FastClock
 let lab: Simulator
 let server: Server
-const getGuestStatus = async (vmid: number) => (await lab.state<Lab>()).state.guests[vmid]?.status
+const getGuestStatus = async (vmid: number) => (await lab.state<SimulatorState>()).state.guests[vmid]?.status
 
 test.beforeEach(async () => {
   clock = new FastClock()
@@ -41,7 +41,7 @@ test('reports, restarts and verifies a crashed guest, and shows the incident', {
   const toast = page.locator('[data-sonner-toast]').filter({ hasText: /stopped unexpectedly/ })
   await expect(toast).toBeVisible()
   await expect(page.getByRole('region', { name: 'Open incidents' })).toContainText('(102)')
-  await toast.getByText('Show').click()
+  await toast.getByRole('button', { name: 'View' }).click()
   await expect(page).toHaveURL(/\/c\/lab\/incidents\/\w+/)
   await expect(page.getByRole('heading', { level: 1 })).toContainText('(102)')
   // Allow the restart only now: the toast disappears as soon as the guest is running again.
@@ -75,10 +75,12 @@ test.describe('on a phone', () => {
   test('plans a fix proposed before a server restart on the current state', async ({ page }) => {
     await sendApiRequest(server, 'PUT', '/api/monitor/autonomy', { level: 2 })
     await lab.injectFault('guest-crash', '102')
-    const proposed = async () =>
-      (await server.api<IncidentPage>('/api/incidents?state=open')).items.find((i) => i.state === 'proposed')
-    await expect.poll(proposed).toBeTruthy()
-    const incident = await proposed()
+    const getProposedIncident = async () =>
+      (await server.api<IncidentPage>('/api/incidents?state=open')).items.find(
+        ({ state }) => state === 'proposed',
+      )
+    await expect.poll(getProposedIncident).toBeTruthy()
+    const incident = await getProposedIncident()
     expect(incident?.proposal?.inWords).toContain('db (102)')
 
     await proxmoxRequest(lab, 'PUT', '/nodes/pve2/qemu/102/config', { name: 'db-renamed' })
@@ -108,8 +110,8 @@ test('replays the cluster before a crash and previews a runbook', async ({ page 
   // The page shows no time later than the browser's own, and the server's clock is ahead.
   await page.clock.setSystemTime(clock.now())
   await page.goto(`${server.url}/c/lab/past/${encodeURIComponent(before)}`)
-  const pastGuest = page.getByRole('link', { name: /db/ }).first()
-  await expect(pastGuest.getByRole('img', { name: 'running' })).toBeVisible()
+  const pastGuest = page.locator('.replay-guests li').filter({ hasText: 'db (102)' })
+  await expect(pastGuest).toContainText('Running')
   await page.goto(`${server.url}/c/lab/runbooks`)
   await page.getByRole('button', { name: 'Preview run: Restart crashed VM' }).click()
   const runbook = page.getByRole('dialog', { name: 'Restart crashed VM' })
@@ -119,36 +121,36 @@ test('replays the cluster before a crash and previews a runbook', async ({ page 
 })
 
 test('edits thresholds and maintenance windows, and runs a health check', async ({ page }) => {
-  const press = (name: string) => page.getByRole('button', { name, exact: true }).first().click()
+  const clickButton = (name: string) => page.getByRole('button', { name, exact: true }).first().click()
   const settings = async () => (await server.api<SettingsPage>('/api/monitor/settings')).settings
   await signIn(page, server.url, '/settings/monitoring')
-  await press('Edit Node memory')
+  await clickButton('Edit Node memory')
   await page.getByLabel('Warning (%)').fill('120')
-  await press('Save')
+  await clickButton('Save')
   await expect(page.getByRole('dialog')).toContainText('between 0 and 100')
   await page.getByLabel('Warning (%)').fill('70,5')
-  await press('Save')
+  await clickButton('Save')
   await expect(page.getByRole('dialog')).toBeHidden()
   await expect(page.getByText('Warning: 70.5%')).toBeVisible()
-  await press('Edit Node memory')
+  await clickButton('Edit Node memory')
   await page.getByLabel('Warning (%)').fill('60')
   await page.getByRole('dialog').getByLabel('Target').selectOption('node/pve2')
-  await press('Save')
+  await clickButton('Save')
   await expect.poll(settings).toMatchObject({
     limits: { 'node-memory': { warning: 70.5 } },
     targets: { 'lab node/pve2': { 'node-memory': { warning: 60 } } },
   })
-  await press('Remove override of Node memory for lab node/pve2')
+  await clickButton('Remove override of Node memory for lab node/pve2')
   await expect.poll(async () => (await settings()).targets).toEqual({})
 
-  await press('Add window')
+  await clickButton('Add window')
   await page.getByRole('dialog').getByLabel('Target').selectOption('node/pve2')
   await page.getByRole('dialog').getByRole('button', { name: 'Start maintenance' }).click()
   await expect.poll(() => server.api('/api/monitor/windows')).toMatchObject([{ target: 'node/pve2' }])
-  await press('End window for node/pve2 in lab')
+  await clickButton('End window for node/pve2 in lab')
   await expect(page.getByText('lab: node/pve2')).toBeHidden()
 
   await page.getByRole('link', { name: 'Incidents' }).first().click()
-  await press('Run check')
+  await clickButton('Run check')
   await expect(page.getByRole('region', { name: 'Health check findings' })).toContainText('has no backup')
 })

@@ -23,10 +23,10 @@ const getFocusProblem = (page: Page) =>
   page.evaluate(() => {
     const focused = document.activeElement
     if (!focused || focused === document.body) {
-      return 'the focus is nowhere'
+      return 'No element has the focus'
     }
     const candidates = [focused, focused.nextElementSibling, focused.closest('label'), focused.parentElement]
-    const marked = candidates.some((element) => {
+    const hasIndicator = candidates.some((element) => {
       if (!element) {
         return false
       }
@@ -38,10 +38,10 @@ const getFocusProblem = (page: Page) =>
       return width > 1 && height > 1 && top >= -1 && left >= -1 && top < innerHeight && left < innerWidth
     })
     const description = `${focused.tagName} ${focused.getAttribute('aria-label') ?? focused.textContent?.slice(0, 40)}`
-    if (!marked) {
-      return `${description} does not show that it has the focus`
+    if (!hasIndicator) {
+      return `${description} has no focus indicator`
     }
-    return inViewport ? null : `${description} has the focus out of sight`
+    return inViewport ? null : `${description} is focused outside the viewport`
   })
 
 const isFocused = (target: Locator) => target.evaluate((element) => element === document.activeElement)

@@ -12,7 +12,7 @@ import {
 import { getClusterResources } from '../support/proxmox.ts'
 import { Server, Simulator } from '../support/stack.ts'
 
-const gib = (bytes: number) =>
+const toGib = (bytes: number) =>
   bytes / 2 ** 30 >= 100 ? Math.round(bytes / 2 ** 30) : (bytes / 2 ** 30).toFixed(1)
 
 const nodeTable = (page: Page) => page.getByRole('table', { name: 'Nodes' })
@@ -37,7 +37,7 @@ test.afterAll(async () => {
   await lab?.stop()
 })
 
-test('shows the cluster’s nodes and guests with their figures', {
+test('shows the cluster’s nodes and guests with their metrics', {
   tag: '@journey',
 }, async ({ page }) => {
   const errors = collectPageErrors(page)
@@ -50,26 +50,28 @@ test('shows the cluster’s nodes and guests with their figures', {
   expect(guests.length).toBeGreaterThan(15)
 
   const running = guests.filter((guest) => guest.status === 'running').length
-  await expect(page.getByRole('main')).toContainText(new RegExp(`\\b${running}\\b[^.]* running`))
+  const total = guests.filter((guest) => guest.template !== 1).length
+  await expect(page.getByRole('region', { name: 'Cluster map' })).toContainText(
+    `Guests running${running}/${total}`,
+  )
 
   await mainNavigation(page).getByRole('link', { name: 'Nodes' }).click()
   await expect(nodeTable(page).getByRole('rowheader')).toHaveCount(nodes.length)
   for (const node of nodes) {
     await expect(nodeRow(page, node.node)).toContainText(/online/i)
     await nodeRow(page, node.node).getByRole('link', { name: node.node, exact: true }).click()
-    await expect(page.getByText(`of ${gib(node.maxmem ?? 0)} GiB`).first()).toBeVisible()
-    await expect(page.getByRole('main')).toContainText(
-      new RegExp(`${node.maxcpu} (cores|CPUs|×)|Cores\\s*${node.maxcpu}`),
-    )
+    const usage = page.getByRole('region', { name: 'Usage', exact: true })
+    await expect(usage).toContainText(`of ${toGib(node.maxmem ?? 0)} GiB`)
+    await expect(usage).toContainText(`CPU (${node.maxcpu} cores)`)
     await page.goBack()
   }
 
-  const shown = await readGuestList(page)
-  expect([...shown.keys()].sort((a, b) => a - b)).toEqual(
+  const rows = await readGuestList(page)
+  expect([...rows.keys()].sort((a, b) => a - b)).toEqual(
     guests.map((guest) => guest.vmid).sort((a, b) => (a ?? 0) - (b ?? 0)),
   )
   for (const guest of guests) {
-    const row = shown.get(guest.vmid ?? 0)
+    const row = rows.get(guest.vmid ?? 0)
     expect(row?.state, guest.name).toBe(guest.template === 1 ? 'template' : guest.status)
     expect(row?.text).toContain(guest.name)
     for (const text of [String(guest.vmid), guest.node, guest.type === 'qemu' ? 'VM' : 'CT']) {
@@ -77,29 +79,33 @@ test('shows the cluster’s nodes and guests with their figures', {
     }
   }
 
-  const api = await server.api<{ nodes: unknown[]; guests: { vmid: number; memory: number | null }[] }>(
+  const cluster = await server.api<{ nodes: unknown[]; guests: { vmid: number; memory: number | null }[] }>(
     '/api/cluster',
   )
-  expect(api.nodes).toHaveLength(nodes.length)
-  expect(api.guests.map((guest) => guest.vmid).sort()).toEqual(guests.map((guest) => guest.vmid).sort())
+  expect(cluster.nodes).toHaveLength(nodes.length)
+  expect(cluster.guests.map((guest) => guest.vmid).sort()).toEqual(guests.map((guest) => guest.vmid).sort())
   expect(errors).toEqual([])
 })
 
 test('finds a guest by search, filter, sort and keyboard', { tag: '@journey' }, async ({ page }) => {
   await signIn(page, server.url)
   const table = guestTable(page)
-  const first = (await getClusterResources(lab)).find((row) => row.type === 'lxc' && row.status === 'running')
-  if (!first?.name) {
+  const container = (await getClusterResources(lab)).find(
+    (row) => row.type === 'lxc' && row.status === 'running',
+  )
+  if (!container?.name) {
     throw new Error('the lab has no running container')
   }
   await mainNavigation(page).getByRole('link', { name: 'Guests' }).click()
-  await page.getByLabel('Search guests').fill(first.name)
-  await expect(table.getByRole('rowheader').first()).toContainText(first.name)
+  await page.getByLabel('Search guests').fill(container.name)
+  await expect(table.getByRole('rowheader').first()).toContainText(container.name)
   await page.getByLabel('Search guests').fill('')
   await expect(page).toHaveURL(/\/guests$/)
-  await page.getByRole('combobox', { name: 'Status' }).selectOption('stopped')
+  await page.getByRole('combobox', { name: 'Status', exact: true }).selectOption('stopped')
   await expect(table.getByRole('cell', { name: 'Running' })).toHaveCount(0)
-  await page.getByRole('combobox', { name: 'Status' }).selectOption('')
+  await expect(table.getByRole('cell', { name: 'Stopped' }).first()).toBeVisible()
+  await page.getByRole('combobox', { name: 'Status', exact: true }).selectOption('')
+  await expect(table.getByRole('cell', { name: 'Running' }).first()).toBeVisible()
   await table.getByRole('button', { name: 'ID', exact: true }).click()
   await table.getByRole('rowheader').first().getByRole('link').first().focus()
   await page.keyboard.press('ArrowDown')

@@ -31,7 +31,7 @@ test('policy changes apply immediately and are read-only for an operator', async
   const pageErrors = collectPageErrors(page)
   await signIn(page, server.url, '/settings/safety')
   await expect(page.getByText(/are denied until one is set/)).toBeVisible()
-  await checkAccessibility(page, 'the rules')
+  await checkAccessibility(page, 'safety settings')
   await page.getByLabel('New passphrase').fill('swordfish')
   await page.getByLabel('Your password').fill('not the password')
   await clickButton(page, 'Set passphrase')
@@ -44,15 +44,15 @@ test('policy changes apply immediately and are read-only for an operator', async
   await field(page, 'Guest ID').fill('7')
   await clickButton(page, 'Add rule')
   await expect(page.getByText('The id of a guest must be a VMID from 100 to 999999999.')).toBeVisible()
-  await checkAccessibility(page, 'a rule that was refused')
+  await checkAccessibility(page, 'invalid rule')
   await field(page, 'Guest ID').fill('104')
-  await field(page, 'Reason (optional)').fill('it builds tonight')
+  await field(page, 'Reason (optional)').fill('nightly build')
   await clickButton(page, 'Add rule')
   const rows = page.getByRole('list', { name: 'Protected targets' }).getByRole('listitem')
   await expect(rows).toHaveCount(2)
   await expect(rows.filter({ hasText: 'guest 100' }).getByRole('button')).toHaveCount(0)
   await expect(server.api('/api/tools/execute', { tool: 'stop_vm', args: { guest: 104 } })).rejects.toThrow(
-    /DENY_PROTECTED.*it builds tonight|it builds tonight.*DENY_PROTECTED/,
+    /DENY_PROTECTED.*nightly build|nightly build.*DENY_PROTECTED/,
   )
 
   await page.getByLabel('Approval timeout (minutes)').fill('90')
@@ -66,9 +66,9 @@ test('policy changes apply immediately and are read-only for an operator', async
   const other = await context.newPage()
   await signIn(other, server.url, '/settings/safety', { user: 'nora', password: admin.password })
   await expect(other.getByText('A passphrase is set.')).toBeVisible()
-  await expect(other.getByRole('list', { name: 'Protected targets' })).toContainText('it builds tonight')
+  await expect(other.getByRole('list', { name: 'Protected targets' })).toContainText('nightly build')
   await expect(other.locator('.settings-section').getByRole('button')).toHaveCount(0)
-  await checkAccessibility(other, 'the rules, for an operator')
+  await checkAccessibility(other, 'safety settings as an operator')
   await context.close()
 
   await clickButton(page, 'Remove guest 104')
@@ -89,11 +89,11 @@ test('an API key works for its grants until it is revoked', {
   await clickButton(page, 'Add grant')
   await page.getByLabel('Tool', { exact: true }).selectOption('stop_container')
   await field(page, 'Guests').fill('103')
-  await checkAccessibility(page, 'a new key')
+  await checkAccessibility(page, 'API key form')
   await clickButton(page, 'Create key')
   const secret = (await page.locator('.command-snippet pre').textContent()) ?? ''
   expect(secret).toMatch(/^jarvis_/)
-  await checkAccessibility(page, 'the secret of a key')
+  await checkAccessibility(page, 'API key secret')
   const callWithKey = (guest: number | null) =>
     fetch(`${server.url}/api/tools${guest === null ? '' : '/execute'}`, {
       headers: { authorization: `Bearer ${secret}`, 'content-type': 'application/json' },
@@ -113,7 +113,9 @@ test('an API key works for its grants until it is revoked', {
   const list = page.getByRole('list', { name: 'API keys' })
   await expect(list).toContainText('Stop container on guest 103 (Lab)')
   await page.getByRole('button', { name: /^Approvals/ }).click()
-  await expect(page.getByText('Review', { exact: true })).toBeVisible()
+  await expect(
+    page.getByRole('list', { name: 'Pending approvals' }).getByRole('button', { name: 'Review' }),
+  ).toBeVisible()
   await page.keyboard.press('Escape')
   await clickButton(page, 'Revoke night')
   await clickButton(page, 'Revoke key')

@@ -75,7 +75,7 @@ test('the demo opens without the wizard, which stays available in the settings',
   await page.getByLabel('User').fill(admin.user)
   await page.getByLabel('Password').fill(admin.password)
   await clickButton(page, 'Sign in')
-  await expect(page.getByRole('heading', { level: 1, name: /Activity|Events/ })).toBeVisible()
+  await expect(page.getByRole('heading', { level: 1, name: 'Activity' })).toBeVisible()
   await expect(page).toHaveURL(`${server.url}/c/demo/feed`)
 
   await page.goto(server.url)

@@ -47,7 +47,7 @@ test('opens a guest with the keyboard and lists the shortcuts', async ({ page })
   await expect(page).toHaveURL(`${server.url}/c/lab/guest/${guest?.vmid}`)
   await page.keyboard.press('?')
   await expect(page.getByRole('dialog', { name: 'Keyboard shortcuts' })).toBeVisible()
-  await checkAccessibility(page, 'keyboard map')
+  await checkAccessibility(page, 'shortcut list')
   await page.keyboard.press('Escape')
   await expect(page.getByRole('dialog')).toHaveCount(0)
   await page.keyboard.press('g')
@@ -110,7 +110,7 @@ test('the palette opens a dialog', async ({ page }) => {
   await expect(page.getByRole('dialog', { name: /^Create container/ })).toBeVisible()
 })
 
-test('axe finds nothing in any theme', async ({ page }) => {
+test('has no accessibility violations in any theme', async ({ page }) => {
   await openOverview(page)
   for (const scheme of ['dark', 'light']) {
     for (const accent of ['amber', 'cyan', 'green', 'purple', 'red']) {
@@ -125,8 +125,7 @@ test('axe finds nothing in any theme', async ({ page }) => {
 
 test('shows a toast for a failure and removes it after the recovery', async ({ page }) => {
   await openOverview(page)
-  const node = lab.ready.fingerprints
-  const lastNode = Object.keys(node).at(-1) ?? ''
+  const lastNode = Object.keys(lab.ready.fingerprints).at(-1) ?? ''
   const fault = await lab.injectFault('node-hang', lastNode)
   // The monitor’s alert replaces the toast of the first event.
   const toast = page
@@ -149,12 +148,12 @@ test('shows a toast for a failure and removes it after the recovery', async ({ p
 
 test('shows a wall display without controls, and only with a session', async ({ page }) => {
   await page.goto(`${server.url}/wall`)
-  await expect(page.getByText('This display is not let in')).toBeVisible()
+  await expect(page.getByText('This display is not signed in')).toBeVisible()
   await checkAccessibility(page, 'wall display without a session')
   await openOverview(page)
   await page.setViewportSize({ width: 1920, height: 1080 })
   await page.goto(`${server.url}/wall`)
-  await expect(page.locator('.wall-sentence')).toContainText(/\w+/)
+  await expect(page.locator('.wall-summary')).toContainText(/\w+/)
   await expect(page.getByText('Busiest nodes').or(page.getByText('Fullest storage'))).toBeVisible()
   await expect(page.locator('.wall').locator('button, a, input')).toHaveCount(0)
   await checkAccessibility(page, 'wall')
@@ -175,7 +174,7 @@ test('removes a wall display’s token from the URL', async ({ page }) => {
   const requests: string[] = []
   page.on('request', (request) => requests.push(request.url()))
   await page.goto(`${server.url}/wall#not-a-token-of-this-server`)
-  await expect(page.getByText('This display is not let in')).toBeVisible()
+  await expect(page.getByText('This display is not signed in')).toBeVisible()
   expect(page.url()).toBe(`${server.url}/wall`)
   expect(requests.filter((url) => url.includes('not-a-token'))).toEqual([])
 })
@@ -209,7 +208,7 @@ test('shows the offline page without a server, and recovers automatically', asyn
   await server.kill()
   await page.goto(`${server.url}/c/lab`)
   await expect(page.getByRole('heading', { name: 'Jarvis cannot be reached' })).toBeVisible()
-  await checkAccessibility(page, 'without the server')
+  await checkAccessibility(page, 'offline page')
   await server.run()
   await expect(liveIndicator(page)).toHaveText('Live')
 })

@@ -27,7 +27,7 @@ test.afterAll(async () => {
   await west?.stop()
 })
 
-const states = async (page: Page) =>
+const readGuestStates = async (page: Page) =>
   [...(await readGuestList(page)).values()].map(({ vmid, state }) => `${vmid} ${state}`)
 const clusterLink = (page: Page, name: string) =>
   page.getByRole('navigation', { name: 'Clusters' }).getByRole('link', { name })
@@ -63,7 +63,7 @@ test('guest and storage pages show only their own cluster’s data', async ({ pa
   await expect(page.getByRole('heading', { level: 1 })).toHaveText(guest.name ?? '')
   await expect(tasks).not.toContainText(/snapshot/i)
 
-  const config = page.getByRole('row', { name: /CPU cores/ })
+  const config = page.locator('.guest-settings > div').filter({ hasText: 'CPU cores' })
   await open('west', `/guest/${guest.vmid}/config`)
   await expect(config).toContainText(/cores\s*7/i)
   await open('east', `/guest/${guest.vmid}/config`)
@@ -86,7 +86,7 @@ test('two clusters that share names and ids are never mixed', async ({ page }) =
   const guest = (await getClusterResources(west)).find(
     (row) => row.type !== 'node' && row.status === 'running' && !row.hastate && row.node !== node && row.vmid,
   )
-  const before = await states(page)
+  const before = await readGuestStates(page)
 
   await west.injectFault('node-off', node)
   await west.injectFault('guest-crash', String(guest?.vmid))
@@ -96,14 +96,14 @@ test('two clusters that share names and ids are never mixed', async ({ page }) =
   await expect(page).toHaveURL(/\/c\/west$/)
   await expect(page.getByRole('link', { name: `${node}, offline` })).toBeVisible()
   await expect(page.getByTestId('health')).toContainText('offline')
-  await expect.poll(() => states(page)).toContain(`${guest?.vmid} stopped`)
+  await expect.poll(() => readGuestStates(page)).toContain(`${guest?.vmid} stopped`)
 
   await openClusterSelector(page)
   await expect(clusterLink(page, 'West').getByRole('img', { name: 'Critical' })).toBeVisible()
   await expect(clusterLink(page, 'East').getByRole('img', { name: /^(Healthy|Warning)$/ })).toBeVisible()
   await clusterLink(page, 'East').click()
   await expect(page).toHaveURL(/\/c\/east/)
-  expect(await states(page)).toEqual(before)
+  expect(await readGuestStates(page)).toEqual(before)
   await page.goto(`${server.url}/c/east`)
   await expect(page.getByRole('link', { name: `${node}, online` })).toBeVisible()
   await expect(page.getByTestId('health')).not.toContainText(`${node} is offline`)

@@ -37,7 +37,7 @@ export const admin = { user: 'admin', password: 'correct horse battery staple' }
  */
 export const withoutEncoder = { Jarvis__Memory__ModelFolder: '' }
 
-function program(project: string): string {
+function getAssemblyPath(project: string): string {
   const file = join(root, 'artifacts/bin', project, configuration, `Jarvis.${project}.dll`)
   if (!existsSync(file)) {
     throw new Error(`${file} is missing: dotnet build src/${project}`)
@@ -88,10 +88,10 @@ const firstPort = 26_000 + Number(process.env.TEST_PARALLEL_INDEX ?? 0) * PORTS_
 let portOffset = Math.floor(Math.random() * PORTS_PER_WORKER)
 
 const isFree = (port: number): Promise<boolean> =>
-  new Promise((done) => {
+  new Promise((resolvePromise) => {
     const listener = createServer()
-    listener.once('error', () => done(false))
-    listener.listen(port, '127.0.0.1', () => listener.close(() => done(true)))
+    listener.once('error', () => resolvePromise(false))
+    listener.listen(port, '127.0.0.1', () => listener.close(() => resolvePromise(true)))
   })
 
 export async function freePort(): Promise<number> {
@@ -128,18 +128,18 @@ export class Simulator {
   static async start(...args: string[]): Promise<Simulator> {
     const token = `root@pam!screen=${crypto.randomUUID()}`
     const flags = ['--listen', '127.0.0.1:0', '--admin-port', '0', '--token', token, ...args]
-    const child = spawn('dotnet', [program('Simulator'), ...flags], {
+    const child = spawn('dotnet', [getAssemblyPath('Simulator'), ...flags], {
       env: { ...process.env, ...runtime },
       stdio: ['ignore', 'pipe', 'inherit'],
     })
     killOnExit(child)
     const lines = createInterface({ input: child.stdout })
-    const first = once(lines, 'line').then(([line]) => JSON.parse(String(line)) as Ready)
-    const died = once(child, 'exit').then(() =>
+    const ready = once(lines, 'line').then(([line]) => JSON.parse(String(line)) as Ready)
+    const exited = once(child, 'exit').then(() =>
       Promise.reject(new Error('the simulator stopped while starting')),
     )
     return new Simulator(child, {
-      ...(await withStartTimeout(Promise.race([first, died]), 'the simulator')),
+      ...(await withStartTimeout(Promise.race([ready, exited]), 'the simulator')),
       token,
     })
   }
@@ -235,7 +235,7 @@ export class Server {
   }
 
   async run(): Promise<void> {
-    const child = spawn('dotnet', [program('Server')], {
+    const child = spawn('dotnet', [getAssemblyPath('Server')], {
       cwd: this.folder,
       env: { ...process.env, ...runtime, ...loopbackOnly, ...this.environment },
       stdio: ['ignore', 'pipe', process.env.JARVIS_E2E_LOG ? 'inherit' : 'ignore'],
@@ -261,7 +261,7 @@ export class Server {
           return
         }
       } catch {
-        await new Promise((again) => setTimeout(again, 100))
+        await new Promise((retry) => setTimeout(retry, 100))
       }
     }
   }
@@ -275,8 +275,8 @@ export class Server {
   /** Corrupts the database and restarts the server. */
   async corruptDatabase(): Promise<void> {
     await this.kill()
-    for (const rest of ['-wal', '-shm']) {
-      rmSync(join(this.folder, `data/jarvis.db${rest}`), { force: true })
+    for (const suffix of ['-wal', '-shm']) {
+      rmSync(join(this.folder, `data/jarvis.db${suffix}`), { force: true })
     }
     writeFileSync(join(this.folder, 'data/jarvis.db'), 'no database '.repeat(1_000))
     await this.run()

@@ -36,7 +36,7 @@ export async function traceMainThread(page: Page, action: () => Promise<unknown>
   const threads = traceEvents.filter(
     ({ name, args }) => name === 'thread_name' && args?.name === 'CrRendererMain',
   )
-  const all = threads.map(({ pid, tid }) => tasksOf(traceEvents, pid, tid))
+  const all = threads.map(({ pid, tid }) => getTasks(traceEvents, pid, tid))
   // Chromium keeps an idle spare renderer, so the busiest thread is the page’s.
   const tasks = all.sort((a, b) => sum(b) - sum(a))[0] ?? []
   if (tasks.length === 0) {
@@ -57,7 +57,7 @@ interface Task {
 
 const sum = (tasks: readonly Task[]) => tasks.reduce((total, { cpuMs }) => total + cpuMs, 0)
 
-const tasksOf = (entries: readonly Entry[], pid: number, tid: number): Task[] =>
+const getTasks = (entries: readonly Entry[], pid: number, tid: number): Task[] =>
   entries
     .filter((entry) => entry.pid === pid && entry.tid === tid && entry.ph === 'X')
     .filter(({ name }) => name === 'RunTask' || name === 'ThreadControllerImpl::RunTask')
