@@ -73,7 +73,7 @@ const preloadChunks: Plugin = {
       const files = ['app', 'hubs'].map((name) => {
         const chunk = Object.values(bundle).find((file) => file.type === 'chunk' && file.name === name)
         if (!chunk) {
-          throw new Error(`The build has no chunk listServiceWorkerAssets ${name}`)
+          throw new Error(`The build has no chunk named ${name}`)
         }
         return `/${chunk.fileName}`
       })

@@ -3,14 +3,14 @@ import { createElement } from 'react'
 import { afterEach, expect, it, vi } from 'vitest'
 import { allDestinations } from '../src/app/routing/destinations.ts'
 import { readFiltersFromUrl } from '../src/features/activity/events/feedUrlFilters.ts'
+import { useSessionStore } from '../src/features/auth/store.ts'
+import { getCurrentClusterKey } from '../src/features/clusters/store.ts'
 import { guestTabs } from '../src/features/guests/detail/guestTabs.ts'
+import { useTimeRangeStore } from '../src/features/history/timeRangeStore.ts'
 import { sections } from '../src/features/settings/sections.ts'
 import { steps } from '../src/features/setup/steps.ts'
 import { ToolDetail } from '../src/features/tools/ToolDetail.tsx'
-import { getCurrentClusterKey } from '../src/features/clusters/store.ts'
 import { navigate } from '../src/lib/navigation.ts'
-import { useTimeRangeStore } from '../src/features/history/timeRangeStore.ts'
-import { useSessionStore } from '../src/features/auth/store.ts'
 import { renderWithProviders } from './support/render.tsx'
 import { matchRoute } from './support/routes.ts'
 import { buildTool } from './support/toolFixtures.ts'
@@ -144,7 +144,9 @@ it('the feed reads its filters from the query string', () => {
 it('/tools/start_vm fills in its arguments from the query string', () => {
   useSessionStore.setState({ role: 'operator' })
   navigate('/tools/start_vm?cluster=lab&guest=100')
-  renderWithProviders(createElement(ToolDetail, { tool: buildTool('start_vm', 'yellow', ['cluster', 'guest']) }))
+  renderWithProviders(
+    createElement(ToolDetail, { tool: buildTool('start_vm', 'yellow', ['cluster', 'guest']) }),
+  )
   expect(screen.getAllByRole<HTMLInputElement>('textbox').map(({ value }) => value)).toEqual(['lab', '100'])
 })
 

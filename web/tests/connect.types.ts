@@ -8,10 +8,10 @@ hub.on('Snapshot', (view, sequence) => {
   const cpu: number | null = view.nodes[0]?.cpu ?? null
   return [name, next, cpu]
 })
-const asked: Promise<void> = hub.invoke('Subscribe', null, 'cluster')
+const subscribed: Promise<void> = hub.invoke('Subscribe', null, 'cluster')
 // @ts-expect-error unknown method
 hub.on('Nope', () => {})
 // @ts-expect-error wrong argument
 const wrong: Promise<void> = hub.invoke('Subscribe', 1, 'cluster')
 
-export const checked = [asked, wrong]
+export const checked = [subscribed, wrong]

@@ -38,7 +38,7 @@ function scoreWord(word: string, title: string, keywords: string): number | null
 }
 
 /** Scores a match, or returns null unless every word matches. All arguments must be in lower case. */
-export function fuzzyScore(words: readonly string[], title: string, keywords: string): number | null {
+function fuzzyScore(words: readonly string[], title: string, keywords: string): number | null {
   let sum = 0
   for (const word of words) {
     const score = scoreWord(word, title, keywords)

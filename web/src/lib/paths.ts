@@ -18,9 +18,6 @@ export const filesPath = (cluster: string, node: string, at?: string): string =>
     ? buildPath('c', cluster, 'node', node, 'files')
     : buildPath('c', cluster, 'node', node, 'files', at)
 
-/** The path of a node’s available updates. */
-export const updatesPath = (cluster: string, node: string): string => buildPath('c', cluster, 'updates', node)
-
 /** The pages that exist both for one cluster and for all clusters. */
 export type ScopedPage =
   | 'overview'

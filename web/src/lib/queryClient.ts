@@ -4,7 +4,7 @@ import { ApiError } from './http.ts'
 const STALE_TIME_MS = 10_000
 
 /** Retries a network or server error once. A 4xx response would only repeat. */
-export function shouldRetry(failureCount: number, error: unknown): boolean {
+function shouldRetry(failureCount: number, error: unknown): boolean {
   return failureCount < 1 && error instanceof ApiError && (error.status === 0 || error.status >= 500)
 }
 

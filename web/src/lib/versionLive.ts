@@ -11,7 +11,7 @@ const getEntryScript = (): string | null =>
   document.querySelector('script[type="module"][src]')?.getAttribute('src') ?? null
 
 /** Returns true if the server has a different build. Returns false if the check fails. */
-export async function checkVersion(): Promise<boolean> {
+async function checkVersion(): Promise<boolean> {
   const script = getEntryScript()
   if (script === null) {
     return false

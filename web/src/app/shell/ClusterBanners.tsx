@@ -17,7 +17,7 @@ interface Props {
 export function ClusterStatusBanner(props: Props) {
   const status = useLiveStatus(props.cluster)
   switch (status) {
-    case 'blind':
+    case 'unreachable':
       return <UnreachableBanner {...props} />
     case 'stale':
       return <StaleBanner {...props} />

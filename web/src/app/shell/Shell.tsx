@@ -4,7 +4,6 @@ import { ErrorBoundary } from '../../components/ErrorBoundary.tsx'
 import ActionHost from '../../features/actions/ActionHost.tsx'
 import { useClusterStore } from '../../features/clusters/store.ts'
 import { useTerminalStore } from '../../features/terminal/store.ts'
-import { useAnnouncerStore } from '../../lib/announcerStore.ts'
 import { useConnectionStore } from '../../lib/connectionStore.ts'
 import { usePathname } from '../../lib/navigation.ts'
 import { closeAssistant, useAssistantStore } from '../overlayStore.ts'
@@ -21,7 +20,7 @@ const Toasts = lazy(() => import('./Toasts.tsx'))
 const TerminalDock = lazy(() => import('../../features/terminal/TerminalDock.tsx'))
 const AssistantDrawer = lazy(() => import('../../features/chat/AssistantDrawer.tsx'))
 
-const OUTDATED_STATUSES = new Set(['paused', 'stale', 'blind', 'reconnecting'])
+const OUTDATED_STATUSES = new Set(['paused', 'stale', 'unreachable', 'reconnecting'])
 
 export function Shell({ children }: { readonly children: ReactNode }) {
   const scope = useScope()
@@ -71,7 +70,6 @@ export function Shell({ children }: { readonly children: ReactNode }) {
           <TerminalDock />
         </OptionalPart>
       )}
-      <LiveRegion />
     </div>
   )
 }
@@ -94,9 +92,3 @@ function Assistant({ scope }: { readonly scope: string }) {
     </OptionalPart>
   )
 }
-
-const LiveRegion = () => (
-  <p className="sr-only" role="status">
-    {useAnnouncerStore((state) => state.message)}
-  </p>
-)

@@ -5,7 +5,7 @@ import { useClockStore } from '../../lib/clockStore.ts'
 
 const WORST_FIRST: readonly LiveStatus[] = [
   'reconnecting',
-  'blind',
+  'unreachable',
   'stale',
   'connecting',
   'waiting',

@@ -1,13 +1,11 @@
-import { Camera, TriangleAlert } from 'lucide-react'
+import { TriangleAlert } from 'lucide-react'
 import type { ShownPlan } from '../../contract/rest.gen.ts'
 import { capitalize } from '../../lib/format.ts'
-import { useTools } from './useTools.ts'
 import './plan.css'
 
 /** The gate's plan for a call. Only the row "Assistant's reason" contains text from a language model. */
 export function PlanDetails({ plan }: { readonly plan: ShownPlan }) {
   const { changes, targets, warnings, undo } = plan
-  const takesSnapshot = useTools().data?.find(({ name }) => name === plan.tool)?.snapshotFirst
   return (
     <div className="plan">
       <p className="plan-summary">{plan.summary}</p>
@@ -37,12 +35,6 @@ export function PlanDetails({ plan }: { readonly plan: ShownPlan }) {
           <TriangleAlert size={15} role="img" aria-label="Warning" /> {warning}
         </p>
       ))}
-      {takesSnapshot && (
-        <p className="plan-note">
-          <Camera size={15} /> Jarvis first takes a safety snapshot named jarvis-…, if the storage allows it.
-          You can delete the snapshot afterwards.
-        </p>
-      )}
       <dl className="plan-facts">
         <Fact name="Affects" text={targets.map(({ text }) => text).join(', ')} />
         <Fact name="Dependent guests" text={targets.flatMap(({ holds }) => holds).join(', ')} />

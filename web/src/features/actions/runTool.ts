@@ -68,8 +68,8 @@ async function readStatus(auditId: string, previous: RunStatus): Promise<RunStat
     return await getRun(auditId)
   } catch (error) {
     if (error instanceof ApiError && error.status === 404) {
-      const why = 'The server no longer knows this run. Check the tasks and the audit log.'
-      return { ...previous, outcome: 'unknown', progress: null, why }
+      const reason = 'The server no longer knows this run. Check the tasks and the audit log.'
+      return { ...previous, outcome: 'unknown', progress: null, why: reason }
     }
     return previous
   }
@@ -77,7 +77,7 @@ async function readStatus(auditId: string, previous: RunStatus): Promise<RunStat
 
 function showStatus(
   run: ToolRun,
-  { outcome, auditId, why, progress, result, snapshot, approval }: RunStatus,
+  { outcome, auditId, why: reason, progress, result, snapshot, approval }: RunStatus,
 ): void {
   if (outcome === 'waiting' && approval?.twoPersons) {
     setToolRun({
@@ -89,7 +89,7 @@ function showStatus(
     return
   }
   const { summary, hasWarning, steps } = parseRunReport(result)
-  const message = progress ? formatProgress(progress) : (why ?? summary)
+  const message = progress ? formatProgress(progress) : (reason ?? summary)
   setToolRun({ ...run, outcome, auditId, message, hasWarning, steps, snapshot: snapshot ?? null })
   if (outcome === 'waiting' && approval) {
     openApprovalDialog(approval)
@@ -175,13 +175,13 @@ export async function runTool(request: ToolRequest): Promise<void> {
   if (getSessionEpoch() !== epoch) {
     return
   }
-  const { verdict, plan, seen, why } = preview
+  const { verdict, plan, seen, why: reason } = preview
   if (verdict.startsWith('NEEDS') && plan) {
     setActionDialog({ kind: 'confirm', request, plan, seen })
   } else if (verdict.startsWith('ALLOW')) {
     await sendAndFollow(request, null)
   } else {
-    setToolRun({ ...createRun(request), outcome: 'refused', message: formatDenial(verdict, why ?? '') })
+    setToolRun({ ...createRun(request), outcome: 'refused', message: formatDenial(verdict, reason ?? '') })
   }
 }
 

@@ -58,8 +58,8 @@ it('shows a warning icon for a change that has not taken effect', async () => {
 })
 
 it('shows the commands for a missing privilege as a block to copy', async () => {
-  const why = 'The token lacks VM.PowerMgmt. Run this: `pveum role add A ; pveum acl modify / --roles A`'
-  showRun({ outcome: 'failed', message: why })
+  const reason = 'The token lacks VM.PowerMgmt. Run this: `pveum role add A ; pveum acl modify / --roles A`'
+  showRun({ outcome: 'failed', message: reason })
   await screen.findByText('Failed. The token lacks VM.PowerMgmt. Run this:')
   expect(document.querySelector('.command-snippet pre')?.textContent).toBe(
     'pveum role add A\npveum acl modify / --roles A',

@@ -22,32 +22,32 @@ const camera = (live: string): CameraView => ({
   video: null,
   playlist: null,
 })
-const source = (alt: string) => screen.getByAltText(alt).getAttribute('src')
+const getSource = (alt: string) => screen.getByAltText(alt).getAttribute('src')
 
 it('keeps the image stream until its URL is rejected', () => {
   const { rerender } = render(<LiveView camera={camera('/live?until=1')} />)
   rerender(<LiveView camera={camera('/live?until=2')} />)
-  expect(source('Front door, live')).toBe('/live?until=1')
+  expect(getSource('Front door, live')).toBe('/live?until=1')
 
   fireEvent.error(screen.getByAltText('Front door, live'))
-  expect(source('Front door, live')).toBe('/live?until=2')
+  expect(getSource('Front door, live')).toBe('/live?until=2')
   expect(screen.queryByRole('status')).toBeNull()
 
   fireEvent.error(screen.getByAltText('Front door, live'))
   expect(screen.getByRole('status').textContent).toContain('No images from Front door.')
   rerender(<LiveView camera={camera('/live?until=3')} />)
-  expect(source('Front door, live')).toBe('/live?until=3')
+  expect(getSource('Front door, live')).toBe('/live?until=3')
   expect(screen.queryByRole('status')).toBeNull()
 })
 
 it('keeps a snapshot until its URL is rejected', () => {
   const { rerender } = render(<CameraSnapshot src="/still?until=1" alt="Anna" />)
   rerender(<CameraSnapshot src="/still?until=2" alt="Anna" />)
-  expect(source('Anna')).toBe('/still?until=1')
+  expect(getSource('Anna')).toBe('/still?until=1')
   fireEvent.error(screen.getByAltText('Anna'))
-  expect(source('Anna')).toBe('/still?until=2')
+  expect(getSource('Anna')).toBe('/still?until=2')
   rerender(<CameraSnapshot src="/still?until=3" alt="Anna" refreshKey={7} />)
-  expect(source('Anna')).toBe('/still?until=3&at=7')
+  expect(getSource('Anna')).toBe('/still?until=3&at=7')
 })
 
 it.each([
@@ -57,31 +57,31 @@ it.each([
     new Response('', { headers: { 'content-type': 'video/mp4; codecs="hvc1.1.6.L153.B0"' } }),
     false,
   ],
-])('falls back to still images: %s', async (why, answer, plays) => {
-  vi.stubGlobal('MediaSource', { isTypeSupported: () => plays })
-  vi.stubGlobal('fetch', async () => answer)
+])('falls back to still images: %s', async (reason, response, isSupported) => {
+  vi.stubGlobal('MediaSource', { isTypeSupported: () => isSupported })
+  vi.stubGlobal('fetch', async () => response)
   render(<LiveView camera={{ ...camera('/live'), video: '/live.mp4' }} />)
   expect(screen.getByLabelText('Front door, live').tagName).toBe('VIDEO')
-  await screen.findByText(`Showing still images: ${why}.`)
-  await waitFor(() => expect(source('Front door, live')).toBe('/live'))
+  await screen.findByText(`Showing still images: ${reason}.`)
+  await waitFor(() => expect(getSource('Front door, live')).toBe('/live'))
 })
 
 it('shows still images until a retried video plays', async () => {
   vi.useFakeTimers()
   vi.stubGlobal('MediaSource', { isTypeSupported: () => true })
-  const asked = vi.fn(async () => new Response(null, { status: 502 }))
-  vi.stubGlobal('fetch', asked)
+  const fetchMock = vi.fn(async () => new Response(null, { status: 502 }))
+  vi.stubGlobal('fetch', fetchMock)
   render(<LiveView camera={{ ...camera('/live'), video: '/live.mp4' }} />)
   await act(() => vi.advanceTimersByTimeAsync(0))
-  const pictures = screen.getByAltText('Front door, live')
+  const imageStream = screen.getByAltText('Front door, live')
 
   await act(() => vi.advanceTimersByTimeAsync(60_000))
-  expect(asked).toHaveBeenCalledTimes(2)
-  expect(screen.getByAltText('Front door, live')).toBe(pictures)
+  expect(fetchMock).toHaveBeenCalledTimes(2)
+  expect(screen.getByAltText('Front door, live')).toBe(imageStream)
 
   vi.stubGlobal('fetch', () => new Promise(() => {}))
   await act(() => vi.advanceTimersByTimeAsync(60_000))
-  expect(screen.getByAltText('Front door, live')).toBe(pictures)
+  expect(screen.getByAltText('Front door, live')).toBe(imageStream)
   fireEvent.playing(screen.getByLabelText('Front door, live', { selector: 'video' }))
   expect(screen.queryByAltText('Front door, live')).toBeNull()
 })
@@ -115,22 +115,22 @@ it('plays HLS without Media Source Extensions and renews its URL', async () => {
 })
 
 it('stops loading video in a hidden tab', async () => {
-  const asked: AbortSignal[] = []
+  const signals: AbortSignal[] = []
   vi.stubGlobal('MediaSource', { isTypeSupported: () => true })
   vi.stubGlobal('fetch', (_: string, { signal }: { readonly signal: AbortSignal }) => {
-    asked.push(signal)
+    signals.push(signal)
     return new Promise(() => {})
   })
   const hidden = vi.spyOn(document, 'hidden', 'get')
-  const turn = (away: boolean) => {
-    hidden.mockReturnValue(away)
+  const setHidden = (isHidden: boolean) => {
+    hidden.mockReturnValue(isHidden)
     act(() => {
       document.dispatchEvent(new Event('visibilitychange'))
     })
   }
   render(<LiveView camera={{ ...camera('/live'), video: '/live.mp4' }} />)
-  turn(true)
-  expect(asked.map(({ aborted }) => aborted)).toEqual([true])
-  turn(false)
-  expect(asked.map(({ aborted }) => aborted)).toEqual([true, false])
+  setHidden(true)
+  expect(signals.map(({ aborted }) => aborted)).toEqual([true])
+  setHidden(false)
+  expect(signals.map(({ aborted }) => aborted)).toEqual([true, false])
 })

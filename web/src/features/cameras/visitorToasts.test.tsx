@@ -9,7 +9,7 @@ import { subscribeVisitorToasts } from './visitorToasts.tsx'
 const thumbnail = '/api/cameras/events/1.5-a/thumbnail.jpg'
 const visitor = { camera: 'front_door', title: 'Front door', known: false, thumbnail }
 let id = 0
-const event = (type: string, summary: string, data: unknown, at = Date.now()): EventView => ({
+const buildEvent = (type: string, summary: string, data: unknown, at = Date.now()): EventView => ({
   id: ++id,
   at: new Date(at).toISOString(),
   type,
@@ -24,34 +24,38 @@ const event = (type: string, summary: string, data: unknown, at = Date.now()): E
   correlation: '1.5-a',
 })
 
-let end = () => {}
+let unsubscribe = () => {}
 beforeEach(() => {
   useEventStore.setState({ feeds: {}, lastId: 0, latestEvents: [] })
   mockFetch({ [`GET ${thumbnail}`]: { status: 200, body: 'a picture' } })
   URL.createObjectURL = () => 'blob:picture'
   URL.revokeObjectURL = () => {}
   render(<Toaster />)
-  end = subscribeVisitorToasts()
+  unsubscribe = subscribeVisitorToasts()
 })
 afterEach(() => {
-  end()
+  unsubscribe()
   cleanup()
   vi.unstubAllGlobals()
 })
 
 it('shows a visitor with a thumbnail and adds the name later', async () => {
-  act(() => addEvents([event('camera.person', 'An unknown person is at the camera Front door.', visitor)]))
+  act(() =>
+    addEvents([buildEvent('camera.person', 'An unknown person is at the camera Front door.', visitor)]),
+  )
   expect(await screen.findByText('An unknown person is at the camera Front door.')).toBeTruthy()
   await waitFor(() =>
     expect(document.querySelector('.toast-picture')?.getAttribute('src')).toBe('blob:picture'),
   )
 
-  act(() => addEvents([event('camera.face', 'Anna was recognised.', { name: 'Anna' })]))
+  act(() => addEvents([buildEvent('camera.face', 'Anna was recognised.', { name: 'Anna' })]))
   expect(await screen.findByText('Anna was recognized at Front door.')).toBeTruthy()
   expect(screen.queryByText('An unknown person is at the camera Front door.')).toBeNull()
 })
 
 it('ignores old events', () => {
-  act(() => addEvents([event('camera.person', 'Somebody came long ago.', visitor, Date.now() - 600_000)]))
-  expect(screen.queryByText('Somebody came long ago.')).toBeNull()
+  act(() =>
+    addEvents([buildEvent('camera.person', 'A person was detected earlier.', visitor, Date.now() - 600_000)]),
+  )
+  expect(screen.queryByText('A person was detected earlier.')).toBeNull()
 })

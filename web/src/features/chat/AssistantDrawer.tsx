@@ -21,7 +21,7 @@ export default function AssistantDrawer({ context, onClose }: Props) {
   const clusterName = useClusterStore(({ clusters }) => clusters[context.cluster]?.header.name)
   const [opener] = useState(() => document.activeElement)
   const drawer = useRef<HTMLElement>(null)
-  // Removing the context applies to one resource: the next one brings its own.
+  // The context is removed for the current resource only.
   const [removedKey, setRemovedKey] = useState<string | null>(null)
   const [resetCount, setResetCount] = useState(0)
 

@@ -14,25 +14,30 @@ type Handlers = { [K in keyof ChatClient]: ChatClient[K] }
 
 const hub = vi.hoisted(() => ({
   handlers: {} as Record<string, (...args: never[]) => void>,
-  call: vi.fn(),
-  connected: () => {},
+  invoke: vi.fn(),
+  onConnected: () => {},
 }))
 vi.mock('../../lib/realtime.ts', () => ({
   createHubClient: () => ({
     on: (name: string, handler: (...args: never[]) => void) => {
       hub.handlers[name] = handler
     },
-    invoke: hub.call,
-    keepConnected: (signal: AbortSignal, { onConnected: connected }: { onConnected: () => void }) => {
-      hub.connected = connected
-      connected()
+    invoke: hub.invoke,
+    keepConnected: (signal: AbortSignal, { onConnected }: { onConnected: () => void }) => {
+      hub.onConnected = onConnected
+      onConnected()
       return new Promise((resolve) => signal.addEventListener('abort', resolve))
     },
   }),
 }))
 
 const client = hub.handlers as unknown as Handlers
-const line = (number: number, role: string, text: string, more: Partial<ChatLine> = {}): ChatLine => ({
+const buildLine = (
+  number: number,
+  role: string,
+  text: string,
+  overrides: Partial<ChatLine> = {},
+): ChatLine => ({
   number,
   role,
   text,
@@ -40,22 +45,23 @@ const line = (number: number, role: string, text: string, more: Partial<ChatLine
   provider: role === 'assistant' ? 'Claude' : null,
   tools: [],
   details: null,
-  ...more,
+  ...overrides,
 })
 let lines: ChatLine[] = []
 let runId: string | null = null
-let open = new AbortController()
-let asked: readonly RecordedRequest[] = []
+let subscription = new AbortController()
+let requests: readonly RecordedRequest[] = []
 
-const tell = (cursor: number, happened: TurnEvent) =>
-  act(() => client.Told({ runId: 'r1', cursor, happened }))
-const show = (id?: string) =>
+const emit = (cursor: number, event: TurnEvent) =>
+  act(() => client.Told({ runId: 'r1', cursor, happened: event }))
+const renderPage = (id?: string) =>
   renderWithProviders(<ChatPage cluster="" params={id === undefined ? {} : { id }} />)
-const say = (text: string) => {
+const sendMessage = (text: string) => {
   fireEvent.change(screen.getByLabelText('Message'), { target: { value: text } })
   fireEvent.click(screen.getByRole('button', { name: 'Send' }))
 }
-const sent = () => hub.call.mock.calls.filter(([method]) => method === 'Send').map(([, request]) => request)
+const getSentMessages = () =>
+  hub.invoke.mock.calls.filter(([method]) => method === 'Send').map(([, request]) => request)
 
 beforeEach(() => {
   resetChatStore()
@@ -63,12 +69,12 @@ beforeEach(() => {
   Element.prototype.scrollTo = vi.fn()
   lines = []
   runId = null
-  open = new AbortController()
-  hub.call.mockReset()
-  hub.call.mockImplementation((method: string) =>
+  subscription = new AbortController()
+  hub.invoke.mockReset()
+  hub.invoke.mockImplementation((method: string) =>
     Promise.resolve(method === 'Send' ? { sessionId: 's1', runId: 'r1', refusal: null } : true),
   )
-  asked = mockFetch({
+  requests = mockFetch({
     'GET /api/chat/sessions': { status: 200, body: [] },
     // Evaluated on each request.
     'GET /api/chat/sessions/s1': {
@@ -79,33 +85,33 @@ beforeEach(() => {
     },
     'GET /api/chat/providers': { status: 200, body: [{ name: 'built-in', model: null, unready: null }] },
   })
-  void subscribeToChat(open.signal, () => Promise.resolve(true))
+  void subscribeToChat(subscription.signal, () => Promise.resolve(true))
 })
 afterEach(() => {
-  open.abort()
+  subscription.abort()
   cleanup()
   vi.unstubAllGlobals()
 })
 
 it('streams an answer and shows it once when it is stored', async () => {
-  show('s1')
+  renderPage('s1')
   await waitFor(() => expect(screen.getByLabelText('Message')).toBeTruthy())
-  lines = [line(1, 'user', 'how is it going?')]
+  lines = [buildLine(1, 'user', 'how is it going?')]
   runId = 'r1'
-  say('how is it going?')
+  sendMessage('how is it going?')
   await waitFor(() => expect(screen.getByText('how is it going?')).toBeTruthy())
-  expect(sent()).toEqual([
+  expect(getSentMessages()).toEqual([
     { message: 'how is it going?', sessionId: 's1', provider: null, from: null, context: null },
   ])
-  tell(1, { $type: 'routed', provider: 'Claude', model: 'm', reasons: ['It is the first.'] })
-  tell(2, { $type: 'token', text: 'All is ' })
-  tell(3, { $type: 'token', text: 'well.' })
+  emit(1, { $type: 'routed', provider: 'Claude', model: 'm', reasons: ['Default provider.'] })
+  emit(2, { $type: 'token', text: 'All is ' })
+  emit(3, { $type: 'token', text: 'well.' })
   // A reconnect replays this event.
-  tell(2, { $type: 'token', text: 'All is ' })
+  emit(2, { $type: 'token', text: 'All is ' })
   await waitFor(() => expect(screen.getByText('All is well.')).toBeTruthy())
   expect(screen.getByRole('button', { name: 'Stop answer' })).toBeTruthy()
-  tell(4, { $type: 'finished', reason: 'stop' })
-  lines = [...lines, line(2, 'assistant', 'All is well.')]
+  emit(4, { $type: 'finished', reason: 'stop' })
+  lines = [...lines, buildLine(2, 'assistant', 'All is well.')]
   runId = null
   act(() => client.Changed({ kind: 'ended', sessionId: 's1', runId: 'r1' }))
   await waitFor(() => expect(screen.getByRole('button', { name: 'Ask again' })).toBeTruthy())
@@ -113,45 +119,45 @@ it('streams an answer and shows it once when it is stored', async () => {
 })
 
 it('opens the URL of a new conversation after the first message', async () => {
-  show()
+  renderPage()
   await waitFor(() => expect(screen.queryByText('Connecting…')).toBeNull())
-  say('how is it going?')
+  sendMessage('how is it going?')
   await waitFor(() => expect(usePathname.getState().path).toBe('/chat/s1'))
 })
 
 it('shows a rejection and keeps the draft', async () => {
-  hub.call.mockResolvedValue({
+  hub.invoke.mockResolvedValue({
     sessionId: null,
     runId: null,
-    refusal: 'This conversation is being answered.',
+    refusal: 'An answer is already in progress.',
   })
-  show()
+  renderPage()
   await waitFor(() => expect(screen.queryByText('Connecting…')).toBeNull())
-  say('start plex')
-  await waitFor(() => expect(screen.getByText(/is being answered/)).toBeTruthy())
+  sendMessage('start plex')
+  await waitFor(() => expect(screen.getByText(/already in progress/)).toBeTruthy())
   expect((screen.getByLabelText('Message') as HTMLTextAreaElement).value).toBe('start plex')
 })
 
 it('resumes an answer after a reconnect and stops it', async () => {
-  lines = [line(1, 'user', 'tell me all')]
+  lines = [buildLine(1, 'user', 'list all guests')]
   runId = 'r1'
-  show('s1')
-  await waitFor(() => expect(hub.call).toHaveBeenCalledWith('Attach', 'r1', 0))
-  tell(7, { $type: 'token', text: 'So far' })
-  hub.connected()
-  await waitFor(() => expect(hub.call).toHaveBeenCalledWith('Attach', 'r1', 7))
+  renderPage('s1')
+  await waitFor(() => expect(hub.invoke).toHaveBeenCalledWith('Attach', 'r1', 0))
+  emit(7, { $type: 'token', text: 'So far' })
+  hub.onConnected()
+  await waitFor(() => expect(hub.invoke).toHaveBeenCalledWith('Attach', 'r1', 7))
   fireEvent.click(screen.getByRole('button', { name: 'Stop answer' }))
-  await waitFor(() => expect(hub.call).toHaveBeenCalledWith('Cancel', 'r1'))
+  await waitFor(() => expect(hub.invoke).toHaveBeenCalledWith('Cancel', 'r1'))
 })
 
 it('reloads only the open conversation after a reconnect', async () => {
-  show('s1')
+  renderPage('s1')
   await waitFor(() => expect(screen.getByLabelText('Message')).toBeTruthy())
   act(() => setConversationState('s2', { lines: [], error: null }))
-  const read = () => asked.filter(({ url }) => /sessions\/s/.test(url)).map(({ url }) => url)
-  const before = read().length
-  act(() => hub.connected())
-  await waitFor(() => expect(read().slice(before)).toEqual(['/api/chat/sessions/s1']))
+  const getLoadedUrls = () => requests.filter(({ url }) => /sessions\/s/.test(url)).map(({ url }) => url)
+  const before = getLoadedUrls().length
+  act(() => hub.onConnected())
+  await waitFor(() => expect(getLoadedUrls().slice(before)).toEqual(['/api/chat/sessions/s1']))
 })
 
 it('links to a pending plan, flags an unverified claim and confirms a proposal', async () => {
@@ -179,61 +185,66 @@ it('links to a pending plan, flags an unverified claim and confirms a proposal',
     cut: 'length',
     timing: { $type: 'timing', firstWords: 800, whole: 4_200 },
   } as const
-  lines = [line(1, 'user', 'shut down nas'), line(2, 'assistant', 'It waits.', { tools: [tool], details })]
-  show('s1')
+  lines = [
+    buildLine(1, 'user', 'shut down nas'),
+    buildLine(2, 'assistant', 'Approval is required.', { tools: [tool], details }),
+  ]
+  renderPage('s1')
   const link = await screen.findByRole('link', { name: 'View plan' })
   expect(link.getAttribute('href')).toBe('/approvals/p1')
   expect(screen.getByText(/No tool call confirms this/)).toBeTruthy()
   expect(screen.getByText(/cut off at the model’s output limit/)).toBeTruthy()
   expect(screen.getByText('4.2 s').title).toBe('Time to first token: 800 ms')
   fireEvent.click(screen.getByRole('button', { name: 'Run action' }))
-  await waitFor(() => expect(sent().map(({ message }) => message)).toEqual(['yes']))
+  await waitFor(() => expect(getSentMessages().map(({ message }) => message)).toEqual(['yes']))
 })
 
 it('replaces the last message when it is edited', async () => {
-  lines = [line(1, 'user', 'is nas up?'), line(2, 'assistant', 'Yes.')]
-  show('s1')
+  lines = [buildLine(1, 'user', 'is nas up?'), buildLine(2, 'assistant', 'Yes.')]
+  renderPage('s1')
   fireEvent.click(await screen.findByRole('button', { name: 'Edit' }))
-  say('is web up?')
-  await waitFor(() => expect(sent()).toEqual([expect.objectContaining({ message: 'is web up?', from: 1 })]))
+  sendMessage('is web up?')
+  await waitFor(() =>
+    expect(getSentMessages()).toEqual([expect.objectContaining({ message: 'is web up?', from: 1 })]),
+  )
 })
 
 it('renders Markdown without images, HTML or script links', async () => {
   lines = [
-    line(
+    buildLine(
       1,
       'assistant',
       'It is **well**.\n\n![x](https://evil.example/p.png)\n\n<img src=x onerror=alert(1)>\n\n[go](javascript:alert(1))',
     ),
   ]
-  show('s1')
+  renderPage('s1')
   await waitFor(() => expect(document.querySelector('.chat-text strong')?.textContent).toBe('well'))
   expect(document.querySelector('.chat-text img')).toBeNull()
   expect(document.querySelector('.chat-text a')?.getAttribute('href') ?? '').not.toContain('javascript')
 })
 
 it('sends the page context from the drawer until it is removed, and stays on the page', async () => {
-  hub.call.mockImplementation(() => Promise.resolve({ sessionId: 's1', runId: 'r1', refusal: null }))
+  hub.invoke.mockImplementation(() => Promise.resolve({ sessionId: 's1', runId: 'r1', refusal: null }))
   const drawer = (vmid: number) => (
     <AssistantDrawer
       context={{ cluster: 'lab', path: '', title: `guest ${vmid}`, vmid }}
       onClose={() => {}}
     />
   )
-  const ask = async (count: number) => {
-    say('restart it')
-    await waitFor(() => expect(sent()).toHaveLength(count))
+  const sendAndWait = async (count: number) => {
+    sendMessage('restart it')
+    await waitFor(() => expect(getSentMessages()).toHaveLength(count))
     await waitFor(() => expect(screen.getByLabelText<HTMLTextAreaElement>('Message').value).toBe(''))
     await screen.findByRole('button', { name: 'Send' })
   }
   const { rerender } = renderWithProviders(drawer(100), { path: '/c/lab/guest/100' })
   expect(screen.getByText('guest 100')).toBeTruthy()
-  await ask(1)
+  await sendAndWait(1)
   fireEvent.click(screen.getByRole('button', { name: 'Remove context' }))
-  await ask(2)
+  await sendAndWait(2)
   rerender(drawer(101))
-  await ask(3)
-  expect(sent().map(({ sessionId, context }) => [sessionId, context])).toEqual([
+  await sendAndWait(3)
+  expect(getSentMessages().map(({ sessionId, context }) => [sessionId, context])).toEqual([
     [null, { cluster: 'lab', vmid: 100, node: null }],
     ['s1', null],
     ['s1', { cluster: 'lab', vmid: 101, node: null }],

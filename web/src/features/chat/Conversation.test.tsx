@@ -11,7 +11,12 @@ import { resetChatStore, setConversationState, useChatStore } from './store.ts'
 
 vi.mock('./live.ts', () => ({ loadConversation: vi.fn(), cancelChatRun: vi.fn(), sendChatMessage: vi.fn() }))
 
-const line = (number: number, role: string, text: string, more: Partial<ChatLine> = {}): ChatLine => ({
+const buildLine = (
+  number: number,
+  role: string,
+  text: string,
+  overrides: Partial<ChatLine> = {},
+): ChatLine => ({
   number,
   role,
   text,
@@ -19,9 +24,9 @@ const line = (number: number, role: string, text: string, more: Partial<ChatLine
   provider: role === 'assistant' ? 'Claude' : null,
   tools: [],
   details: null,
-  ...more,
+  ...overrides,
 })
-const nothing: ChatDetails = {
+const emptyDetails: ChatDetails = {
   model: null,
   reasons: [],
   usage: null,
@@ -45,32 +50,34 @@ const snapshot: ChatToolLine = {
   approvalId: null,
   milliseconds: 12,
 }
-const talk = (...lines: ChatLine[]) => act(() => setConversationState('s1', { lines, error: null }))
-const box = () => screen.getByLabelText<HTMLTextAreaElement>('Message')
-const write = (value: string) => fireEvent.change(box(), { target: { value } })
+const setTranscript = (...lines: ChatLine[]) => act(() => setConversationState('s1', { lines, error: null }))
+const getInput = () => screen.getByLabelText<HTMLTextAreaElement>('Message')
+const enterText = (value: string) => fireEvent.change(getInput(), { target: { value } })
 const press = async (name: string) => {
   const button = await screen.findByRole('button', { name })
   await act(async () => void fireEvent.click(button))
 }
-const sent = () => vi.mocked(sendChatMessage).mock.calls.map(([{ message, from }]) => [message, from])
+const getSentMessages = () =>
+  vi.mocked(sendChatMessage).mock.calls.map(([{ message, from }]) => [message, from])
 
-const searches = (asked: readonly RecordedRequest[]) => asked.filter(({ url }) => url.includes('search='))
+const getSearchRequests = (requests: readonly RecordedRequest[]) =>
+  requests.filter(({ url }) => url.includes('search='))
 
 /** Remounts the page for each URL, as the router does. */
-function At() {
+function RoutedChatPage() {
   const path = usePathname((location) => location.path)
   const id = path.split('/')[2]
   return <ChatPage key={path} cluster="" params={id === undefined ? {} : { id }} />
 }
 
-let asked: readonly RecordedRequest[] = []
+let requests: readonly RecordedRequest[] = []
 
 beforeEach(() => {
   resetChatStore()
   useChatStore.setState({ connected: true })
   Element.prototype.scrollTo = vi.fn()
   vi.mocked(sendChatMessage).mockReset().mockResolvedValue('s1')
-  asked = mockFetch({
+  requests = mockFetch({
     'GET /api/chat/sessions': { status: 200, body: [] },
     'GET /api/chat/sessions?search=plex': { status: 200, body: [] },
     'GET /api/chat/providers': {
@@ -90,59 +97,62 @@ afterEach(() => {
 
 it('sends an edit as a new message once newer messages exist', async () => {
   navigate('/chat/s1')
-  renderWithProviders(<At />)
-  talk(line(1, 'user', 'is nas up?'), line(2, 'assistant', 'Yes.'))
-  write('half a thought')
+  renderWithProviders(<RoutedChatPage />)
+  setTranscript(buildLine(1, 'user', 'is nas up?'), buildLine(2, 'assistant', 'Yes.'))
+  enterText('unsent draft')
   await press('Edit')
-  write('is web up?')
+  enterText('is web up?')
   expect(screen.getByText(/replaces your last/)).toBeTruthy()
-  vi.mocked(sendChatMessage).mockRejectedValueOnce(new Error('More was said in this conversation meanwhile.'))
+  vi.mocked(sendChatMessage).mockRejectedValueOnce(new Error('The conversation has newer messages.'))
   await press('Send')
-  expect(await screen.findByText(/More was said/)).toBeTruthy()
-  expect(box().value).toBe('is web up?')
-  talk(
-    line(1, 'user', 'is nas up?'),
-    line(2, 'assistant', 'Yes.'),
-    line(3, 'user', 'thanks'),
-    line(4, 'assistant', 'Sir.'),
+  expect(await screen.findByText(/has newer messages\./)).toBeTruthy()
+  expect(getInput().value).toBe('is web up?')
+  setTranscript(
+    buildLine(1, 'user', 'is nas up?'),
+    buildLine(2, 'assistant', 'Yes.'),
+    buildLine(3, 'user', 'thanks'),
+    buildLine(4, 'assistant', 'Sir.'),
   )
   expect(screen.getByText(/sent as a new message/)).toBeTruthy()
   await press('Send')
-  expect(sent()).toEqual([
+  expect(getSentMessages()).toEqual([
     ['is web up?', 1],
     ['is web up?', null],
   ])
-  expect(box().value).toBe('half a thought')
+  expect(getInput().value).toBe('unsent draft')
 })
 
 it('does not offer to repeat an action', async () => {
   navigate('/chat/s1')
-  renderWithProviders(<At />)
-  talk(line(1, 'user', 'snapshot db'), line(2, 'assistant', 'Done.', { tools: [snapshot] }))
+  renderWithProviders(<RoutedChatPage />)
+  setTranscript(
+    buildLine(1, 'user', 'snapshot db'),
+    buildLine(2, 'assistant', 'Done.', { tools: [snapshot] }),
+  )
   expect(screen.queryByRole('button', { name: 'Ask again' })).toBeNull()
   await press('Edit')
   await press('Send')
-  expect(sent()).toEqual([['snapshot db', null]])
-  talk(
-    line(1, 'user', 'snapshot db'),
-    line(2, 'assistant', 'Not asked for.', { tools: [{ ...snapshot, status: 'refused' }] }),
+  expect(getSentMessages()).toEqual([['snapshot db', null]])
+  setTranscript(
+    buildLine(1, 'user', 'snapshot db'),
+    buildLine(2, 'assistant', 'The call was refused.', { tools: [{ ...snapshot, status: 'refused' }] }),
   )
   expect(screen.getByRole('button', { name: 'Ask again' })).toBeTruthy()
 })
 
 it('keeps the draft when a proposal is confirmed', async () => {
   navigate('/chat/s1')
-  renderWithProviders(<At />)
+  renderWithProviders(<RoutedChatPage />)
   const proposals = [{ tool: 'start_vm', args: { guest: 'web' } }]
-  const details = { ...nothing, proposals }
-  talk(line(1, 'user', 'web feels lonely'), line(2, 'assistant', 'Shall I?', { details }))
-  write('and what of')
-  vi.mocked(sendChatMessage).mockRejectedValueOnce(new Error('It is being answered.'))
+  const details = { ...emptyDetails, proposals }
+  setTranscript(buildLine(1, 'user', 'web is down'), buildLine(2, 'assistant', 'Start web?', { details }))
+  enterText('unsent draft')
+  vi.mocked(sendChatMessage).mockRejectedValueOnce(new Error('An answer is already in progress.'))
   await press('Run action')
-  expect(box().value).toBe('and what of')
+  expect(getInput().value).toBe('unsent draft')
   await press('Run action')
-  expect(box().value).toBe('and what of')
-  expect(sent()).toEqual([
+  expect(getInput().value).toBe('unsent draft')
+  expect(getSentMessages()).toEqual([
     ['yes', null],
     ['yes', null],
   ])
@@ -150,26 +160,28 @@ it('keeps the draft when a proposal is confirmed', async () => {
 
 it('keeps the focus and the draft after the first message', async () => {
   navigate('/chat')
-  renderWithProviders(<At />)
-  box().focus()
-  write('hello')
+  renderWithProviders(<RoutedChatPage />)
+  getInput().focus()
+  enterText('hello')
   await press('Send')
   await waitFor(() => expect(usePathname.getState().path).toBe('/chat/s1'))
-  expect(box().value).toBe('')
-  expect(document.activeElement).toBe(box())
+  expect(getInput().value).toBe('')
+  expect(document.activeElement).toBe(getInput())
   act(() => navigate('/chat'))
-  expect(document.activeElement).not.toBe(box())
-  write('half a thought')
+  expect(document.activeElement).not.toBe(getInput())
+  enterText('unsent draft')
   await press('Is everything all right?')
   await waitFor(() => expect(usePathname.getState().path).toBe('/chat/s1'))
-  expect(box().value).toBe('half a thought')
+  expect(getInput().value).toBe('unsent draft')
 })
 
 it('shows provider errors but not routing reasons', async () => {
-  const reasons = ['It is about the cluster.', 'Claude refused the key (HTTP 401).']
-
-  const given = line(2, 'assistant', 'It runs.', { provider: 'built-in', details: { ...nothing, reasons } })
-  const { container } = renderWithProviders(<Message line={given} />)
+  const reasons = ['The question concerns the cluster.', 'Claude refused the key (HTTP 401).']
+  const answer = buildLine(2, 'assistant', 'The guest is running.', {
+    provider: 'built-in',
+    details: { ...emptyDetails, reasons },
+  })
+  const { container } = renderWithProviders(<Message line={answer} />)
   await waitFor(() =>
     expect(container.querySelector('.chat-provider-errors')?.textContent).toBe(
       'Claude refused the key (HTTP 401).',
@@ -179,12 +191,12 @@ it('shows provider errors but not routing reasons', async () => {
 
 it('debounces the conversation search', async () => {
   navigate('/chat')
-  renderWithProviders(<At />)
+  renderWithProviders(<RoutedChatPage />)
   vi.useFakeTimers()
   const search = screen.getByRole('searchbox')
   for (const value of ['p', 'pl', 'ple', 'plex']) {
     fireEvent.change(search, { target: { value } })
   }
   await act(() => vi.advanceTimersByTimeAsync(1_000))
-  expect(searches(asked).map(({ url }) => url)).toEqual(['/api/chat/sessions?search=plex'])
+  expect(getSearchRequests(requests).map(({ url }) => url)).toEqual(['/api/chat/sessions?search=plex'])
 })

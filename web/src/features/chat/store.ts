@@ -15,7 +15,7 @@ export interface StreamingReply {
   readonly model: string | null
   readonly reasons: readonly string[]
   readonly tools: readonly ChatToolLine[]
-  /** Progress text changes call id. */
+  /** Progress text by call id. */
   readonly progress: Readonly<Record<string, string>>
   readonly proposals: readonly ChatProposal[]
   readonly unproven: string | null

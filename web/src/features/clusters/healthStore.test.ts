@@ -22,18 +22,18 @@ describe('summarizeHealth', () => {
   it('links the worst problem to its incident and counts problems that are not listed', () => {
     const problems = [
       healthProblem({ incidentId: 'i1' }),
-      healthProblem({ level: 'warning', target: 'guest/1', detail: 'Disk 93 % full.' }),
+      healthProblem({ level: 'warning', target: 'guest/1', detail: 'Disk 93% full.' }),
     ]
     const server = healthDetails({ level: 'critical', problemCount: 814 }, { problems })
     expect(summarizeHealth(buildCluster(), 'live', server)).toMatchObject({
       level: 'critical',
       headline: { text: 'Node pve2 is offline', href: '/c/a/incidents/i1' },
-      findings: [{ level: 'critical' }, { level: 'warning', text: 'Disk 93 % full.', href: '/c/a/guest/1' }],
+      findings: [{ level: 'critical' }, { level: 'warning', text: 'Disk 93% full.', href: '/c/a/guest/1' }],
       unlistedCount: 812,
     })
   })
 
-  it.each(['connecting', 'waiting', 'stale', 'blind', 'reconnecting'] as const)(
+  it.each(['connecting', 'waiting', 'stale', 'unreachable', 'reconnecting'] as const)(
     'is never good while %s',
     (live) => {
       const health = summarizeHealth(buildCluster(), live, healthDetails())
@@ -52,9 +52,9 @@ describe('summarizeHealth', () => {
   )
 
   it('mentions the last known state only if there is one', () => {
-    expect(summarizeHealth(buildCluster(), 'blind', null).summary).toContain('last known state')
+    expect(summarizeHealth(buildCluster(), 'unreachable', null).summary).toContain('last known state')
     const never = buildCluster({ nodes: [], header: { ...clusterHeader, observedAt: null } }, [])
-    expect(summarizeHealth(never, 'blind', null).summary).toBe(
+    expect(summarizeHealth(never, 'unreachable', null).summary).toBe(
       'The cluster is unreachable. No data has been received yet.',
     )
   })

@@ -151,12 +151,12 @@ const NOT_LIVE_SUMMARIES: Partial<Record<LiveStatus, string>> = {
   paused: 'Monitoring is paused. Showing the last known state.',
   waiting: 'Waiting for the first response from Proxmox…',
   stale: 'No recent updates. Showing the last known state, which may be out of date.',
-  blind: 'The cluster is unreachable. Showing the last known state, which may be out of date.',
+  unreachable: 'The cluster is unreachable. Showing the last known state, which may be out of date.',
   reconnecting: 'The connection to Jarvis was lost. Showing the last known state.',
 }
 
 function getNotLiveSummary(cluster: Cluster | null, live: LiveStatus): string | undefined {
-  if (live === 'blind' && cluster?.header.observedAt === null) {
+  if (live === 'unreachable' && cluster?.header.observedAt === null) {
     return 'The cluster is unreachable. No data has been received yet.'
   }
   return NOT_LIVE_SUMMARIES[live]

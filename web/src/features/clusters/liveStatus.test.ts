@@ -29,7 +29,7 @@ it('reports a lost connection first', () => {
 
 it('is unreachable while messages arrive, and stale when they stop', () => {
   const unreachable = buildCluster({ blindSince: '2026-01-31T11:00:00Z' })
-  expect(computeLiveStatus('connected', unreachable, 5_000)).toBe('blind')
+  expect(computeLiveStatus('connected', unreachable, 5_000)).toBe('unreachable')
   expect(computeLiveStatus('connected', unreachable, 60_000)).toBe('stale')
 })
 
@@ -53,7 +53,7 @@ it('trusts an empty list only if the token may read it', () => {
       buildCluster({ observedAt: null, blindSince: '2026-01-31T11:00:00Z' }),
       'canSeeGuests',
     ),
-  ).toBe('blind')
+  ).toBe('unreachable')
   expect(getDataAvailability(buildCluster({ access: noAccess }), 'canSeeGuests')).toBe('hidden')
   expect(getDataAvailability(buildCluster(), 'canSeeGuests')).toBe('seen')
 })

@@ -11,7 +11,7 @@ export type LiveStatus =
   | 'waiting'
   | 'paused'
   | 'stale'
-  | 'blind'
+  | 'unreachable'
   | 'reconnecting'
 
 const MISSED_CADENCES = 2.5
@@ -33,7 +33,7 @@ export function computeLiveStatus(
     return 'stale'
   }
   if (blindSince !== null) {
-    return 'blind'
+    return 'unreachable'
   }
   return observedAt === null ? 'waiting' : 'live'
 }
@@ -78,7 +78,7 @@ export function getLiveStatus(key: string, now: number): LiveStatus {
 
 const COLLECTIONS = { canSeeNodes: 'nodes', canSeeGuests: 'guests', canSeeStorage: 'storages' } as const
 
-export type DataAvailability = 'loading' | 'waiting' | 'blind' | 'hidden' | 'seen'
+export type DataAvailability = 'loading' | 'waiting' | 'unreachable' | 'hidden' | 'seen'
 
 /** Whether an empty list means that there are no items (`seen`), or why it does not. */
 export function getDataAvailability(
@@ -92,7 +92,7 @@ export function getDataAvailability(
     return 'hidden'
   }
   if (cluster.header.observedAt === null) {
-    return cluster.header.blindSince === null ? 'waiting' : 'blind'
+    return cluster.header.blindSince === null ? 'waiting' : 'unreachable'
   }
   // Proxmox returns empty lists to a token without privileges, so the privileges must be known first.
   if (!cluster.header.access && cluster[COLLECTIONS[kind]].size === 0) {

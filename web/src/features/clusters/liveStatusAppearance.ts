@@ -10,6 +10,6 @@ export const liveStatusAppearance: Readonly<
   paused: { shape: 'bars', tone: 'info', word: 'Paused' },
   live: { shape: 'disc', tone: 'good', word: 'Live' },
   stale: { shape: 'triangle', tone: 'warn', word: 'Stale' },
-  blind: { shape: 'cross', tone: 'bad', word: 'Unreachable' },
+  unreachable: { shape: 'cross', tone: 'bad', word: 'Unreachable' },
   reconnecting: { shape: 'spin', tone: 'warn', word: 'Reconnecting' },
 }

@@ -35,7 +35,7 @@ it('shows who acknowledged a finding', async () => {
 })
 
 it('labels a fix with its action and links to the cluster of the finding', async () => {
-  const proposal = { tool: 'backup_guest', arguments: '{"guest":104}', inWords: 'ci (104) is backed up.' }
+  const proposal = { tool: 'backup_guest', arguments: '{"guest":104}', inWords: 'Back up ci (104)' }
   mockFetch({ 'GET /api/findings': findings({ state: 'new', proposal }) })
   renderWithProviders(<FindingList cluster="" />)
   expect(await screen.findByRole('button', { name: 'Back up now' })).toBeTruthy()

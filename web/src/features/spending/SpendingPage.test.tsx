@@ -2,10 +2,10 @@ import { cleanup, screen, within } from '@testing-library/react'
 import { afterEach, expect, it, vi } from 'vitest'
 import { mockFetch, problemResponse } from '../../../tests/support/mockFetch.ts'
 import { renderWithProviders } from '../../../tests/support/render.tsx'
-import Spend from './SpendingPage.tsx'
+import SpendingPage from './SpendingPage.tsx'
 
 const today = new Date().toISOString().slice(0, 10)
-const line = (session: string, micros: number, day = today) => ({
+const buildLine = (session: string, micros: number, day = today) => ({
   day,
   session,
   provider: 'Claude',
@@ -17,7 +17,7 @@ const line = (session: string, micros: number, day = today) => ({
   cacheWrite: 0,
   output: 10,
 })
-const view = (...lines: unknown[]) => ({
+const buildReport = (...lines: unknown[]) => ({
   today: 2_100_000,
   thisMonth: 2_600_000,
   dailyCap: 2_000_000,
@@ -26,7 +26,7 @@ const view = (...lines: unknown[]) => ({
   priced: true,
   lines,
 })
-const show = () => renderWithProviders(<Spend />)
+const renderPage = () => renderWithProviders(<SpendingPage />)
 
 afterEach(() => {
   cleanup()
@@ -37,11 +37,16 @@ it('shows spending by day, model and conversation', async () => {
   mockFetch({
     'GET /api/spend': {
       status: 200,
-      body: view(line('mine', 1_500_000), line('theirs', 400_000), line('gone', 200_000), line('', 50)),
+      body: buildReport(
+        buildLine('mine', 1_500_000),
+        buildLine('theirs', 400_000),
+        buildLine('gone', 200_000),
+        buildLine('', 50),
+      ),
     },
     'GET /api/chat/sessions': { status: 200, body: [{ id: 'mine', title: 'Why is plex slow?', at: '' }] },
   })
-  show()
+  renderPage()
   const link = await screen.findByRole('link', { name: 'Why is plex slow?' })
   expect(link.getAttribute('href')).toBe('/chat/mine')
   expect(within(screen.getByRole('figure', { name: 'Cost per day' })).getAllByRole('listitem')).toHaveLength(
@@ -56,12 +61,12 @@ it('shows spending by day, model and conversation', async () => {
 it('distinguishes an error from no spending', async () => {
   mockFetch({
     'GET /api/spend': [
-      problemResponse(503, 'X', 'The database is out of reach.'),
-      { status: 200, body: view() },
+      problemResponse(503, 'X', 'The database is unavailable.'),
+      { status: 200, body: buildReport() },
     ],
   })
-  show()
-  expect(await screen.findByText('The database is out of reach.')).toBeTruthy()
+  renderPage()
+  expect(await screen.findByText('The database is unavailable.')).toBeTruthy()
   screen.getByRole('button', { name: 'Retry' }).click()
   expect(await screen.findByText('No spending')).toBeTruthy()
 })

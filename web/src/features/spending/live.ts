@@ -10,7 +10,7 @@ import { useSpendStore } from './store.ts'
 /** Other users and API clients also spend, and no event reports that. */
 const REFRESH_INTERVAL_MS = 60_000
 
-export async function refreshSpending(): Promise<void> {
+async function refreshSpending(): Promise<void> {
   const epoch = getSessionEpoch()
   const { role, wall } = useSessionStore.getState()
   if (wall || !hasRole(role, 'operator')) {

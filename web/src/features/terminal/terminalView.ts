@@ -11,7 +11,7 @@ import '@xterm/xterm/css/xterm.css'
 
 const SCROLLBACK_LINES = 10_000
 
-export interface TerminalView extends TerminalRenderer {
+export interface TerminalEmulator extends TerminalRenderer {
   /** Moves the terminal into `container`, keeping its content. */
   show(container: HTMLElement): void
   focus(): void
@@ -21,7 +21,7 @@ export interface TerminalView extends TerminalRenderer {
   dispose(): void
 }
 
-const views = new Map<string, TerminalView>()
+const views = new Map<string, TerminalEmulator>()
 
 // xterm measures the font only once, so the font must be loaded first.
 await document.fonts.load('13px "JetBrains Mono"').catch(() => {})
@@ -84,7 +84,7 @@ function enableWebgl(xterm: Terminal): void {
   }
 }
 
-function createView(key: string, title: string): TerminalView {
+function createView(key: string, title: string): TerminalEmulator {
   const preferences = useTerminalPreferences.getState()
   const host = document.createElement('div')
   host.className = 'terminal-host'
@@ -136,7 +136,7 @@ function createView(key: string, title: string): TerminalView {
     xterm.options.screenReaderMode = spoken
     refit()
   })
-  const view: TerminalView = {
+  const view: TerminalEmulator = {
     get columns() {
       return xterm.cols
     },
@@ -173,7 +173,7 @@ function createView(key: string, title: string): TerminalView {
 }
 
 /** Returns a terminal's view, which is created on first use and kept until the terminal is removed. */
-export function getTerminalView(key: string, title: string): TerminalView {
+export function getTerminalView(key: string, title: string): TerminalEmulator {
   const view = views.get(key) ?? createView(key, title)
   views.set(key, view)
   return view

@@ -49,9 +49,9 @@ it('shows the approval phrase and errors', () => {
   resetVoice({ approvalPhrase: 'amber falcon' })
   const { rerender } = render(<VoiceTranscript />)
   expect(screen.getByRole('status').textContent).toContain('amber falcon')
-  resetVoice({ error: 'Nothing was said.' })
+  resetVoice({ error: 'No speech detected.' })
   rerender(<VoiceTranscript />)
-  expect(screen.getByRole('status').textContent).toBe('Nothing was said.')
+  expect(screen.getByRole('status').textContent).toBe('No speech detected.')
 })
 
 it('does not claim to listen while the server is unreachable', () => {

@@ -63,7 +63,7 @@ it('omits errors older than a day', () => {
 })
 
 it('shows no metrics of an unreachable cluster and says why', () => {
-  const slides = buildSlides(clusterFromView(buildClusterView('a', []), 1), 'blind', [], Date.now())
+  const slides = buildSlides(clusterFromView(buildClusterView('a', []), 1), 'unreachable', [], Date.now())
   expect(slides.some(({ id }) => /nodes|storages/.test(id))).toBe(false)
   expect(slides[0]?.rows[0]?.title).toContain('The cluster is unreachable')
 })

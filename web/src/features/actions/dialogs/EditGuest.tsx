@@ -14,7 +14,7 @@ type Section = keyof typeof forms
 
 const sections = ['General', 'Disks', 'Network'] as const
 
-/** Each section is one tool call, and is saved by itself. */
+/** Each section is one tool call, and is saved separately. */
 export function EditGuest(props: GuestFormProps) {
   const [section, setSection] = useState<Section>('General')
   const query = useGuestConfig(props.cluster, props.guest.vmid)

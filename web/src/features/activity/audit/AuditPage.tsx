@@ -1,6 +1,6 @@
-import { useInfiniteQuery, useMutation, useQuery } from '@tanstack/react-query'
+import { useInfiniteQuery, useMutation } from '@tanstack/react-query'
 import { useState } from 'react'
-import { EmptyState } from '../../../components/EmptyState.tsx'
+import { Checkbox } from '../../../components/Checkbox.tsx'
 import { ErrorMessage } from '../../../components/ErrorMessage.tsx'
 import { Panel } from '../../../components/Panel.tsx'
 import { QueryBoundary } from '../../../components/QueryBoundary.tsx'
@@ -12,10 +12,10 @@ import type { PageProps } from '../../../lib/pageProps.ts'
 import { saveTextFile } from '../../../lib/saveFile.ts'
 import { useClusterKey } from '../../clusters/store.ts'
 import { ActivityPage } from '../ActivityPage.tsx'
-import { AuditEntries } from './AuditEntries.tsx'
+import { AuditCall } from './AuditCall.tsx'
 import { AuditTable } from './AuditTable.tsx'
 import { AuditToolbar } from './AuditToolbar.tsx'
-import { exportAudit, getAuditEntries, getAuditEntriesForCall, verifyAudit } from './api.ts'
+import { exportAudit, getAuditActions, verifyAudit } from './api.ts'
 import { EMPTY_AUDIT_FILTER, isExportTruncated, toAuditFilter } from './auditFilter.ts'
 
 export default function AuditPage({ params: { call } }: PageProps) {
@@ -25,15 +25,10 @@ export default function AuditPage({ params: { call } }: PageProps) {
 }
 
 function CallEntries({ cluster, call }: { readonly cluster: string; readonly call: string }) {
-  const entries = useQuery({ queryKey: ['auditCall', '', call], queryFn: () => getAuditEntriesForCall(call) })
   return (
     <ActivityPage cluster={cluster} tab="Audit">
       <Panel title="Call details" link={{ label: 'View the full audit log', to: '/audit' }}>
-        <QueryBoundary subject="the call" query={entries}>
-          {({ items }) =>
-            items.length > 0 ? <AuditEntries entries={items} /> : <EmptyState title="Call not found" />
-          }
-        </QueryBoundary>
+        <AuditCall call={call} />
       </Panel>
     </ActivityPage>
   )
@@ -41,10 +36,11 @@ function CallEntries({ cluster, call }: { readonly cluster: string; readonly cal
 
 function AuditLog({ cluster }: { readonly cluster: string }) {
   const [values, setValues] = useState(EMPTY_AUDIT_FILTER)
+  const [includeReads, setIncludeReads] = useState(false)
   const filter = toAuditFilter(useDebouncedValue(values))
   const log = useInfiniteQuery({
-    queryKey: ['audit', '', filter],
-    queryFn: ({ pageParam }) => getAuditEntries(filter, pageParam),
+    queryKey: ['audit', '', filter, includeReads],
+    queryFn: ({ pageParam }) => getAuditActions(filter, includeReads, pageParam),
     initialPageParam: null as number | null,
     getNextPageParam: (page) => page.next,
     staleTime: 0,
@@ -86,7 +82,9 @@ function AuditLog({ cluster }: { readonly cluster: string }) {
           The file holds the newest 100,000 matching entries. Select earlier dates to export the rest.
         </p>
       )}
-      <AuditToolbar values={values} onChange={setValues} />
+      <AuditToolbar values={values} onChange={setValues}>
+        <Checkbox label="Show read-only calls" checked={includeReads} onChange={setIncludeReads} />
+      </AuditToolbar>
       <QueryBoundary subject="the audit log" query={log} lines={8}>
         {({ pages }) => <AuditTable pages={pages} empty={isFiltered ? 'No results' : 'No audit entries'} />}
       </QueryBoundary>

@@ -2,27 +2,31 @@ import { useMemo, useState } from 'react'
 import { Badge } from '../../../components/Badge.tsx'
 import { type Column, DataTable } from '../../../components/DataTable.tsx'
 import { TitledDialog } from '../../../components/TitledDialog.tsx'
-import type { AuditPage } from '../../../contract/rest.gen.ts'
+import type { AuditAction, AuditActionPage } from '../../../contract/rest.gen.ts'
 import { formatTimestamp } from '../../../lib/format.ts'
-import { AuditEntries } from './AuditEntries.tsx'
-import { formatActor, formatChannel, formatToolName } from './auditLabels.ts'
-import { type AuditAction, groupAuditEntries } from './auditRows.ts'
+import { AuditCall } from './AuditCall.tsx'
+import { formatActor, formatChannel, formatToolName, formatVerdict } from './auditLabels.ts'
+import { getActionResult } from './auditRows.ts'
 import '../tasks/task-list.css'
 
 /** Changes to the kill switch, break-glass, passphrase and policy have no tool. */
-const getTitle = ({ first, result }: AuditAction) => formatToolName(first.tool) || result.label
+const getTitle = ({ tool, verdict }: AuditAction) => formatToolName(tool) || formatVerdict(verdict)
+
+function ResultBadge({ action }: { readonly action: AuditAction }) {
+  const { label, tone } = getActionResult(action)
+  return <Badge tone={tone}>{label}</Badge>
+}
 
 const createColumns = (onOpen: (action: AuditAction) => void): readonly Column<AuditAction>[] => [
   {
     id: 'time',
     header: 'Time',
-    value: ({ first }) => first.seq,
-    cell: ({ first }) => formatTimestamp(first.at),
+    value: ({ seq }) => seq,
+    cell: ({ at }) => formatTimestamp(at),
     descFirst: true,
     width: 110,
-    hideBelow: 'sm',
   },
-  { id: 'user', header: 'User', value: ({ first }) => formatActor(first.actor), width: 150 },
+  { id: 'user', header: 'User', value: ({ actor }) => formatActor(actor), width: 150 },
   {
     id: 'action',
     header: 'Action',
@@ -34,42 +38,59 @@ const createColumns = (onOpen: (action: AuditAction) => void): readonly Column<A
       </button>
     ),
   },
-  { id: 'target', header: 'Target', value: ({ target }) => target, width: 240, hideBelow: 'sm' },
+  {
+    id: 'target',
+    header: 'Target',
+    value: ({ targets }) => targets.join(', ') || null,
+    width: 240,
+    hideBelow: 'sm',
+  },
   {
     id: 'channel',
     header: 'Channel',
-    value: ({ first }) => formatChannel(first.channel),
+    value: ({ channel }) => formatChannel(channel),
     width: 140,
     hideBelow: 'md',
   },
   {
     id: 'result',
     header: 'Result',
-    value: ({ result }) => result.label,
-    cell: ({ result }) => <Badge tone={result.tone}>{result.label}</Badge>,
+    value: (action) => getActionResult(action).label,
+    cell: (action) => <ResultBadge action={action} />,
     width: 190,
   },
 ]
 
-const getRowId = ({ first }: AuditAction) => String(first.seq)
+const getRowId = ({ seq }: AuditAction) => String(seq)
 
 /** One row per action. A row opens the action's entries. */
 export function AuditTable({
   pages,
   empty,
 }: {
-  readonly pages: readonly AuditPage[]
+  readonly pages: readonly AuditActionPage[]
   readonly empty: string
 }) {
   const [opened, setOpened] = useState<AuditAction | null>(null)
   const columns = useMemo(() => createColumns(setOpened), [])
-  const actions = useMemo(() => groupAuditEntries(pages.flatMap(({ items }) => items)), [pages])
+  const actions = useMemo(() => pages.flatMap(({ items }) => items), [pages])
   return (
     <>
       <DataTable label="Audit log" rows={actions} columns={columns} getRowId={getRowId} empty={empty} />
       {opened && (
         <TitledDialog title={getTitle(opened)} wide onClose={() => setOpened(null)}>
-          <AuditEntries entries={opened.entries} />
+          <div className="stack">
+            <p className="inline">
+              <ResultBadge action={opened} />
+              {opened.decidedBy && (
+                <span>
+                  {opened.result === 'denied' ? 'Denied' : 'Approved'} by {opened.decidedBy}
+                </span>
+              )}
+            </p>
+            {opened.detail && <p>{opened.detail}</p>}
+            <AuditCall call={opened.id} />
+          </div>
         </TitledDialog>
       )}
     </>

@@ -1,4 +1,4 @@
-import type { ChangeEvent } from 'react'
+import type { ChangeEvent, ReactNode } from 'react'
 import { Field } from '../../../components/Field.tsx'
 import { Select } from '../../../components/Select.tsx'
 import { Toolbar } from '../../../components/Toolbar.tsx'
@@ -9,12 +9,18 @@ import { formatToolName, VERDICT_LABELS } from './auditLabels.ts'
 interface Props {
   readonly values: AuditFilter
   readonly onChange: (values: AuditFilter) => void
+  readonly children: ReactNode
 }
 
 const MAX_TEXT_LENGTH = 200
-const VERDICT_OPTIONS = [['', 'All verdicts'] as const, ...Object.entries(VERDICT_LABELS)]
+/** These entries belong to another action and have no row of their own. */
+const NESTED_VERDICTS = ['APPROVED', 'EDITED']
+const VERDICT_OPTIONS = [
+  ['', 'All verdicts'] as const,
+  ...Object.entries(VERDICT_LABELS).filter(([verdict]) => !NESTED_VERDICTS.includes(verdict)),
+]
 
-export function AuditToolbar({ values, onChange }: Props) {
+export function AuditToolbar({ values, onChange, children }: Props) {
   const toolNames =
     useTools()
       .data?.map(({ name }) => name)
@@ -57,6 +63,7 @@ export function AuditToolbar({ values, onChange }: Props) {
       />
       <Field label="From" type="date" {...bind('from')} />
       <Field label="Until" type="date" {...bind('until')} />
+      {children}
     </Toolbar>
   )
 }

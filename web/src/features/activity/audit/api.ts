@@ -1,4 +1,9 @@
-import type { AuditPage, AuditVerification } from '../../../contract/rest.gen.ts'
+import type {
+  AuditActionPage,
+  AuditActionResult,
+  AuditPage,
+  AuditVerification,
+} from '../../../contract/rest.gen.ts'
 import { request, requestText } from '../../../lib/request.ts'
 import { buildPath } from '../../../lib/urlPath.ts'
 
@@ -18,12 +23,20 @@ export interface AuditFilter {
   readonly until: string
 }
 
-const toQuery = (filter: AuditFilter) =>
+const toQuery = (filter: AuditFilter & { readonly result?: AuditActionResult }) =>
   Object.fromEntries(Object.entries(filter).map(([name, value]) => [name, value || null]))
 
 /** Newest first. `before` is the previous page's `next`. */
-export const getAuditEntries = (filter: AuditFilter, before: number | null): Promise<AuditPage> =>
-  request('/api/audit', { query: { ...toQuery(filter), before, limit: 100 } })
+export function getAuditActions(
+  filter: AuditFilter,
+  includeReads: boolean,
+  before: number | null,
+): Promise<AuditActionPage> {
+  // An action has the verdict of its first entry, so a later denial is found by the action's result.
+  const query = toQuery(filter.verdict === 'DENIED' ? { ...filter, verdict: '', result: 'denied' } : filter)
+  const reads = includeReads || filter.verdict === 'ALLOW' ? 'true' : null
+  return request('/api/audit/actions', { query: { ...query, reads, before, limit: 100 } })
+}
 
 export const getAuditEntriesForCall = (call: string): Promise<AuditPage> =>
   request(buildPath('api', 'audit', call))

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest'
 import { buildAuditRow } from '../../../../tests/support/toolFixtures.ts'
 import { EMPTY_AUDIT_FILTER, isExportTruncated, toAuditFilter } from './auditFilter.ts'
-import { getEntryResult, groupAuditEntries } from './auditRows.ts'
+import { getActionResult, getEntryResult } from './auditRows.ts'
 
 it.each([
   [{ verdict: 'ALLOW_LOGGED', part: 'intent' }, 'Allowed', 'info'],
@@ -18,20 +18,14 @@ it.each([
   expect(getEntryResult(buildAuditRow(1, change))).toEqual({ label, tone })
 })
 
-it('merges a request, its approval and its run, but not another request', () => {
-  const actions = groupAuditEntries([
-    buildAuditRow(5, { id: 'run', part: 'outcome', text: '{"outcome":"Completed"}' }),
-    buildAuditRow(4, { id: 'run', part: 'intent', text: '{"approvedBy":"bob","targets":["db (102)"]}' }),
-    buildAuditRow(3, { part: 'decision', verdict: 'APPROVED', actor: 'person:bob', digest: '' }),
-    buildAuditRow(2, { verdict: 'NEEDS_HUMAN', digest: 'other' }),
-    buildAuditRow(1, { verdict: 'NEEDS_HUMAN' }),
-  ])
-  expect(
-    actions.map(({ entries, target, result }) => [entries.map(({ seq }) => seq), target, result.label]),
-  ).toEqual([
-    [[2], null, 'Confirmation requested'],
-    [[1, 3, 4, 5], 'db (102)', 'Completed'],
-  ])
+it.each([
+  ['succeeded', 'ALLOW_LOGGED', 'Completed', 'ok'],
+  ['unknown', 'ALLOW_LOGGED', 'Unknown', 'warn'],
+  ['denied', 'NEEDS_HUMAN', 'Denied', 'bad'],
+  ['refused', 'DENY_KILL', 'Refused: kill switch', 'bad'],
+  ['refused', 'NEEDS_FACTOR', 'Refused', 'bad'],
+] as const)('labels a %s action with the verdict %s as %s', (result, verdict, label, tone) => {
+  expect(getActionResult({ result, verdict })).toEqual({ label, tone })
 })
 
 it('includes both dates in full, in local time', () => {

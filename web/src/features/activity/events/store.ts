@@ -59,7 +59,7 @@ function matchesFilters(event: EventView, { kind, target, from, to }: EventFilte
 const SEVERITY_RANKS: Readonly<Record<Severity, number>> = { info: 0, warning: 1, error: 2, critical: 3 }
 
 /** Events without a cluster, such as sign-ins, match every cluster's feed. */
-export function eventMatchesFeed(event: EventView, key: string): boolean {
+function eventMatchesFeed(event: EventView, key: string): boolean {
   const [severity, cluster, encodedFilters] = key.split(' ', 3)
   const filters: EventFilters = encodedFilters ? JSON.parse(decodeURIComponent(encodedFilters)) : {}
   if (!filters.allClusters && event.cluster !== null && encodeURIComponent(event.cluster) !== cluster) {

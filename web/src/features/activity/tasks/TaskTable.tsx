@@ -25,7 +25,7 @@ const useProgress = ({ cluster, upid, state }: TaskRow) =>
 function TaskStatus({ row }: { readonly row: TaskRow }) {
   const percent = useProgress(row)?.percent ?? null
   if (percent !== null) {
-    // Progress is never a warning, so the thresholds are out of reach.
+    // Progress is never a warning, so the thresholds are set above 100%.
     return (
       <UsageBar
         label={`Progress: ${row.title}`}

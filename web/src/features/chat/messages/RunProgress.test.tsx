@@ -5,7 +5,7 @@ import { renderWithProviders } from '../../../../tests/support/render.tsx'
 import type { ChatToolLine } from '../../../contract/rest.gen.ts'
 import { ToolCard } from './ToolCard.tsx'
 
-const backup = (change: Partial<ChatToolLine> = {}): ChatToolLine => ({
+const backup = (overrides: Partial<ChatToolLine> = {}): ChatToolLine => ({
   callId: 'c1',
   name: 'backup_guest',
   args: { guest: 'nas' },
@@ -17,7 +17,7 @@ const backup = (change: Partial<ChatToolLine> = {}): ChatToolLine => ({
   auditId: 'a1',
   approvalId: null,
   milliseconds: 1_500,
-  ...change,
+  ...overrides,
 })
 const running = (text: string) => ({
   status: 200,
@@ -35,7 +35,7 @@ afterEach(() => {
 })
 
 it('shows the progress of a stored running action until it ends', async () => {
-  const asked = mockFetch({
+  const requests = mockFetch({
     'GET /api/tools/runs/a1': [
       running('INFO: 10%'),
       running('INFO: 60%'),
@@ -49,7 +49,7 @@ it('shows the progress of a stored running action until it ends', async () => {
   await advance(1_000)
   await advance(5_000)
   await vi.waitFor(() => expect(screen.queryByRole('button')).toBeNull())
-  expect(asked).toHaveLength(3)
+  expect(requests).toHaveLength(3)
 })
 
 it('shows why an action could not be cancelled', async () => {
@@ -65,9 +65,9 @@ it('shows why an action could not be cancelled', async () => {
 it.each([
   [{ status: 'queued', verdict: 'QUEUED', auditId: '' }, 'Queued'],
   [{ status: 'refused', verdict: 'SKIPPED', auditId: '' }, 'Skipped'],
-] as const)('labels a step that has not run: %o', (change, label) => {
-  const asked = mockFetch({})
-  renderWithProviders(<ToolCard tool={backup(change)} progress={null} />)
+] as const)('labels a step that has not run: %o', (overrides, label) => {
+  const requests = mockFetch({})
+  renderWithProviders(<ToolCard tool={backup(overrides)} progress={null} />)
   expect(screen.getByText(label)).toBeTruthy()
-  expect(asked).toEqual([])
+  expect(requests).toEqual([])
 })

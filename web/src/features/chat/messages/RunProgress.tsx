@@ -30,7 +30,7 @@ export function RunProgress({ auditId, action }: Props) {
   }
   const progress = run?.progress ? formatProgress(run.progress) : 'Starting…'
   return (
-    // The conversation is a live region, and a line that changes every second would drown out the rest.
+    // The conversation is a live region, so screen readers would announce this line every second.
     <p className="chat-tool-row" aria-live="off">
       <span className="chat-progress mono dim cut">
         {error ? `Progress is unavailable: ${describeError(error).message}` : progress}

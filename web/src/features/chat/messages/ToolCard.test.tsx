@@ -9,7 +9,7 @@ import { useGateStore } from '../../approvals/store.ts'
 import { ToolCard } from './ToolCard.tsx'
 import { applyToolOutcomes } from './transcript.ts'
 
-const call = (change: Partial<ChatToolLine> = {}): ChatToolLine => ({
+const buildCall = (overrides: Partial<ChatToolLine> = {}): ChatToolLine => ({
   callId: 'c1',
   name: 'stop_vm',
   args: { guest: 'nas' },
@@ -21,9 +21,9 @@ const call = (change: Partial<ChatToolLine> = {}): ChatToolLine => ({
   auditId: 'a1',
   approvalId: 'one',
   milliseconds: 12,
-  ...change,
+  ...overrides,
 })
-const line = (number: number, role: string, tool: ChatToolLine): ChatLine => ({
+const buildLine = (number: number, role: string, tool: ChatToolLine): ChatLine => ({
   number,
   role,
   text: '',
@@ -46,19 +46,19 @@ it.each([
   ['denied', 'Denied'],
   ['consumed', 'Approved'],
   ['expired', 'Expired'],
-] as const)('offers no review once the approval is %s', async (state, words) => {
+] as const)('offers no review once the approval is %s', async (state, label) => {
   mockFetch({ 'GET /api/approvals/one': { status: 200, body: buildApproval({ state }) } })
-  renderWithProviders(<ToolCard tool={call()} progress={null} />)
+  renderWithProviders(<ToolCard tool={buildCall()} progress={null} />)
   expect(screen.getByText('Awaiting approval')).toBeTruthy()
   expect(screen.getByRole('button', { name: 'Review request' })).toBeTruthy()
   act(() => useGateStore.setState({ pendingApprovals: [] }))
-  await waitFor(() => expect(screen.getByText(words)).toBeTruthy())
+  await waitFor(() => expect(screen.getByText(label)).toBeTruthy())
   expect(screen.queryByRole('button', { name: 'Review request' })).toBeNull()
   expect(screen.getByRole('link').textContent).toBe('View result')
 })
 
 it('offers no review after the approval expires', () => {
-  renderWithProviders(<ToolCard tool={call()} progress={null} />)
+  renderWithProviders(<ToolCard tool={buildCall()} progress={null} />)
   act(() => useClockStore.setState({ now: Date.now() + 3_600_000 }))
   expect(screen.getByText('Expired')).toBeTruthy()
   expect(screen.queryByRole('button', { name: 'Review request' })).toBeNull()
@@ -69,21 +69,25 @@ it('shows no link for an unknown approval', async () => {
   mockFetch({
     'GET /api/approvals/one': problemResponse(404, 'APPROVAL_UNKNOWN', 'There is no such approval.'),
   })
-  renderWithProviders(<ToolCard tool={call()} progress={null} />)
+  renderWithProviders(<ToolCard tool={buildCall()} progress={null} />)
   await waitFor(() => expect(screen.getByText('No longer pending')).toBeTruthy())
   expect(screen.queryByRole('link')).toBeNull()
 })
 
 it('applies a later outcome to the original call', () => {
   const lines = applyToolOutcomes([
-    line(2, 'assistant', call()),
-    line(3, 'assistant', call({ status: 'running', approvalId: null, auditId: 'a2' })),
-    line(4, 'assistant', call({ status: 'running', approvalId: null, auditId: 'a3' })),
-    line(5, 'outcome', call({ callId: 'one', status: 'completed', approvalId: null, auditId: 'a9' })),
-    line(
+    buildLine(2, 'assistant', buildCall()),
+    buildLine(3, 'assistant', buildCall({ status: 'running', approvalId: null, auditId: 'a2' })),
+    buildLine(4, 'assistant', buildCall({ status: 'running', approvalId: null, auditId: 'a3' })),
+    buildLine(
+      5,
+      'outcome',
+      buildCall({ callId: 'one', status: 'completed', approvalId: null, auditId: 'a9' }),
+    ),
+    buildLine(
       6,
       'outcome',
-      call({ callId: 'c1', status: 'failed', approvalId: null, auditId: 'a2', isError: true }),
+      buildCall({ callId: 'c1', status: 'failed', approvalId: null, auditId: 'a2', isError: true }),
     ),
   ])
   expect(lines.slice(0, 3).map(({ tools }) => tools[0]?.status)).toEqual(['completed', 'failed', 'running'])

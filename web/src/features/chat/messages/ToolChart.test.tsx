@@ -6,16 +6,15 @@ import { renderWithProviders } from '../../../../tests/support/render.tsx'
 import type { ChatToolLine, MetricsResponse } from '../../../contract/rest.gen.ts'
 import { clusterFromView } from '../../clusters/clusterState.ts'
 import { useClusterStore } from '../../clusters/store.ts'
-
 import { ToolCard } from './ToolCard.tsx'
 import ToolChart from './ToolChart.tsx'
 
-// jsdom has no canvas. The tests check the accessible description.
+// happy-dom has no canvas. The tests check the accessible description.
 vi.mock('../../../components/uplotChart.ts', () => ({
   createChart: () => new Proxy({}, { get: () => () => {} }),
 }))
 
-const call = (args: object, change: Partial<ChatToolLine> = {}): ChatToolLine => ({
+const buildCall = (args: object, overrides: Partial<ChatToolLine> = {}): ChatToolLine => ({
   callId: 'c1',
   name: 'get_metrics_history',
   args,
@@ -27,10 +26,10 @@ const call = (args: object, change: Partial<ChatToolLine> = {}): ChatToolLine =>
   auditId: 'a1',
   approvalId: null,
   milliseconds: 12,
-  ...change,
+  ...overrides,
 })
 
-const record = (cluster: string, target: string, range: string, series: MetricsResponse['series']) =>
+const mockMetrics = (cluster: string, target: string, range: string, series: MetricsResponse['series']) =>
   mockFetch({
     [`GET /api/clusters/${cluster}/metrics/${target}?range=${range}`]: {
       status: 200,
@@ -56,35 +55,37 @@ it.each([
   [{ target: 'nas', cluster: 'shed' }, 'shed', 'guest/205', 'hour'],
   [{ target: 'pve2', range: 'week' }, 'lab', 'node/pve2', 'week'],
 ])('charts the metric of a call with %o', async (args, cluster, target, range) => {
-  record(cluster, target, range, { cpu: [0.25, 0.5], memory: [1, 2] })
-  renderWithProviders(<ToolCard tool={call({ ...args, metric: 'cpu' })} progress={null} />)
-  const curve = await screen.findByRole('slider')
-  expect(curve.getAttribute('aria-valuetext')).toContain('CPU 50%')
+  mockMetrics(cluster, target, range, { cpu: [0.25, 0.5], memory: [1, 2] })
+  renderWithProviders(<ToolCard tool={buildCall({ ...args, metric: 'cpu' })} progress={null} />)
+  const chart = await screen.findByRole('slider')
+  expect(chart.getAttribute('aria-valuetext')).toContain('CPU 50%')
   expect(screen.queryByText('Memory')).toBeNull()
 })
 
 it('shows no data instead of zero for a missing series', async () => {
-  record('lab', 'guest/102', 'hour', { cpu: [0.25, 0.5] })
-  renderWithProviders(<ToolCard tool={call({ target: 'nas', metric: 'memory' })} progress={null} />)
+  mockMetrics('lab', 'guest/102', 'hour', { cpu: [0.25, 0.5] })
+  renderWithProviders(<ToolCard tool={buildCall({ target: 'nas', metric: 'memory' })} progress={null} />)
   await screen.findByText('No data for this time range')
   expect(screen.queryByRole('slider')).toBeNull()
 })
 
 it('shows no chart for a failed call', async () => {
-  record('lab', 'guest/102', 'hour', { cpu: [0.25, 0.5] })
+  mockMetrics('lab', 'guest/102', 'hour', { cpu: [0.25, 0.5] })
   const args = { target: 'nas', metric: 'cpu' }
-  renderWithProviders(<ToolCard tool={call(args, { status: 'failed', isError: true })} progress={null} />)
-  renderWithProviders(<ToolCard tool={call(args)} progress={null} />)
+  renderWithProviders(
+    <ToolCard tool={buildCall(args, { status: 'failed', isError: true })} progress={null} />,
+  )
+  renderWithProviders(<ToolCard tool={buildCall(args)} progress={null} />)
   expect(await screen.findAllByRole('slider')).toHaveLength(1)
 })
 
 it.each([
-  { target: 'nobody', metric: 'cpu' },
+  { target: 'missing', metric: 'cpu' },
   { target: 'nas', metric: 'mood' },
   { target: 'nas', metric: 'cpu', range: 'decade' },
   { target: 'nas', metric: 'cpu', cluster: 'gone' },
 ])('loads and renders nothing for %o', (args) => {
-  const asked = mockFetch({})
+  const requests = mockFetch({})
   expect(renderWithProviders(<ToolChart args={args} />).container.innerHTML).toBe('')
-  expect(asked).toEqual([])
+  expect(requests).toEqual([])
 })

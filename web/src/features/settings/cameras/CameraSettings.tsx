@@ -35,7 +35,7 @@ interface Props {
 }
 
 function FrigateConnection({ view, onChange }: Props) {
-  const { nvr, told, brokerTrouble } = view
+  const { nvr, told: isBrokerConnected, brokerTrouble: brokerError } = view
   const [dialog, setDialog] = useState<'edit' | 'remove' | null>(null)
   const onSaved = () => {
     setDialog(null)
@@ -59,15 +59,15 @@ function FrigateConnection({ view, onChange }: Props) {
               <b>{nvr.address}</b>
               <span className="row-about">
                 {nvr.broker === null && 'Polling for events every 5 seconds.'}
-                {nvr.broker && told && (
+                {nvr.broker && isBrokerConnected && (
                   <>
                     <StatusIcon shape="disc" tone="good" /> Receiving events from {nvr.broker.address}.
                   </>
                 )}
-                {nvr.broker && !told && (
+                {nvr.broker && !isBrokerConnected && (
                   <>
                     <StatusIcon shape="triangle" tone="warn" /> No events from {nvr.broker.address} yet;
-                    polling every 5 seconds. {brokerTrouble}
+                    polling every 5 seconds. {brokerError}
                   </>
                 )}
               </span>

@@ -5,7 +5,7 @@ import { renderWithProviders } from '../../../../tests/support/render.tsx'
 import { useSessionStore } from '../../auth/store.ts'
 import HomeSettings from './HomeSettings.tsx'
 
-const setup = (address: string | null, state: 'none' | 'connecting' | 'online', name: string) => ({
+const settingsResponse = (address: string | null, state: 'none' | 'connecting' | 'online', name: string) => ({
   status: 200,
   body: {
     address,
@@ -32,11 +32,11 @@ afterEach(() => {
 })
 
 it('polls until Home Assistant is connected', async () => {
-  const asked = mockFetch({
+  const requests = mockFetch({
     'GET /api/home/settings': [
-      setup('http://ha.lan/', 'connecting', 'ha.lan'),
-      setup('http://ha.lan/', 'connecting', 'ha.lan'),
-      setup('http://ha.lan/', 'online', 'Our house'),
+      settingsResponse('http://ha.lan/', 'connecting', 'ha.lan'),
+      settingsResponse('http://ha.lan/', 'connecting', 'ha.lan'),
+      settingsResponse('http://ha.lan/', 'online', 'My home'),
     ],
   })
   vi.useFakeTimers({ toFake: ['setInterval', 'clearInterval'] })
@@ -47,12 +47,12 @@ it('polls until Home Assistant is connected', async () => {
   await advance(1_000)
   expect(await screen.findByText(/Connecting… ha.lan/)).toBeTruthy()
   await advance(1_000)
-  expect(await screen.findByText(/Connected. Our house/)).toBeTruthy()
-  expect(asked.length).toBe(3)
+  expect(await screen.findByText(/Connected. My home/)).toBeTruthy()
+  expect(requests.length).toBe(3)
 })
 
 it('shows residents but no entities without Home Assistant', async () => {
-  mockFetch({ 'GET /api/home/settings': setup(null, 'none', '') })
+  mockFetch({ 'GET /api/home/settings': settingsResponse(null, 'none', '') })
   renderWithProviders(<HomeSettings />)
   expect(await screen.findByRole('heading', { name: 'Residents' })).toBeTruthy()
   expect(screen.queryByRole('heading', { name: 'Exposed entities' })).toBeNull()

@@ -5,7 +5,7 @@ const base64url = (bytes: ArrayBuffer | null): string =>
     .replaceAll('=', '')
 
 /** Browsers offer Web Push only in a secure context. */
-export const isPushSupported = (): boolean => 'PushManager' in globalThis && 'serviceWorker' in navigator
+const isPushSupported = (): boolean => 'PushManager' in globalThis && 'serviceWorker' in navigator
 
 /** Subscribes this browser with the server's VAPID key. The permission prompt requires a user gesture. */
 export async function subscribeToPush(key: string): Promise<Record<string, string>> {

@@ -16,7 +16,7 @@ export const clusterStatusDisplay: Readonly<Record<LiveStatus, StatusDisplay>> =
   paused: { label: 'Paused', shape: 'bars', tone: 'info' },
   live: { label: 'Live', shape: 'disc', tone: 'good' },
   stale: { label: 'Stale data', shape: 'triangle', tone: 'warn' },
-  blind: { label: 'Unreachable', shape: 'cross', tone: 'bad' },
+  unreachable: { label: 'Unreachable', shape: 'cross', tone: 'bad' },
   reconnecting: { label: 'Reconnecting', shape: 'spin', tone: 'warn' },
 }
 
