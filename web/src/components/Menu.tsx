@@ -1,7 +1,7 @@
 import { Menu as BaseMenu } from '@base-ui/react/menu'
 import { Link } from '@tanstack/react-router'
 import { Ellipsis } from 'lucide-react'
-import { type ReactNode, useId } from 'react'
+import { type ReactNode, useId, useRef } from 'react'
 
 export interface MenuItem {
   readonly label: string
@@ -28,15 +28,20 @@ interface Props {
 }
 
 export function Menu({ label, trigger, className, items }: Props) {
+  // The menu opens inside its button's landmark, so that landmark navigation reaches it.
+  const landmark = useRef<HTMLElement | null>(null)
   return (
-    <BaseMenu.Root modal={false}>
+    <BaseMenu.Root>
       <BaseMenu.Trigger
+        ref={(button: HTMLElement | null) => {
+          landmark.current = button?.closest('main') ?? null
+        }}
         className={className ?? (trigger ? 'btn' : 'btn btn-bare btn-icon')}
         aria-label={label}
       >
         {trigger ?? <Ellipsis size={16} />}
       </BaseMenu.Trigger>
-      <BaseMenu.Portal>
+      <BaseMenu.Portal container={landmark}>
         <BaseMenu.Positioner className="floating" align="end" sideOffset={4} collisionPadding={12}>
           <BaseMenu.Popup className="dropdown">
             <MenuEntries items={items} />

@@ -31,7 +31,7 @@ test('a token without privileges is reported with the commands that fix it, neve
       .or(page.getByText(/VM\.Audit/))
       .first(),
   ).toBeVisible()
-  await expect(page.getByTestId('health')).not.toContainText('All is well')
+  await expect(page.getByTestId('health')).not.toContainText('Healthy')
   await expect(page.getByText(/^No (guests|storage|tasks|nodes)$/)).toHaveCount(0)
   await checkAccessibility(page, 'without privileges')
   await page.goto(`${server.url}/c/lab/guests`)
