@@ -16,7 +16,7 @@ export const cpuChart: ChartDefinition = {
   label: 'CPU',
   format: formatPercent,
   max: 1,
-  lines: [{ name: 'Usage', tone: 'accent', series: 'cpu' }],
+  lines: [{ name: 'CPU', tone: 'accent', series: 'cpu' }],
 }
 
 const scaleTo = (total: number | null) => (total === null ? {} : { max: total })
