@@ -2,15 +2,21 @@ import { readFileSync, rmSync } from 'node:fs'
 import { dirname, resolve } from 'node:path'
 import { expect, test } from '@playwright/test'
 import { recordAudioOutput } from '../support/audioOutput.ts'
-import { microphoneClipPath, trackVoiceTurns, voiceModelSettings, synthesizeMicrophoneInput, withMicrophone } from '../support/microphone.ts'
-import { proxmoxRequest, getClusterResources } from '../support/proxmox.ts'
+import {
+  microphoneClipPath,
+  synthesizeMicrophoneInput,
+  trackVoiceTurns,
+  voiceModelSettings,
+  withMicrophone,
+} from '../support/microphone.ts'
 import { signIn } from '../support/pageHelpers.ts'
+import { getClusterResources, proxmoxRequest } from '../support/proxmox.ts'
 import { Server, Simulator, withoutEncoder } from '../support/stack.ts'
 
 test.use(withMicrophone)
 
 const VOICES = ['slt', 'rms', 'en-us', 'en-gb', 'kal16', 'awb']
-const FEW = [
+const QUICK_COMMANDS = [
   'start spare',
   'please start container one oh six',
   'take a snapshot of web',
@@ -18,32 +24,34 @@ const FEW = [
   'how full is tank',
   'which guests are stopped',
 ]
-/** What is said, what is to be heard, and the tools that are to be called; nothing is to be heard of what is meant for
- * others. */
-const all = readFileSync(
+/** The utterance, expected transcript and expected tool calls. Speech not addressed to Jarvis has no transcript. */
+const allCommands = readFileSync(
   resolve(import.meta.dirname, '../../../tests/Server.Tests/Voice/commands.tsv'),
   'utf8',
 )
   .split('\n')
   .filter(Boolean)
-  .map((line) => line.split('\t') as [said: string, heard: string, tools: string])
+  .map((line) => line.split('\t') as [utterance: string, transcript: string, tools: string])
 
 let lab: Simulator
 let server: Server
 
-async function begin(): Promise<void> {
+async function startServers(): Promise<void> {
   lab = await Simulator.start('--scenario', 'three-nodes')
-  server = await Server.start([{ key: 'lab', name: 'Lab', simulator: lab }], { ...voiceModelSettings, ...withoutEncoder })
+  server = await Server.start([{ key: 'lab', name: 'Lab', simulator: lab }], {
+    ...voiceModelSettings,
+    ...withoutEncoder,
+  })
 }
 
-async function end(): Promise<void> {
+async function stopServers(): Promise<void> {
   await server?.stop()
   await lab?.stop()
 }
 
-test.beforeAll(begin)
+test.beforeAll(startServers)
 test.afterAll(async () => {
-  await end()
+  await stopServers()
   rmSync(dirname(microphoneClipPath), { recursive: true, force: true })
 })
 
@@ -53,8 +61,8 @@ interface Line {
   readonly tools: readonly { readonly name: string; readonly args: Readonly<Record<string, unknown>> }[]
 }
 
-/** What was asked, each with the tools that were called for it. */
-async function asked(conversation: string): Promise<readonly (readonly [string, string])[]> {
+/** Returns each user message with the tool calls of its answer. */
+async function getRequests(conversation: string): Promise<readonly (readonly [string, string])[]> {
   const { lines } = await server.api<{ lines: readonly Line[] }>(`/api/chat/sessions/${conversation}`)
   return lines.flatMap(({ role, text }, i) => {
     if (role !== 'user') {
@@ -66,33 +74,39 @@ async function asked(conversation: string): Promise<readonly (readonly [string, 
   })
 }
 
-const words = (said: readonly (readonly [string, string, ...unknown[]])[]) =>
-  said.flatMap(([, heard]) => heard.split(' ')).length
+const countWords = (commands: readonly (readonly [string, string, ...unknown[]])[]) =>
+  commands.flatMap(([, transcript]) => transcript.split(' ')).length
 
 for (const noisy of process.env.JARVIS_LONG ? [false, true] : [false]) {
-  const commands = process.env.JARVIS_LONG ? all : all.filter(([said]) => FEW.includes(said))
-  test(`${commands.length} spoken commands${noisy ? ' beside a fan' : ''} are recognized, run and answered aloud`, async ({
+  const commands = process.env.JARVIS_LONG
+    ? allCommands
+    : allCommands.filter(([utterance]) => QUICK_COMMANDS.includes(utterance))
+  test(`${commands.length} spoken commands${noisy ? ' with fan noise' : ''} are recognized, run and answered aloud`, async ({
     page,
   }) => {
     test.setTimeout(240_000 + commands.length * 30_000)
-    // What was done before must not be done already.
+    // Reset the cluster, because the previous test has already run these commands.
     if (noisy) {
-      await end().then(begin)
+      await stopServers().then(startServers)
     }
     const played = await recordAudioOutput(page)
-    const next = trackVoiceTurns(page)
+    const startTurn = trackVoiceTurns(page)
     await signIn(page, server.url, '/chat')
     await page.getByRole('heading', { name: 'Assistant' }).waitFor({ state: 'attached' })
     await page.evaluate(() => (document.activeElement as HTMLElement | null)?.blur())
 
-    const heard: string[] = []
-    for (const [i, [said, expected]] of commands.entries()) {
-      const lasts = synthesizeMicrophoneInput(said, VOICES[(i + (noisy ? 1 : 0)) % VOICES.length], noisy)
+    const transcripts: string[] = []
+    for (const [i, [utterance, expected]] of commands.entries()) {
+      const speechEndSeconds = synthesizeMicrophoneInput(
+        utterance,
+        VOICES[(i + (noisy ? 1 : 0)) % VOICES.length],
+        noisy,
+      )
       const before = (await played()).seconds
-      const turn = next()
+      const turn = startTurn()
       await page.keyboard.down(' ')
-      await expect.poll(() => turn.sentSeconds, { intervals: [50] }).toBeGreaterThan(lasts)
-      // What is understood so far is shown.
+      await expect.poll(() => turn.sentSeconds, { intervals: [50] }).toBeGreaterThan(speechEndSeconds)
+      // The partial transcript is shown.
       if (expected) {
         await expect(page.getByRole('status').filter({ hasText: /^Listening… \w/ })).toBeVisible()
       }
@@ -101,31 +115,38 @@ for (const noisy of process.env.JARVIS_LONG ? [false, true] : [false]) {
       if (turn.transcript) {
         await expect.poll(async () => (await played()).seconds).toBeGreaterThan(before + 0.3)
       }
-      heard.push(turn.transcript)
+      transcripts.push(turn.transcript)
     }
     expect((await played()).peak).toBeGreaterThan(0.05)
 
-    const wrong = commands.filter(([, expected], i) => heard[i] !== expected)
-    expect(words(wrong), `${wrong.join('\n')}\n${heard.join('\n')}`).toBeLessThanOrEqual(words(commands) / 50)
-    expect(wrong.filter(([, expected]) => expected === '')).toEqual([])
-    const done = await asked(new URL(page.url()).pathname.split('/')[2] ?? '')
-    expect(done.map(([text]) => text)).toEqual(heard.filter(Boolean))
-    for (const [text, tools] of done) {
-      // Times are those of the day.
-      const wanted = commands.find(([, expected]) => expected === text)?.[2].replace(/ \d{4}-.*/, '')
-      if (wanted !== undefined) {
-        expect(`${text}: ${tools}`).toContain(`${text}: ${wanted.toLowerCase()}`)
+    const misrecognized = commands.filter(([, expected], i) => transcripts[i] !== expected)
+    expect(
+      countWords(misrecognized),
+      `${misrecognized.join('\n')}\n${transcripts.join('\n')}`,
+    ).toBeLessThanOrEqual(countWords(commands) / 50)
+    expect(misrecognized.filter(([, expected]) => expected === '')).toEqual([])
+    const requests = await getRequests(new URL(page.url()).pathname.split('/')[2] ?? '')
+    expect(requests.map(([text]) => text)).toEqual(transcripts.filter(Boolean))
+    for (const [text, tools] of requests) {
+      // Timestamps depend on the current date, so they are not compared.
+      const expectedCalls = commands.find(([, expected]) => expected === text)?.[2].replace(/ \d{4}-.*/, '')
+      if (expectedCalls !== undefined) {
+        expect(`${text}: ${tools}`).toContain(`${text}: ${expectedCalls.toLowerCase()}`)
       }
     }
 
     const guests = await getClusterResources(lab)
-    const of = (vmid: number) => guests.find((guest) => guest.vmid === vmid)
-    expect([of(105)?.status, of(106)?.status], `misheard: ${wrong.join('\n')}`).toEqual([
-      'running',
-      'running',
-    ])
-    const snapshots = await proxmoxRequest<readonly unknown[]>(lab, 'GET', `/nodes/${of(100)?.node}/qemu/100/snapshot`)
-    // The present counts as one.
+    const findGuest = (vmid: number) => guests.find((guest) => guest.vmid === vmid)
+    expect(
+      [findGuest(105)?.status, findGuest(106)?.status],
+      `misrecognized: ${misrecognized.join('\n')}`,
+    ).toEqual(['running', 'running'])
+    const snapshots = await proxmoxRequest<readonly unknown[]>(
+      lab,
+      'GET',
+      `/nodes/${findGuest(100)?.node}/qemu/100/snapshot`,
+    )
+    // The list always includes the “current” entry.
     expect(snapshots.length).toBeGreaterThan(1)
     await expect(page.getByRole('log')).toContainText(/Started spare( \(105\))?\./)
   })
@@ -137,24 +158,26 @@ test('listens for the wake word until the page is left', async ({ page }) => {
   await page.addInitScript(() => {
     const tracks: MediaStreamTrack[] = []
     Object.assign(globalThis, { tracks })
-    const open = MediaDevices.prototype.getUserMedia
-    MediaDevices.prototype.getUserMedia = async function (...wanted) {
-      const stream = await open.apply(this, wanted)
+    const getUserMedia = MediaDevices.prototype.getUserMedia
+    MediaDevices.prototype.getUserMedia = async function (...constraints) {
+      const stream = await getUserMedia.apply(this, constraints)
       tracks.push(...stream.getTracks())
       return stream
     }
   })
   await signIn(page, server.url, '/chat')
-  const open = page.getByRole('button', { name: 'Listen for “hey Jarvis”' })
-  await open.click()
-  await expect(open).toHaveAttribute('aria-pressed', 'true')
+  const wakeWordButton = page.getByRole('button', { name: 'Wake word' })
+  await wakeWordButton.click()
+  await expect(wakeWordButton).toHaveAttribute('aria-pressed', 'true')
   await expect(page.getByRole('log')).toContainText('is vm 104 running')
   await expect.poll(async () => (await played()).seconds).toBeGreaterThan(0.5)
   await expect(page.getByRole('status').filter({ hasText: 'Say “hey Jarvis”' })).toBeVisible()
 
-  const opened = () =>
-    page.evaluate(() => (Reflect.get(globalThis, 'tracks') as MediaStreamTrack[]).map((t) => t.readyState))
-  expect(await opened()).toEqual(['live'])
+  const getTrackStates = () =>
+    page.evaluate(() =>
+      (Reflect.get(globalThis, 'tracks') as MediaStreamTrack[]).map((track) => track.readyState),
+    )
+  expect(await getTrackStates()).toEqual(['live'])
   await page.getByRole('link', { name: 'Activity' }).first().click()
-  await expect.poll(opened).toEqual(['ended'])
+  await expect.poll(getTrackStates).toEqual(['ended'])
 })

@@ -81,7 +81,7 @@ export function WakeWordButton() {
       title="Keep the microphone on and start each request with “hey Jarvis”"
       onClick={() => useVoicePreferences.setState({ wake: !enabled })}
     >
-      Listen for “hey Jarvis”
+      Wake word
     </button>
   )
 }

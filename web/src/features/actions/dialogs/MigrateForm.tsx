@@ -36,6 +36,10 @@ const toOption = ({ node, available, reason, freeMemory, cpu, warnings }: Migrat
   disabledReason: available ? null : (reason ?? 'Unavailable'),
 })
 
+/** Leaves out warnings that apply to every available target, because the plan shows them. */
+const getDistinctWarnings = ({ warnings }: MigrationTarget, targets: readonly MigrationTarget[]) =>
+  warnings.filter((warning) => targets.some((other) => other.available && !other.warnings.includes(warning)))
+
 function TargetForm({
   cluster,
   guest,
@@ -46,6 +50,9 @@ function TargetForm({
   const available = targets.filter((target) => target.available).map(({ node }) => node)
   const form = useFormModel({ target_node: available[0] ?? '' })
   const target = form.required(form.choice('target_node', available), 'No node can take this guest.')
+  const options = targets.map((candidate) =>
+    toOption({ ...candidate, warnings: getDistinctWarnings(candidate, targets) }),
+  )
   const request = {
     title: `Migrate ${formatGuest(guest)} to ${target}`,
     tool: 'migrate_guest',
@@ -56,7 +63,7 @@ function TargetForm({
       <p>
         {guest.name} is on {guest.node} and has {formatBytes(guest.maxMemory)} of memory.
       </p>
-      <OptionsInput name="target_node" label="Target node" options={targets.map(toOption)} />
+      <OptionsInput name="target_node" label="Target node" options={options} />
     </ActionForm>
   )
 }
