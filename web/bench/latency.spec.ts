@@ -83,7 +83,7 @@ test('a stopped answer ends in a second tab within two seconds', async ({ page, 
   await other.goto(page.url())
   await expect(other.getByRole('log')).toContainText('and so on')
   const clickedAt = nextClick(page)
-  await clickButton(page, 'Stop')
+  await clickButton(page, 'Stop answer')
   await other
     .getByRole('log')
     .getByText(/^stopped$/i)

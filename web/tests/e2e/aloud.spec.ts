@@ -16,14 +16,11 @@ test.afterAll(async () => {
   await lab?.stop()
 })
 
-test('reads an alert aloud in exactly one tab', async ({
-  page,
-  context,
-}) => {
-  const found = collectPageErrors(page)
+test('reads an alert aloud in exactly one tab', async ({ page, context }) => {
+  const errors = collectPageErrors(page)
   const played = await recordAudioOutput(page)
   await signIn(page, server.url, '/settings/voice')
-  await checkAccessibility(page, 'the settings of voice')
+  await checkAccessibility(page, 'voice settings')
   await page.getByRole('button', { name: 'Test voice' }).click()
   await expect(page.getByRole('button', { name: 'Stop speaking' })).toBeVisible()
   await expect.poll(async () => (await played()).seconds).toBeGreaterThan(2)
@@ -31,26 +28,26 @@ test('reads an alert aloud in exactly one tab', async ({
   await expect(page.getByRole('button', { name: 'Test voice' })).toBeVisible()
 
   await page.getByRole('switch', { name: /Read alerts aloud/ }).check()
-  const second = await context.newPage()
-  const playedThere = await recordAudioOutput(second)
-  await second.goto(server.url)
-  await second.getByTestId('live').click()
+  const secondTab = await context.newPage()
+  const playedInSecondTab = await recordAudioOutput(secondTab)
+  await secondTab.goto(server.url)
+  await secondTab.getByTestId('live').click()
   const before = (await played()).seconds
   await lab.injectFault('guest-crash', '102')
   await expect.poll(async () => (await played()).seconds).toBeGreaterThan(before + 1)
   expect((await played()).peak).toBeGreaterThan(0.05)
-  expect((await playedThere()).seconds).toBe(0)
-  expect(found).toEqual([])
+  expect((await playedInSecondTab()).seconds).toBe(0)
+  expect(errors).toEqual([])
 })
 
 test('reads typed answers aloud on request or automatically', async ({ page }) => {
   const played = await recordAudioOutput(page)
   await signIn(page, server.url, '/chat')
-  const ask = async (words: string) => {
-    await page.getByLabel('Message').fill(words)
+  const sendMessage = async (text: string) => {
+    await page.getByLabel('Message').fill(text)
     await page.getByRole('button', { name: 'Send' }).click()
   }
-  await ask('How is the cluster?')
+  await sendMessage('How is the cluster?')
   await page.getByRole('button', { name: 'Read aloud' }).click()
   await expect.poll(async () => (await played()).seconds).toBeGreaterThan(1)
   await expect(page.getByRole('button', { name: 'Read aloud' })).toBeVisible()
@@ -58,7 +55,7 @@ test('reads typed answers aloud on request or automatically', async ({ page }) =
   await page.goto(`${server.url}/settings/voice`)
   await page.getByRole('switch', { name: /Read answers aloud/ }).check()
   await page.goto(`${server.url}/chat`)
-  await ask('Is VM 101 running?')
+  await sendMessage('Is VM 101 running?')
   await expect.poll(async () => (await played()).seconds).toBeGreaterThan(0.5)
   await expect(page.getByRole('button', { name: 'Stop speaking' })).toBeHidden()
 })

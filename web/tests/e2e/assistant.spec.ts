@@ -1,8 +1,9 @@
 import type { LLMock } from '@copilotkit/aimock'
-import { expect, type Page, test } from '@playwright/test'
+import { expect, test } from '@playwright/test'
+import { clickButton } from '../support/connect.ts'
 import { MOCK_API_KEY, startMockLlm } from '../support/models.ts'
-import { checkAccessibility, signIn, waitForPageLoad } from '../support/pageHelpers.ts'
-import { admin, Server, Simulator } from '../support/stack.ts'
+import { checkAccessibility, signIn } from '../support/pageHelpers.ts'
+import { Server, Simulator } from '../support/stack.ts'
 
 let models: LLMock
 
@@ -17,11 +18,7 @@ test.beforeAll(async () => {
 
 test.afterAll(() => models?.stop())
 
-const press = (page: Page, name: string | RegExp) => page.getByRole('button', { name }).click()
-
-test('adds a model, answers with it and shows the cost', async ({
-  page,
-}) => {
+test('adds a model, answers with it and shows the cost', async ({ page }) => {
   const lab = await Simulator.start('--scenario', 'three-nodes')
   const server = await Server.start([{ key: 'lab', name: 'Lab', simulator: lab }], {
     Jarvis__Agent__Claude__BaseUrl: models.url,
@@ -29,24 +26,24 @@ test('adds a model, answers with it and shows the cost', async ({
   })
   await signIn(page, server.url, '/settings/models')
   await checkAccessibility(page, 'no models')
-  await press(page, 'Add Claude')
+  await clickButton(page, 'Add Claude')
   await page.getByLabel('API key').fill('sk-wrong')
-  await press(page, 'Add model')
+  await clickButton(page, 'Add model')
   await expect(page.getByRole('alert')).toContainText('Claude rejected the API key')
-  await checkAccessibility(page, 'a refused key')
+  await checkAccessibility(page, 'a rejected API key')
   await page.getByLabel('API key').fill(MOCK_API_KEY)
-  await press(page, 'Add model')
+  await clickButton(page, 'Add model')
   await expect(page.getByRole('list', { name: 'Models' })).toContainText('Claude')
-  await press(page, 'Test Claude')
+  await clickButton(page, 'Test Claude')
   await expect(page.getByText(/Responded in/)).toBeVisible()
 
   await page.goto(`${server.url}/chat`)
   await page.getByLabel('Message').fill('spin me a tale')
   await page.getByLabel('Message').press('Enter')
   await expect(page.getByRole('log')).toContainText('a node that never slept')
-  const today = page.getByRole('link', { name: /^AI spending today: \$0\.03 of \$2\.00/ })
-  await expect(today).toBeVisible()
-  await today.click()
+  const spendingLink = page.getByRole('link', { name: /^AI spending today: \$0\.03 of \$2\.00/ })
+  await expect(spendingLink).toBeVisible()
+  await spendingLink.click()
   await expect(page.getByRole('heading', { name: 'AI spending' })).toBeVisible()
   await checkAccessibility(page, 'spending')
   await page.getByRole('link', { name: 'spin me a tale' }).click()
@@ -57,22 +54,18 @@ test('adds a model, answers with it and shows the cost', async ({
 
 test('adds a self-hosted model with a cap in the wizard', async ({ page }) => {
   const server = await Server.start([], { Jarvis__Demo__First: 'three-nodes' })
-  await page.goto(server.url)
-  await page.getByLabel('User').fill(admin.user)
-  await page.getByLabel('Password').fill(admin.password)
-  await press(page, 'Sign in')
-  await waitForPageLoad(page)
+  await signIn(page, server.url)
   await page.goto(`${server.url}/setup/assistant`)
-  await press(page, /^Use an OpenAI-compatible model/)
+  await clickButton(page, /^Use an OpenAI-compatible model/)
   await page.getByLabel('Name', { exact: true }).fill('Qwen')
   await page.getByLabel('Address', { exact: true }).fill(`${models.url}/v1`)
   await page.getByLabel('Model', { exact: true }).fill('qwen2.5')
   await page.getByLabel('API key').fill(MOCK_API_KEY)
   await page.getByLabel(/Daily cap/).fill('1.5')
-  await checkAccessibility(page, 'a model of one’s own')
-  await press(page, 'Add model')
+  await checkAccessibility(page, 'the self-hosted model form')
+  await clickButton(page, 'Add model')
   await expect(page.getByRole('heading', { name: 'Approval passphrase' })).toBeVisible()
-  const set = await server.api<{ models: { name: string }[]; caps: { dailyUsd: number } }>('/api/models')
-  expect([set.models.map(({ name }) => name), set.caps.dailyUsd]).toEqual([['Qwen'], 1.5])
+  const saved = await server.api<{ models: { name: string }[]; caps: { dailyUsd: number } }>('/api/models')
+  expect([saved.models.map(({ name }) => name), saved.caps.dailyUsd]).toEqual([['Qwen'], 1.5])
   await server.stop()
 })

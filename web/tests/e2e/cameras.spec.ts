@@ -2,8 +2,8 @@ import { expect, type Page, test } from '@playwright/test'
 import { checkAccessibility, collectPageErrors, signIn } from '../support/pageHelpers.ts'
 import { Server } from '../support/stack.ts'
 
-/** Somebody comes to the door of the simulated house forty seconds after it begins. */
-const VISIT = 180_000
+/** A simulated visitor arrives at the front door 40 s after startup. */
+const VISITOR_TIMEOUT_MS = 180_000
 
 let server: Server
 
@@ -15,78 +15,77 @@ test.afterAll(async () => {
   await server?.stop()
 })
 
-/** Every picture that is in sight has come. */
-const drawn = (page: Page, at: string) =>
+/** Waits until every image in the container has loaded. */
+const expectImagesLoaded = (page: Page, container: string) =>
   expect
     .poll(() =>
       page
-        .locator(`${at} img`)
+        .locator(`${container} img`)
         .evaluateAll(
-          (all) => all.length > 0 && all.every((one) => (one as HTMLImageElement).naturalWidth > 0),
+          (images) =>
+            images.length > 0 && images.every((image) => (image as HTMLImageElement).naturalWidth > 0),
         ),
     )
     .toBe(true)
 
-/** The film in the dialog plays, and goes on from where somebody drags it to. */
-async function plays(page: Page) {
-  const parts = new Set<number>()
-  page.on('response', (answer) => answer.url().includes('/clip.mp4') && parts.add(answer.status()))
-  const film = page.locator('[role=dialog] video')
-  const at = () => film.evaluate((video) => (video as HTMLVideoElement).currentTime)
-  await film.evaluate((video) => (video as HTMLVideoElement).play())
-  await expect.poll(at).toBeGreaterThan(0.5)
-  const [wide = 0, long = 0] = await film.evaluate((video) => {
+/** Checks that the clip in the dialog plays, and continues after a seek. */
+async function expectClipPlayback(page: Page) {
+  const statuses = new Set<number>()
+  page.on('response', (response) => response.url().includes('/clip.mp4') && statuses.add(response.status()))
+  const clip = page.locator('[role=dialog] video')
+  const getCurrentTime = () => clip.evaluate((video) => (video as HTMLVideoElement).currentTime)
+  await clip.evaluate((video) => (video as HTMLVideoElement).play())
+  await expect.poll(getCurrentTime).toBeGreaterThan(0.5)
+  const [width = 0, length = 0] = await clip.evaluate((video) => {
     const { videoWidth, duration } = video as HTMLVideoElement
     return [videoWidth, duration]
   })
-  expect(wide).toBe(512)
-  await film.evaluate((video, to) => {
-    ;(video as HTMLVideoElement).currentTime = to
-  }, long - 3)
-  await expect.poll(at).toBeGreaterThan(long - 2)
-  // A browser asks for the parts that it needs.
-  expect([...parts]).toEqual([206])
+  expect(width).toBe(512)
+  await clip.evaluate((video, time) => {
+    ;(video as HTMLVideoElement).currentTime = time
+  }, length - 3)
+  await expect.poll(getCurrentTime).toBeGreaterThan(length - 2)
+  // The browser loads the clip with range requests.
+  expect([...statuses]).toEqual([206])
 }
 
-test('shows a visitor toast that links to the camera', async ({
-  page,
-}) => {
-  const found = collectPageErrors(page)
+test('shows a visitor toast that links to the camera', async ({ page }) => {
+  const errors = collectPageErrors(page)
   await signIn(page, server.url, '/cameras')
-  await drawn(page, '.still-grid')
+  await expectImagesLoaded(page, '.still-grid')
   await checkAccessibility(page, 'the cameras')
   const toast = page
     .locator('[data-sonner-toast]')
     .filter({ hasText: 'An unknown person is at the camera Front door.' })
-  await expect(toast).toBeVisible({ timeout: VISIT })
-  await drawn(page, '[data-sonner-toast]')
+  await expect(toast).toBeVisible({ timeout: VISITOR_TIMEOUT_MS })
+  await expectImagesLoaded(page, '[data-sonner-toast]')
   await toast.getByText('View camera').click()
   await expect(page).toHaveURL(/\/cameras\/front_door$/)
-  await drawn(page, '.cameras-live')
+  await expectImagesLoaded(page, '.cameras-live')
   await checkAccessibility(page, 'one camera')
-  expect(found).toEqual([])
+  expect(errors).toEqual([])
 })
 
 test('plays live video and falls back to still images', async ({ page }) => {
-  const found = collectPageErrors(page)
+  const errors = collectPageErrors(page)
   await signIn(page, server.url, '/cameras/front_door')
   const video = page.getByLabel('Front door, live')
-  const state = () =>
+  const getPlayback = () =>
     video.evaluate((element) => {
       const { currentTime, videoWidth } = element as HTMLVideoElement
       return { currentTime, videoWidth }
     })
-  await expect.poll(async () => (await state()).videoWidth).toBe(848)
-  const { currentTime } = await state()
-  await expect.poll(async () => (await state()).currentTime).toBeGreaterThan(currentTime + 3)
+  await expect.poll(async () => (await getPlayback()).videoWidth).toBe(848)
+  const { currentTime } = await getPlayback()
+  await expect.poll(async () => (await getPlayback()).currentTime).toBeGreaterThan(currentTime + 3)
   await checkAccessibility(page, 'a live video')
   await page.route('**/api/cameras', async (route) => {
-    const answer = await route.fetch()
-    const view = await answer.json()
+    const response = await route.fetch()
+    const view = await response.json()
     for (const camera of view.cameras) {
       camera.video = null
     }
-    await route.fulfill({ response: answer, json: view })
+    await route.fulfill({ response, json: view })
   })
   await page.goto(`${server.url}/cameras/garden`)
   await expect(
@@ -97,7 +96,7 @@ test('plays live video and falls back to still images', async ({ page }) => {
       page.getByAltText('Garden, live').evaluate((picture) => (picture as HTMLImageElement).naturalWidth),
     )
     .toBeGreaterThan(800)
-  expect(found).toEqual([])
+  expect(errors).toEqual([])
 })
 
 test('replaces still images once video is available', async ({ page }) => {
@@ -113,41 +112,41 @@ test('replaces still images once video is available', async ({ page }) => {
 
 test('plays HLS without Media Source Extensions', async ({ page }) => {
   await page.addInitScript(() => Object.assign(globalThis, { MediaSource: undefined }))
-  const found = collectPageErrors(page)
+  const errors = collectPageErrors(page)
   await signIn(page, server.url, '/cameras/front_door')
   const video = page.getByLabel('Front door, live')
-  // More than two segments. Chromium's player refuses a playlist of less than ten seconds, and is given it again.
+  // More than two segments. Chromium rejects a playlist shorter than 10 s, so the player reloads it.
   await expect
     .poll(() => video.evaluate((element) => (element as HTMLVideoElement).currentTime), { timeout: 90_000 })
     .toBeGreaterThan(9)
   expect(await video.getAttribute('src')).toMatch(/^\/api\/cameras\/front_door\/live\.m3u8\?/)
-  await checkAccessibility(page, 'a live video by a playlist')
-  expect(found).toEqual([])
+  await checkAccessibility(page, 'HLS video')
+  expect(errors).toEqual([])
 })
 
 test('filters events by object and lists known faces', async ({ page }) => {
-  const found = collectPageErrors(page)
+  const errors = collectPageErrors(page)
   await signIn(page, server.url, '/cameras/seen')
   await page.getByLabel('Object', { exact: true }).selectOption('person')
-  const seen = page.getByRole('list', { name: 'Events, newest first' })
+  const events = page.getByRole('list', { name: 'Events, newest first' })
   await expect(
-    seen
+    events
       .getByRole('listitem')
       .filter({ hasText: /Anna|Ben/ })
       .first(),
   ).toBeVisible()
-  await expect(seen.getByText('Cat')).toHaveCount(0)
-  // There is a film once they have gone.
-  await seen.getByRole('button').filter({ hasNotText: 'in progress' }).first().click()
-  await plays(page)
-  await checkAccessibility(page, 'what was seen, whole')
+  await expect(events.getByText('Cat')).toHaveCount(0)
+  // Only an event that has ended has a clip.
+  await events.getByRole('button').filter({ hasNotText: 'in progress' }).first().click()
+  await expectClipPlayback(page)
+  await checkAccessibility(page, 'the recording dialog')
   await page.getByRole('button', { name: 'Close', exact: true }).click()
   await page.getByRole('link', { name: 'Faces' }).click()
   const known = page.getByRole('region', { name: 'Known people', exact: true })
   await expect(known.getByText('Anna')).toBeVisible()
-  await drawn(page, '.cameras-part')
+  await expectImagesLoaded(page, '.cameras-part')
   await checkAccessibility(page, 'faces')
-  expect(found).toEqual([])
+  expect(errors).toEqual([])
 })
 
 test('reports an unreachable Frigate and saves the rules', async ({ page }) => {
@@ -155,7 +154,7 @@ test('reports an unreachable Frigate and saves the rules', async ({ page }) => {
   await expect(page.getByText('The current cameras are simulated.')).toBeVisible()
   await page.getByRole('button', { name: 'Connect Frigate' }).click()
   await page.getByLabel('Frigate address').fill('http://127.0.0.1:1')
-  await checkAccessibility(page, 'the form of Frigate')
+  await checkAccessibility(page, 'the Frigate form')
   await page.getByRole('button', { name: 'Connect', exact: true }).click()
   await expect(page.getByRole('alert')).toContainText('cannot be reached')
   await page.getByRole('dialog').getByRole('button', { name: 'Cancel' }).click()
@@ -168,16 +167,16 @@ test('reports an unreachable Frigate and saves the rules', async ({ page }) => {
 
 test('shows a live view in the chat until it is closed', async ({ page }) => {
   await signIn(page, server.url, '/chat')
-  const say = async (text: string) => {
+  const sendMessage = async (text: string) => {
     await page.getByLabel('Message').fill(text)
     await page.getByLabel('Message').press('Enter')
   }
-  await say('show me the garden live')
+  await sendMessage('show me the garden live')
   const video = page.getByRole('log').getByLabel('Garden, live')
   await expect
     .poll(() => video.evaluate((element) => (element as HTMLVideoElement).currentTime))
     .toBeGreaterThan(1)
-  await say('close the live view of the garden')
+  await sendMessage('close the live view of the garden')
   await expect(video).toHaveCount(0)
 })
 
@@ -186,9 +185,9 @@ test('keeps a chat snapshot after a reload', async ({ page }) => {
   await page.getByLabel('Message').fill('take a picture of the garden')
   await page.getByLabel('Message').press('Enter')
   const picture = page.getByRole('log').getByRole('img', { name: 'Garden' })
-  // The time is written in it, so no two are alike.
-  const dots = async () => {
-    await drawn(page, '[role=log] figure')
+  // Each snapshot contains a timestamp, so a new snapshot would differ.
+  const readPixels = async () => {
+    await expectImagesLoaded(page, '[role=log] figure')
     return picture.evaluate((image) => {
       const canvas = document.createElement('canvas')
       const { naturalWidth: width, naturalHeight: height } = image as HTMLImageElement
@@ -197,9 +196,9 @@ test('keeps a chat snapshot after a reload', async ({ page }) => {
       return canvas.toDataURL()
     })
   }
-  const before = await dots()
+  const before = await readPixels()
   expect(before.length).toBeGreaterThan(10_000)
-  await checkAccessibility(page, 'a picture in the chat')
+  await checkAccessibility(page, 'a snapshot in the chat')
   await page.reload()
-  expect(await dots()).toBe(before)
+  expect(await readPixels()).toBe(before)
 })

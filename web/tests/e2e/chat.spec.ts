@@ -1,7 +1,7 @@
 import { expect, test } from '@playwright/test'
 import { FastClock } from '../support/clock.ts'
-import { getClusterResources } from '../support/proxmox.ts'
 import { checkAccessibility, signIn } from '../support/pageHelpers.ts'
+import { getClusterResources } from '../support/proxmox.ts'
 import { Server, Simulator, withoutEncoder } from '../support/stack.ts'
 
 let lab: Simulator
@@ -21,15 +21,17 @@ test.afterAll(async () => {
   await lab?.stop()
 })
 
-const statuses = async () =>
+const getGuestStatuses = async () =>
   Object.fromEntries(
-    (await getClusterResources(lab)).flatMap(({ vmid, status }) => (vmid === undefined ? [] : [[vmid, status]])),
+    (await getClusterResources(lab)).flatMap(({ vmid, status }) =>
+      vmid === undefined ? [] : [[vmid, status]],
+    ),
   )
 
 test('answers a question, starts a guest and asks for approval of a shutdown', {
   tag: '@journey',
 }, async ({ page }) => {
-  const before = await statuses()
+  const before = await getGuestStatuses()
   await signIn(page, server.url, '/chat')
   const log = page.getByRole('log')
   const message = page.getByLabel('Message')
@@ -41,31 +43,29 @@ test('answers a question, starts a guest and asks for approval of a shutdown', {
   await message.fill('can I start vm 105?')
   await message.press('Enter')
   await expect(log).toContainText('That was a question, so I changed nothing.')
-  expect(await statuses()).toEqual(before)
+  expect(await getGuestStatuses()).toEqual(before)
   await expect(log).toHaveAttribute('aria-busy', 'false')
   await message.fill('yes')
   await message.press('Enter')
-  await expect.poll(statuses).toEqual({ ...before, 105: 'running' })
+  await expect.poll(getGuestStatuses).toEqual({ ...before, 105: 'running' })
   await expect(log).toContainText(/Started spare( \(105\))?\./)
   await expect(log).toHaveAttribute('aria-busy', 'false')
 
   await message.fill('please shut down vm 104')
   await message.press('Enter')
   await expect(log.getByRole('link', { name: 'View plan' })).toBeVisible()
-  expect(await statuses()).toEqual({ ...before, 105: 'running' })
-  const address = page.url()
+  expect(await getGuestStatuses()).toEqual({ ...before, 105: 'running' })
+  const url = page.url()
   await page.reload()
   await expect(log).toContainText('That needs your approval')
-  expect(page.url()).toBe(address)
+  expect(page.url()).toBe(url)
   await log.getByRole('button', { name: 'Review request' }).click()
   await page.getByRole('dialog').getByRole('button', { name: 'Approve' }).click()
-  await expect.poll(statuses).toEqual({ ...before, 104: 'stopped', 105: 'running' })
+  await expect.poll(getGuestStatuses).toEqual({ ...before, 104: 'stopped', 105: 'running' })
   await expect(log).toContainText(/Approved by \S+\. Shut down/)
 })
 
-test('sends a message once the connection is established', { tag: '@journey' }, async ({
-  page,
-}) => {
+test('sends a message once the connection is established', { tag: '@journey' }, async ({ page }) => {
   let release = () => {}
   const held = new Promise<void>((resolve) => {
     release = resolve

@@ -16,14 +16,12 @@ test.afterAll(async () => {
   await lab?.stop()
 })
 
-test('lists, searches, edits, deletes, restores and exports memories', async ({
-  page,
-}) => {
+test('lists, searches, edits, deletes, restores and exports memories', async ({ page }) => {
   await signIn(page, server.url, '/settings/memory')
   await expect(page.getByText('No memories')).toBeVisible()
   await page.goto(`${server.url}/chat`)
   const message = page.getByLabel('Message')
-  for (const [i, fact] of ['backups go to tank', 'the nas stands in the cellar'].entries()) {
+  for (const [i, fact] of ['backups go to tank', 'the nas is in the cellar'].entries()) {
     await message.fill(`remember that ${fact}`)
     await message.press('Enter')
     await expect(page.getByRole('log')).toContainText(fact)
@@ -41,7 +39,7 @@ test('lists, searches, edits, deletes, restores and exports memories', async ({
   await page.getByLabel('Memory text').fill('The password of nas is hunter2')
   await page.getByRole('button', { name: 'Save' }).click()
   await expect(list).toContainText('so it was not saved')
-  await page.getByLabel('Memory text').fill('The nas stands in the attic, no longer in the cellar')
+  await page.getByLabel('Memory text').fill('The nas is in the attic, no longer in the cellar')
   await page.getByRole('button', { name: 'Save' }).click()
   await expect(list).toContainText('in the attic')
 
@@ -52,9 +50,9 @@ test('lists, searches, edits, deletes, restores and exports memories', async ({
 
   await page.getByLabel('Search', { exact: true }).fill('')
   await expect(list.getByRole('listitem')).toHaveCount(2)
-  const file = page.waitForEvent('download')
+  const download = page.waitForEvent('download')
   await page.getByRole('button', { name: 'Export' }).click()
-  expect(JSON.parse(readFileSync(await (await file).path(), 'utf8'))).toHaveLength(2)
+  expect(JSON.parse(readFileSync(await (await download).path(), 'utf8'))).toHaveLength(2)
   await page.getByRole('button', { name: 'Delete all memories' }).click()
   await expect(page.getByRole('dialog')).toContainText('cannot be undone')
   await page.getByRole('dialog').getByRole('button', { name: 'Delete all memories' }).click()

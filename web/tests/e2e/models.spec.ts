@@ -130,9 +130,9 @@ test('a streaming answer survives a reload, appears in a second tab and can be s
 
   await sendMessage(other, 'an endless one')
   await expect(chatLog(page)).toContainText('an endless one')
-  await expect(page.getByRole('button', { name: 'Stop' })).toBeVisible()
+  await expect(page.getByRole('button', { name: 'Stop answer' })).toBeVisible()
   // The answer would stream for longer than the test may run, so only the button can end it.
-  await page.getByRole('button', { name: 'Stop' }).click()
+  await page.getByRole('button', { name: 'Stop answer' }).click()
   await expect(chatLog(other).getByText('Stopped', { exact: true })).toBeVisible()
   await expect(chatLog(page).getByText('Stopped', { exact: true })).toBeVisible()
   await other.close()
@@ -152,7 +152,7 @@ test('an action that the user did not request is offered and runs only after con
   await sendMessage(page, 'I think the thing numbered 105 feels lonely', 'Claude')
   await expect(page.getByRole('button', { name: 'Run action' })).toBeVisible()
   await expect(chatLog(page)).toContainText('No tool call confirms this')
-  await checkAccessibility(page, 'an offer and a claim')
+  await checkAccessibility(page, 'a proposed action and an unverified claim')
   expect(await getGuestStatuses()).toEqual(before)
   await page.getByRole('button', { name: 'Run action' }).click()
   await expect.poll(getGuestStatuses).toEqual({ ...before, 105: 'running' })
@@ -179,16 +179,22 @@ test('Markdown renders without fetching images; a conversation can be searched, 
   await list.getByRole('searchbox').fill('qm list')
   await expect(list.getByRole('link', { name: 'some markdown' })).toBeVisible()
   await expect(list.getByRole('listitem')).toHaveCount(1)
-  await list.getByRole('button', { name: 'Rename' }).click()
-  await list.getByLabel('Title').fill('Marks')
-  await list.getByRole('button', { name: 'Save' }).click()
+  const selectAction = async (title: string, action: string) => {
+    await list.getByRole('button', { name: `Actions for “${title}”` }).click()
+    await page.getByRole('menuitem', { name: action }).click()
+  }
+  await selectAction('some markdown', 'Rename…')
+  const dialog = page.getByRole('dialog', { name: 'Rename conversation' })
+  await dialog.getByLabel('Title').fill('Marks')
+  await dialog.getByRole('button', { name: 'Save' }).click()
+  await expect(dialog).toHaveCount(0)
   await expect(list.getByRole('link', { name: 'Marks' })).toBeVisible()
   const [file] = await Promise.all([
     page.waitForEvent('download'),
-    list.getByRole('button', { name: 'Export' }).click(),
+    selectAction('Marks', 'Export as Markdown'),
   ])
   expect(file.suggestedFilename()).toBe('Marks.md')
-  await list.getByRole('button', { name: 'Delete “Marks”' }).click()
+  await selectAction('Marks', 'Delete conversation')
   await expect(list.getByRole('link', { name: 'Marks' })).toHaveCount(0)
   await expect(page).toHaveURL(`${server.url}/chat`)
 })

@@ -7,7 +7,12 @@ import { admin, type Simulator } from './stack.ts'
 
 async function expectDashboard(page: Page): Promise<void> {
   await expect(liveIndicator(page)).toHaveText('Live')
-  await expect(page.getByRole('region', { name: 'Nodes' }).getByRole('link').first()).toBeVisible()
+  await expect(
+    page
+      .getByRole('region', { name: 'Nodes' })
+      .getByRole('link', { name: /, online$/ })
+      .first(),
+  ).toBeVisible()
   await mainNavigation(page)
     .getByRole('link', { name: /^Guests/ })
     .click()

@@ -28,7 +28,7 @@ export function DetectionCard({ detection, cameras }: Props) {
       <button type="button" className="still-tile cameras-event" onClick={() => setOpen(true)}>
         <CameraSnapshot src={detection.thumbnail} alt="" />
         <span className="still-name">{title}</span>
-        <span className="cameras-cameraTitle">
+        <span className="cameras-where">
           {cameraTitle} · <time dateTime={detection.at}>{formatTimestamp(detection.at)}</time>
           {detection.endedAt === null && ' · in progress'}
         </span>

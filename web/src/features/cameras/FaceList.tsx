@@ -54,7 +54,7 @@ const KnownFace = ({
     {last ? (
       <CameraSnapshot src={last.thumbnail} alt="" />
     ) : (
-      <span className="still cameras-dark">Not detection recently</span>
+      <span className="still cameras-dark">No recent detections</span>
     )}
     <span className="still-name">{name}</span>
     <span className="cameras-where">

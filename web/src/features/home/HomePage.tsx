@@ -45,9 +45,10 @@ const isScene = ({ id }: Entity) => id.startsWith('scene.')
 /** The actions that apply in the current state. A partly open cover offers both directions. */
 function getActions(entity: Entity): readonly ResourceAction[] {
   const { id, name, state } = entity
-  const createAction = (label: string, service: string, title = `${label} ${name}`): ResourceAction => ({
+  const createAction = (label: string, service: string): ResourceAction => ({
     label,
-    title,
+    title: `${label} ${name}`,
+    confirmLabel: `${label} ${name}`,
     tool: 'call_home_service',
     args: { entity: id, service },
     danger: false,
@@ -68,7 +69,7 @@ function getActions(entity: Entity): readonly ResourceAction[] {
     return []
   }
   const to = state === 'on' ? 'off' : 'on'
-  return [createAction(`Turn ${to}`, `turn_${to}`, `Turn ${name} ${to}`)]
+  return [createAction(`Turn ${to}`, `turn_${to}`)]
 }
 
 /** The state of a scene is the time of its last activation. */

@@ -39,8 +39,8 @@ function Thermostat({ thermostat, unit, live }: { thermostat: ThermostatView; un
   const createAction = (label: string, args: Readonly<Record<string, unknown>>) => ({
     label,
     title: `${name}: ${label}`,
-    tool: 'set_thermaxat',
-    args: { thermaxat: id, ...args },
+    tool: 'set_thermostat',
+    args: { thermostat: id, ...args },
     danger: false,
   })
   return (
