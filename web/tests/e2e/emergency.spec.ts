@@ -37,13 +37,14 @@ test('with a broken database, the one-time code signs in once and the dashboard 
   await clickButton(page, 'Continue anyway')
   await expect(liveIndicator(page)).toHaveText('Live')
   await expect(page.getByText('Database unavailable.')).toBeVisible()
-  await expect(page.locator('a[data-state="running"]').first()).toBeVisible()
+  // Not an HA guest, which Proxmox could restart between two polls.
+  const guest = page.locator('a[data-vmid="104"]')
+  await expect(guest).toBeVisible()
+  await expect(guest).toHaveAttribute('data-state', 'running')
   await checkAccessibility(page, 'without a database')
 
-  const guest = page.locator('a[data-state="running"]').first()
-  const vmid = (await guest.getAttribute('data-vmid')) ?? ''
-  await lab.injectFault('guest-crash', vmid)
-  await expect(page.locator(`a[data-vmid="${vmid}"]`)).toHaveAttribute('data-state', 'stopped')
+  await lab.injectFault('guest-crash', '104')
+  await expect(guest).toHaveAttribute('data-state', 'stopped')
 
   await page.getByRole('button', { name: /^User menu/ }).click()
   await clickButton(page, 'Sign out')
