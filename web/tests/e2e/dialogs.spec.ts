@@ -175,7 +175,7 @@ test('a disk is resized, its safety snapshot deleted, and a VLAN set', async ({ 
   expect(await getSnapshotNames('spare')).toEqual(snapshotsBefore)
 
   await openGuestAction(page, 'spare', 'Edit…')
-  await dialog(page).getByText('Network', { exact: true }).click()
+  await dialog(page).getByRole('radio', { name: 'Network', exact: true }).check()
   await field(page, 'VLAN tag').fill('20')
   await checkAccessibility(page, 'the network dialog')
   await submitAndWait(page, 'Save', 'Changed net0')
@@ -243,7 +243,7 @@ test('VMs are created from an ISO image and from a template', async ({ page }) =
   expect((await readGuest('installer')).net0).toContain('bridge=guestnet')
 
   await page.getByRole('button', { name: 'Create VM…' }).click()
-  await dialog(page).getByText('VM template', { exact: true }).click()
+  await dialog(page).getByRole('radio', { name: 'VM template', exact: true }).check()
   await field(page, 'Name').fill('worker')
   await field(page, 'Cloud-init user').fill('ops')
   await field(page, 'IPv4').selectOption('static')

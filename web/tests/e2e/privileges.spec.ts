@@ -46,14 +46,14 @@ test('a cluster is added with the documented monitor-only token, and a disabled 
   )
   await checkAccessibility(page, 'monitor only, with an extra')
 
-  await page.getByText('Monitor and manage', { exact: true }).click()
+  await page.getByRole('radio', { name: 'Monitor and manage', exact: true }).check()
   await expect(commands).toHaveJSProperty('textContent', documented('manage 8 9'))
   await page.getByLabel('API token').fill(lab.ready.pveumToken ?? '')
   await clickButton(page, 'Test connection')
   await expect(page.getByText(/To manage the cluster, this token also needs .*VM\.PowerMgmt/)).toBeVisible()
 
   await clickButton(page, 'Back')
-  await page.getByText('Monitor only', { exact: true }).click()
+  await page.getByRole('radio', { name: 'Monitor only', exact: true }).check()
   await clickButton(page, 'Test connection')
   await clickButton(page, 'Add cluster')
   await expect(page.getByRole('list', { name: 'Clusters' })).toContainText('Live')
