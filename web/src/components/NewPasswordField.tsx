@@ -29,7 +29,7 @@ export function NewPasswordField({ label = 'Password', user = '', value, onChang
         onChange={(event) => onChange(event.target.value)}
         hint={
           value === '' ? (
-            `At least ${MIN_PASSWORD_LENGTH} characters. Several random strengthLabel make a strong password.`
+            `At least ${MIN_PASSWORD_LENGTH} characters. Several random words make a strong password.`
           ) : (
             <span className={`strength tone-${SCORE_TONES[score]}`} data-score={score}>
               <i />
