@@ -1,7 +1,8 @@
 import type { EventView } from '../../../contract/hubs.gen.ts'
 
 function getAlertIds({ type, data }: EventView): readonly unknown[] {
-  const hasAlerts = type === 'incident.opened' && typeof data === 'object' && data !== null && 'alerts' in data
+  const hasAlerts =
+    type === 'incident.opened' && typeof data === 'object' && data !== null && 'alerts' in data
   return hasAlerts && Array.isArray(data.alerts) ? data.alerts : []
 }
 

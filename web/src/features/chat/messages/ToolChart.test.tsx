@@ -57,8 +57,8 @@ it.each([
 ])('charts the metric of a call with %o', async (args, cluster, target, range) => {
   mockMetrics(cluster, target, range, { cpu: [0.25, 0.5], memory: [1, 2] })
   renderWithProviders(<ToolCard tool={buildCall({ ...args, metric: 'cpu' })} progress={null} />)
-  const chart = await screen.findByRole('slider')
-  expect(chart.getAttribute('aria-valuetext')).toContain('CPU 50%')
+  const chart = await screen.findByRole('slider', { name: /^CPU/ })
+  expect(chart.getAttribute('aria-valuetext')).toContain('Usage 50%')
   expect(screen.queryByText('Memory')).toBeNull()
 })
 
