@@ -58,7 +58,7 @@ it.each([
   mockMetrics(cluster, target, range, { cpu: [0.25, 0.5], memory: [1, 2] })
   renderWithProviders(<ToolCard tool={buildCall({ ...args, metric: 'cpu' })} progress={null} />)
   const chart = await screen.findByRole('slider', { name: /^CPU/ })
-  expect(chart.getAttribute('aria-valuetext')).toContain('Usage 50%')
+  expect(chart.getAttribute('aria-valuetext')).toContain('CPU 50%')
   expect(screen.queryByText('Memory')).toBeNull()
 })
 
