@@ -5,7 +5,7 @@ import { buildClusterView, buildDelta } from '../../../tests/support/clusterFixt
 import { mockFetch } from '../../../tests/support/mockFetch.ts'
 import { renderWithProviders } from '../../../tests/support/render.tsx'
 import type { TaskView } from '../../contract/hubs.gen.ts'
-import type { BackupCoverageState, GuestBackupCoverage } from '../../contract/pending-guests.ts'
+import type { BackupCoverageState, GuestBackupCoverage } from '../../contract/rest.gen.ts'
 import { useSessionStore } from '../auth/store.ts'
 import { applyDelta, clusterFromView } from '../clusters/clusterState.ts'
 import { setCluster } from '../clusters/store.ts'
@@ -44,7 +44,7 @@ it('lists guests without a backup first and links a failed backup to its log', a
   const failed = { ...buildItem(101, 'failed'), lastResult: 'failed', lastTask: 'UPID:pve1:1' } as const
   mockFetch({ [COVERAGE]: respondWith(buildItem(100, 'ok'), failed, buildItem(102, 'none')) })
   renderPage()
-  expect(await screen.findAllByText('Back up now')).toHaveLength(3)
+  expect(await screen.findAllByText('Back up now…')).toHaveLength(3)
   expect(getStatuses()).toEqual(['No backup', 'Failed', 'Backed up'])
   const logUrl = decodeURIComponent(screen.getByText('Failed (log)').getAttribute('href') ?? '')
   expect(logUrl).toBe('/c/lab/tasks?upid=UPID:pve1:1')

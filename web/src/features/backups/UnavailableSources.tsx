@@ -1,5 +1,5 @@
 import { Notice } from '../../components/Notice.tsx'
-import type { UnavailableBackupSource } from '../../contract/pending-guests.ts'
+import type { UnavailableBackupSource } from '../../contract/rest.gen.ts'
 
 /** Warns that a backup list is incomplete. */
 export function UnavailableSources({ sources }: { readonly sources: readonly UnavailableBackupSource[] }) {
@@ -7,7 +7,7 @@ export function UnavailableSources({ sources }: { readonly sources: readonly Una
     return null
   }
   return (
-    <Notice title="Some backups cannot be listed" tone="warn">
+    <Notice title="Some backups cannot be listed" tone="warn" banner>
       <ul>
         {sources.map(({ cluster, storage, reason }) => (
           <li key={`${cluster}/${storage}/${reason}`}>

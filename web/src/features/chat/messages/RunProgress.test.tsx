@@ -1,11 +1,11 @@
-import { act, cleanup, fireEvent, render, screen } from '@testing-library/react'
+import { act, cleanup, fireEvent, screen } from '@testing-library/react'
 import { afterEach, beforeEach, expect, it, vi } from 'vitest'
 import { mockFetch, problemResponse } from '../../../../tests/support/mockFetch.ts'
+import { renderWithProviders } from '../../../../tests/support/render.tsx'
 import type { ChatToolLine } from '../../../contract/rest.gen.ts'
-import { useAnswers } from '../../../hooks/answers.ts'
 import { ToolCard } from './ToolCard.tsx'
 
-const backup = (change: Partial<ChatToolLine> = {}): ChatToolLine => ({
+const backup = (overrides: Partial<ChatToolLine> = {}): ChatToolLine => ({
   callId: 'c1',
   name: 'backup_guest',
   args: { guest: 'nas' },
@@ -17,7 +17,7 @@ const backup = (change: Partial<ChatToolLine> = {}): ChatToolLine => ({
   auditId: 'a1',
   approvalId: null,
   milliseconds: 1_500,
-  ...change,
+  ...overrides,
 })
 const running = (text: string) => ({
   status: 200,
@@ -27,7 +27,6 @@ const advance = (ms: number) => act(() => vi.advanceTimersByTimeAsync(ms))
 
 beforeEach(() => {
   vi.useFakeTimers({ toFake: ['setInterval', 'clearInterval'] })
-  useAnswers.setState({ all: {} })
 })
 afterEach(() => {
   cleanup()
@@ -36,21 +35,21 @@ afterEach(() => {
 })
 
 it('shows the progress of a stored running action until it ends', async () => {
-  const asked = mockFetch({
+  const requests = mockFetch({
     'GET /api/tools/runs/a1': [
       running('INFO: 10%'),
       running('INFO: 60%'),
       { status: 200, body: { outcome: 'completed', progress: null } },
     ],
   })
-  render(<ToolCard tool={backup()} progress={null} />)
+  renderWithProviders(<ToolCard tool={backup()} progress={null} />)
   await screen.findByText('INFO: 10%')
   await advance(1_000)
   await screen.findByText('INFO: 60%')
   await advance(1_000)
   await advance(5_000)
-  expect(screen.queryByRole('button')).toBeNull()
-  expect(asked).toHaveLength(3)
+  await vi.waitFor(() => expect(screen.queryByRole('button')).toBeNull())
+  expect(requests).toHaveLength(3)
 })
 
 it('shows why an action could not be cancelled', async () => {
@@ -58,17 +57,17 @@ it('shows why an action could not be cancelled', async () => {
     'GET /api/tools/runs/a1': running('INFO: 10%'),
     'POST /api/tools/runs/a1/cancel': problemResponse(404, 'RUN_UNKNOWN', 'No such run.'),
   })
-  render(<ToolCard tool={backup()} progress={null} />)
+  renderWithProviders(<ToolCard tool={backup()} progress={null} />)
   fireEvent.click(screen.getByRole('button', { name: /^Cancel action/ }))
   expect((await screen.findByRole('alert')).textContent).toBe('No such run.')
 })
 
 it.each([
-  [{ status: 'queued', verdict: 'QUEUED', auditId: '' }, 'queued'],
-  [{ status: 'refused', verdict: 'SKIPPED', auditId: '' }, 'skipped'],
-] as const)('labels a step that has not run: %o', (change, label) => {
-  const asked = mockFetch({})
-  render(<ToolCard tool={backup(change)} progress={null} />)
+  [{ status: 'queued', verdict: 'QUEUED', auditId: '' }, 'Queued'],
+  [{ status: 'refused', verdict: 'SKIPPED', auditId: '' }, 'Skipped'],
+] as const)('labels a step that has not run: %o', (overrides, label) => {
+  const requests = mockFetch({})
+  renderWithProviders(<ToolCard tool={backup(overrides)} progress={null} />)
   expect(screen.getByText(label)).toBeTruthy()
-  expect(asked).toEqual([])
+  expect(requests).toEqual([])
 })

@@ -1,15 +1,15 @@
-import { act, cleanup, render, screen, waitFor } from '@testing-library/react'
+import { act, cleanup, screen, waitFor } from '@testing-library/react'
 import { afterEach, beforeEach, expect, it, vi } from 'vitest'
 import { mockFetch, problemResponse } from '../../../../tests/support/mockFetch.ts'
+import { renderWithProviders } from '../../../../tests/support/render.tsx'
 import { buildApproval } from '../../../../tests/support/toolFixtures.ts'
 import type { ChatLine, ChatToolLine } from '../../../contract/rest.gen.ts'
-import { useAnswers } from '../../../hooks/answers.ts'
 import { useClockStore } from '../../../lib/clockStore.ts'
 import { useGateStore } from '../../approvals/store.ts'
-import { applyToolOutcomes } from './transcript.ts'
 import { ToolCard } from './ToolCard.tsx'
+import { applyToolOutcomes } from './transcript.ts'
 
-const call = (change: Partial<ChatToolLine> = {}): ChatToolLine => ({
+const buildCall = (overrides: Partial<ChatToolLine> = {}): ChatToolLine => ({
   callId: 'c1',
   name: 'stop_vm',
   args: { guest: 'nas' },
@@ -21,9 +21,9 @@ const call = (change: Partial<ChatToolLine> = {}): ChatToolLine => ({
   auditId: 'a1',
   approvalId: 'one',
   milliseconds: 12,
-  ...change,
+  ...overrides,
 })
-const line = (number: number, role: string, tool: ChatToolLine): ChatLine => ({
+const buildLine = (number: number, role: string, tool: ChatToolLine): ChatLine => ({
   number,
   role,
   text: '',
@@ -34,7 +34,6 @@ const line = (number: number, role: string, tool: ChatToolLine): ChatLine => ({
 })
 
 beforeEach(() => {
-  useAnswers.setState({ all: {} })
   useClockStore.setState({ now: Date.now() })
   useGateStore.setState({ pendingApprovals: [buildApproval()] })
 })
@@ -44,45 +43,51 @@ afterEach(() => {
 })
 
 it.each([
-  ['denied', 'denied'],
-  ['consumed', 'approved'],
-  ['expired', 'not decided in time'],
-] as const)('a call that was %s no longer asks for a decision', async (state, words) => {
+  ['denied', 'Denied'],
+  ['consumed', 'Approved'],
+  ['expired', 'Expired'],
+] as const)('offers no review once the approval is %s', async (state, label) => {
   mockFetch({ 'GET /api/approvals/one': { status: 200, body: buildApproval({ state }) } })
-  render(<ToolCard tool={call()} progress={null} />)
-  expect(screen.getByText('waits for consent')).toBeTruthy()
-  expect(screen.getByRole('button', { name: 'Decide' })).toBeTruthy()
+  renderWithProviders(<ToolCard tool={buildCall()} progress={null} />)
+  expect(screen.getByText('Awaiting approval')).toBeTruthy()
+  expect(screen.getByRole('button', { name: 'Review request' })).toBeTruthy()
   act(() => useGateStore.setState({ pendingApprovals: [] }))
-  await waitFor(() => expect(screen.getByText(words)).toBeTruthy())
-  expect(screen.queryByRole('button', { name: 'Decide' })).toBeNull()
-  expect(screen.getByRole('link').textContent).toBe('What became of it')
+  await waitFor(() => expect(screen.getByText(label)).toBeTruthy())
+  expect(screen.queryByRole('button', { name: 'Review request' })).toBeNull()
+  expect(screen.getByRole('link').textContent).toBe('View result')
 })
 
-it('a call whose time runs out while it is looked at can no longer be decided', () => {
-  render(<ToolCard tool={call()} progress={null} />)
+it('offers no review after the approval expires', () => {
+  renderWithProviders(<ToolCard tool={buildCall()} progress={null} />)
   act(() => useClockStore.setState({ now: Date.now() + 3_600_000 }))
-  expect(screen.getByText('not decided in time')).toBeTruthy()
-  expect(screen.queryByRole('button', { name: 'Decide' })).toBeNull()
+  expect(screen.getByText('Expired')).toBeTruthy()
+  expect(screen.queryByRole('button', { name: 'Review request' })).toBeNull()
 })
 
-it('a call of which nothing is known any more leads nowhere', async () => {
+it('shows no link for an unknown approval', async () => {
   useGateStore.setState({ pendingApprovals: [] })
-  mockFetch({ 'GET /api/approvals/one': problemResponse(404, 'APPROVAL_UNKNOWN', 'There is no such approval.') })
-  render(<ToolCard tool={call()} progress={null} />)
-  await waitFor(() => expect(screen.getByText('no longer waits')).toBeTruthy())
+  mockFetch({
+    'GET /api/approvals/one': problemResponse(404, 'APPROVAL_UNKNOWN', 'There is no such approval.'),
+  })
+  renderWithProviders(<ToolCard tool={buildCall()} progress={null} />)
+  await waitFor(() => expect(screen.getByText('No longer pending')).toBeTruthy())
   expect(screen.queryByRole('link')).toBeNull()
 })
 
-it('what the conversation tells of a call later is shown where it was made', () => {
+it('applies a later outcome to the original call', () => {
   const lines = applyToolOutcomes([
-    line(2, 'assistant', call()),
-    line(3, 'assistant', call({ status: 'running', approvalId: null, auditId: 'a2' })),
-    line(4, 'assistant', call({ status: 'running', approvalId: null, auditId: 'a3' })),
-    line(5, 'outcome', call({ callId: 'one', status: 'completed', approvalId: null, auditId: 'a9' })),
-    line(
+    buildLine(2, 'assistant', buildCall()),
+    buildLine(3, 'assistant', buildCall({ status: 'running', approvalId: null, auditId: 'a2' })),
+    buildLine(4, 'assistant', buildCall({ status: 'running', approvalId: null, auditId: 'a3' })),
+    buildLine(
+      5,
+      'outcome',
+      buildCall({ callId: 'one', status: 'completed', approvalId: null, auditId: 'a9' }),
+    ),
+    buildLine(
       6,
       'outcome',
-      call({ callId: 'c1', status: 'failed', approvalId: null, auditId: 'a2', isError: true }),
+      buildCall({ callId: 'c1', status: 'failed', approvalId: null, auditId: 'a2', isError: true }),
     ),
   ])
   expect(lines.slice(0, 3).map(({ tools }) => tools[0]?.status)).toEqual(['completed', 'failed', 'running'])

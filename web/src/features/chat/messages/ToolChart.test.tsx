@@ -1,18 +1,20 @@
-import { cleanup, render, screen } from '@testing-library/react'
+import { cleanup, screen } from '@testing-library/react'
 import { afterEach, beforeEach, expect, it, vi } from 'vitest'
+import { buildClusterView, buildGuest } from '../../../../tests/support/clusterFixtures.ts'
 import { mockFetch } from '../../../../tests/support/mockFetch.ts'
-import { buildGuest, buildClusterView } from '../../../../tests/support/clusterFixtures.ts'
+import { renderWithProviders } from '../../../../tests/support/render.tsx'
 import type { ChatToolLine, MetricsResponse } from '../../../contract/rest.gen.ts'
-import { useClusterStore } from '../../clusters/store.ts'
 import { clusterFromView } from '../../clusters/clusterState.ts'
-import { useMetricsStore } from '../../history/metricsStore.ts'
+import { useClusterStore } from '../../clusters/store.ts'
 import { ToolCard } from './ToolCard.tsx'
 import ToolChart from './ToolChart.tsx'
 
-// Canvas is the browser's; what is said about the curve is ours.
-vi.mock('../../../components/uplotChart.ts', () => ({ plot: () => ({ point: () => {}, show: () => {}, end: () => {} }) }))
+// happy-dom has no canvas. The tests check the accessible description.
+vi.mock('../../../components/uplotChart.ts', () => ({
+  createChart: () => new Proxy({}, { get: () => () => {} }),
+}))
 
-const call = (args: object, change: Partial<ChatToolLine> = {}): ChatToolLine => ({
+const buildCall = (args: object, overrides: Partial<ChatToolLine> = {}): ChatToolLine => ({
   callId: 'c1',
   name: 'get_metrics_history',
   args,
@@ -24,10 +26,10 @@ const call = (args: object, change: Partial<ChatToolLine> = {}): ChatToolLine =>
   auditId: 'a1',
   approvalId: null,
   milliseconds: 12,
-  ...change,
+  ...overrides,
 })
 
-const record = (cluster: string, target: string, range: string, series: MetricsResponse['series']) =>
+const mockMetrics = (cluster: string, target: string, range: string, series: MetricsResponse['series']) =>
   mockFetch({
     [`GET /api/clusters/${cluster}/metrics/${target}?range=${range}`]: {
       status: 200,
@@ -36,7 +38,6 @@ const record = (cluster: string, target: string, range: string, series: MetricsR
   })
 
 beforeEach(() => {
-  useMetricsStore.setState({ histories: {} })
   useClusterStore.setState({
     clusters: {
       lab: clusterFromView(buildClusterView('lab', [buildGuest(102, { name: 'nas' })]), 1),
@@ -53,36 +54,38 @@ it.each([
   [{ target: 'guest/102', range: 'day' }, 'lab', 'guest/102', 'day'],
   [{ target: 'nas', cluster: 'shed' }, 'shed', 'guest/205', 'hour'],
   [{ target: 'pve2', range: 'week' }, 'lab', 'node/pve2', 'week'],
-])('the numbers that a call with %o looked at are drawn below it', async (args, cluster, target, range) => {
-  record(cluster, target, range, { cpu: [0.25, 0.5], memory: [1, 2] })
-  render(<ToolCard tool={call({ ...args, metric: 'cpu' })} progress={null} />)
-  const curve = await screen.findByRole('slider')
-  expect(curve.getAttribute('aria-valuetext')).toContain('CPU 50%')
+])('charts the metric of a call with %o', async (args, cluster, target, range) => {
+  mockMetrics(cluster, target, range, { cpu: [0.25, 0.5], memory: [1, 2] })
+  renderWithProviders(<ToolCard tool={buildCall({ ...args, metric: 'cpu' })} progress={null} />)
+  const chart = await screen.findByRole('slider', { name: /^CPU/ })
+  expect(chart.getAttribute('aria-valuetext')).toContain('CPU 50%')
   expect(screen.queryByText('Memory')).toBeNull()
 })
 
-it('a record without those numbers says so, and draws no zero', async () => {
-  record('lab', 'guest/102', 'hour', { cpu: [0.25, 0.5] })
-  render(<ToolCard tool={call({ target: 'nas', metric: 'memory' })} progress={null} />)
-  await screen.findByText('Nothing recorded')
+it('shows no data instead of zero for a missing series', async () => {
+  mockMetrics('lab', 'guest/102', 'hour', { cpu: [0.25, 0.5] })
+  renderWithProviders(<ToolCard tool={buildCall({ target: 'nas', metric: 'memory' })} progress={null} />)
+  await screen.findByText('No data for this time range')
   expect(screen.queryByRole('slider')).toBeNull()
 })
 
-it('a call that failed has no chart', async () => {
-  record('lab', 'guest/102', 'hour', { cpu: [0.25, 0.5] })
+it('shows no chart for a failed call', async () => {
+  mockMetrics('lab', 'guest/102', 'hour', { cpu: [0.25, 0.5] })
   const args = { target: 'nas', metric: 'cpu' }
-  render(<ToolCard tool={call(args, { status: 'failed', isError: true })} progress={null} />)
-  render(<ToolCard tool={call(args)} progress={null} />)
+  renderWithProviders(
+    <ToolCard tool={buildCall(args, { status: 'failed', isError: true })} progress={null} />,
+  )
+  renderWithProviders(<ToolCard tool={buildCall(args)} progress={null} />)
   expect(await screen.findAllByRole('slider')).toHaveLength(1)
 })
 
 it.each([
-  { target: 'nobody', metric: 'cpu' },
+  { target: 'missing', metric: 'cpu' },
   { target: 'nas', metric: 'mood' },
   { target: 'nas', metric: 'cpu', range: 'decade' },
   { target: 'nas', metric: 'cpu', cluster: 'gone' },
-])('nothing is asked for or drawn of %o', (args) => {
-  const asked = mockFetch({})
-  expect(render(<ToolChart args={args} />).container.innerHTML).toBe('')
-  expect(asked).toEqual([])
+])('loads and renders nothing for %o', (args) => {
+  const requests = mockFetch({})
+  expect(renderWithProviders(<ToolChart args={args} />).container.innerHTML).toBe('')
+  expect(requests).toEqual([])
 })

@@ -1,11 +1,11 @@
-import { act, cleanup, render, screen } from '@testing-library/react'
+import { act, cleanup, screen } from '@testing-library/react'
 import { afterEach, beforeEach, expect, it, vi } from 'vitest'
 import { mockFetch } from '../../../../tests/support/mockFetch.ts'
-import { forgetAnswers } from '../../../hooks/answers.ts'
+import { renderWithProviders } from '../../../../tests/support/render.tsx'
 import { useSessionStore } from '../../auth/store.ts'
 import HomeSettings from './HomeSettings.tsx'
 
-const setup = (address: string | null, state: 'none' | 'connecting' | 'online', name: string) => ({
+const settingsResponse = (address: string | null, state: 'none' | 'connecting' | 'online', name: string) => ({
   status: 200,
   body: {
     address,
@@ -24,7 +24,6 @@ const setup = (address: string | null, state: 'none' | 'connecting' | 'online', 
 beforeEach(() => {
   useSessionStore.setState({ role: 'admin' })
   sessionStorage.clear()
-  forgetAnswers()
 })
 afterEach(() => {
   cleanup()
@@ -32,29 +31,29 @@ afterEach(() => {
   vi.useRealTimers()
 })
 
-it('while Home Assistant is being asked it is looked again until it answers', async () => {
-  const asked = mockFetch({
+it('polls until Home Assistant is connected', async () => {
+  const requests = mockFetch({
     'GET /api/home/settings': [
-      setup('http://ha.lan/', 'connecting', 'ha.lan'),
-      setup('http://ha.lan/', 'connecting', 'ha.lan'),
-      setup('http://ha.lan/', 'online', 'Our house'),
+      settingsResponse('http://ha.lan/', 'connecting', 'ha.lan'),
+      settingsResponse('http://ha.lan/', 'connecting', 'ha.lan'),
+      settingsResponse('http://ha.lan/', 'online', 'My home'),
     ],
   })
-  vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout'] })
+  vi.useFakeTimers({ toFake: ['setInterval', 'clearInterval'] })
   const advance = (milliseconds: number) => act(() => vi.advanceTimersByTimeAsync(milliseconds))
-  render(<HomeSettings />)
+  renderWithProviders(<HomeSettings />)
   await advance(0)
-  expect(screen.getByText(/is being asked. ha.lan/)).toBeTruthy()
+  expect(await screen.findByText(/Connecting… ha.lan/)).toBeTruthy()
   await advance(1_000)
-  expect(screen.getByText(/is being asked. ha.lan/)).toBeTruthy()
+  expect(await screen.findByText(/Connecting… ha.lan/)).toBeTruthy()
   await advance(1_000)
-  expect(screen.getByText(/is followed. Our house/)).toBeTruthy()
-  expect(asked.length).toBe(3)
+  expect(await screen.findByText(/Connected. My home/)).toBeTruthy()
+  expect(requests.length).toBe(3)
 })
 
-it('who lives there is entered without a Home Assistant, and nothing of a house exposed', async () => {
-  mockFetch({ 'GET /api/home/settings': setup(null, 'none', '') })
-  render(<HomeSettings />)
-  expect(await screen.findByRole('heading', { name: 'Who lives here' })).toBeTruthy()
-  expect(screen.queryByRole('heading', { name: 'What is exposed' })).toBeNull()
+it('shows residents but no entities without Home Assistant', async () => {
+  mockFetch({ 'GET /api/home/settings': settingsResponse(null, 'none', '') })
+  renderWithProviders(<HomeSettings />)
+  expect(await screen.findByRole('heading', { name: 'Residents' })).toBeTruthy()
+  expect(screen.queryByRole('heading', { name: 'Exposed entities' })).toBeNull()
 })
