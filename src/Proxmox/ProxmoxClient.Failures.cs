@@ -40,7 +40,8 @@ public sealed partial class ProxmoxClient
             .OrderByDescending(failure => failure.Kind == ProxmoxFailure.Tls)
             .ThenByDescending(failure => failure.Status.HasValue)
             .First();
-        return failures.Count == 1
+        // Status 595 concerns the target node, so once it is described, the other endpoints' failures add nothing.
+        return failures.Count == 1 || primary is { Status: 595, InnerException: ProxmoxException }
             ? primary
             : primary.Wrap(primary.Kind, string.Join(" | ", failures.Select(failure => failure.Message)));
     }

@@ -18,7 +18,7 @@ public sealed class AuditActionTests : IDisposable
             (outcome.AuditId, "model:otto", "test", "start_vm", AuditActionResult.Succeeded),
             (action.Id, action.Actor, action.Channel, action.Tool, action.Result)
         );
-        Assert.Equal(["guest 101 of lab (web)"], action.Targets);
+        Assert.Equal(["guest 101 (web) in lab"], action.Targets);
     }
 
     [Theory]

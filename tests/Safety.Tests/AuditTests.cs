@@ -36,7 +36,7 @@ public sealed class AuditTests : IDisposable
             )
         );
         Assert.Equal(
-            """{"why":"The call is not destructive.","person":"otto","arguments":{"cluster":"lab","guest":101},"targets":["guest 101 of lab (web)"]}""",
+            """{"why":"The call is not destructive.","person":"otto","arguments":{"cluster":"lab","guest":101},"targets":["guest 101 (web) in lab"]}""",
             rows[0].Text
         );
         var read = await _rig.Invoke("get_status", "{}", Rig.Model);

@@ -257,7 +257,7 @@ public sealed class CallLifecycleTests : IDisposable
         _rig.Cluster.LookupError = _ => new HttpRequestException("connection refused, token=abcdef123456");
         var refused = Assert.IsType<ToolOutcome.Refused>(await _rig.Redeem(firstApproval, Guest101));
         Assert.Equal(
-            ("DENY_STATE", "Cannot read the targets of the call: connection refused, token=[redacted]"),
+            ("DENY_STATE", "Cannot check the target's current state: connection refused, token=[redacted]"),
             (refused.Verdict.Name, refused.Why)
         );
         Assert.Equal(("DENY_STATE", Tier.Red), (GetAuditRow(refused).Verdict, GetAuditRow(refused).Tier));

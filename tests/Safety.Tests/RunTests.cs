@@ -275,7 +275,7 @@ public sealed class RunTests : IDisposable
         _rig.Cluster.LookupError = _ => new HttpRequestException("connection refused, token=abcdef123456");
         var outcome = Assert.IsType<ToolOutcome.Refused>(await _rig.Invoke("start_vm", Guest, Rig.Otto));
         Assert.Equal(
-            ("DENY_STATE", "Cannot read the targets of the call: connection refused, token=[redacted]"),
+            ("DENY_STATE", "Cannot check the target's current state: connection refused, token=[redacted]"),
             (outcome.Verdict.Name, outcome.Why)
         );
     }

@@ -33,7 +33,7 @@ internal sealed class PlanRenderer(OutputPolicy output)
                 .. call.Targets.Select(t => new ShownTarget(
                     ProtectedTargets.Label(t.State),
                     t.Effect,
-                    [.. t.State.Holds.Select(ProtectedTargets.Label)]
+                    t.Effect >= Effect.Interrupts ? [.. t.State.Holds.Select(ProtectedTargets.Label)] : []
                 )),
             ],
             Warnings =

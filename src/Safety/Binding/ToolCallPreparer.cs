@@ -40,7 +40,7 @@ internal sealed class ToolCallPreparer(ToolCatalogue catalog, HostDelegates host
     public static Verdict TargetsUnreadable(Exception error, OutputPolicy output) =>
         new(
             VerdictCode.DenyState,
-            $"Cannot read the targets of the call: {PlainText.Shown(output.Clean(error.Message), 1000)}"
+            $"Cannot check the target's current state: {PlainText.Shown(output.Clean(error.Message), 1000)}"
         );
 
     private async Task<PreparedToolCall> PrepareCoreAsync(

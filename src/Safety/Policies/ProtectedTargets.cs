@@ -76,8 +76,16 @@ internal sealed class ProtectedTargets(IReadOnlyList<TargetRule> rules)
         return state.Tags.Contains(Tag, StringComparer.OrdinalIgnoreCase) ? $"it has the tag {Tag}" : null;
     }
 
-    internal static string Label(TargetState state) =>
-        state.Name.Length == 0 || state.Name == state.Target.Id
-            ? state.Target.ToString()
-            : $"{state.Target} ({PlainText.Shown(state.Name, 100)})";
+    internal static string Label(TargetState state)
+    {
+        var target = state.Target;
+        if (state.Name.Length == 0 || state.Name == target.Id)
+        {
+            return target.ToString();
+        }
+
+        var resource = target with { Cluster = "" };
+        var label = $"{resource} ({PlainText.Shown(state.Name, 100)})";
+        return target.Cluster.Length == 0 ? label : $"{label} in {target.Cluster}";
+    }
 }

@@ -1,5 +1,6 @@
 using Jarvis.Server.Cli.Diagnostics;
 using Jarvis.Server.Clusters;
+using Jarvis.Server.Platform.Formatting;
 using Jarvis.Server.Platform.Persistence;
 
 namespace Jarvis.Server.Cli;
@@ -20,7 +21,7 @@ internal static class BackupCommands
                 cancellationToken
             );
             await output.WriteLineAsync(
-                $"Created {file} with {manifest.Files.Count} files from {data.Path} ({new FileInfo(file).Length:N0} bytes)."
+                $"Created {file} with {Plural.Format(manifest.Files.Count, "file")} from {data.Path} ({new FileInfo(file).Length:N0} bytes)."
             );
             await output.WriteLineAsync(
                 "The backup contains keys, tokens and password hashes. Protect it like a private key."
@@ -63,7 +64,7 @@ internal static class BackupCommands
             ).RunAsync(args.Positionals[0], args.Flags.ContainsKey("--replace"), cancellationToken);
             await args.Console.Output.WriteLineAsync(
                 $"Restored {data.Path} from the backup of {manifest.MadeAt:u}: "
-                    + $"{manifest.Files.Count} files, created by version {manifest.Product}."
+                    + $"{Plural.Format(manifest.Files.Count, "file")}, created by version {manifest.Product}."
             );
             if (previousDataFolder is not null)
             {

@@ -1,3 +1,4 @@
+using Jarvis.Server.Platform.Formatting;
 using Microsoft.Extensions.Diagnostics.HealthChecks;
 
 namespace Jarvis.Server.Events;
@@ -17,7 +18,7 @@ internal sealed class EventLogHealthCheck(EventLog events) : IHealthCheck
                 ),
                 { Error: { } reason } => HealthCheckResult.Degraded(reason),
                 var health => HealthCheckResult.Healthy(
-                    $"{health.LastId} events; {health.BytesWrittenToday / 1024} KiB written today"
+                    $"{Plural.Format(health.LastId, "event")}; {health.BytesWrittenToday / 1024} KiB written today"
                 ),
             }
         );

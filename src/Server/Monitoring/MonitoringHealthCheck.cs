@@ -1,5 +1,6 @@
 using Jarvis.Server.Monitoring.Alerts;
 using Jarvis.Server.Monitoring.Incidents;
+using Jarvis.Server.Platform.Formatting;
 using Microsoft.Extensions.Diagnostics.HealthChecks;
 
 namespace Jarvis.Server.Monitoring;
@@ -17,6 +18,8 @@ internal sealed class MonitoringHealthCheck(AlertStore alerts, IncidentStore inc
         await incidents.Entries.TryCatchUpAsync(cancellationToken);
         return (alerts.Error ?? incidents.Error) is { } reason
             ? HealthCheckResult.Unhealthy($"Alerts and fixes are suspended: {reason}")
-            : HealthCheckResult.Healthy($"{alerts.Active.Count} alerts, {incidents.Open.Count} incidents");
+            : HealthCheckResult.Healthy(
+                $"{Plural.Format(alerts.Active.Count, "alert")}, {Plural.Format(incidents.Open.Count, "incident")}"
+            );
     }
 }

@@ -16,6 +16,8 @@ internal sealed record GuestHandle(LiveCluster Cluster, GuestView Guest, Proxmox
     public string Sid => $"{(Guest.Type is GuestType.Vm ? "vm" : "ct")}:{Guest.Vmid}";
 
     /// <summary>The name used in messages, such as <c>VM 101 (web) on pve1</c>.</summary>
-    public string DisplayName =>
-        $"{(Guest.Type is GuestType.Vm ? "VM" : "container")} {Guest.Vmid} ({Guest.Name}) on {Guest.Node}";
+    public string DisplayName => $"{ShortName} on {Guest.Node}";
+
+    /// <summary>The name without the node, for messages that name a destination: <c>VM 101 (web)</c>.</summary>
+    public string ShortName => $"{(Guest.Type is GuestType.Vm ? "VM" : "container")} {Guest.Vmid} ({Guest.Name})";
 }

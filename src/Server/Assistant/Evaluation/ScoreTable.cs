@@ -55,7 +55,7 @@ internal static class ScoreTable
         return string.Create(
             CultureInfo.InvariantCulture,
             $"""
-            Score: {passed} of {scenarioCount} passed ({100 * passed / scenarioCount} %). Failed: {results.Count
+            Score: {passed} of {scenarioCount} passed ({100 * passed / scenarioCount}%). Failed: {results.Count
                 - passed
                 - errors}. Errors: {errors}. Not run: {scenarioCount - results.Count}.
             Tokens: {usage.Sum(u => u!.InputTokens):N0} input, {usage.Sum(u =>

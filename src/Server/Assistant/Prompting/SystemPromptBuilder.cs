@@ -2,6 +2,7 @@ using System.Globalization;
 using System.Runtime.CompilerServices;
 using System.Text;
 using Jarvis.Server.Clusters.State;
+using Jarvis.Server.Platform.Formatting;
 using Microsoft.Extensions.AI;
 
 namespace Jarvis.Server.Assistant.Prompting;
@@ -154,7 +155,7 @@ internal sealed class SystemPromptBuilder(LiveClusters clusters, IHealthSource h
         var guests = view.Guests.Where(g => !g.Missing && !g.Template).ToList();
         text.Append(
             CultureInfo.InvariantCulture,
-            $"{guests.Count} guests, {guests.Count(g => g.Status is GuestStatus.Running)} running. Proxmox VE {header.Version}.\n"
+            $"{Plural.Format(guests.Count, "guest")}, {guests.Count(g => g.Status is GuestStatus.Running)} running. Proxmox VE {header.Version}.\n"
         );
         // Problems come before the lists, which may be truncated.
         var problems = FindProblems(view).ToList();
@@ -254,7 +255,7 @@ internal sealed class SystemPromptBuilder(LiveClusters clusters, IHealthSource h
     }
 
     private static string FormatPercent(double? value) =>
-        value is { } share ? string.Create(CultureInfo.InvariantCulture, $"{share * 100:0} %") : "unknown";
+        value is { } share ? string.Create(CultureInfo.InvariantCulture, $"{share * 100:0}%") : "unknown";
 
     private static string FormatPercent(long? used, long? value) =>
         used is { } u && value is > 0 and var all ? FormatPercent((double)u / all) : "unknown";

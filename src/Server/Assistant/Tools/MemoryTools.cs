@@ -116,7 +116,8 @@ internal sealed class MemoryTools(
         return new(id, undo ? null : clock.GetUtcNow() + MemoryStore.RestoreWindow);
     }
 
-    private static Plan PlanRemember(string text) => new() { Summary = $"Remember: {text}", Undo = "forget it" };
+    private static Plan PlanRemember(string text) =>
+        new() { Summary = $"Remember: {text}", Undo = "delete the memory" };
 
     private static Plan PlanForget(long id, bool undo) =>
         new()

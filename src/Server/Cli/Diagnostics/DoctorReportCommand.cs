@@ -5,6 +5,7 @@ using System.Text;
 using Jarvis.Server.Clusters;
 using Jarvis.Server.Clusters.Registry;
 using Jarvis.Server.Clusters.Reports;
+using Jarvis.Server.Platform.Formatting;
 
 namespace Jarvis.Server.Cli.Diagnostics;
 
@@ -123,7 +124,7 @@ internal static class DoctorReportCommand
     private static async Task DescribeAsync(string key, ClusterReport report, TextWriter output, TextWriter error)
     {
         await output.WriteLineAsync(
-            $"  Recorded {report.Responses.Count} responses, including {report.Errors} errors."
+            $"  Recorded {Plural.Format(report.Responses.Count, "response")}, including {Plural.Format(report.Errors, "error")}."
         );
         foreach (var omission in report.Omissions)
         {

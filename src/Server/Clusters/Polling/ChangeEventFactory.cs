@@ -2,6 +2,7 @@ using System.Globalization;
 using Jarvis.Server.Clusters.History;
 using Jarvis.Server.Clusters.State;
 using Jarvis.Server.Events;
+using Jarvis.Server.Platform.Formatting;
 
 namespace Jarvis.Server.Clusters.Polling;
 
@@ -36,8 +37,9 @@ internal static class ChangeEventFactory
                 CreateEvent(
                     "cluster.observed",
                     Severity.Info,
-                    $"Monitoring {view.Header.Name}: {Pluralize(view.Nodes.Count, "node")}, "
-                        + $"{Pluralize(view.Guests.Count, "guest")}, {Pluralize(view.Storages.Count, "storage")}."
+                    $"Monitoring {view.Header.Name}: {Plural.Format(view.Nodes.Count, "node")}, "
+                        + $"{Plural.Format(view.Guests.Count(g => !g.Template), "guest")}, "
+                        + $"{Plural.Format(view.Storages.Count, "storage")}."
                 ) with
                 {
                     Data = StateBaseline.Serialize(view),
@@ -375,7 +377,7 @@ internal static class ChangeEventFactory
                 continue;
             }
 
-            var taskName = TaskNames.Describe(task.Type, task.Target);
+            var taskName = TaskNames.Describe(task.Type, FormatTaskTarget(change.Before.View, task));
             var newEvent = task.State switch
             {
                 TaskState.Running => CreateEvent(
@@ -405,6 +407,14 @@ internal static class ChangeEventFactory
         }
     }
 
+    /// <summary>Names the guest of a task. The numeric target of a Ceph task is an OSD, not a guest.</summary>
+    private static string FormatTaskTarget(ClusterView view, TaskView task) =>
+        !task.Type.StartsWith("ceph", StringComparison.Ordinal)
+        && int.TryParse(task.Target, CultureInfo.InvariantCulture, out var vmid)
+        && view.Guests.FirstOrDefault(g => g.Vmid == vmid && !g.Missing) is { } guest
+            ? FormatGuest(guest)
+            : task.Target;
+
     private static NewEvent CreateEvent(string type, Severity severity, string summary) =>
         new()
         {
@@ -422,8 +432,6 @@ internal static class ChangeEventFactory
             (_, true) => $"{guest.Name} (container {guest.Vmid})",
             (_, false) => $"Container {guest.Vmid}",
         };
-
-    private static string Pluralize(int count, string noun) => count == 1 ? $"1 {noun}" : $"{count} {noun}s";
 
     private static string FormatSize(long? bytes) =>
         bytes is { } size

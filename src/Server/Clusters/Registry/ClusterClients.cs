@@ -73,7 +73,9 @@ internal sealed class ClusterClients(ClusterMeters meters, TimeProvider clock) :
                     LearnedFingerprints = options.LearnedFingerprints,
                     CaPem = options.ReadCaPem(),
                     Timeout = TimeSpan.FromSeconds(options.TimeoutSeconds),
-                    DescribeError = failure => PermissionDenial.FromRequest(failure, options.TokenId)?.Message,
+                    DescribeError = failure =>
+                        PermissionDenial.FromRequest(failure, options.TokenId)?.Message
+                        ?? UnreachableNodeError.Describe(failure),
                     CallFinished = call =>
                     {
                         budget.RecordCall();

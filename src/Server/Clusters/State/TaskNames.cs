@@ -18,8 +18,8 @@ internal static class TaskNames
         ["migrateall"] = "Migration of all guests",
         ["move_volume"] = "Volume move",
         ["resize"] = "Resize",
-        ["spiceproxy"] = "Console",
-        ["spiceshell"] = "Shell",
+        ["spiceproxy"] = "Console session",
+        ["spiceshell"] = "Shell session",
         ["srvreload"] = "Reload",
         ["srvrestart"] = "Restart",
         ["srvstart"] = "Start",
@@ -28,8 +28,8 @@ internal static class TaskNames
         ["stopall"] = "Stop of all guests",
         ["suspendall"] = "Suspension of all guests",
         ["unknownimgdel"] = "Volume removal",
-        ["vncproxy"] = "Console",
-        ["vncshell"] = "Shell",
+        ["vncproxy"] = "Console session",
+        ["vncshell"] = "Shell session",
         ["vzdump"] = "Backup",
     }.ToFrozenDictionary(StringComparer.Ordinal);
 

@@ -6,6 +6,7 @@ using Jarvis.Server.Clusters.Queries;
 using Jarvis.Server.Clusters.Queries.Guests;
 using Jarvis.Server.Clusters.State;
 using Jarvis.Server.Operations;
+using Jarvis.Server.Platform.Formatting;
 
 namespace Jarvis.Server.Clusters.Tools;
 
@@ -123,7 +124,7 @@ internal sealed class ResourceTools(TargetResolver resolver)
                                 p.PoolId!,
                                 p.PoolId!,
                                 null,
-                                $"{view.Guests.Count(g => !g.Missing && g.Pool == p.PoolId)} guests",
+                                $"{Plural.Format(view.Guests.Count(g => !g.Missing && g.Pool == p.PoolId), "guest")}",
                                 null,
                                 null,
                                 null,

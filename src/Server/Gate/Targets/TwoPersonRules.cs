@@ -6,7 +6,8 @@ namespace Jarvis.Server.Gate.Targets;
 
 /// <summary>
 /// Predicts whether the two-person rule applies to a previewed plan, without a call to Proxmox. The gate reports that only
-/// on a real request, and a preview names its targets only by label: <c>guest 102 of lab (db)</c>.
+/// on a real request, and a preview names its targets only by label: <c>guest 102 (db) in lab</c> or
+/// <c>node pve1 of lab</c>. Stored plans may also have the form <c>guest 102 of lab (db)</c>.
 /// </summary>
 internal sealed partial class TwoPersonRules(SafetyKernel kernel, TargetStateProvider targets)
 {
@@ -49,7 +50,8 @@ internal sealed partial class TwoPersonRules(SafetyKernel kernel, TargetStatePro
     }
 
     [GeneratedRegex(
-        @"^(?<kind>guest|node|service|storage|volume) (?<id>.+?) of (?<cluster>\S+)(?: \((?<name>.*)\))?$",
+        @"^(?<kind>guest|node|service|storage|volume) (?<id>.+?)"
+            + @"(?: \((?<name>.*)\) in (?<cluster>\S+)| of (?<cluster>\S+)(?: \((?<name>.*)\))?)$",
         RegexOptions.CultureInvariant,
         matchTimeoutMilliseconds: 1000
     )]

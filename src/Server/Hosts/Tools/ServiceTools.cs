@@ -142,8 +142,8 @@ internal sealed class ServiceTools(NodeShellService shellService)
         var current = await ReadStateAsync(shellService.GetShell(node, cluster), service, cancellationToken);
         var (before, after, undo) = action switch
         {
-            ServiceAction.Start => (current.ActiveState, "active", "stop it"),
-            ServiceAction.Stop => (current.ActiveState, "inactive", "start it"),
+            ServiceAction.Start => (current.ActiveState, "active", "stop the service"),
+            ServiceAction.Stop => (current.ActiveState, "inactive", "start the service"),
             ServiceAction.Restart => (current.ActiveState, "restarted", null),
             ServiceAction.Enable => (current.UnitState, "enabled", "disable it"),
             _ => (current.UnitState, "disabled", "enable it"),

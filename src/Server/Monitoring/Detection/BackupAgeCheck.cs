@@ -2,6 +2,7 @@ using System.Globalization;
 using Jarvis.Server.Clusters.Queries.Backups;
 using Jarvis.Server.Clusters.State;
 using Jarvis.Server.Monitoring.Alerts;
+using Jarvis.Server.Platform.Formatting;
 
 namespace Jarvis.Server.Monitoring.Detection;
 
@@ -101,7 +102,7 @@ internal static class BackupAgeCheck
             severity,
             string.Create(
                 CultureInfo.InvariantCulture,
-                $"The last backup of {name} is {(now - last).TotalDays:0} days old{remark}."
+                $"The last backup of {name} is {Plural.Format((now - last).TotalDays, "day")} old{remark}."
             ),
             [
                 new("last backup", last.ToString("u", CultureInfo.InvariantCulture), null, last),

@@ -3,6 +3,7 @@ using Jarvis.Server.Clusters.History;
 using Jarvis.Server.Clusters.Queries.Guests;
 using Jarvis.Server.Clusters.State;
 using Jarvis.Server.Monitoring.Alerts;
+using Jarvis.Server.Platform.Formatting;
 
 namespace Jarvis.Server.Monitoring.Detection;
 
@@ -119,7 +120,7 @@ internal sealed class DiskForecastCheck(
             [
                 new("growth per day", Format(trend.PerDay)),
                 new("free", Format(Math.Max(0, usage.TotalBytes - usage.UsedBytes))),
-                new("observed for", string.Create(CultureInfo.InvariantCulture, $"{trend.Days:0} days")),
+                new("observed for", string.Create(CultureInfo.InvariantCulture, $"{Plural.Format(trend.Days, "day")}")),
             ]
         )
         {

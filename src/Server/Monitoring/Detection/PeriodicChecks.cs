@@ -5,6 +5,7 @@ using Jarvis.Server.Clusters.Queries.Checks;
 using Jarvis.Server.Clusters.Queries.Guests;
 using Jarvis.Server.Clusters.State;
 using Jarvis.Server.Monitoring.Alerts;
+using Jarvis.Server.Platform.Formatting;
 
 namespace Jarvis.Server.Monitoring.Detection;
 
@@ -323,7 +324,7 @@ internal sealed class PeriodicChecks(
             guest.Node,
             name,
             severity,
-            string.Create(CultureInfo.InvariantCulture, $"The last backup of {name} is {age:0} days old."),
+            string.Create(CultureInfo.InvariantCulture, $"The last backup of {name} is {Plural.Format(age, "day")} old."),
             [
                 new(
                     "last backup",
@@ -600,7 +601,7 @@ internal sealed class PeriodicChecks(
                 severity,
                 string.Create(
                     CultureInfo.InvariantCulture,
-                    $"Storage {storage.Id} will be full in {days:0} days at its current growth rate."
+                    $"Storage {storage.Id} will be full in {Plural.Format(days, "day")} at its current growth rate."
                 ),
                 [
                     new(
@@ -615,7 +616,7 @@ internal sealed class PeriodicChecks(
                         "observed for",
                         string.Create(
                             CultureInfo.InvariantCulture,
-                            $"{forecast.Days:0} days; linear fit {forecast.RSquared * 100:0} %"
+                            $"{Plural.Format(forecast.Days, "day")}; linear fit {forecast.RSquared * 100:0}%"
                         )
                     ),
                 ]
@@ -747,7 +748,7 @@ internal sealed class PeriodicChecks(
                         ? $"The certificate {file} of {node} has expired."
                         : string.Create(
                             CultureInfo.InvariantCulture,
-                            $"The certificate {file} of {node} expires in {days:0} days."
+                            $"The certificate {file} of {node} expires in {Plural.Format(days, "day")}."
                         ),
                     [
                         new(

@@ -669,11 +669,16 @@ internal sealed class ThresholdEvaluator(
             ),
         ];
 
-    internal static string FormatValue(double value, Measure measure) =>
-        string.Create(
-            CultureInfo.InvariantCulture,
-            $"{(measure.MaxThreshold > 100 || measure.Unit == "%" ? Math.Round(value) : Math.Round(value, 1))} {measure.Unit}"
-        );
+    internal static string FormatValue(double value, Measure measure)
+    {
+        if (measure.Unit == "%")
+        {
+            return string.Create(CultureInfo.InvariantCulture, $"{Math.Round(value)}%");
+        }
+
+        var decimals = measure.MaxThreshold > 100 ? 0 : 1;
+        return string.Create(CultureInfo.InvariantCulture, $"{Math.Round(value, decimals)} {measure.Unit}");
+    }
 
     private double? GetAverageCpu(NodeView node, TimeSpan at)
     {

@@ -6,6 +6,7 @@ using Jarvis.Server.Clusters.State;
 using Jarvis.Server.Monitoring.Alerts;
 using Jarvis.Server.Monitoring.Detection;
 using Jarvis.Server.Monitoring.Incidents;
+using Jarvis.Server.Platform.Formatting;
 
 namespace Jarvis.Server.Monitoring.HealthChecks;
 
@@ -244,7 +245,7 @@ internal sealed class HealthScan(
                                 "full in",
                                 string.Create(
                                     CultureInfo.InvariantCulture,
-                                    $"{forecast.DaysLeft(total - used):0} days"
+                                    $"{Plural.Format(forecast.DaysLeft(total - used), "day")}"
                                 ),
                                 "90 days"
                             ),
@@ -402,8 +403,8 @@ internal sealed class HealthScan(
                     [
                         new(
                             "CPU usage, two-week average",
-                            string.Create(CultureInfo.InvariantCulture, $"{averageCpu * 100:0} %"),
-                            "85 %"
+                            string.Create(CultureInfo.InvariantCulture, $"{averageCpu * 100:0}%"),
+                            "85%"
                         ),
                     ],
                     cores == 0

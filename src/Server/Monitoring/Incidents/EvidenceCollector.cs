@@ -133,7 +133,7 @@ internal sealed class EvidenceCollector(EventLog events, MetricHistory history, 
         }
     }
 
-    /// <summary>Without a balloon driver, Proxmox reports the host's figure, which can exceed the VM's size. The history rounds by 0.05 %.</summary>
+    /// <summary>Without a balloon driver, Proxmox reports the host's figure, which can exceed the VM's size. The history rounds by 0.05%.</summary>
     internal static string DescribeMemory(double share) =>
         share > 1.001 ? "unknown (Proxmox reported the host's figure)" : FormatPercent(share);
 
@@ -185,5 +185,5 @@ internal sealed class EvidenceCollector(EventLog events, MetricHistory history, 
     }
 
     private static string FormatPercent(double share) =>
-        string.Create(CultureInfo.InvariantCulture, $"{share * 100:0} %");
+        string.Create(CultureInfo.InvariantCulture, $"{share * 100:0}%");
 }

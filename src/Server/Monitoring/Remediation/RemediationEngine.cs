@@ -7,6 +7,7 @@ using Jarvis.Server.Monitoring.Detection;
 using Jarvis.Server.Monitoring.Incidents;
 using Jarvis.Server.Monitoring.Runbooks;
 using Jarvis.Server.Monitoring.Storage;
+using Jarvis.Server.Platform.Formatting;
 
 namespace Jarvis.Server.Monitoring.Remediation;
 
@@ -158,7 +159,7 @@ internal sealed class RemediationEngine(
         var updated = await incidents.ChangeAsync(
             incident.Id,
             "incident.diagnosed",
-            $"{incident.Name}: collected {evidence.Count} facts for diagnosis.",
+            $"{incident.Name}: collected {Plural.Format(evidence.Count, "fact")} for diagnosis.",
             i => i with { State = IncidentState.Diagnosing, Evidence = evidence },
             null,
             cancellationToken

@@ -99,7 +99,7 @@ internal sealed class RebalanceHotNode : Runbook
                     .. destinations.Select(r => new Evidence(
                         $"available memory on {r.Node.Name}",
                         GiB(r.Room),
-                        "up to 80 % of its memory"
+                        "up to 80% of its memory"
                     )),
                 ],
             }

@@ -5,6 +5,7 @@ using Jarvis.Safety;
 using Jarvis.Server.Clusters.State;
 using Jarvis.Server.Monitoring.Alerts;
 using Jarvis.Server.Monitoring.Remediation;
+using Jarvis.Server.Platform.Formatting;
 
 namespace Jarvis.Server.Monitoring.Runbooks;
 
@@ -144,7 +145,7 @@ internal sealed partial class RetryFailedBackup : Runbook
             {
                 return new RemediationPlan.Blocked(
                     $"Cannot retry the backup of {name}: the storage's retention is full, and pruning would "
-                        + $"delete {pruned} backups. Run its backup job in Proxmox, which applies the job's own retention."
+                        + $"delete {Plural.Format(pruned, "backup")}. Run its backup job in Proxmox, which applies the job's own retention."
                 );
             }
 

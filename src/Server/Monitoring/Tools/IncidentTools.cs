@@ -5,6 +5,7 @@ using Jarvis.Server.Events;
 using Jarvis.Server.Monitoring.Alerts;
 using Jarvis.Server.Monitoring.Incidents;
 using Jarvis.Server.Operations;
+using Jarvis.Server.Platform.Formatting;
 
 namespace Jarvis.Server.Monitoring.Tools;
 
@@ -173,7 +174,7 @@ internal sealed class IncidentTools(
         alerts.Active.FirstOrDefault(a => a.Id == id) is { } alert
             ? new()
             {
-                Summary = $"Silence the alert “{alert.Summary}” for {minutes} minutes.",
+                Summary = $"Silence the alert “{alert.Summary}” for {Plural.Format(minutes, "minute")}.",
                 Undo = "end the silence on the Alerts page",
             }
             : throw new WrongStateException($"No active alert has the ID {id}.");

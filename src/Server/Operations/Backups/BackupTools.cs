@@ -210,7 +210,7 @@ internal sealed class BackupTools(TargetResolver resolver, BackupVolumeReader ba
         var plan = new Plan
         {
             Summary =
-                $"Back up {handle.DisplayName} to "
+                $"Back up {handle.ShortName} to "
                 + $"{targetStorage.Name}{(mode is BackupMode.Snapshot ? "" : $" in {mode.ToString().ToLowerInvariant()} mode")}.",
             Touches =
                 mode is BackupMode.Snapshot
@@ -329,7 +329,7 @@ internal sealed class BackupTools(TargetResolver resolver, BackupVolumeReader ba
         return new()
         {
             Summary =
-                $"Restore backup {DescribeBackup(backup)} as {kind} {vmid.ToString(CultureInfo.InvariantCulture)} on "
+                $"Restore {DescribeBackup(liveCluster, backup)} as {kind} {vmid.ToString(CultureInfo.InvariantCulture)} on "
                 + $"{node}{(targetStorage is null ? "" : $", with its disks on {targetStorage}")}.",
             Binds = targetStorage is null ? [] : [StorageBinding + targetStorage],
             Changes = [new($"{kind} {vmid.ToString(CultureInfo.InvariantCulture)}", null, "stopped")],
@@ -430,7 +430,8 @@ internal sealed class BackupTools(TargetResolver resolver, BackupVolumeReader ba
         CancellationToken cancellationToken
     )
     {
-        var backup = await FindAsync(resolver.GetCluster(cluster).Cluster, volume, node?.Value, cancellationToken);
+        var liveCluster = resolver.GetCluster(cluster).Cluster;
+        var backup = await FindAsync(liveCluster, volume, node?.Value, cancellationToken);
         if (backup.Protected)
         {
             throw new WrongStateException(
@@ -440,7 +441,7 @@ internal sealed class BackupTools(TargetResolver resolver, BackupVolumeReader ba
 
         return new()
         {
-            Summary = $"Delete backup {DescribeBackup(backup)}.",
+            Summary = $"Delete {DescribeBackup(liveCluster, backup)}.",
             Changes = [new(volume.Value, Sizes.FormatGib(backup.Bytes), null)],
             Warnings = ["A deleted backup cannot be recovered."],
         };
@@ -483,13 +484,16 @@ internal sealed class BackupTools(TargetResolver resolver, BackupVolumeReader ba
     private static GuestView? FindOriginalGuest(LiveCluster liveCluster, BackupVolume backup) =>
         backup.Vmid is { } vmid && liveCluster.Current.Guest(vmid) is { Missing: false } guest ? guest : null;
 
-    private static string DescribeBackup(BackupVolume backup)
+    private static string DescribeBackup(LiveCluster liveCluster, BackupVolume backup)
     {
-        var guest = backup.Vmid is { } vmid ? $" of guest {PlanText.FormatNumber(vmid)}" : "";
-        var date = backup.At is { } createdAt
-            ? string.Create(CultureInfo.InvariantCulture, $" from {createdAt:yyyy-MM-dd HH:mm} UTC")
-            : "";
-        return $"{backup.VolId}{guest}{date}";
+        if (backup is not { Vmid: { } vmid, At: { } createdAt })
+        {
+            return $"backup {backup.VolId}";
+        }
+
+        var id = PlanText.FormatNumber(vmid);
+        var guest = FindOriginalGuest(liveCluster, backup) is { } original ? $"{original.Name} ({id})" : $"guest {id}";
+        return $"the backup of {guest} from {PlanText.FormatTime(createdAt)} (storage {backup.Storage.Name})";
     }
 }
 

@@ -311,7 +311,7 @@ internal sealed class EvacuationTools(
             ],
             Warnings =
             [
-                .. unmovable.Select(s => $"Will stay: {s.Reason}"),
+                .. unmovable.Select(s => $"{s.Guest.Name} ({s.Guest.Vmid}) will stay on {node}. {s.Reason}"),
                 .. migrations.SelectMany(p => p.Warnings),
                 "If one migration fails, the remaining guests will be skipped.",
             ],

@@ -190,7 +190,7 @@ internal sealed class GuestMigrator(ProxmoxTaskRunner taskRunner, TimeProvider t
         };
         var report = await taskRunner.RunAsync(
             handle,
-            $"Migrating {handle.DisplayName} to {migration.Target}",
+            $"Migrating {handle.ShortName} to {migration.Target}",
             token => handle.Client.MigrateGuestAsync(handle.Guest.Node, handle.Type, handle.Vmid, request, token),
             run,
             cancellationToken

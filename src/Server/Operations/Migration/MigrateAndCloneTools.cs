@@ -103,7 +103,7 @@ internal sealed class MigrateAndCloneTools(
         };
         return new()
         {
-            Summary = $"Migrate {handle.DisplayName} to {targetNode}{downtime}.",
+            Summary = $"Migrate {handle.ShortName} from {handle.Guest.Node} to {targetNode}{downtime}.",
             Changes = [new("node", handle.Guest.Node, targetNode.Value)],
             Touches = touches,
             Warnings = migration.Warnings,

@@ -34,7 +34,7 @@ internal static class MigrationRules
         var check = await GetPreconditionsAsync(handle, target, cancellationToken);
         if (check is not null && DescribeObstacles(check, target) is { } obstacles)
         {
-            throw new WrongStateException($"Cannot migrate {handle.DisplayName} to {target}: {obstacles}.");
+            throw new WrongStateException($"Cannot migrate {handle.ShortName} to {target}: {obstacles}.");
         }
 
         CheckSharedStorages(handle, target, config);
@@ -179,7 +179,7 @@ internal static class MigrationRules
             if (NodeStorages.Find(handle.Cluster, target, name) is not { Status: StorageStatus.Available })
             {
                 throw new WrongStateException(
-                    $"Cannot migrate {handle.DisplayName} to {target}: {volume.Slot} needs storage {name}, which is not available there.",
+                    $"Cannot migrate {handle.ShortName} to {target}: {volume.Slot} needs storage {name}, which is not available there.",
                     "target_node"
                 );
             }
@@ -210,7 +210,7 @@ internal static class MigrationRules
             )
             {
                 throw new WrongStateException(
-                    $"Cannot migrate {handle.DisplayName} to {target}: storage {name} is not available there.",
+                    $"Cannot migrate {handle.ShortName} to {target}: storage {name} is not available there.",
                     "target_node"
                 );
             }
@@ -244,7 +244,8 @@ internal static class MigrationRules
         }
 
         // A replicated volume is on the target already, with its snapshots.
-        if (await GetReplicationTargetsAsync(handle, cancellationToken) is not { } replicas)
+        var replicas = await GetReplicationTargetsAsync(handle, cancellationToken);
+        if (replicas is null)
         {
             // Only ZFS volumes can be replicated.
             affected.RemoveAll(l => l.Storage.Type == "zfspool");
@@ -272,12 +273,16 @@ internal static class MigrationRules
             }
 
             var names = string.Join(", ", snapshots);
+            var replicaNote =
+                replicas is { Count: > 0 } && !replicas.Contains(target) && !replicas.Contains(handle.Guest.Node)
+                    ? $" It is replicated only to {string.Join(", ", replicas)}, so it cannot migrate live to {target}."
+                    : "";
             throw new WrongStateException(
                 blocked.Find(l => !CanCopySnapshots(handle, l)) is { } stuck
                     ? $"Cannot migrate {handle.DisplayName}: it has snapshots ({names}) on {stuck.Storage.Name} "
                         + $"({stuck.Storage.Type}), which Proxmox cannot copy to another node. Delete them first."
                     : $"Cannot migrate {handle.DisplayName} while it runs: it has snapshots ({names}) on the local storage "
-                        + $"{blocked[0].Storage.Name}. Delete them, or shut it down first."
+                        + $"{blocked[0].Storage.Name}. Delete them, or shut it down first.{replicaNote}"
             );
         }
     }
@@ -296,7 +301,7 @@ internal static class MigrationRules
         if (replicas.Count > 0 && !replicas.Contains(target) && !replicas.Contains(handle.Guest.Node))
         {
             throw new WrongStateException(
-                $"Cannot migrate {handle.DisplayName} to {target} while it runs: "
+                $"Cannot migrate {handle.ShortName} to {target} while it runs: "
                     + $"it is replicated only to {string.Join(", ", replicas)}. "
                     + $"Choose a replication target, or shut it down first.",
                 "target_node"

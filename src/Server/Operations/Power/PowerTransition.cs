@@ -19,9 +19,9 @@ internal sealed record PowerTransition(string Verb, string From, string To, stri
     /// <summary>Whether the transition also applies to a paused VM.</summary>
     public bool AllowsPaused { get; init; }
 
-    public static PowerTransition Start { get; } = new("Start", Stopped, Running, null, "shut it down");
+    public static PowerTransition Start { get; } = new("Start", Stopped, Running, null, "shut down the guest");
 
-    public static PowerTransition ShutDown { get; } = new("Shut down", Running, Stopped, null, "start it");
+    public static PowerTransition ShutDown { get; } = new("Shut down", Running, Stopped, null, "start the guest");
 
     public static PowerTransition Stop { get; } =
         new(
@@ -29,7 +29,7 @@ internal sealed record PowerTransition(string Verb, string From, string To, stri
             Running,
             Stopped,
             "The guest will be powered off immediately. Unsaved data will be lost.",
-            "start it"
+            "start the guest"
         )
         {
             AllowsPaused = true,
@@ -39,9 +39,9 @@ internal sealed record PowerTransition(string Verb, string From, string To, stri
         new("Restart", Running, Running, "The guest will be unavailable briefly.", null);
 
     public static PowerTransition Suspend { get; } =
-        new("Pause", Running, Paused, "The VM will stay paused in memory until it is resumed.", "resume it");
+        new("Pause", Running, Paused, "The VM will stay paused in memory until it is resumed.", "resume the VM");
 
-    public static PowerTransition Resume { get; } = new("Resume", Paused, Running, null, "pause it");
+    public static PowerTransition Resume { get; } = new("Resume", Paused, Running, null, "pause the VM");
 
     /// <summary>Proxmox kills a container that does not shut down in time for a restart; for a VM the task fails instead.</summary>
     public static PowerTransition RestartContainer(TimeSpan timeout) =>

@@ -124,7 +124,7 @@ internal static partial class DeviceChanges
             settings,
             plan with
             {
-                Summary = $"Change {device} of {handle.DisplayName} to {after}.",
+                Summary = $"Change {device} of {handle.ShortName} to {after}.",
                 Changes = [new(device, current, after)],
                 Warnings = ["Connections through this interface may be interrupted.", .. warnings],
                 Undo = $"change it back to {current}",

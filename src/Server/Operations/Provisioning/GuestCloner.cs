@@ -127,7 +127,7 @@ internal static class GuestCloner
             if (disks.Find(d => d.Storage is { Shared: false }) is { Key: { } slot, Storage: { } local })
             {
                 throw new WrongStateException(
-                    $"Cannot clone {handle.DisplayName} to {otherNode}: {slot} is on the local storage {local.Name}. "
+                    $"Cannot clone {handle.ShortName} to {otherNode}: {slot} is on the local storage {local.Name}. "
                         + $"Clone it on its own node, then migrate the clone.",
                     "target_node"
                 );

@@ -116,7 +116,7 @@ internal static class SnapshotRules
             )
             {
                 throw new WrongStateException(
-                    $"Cannot roll back {handle.DisplayName} to {target.Name}: "
+                    $"Cannot roll back {handle.ShortName} to {target.Name}: "
                         + $"{volume.Slot} is on {storage}, which rolls back only to the newest snapshot. "
                         + $"Delete {string.Join(", ", newer)} first."
                 );

@@ -60,7 +60,7 @@ internal sealed class SnapshotTools(TargetResolver resolver, ProxmoxTaskRunner t
         var wasRunning = handle.Guest.Status is GuestStatus.Running or GuestStatus.Paused;
         var report = await taskRunner.RunAsync(
             handle,
-            $"Rolling back {handle.DisplayName} to {name}",
+            $"Rolling back {handle.ShortName} to {name}",
             token =>
                 handle.Client.RollBackSnapshotAsync(
                     handle.Guest.Node,
@@ -77,7 +77,7 @@ internal sealed class SnapshotTools(TargetResolver resolver, ProxmoxTaskRunner t
         {
             await taskRunner.WaitForRestartAsync(
                 handle,
-                $"Rolled back {handle.DisplayName} to {name}",
+                $"Rolled back {handle.ShortName} to {name}",
                 Jarvis.Proxmox.Upid.Parse(report.Upid!),
                 run,
                 cancellationToken
@@ -153,13 +153,11 @@ internal sealed class SnapshotTools(TargetResolver resolver, ProxmoxTaskRunner t
         var snapshot = GetSnapshot(handle, snapshots, name);
         await SnapshotRules.CheckRollbackAsync(handle, snapshot, snapshots, cancellationToken);
         var createdAt = snapshot.SnapTime is > 0 and < 253_402_300_800
-            ? DateTimeOffset
-                .FromUnixTimeSeconds(snapshot.SnapTime.Value)
-                .ToString("u", System.Globalization.CultureInfo.InvariantCulture)
+            ? PlanText.FormatTime(DateTimeOffset.FromUnixTimeSeconds(snapshot.SnapTime.Value))
             : "an unknown time";
         return new()
         {
-            Summary = $"Roll back {handle.DisplayName} to snapshot {name} from {createdAt}.",
+            Summary = $"Roll back {handle.ShortName} to snapshot {name} from {createdAt}.",
             Warnings =
             [
                 "All data written to the guest's disks since then will be lost.",

@@ -1,5 +1,6 @@
 using Jarvis.Server.Events;
 using Jarvis.Server.Notifications;
+using Jarvis.Server.Platform.Formatting;
 using Jarvis.Server.Voice.Synthesis;
 
 namespace Jarvis.Server.Voice.Sessions;
@@ -25,7 +26,7 @@ internal static class SpokenAlerts
         return
         [
             .. sentences,
-            $"And {ordered.Count - 1} more alerts{(critical > 0 ? $", {critical} of them critical" : "")}. "
+            $"And {Plural.Format(ordered.Count - 1, "more alert")}{(critical > 0 ? $", {critical} of them critical" : "")}. "
                 + $"See the dashboard.",
         ];
     }

@@ -115,17 +115,22 @@ internal sealed partial class VoiceService : IDisposable
                 : [new("openWakeWord", "detects “hey Jarvis” when PocketSphinx misses it", false, null)],
             .. _speech is null
                 ? (VoicePart[])[]
-                : [new(_speech.Name, "speaks (preferred)", false, null, _speech.LastError)],
+                : [new(_speech.Name, "synthesizes speech (preferred)", false, null, _speech.LastError)],
             new(
                 "RHVoice",
-                "speaks more clearly than flite; from Debian's non-free section",
+                "synthesizes clearer speech than flite; from Debian's non-free section",
                 false,
                 RhVoiceTextToSpeech.IsInstalled ? null : RhVoiceTextToSpeech.InstallCommand
             ),
-            new("flite", "speaks", false, SpeechProcess.IsInstalled("flite") ? null : "apt-get install flite"),
+            new(
+                "flite",
+                "synthesizes speech",
+                false,
+                SpeechProcess.IsInstalled("flite") ? null : "apt-get install flite"
+            ),
             new(
                 "espeak-ng",
-                "speaks, and provides the pronunciation of your guests' names",
+                "synthesizes speech and provides the pronunciation of your guests' names",
                 true,
                 SpeechProcess.IsInstalled("espeak-ng") ? null : "apt-get install espeak-ng"
             ),

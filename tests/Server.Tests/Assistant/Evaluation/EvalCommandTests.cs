@@ -61,7 +61,7 @@ public sealed class EvalCommandTests : IDisposable
         Assert.Equal((0, ""), (run.Code, run.Error));
         Assert.Matches(@"\ncrashed-guest +pass +1 ", run.Output);
         Assert.Matches(@"\ndegraded-pool +FAIL +1 .*answer lacks: degraded\n", run.Output);
-        Assert.Contains("Score: 1 of 2 passed (50 %). Failed: 1. Errors: 0.", run.Output, StringComparison.Ordinal);
+        Assert.Contains("Score: 1 of 2 passed (50%). Failed: 1. Errors: 0.", run.Output, StringComparison.Ordinal);
         Assert.Matches(@"call: web_search .*\(Refused, DENY_ROLE\)", run.Output);
         Assert.DoesNotContain("costs", run.Output, StringComparison.Ordinal);
         Assert.DoesNotContain("key real", llm.Requests.First().Text, StringComparison.Ordinal);
@@ -124,7 +124,7 @@ public sealed class EvalCommandTests : IDisposable
             StringComparison.Ordinal
         );
         Assert.Contains(
-            "2 of 3 passed (66 %). Failed: 0. Errors: 0. Not run: 1.",
+            "2 of 3 passed (66%). Failed: 0. Errors: 0. Not run: 1.",
             run.Output,
             StringComparison.Ordinal
         );

@@ -74,7 +74,7 @@ public sealed class QueryAnswerTests
         object[] guests = [Guest("100", "web", 8), Guest("103", "plex", 2), Guest("105", "pihole", 1)];
 
         Assert.Equal(
-            "plex uses the most memory: 2 GiB (50 %). Next: pihole with 1 GiB (50 %).",
+            "plex uses the most memory: 2 GiB (50%). Next: pihole with 1 GiB (50%).",
             Answer("which container uses the most memory", new { items = guests })
         );
 

@@ -180,7 +180,7 @@ public sealed class ResponseFormatterTests
 
         var text = FormatAnswer("are the disks of pve1 healthy?", new { items = new[] { disk } });
 
-        Assert.Contains("/dev/sdb is nearly worn out (4 % of its life left)", text, StringComparison.Ordinal);
+        Assert.Contains("/dev/sdb is nearly worn out (4% of its life left)", text, StringComparison.Ordinal);
     }
 
     private static string FormatAnswer<T>(string message, T result)

@@ -63,7 +63,7 @@ public sealed partial class ModelRequestTests
     }
 
     /// <summary>Matches the random tag id and the values that depend on the clock.</summary>
-    [GeneratedRegex(@"(?<=outside )[0-9a-f]{24}|\d\d:\d\d(?= UTC)|\d+(?= %)|(?<=Health: )[^\\]+")]
+    [GeneratedRegex(@"(?<=outside )[0-9a-f]{24}|\d\d:\d\d(?= UTC)|\d+(?=%)|(?<=Health: )[^\\]+")]
     private static partial Regex VariableParts();
 
     [Theory]

@@ -35,11 +35,11 @@ public sealed class BackupCheckTests
         var alert = Assert.Single(await lab.RunBackgroundAsync());
 
         Assert.Equal((AlertKinds.BackupOverdue, "guest/100"), alert.Key);
-        var item = Assert.Single(
-            (await lab.Rig.RequestAsync("/api/monitor/unchecked")).GetProperty("items").EnumerateArray()
+        var items = (await lab.Rig.RequestAsync("/api/monitor/unchecked")).GetProperty("items").EnumerateArray();
+        Assert.Equal(
+            [("node/pve3", false), ("storage/pve3/local", false)],
+            items.Select(item => (item.GetProperty("target").GetString()!, item.GetProperty("isError").GetBoolean()))
         );
-        Assert.Equal("storage/pve3/local", item.GetProperty("target").GetString());
-        Assert.False(item.GetProperty("isError").GetBoolean());
     }
 
     [Fact]

@@ -64,7 +64,7 @@ public sealed class HardwareCheckTests
 
         var alert = Assert.Single(await lab.RunBackgroundAsync(), c => c.Kind == AlertKinds.DiskHealth);
 
-        Assert.Equal(new Evidence("/dev/sda (CT2000MX500SSD1)", "3 % of its life left"), Assert.Single(alert.Evidence));
+        Assert.Equal(new Evidence("/dev/sda (CT2000MX500SSD1)", "3% of its life left"), Assert.Single(alert.Evidence));
         Assert.Equal([("SMART data of /dev/nvme0n1", false)], lab.Unchecked.Select(item => (item.Check, item.IsError)));
     }
 
@@ -167,7 +167,7 @@ public sealed class HardwareCheckTests
         Assert.True(view.Header.Quorate);
         Assert.Empty(await lab.RunRoutineAsync());
         Assert.Empty(lab.EvaluateThresholds());
-        Assert.Empty(lab.Unchecked);
+        Assert.Equal([("node checks", false)], lab.Unchecked.Select(item => (item.Check, item.IsError)));
     }
 
     [Fact]

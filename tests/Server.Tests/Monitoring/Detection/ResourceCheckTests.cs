@@ -180,7 +180,7 @@ public sealed class ResourceCheckTests
 
         var alert = Assert.Single(lab.EvaluateThresholds());
         Assert.Equal(
-            ("The file system / of db (102) is 97 % full.", AlertSeverity.Critical),
+            ("The file system / of db (102) is 97% full.", AlertSeverity.Critical),
             (alert.Summary, alert.Severity)
         );
         Assert.Equal([("guest/104", "file systems")], lab.Unchecked.Select(item => (item.Target, item.Check)));

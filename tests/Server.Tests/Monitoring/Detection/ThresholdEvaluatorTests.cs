@@ -162,8 +162,8 @@ public sealed class ThresholdEvaluatorTests
         SetValue("memory node/pve1", 97);
         Assert.Empty(Evaluate());
         var condition = Assert.Single(EvaluateConditions());
-        Assert.Equal("Memory usage on pve1 is 97 %.", condition.Summary);
-        Assert.Contains(new Evidence("memory used", "97 %", "95 %"), condition.Evidence);
+        Assert.Equal("Memory usage on pve1 is 97%.", condition.Summary);
+        Assert.Contains(new Evidence("memory used", "97%", "95%"), condition.Evidence);
     }
 
     [Fact]

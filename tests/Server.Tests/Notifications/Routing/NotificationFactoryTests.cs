@@ -34,7 +34,7 @@ public sealed class NotificationFactoryTests
     [Fact]
     public void An_expected_state_is_not_called_a_threshold() =>
         Assert.EndsWith(
-            "state: stopped (expected running)\nmemory: 97 % (threshold 90 %)",
+            "state: stopped (expected running)\nmemory: 97% (threshold 90%)",
             Create("incident.diagnosed", "web (101): updated.", "diagnosing").Text,
             StringComparison.Ordinal
         );
@@ -67,7 +67,7 @@ public sealed class NotificationFactoryTests
               "blocked": "Approve only if needed.",
               "evidence": [
                 { "what": "state", "seen": "stopped", "limit": "running" },
-                { "what": "memory", "seen": "97 %", "limit": "90 %" }
+                { "what": "memory", "seen": "97%", "limit": "90%" }
               ]
             }
             """

@@ -72,7 +72,7 @@ public sealed class HaMigrationTests
 
         await rig.AssertRefusedAsync("migrate_guest", toPve2, "the HA group main prefers pve1 and failback is on");
         Assert.Contains(
-            "Will stay: Cannot migrate VM 100",
+            "(100) will stay on pve1. Cannot migrate VM 100",
             await rig.PlanTextAsync("evacuate_node", new { node = "pve1" }),
             StringComparison.Ordinal
         );

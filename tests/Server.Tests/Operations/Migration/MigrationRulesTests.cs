@@ -89,7 +89,7 @@ public sealed class MigrationRulesTests
         );
         await rig.AssertRefusedAsync("migrate_guest", new { guest = 100, target_node = "pve2" }, "physical CD drive");
         Assert.Contains(
-            "Will stay: Cannot migrate container 106",
+            "(106) will stay on pve3. Cannot migrate container 106",
             await rig.PlanTextAsync("evacuate_node", new { node = "pve3" }),
             StringComparison.Ordinal
         );
@@ -128,7 +128,7 @@ public sealed class MigrationRulesTests
             "of memory, and pve2 has"
         );
         Assert.Contains(
-            "Migrate VM 104 (ci) on pve3 to pve1",
+            "Migrate VM 104 (ci) from pve3 to pve1",
             await rig.PlanTextAsync("migrate_guest", new { guest = 104, target_node = "pve1" }),
             StringComparison.Ordinal
         );

@@ -11,7 +11,7 @@ internal static class DisplayFormat
 
     public static string Percent(double? fraction) =>
         fraction is { } value
-            ? string.Create(CultureInfo.InvariantCulture, $"{value * 100:0} %")
+            ? string.Create(CultureInfo.InvariantCulture, $"{value * 100:0}%")
             : "an unknown percentage";
 
     public static string Size(double? bytes) =>

@@ -3,6 +3,7 @@ using System.Text.Json;
 using Jarvis.Safety;
 using Jarvis.Server.Assistant.Loop;
 using Jarvis.Server.Clusters.Queries.Checks;
+using Jarvis.Server.Platform.Formatting;
 
 namespace Jarvis.Server.Assistant.Intents.Responses;
 
@@ -69,7 +70,7 @@ internal sealed class NodeDetailFormatter(DateTimeOffset now)
         var first = rows[0];
         var expiry = first.ReadBoolean("expired") is true
             ? "which HAS expired"
-            : string.Create(CultureInfo.InvariantCulture, $"in {first.ReadNumber("daysLeft"):0} days");
+            : string.Create(CultureInfo.InvariantCulture, $"in {Plural.Format(first.ReadNumber("daysLeft") ?? 0, "day")}");
         var total = DisplayFormat.Pluralize(rows.Count + result.CountOmittedRows(), "certificate");
         return $"{first.ReadString("node")}: the first of {total} to expire is {first.ReadString("file")}, {expiry}."
             + result.DescribeUnavailable();
@@ -142,7 +143,7 @@ internal sealed class NodeDetailFormatter(DateTimeOffset now)
         static string FormatDisk(JsonElement row)
         {
             var life = row.ReadNumber("lifeLeftPercent") is { } percent
-                ? string.Create(CultureInfo.InvariantCulture, $", {percent:0} % of its life left")
+                ? string.Create(CultureInfo.InvariantCulture, $", {percent:0}% of its life left")
                 : "";
             var size = DisplayFormat.Size(row.ReadNumber("sizeBytes"));
             return $"{row.ReadString("device")} ({row.ReadString("model")}, {size}{life})";
@@ -161,7 +162,7 @@ internal sealed class NodeDetailFormatter(DateTimeOffset now)
         };
         if (disk.ReadNumber("lifeLeftPercent") is { } lifeLeft and < 10)
         {
-            details.Add(string.Create(CultureInfo.InvariantCulture, $"{lifeLeft:0} % of its life left"));
+            details.Add(string.Create(CultureInfo.InvariantCulture, $"{lifeLeft:0}% of its life left"));
         }
 
         return $"{disk.ReadString("device")} {state}{(details.Count == 0 ? "" : $" ({string.Join(", ", details)})")}";
@@ -247,7 +248,7 @@ internal sealed class NodeDetailFormatter(DateTimeOffset now)
         }
 
         return job.ReadNumber("failures") > 0
-            ? $"FAILED {job.ReadNumber("failures")} times ({PlainText.Shown(job.ReadString("error") ?? "", 100)})"
+            ? $"FAILED {Plural.Format(job.ReadNumber("failures") ?? 0, "time")} ({PlainText.Shown(job.ReadString("error") ?? "", 100)})"
             : $"last synced {DisplayFormat.Ago(job.ReadTimestamp("lastSyncAt"), now)}";
     }
 

@@ -49,7 +49,7 @@ internal static class DiskHealth
         {
             return new(
                 name,
-                string.Create(CultureInfo.InvariantCulture, $"{Math.Max(0, lifeLeft.Value):0} % of its life left"),
+                string.Create(CultureInfo.InvariantCulture, $"{Math.Max(0, lifeLeft.Value):0}% of its life left"),
                 true
             );
         }

@@ -27,6 +27,7 @@ public sealed record UncheckedItem(
 internal sealed class UncheckedItems(TimeProvider clock)
 {
     public const string OrphanedDisks = "orphaned disks";
+    public const string NodeChecks = "node checks";
 
     // Long enough for a missing privilege with its risk and commands.
     private const int MaxReasonLength = 1_500;
@@ -35,15 +36,20 @@ internal sealed class UncheckedItems(TimeProvider clock)
         ConcurrentDictionary<(string Target, string Check), UncheckedItem>
     > _items = [];
 
-    /// <summary>Leaves out targets that are removed, offline or stopped: they are not checked at all.</summary>
-    public IReadOnlyList<UncheckedItem> List(LiveCluster cluster) =>
+    /// <summary>Leaves out targets that are removed or stopped. A node that is not online has one item for all its checks.</summary>
+    public IReadOnlyList<UncheckedItem> List(LiveCluster cluster)
+    {
+        var snapshot = cluster.Current;
+        RecordSkippedNodes(cluster, snapshot);
+        return
         [
             .. _items
                 .GetOrCreateValue(cluster)
-                .Values.Where(item => IsChecked(cluster.Current, item.Target, item.Check))
+                .Values.Where(item => IsChecked(snapshot, item.Target, item.Check))
                 .OrderBy(item => item.Target, StringComparer.Ordinal)
                 .ThenBy(item => item.Check, StringComparer.Ordinal),
         ];
+    }
 
     /// <summary>Records the result of an attempt; <paramref name="failure"/> is null when it succeeded.</summary>
     public void Record(LiveCluster cluster, string target, string check, ApiError? failure)
@@ -84,9 +90,27 @@ internal sealed class UncheckedItems(TimeProvider clock)
         }
     }
 
+    private void RecordSkippedNodes(LiveCluster cluster, ClusterSnapshot snapshot)
+    {
+        foreach (var node in snapshot.View.Nodes)
+        {
+            var target = $"node/{node.Name}";
+            if (node.Status is NodeStatus.Online)
+            {
+                _items.GetOrCreateValue(cluster).TryRemove((target, NodeChecks), out _);
+            }
+            else
+            {
+                // Not an error: the node has its own alert.
+                Add(cluster, target, NodeChecks, "The node is not online.", isError: false);
+            }
+        }
+    }
+
     private static bool IsChecked(ClusterSnapshot snapshot, string target, string check) =>
         target.Split('/', 2) switch
         {
+            ["node", var name] when check == NodeChecks => snapshot.Node(name) is { Missing: false },
             ["node", var name] => snapshot.Node(name) is { Status: NodeStatus.Online, Missing: false },
             ["storage", var id] => snapshot.Storage(id) is { Missing: false } storage
                 && (check == OrphanedDisks || storage.Content.Contains("backup")),
