@@ -260,7 +260,7 @@ test('maintenance needs the passphrase, and a node’s guests migrate to the sel
   await signIn(page, server.url, '/c/lab/node/pve3')
   await page.getByRole('button', { name: 'Update and reboot…' }).click()
   // This server has no approval passphrase.
-  await expect(plan(page).getByRole('alert')).toContainText(/passphrase|keyword/)
+  await expect(plan(page).getByRole('alert')).toContainText('No approval passphrase is set.')
   await expect(dialogButton(page, 'Update and reboot pve3')).toBeDisabled()
   await dialogButton(page, 'Cancel').click()
 

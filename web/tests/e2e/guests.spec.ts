@@ -119,7 +119,9 @@ test('a row shows its action while it runs, and a selection offers bulk actions'
     releaseRequest = resolve
   })
   await page.route('**/api/tools/execute', async (route) => {
-    await released
+    if (!route.request().postDataJSON().dryRun) {
+      await released
+    }
     await route.continue()
   })
   const status = findRow(page, 'spare').locator('.guest-status')

@@ -1,10 +1,11 @@
-import { useMutation } from '@tanstack/react-query'
+import { useMutation, useQuery } from '@tanstack/react-query'
 import { type ReactNode, useState } from 'react'
 import { ErrorMessage } from '../../../components/ErrorMessage.tsx'
 import { Form } from '../../../components/Form.tsx'
 import type { ToolCallResponse } from '../../../contract/rest.gen.ts'
 import { splitCommands } from '../../../lib/commands.ts'
 import { describeError, type ErrorDescription } from '../../../lib/errors.ts'
+import { getKeywordStatus } from '../../settings/safety/api.ts'
 import { ActionError } from '../ActionError.tsx'
 import { PlanDetails } from '../PlanDetails.tsx'
 import { submitToolCall } from '../runTool.ts'
@@ -30,6 +31,8 @@ interface Refusal extends Pick<ErrorDescription, 'message' | 'commands'> {
   readonly argument: string | null
 }
 
+const NO_PASSPHRASE = 'No approval passphrase is set. An administrator can set one under Settings → Safety.'
+
 const getArgument = (source: object): string | null =>
   'argument' in source && typeof source.argument === 'string' ? source.argument : null
 
@@ -44,6 +47,13 @@ const toFieldError = (refusal: Refusal | null) =>
 
 const needsPassphrase = (preview: ToolCallResponse | undefined) =>
   preview?.plan?.tier === 'orange' && preview.verdict.startsWith('NEEDS')
+
+/** A dry run assumes that an approval passphrase is set, but the gate refuses the real call without one. */
+function usePassphraseMissing(preview: ToolCallResponse | undefined): boolean {
+  const enabled = needsPassphrase(preview)
+  const { data } = useQuery({ queryKey: ['keyword'], queryFn: getKeywordStatus, enabled, staleTime: 0 })
+  return enabled && data?.set === false
+}
 
 function getRefusal(error: Error | null, preview: ToolCallResponse | undefined): Refusal | null {
   if (error) {
@@ -68,6 +78,7 @@ export function ActionForm({ form, request, submitLabel, danger, onClose, childr
   const obstacle = blockedReason ?? (denial && { message: denial.reason, commands: denial.commands })
   const isPlannable = form.isValid && !obstacle
   const { preview, error, isCurrent, refetch } = usePlan(isPlannable ? request : null)
+  const isPassphraseMissing = usePassphraseMissing(preview)
   const [errorShownAtField, setErrorShownAtField] = useState(false)
   const submit = useMutation({
     mutationFn: ({ call, plan }: { readonly call: ToolRequest; readonly plan: ToolCallResponse }) =>
@@ -89,7 +100,7 @@ export function ActionForm({ form, request, submitLabel, danger, onClose, childr
       submitLabel={submitLabel}
       busyLabel="Sending…"
       busy={submit.isPending}
-      canSubmit={isCurrent && plan !== null}
+      canSubmit={isCurrent && plan !== null && !isPassphraseMissing}
       danger={danger}
       onSubmit={() => preview && submit.mutate({ call: request, plan: preview })}
       onCancel={onClose}
@@ -101,6 +112,7 @@ export function ActionForm({ form, request, submitLabel, danger, onClose, childr
         <section className="action-plan stack" aria-label="Plan" aria-busy={isPlannable && !isCurrent}>
           <h3 className="inline">Plan {plan && <TierBadge tier={plan.tier} />}</h3>
           <ErrorMessage error={obstacle} />
+          <ErrorMessage error={isPassphraseMissing && NO_PASSPHRASE} />
           <p className="dim action-plan-status" role="status">
             {obstacle ? null : getStatus(form, isCurrent, errorShownAtField)}
           </p>
@@ -108,7 +120,9 @@ export function ActionForm({ form, request, submitLabel, danger, onClose, childr
             <DialogError planRefusal={planRefusal} submitError={submitError} onRetry={() => void refetch()} />
           )}
           {plan && <PlanDetails plan={plan} />}
-          {needsPassphrase(preview) && <p>You enter the approval passphrase in the next step.</p>}
+          {needsPassphrase(preview) && !isPassphraseMissing && (
+            <p>You enter the approval passphrase in the next step.</p>
+          )}
         </section>
       </div>
     </Form>
