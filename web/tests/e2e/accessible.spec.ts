@@ -11,7 +11,8 @@ import {
 import { createPathResolver, pageRoutes } from '../support/pageRoutes.ts'
 import { admin, Server, Simulator } from '../support/stack.ts'
 
-test.describe.configure({ timeout: 300_000 })
+// One test runs axe on about 40 pages, which takes five minutes on a busy machine.
+test.describe.configure({ timeout: 600_000 })
 
 let lab: Simulator
 let server: Server
@@ -54,7 +55,7 @@ const variants = [
   ['dark', 1440, 900],
   ['light', 390, 844],
 ] as const
-// Each variant takes almost a minute.
+// Checked only in the long run.
 const extraVariants = [
   ['dark', 1024, 768],
   ['dark', 390, 844],
