@@ -67,7 +67,7 @@ test('a cluster is added with the documented monitor-only token, and a disabled 
   const dialog = page.getByRole('dialog', { name: 'Missing privileges' })
   await checkAccessibility(page, 'missing privileges')
   await expect(dialog.getByText(/jarvis@pve!jarvis lacks VM\.PowerMgmt on \/vms\/105/).first()).toBeVisible()
-  await expect(dialog.locator('.command-snippet pre').first()).toContainText(
-    "--roles Jarvis-VM.PowerMgmt --users jarvis@pve --tokens 'jarvis@pve!jarvis'",
-  )
+  const fix = dialog.locator('.command-snippet pre').first()
+  await expect(fix).toContainText('pveum role add Jarvis-start_vm --privs VM.PowerMgmt')
+  await expect(fix).toContainText("--roles Jarvis-start_vm --users jarvis@pve --tokens 'jarvis@pve!jarvis'")
 })
