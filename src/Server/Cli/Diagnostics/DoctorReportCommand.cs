@@ -6,6 +6,7 @@ using Jarvis.Server.Clusters;
 using Jarvis.Server.Clusters.Registry;
 using Jarvis.Server.Clusters.Reports;
 using Jarvis.Server.Platform.Secrets;
+using Jarvis.Server.Platform.Formatting;
 
 namespace Jarvis.Server.Cli.Diagnostics;
 
@@ -124,7 +125,7 @@ internal static class DoctorReportCommand
     private static async Task DescribeAsync(string key, ClusterReport report, TextWriter output, TextWriter error)
     {
         await output.WriteLineAsync(
-            $"  Recorded {report.Responses.Count} responses, including {report.Errors} errors."
+            $"  Recorded {Plural.Format(report.Responses.Count, "response")}, including {Plural.Format(report.Errors, "error")}."
         );
         foreach (var omission in report.Omissions)
         {
