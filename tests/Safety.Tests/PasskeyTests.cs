@@ -16,9 +16,18 @@ public sealed class PasskeyTests : IDisposable
         var proof = new PasskeyProof("otto", approval.Id, approval.Seen);
         PasskeyProof[] others =
         [
-            proof with { User = "anna" },
-            proof with { ApprovalId = "another request" },
-            proof with { Seen = "another plan" },
+            proof with
+            {
+                User = "anna",
+            },
+            proof with
+            {
+                ApprovalId = "another request",
+            },
+            proof with
+            {
+                Seen = "another plan",
+            },
         ];
         foreach (var other in others)
         {

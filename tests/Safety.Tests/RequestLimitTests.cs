@@ -31,7 +31,9 @@ public sealed class RequestLimitTests : IDisposable
         await AssertLimitedAsync(Rig.Model);
         await AssertLimitedAsync(Rig.Otto);
         await RequestAsync(Rig.Anna);
-        Assert.IsType<ToolOutcome.Completed>(await _rig.Invoke("stop_vm", Guest101, Rig.Otto with { Confirmed = true }));
+        Assert.IsType<ToolOutcome.Completed>(
+            await _rig.Invoke("stop_vm", Guest101, Rig.Otto with { Confirmed = true })
+        );
     }
 
     [Fact]

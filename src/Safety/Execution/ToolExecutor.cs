@@ -386,10 +386,9 @@ internal sealed class ToolExecutor(KernelContext context)
     {
         try
         {
-            var trusted =
-                caller is Caller.ApiKey or Caller.McpClient
-                    ? (result as IStructuredResult)?.WithoutUntrustedText()
-                    : null;
+            var trusted = caller is Caller.ApiKey or Caller.McpClient
+                ? (result as IStructuredResult)?.WithoutUntrustedText()
+                : null;
             var output = context.Rules.Output.CreateOutput(trusted ?? result, caller.Actor);
             return output with { IsTrusted = trusted is not null };
         }

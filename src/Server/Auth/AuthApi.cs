@@ -57,7 +57,13 @@ internal static class AuthApi
     {
         var client = GetClientInfo(context, cookieService, cookies, Account.NormalizeName(request.User));
         var secondFactor = new SecondFactorInput(request.Code, request.Passkey, RelyingParty.From(context.Request));
-        var result = await inService.SignInAsync(request.User, request.Password, secondFactor, client, cancellationToken);
+        var result = await inService.SignInAsync(
+            request.User,
+            request.Password,
+            secondFactor,
+            client,
+            cancellationToken
+        );
         if (result is not SignInOutcome.Success(var session))
         {
             return Problem(
@@ -398,6 +404,7 @@ public sealed record SignInResponse(
 
     /// <summary>True if the user signed in through single sign-on, and confirms actions at the provider.</summary>
     public bool Sso { get; init; }
+
     /// <summary>True if the session can do nothing but add the second factor that its role requires.</summary>
     public bool EnrollmentRequired { get; init; }
 

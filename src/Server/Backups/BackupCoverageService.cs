@@ -37,7 +37,9 @@ internal sealed class BackupCoverageService(
             items.AddRange(view.Guests.Where(g => !g.Template && !g.Missing).Select(evaluator.Evaluate));
             unavailable.AddRange(
                 status
-                    .UnreadableStorages.Where(s => cluster.CanSeeAll() || cluster.Current.Storage(s.Storage) is not null)
+                    .UnreadableStorages.Where(s =>
+                        cluster.CanSeeAll() || cluster.Current.Storage(s.Storage) is not null
+                    )
                     .Select(s => new UnavailableBackupSource(cluster.Key, s.Storage, s.Why))
             );
             if (status.Error is { } error)

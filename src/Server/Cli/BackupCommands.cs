@@ -153,11 +153,19 @@ internal static class BackupCommands
         }
 
         // A file cannot hold trailing white space, so a typed passphrase must not depend on it either.
-        var passphrase = await SecretPrompt.ReadAsync(args, PassphraseFlag, "Passphrase: ", confirmPrompt, cancellationToken);
+        var passphrase = await SecretPrompt.ReadAsync(
+            args,
+            PassphraseFlag,
+            "Passphrase: ",
+            confirmPrompt,
+            cancellationToken
+        );
         return passphrase?.TrimEnd() switch
         {
             null => throw new BackupException("the passphrases do not match."),
-            "" => throw new BackupException($"an encrypted backup needs a passphrase. Type it, or use {PassphraseFlag}."),
+            "" => throw new BackupException(
+                $"an encrypted backup needs a passphrase. Type it, or use {PassphraseFlag}."
+            ),
             var trimmed => trimmed,
         };
     }

@@ -54,7 +54,11 @@ internal static class CliCommands
             "backup",
             " FILE|FOLDER [options]",
             "Backs up the data folder to a single file; the server may be running.",
-            [DataOption, ("--encrypt", "encrypt with a passphrase from the terminal or standard input"), PassphraseOption],
+            [
+                DataOption,
+                ("--encrypt", "encrypt with a passphrase from the terminal or standard input"),
+                PassphraseOption,
+            ],
             1,
             BackupCommands.BackupAsync
         ),

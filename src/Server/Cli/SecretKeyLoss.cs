@@ -14,7 +14,11 @@ internal static class SecretKeyLoss
     /// <returns>The folder that the files were moved to.</returns>
     public static string Accept(DataFolder data, TimeProvider time)
     {
-        var names = SecretFileScanner.Scan(data.Path).Where(file => file.IsEncrypted).Select(file => file.Name).ToList();
+        var names = SecretFileScanner
+            .Scan(data.Path)
+            .Where(file => file.IsEncrypted)
+            .Select(file => file.Name)
+            .ToList();
         if (names.Contains("tls/ca.key"))
         {
             // A CA certificate without its key would prevent the start.

@@ -182,7 +182,12 @@ public sealed partial class ScopedAccessTests(ScopeFixture fixture) : IClassFixt
             "/hubs/cluster",
             typeof(ClusterHub)
         );
-        await using var events = await HubRecorder.ConnectAsync(fixture.Server, user, "/hubs/events", typeof(EventsHub));
+        await using var events = await HubRecorder.ConnectAsync(
+            fixture.Server,
+            user,
+            "/hubs/events",
+            typeof(EventsHub)
+        );
         await cluster.WaitForAsync("Snapshot");
         await events.InvokeAsync(typeof(EventsHub).GetMethod(nameof(EventsHub.Since))!, [0]);
 
@@ -204,7 +209,9 @@ public sealed partial class ScopedAccessTests(ScopeFixture fixture) : IClassFixt
     public async Task Chat_its_prompt_and_MCP_resources_show_only_guests_in_the_scope()
     {
         var user = (await fixture.SignInAsync()).Access;
-        foreach (var message in (string[])["list the containers", "how is hiden-104", "what is wrong", "is 104 running"])
+        foreach (
+            var message in (string[])["list the containers", "how is hiden-104", "what is wrong", "is 104 running"]
+        )
         {
             AssertNothingHidden(message, await ChatAsync(new { message }, user));
         }
@@ -221,7 +228,11 @@ public sealed partial class ScopedAccessTests(ScopeFixture fixture) : IClassFixt
             AssertNothingHidden(uri, resource);
         }
 
-        Assert.DoesNotContain("\"name\":\"execute_command\"", await SendMcpAsync("tools/list"), StringComparison.Ordinal);
+        Assert.DoesNotContain(
+            "\"name\":\"execute_command\"",
+            await SendMcpAsync("tools/list"),
+            StringComparison.Ordinal
+        );
     }
 
     [Fact]
@@ -239,7 +250,11 @@ public sealed partial class ScopedAccessTests(ScopeFixture fixture) : IClassFixt
         Assert.Contains("Tags cannot be changed", retagged.ToString(), StringComparison.Ordinal);
 
         var content = $"/api/clusters/{ScopeFixture.Cluster}/storages/nfs/content";
-        Assert.Contains("lxc-101", (await SendAsync(HttpMethod.Get, content, null, null)).Text, StringComparison.Ordinal);
+        Assert.Contains(
+            "lxc-101",
+            (await SendAsync(HttpMethod.Get, content, null, null)).Text,
+            StringComparison.Ordinal
+        );
         var (status, text) = await SendAsync(HttpMethod.Get, content, user, null);
         Assert.Equal(HttpStatusCode.OK, status);
         Assert.DoesNotContain("lxc-101", text, StringComparison.Ordinal);

@@ -89,7 +89,11 @@ public sealed class StrictRequestTests
             AddWithMembers(argument, types);
         }
 
-        if (type is { IsClass: true, Namespace: { } name } && name.StartsWith("Jarvis", StringComparison.Ordinal) && types.Add(type))
+        if (
+            type is { IsClass: true, Namespace: { } name }
+            && name.StartsWith("Jarvis", StringComparison.Ordinal)
+            && types.Add(type)
+        )
         {
             foreach (var property in type.GetProperties())
             {

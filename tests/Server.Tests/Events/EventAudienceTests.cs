@@ -32,7 +32,13 @@ public sealed class EventAudienceTests
         ];
         foreach (var (type, actor, summary) in events)
         {
-            await fixture.Log.AppendAsync(EventLogFixture.CreateEvent(summary, type) with { Actor = actor }, Cancellation);
+            await fixture.Log.AppendAsync(
+                EventLogFixture.CreateEvent(summary, type) with
+                {
+                    Actor = actor,
+                },
+                Cancellation
+            );
         }
 
         var audience = new EventAudience(user, isOperator, isAdmin);

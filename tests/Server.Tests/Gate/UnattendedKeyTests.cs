@@ -20,7 +20,12 @@ public sealed class UnattendedKeyTests
     public async Task Script_acts_and_checks_status_until_it_reads_a_task_log()
     {
         await using var rig = await ToolRig.StartAsync();
-        var request = new { name = "robot", role = "operator", ceiling = "yellow" };
+        var request = new
+        {
+            name = "robot",
+            role = "operator",
+            ceiling = "yellow",
+        };
         var key = await ApiKeyTests.AddAsync(rig.Cluster.Server, rig.Cluster.Signed.Access, request);
 
         var snapshot = await rig.ReadAsync("create_snapshot", new { guest = 104, name = "one" }, key);
@@ -52,8 +57,16 @@ public sealed class UnattendedKeyTests
     [InlineData("eth0\n", "/", "ext4", false)]
     [InlineData("eth0", "/mnt/stop-vm-100", "ext4", false)]
     [InlineData("eth0", "/", "fuse.stop-vm-100", false)]
-    public void Only_standard_names_from_a_guest_are_trusted(string nic, string mountPoint, string type, bool expected) =>
-        Assert.Equal(expected, StandardGuestNames.IsInterface(nic) && StandardGuestNames.IsFileSystem(mountPoint, type));
+    public void Only_standard_names_from_a_guest_are_trusted(
+        string nic,
+        string mountPoint,
+        string type,
+        bool expected
+    ) =>
+        Assert.Equal(
+            expected,
+            StandardGuestNames.IsInterface(nic) && StandardGuestNames.IsFileSystem(mountPoint, type)
+        );
 
     [Fact]
     public async Task Exceeding_the_request_limit_sends_a_notification()

@@ -23,7 +23,12 @@ public sealed class ViewerPrivacyTests
         await using var rig = await ToolRig.StartAsync();
         var server = rig.Cluster.Server;
         var viewer = (await SignInViewerAsync(server)).Access;
-        var request = new { name = "robot", role = "viewer", ceiling = "green" };
+        var request = new
+        {
+            name = "robot",
+            role = "viewer",
+            ceiling = "green",
+        };
         var key = await ApiKeyTests.AddAsync(server, rig.Cluster.Signed.Access, request);
         await AppendAsync(server, "guest.stopped", "a public event");
 
@@ -74,7 +79,15 @@ public sealed class ViewerPrivacyTests
         await using var rig = await ToolRig.StartAsync();
         var viewer = (await SignInViewerAsync(rig.Cluster.Server)).Access;
         const string Notes = "Database. **Password:** hunter2hunter2";
-        await rig.RunAsync("create_snapshot", new { guest = 103, name = "one", description = Notes });
+        await rig.RunAsync(
+            "create_snapshot",
+            new
+            {
+                guest = 103,
+                name = "one",
+                description = Notes,
+            }
+        );
         await rig.PutToProxmoxAsync("/nodes/pve2/lxc/103/config", ("description", Notes));
         var cluster = rig.Cluster.Clusters.All[0].Key;
 

@@ -182,7 +182,9 @@ public sealed class AccountStore(AppDb db, IEnumerable<IPersonalTable> userTable
     // Only administrators with a password count, because they can sign in while the identity provider is down.
     private static bool IsLastAdmin(AppDbContext context, AccountEntity account) =>
         account is { Role: Role.Admin, PasswordHash.Length: > 0 }
-        && !context.Set<AccountEntity>().Any(e => e.Role == Role.Admin && e.PasswordHash != "" && e.Name != account.Name);
+        && !context
+            .Set<AccountEntity>()
+            .Any(e => e.Role == Role.Admin && e.PasswordHash != "" && e.Name != account.Name);
 
     private static void Upsert(AppDbContext context, Account account) =>
         context.Upsert(ToEntity(account, context.Find<AccountEntity>(account.Name)?.LastSeenAt));

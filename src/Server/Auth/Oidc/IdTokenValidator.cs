@@ -60,7 +60,11 @@ internal sealed class IdTokenValidator(TimeProvider time)
                 throw OidcException.InvalidToken("it has several audiences and no azp claim");
             }
 
-            new OpenIdConnectProtocolValidator { RequireTimeStampInNonce = false, RequireSub = true }.ValidateTokenResponse(
+            new OpenIdConnectProtocolValidator
+            {
+                RequireTimeStampInNonce = false,
+                RequireSub = true,
+            }.ValidateTokenResponse(
                 new()
                 {
                     ClientId = settings.ClientId,

@@ -41,7 +41,13 @@ internal sealed class OidcAccountService(
 
             name ??= await CreateAccountAsync(identity, mapping);
             var endsAt = time.GetUtcNow().AddHours(settings.SessionHours);
-            var session = await sessions.StartSsoAsync(name, mapping.ParseRole(), endsAt, client, CancellationToken.None);
+            var session = await sessions.StartSsoAsync(
+                name,
+                mapping.ParseRole(),
+                endsAt,
+                client,
+                CancellationToken.None
+            );
             if (identity.AuthenticatedAt is { } authenticatedAt)
             {
                 session.MarkReauthenticated(authenticatedAt);
@@ -142,9 +148,11 @@ internal sealed class OidcAccountService(
         var names = OidcAccountNames
             .GetCandidates(identity.UserName)
             .Where(candidate => candidate != adminFile.User && candidate != Actor);
-        var name =
-            await store.AddAccountAsync(identity, mapping, names, time.GetUtcNow(), CancellationToken.None)
-            ?? throw OidcException.Refused("OIDC_ACCOUNT", "No account name is free. Change your name at the provider.");
+        var name = await store.AddAccountAsync(identity, mapping, names, time.GetUtcNow(), CancellationToken.None)
+            ?? throw OidcException.Refused(
+                "OIDC_ACCOUNT",
+                "No account name is free. Change your name at the provider."
+            );
         events.PostUserEvent(
             "user.added",
             Severity.Warning,

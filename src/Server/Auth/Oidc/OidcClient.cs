@@ -48,7 +48,9 @@ internal sealed class OidcClient(IHttpClientFactory clients)
 
         if (!OidcSettings.IsSecureUrl(configuration.AuthorizationEndpoint))
         {
-            throw OidcException.ProviderFailed("The provider's authorization endpoint is missing or does not use HTTPS.");
+            throw OidcException.ProviderFailed(
+                "The provider's authorization endpoint is missing or does not use HTTPS."
+            );
         }
 
         if (configuration.SigningKeys.Count == 0)
@@ -96,7 +98,11 @@ internal sealed class OidcClient(IHttpClientFactory clients)
     )
     {
         var random = RandomNumberGenerator.GetHexString(64);
-        await RequestTokensAsync(configuration, new(clientId, clientSecret, random, random, redirectUri), cancellationToken);
+        await RequestTokensAsync(
+            configuration,
+            new(clientId, clientSecret, random, random, redirectUri),
+            cancellationToken
+        );
     }
 
     public async Task<JsonElement> GetUserInfoAsync(
@@ -165,7 +171,10 @@ internal sealed class OidcClient(IHttpClientFactory clients)
             else
             {
                 var credentials = $"{Uri.EscapeDataString(grant.ClientId)}:{Uri.EscapeDataString(secret)}";
-                request.Headers.Authorization = new("Basic", Convert.ToBase64String(Encoding.UTF8.GetBytes(credentials)));
+                request.Headers.Authorization = new(
+                    "Basic",
+                    Convert.ToBase64String(Encoding.UTF8.GetBytes(credentials))
+                );
             }
         }
 

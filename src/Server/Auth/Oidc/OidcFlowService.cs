@@ -59,7 +59,10 @@ internal sealed class OidcFlowService(
         var flow = states.Find(callback.State, context.GetBinding(provider)) ?? throw InvalidState();
         if (callback.Iss is not null && callback.Iss != settings.Issuer)
         {
-            throw OidcException.Refused("OIDC_REFUSED", "The response came from another issuer than the configured one.");
+            throw OidcException.Refused(
+                "OIDC_REFUSED",
+                "The response came from another issuer than the configured one."
+            );
         }
 
         if (callback.Error is not null || string.IsNullOrEmpty(callback.Code))
@@ -68,7 +71,9 @@ internal sealed class OidcFlowService(
             throw OidcException.Refused("OIDC_REFUSED", $"{settings.Name} refused the sign-in ({error}).");
         }
 
-        var secret = provider.ProtectedSecret is { } stored ? protector.Unprotect(OidcProvider.SecretPurpose, stored) : null;
+        var secret = provider.ProtectedSecret is { } stored
+            ? protector.Unprotect(OidcProvider.SecretPurpose, stored)
+            : null;
         var configuration = await client.DiscoverAsync(settings, cancellationToken);
         var tokens = await client.RedeemCodeAsync(
             configuration,

@@ -46,8 +46,7 @@ public sealed record OidcSettings
     /// <summary>Returns the first validation error, or null.</summary>
     internal string? GetError()
     {
-        var textError =
-            GetTextError("name", Name, MaxNameLength)
+        var textError = GetTextError("name", Name, MaxNameLength)
             ?? GetTextError("issuer URL", Issuer, MaxTextLength)
             ?? GetTextError("client ID", ClientId, MaxTextLength)
             ?? GetTextError("list of scopes", Scopes, MaxTextLength)

@@ -127,7 +127,9 @@ internal static class OidcSettingsApi
         var flowContext = OidcFlowContext.ForSession(OidcPurpose.Test, user, context.Request);
         var (identity, isFresh) = await flows.CompleteAsync(provider, flowContext, request, cancellationToken);
         var mapping = provider.Settings.FindMapping(identity.Groups);
-        return TypedResults.Ok(new OidcSignInTest(identity.Subject, identity.UserName, identity.Groups, mapping, isFresh));
+        return TypedResults.Ok(
+            new OidcSignInTest(identity.Subject, identity.UserName, identity.Groups, mapping, isFresh)
+        );
     }
 
     private static async Task<string?> ValidateAndResolveSecretAsync(

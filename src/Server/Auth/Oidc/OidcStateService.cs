@@ -56,7 +56,12 @@ internal sealed class OidcStateService(SigningKey key, TimeProvider time)
     private OidcFlow Derive(long startedAt, string id, string binding)
     {
         var prefix = string.Create(CultureInfo.InvariantCulture, $"{startedAt}.{id}");
-        return new($"{prefix}.{Sign("state")}", Sign("nonce"), Sign("pkce"), DateTimeOffset.FromUnixTimeSeconds(startedAt));
+        return new(
+            $"{prefix}.{Sign("state")}",
+            Sign("nonce"),
+            Sign("pkce"),
+            DateTimeOffset.FromUnixTimeSeconds(startedAt)
+        );
 
         // The ID comes from the request and contains no dot, so it cannot be confused with the binding.
         string Sign(string purpose) => Base64Url.EncodeToString(key.Mac($"oidc.{purpose}.{prefix}.{binding}"));

@@ -21,7 +21,9 @@ public sealed class ChallengeCache(TimeProvider time)
         lock (_lock)
         {
             _entries.RemoveAll(e => e.ExpiresAt <= now);
-            var existing = _entries.FindAll(e => e.Binding.User == binding.User && e.Binding.Session == binding.Session);
+            var existing = _entries.FindAll(e =>
+                e.Binding.User == binding.User && e.Binding.Session == binding.Session
+            );
             if (existing.Count >= MaxPerSession)
             {
                 _entries.Remove(existing[0]);

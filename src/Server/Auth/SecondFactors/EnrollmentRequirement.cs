@@ -26,7 +26,12 @@ public sealed class EnrollmentRequirement(SecondFactorStore store, AccountStore 
         try
         {
             var policy = await store.GetPolicyAsync(cancellationToken);
-            return session.EnrollmentRequired = await AppliesAsync(policy, session.User, session.Role, cancellationToken);
+            return session.EnrollmentRequired = await AppliesAsync(
+                policy,
+                session.User,
+                session.Role,
+                cancellationToken
+            );
         }
         catch (DbException)
         {

@@ -25,7 +25,15 @@ internal sealed class EnrollmentService(
         var policy = await store.GetPolicyAsync(cancellationToken);
         return new(
             account is { HasTotp: true },
-            [.. (account?.Passkeys ?? []).Select(p => new PasskeyView(p.Id, p.Name, p.Host, p.CreatedAt, p.LastUsedAt))],
+            [
+                .. (account?.Passkeys ?? []).Select(p => new PasskeyView(
+                    p.Id,
+                    p.Name,
+                    p.Host,
+                    p.CreatedAt,
+                    p.LastUsedAt
+                )),
+            ],
             account is null ? 0 : RecoveryCodes.CountUnused(account.Row),
             policy.IsRequiredFor(user.Role),
             policy.AllowsPasskeyApproval(user.Role)

@@ -19,7 +19,13 @@ public sealed record SecondFactorsView(
 );
 
 /// <summary>A passkey. It works only under the host name for which it was created.</summary>
-public sealed record PasskeyView(Guid Id, string Name, string Host, DateTimeOffset CreatedAt, DateTimeOffset? LastUsedAt);
+public sealed record PasskeyView(
+    Guid Id,
+    string Name,
+    string Host,
+    DateTimeOffset CreatedAt,
+    DateTimeOffset? LastUsedAt
+);
 
 /// <summary>The factors with which a sign-in can continue. A recovery code is always accepted.</summary>
 /// <param name="Totp">Whether an authenticator app is set up.</param>

@@ -392,7 +392,8 @@ public sealed partial class SessionService(
         var scopes = await ReadScopesAsync(cancellationToken);
         return
         [
-            .. _active.Values.Where(s => !s.IsWall && !s.IsEmergency && scopes.GetValueOrDefault(s.User) != s.Scope)
+            .. _active
+                .Values.Where(s => !s.IsWall && !s.IsEmergency && scopes.GetValueOrDefault(s.User) != s.Scope)
                 .Union(_active.Values.Where(HasLostRole)),
         ];
 

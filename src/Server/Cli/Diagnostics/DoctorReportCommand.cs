@@ -5,8 +5,8 @@ using System.Text;
 using Jarvis.Server.Clusters;
 using Jarvis.Server.Clusters.Registry;
 using Jarvis.Server.Clusters.Reports;
-using Jarvis.Server.Platform.Secrets;
 using Jarvis.Server.Platform.Formatting;
+using Jarvis.Server.Platform.Secrets;
 
 namespace Jarvis.Server.Cli.Diagnostics;
 

@@ -147,7 +147,11 @@ internal sealed class ClusterHubConnection(
             return;
         }
 
-        await client.Delta(change.Cluster.Key, sequence, scope.Filter(ScopedState.Filter(change, AmbientScope.Current)));
+        await client.Delta(
+            change.Cluster.Key,
+            sequence,
+            scope.Filter(ScopedState.Filter(change, AmbientScope.Current))
+        );
         _lastSentSequence[change.Cluster] = sequence;
     }
 

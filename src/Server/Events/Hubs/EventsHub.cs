@@ -46,7 +46,12 @@ internal sealed class EventsHub(EventBroadcaster broadcaster, EventLog events) :
             while (true)
             {
                 var rows = await events.ReadAfterAsync(after, MaxRows, Context.ConnectionAborted);
-                var visible = rows.Select(events.Visibility.Filter).OfType<EventRow>().Select(audience.Filter).OfType<EventRow>().Select(EventView.From).ToList();
+                var visible = rows.Select(events.Visibility.Filter)
+                    .OfType<EventRow>()
+                    .Select(audience.Filter)
+                    .OfType<EventRow>()
+                    .Select(EventView.From)
+                    .ToList();
                 // The client resumes from the last event it received, so it cannot pass a page of hidden events.
                 if (visible.Count > 0 || rows.Count < MaxRows)
                 {

@@ -134,7 +134,8 @@ internal sealed class OAuthClientService(OAuthClientStore store, EventLog events
             return "token_endpoint_auth_method must be none, client_secret_post or client_secret_basic.";
         }
 
-        return request.GrantTypes?.Contains("authorization_code") == false
+        return
+            request.GrantTypes?.Contains("authorization_code") == false
             || request.ResponseTypes?.Contains("code") == false
             ? "Only the authorization code flow is supported."
             : null;

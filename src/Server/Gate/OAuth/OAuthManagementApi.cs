@@ -31,7 +31,9 @@ internal static class OAuthManagementApi
             .WithSummary("Approves the OAuth authorization request in the query string with the given permissions.");
 
         var grants = oauth.MapGroup("/grants").RequireAuthorization(Policies.Viewer).AllowScoped();
-        grants.MapGet("", ListGrantsAsync).WithSummary("Lists your connected apps. Administrators see all users' apps.");
+        grants
+            .MapGet("", ListGrantsAsync)
+            .WithSummary("Lists your connected apps. Administrators see all users' apps.");
         grants
             .MapDelete("/{id:guid}", RevokeGrantAsync)
             .ProducesProblem(404)
@@ -116,7 +118,9 @@ internal static class OAuthManagementApi
     )
     {
         var (added, error) = await clients.AddAsync(request, user.Name, cancellationToken);
-        return added is null ? error!.ToProblem() : TypedResults.Created($"/api/oauth/clients/{added.Client.Id}", added);
+        return added is null
+            ? error!.ToProblem()
+            : TypedResults.Created($"/api/oauth/clients/{added.Client.Id}", added);
     }
 
     private static async Task<Results<NoContent, ProblemHttpResult>> RemoveClientAsync(

@@ -56,7 +56,12 @@ internal sealed class OAuthRevocationService(
         }
 
         // A client's name can be untrusted text, so the event names its ID.
-        events.PostUserEvent("oauth.unregistered", Severity.Info, user.Name, $"{user.Name} deleted the OAuth client {id}");
+        events.PostUserEvent(
+            "oauth.unregistered",
+            Severity.Info,
+            user.Name,
+            $"{user.Name} deleted the OAuth client {id}"
+        );
         foreach (var grant in revoked)
         {
             CompleteRevocation(grant, user);

@@ -324,7 +324,10 @@ internal sealed class PeriodicChecks(
             guest.Node,
             name,
             severity,
-            string.Create(CultureInfo.InvariantCulture, $"The last backup of {name} is {Plural.Format(age, "day")} old."),
+            string.Create(
+                CultureInfo.InvariantCulture,
+                $"The last backup of {name} is {Plural.Format(age, "day")} old."
+            ),
             [
                 new(
                     "last backup",

@@ -182,7 +182,10 @@ internal sealed class GuestConfigTools(TargetResolver resolver, ProxmoxTaskRunne
         // Tags decide which scopes contain a guest.
         if (AmbientScope.Current?.HasWholeClusters() is false && changes.Any(change => change.What is "tags"))
         {
-            throw new WrongStateException("Tags cannot be changed with a scope that lists nodes, pools or tags.", "tags");
+            throw new WrongStateException(
+                "Tags cannot be changed with a scope that lists nodes, pools or tags.",
+                "tags"
+            );
         }
 
         if (changes.Count == 0)

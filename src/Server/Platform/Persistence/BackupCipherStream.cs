@@ -177,7 +177,9 @@ internal sealed class BackupCipherStream : Stream
         catch (AuthenticationTagMismatchException)
         {
             throw new BackupException(
-                _chunk == 1 ? "the passphrase is wrong, or the backup is damaged." : "the backup is truncated or modified."
+                _chunk == 1
+                    ? "the passphrase is wrong, or the backup is damaged."
+                    : "the backup is truncated or modified."
             );
         }
 

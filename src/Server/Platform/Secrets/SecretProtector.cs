@@ -102,7 +102,10 @@ public sealed class SecretProtector
         try
         {
             var keyring = LoadKeyring();
-            var keyIds = FindEncryptedFiles().Select(file => SecretKey.Parse(file.Text)?.KeyId).OfType<string>().ToList();
+            var keyIds = FindEncryptedFiles()
+                .Select(file => SecretKey.Parse(file.Text)?.KeyId)
+                .OfType<string>()
+                .ToList();
             return keyring is not null && keyIds.Count > 0 && !keyring.Keys.Any(key => keyIds.Contains(key.Id))
                 ? $"{KeyringFile} is not the key that the stored secrets were encrypted with. {LossAdvice}"
                 : null;
@@ -202,8 +205,7 @@ public sealed class SecretProtector
     {
         var keyring = LoadKeyring() ?? throw CreateMissingKeyringError();
         var value = SecretKey.Parse(text) ?? throw CreateError("it is damaged");
-        var key =
-            keyring.Keys.FirstOrDefault(candidate => candidate.Id == value.KeyId)
+        var key = keyring.Keys.FirstOrDefault(candidate => candidate.Id == value.KeyId)
             ?? throw CreateError($"its key is not in {Keyring.FileName}");
         if (!value.PurposeHash.AsSpan().SequenceEqual(SecretKey.HashPurpose(purpose)))
         {

@@ -123,11 +123,7 @@ public sealed class EvalCommandTests : IDisposable
             run.Output,
             StringComparison.Ordinal
         );
-        Assert.Contains(
-            "2 of 3 passed (66%). Failed: 0. Errors: 0. Not run: 1.",
-            run.Output,
-            StringComparison.Ordinal
-        );
+        Assert.Contains("2 of 3 passed (66%). Failed: 0. Errors: 0. Not run: 1.", run.Output, StringComparison.Ordinal);
         Assert.Contains("2,240 input, 100 output. Cost: 0.1002 USD", run.Output, StringComparison.Ordinal);
         Assert.Equal(database, await File.ReadAllBytesAsync(Path.Combine(DataFolder, "jarvis.db"), Cancellation));
     }

@@ -29,7 +29,9 @@ public sealed class OidcProviderTests
         Assert.Equal("operator", GetText(body, "role"));
         Assert.Equal("media", body.GetProperty("scope").GetProperty("pools")[0].GetString());
         Assert.True(body.GetProperty("sso").GetBoolean());
-        Assert.DoesNotContain(rig.Server.Log.All, line => line.Contains(OidcRig.ClientSecret, StringComparison.Ordinal));
+        Assert.DoesNotContain(rig.Server.Log.All, line =>
+            line.Contains(OidcRig.ClientSecret, StringComparison.Ordinal)
+        );
         Assert.DoesNotContain(rig.Server.Log.All, line => line.Contains(callback.Code!, StringComparison.Ordinal));
     }
 
@@ -174,7 +176,12 @@ public sealed class OidcProviderTests
         var alice = await rig.SignInAsync();
         await OidcRig.ReadAsync(rig.Server.LoginAsync("alice", "some password"), HttpStatusCode.Unauthorized);
         var reset = await OidcRig.ReadAsync(
-            rig.Server.SendAsync(HttpMethod.Patch, "/api/users/alice", new { password = "some password" }, alice.Access),
+            rig.Server.SendAsync(
+                HttpMethod.Patch,
+                "/api/users/alice",
+                new { password = "some password" },
+                alice.Access
+            ),
             HttpStatusCode.Conflict
         );
         Assert.Equal("SSO_ACCOUNT", GetText(reset, "code"));

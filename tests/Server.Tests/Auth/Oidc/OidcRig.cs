@@ -101,7 +101,9 @@ internal sealed class OidcRig(ExternalProgram provider, TestServer server, strin
         using var response = await server.SendAsync(HttpMethod.Post, $"{basePath}/start", bearer: bearer);
         response.EnsureSuccessStatusCode();
         var authorization = await response.Content.ReadFromJsonAsync<OidcAuthorization>(Cancellation);
-        var cookie = response.Headers.TryGetValues("Set-Cookie", out var cookies) ? cookies.Single().Split(';')[0] : null;
+        var cookie = response.Headers.TryGetValues("Set-Cookie", out var cookies)
+            ? cookies.Single().Split(';')[0]
+            : null;
         var callback = await FollowRedirectsAsync(new(authorization!.Url));
         // The provider uses the real clock.
         var elapsed = TimeProvider.System.GetUtcNow() - server.Time.GetUtcNow();

@@ -43,7 +43,9 @@ internal sealed class FactorClient(TestServer server, string? bearer = null)
 
     /// <summary>Returns the code for the current time step, or for a later one.</summary>
     public string GetCode(string secret, int steps = 0) =>
-        new Totp(Base32Encoding.ToBytes(secret)).ComputeTotp(server.Time.GetUtcNow().UtcDateTime.AddSeconds(30 * steps));
+        new Totp(Base32Encoding.ToBytes(secret)).ComputeTotp(
+            server.Time.GetUtcNow().UtcDateTime.AddSeconds(30 * steps)
+        );
 
     public async Task<(string Secret, string[] RecoveryCodes)> AddTotpAsync()
     {

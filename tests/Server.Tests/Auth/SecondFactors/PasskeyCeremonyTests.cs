@@ -24,7 +24,10 @@ public sealed class PasskeyCeremonyTests : IDisposable
         Assert.Null((await ceremony.VerifyAssertionAsync(otherState, _authenticator.Sign(options))).Passkey);
         Assert.Null((await ceremony.VerifyAssertionAsync(state, stranger.Sign(options))).Passkey);
         Assert.Null((await ceremony.VerifyAssertionAsync(state, "not JSON")).Passkey);
-        Assert.Equal("Laptop", (await ceremony.VerifyAssertionAsync(state, _authenticator.Sign(options))).Passkey?.Name);
+        Assert.Equal(
+            "Laptop",
+            (await ceremony.VerifyAssertionAsync(state, _authenticator.Sign(options))).Passkey?.Name
+        );
     }
 
     [Theory]

@@ -99,7 +99,10 @@ public sealed class SecondFactorSignInTests : IDisposable
 
         using var prompt = await client.LoginAsync();
         var problem = await Problem.AssertAsync(HttpStatusCode.Unauthorized, "SECOND_FACTOR_REQUIRED", prompt);
-        var passkey = FactorClient.Respond(problem.GetProperty("secondFactor").GetProperty("passkey"), authenticator.Sign);
+        var passkey = FactorClient.Respond(
+            problem.GetProperty("secondFactor").GetProperty("passkey"),
+            authenticator.Sign
+        );
         using var first = await client.LoginAsync(passkey: passkey);
         Assert.Equal(HttpStatusCode.OK, first.StatusCode);
         using var replay = await client.LoginAsync(passkey: passkey);
@@ -151,7 +154,11 @@ public sealed class SecondFactorSignInTests : IDisposable
             await Problem.AssertAsync(HttpStatusCode.Forbidden, "ENROLLMENT_REQUIRED", response);
         }
 
-        using var hub = await server.SendAsync(HttpMethod.Post, "/hubs/cluster/negotiate", cookie: restricted.HubCookie);
+        using var hub = await server.SendAsync(
+            HttpMethod.Post,
+            "/hubs/cluster/negotiate",
+            cookie: restricted.HubCookie
+        );
         await Problem.AssertAsync(HttpStatusCode.Forbidden, "ENROLLMENT_REQUIRED", hub);
 
         var olga = new FactorClient(server, restricted.Access);

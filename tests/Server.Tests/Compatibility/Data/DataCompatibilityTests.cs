@@ -241,7 +241,9 @@ public sealed class DataCompatibilityTests : IDisposable
         var tls = Path.Combine(DataFolder, "tls");
         using var authority = X509CertificateLoader.LoadCertificateFromFile(Path.Combine(tls, "ca.pem"));
         var clock = new FakeTimeProvider(new DateTimeOffset(authority.NotBefore.ToUniversalTime()).AddDays(2));
-        using var issued = new LocalCertificateAuthority(tls, new(DataFolder), clock).GetOrCreateCertificate(["renamed.example"]);
+        using var issued = new LocalCertificateAuthority(tls, new(DataFolder), clock).GetOrCreateCertificate([
+            "renamed.example",
+        ]);
         Assert.Equal(authority.Subject, issued.Leaf.Issuer);
 
         foreach (var (name, hash) in expected["files"]!.AsObject())

@@ -187,7 +187,9 @@ public sealed class OAuthGrantTests
     private static async Task<string> AddUserAsync(TestServer server, string name, Role role, AccessScope? scope = null)
     {
         await server.AddAccountAsync(name, role, TestServer.Password);
-        await server.Services.GetRequiredService<UserService>().SetAccessAsync(name, role, scope, "admin", Cancellation);
+        await server
+            .Services.GetRequiredService<UserService>()
+            .SetAccessAsync(name, role, scope, "admin", Cancellation);
         return (await server.SignInAsync(name)).Access;
     }
 

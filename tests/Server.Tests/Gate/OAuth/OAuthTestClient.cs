@@ -51,17 +51,15 @@ internal sealed record OAuthTestClient(TestServer Server, string Id, string? Sec
     public string GetConsentPath(params (string Name, string? Value)[] changes) =>
         QueryHelpers.AddQueryString(
             "/api/oauth/consent",
-            Merge(
-                [
-                    ("response_type", "code"),
-                    ("client_id", Id),
-                    ("redirect_uri", RedirectUri),
-                    ("state", "a state"),
-                    ("code_challenge", Challenge),
-                    ("code_challenge_method", "S256"),
-                    .. changes,
-                ]
-            )
+            Merge([
+                ("response_type", "code"),
+                ("client_id", Id),
+                ("redirect_uri", RedirectUri),
+                ("state", "a state"),
+                ("code_challenge", Challenge),
+                ("code_challenge_method", "S256"),
+                .. changes,
+            ])
         );
 
     public Task<OAuthReply> ConsentAsync(string user, object consent, params (string, string?)[] changes) =>

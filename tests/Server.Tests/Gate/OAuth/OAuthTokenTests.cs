@@ -137,7 +137,10 @@ public sealed class OAuthTokenTests : IAsyncLifetime
         var tokens = await _client.ConnectAsync(_admin);
         var other = await OAuthTestClient.RegisterAsync(_server);
 
-        Assert.Equal(HttpStatusCode.OK, (await other.PostFormAsync("/api/oauth/revoke", ("token", tokens[kind]))).Status);
+        Assert.Equal(
+            HttpStatusCode.OK,
+            (await other.PostFormAsync("/api/oauth/revoke", ("token", tokens[kind]))).Status
+        );
         Assert.True(await _client.IsAcceptedAsync(tokens));
 
         await _client.PostFormAsync("/api/oauth/revoke", ("token", tokens[kind]));

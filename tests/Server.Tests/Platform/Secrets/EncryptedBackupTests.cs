@@ -67,7 +67,14 @@ public sealed class EncryptedBackupTests : IDisposable
     {
         var archive = _rig.Root.File("copy.tar.gz.enc");
 
-        var run = await CliRun.ExecuteWithInputAsync(passphrase, "backup", archive, "--encrypt", "--data", _rig.Data.Path);
+        var run = await CliRun.ExecuteWithInputAsync(
+            passphrase,
+            "backup",
+            archive,
+            "--encrypt",
+            "--data",
+            _rig.Data.Path
+        );
 
         Assert.Equal(1, run.Code);
         Assert.Contains(expected, run.Error, StringComparison.Ordinal);

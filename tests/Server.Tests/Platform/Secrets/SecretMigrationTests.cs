@@ -34,7 +34,9 @@ public sealed class SecretMigrationTests : IDisposable
         SecretRig.AssertNoPlainText(_rig.Data.Path);
         var archive = Assert.Single(_rig.UpgradeArchives);
         await new DataFolderRestore(_rig.Data, [], _rig.Host.Time).RunAsync(archive, replace: true, Cancellation);
-        Assert.All(SecretRig.Secrets, secret => Assert.Equal(secret.Value, File.ReadAllText(_rig.Data.File(secret.Key))));
+        Assert.All(SecretRig.Secrets, secret =>
+            Assert.Equal(secret.Value, File.ReadAllText(_rig.Data.File(secret.Key)))
+        );
     }
 
     [Fact]
@@ -74,7 +76,10 @@ public sealed class SecretMigrationTests : IDisposable
 
         await _rig.MigrateAsync();
 
-        var encrypted = SecretFileScanner.Scan(_rig.Data.Path).Where(file => file.IsEncrypted).Select(file => file.Name);
+        var encrypted = SecretFileScanner
+            .Scan(_rig.Data.Path)
+            .Where(file => file.IsEncrypted)
+            .Select(file => file.Name);
         Assert.Equal(["models/Local.key", "signing.key"], encrypted);
         Assert.Equal(outside, new FileInfo(_rig.Data.File("clusters/linked.token")).LinkTarget);
     }
@@ -88,7 +93,9 @@ public sealed class SecretMigrationTests : IDisposable
     {
         _rig.Settings["Secrets:KeyFile"] = _rig.CreateKeyFile("old");
         await _rig.MigrateAsync();
-        Query($"CREATE TABLE seeds (seed TEXT); INSERT INTO seeds VALUES ('{_rig.CreateProtector().Protect("totp", "seed")}')");
+        Query(
+            $"CREATE TABLE seeds (seed TEXT); INSERT INTO seeds VALUES ('{_rig.CreateProtector().Protect("totp", "seed")}')"
+        );
         _rig.Settings["Secrets:PreviousKeyFile"] = _rig.Root.File("old");
         _rig.Settings["Secrets:KeyFile"] = _rig.CreateKeyFile("new");
 
@@ -189,7 +196,8 @@ public sealed class SecretMigrationTests : IDisposable
         }
     }
 
-    private List<CheckResult> RunDoctor() => [.. SecretChecks.Run(_rig.CreateConfiguration(), _rig.Data, running: false)];
+    private List<CheckResult> RunDoctor() =>
+        [.. SecretChecks.Run(_rig.CreateConfiguration(), _rig.Data, running: false)];
 
     private string Query(string sql)
     {

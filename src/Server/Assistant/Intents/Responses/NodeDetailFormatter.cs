@@ -70,7 +70,10 @@ internal sealed class NodeDetailFormatter(DateTimeOffset now)
         var first = rows[0];
         var expiry = first.ReadBoolean("expired") is true
             ? "which HAS expired"
-            : string.Create(CultureInfo.InvariantCulture, $"in {Plural.Format(first.ReadNumber("daysLeft") ?? 0, "day")}");
+            : string.Create(
+                CultureInfo.InvariantCulture,
+                $"in {Plural.Format(first.ReadNumber("daysLeft") ?? 0, "day")}"
+            );
         var total = DisplayFormat.Pluralize(rows.Count + result.CountOmittedRows(), "certificate");
         return $"{first.ReadString("node")}: the first of {total} to expire is {first.ReadString("file")}, {expiry}."
             + result.DescribeUnavailable();
