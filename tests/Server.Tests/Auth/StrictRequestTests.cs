@@ -13,6 +13,7 @@ public sealed class StrictRequestTests
 {
     private static readonly string[] RoutePrefixes =
     [
+        "/api/auth/factor-policy",
         "/api/break-glass",
         "/api/cameras/settings/rules",
         "/api/home/settings",
@@ -21,6 +22,9 @@ public sealed class StrictRequestTests
         "/api/monitor/autonomy",
         "/api/monitor/killswitch",
         "/api/monitor/windows",
+        "/api/oauth/clients",
+        "/api/oauth/consent",
+        "/api/oidc",
         "/api/policy",
         "/api/setup/admin",
         "/api/users",

@@ -13,6 +13,7 @@ public sealed record OidcStatus(string? Name);
 public sealed record OidcAuthorization(string Url, string State);
 
 /// <summary>The query parameters with which the provider redirected the browser.</summary>
+[JsonUnmappedMemberHandling(JsonUnmappedMemberHandling.Disallow)]
 public sealed record OidcCallbackRequest
 {
     [Required, StringLength(256)]

@@ -68,6 +68,7 @@ internal static partial class ScopedRoutes
             "GET /api/approvals/{}",
             "POST /api/approvals/{}/decide",
             "POST /api/approvals/{}/extend",
+            "POST /api/approvals/{}/passkey-challenge",
             "POST /api/approvals/{}/undo-denial",
             "POST /api/chat",
             "GET /api/chat/providers",

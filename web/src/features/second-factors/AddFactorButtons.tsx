@@ -1,5 +1,6 @@
 import { useState } from 'react'
 import type { RecoveryCodesResponse } from '../../contract/pending-mfa.ts'
+import { isSsoSession } from '../../lib/tokens.ts'
 import { AddPasskeyDialog } from './AddPasskeyDialog.tsx'
 import { AddTotpDialog } from './AddTotpDialog.tsx'
 import { getPasskeyProblem } from './passkeys.ts'
@@ -39,9 +40,11 @@ export function AddFactorButtons({ hasTotp = false, onDone }: Props) {
         >
           Add passkey
         </button>
-        <button type="button" className="btn" onClick={() => setDialog('totp')}>
-          {hasTotp ? 'Replace authenticator app' : 'Add authenticator app'}
-        </button>
+        {!isSsoSession() && (
+          <button type="button" className="btn" onClick={() => setDialog('totp')}>
+            {hasTotp ? 'Replace authenticator app' : 'Add authenticator app'}
+          </button>
+        )}
       </div>
       {passkeyProblem && <p className="dim">{passkeyProblem}</p>}
       {dialog === 'passkey' && <AddPasskeyDialog onAdded={onAdded} onClose={close} />}

@@ -5,6 +5,7 @@ import { Panel } from '../../components/Panel.tsx'
 import { QueryBoundary } from '../../components/QueryBoundary.tsx'
 import type { SecondFactorsView } from '../../contract/pending-mfa.ts'
 import { formatTimestamp } from '../../lib/format.ts'
+import { isSsoSession } from '../../lib/tokens.ts'
 import { RowButton } from '../settings/RowButton.tsx'
 import { AddFactorButtons } from './AddFactorButtons.tsx'
 import { factorPolicyQuery, factorsQuery, removePasskey, removeTotp, replaceRecoveryCodes } from './api.ts'
@@ -71,7 +72,13 @@ interface FactorListProps {
 
 function FactorList({ factors, onOpenDialog }: FactorListProps) {
   if (!factors.totp && factors.passkeys.length === 0) {
-    return <p className="dim">No second factor. Add one to protect your account if your password is stolen.</p>
+    return (
+      <p className="dim">
+        {isSsoSession()
+          ? 'Your identity provider checks your second factor at sign-in. A passkey here is used only for approvals.'
+          : 'No second factor. Add one to protect your account if your password is stolen.'}
+      </p>
+    )
   }
   return (
     <ul className="rows" aria-label="Second factors">
