@@ -22,6 +22,9 @@ internal sealed class BackupAttempts(ClusterView view, BackupStatus status, IRea
         .Where(alert => alert.Cluster == view.Key && alert.Kind is AlertKinds.BackupFailed)
         .ToLookup(alert => alert.Target, StringComparer.Ordinal);
 
+    /// <summary>Replaces the exit status of a job with several guests, because it can name any of them.</summary>
+    public bool HideJobErrors { get; init; }
+
     /// <summary>Returns the task that is backing up the guest now, if any.</summary>
     public TaskView? FindRunning(GuestView guest)
     {
@@ -82,8 +85,7 @@ internal sealed class BackupAttempts(ClusterView view, BackupStatus status, IRea
         var storage = VzdumpCommand.FindStorageInError(task.ExitStatus);
         var wasSelected = log?.Command?.Selection.Includes(guest)
             ?? (storage is not null && status.Jobs.Any(j => j.Enabled && j.Storage == storage && j.Covers(guest)));
-        return wasSelected && log is not { IsComplete: false }
-            ? new(task.StartedAt, task.Upid, task.ExitStatus ?? NoExitStatus)
-            : null;
+        var cause = HideJobErrors ? "the job ended before it reached this guest" : task.ExitStatus ?? NoExitStatus;
+        return wasSelected && log is not { IsComplete: false } ? new(task.StartedAt, task.Upid, cause) : null;
     }
 }

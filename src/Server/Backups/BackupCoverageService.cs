@@ -2,6 +2,7 @@ using Jarvis.Server.Clusters.Queries.Backups;
 using Jarvis.Server.Clusters.State;
 using Jarvis.Server.Monitoring.Alerts;
 using Jarvis.Server.Monitoring.HealthChecks;
+using AmbientScope = Jarvis.Safety.AmbientScope;
 
 namespace Jarvis.Server.Backups;
 
@@ -29,12 +30,18 @@ internal sealed class BackupCoverageService(
             var evaluator = new BackupCoverageEvaluator(
                 view,
                 status,
-                new(view, status, alerts.Active),
+                new(GetUnscopedView(cluster), status, alerts.Active) { HideJobErrors = !cluster.CanSeeAll() },
                 settings,
                 healthScans.Findings.Open,
                 time.GetUtcNow()
             );
-            items.AddRange(view.Guests.Where(g => !g.Template && !g.Missing).Select(evaluator.Evaluate));
+            items.AddRange(
+                view.Guests.Where(g => !g.Template && !g.Missing)
+                    .Select(evaluator.Evaluate)
+                    .Select(item =>
+                        item.LastTask is { } task && !cluster.CanSeeTask(task) ? item with { LastTask = null } : item
+                    )
+            );
             unavailable.AddRange(
                 status
                     .UnreadableStorages.Where(s =>
@@ -49,5 +56,12 @@ internal sealed class BackupCoverageService(
         }
 
         return new([.. items.OrderBy(item => item.State)], unavailable);
+    }
+
+    // A scope hides jobs with several guests, but their failure must not leave a guest in the scope looking healthy.
+    private static ClusterView GetUnscopedView(LiveCluster cluster)
+    {
+        using var unscoped = AmbientScope.Enter(null);
+        return cluster.Current.View;
     }
 }

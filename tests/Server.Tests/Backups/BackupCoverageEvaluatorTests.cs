@@ -119,6 +119,17 @@ public sealed class BackupCoverageEvaluatorTests
         Assert.Equal(BackupResult.Failed, item.LastResult);
     }
 
+    [Fact]
+    public void A_job_with_hidden_errors_still_counts_as_failed()
+    {
+        var status = CreateStatus(CreateBackup(2)) with { Jobs = [CreateJob("02:30")] };
+        var view = View with { Tasks = [CreateFailedJobTask("could not activate storage 'nfs': not online")] };
+
+        var attempt = new BackupAttempts(view, status, []) { HideJobErrors = true }.FindLatest(view.Guests[0]);
+
+        Assert.Equal("the job ended before it reached this guest", attempt?.Error);
+    }
+
     private static GuestBackupCoverage Evaluate(BackupStatus status, TaskView? task = null, Finding? finding = null)
     {
         var view = View with { Tasks = task is null ? [] : [task] };
