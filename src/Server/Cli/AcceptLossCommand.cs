@@ -71,7 +71,7 @@ internal static class AcceptLossCommand
 
         var isLost =
             name == Keyring.FileName
-                ? SecretProtector.FromConfiguration(configuration).FindKeyringProblem() is not null
+                ? SecretsSetup.CreateProtector(configuration).FindKeyringProblem() is not null
                 : DataFiles.FindLosses(data).Exists(lost => lost.Name == name) || IsDamaged(data, name);
         return isLost
             ? null

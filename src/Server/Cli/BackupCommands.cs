@@ -23,7 +23,7 @@ internal static class BackupCommands
             var backup = new DataFolderBackup(data, TimeProvider.System)
             {
                 Passphrase = await ReadNewPassphraseAsync(args, cancellationToken),
-                Protector = SecretProtector.FromConfiguration(configuration),
+                Protector = SecretsSetup.CreateProtector(configuration),
             };
             var (file, manifest, links) = await backup.CreateAsync(
                 args.Positionals[0],
@@ -99,7 +99,7 @@ internal static class BackupCommands
             if (manifest.ExternalKeyId is not null)
             {
                 await args.Console.Output.WriteLineAsync(
-                    SecretProtector.FromConfiguration(configuration).FindKeyProblem() is { } problem
+                    SecretsSetup.CreateProtector(configuration).FindKeyProblem() is { } problem
                         ? $"warning: the server needs an external key to start with this backup. {problem}"
                         : $"The restored secrets need the external key {manifest.ExternalKeyId}, which is configured."
                 );

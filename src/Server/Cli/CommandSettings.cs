@@ -21,7 +21,7 @@ internal static class CommandSettings
     public static SecretProtector GetSecretProtector(IConfiguration configuration)
     {
         _ = GetDataFolder(configuration);
-        return SecretProtector.FromConfiguration(configuration);
+        return SecretsSetup.CreateProtector(configuration);
     }
 
     /// <summary>Returns the database schemas of this release.</summary>

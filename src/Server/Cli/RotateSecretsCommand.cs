@@ -11,7 +11,7 @@ internal static class RotateSecretsCommand
     {
         var configuration = CommandSettings.Load(args);
         var data = CommandSettings.GetDataFolder(configuration);
-        var protector = SecretProtector.FromConfiguration(configuration);
+        var protector = SecretsSetup.CreateProtector(configuration);
         var storeInDataFolder = args.Flags.ContainsKey("--store-in-data-folder");
         if (Environment.IsPrivilegedProcess && FileOwner.Find(data.Path) is { User: not 0 } owner)
         {

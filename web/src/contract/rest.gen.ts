@@ -10,6 +10,34 @@ export interface components {
             /** @description The fingerprint as `ssh-keygen -l` prints it: `SHA256:…`. */
             readonly fingerprint: string;
         };
+        /**
+         * @description The part of the infrastructure that a user or API key can access. A guest is in scope if it matches an entry of
+         *     every list that is not empty. A scope without any entry contains nothing; unrestricted access is a null scope.
+         */
+        readonly AccessScope: {
+            /** @description Cluster keys. */
+            readonly clusters: readonly string[];
+            /** @description Node names. */
+            readonly nodes: readonly string[];
+            /** @description Pool IDs. A pool includes the pools nested in it. */
+            readonly pools: readonly string[];
+            /** @description Guest tags. */
+            readonly tags: readonly string[];
+        };
+        /**
+         * @description The part of the infrastructure that a user or API key can access. A guest is in scope if it matches an entry of
+         *     every list that is not empty. A scope without any entry contains nothing; unrestricted access is a null scope.
+         */
+        readonly AccessScopeInput: {
+            /** @description Cluster keys. */
+            readonly clusters: readonly string[];
+            /** @description Node names. */
+            readonly nodes: readonly string[];
+            /** @description Pool IDs. A pool includes the pools nested in it. */
+            readonly pools: readonly string[];
+            /** @description Guest tags. */
+            readonly tags: readonly string[];
+        };
         readonly AccessView: Hubs.AccessView;
         readonly AddClusterRequest: {
             readonly key: string;
@@ -17,6 +45,14 @@ export interface components {
             readonly address: string;
             readonly fingerprint: null | string;
             readonly token: string;
+        };
+        readonly AddPasskeyRequest: {
+            readonly name: string;
+            readonly passkey: components["schemas"]["PasskeyResponse"];
+        };
+        readonly AddTotpRequest: {
+            readonly challengeId: string;
+            readonly code: string;
         };
         /**
          * @description A current or past problem. At most one alert is active per kind and target; its severity can change while it is
@@ -119,6 +155,7 @@ export interface components {
             readonly ceiling: string;
             /** @description Tools above its ceiling that the key can run on specific targets. */
             readonly grants: null | readonly components["schemas"]["Grant"][];
+            readonly scope: null | components["schemas"]["AccessScopeInput"];
             /**
              * Format: int32
              * @description Days until the key expires, or null for no expiry.
@@ -140,6 +177,7 @@ export interface components {
             readonly usedAt: null | string;
             /** Format: date-time */
             readonly expiresAt: null | string;
+            readonly scope: null | components["schemas"]["AccessScope"];
         };
         readonly ApiPathUsage: {
             readonly method: string;
@@ -592,6 +630,7 @@ export interface components {
             readonly error: null | string;
             readonly cut: null | components["schemas"]["ChatTruncationReason"];
         };
+        readonly ChatContext: Hubs.ChatContext;
         /** @description The most recent lines of a conversation, and the id of the run in progress, if any. */
         readonly ChatConversation: {
             readonly id: string;
@@ -785,6 +824,7 @@ export interface components {
             readonly name: string;
             readonly role: string;
             readonly password: string;
+            readonly scope: null | components["schemas"]["AccessScopeInput"];
         };
         readonly CreateWallTokenRequest: {
             readonly name: string;
@@ -804,12 +844,14 @@ export interface components {
             readonly expiresAt: string;
             readonly emergency: boolean;
             readonly wall: boolean;
+            readonly scope: null | components["schemas"]["AccessScope"];
         };
         /** @description A decision on an approval request. `args` replaces the requested arguments. */
         readonly DecisionRequest: {
             /** @description `approve` or `deny`. */
             readonly decision: string;
             readonly keyword: null | string;
+            readonly passkey: null | components["schemas"]["PasskeyResponse"];
             readonly reason: null | string;
             /** @description The digest of the plan that the user reviewed. */
             readonly seen: null | string;
@@ -1483,6 +1525,9 @@ export interface components {
         readonly LoginRequest: {
             readonly user: string;
             readonly password: string;
+            /** @description A code from the authenticator app or a recovery code, if the account has a second factor. */
+            readonly code: null | string;
+            readonly passkey: null | components["schemas"]["PasskeyResponse"];
         };
         /**
          * @description A period of planned work. Outages and slowdowns of the target are expected, and no fixes run. A window without an
@@ -1764,6 +1809,11 @@ export interface components {
             readonly key: components["schemas"]["ApiKeyView"];
             readonly secret: string;
         };
+        /** @description A newly added OAuth client with its secret, which is shown only once. */
+        readonly NewOAuthClient: {
+            readonly client: components["schemas"]["OAuthClientView"];
+            readonly secret: string;
+        };
         /** @description A newly created wall token with its secret, which is shown only once. */
         readonly NewWallToken: {
             /** Format: uuid */
@@ -1956,6 +2006,218 @@ export interface components {
             readonly fingerprint: null | string;
             readonly broker: null | components["schemas"]["BrokerView"];
         };
+        /** @description A client for an app that cannot register itself. */
+        readonly OAuthClientRequest: {
+            readonly name: string;
+            readonly redirectUris: readonly string[];
+            /** @description True by default. Home Assistant does not use PKCE with credentials that were entered manually. */
+            readonly requirePkce: null | boolean;
+        };
+        /** @description An OAuth client without its secret. CreatedBy is null if it registered itself. */
+        readonly OAuthClientView: {
+            /** Format: uuid */
+            readonly id: string;
+            readonly name: string;
+            readonly redirectUris: readonly string[];
+            readonly requirePkce: boolean;
+            readonly createdBy: null | string;
+            /** Format: date-time */
+            readonly createdAt: string;
+        };
+        /** @description The permissions that a user gives to an app. */
+        readonly OAuthConsentRequest: {
+            /** @description Viewer or operator, and not above the user's role. */
+            readonly role: components["schemas"]["Role"];
+            /** @description The highest tier that the app can run without approval: green or yellow. */
+            readonly ceiling: components["schemas"]["Tier"];
+            readonly scope: null | components["schemas"]["AccessScopeInput"];
+            /**
+             * Format: int32
+             * @description Days until the grant expires, or null for no expiry.
+             */
+            readonly days: null | number;
+        };
+        /** @description A valid authorization request, as shown on the consent page. */
+        readonly OAuthConsentView: {
+            /** @description The name of the app. */
+            readonly clientName: string;
+            /** @description Whether the app chose its own name, which is then unverified. */
+            readonly selfRegistered: boolean;
+            /** @description The host that receives the authorization code. */
+            readonly redirectHost: string;
+            /** @description Whether that host is the user's own computer. */
+            readonly loopback: boolean;
+            /** @description The URL that reports a denial to the app. */
+            readonly denyUrl: string;
+        };
+        /** @description A connected app. Name identifies it in the audit log. */
+        readonly OAuthGrantView: {
+            /** Format: uuid */
+            readonly id: string;
+            readonly name: string;
+            readonly clientName: string;
+            readonly redirectHost: string;
+            readonly owner: string;
+            readonly role: components["schemas"]["Role"];
+            readonly ceiling: components["schemas"]["Tier"];
+            readonly scope: null | components["schemas"]["AccessScope"];
+            /** Format: date-time */
+            readonly createdAt: string;
+            /** Format: date-time */
+            readonly usedAt: null | string;
+            /** Format: date-time */
+            readonly expiresAt: null | string;
+        };
+        /** @description The URL that returns the browser to the app with an authorization code. */
+        readonly OAuthRedirect: {
+            readonly url: string;
+        };
+        /** @description The start of an authorization code flow. */
+        readonly OidcAuthorization: {
+            /** @description The provider's page to open in the browser. */
+            readonly url: string;
+            /** @description The value that identifies the provider's response. */
+            readonly state: string;
+        };
+        /** @description The query parameters with which the provider redirected the browser. */
+        readonly OidcCallbackRequest: {
+            readonly state: string;
+            readonly code: null | string;
+            readonly iss: null | string;
+            readonly error: null | string;
+        };
+        /** @description The result of a fresh sign-in at the provider. */
+        readonly OidcConfirmation: {
+            /** @description Send it in place of the password. Valid once, in this session, for 5 minutes. */
+            readonly proof: string;
+        };
+        /** @description A successful connection test. */
+        readonly OidcConnectionTest: {
+            /**
+             * Format: int32
+             * @description The number of signing keys that the provider publishes.
+             */
+            readonly signingKeys: number;
+            /** @description Settings that the provider does not list as supported. */
+            readonly warnings: readonly string[];
+        };
+        /** @description The access that the members of a group receive. */
+        readonly OidcGroupMapping: {
+            /** @description A value of the groups claim. Case-sensitive. */
+            readonly group: string;
+            /** @description `viewer`, `operator` or `admin`. */
+            readonly role: string;
+            readonly scope: null | components["schemas"]["AccessScope"];
+        };
+        /** @description The access that the members of a group receive. */
+        readonly OidcGroupMappingInput: {
+            /** @description A value of the groups claim. Case-sensitive. */
+            readonly group: string;
+            /** @description `viewer`, `operator` or `admin`. */
+            readonly role: string;
+            readonly scope: null | components["schemas"]["AccessScopeInput"];
+        };
+        /** @description The OpenID Connect provider and its group mappings, without the client secret. */
+        readonly OidcSettings: {
+            /** @description Whether users can sign in. A disabled provider can still be tested. */
+            readonly enabled: boolean;
+            /** @description The provider's name on the sign-in button. */
+            readonly name: string;
+            /** @description The issuer URL, exactly as in the provider's discovery document. */
+            readonly issuer: string;
+            readonly clientId: string;
+            /** @description The OAuth scopes to request, separated by spaces. Must include `openid`. */
+            readonly scopes: string;
+            /** @description The claim that lists the user's groups. */
+            readonly groupsClaim: string;
+            /**
+             * Format: int32
+             * @description Hours after which a session ends, so that the provider is asked for the groups again.
+             */
+            readonly sessionHours: number;
+            /** @description The first mapping that names one of the user's groups applies. */
+            readonly mappings: readonly components["schemas"]["OidcGroupMapping"][];
+        };
+        /** @description The OpenID Connect provider and its group mappings, without the client secret. */
+        readonly OidcSettingsInput: {
+            /** @description Whether users can sign in. A disabled provider can still be tested. */
+            readonly enabled: boolean;
+            /** @description The provider's name on the sign-in button. */
+            readonly name: string;
+            /** @description The issuer URL, exactly as in the provider's discovery document. */
+            readonly issuer: string;
+            readonly clientId: string;
+            /** @description The OAuth scopes to request, separated by spaces. Must include `openid`. */
+            readonly scopes: string;
+            /** @description The claim that lists the user's groups. */
+            readonly groupsClaim: string;
+            /**
+             * Format: int32
+             * @description Hours after which a session ends, so that the provider is asked for the groups again.
+             */
+            readonly sessionHours: number;
+            /** @description The first mapping that names one of the user's groups applies. */
+            readonly mappings: readonly components["schemas"]["OidcGroupMappingInput"][];
+        };
+        readonly OidcSettingsRequest: {
+            readonly settings: components["schemas"]["OidcSettingsInput"];
+            /** @description Null keeps the stored secret. An empty string selects a public client. */
+            readonly clientSecret: null | string;
+        };
+        /** @description The stored provider. */
+        readonly OidcSettingsView: {
+            readonly settings: null | components["schemas"]["OidcSettings"];
+            /** @description Whether a client secret is stored. The secret is never returned. */
+            readonly hasClientSecret: boolean;
+            /** @description The redirect URI to register at the provider, for the address of this request. */
+            readonly redirectUri: string;
+        };
+        /** @description The result of a test sign-in, which creates no account or session. */
+        readonly OidcSignInTest: {
+            /** @description The user's ID at the provider. */
+            readonly subject: string;
+            /** @description The `preferred_username` claim. */
+            readonly userName: null | string;
+            /** @description The values of the groups claim. */
+            readonly groups: readonly string[];
+            readonly mapping: null | components["schemas"]["OidcGroupMapping"];
+            /** @description Whether the provider reported a fresh sign-in, which terminals require. */
+            readonly canReauthenticate: boolean;
+        };
+        /** @description Tells the sign-in page whether to offer single sign-on. */
+        readonly OidcStatus: {
+            /** @description The provider's name, or null if single sign-on is off. */
+            readonly name: null | string;
+        };
+        /** @description Requests a passkey challenge for one approval request. */
+        readonly PasskeyApprovalRequest: {
+            /** @description The digest of the plan that the user reviewed. */
+            readonly seen: string;
+        };
+        /** @description A single-use WebAuthn challenge. */
+        readonly PasskeyChallenge: {
+            /** @description Identifies the challenge in the response. */
+            readonly challengeId: string;
+            /** @description The WebAuthn creation or request options, as JSON text. */
+            readonly optionsJson: string;
+        };
+        /** @description The browser's response to a PasskeyChallenge. */
+        readonly PasskeyResponse: {
+            readonly challengeId: string;
+            /** @description The WebAuthn `PublicKeyCredential`, as JSON text. */
+            readonly credential: string;
+        };
+        /** @description A passkey. It works only under the host name for which it was created. */
+        readonly PasskeyView: {
+            /** Format: uuid */
+            readonly id: string;
+            readonly name: string;
+            readonly host: string;
+            /** Format: date-time */
+            readonly createdAt: string;
+            /** Format: date-time */
+            readonly lastUsedAt: null | string;
+        };
         readonly PasswordRequest: {
             readonly current: string;
             readonly next: string;
@@ -2017,7 +2279,7 @@ export interface components {
             readonly writesPerIncident: number;
             /**
              * Format: int32
-             * @description Maximum approval requests per minute for each caller.
+             * @description Maximum approval requests per minute for each user or API key, on all channels together.
              */
             readonly requestsPerMinute: number;
             /**
@@ -2046,7 +2308,7 @@ export interface components {
             readonly writesPerIncident: number;
             /**
              * Format: int32
-             * @description Maximum approval requests per minute for each caller.
+             * @description Maximum approval requests per minute for each user or API key, on all channels together.
              */
             readonly requestsPerMinute: number;
             /**
@@ -2162,6 +2424,10 @@ export interface components {
         /** @description An address in Proxmox's own web UI. Null for a simulated cluster, which has none. */
         readonly ProxmoxLink: {
             readonly url: null | string;
+        };
+        /** @description New recovery codes, which are shown only once. Empty if the existing codes stay valid. */
+        readonly RecoveryCodesResponse: {
+            readonly recoveryCodes: readonly string[];
         };
         /** @description One run of a runbook for an incident. The audit ID identifies the tool call and its result. */
         readonly RemediationAttempt: {
@@ -2291,6 +2557,36 @@ export interface components {
             readonly coolDownSeconds: number;
             readonly runs: readonly components["schemas"]["RunbookRun"][];
         };
+        readonly SecondFactorPolicyRequest: {
+            readonly requiredRoles: readonly components["schemas"]["Role"][];
+            readonly operatorPasskeyApproval: boolean;
+            readonly password: string;
+        };
+        /** @description The second-factor rules. */
+        readonly SecondFactorPolicyView: {
+            /** @description The roles that must have a second factor. */
+            readonly requiredRoles: readonly components["schemas"]["Role"][];
+            /** @description Whether operators can approve ORANGE calls with a passkey. */
+            readonly operatorPasskeyApproval: boolean;
+            /** @description The accounts that have a second factor. */
+            readonly enrolledUsers: readonly string[];
+        };
+        /** @description The second factors of the signed-in user. */
+        readonly SecondFactorsView: {
+            /** @description Whether an authenticator app is set up. */
+            readonly totp: boolean;
+            /** @description The passkeys, oldest first. */
+            readonly passkeys: readonly components["schemas"]["PasskeyView"][];
+            /**
+             * Format: int32
+             * @description The number of unused recovery codes.
+             */
+            readonly recoveryCodesLeft: number;
+            /** @description Whether the user's role requires a second factor. */
+            readonly required: boolean;
+            /** @description Whether the user can approve ORANGE calls with a passkey. */
+            readonly passkeyApproval: boolean;
+        };
         /** @description An active session. */
         readonly SessionView: {
             /**
@@ -2384,6 +2680,11 @@ export interface components {
             readonly emergency: boolean;
             /** @description True for a read-only wall display that signed in with a wall token. */
             readonly wall: boolean;
+            readonly scope: null | components["schemas"]["AccessScope"];
+            /** @description True if the user signed in through single sign-on, and confirms actions at the provider. */
+            readonly sso: boolean;
+            /** @description True if the session can do nothing but add the second factor that its role requires. */
+            readonly enrollmentRequired: boolean;
         };
         /** @description How long to suppress notifications. Null ends the silence. */
         readonly SilenceRequest: {
@@ -2708,6 +3009,15 @@ export interface components {
             readonly timeoutSeconds: number;
             readonly schema: components["schemas"]["JsonElement"];
         };
+        /** @description A new TOTP secret. It takes effect when a code confirms it. */
+        readonly TotpSetupResponse: {
+            /** @description Identifies the setup in the confirmation. */
+            readonly challengeId: string;
+            /** @description The Base32 secret, for manual entry. */
+            readonly secret: string;
+            /** @description The `otpauth:` URI to show as a QR code. */
+            readonly qrText: string;
+        };
         readonly TurnEvent: Hubs.TurnEvent;
         readonly TurnEventApprovalNeeded: {
             /** @enum {string} */
@@ -2865,6 +3175,7 @@ export interface components {
         readonly UpdateUserRequest: {
             readonly role: null | string;
             readonly password: null | string;
+            readonly scope: null | components["schemas"]["AccessScopeInput"];
         };
         readonly Usage: Hubs.Usage;
         /** @description An account as shown to administrators. */
@@ -2895,6 +3206,9 @@ export interface components {
             readonly seenAt: null | string;
             /** @description Whether this is the account of the current request. */
             readonly you: boolean;
+            /** @description Whether the account has no password and signs in only through single sign-on. */
+            readonly sso: boolean;
+            readonly scope: null | components["schemas"]["AccessScope"];
         };
         /** @description The result of verifying the hash chain. */
         readonly VerifyResult: {
@@ -3004,8 +3318,12 @@ export interface components {
     pathItems: never;
 }
 export type AcceptKeyRequest = components['schemas']['AcceptKeyRequest'];
+export type AccessScope = components['schemas']['AccessScope'];
+export type AccessScopeInput = components['schemas']['AccessScopeInput'];
 export type AccessView = components['schemas']['AccessView'];
 export type AddClusterRequest = components['schemas']['AddClusterRequest'];
+export type AddPasskeyRequest = components['schemas']['AddPasskeyRequest'];
+export type AddTotpRequest = components['schemas']['AddTotpRequest'];
 export type Alert = components['schemas']['Alert'];
 export type AlertPage = components['schemas']['AlertPage'];
 export type AlertSeverity = components['schemas']['AlertSeverity'];
@@ -3057,6 +3375,7 @@ export type ChannelRequest = components['schemas']['ChannelRequest'];
 export type ChannelTestResult = components['schemas']['ChannelTestResult'];
 export type ChannelView = components['schemas']['ChannelView'];
 export type ChatAnswer = components['schemas']['ChatAnswer'];
+export type ChatContext = components['schemas']['ChatContext'];
 export type ChatConversation = components['schemas']['ChatConversation'];
 export type ChatDetails = components['schemas']['ChatDetails'];
 export type ChatLine = components['schemas']['ChatLine'];
@@ -3177,6 +3496,7 @@ export type MonitorSettingsInput = components['schemas']['MonitorSettingsInput']
 export type MonitorStatus = components['schemas']['MonitorStatus'];
 export type MonitoredCluster = components['schemas']['MonitoredCluster'];
 export type NewApiKey = components['schemas']['NewApiKey'];
+export type NewOAuthClient = components['schemas']['NewOAuthClient'];
 export type NewWallToken = components['schemas']['NewWallToken'];
 export type NodeDetail = components['schemas']['NodeDetail'];
 export type NodeResponse = components['schemas']['NodeResponse'];
@@ -3188,6 +3508,28 @@ export type NotificationSettingsInput = components['schemas']['NotificationSetti
 export type NotificationsView = components['schemas']['NotificationsView'];
 export type NvrRequest = components['schemas']['NvrRequest'];
 export type NvrView = components['schemas']['NvrView'];
+export type OAuthClientRequest = components['schemas']['OAuthClientRequest'];
+export type OAuthClientView = components['schemas']['OAuthClientView'];
+export type OAuthConsentRequest = components['schemas']['OAuthConsentRequest'];
+export type OAuthConsentView = components['schemas']['OAuthConsentView'];
+export type OAuthGrantView = components['schemas']['OAuthGrantView'];
+export type OAuthRedirect = components['schemas']['OAuthRedirect'];
+export type OidcAuthorization = components['schemas']['OidcAuthorization'];
+export type OidcCallbackRequest = components['schemas']['OidcCallbackRequest'];
+export type OidcConfirmation = components['schemas']['OidcConfirmation'];
+export type OidcConnectionTest = components['schemas']['OidcConnectionTest'];
+export type OidcGroupMapping = components['schemas']['OidcGroupMapping'];
+export type OidcGroupMappingInput = components['schemas']['OidcGroupMappingInput'];
+export type OidcSettings = components['schemas']['OidcSettings'];
+export type OidcSettingsInput = components['schemas']['OidcSettingsInput'];
+export type OidcSettingsRequest = components['schemas']['OidcSettingsRequest'];
+export type OidcSettingsView = components['schemas']['OidcSettingsView'];
+export type OidcSignInTest = components['schemas']['OidcSignInTest'];
+export type OidcStatus = components['schemas']['OidcStatus'];
+export type PasskeyApprovalRequest = components['schemas']['PasskeyApprovalRequest'];
+export type PasskeyChallenge = components['schemas']['PasskeyChallenge'];
+export type PasskeyResponse = components['schemas']['PasskeyResponse'];
+export type PasskeyView = components['schemas']['PasskeyView'];
 export type PasswordRequest = components['schemas']['PasswordRequest'];
 export type PendingConfigEntry = components['schemas']['PendingConfigEntry'];
 export type PendingFix = components['schemas']['PendingFix'];
@@ -3207,6 +3549,7 @@ export type ProblemDetails = components['schemas']['ProblemDetails'];
 export type ProposedCall = components['schemas']['ProposedCall'];
 export type ProvisioningChoices = components['schemas']['ProvisioningChoices'];
 export type ProxmoxLink = components['schemas']['ProxmoxLink'];
+export type RecoveryCodesResponse = components['schemas']['RecoveryCodesResponse'];
 export type RemediationAttempt = components['schemas']['RemediationAttempt'];
 export type ReplayRequest = components['schemas']['ReplayRequest'];
 export type Resident = components['schemas']['Resident'];
@@ -3221,6 +3564,9 @@ export type RunbookRun = components['schemas']['RunbookRun'];
 export type RunbookStarted = components['schemas']['RunbookStarted'];
 export type RunbookTarget = components['schemas']['RunbookTarget'];
 export type RunbookView = components['schemas']['RunbookView'];
+export type SecondFactorPolicyRequest = components['schemas']['SecondFactorPolicyRequest'];
+export type SecondFactorPolicyView = components['schemas']['SecondFactorPolicyView'];
+export type SecondFactorsView = components['schemas']['SecondFactorsView'];
 export type SessionView = components['schemas']['SessionView'];
 export type SettingsPage = components['schemas']['SettingsPage'];
 export type SetupState = components['schemas']['SetupState'];
@@ -3263,6 +3609,7 @@ export type TokenSetup = components['schemas']['TokenSetup'];
 export type ToolCallResponse = components['schemas']['ToolCallResponse'];
 export type ToolStatus = components['schemas']['ToolStatus'];
 export type ToolView = components['schemas']['ToolView'];
+export type TotpSetupResponse = components['schemas']['TotpSetupResponse'];
 export type TurnEvent = components['schemas']['TurnEvent'];
 export type TurnEventApprovalNeeded = components['schemas']['TurnEventApprovalNeeded'];
 export type TurnEventBegun = components['schemas']['TurnEventBegun'];

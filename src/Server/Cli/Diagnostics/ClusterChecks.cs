@@ -38,7 +38,7 @@ internal static class ClusterChecks
                 }
                 else
                 {
-                    clusters.Add(stored.ToOptions(new(SecretProtector.FromConfiguration(configuration))));
+                    clusters.Add(stored.ToOptions(new(SecretsSetup.CreateProtector(configuration))));
                 }
             }
 

@@ -155,7 +155,7 @@ internal static class DoctorReportCommand
                 }
                 else
                 {
-                    clusters.Add(stored.ToOptions(new(SecretProtector.FromConfiguration(configuration))));
+                    clusters.Add(stored.ToOptions(new(SecretsSetup.CreateProtector(configuration))));
                 }
             }
 

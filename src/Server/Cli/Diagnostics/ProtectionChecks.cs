@@ -79,7 +79,7 @@ internal static class ProtectionChecks
             {
                 if (stored is { Scenario: null, LoadError: null })
                 {
-                    clusters.Add(stored.ToOptions(new(SecretProtector.FromConfiguration(configuration))));
+                    clusters.Add(stored.ToOptions(new(SecretsSetup.CreateProtector(configuration))));
                 }
                 else
                 {

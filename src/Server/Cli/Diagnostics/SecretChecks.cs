@@ -10,7 +10,7 @@ internal static class SecretChecks
 
     public static IEnumerable<CheckResult> Run(IConfiguration configuration, DataFolder data, bool running)
     {
-        var protector = SecretProtector.FromConfiguration(configuration);
+        var protector = SecretsSetup.CreateProtector(configuration);
         if (protector.FindKeyProblem() is { } problem)
         {
             // Only the service can see its systemd credential.

@@ -18,7 +18,7 @@ public static class PersistenceSetup
         builder.Services.AddSingleton(services => new DataFolder(
             services.GetRequiredService<IOptions<DataOptions>>().Value.Folder
         ));
-        builder.Services.AddSingleton(_ => SecretProtector.FromConfiguration(builder.Configuration));
+        builder.Services.AddSingleton(_ => SecretsSetup.CreateProtector(builder.Configuration));
         builder.Services.AddSingleton<SecretMigration>();
         foreach (var schema in AppDbMigrator.Versions)
         {
@@ -41,7 +41,7 @@ public static class PersistenceSetup
 
     /// <summary>Returns an error message if the key of the stored secrets is missing or wrong, otherwise null.</summary>
     public static string? GetSecretKeyError(this IHostApplicationBuilder builder) =>
-        SecretProtector.FromConfiguration(builder.Configuration).FindKeyProblem();
+        SecretsSetup.CreateProtector(builder.Configuration).FindKeyProblem();
 
     /// <summary>Registers a table whose rows are deleted together with the account that owns them.</summary>
     public static IHostApplicationBuilder AddPersonalTable<TEntity>(this IHostApplicationBuilder builder)

@@ -39,7 +39,7 @@ public sealed class SecretProtector
 
     private string KeyringFile => Path.Combine(Folder, Keyring.FileName);
 
-    public static SecretProtector FromConfiguration(IConfiguration configuration) =>
+    public static SecretsSetup.CreateProtector(IConfiguration configuration) =>
         new(
             configuration["Data:Folder"] ?? "data",
             new()

@@ -51,7 +51,7 @@ internal sealed class SecretRig : IDisposable
     }
 
     /// <summary>Returns the protector of a newly started process.</summary>
-    public SecretProtector CreateProtector() => SecretProtector.FromConfiguration(CreateConfiguration());
+    public SecretProtector CreateProtector() => SecretsSetup.CreateProtector(CreateConfiguration());
 
     /// <summary>Runs the migration of a start. Returns false if it was killed after that many writes.</summary>
     public async Task<bool> MigrateAsync(int killAfter = int.MaxValue)
