@@ -45,6 +45,9 @@ public sealed class TypeConventionTests
         typeof(Random),
     ];
 
+    // Neither shares state between servers: one belongs to a single request, the other to a single immutable snapshot.
+    private static readonly string[] IsolatedStaticState = ["AmbientScope.Value", "ScopedState.Cache"];
+
     [Fact]
     public void The_rules_cover_every_assembly() =>
         Assert.All(Assemblies.All, assembly => Assert.NotEmpty(assembly.GetTypes()));
@@ -68,6 +71,7 @@ public sealed class TypeConventionTests
                 && !field.IsDefined(typeof(CompilerGeneratedAttribute))
                 && !field.Name.Contains('<', StringComparison.Ordinal)
             where !field.IsInitOnly || IsMutable(field.FieldType)
+            where !IsolatedStaticState.Contains($"{type.Name}.{field.Name}")
             where !type.IsAssignableTo(typeof(System.Text.Json.Serialization.JsonSerializerContext))
             select $"{type.FullName}.{field.Name}"
         );

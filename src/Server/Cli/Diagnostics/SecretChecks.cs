@@ -31,7 +31,10 @@ internal static class SecretChecks
             yield return new(CheckStatus.Fail, $"Secrets: {error}", "see docs/secrets.md");
         }
 
-        if (SecretMigration.FindPlainText(data, configuration) is { Count: > 0 } plainText)
+        if (
+            SecretMigration.FindPlainText(data, SecretsSetup.GetConfiguredFiles(configuration)) is
+            { Count: > 0 } plainText
+        )
         {
             yield return new(
                 CheckStatus.Warn,

@@ -19,6 +19,7 @@ public static class PersistenceSetup
             services.GetRequiredService<IOptions<DataOptions>>().Value.Folder
         ));
         builder.Services.AddSingleton(_ => SecretsSetup.CreateProtector(builder.Configuration));
+        builder.Services.AddSingleton(_ => SecretsSetup.GetConfiguredFiles(builder.Configuration));
         builder.Services.AddSingleton<SecretMigration>();
         foreach (var schema in AppDbMigrator.Versions)
         {

@@ -11,7 +11,7 @@ namespace Jarvis.Server.Platform.Persistence;
 /// </summary>
 internal sealed partial class SecretMigration(
     SecretProtector protector,
-    IConfiguration configuration,
+    ConfiguredFiles configuredFiles,
     UpgradeBackup upgradeBackup,
     ILogger<SecretMigration> log
 )
@@ -32,7 +32,7 @@ internal sealed partial class SecretMigration(
             }
 
             using var folderLock = _folder.AcquireLock();
-            var plainText = FindPlainText(_folder, configuration);
+            var plainText = FindPlainText(_folder, configuredFiles);
             if (plainText.Count > 0 && !TryBackUp())
             {
                 plainText.Clear();
@@ -59,25 +59,13 @@ internal sealed partial class SecretMigration(
     }
 
     /// <summary>The secret files that are not encrypted yet. Links and files that a setting names are the operator's.</summary>
-    public static List<SecretFile> FindPlainText(DataFolder folder, IConfiguration configuration)
-    {
-        var files = SecretFileScanner.Scan(folder.Path).FindAll(file => !file.IsEncrypted && !file.IsLink);
-        if (files.Count == 0)
-        {
-            return files;
-        }
-
-        var named = configuration
-            .AsEnumerable()
-            .Select(setting => setting.Value?.Trim())
-            .Where(File.Exists)
-            .Select(file => SecretFileScanner.ResolveLinks(file!))
-            .ToHashSet(StringComparer.Ordinal);
-        return files.FindAll(file => !named.Contains(SecretFileScanner.ResolveLinks(file.Path)));
-    }
+    public static List<SecretFile> FindPlainText(DataFolder folder, ConfiguredFiles configuredFiles) =>
+        SecretFileScanner
+            .Scan(folder.Path)
+            .FindAll(file => !file.IsEncrypted && !file.IsLink && !configuredFiles.Contains(file.Path));
 
     private bool HasWork() =>
-        FindPlainText(_folder, configuration).Count > 0
+        FindPlainText(_folder, configuredFiles).Count > 0
         || SecretFileScanner.FindTemporaryFiles(_folder.Path).Count > 0
         || protector.HasNewExternalKey()
         || SecretRotation.FindOutdated(protector).Count > 0;

@@ -39,17 +39,6 @@ public sealed class SecretProtector
 
     private string KeyringFile => Path.Combine(Folder, Keyring.FileName);
 
-    public static SecretsSetup.CreateProtector(IConfiguration configuration) =>
-        new(
-            configuration["Data:Folder"] ?? "data",
-            new()
-            {
-                KeyFile = configuration["Secrets:KeyFile"],
-                PreviousKeyFile = configuration["Secrets:PreviousKeyFile"],
-            },
-            Environment.GetEnvironmentVariable("CREDENTIALS_DIRECTORY")
-        );
-
     /// <summary>Encrypts a secret for a text column in <c>jarvis.db</c>. Store the result as the whole value.</summary>
     /// <param name="purpose">Binds the value to its place, such as <c>totp/ACCOUNT</c>. Must never change.</param>
     /// <param name="secret">The secret.</param>

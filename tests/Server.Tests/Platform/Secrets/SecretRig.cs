@@ -65,7 +65,12 @@ internal sealed class SecretRig : IDisposable
         );
         var writes = 0;
         var log = NullLogger<SecretMigration>.Instance;
-        var migration = new SecretMigration(CreateProtector(), CreateConfiguration(), backup, log)
+        var migration = new SecretMigration(
+            CreateProtector(),
+            SecretsSetup.GetConfiguredFiles(CreateConfiguration()),
+            backup,
+            log
+        )
         {
             AfterWrite = () =>
             {
