@@ -2,7 +2,7 @@ import { fireEvent, screen } from '@testing-library/react'
 import { useState } from 'react'
 import { expect, it } from 'vitest'
 import { renderWithProviders } from '../../tests/support/render.tsx'
-import type { AccessScope } from '../contract/pending-scope.ts'
+import type { AccessScope } from '../contract/rest.gen.ts'
 import { describeScope, ScopeFields } from './ScopeFields.tsx'
 
 function Example() {

@@ -1,5 +1,5 @@
 import { useState } from 'react'
-import type { AccessScope } from '../contract/pending-scope.ts'
+import type { AccessScope } from '../contract/rest.gen.ts'
 import { Checkbox } from './Checkbox.tsx'
 import { Field } from './Field.tsx'
 
@@ -36,7 +36,9 @@ export function ScopeFields({ value, onChange }: Props) {
     <>
       <Checkbox
         label="Limit access to a scope"
-        hint={value ? 'Separate entries with commas. A guest must match every field that you fill in.' : undefined}
+        hint={
+          value ? 'Separate entries with commas. A guest must match every field that you fill in.' : undefined
+        }
         checked={value !== null}
         onChange={(checked) => onChange(checked ? EMPTY_SCOPE : null)}
       />

@@ -1,5 +1,5 @@
 import { useEffect, useEffectEvent } from 'react'
-import type { OidcConfirmation } from '../contract/pending-oidc.ts'
+import type { OidcConfirmation } from '../contract/rest.gen.ts'
 import { useSsoPopup } from '../hooks/useSsoPopup.ts'
 import { ErrorMessage } from './ErrorMessage.tsx'
 import { StatusIcon } from './StatusIcon.tsx'

@@ -1,4 +1,4 @@
-import type { PasskeyChallenge } from './pending-mfa.ts'
+import type { PasskeyChallenge } from './rest.gen.ts'
 
 /** The factors with which a sign-in can continue. A recovery code is always accepted. */
 export interface SecondFactorPrompt {

@@ -1,4 +1,4 @@
-import type { OidcAuthorization, OidcCallbackRequest } from '../contract/pending-oidc.ts'
+import type { OidcAuthorization, OidcCallbackRequest } from '../contract/rest.gen.ts'
 import { request } from './request.ts'
 
 // public/sso.js uses the same three names.

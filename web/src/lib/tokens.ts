@@ -1,5 +1,4 @@
-import type { PasskeyResponse } from '../contract/pending-mfa.ts'
-import type { SignInResponse } from '../contract/rest.gen.ts'
+import type { PasskeyResponse, SignInResponse } from '../contract/rest.gen.ts'
 import { ApiError, sendRequest } from './http.ts'
 
 const NO_CONTENT = 204
@@ -22,7 +21,7 @@ export function onTokenRefreshed(listener: (session: SignInResponse) => void): v
 export async function storeAccessToken(response: Response): Promise<SignInResponse> {
   const session = (await response.json()) as SignInResponse
   const { accessToken: token, expiresIn, user, wall } = session
-  const sso = 'sso' in session && session.sso === true
+  const sso = session.sso === true
   sessionEndReason = null
   access = { token, expiresAt: Date.now() + expiresIn * 1_000, owner: `${user} ${wall}`, sso }
   return session

@@ -87,7 +87,10 @@ test('a user signs in, allows an app and revokes it', async ({ page, request }) 
   expect((await listTools()).status()).toBe(401)
 })
 
-test('a denial returns no code, and an unregistered redirect URI is never offered', async ({ page, request }) => {
+test('a denial returns no code, and an unregistered redirect URI is never offered', async ({
+  page,
+  request,
+}) => {
   const { query } = await registerApp(request, 'Calendar')
   await signIn(page, server.url)
   await page.goto(`${server.url}/oauth/authorize?${query}`)

@@ -82,7 +82,7 @@ test('an operator must enroll, then signs in and approves with the passkey', asy
   await clickButton(page, 'Create passkey')
   const codes = dialog.getByRole('list', { name: 'Recovery codes' }).getByRole('listitem')
   await expect(codes).toHaveCount(10)
-  const recoveryCode = await codes.first().innerText()
+  const recoveryCode = (await codes.first().textContent()) ?? ''
   await clickButton(page, 'Done')
   await expectDashboard(page)
 
@@ -96,7 +96,9 @@ test('an operator must enroll, then signs in and approves with the passkey', asy
   await clickButton(page, 'Approve with passkey')
   expect((await decision).status()).toBe(200)
   await expect(dialog).toHaveCount(0)
-  expect(JSON.stringify(await server.api('/api/audit?verdict=APPROVED'))).toContain('confirmed with a passkey')
+  expect(JSON.stringify(await server.api('/api/audit?verdict=APPROVED'))).toContain(
+    'confirmed with a passkey',
+  )
 
   await submitPassword(page, server.url)
   await expect(page.getByText('Your passkeys work only when you open Jarvis at localhost.')).toBeVisible()

@@ -12,9 +12,13 @@ test.beforeAll(async () => {
   server = await Server.start([], { Jarvis__Setup__Offer: 'false' })
   const port = await freePort()
   issuer = `http://127.0.0.1:${port}`
-  provider = spawn(process.execPath, [join(import.meta.dirname, '../support/oidcProvider.mjs'), String(port)], {
-    stdio: 'ignore',
-  })
+  provider = spawn(
+    process.execPath,
+    [join(import.meta.dirname, '../support/oidcProvider.mjs'), String(port)],
+    {
+      stdio: 'ignore',
+    },
+  )
   const body = JSON.stringify({ redirectUri: `${jarvisUrl()}/sso.html` })
   await expect(async () => {
     expect((await fetch(`${issuer}/control`, { method: 'POST', body })).ok).toBe(true)

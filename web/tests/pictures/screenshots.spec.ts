@@ -95,7 +95,10 @@ async function saveBothSizes(page: Page, name: string): Promise<void> {
 }
 
 const getOverlay = (page: Page) =>
-  page.getByRole('dialog').or(page.getByRole('complementary', { name: 'Assistant' })).first()
+  page
+    .getByRole('dialog')
+    .or(page.getByRole('complementary', { name: 'Assistant' }))
+    .first()
 
 async function openDialog(page: Page, clicks: readonly string[]): Promise<void> {
   for (const name of clicks) {

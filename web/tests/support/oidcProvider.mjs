@@ -39,7 +39,9 @@ function rewriteIdToken(token) {
 
 function createProvider() {
   const created = new Provider(issuer, {
-    clients: [{ client_id: 'jarvis', client_secret: 'a client+secret/for:tests', redirect_uris: [state.redirectUri] }],
+    clients: [
+      { client_id: 'jarvis', client_secret: 'a client+secret/for:tests', redirect_uris: [state.redirectUri] },
+    ],
     jwks: { keys: [{ ...key.privateKey.export({ format: 'jwk' }), kid: key.kid }] },
     cookies: { keys: ['a cookie key for tests'] },
     claims: { openid: ['sub'], profile: ['preferred_username', 'groups'] },
@@ -52,7 +54,10 @@ function createProvider() {
     }),
     // Skips the consent page.
     async loadExistingGrant({ oidc }) {
-      const grant = new oidc.provider.Grant({ clientId: oidc.client.clientId, accountId: oidc.session.accountId })
+      const grant = new oidc.provider.Grant({
+        clientId: oidc.client.clientId,
+        accountId: oidc.session.accountId,
+      })
       grant.addOIDCScope('openid profile')
       await grant.save()
       return grant

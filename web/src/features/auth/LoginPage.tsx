@@ -1,9 +1,9 @@
 import { type FormEvent, lazy, Suspense, useId, useState } from 'react'
 import { StatusIcon } from '../../components/StatusIcon.tsx'
 import { Wordmark } from '../../components/Wordmark.tsx'
-import { SsoSignIn } from './SsoSignIn.tsx'
 import { ApiError } from '../../lib/http.ts'
 import type { PendingSignIn } from '../second-factors/SecondFactorForm.tsx'
+import { SsoSignIn } from './SsoSignIn.tsx'
 import { signIn } from './session.ts'
 import { useSessionStore } from './store.ts'
 

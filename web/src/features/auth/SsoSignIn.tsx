@@ -1,6 +1,6 @@
 import { useEffect, useState } from 'react'
 import { ErrorMessage } from '../../components/ErrorMessage.tsx'
-import type { OidcStatus } from '../../contract/pending-oidc.ts'
+import type { OidcStatus } from '../../contract/rest.gen.ts'
 import { request } from '../../lib/request.ts'
 import { redirectToProvider, takeProviderResponse } from '../../lib/sso.ts'
 import { signInWithSso } from './session.ts'

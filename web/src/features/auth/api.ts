@@ -1,5 +1,11 @@
-import type { AccessScope, HasScope } from '../../contract/pending-scope.ts'
-import type { NewWallToken, Role, SessionView, UserView, WallTokenView } from '../../contract/rest.gen.ts'
+import type {
+  AccessScope,
+  NewWallToken,
+  Role,
+  SessionView,
+  UserView,
+  WallTokenView,
+} from '../../contract/rest.gen.ts'
 import { request, requestVoid } from '../../lib/request.ts'
 import { buildPath } from '../../lib/urlPath.ts'
 
@@ -19,7 +25,7 @@ export const changePassword = (current: string, next: string): Promise<void> =>
 export const confirmPassword = (password: string): Promise<void> =>
   requestVoid('/api/auth/confirm', { method: 'POST', body: { password } })
 
-export const getUsers = (): Promise<readonly (UserView & HasScope)[]> => request('/api/users')
+export const getUsers = (): Promise<readonly UserView[]> => request('/api/users')
 
 export const createUser = (
   name: string,
@@ -31,7 +37,7 @@ export const createUser = (
 
 export const updateUser = (
   name: string,
-  change: { role?: Role; password?: string } & HasScope,
+  change: { role?: Role; password?: string; scope?: AccessScope | null },
 ): Promise<UserView> => request(buildPath('api', 'users', name), { method: 'PATCH', body: change })
 
 export const deleteUser = (name: string): Promise<void> =>

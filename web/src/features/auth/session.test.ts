@@ -24,6 +24,9 @@ const signedIn: SignInResponse = {
   user: 'hall',
   emergency: false,
   wall: true,
+  scope: null,
+  sso: false,
+  enrollmentRequired: false,
 }
 const networkError = new ApiError(0, { detail: 'The server cannot be reached' })
 

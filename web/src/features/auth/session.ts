@@ -1,6 +1,4 @@
-import type { HasScope } from '../../contract/pending-scope.ts'
-import type { OidcCallbackRequest } from '../../contract/pending-oidc.ts'
-import type { SignInResponse } from '../../contract/rest.gen.ts'
+import type { OidcCallbackRequest, SignInResponse } from '../../contract/rest.gen.ts'
 import { useConnectionStore } from '../../lib/connectionStore.ts'
 import { ApiError, sendRequest } from '../../lib/http.ts'
 import { navigate } from '../../lib/navigation.ts'
@@ -14,8 +12,8 @@ import {
   logout,
   onTokenRefreshed,
   refreshAccessToken,
-  storeAccessToken,
   type SecondFactor,
+  storeAccessToken,
 } from '../../lib/tokens.ts'
 import { createAdmin } from '../setup/api.ts'
 import { signInWithWallToken } from '../wall/api.ts'
@@ -43,13 +41,13 @@ let activeAttempt: AbortController | null = null
 let unsubscribeFromWallToken = () => {}
 
 /** Whether the response is for a different user, role or scope than the current session. */
-function isDifferentUser({ user, role, wall = false, scope = null }: SignInResponse & HasScope): boolean {
+function isDifferentUser({ user, role, wall = false, scope = null }: SignInResponse): boolean {
   const current = useSessionStore.getState()
   const hasSameScope = JSON.stringify(current.scope) === JSON.stringify(scope)
   return current.user !== user || current.role !== role || current.wall !== wall || !hasSameScope
 }
 
-function startSession(response: SignInResponse & HasScope): void {
+function startSession(response: SignInResponse): void {
   const { user, role, emergency, wall = false, scope = null } = response
   activeSession?.abort()
   activeSession = new AbortController()

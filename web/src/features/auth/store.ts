@@ -1,5 +1,4 @@
-import type { AccessScope } from '../../contract/pending-scope.ts'
-import type { Role } from '../../contract/rest.gen.ts'
+import type { AccessScope, Role } from '../../contract/rest.gen.ts'
 import { createStore } from '../../lib/createStore.ts'
 
 export type { Role }

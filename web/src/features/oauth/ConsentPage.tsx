@@ -22,7 +22,9 @@ export default function ConsentPage() {
     <main className="splash">
       <div className="card consent">
         <h1>Connect an app</h1>
-        {!hasRequest && <p>To connect an app, add this server’s MCP URL in the app. It then opens this page.</p>}
+        {!hasRequest && (
+          <p>To connect an app, add this server’s MCP URL in the app. It then opens this page.</p>
+        )}
         {consent.isLoading && <p role="status">Loading…</p>}
         <ErrorMessage error={consent.error} />
         {consent.isSuccess ? (

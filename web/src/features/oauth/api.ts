@@ -6,12 +6,13 @@ import type {
   OAuthConsentView,
   OAuthGrantView,
   OAuthRedirect,
-} from '../../contract/pending-oauth.ts'
+} from '../../contract/rest.gen.ts'
 import { request, requestVoid } from '../../lib/request.ts'
 import { buildPath } from '../../lib/urlPath.ts'
 
 /** `search` is the query string of the app's authorization request, with its `?`. */
-export const getConsent = (search: string): Promise<OAuthConsentView> => request(`/api/oauth/consent${search}`)
+export const getConsent = (search: string): Promise<OAuthConsentView> =>
+  request(`/api/oauth/consent${search}`)
 
 export const approveConsent = (search: string, consent: OAuthConsentRequest): Promise<OAuthRedirect> =>
   request(`/api/oauth/consent${search}`, { method: 'POST', body: consent })

@@ -1,5 +1,5 @@
 import { useState } from 'react'
-import type { RecoveryCodesResponse } from '../../contract/pending-mfa.ts'
+import type { RecoveryCodesResponse } from '../../contract/rest.gen.ts'
 import { isSsoSession } from '../../lib/tokens.ts'
 import { AddPasskeyDialog } from './AddPasskeyDialog.tsx'
 import { AddTotpDialog } from './AddTotpDialog.tsx'

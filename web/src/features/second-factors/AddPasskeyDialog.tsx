@@ -1,6 +1,6 @@
 import { useState } from 'react'
 import { Field } from '../../components/Field.tsx'
-import type { RecoveryCodesResponse } from '../../contract/pending-mfa.ts'
+import type { RecoveryCodesResponse } from '../../contract/rest.gen.ts'
 import { addPasskey, beginPasskey } from './api.ts'
 import { PasswordDialog } from './PasswordDialog.tsx'
 import { createPasskey } from './passkeys.ts'

@@ -4,8 +4,7 @@ import { Checkbox } from '../../components/Checkbox.tsx'
 import { DescriptionList } from '../../components/DescriptionList.tsx'
 import { Panel } from '../../components/Panel.tsx'
 import { QueryBoundary } from '../../components/QueryBoundary.tsx'
-import type { SecondFactorPolicyView } from '../../contract/pending-mfa.ts'
-import type { Role } from '../../contract/rest.gen.ts'
+import type { Role, SecondFactorPolicyView } from '../../contract/rest.gen.ts'
 import { capitalize } from '../../lib/format.ts'
 import { RowButton } from '../settings/RowButton.tsx'
 import { factorPolicyQuery, factorsQuery, resetFactors, setFactorPolicy } from './api.ts'
@@ -93,8 +92,8 @@ export function FactorPolicyPanel() {
           onClose={close}
         >
           <p>
-            The account’s passkeys, authenticator app and recovery codes will be removed, and its sessions will
-            end.
+            The account’s passkeys, authenticator app and recovery codes will be removed, and its sessions
+            will end.
           </p>
         </PasswordDialog>
       )}
@@ -115,7 +114,9 @@ function PolicyDialog({ policy, onDone, onClose }: PolicyDialogProps) {
     <PasswordDialog
       title="Edit two-factor policy"
       submitLabel="Save policy"
-      onSubmit={(password) => setFactorPolicy({ requiredRoles, operatorPasskeyApproval, password }).then(onDone)}
+      onSubmit={(password) =>
+        setFactorPolicy({ requiredRoles, operatorPasskeyApproval, password }).then(onDone)
+      }
       onClose={onClose}
     >
       <p>Users who lack a required factor will be signed out, and must add one at their next sign-in.</p>
@@ -125,7 +126,9 @@ function PolicyDialog({ policy, onDone, onClose }: PolicyDialogProps) {
           label={`Require for ${name}`}
           checked={requiredRoles.includes(role)}
           onChange={(checked) =>
-            setRequiredRoles(checked ? [...requiredRoles, role] : requiredRoles.filter((other) => other !== role))
+            setRequiredRoles(
+              checked ? [...requiredRoles, role] : requiredRoles.filter((other) => other !== role),
+            )
           }
         />
       ))}

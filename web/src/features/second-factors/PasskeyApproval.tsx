@@ -1,7 +1,6 @@
 import { useMutation, useQuery } from '@tanstack/react-query'
 import { ErrorMessage } from '../../components/ErrorMessage.tsx'
-import type { PasskeyResponse } from '../../contract/pending-mfa.ts'
-import type { ApprovalView } from '../../contract/rest.gen.ts'
+import type { ApprovalView, PasskeyResponse } from '../../contract/rest.gen.ts'
 import { createApprovalChallenge, factorsQuery } from './api.ts'
 import { getPasskeyProblem, signWithPasskey } from './passkeys.ts'
 
@@ -14,7 +13,9 @@ interface Props {
 /** Offers a passkey in place of the approval passphrase, if the user has one and may use it. */
 export function PasskeyApproval({ approval: { id, seen }, disabled, onSigned }: Props) {
   const factors = useQuery(factorsQuery).data
-  const sign = useMutation({ mutationFn: async () => signWithPasskey(await createApprovalChallenge(id, seen)) })
+  const sign = useMutation({
+    mutationFn: async () => signWithPasskey(await createApprovalChallenge(id, seen)),
+  })
   if (!factors?.passkeyApproval || factors.passkeys.length === 0) {
     return null
   }

@@ -6,7 +6,7 @@ import type {
   SecondFactorPolicyView,
   SecondFactorsView,
   TotpSetupResponse,
-} from '../../contract/pending-mfa.ts'
+} from '../../contract/rest.gen.ts'
 import { request, requestVoid } from '../../lib/request.ts'
 import { buildPath } from '../../lib/urlPath.ts'
 
@@ -48,7 +48,10 @@ export const setFactorPolicy = (policy: SecondFactorPolicyRequest): Promise<void
   requestVoid('/api/auth/factor-policy', { method: 'PUT', body: policy })
 
 export const resetFactors = (user: string, password: string): Promise<void> =>
-  requestVoid(buildPath('api', 'auth', 'users', user, 'reset-factors'), { method: 'POST', body: { password } })
+  requestVoid(buildPath('api', 'auth', 'users', user, 'reset-factors'), {
+    method: 'POST',
+    body: { password },
+  })
 
 export const createApprovalChallenge = (approvalId: string, seen: string): Promise<PasskeyChallenge> =>
   request(buildPath('api', 'approvals', approvalId, 'passkey-challenge'), { method: 'POST', body: { seen } })

@@ -1,5 +1,5 @@
 import { startAuthentication, startRegistration } from '@simplewebauthn/browser'
-import type { PasskeyChallenge, PasskeyResponse } from '../../contract/pending-mfa.ts'
+import type { PasskeyChallenge, PasskeyResponse } from '../../contract/rest.gen.ts'
 
 const IP_ADDRESS = /^(\d+\.\d+\.\d+\.\d+|\[.*\])$/
 const LOOPBACK_ADDRESSES = ['127.0.0.1', '[::1]']

@@ -5,7 +5,7 @@ import { CommandSnippet } from '../../../components/CommandSnippet.tsx'
 import { Field } from '../../../components/Field.tsx'
 import { Form } from '../../../components/Form.tsx'
 import { TitledDialog } from '../../../components/TitledDialog.tsx'
-import type { NewOAuthClient } from '../../../contract/pending-oauth.ts'
+import type { NewOAuthClient } from '../../../contract/rest.gen.ts'
 import { addClient } from '../../oauth/api.ts'
 
 const HOME_ASSISTANT_REDIRECT_URI = 'https://my.home-assistant.io/redirect/oauth'

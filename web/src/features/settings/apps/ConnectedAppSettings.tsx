@@ -5,7 +5,7 @@ import { EmptyState } from '../../../components/EmptyState.tsx'
 import { Panel } from '../../../components/Panel.tsx'
 import { QueryBoundary } from '../../../components/QueryBoundary.tsx'
 import { describeScope } from '../../../components/ScopeFields.tsx'
-import type { OAuthGrantView } from '../../../contract/pending-oauth.ts'
+import type { OAuthGrantView } from '../../../contract/rest.gen.ts'
 import { useClockStore } from '../../../lib/clockStore.ts'
 import { capitalize, formatTimestamp } from '../../../lib/format.ts'
 import { TierBadge } from '../../actions/TierBadge.tsx'
@@ -24,7 +24,8 @@ export default function ConnectedAppSettings() {
     <>
       <Panel title="Apps with access">
         <p className="dim">
-          To connect an MCP client through OAuth, enter <code>{window.location.origin}/mcp</code> in the client.
+          To connect an MCP client through OAuth, enter <code>{window.location.origin}/mcp</code> in the
+          client.
           {isAdmin && ' As an administrator, you see the apps of all users.'}
         </p>
         <QueryBoundary subject="connected apps" query={grants}>

@@ -6,7 +6,6 @@ import { EmptyState } from '../../../components/EmptyState.tsx'
 import { Panel } from '../../../components/Panel.tsx'
 import { QueryBoundary } from '../../../components/QueryBoundary.tsx'
 import { describeScope } from '../../../components/ScopeFields.tsx'
-import type { HasScope } from '../../../contract/pending-scope.ts'
 import type { ApiKeyView, NewApiKey } from '../../../contract/rest.gen.ts'
 import { useClockStore } from '../../../lib/clockStore.ts'
 import { capitalize } from '../../../lib/format.ts'
@@ -74,7 +73,7 @@ export default function ApiKeySettings() {
   )
 }
 
-function ApiKeyRow({ apiKey, onRevoke }: { apiKey: ApiKeyView & HasScope; onRevoke: () => void }) {
+function ApiKeyRow({ apiKey, onRevoke }: { apiKey: ApiKeyView; onRevoke: () => void }) {
   const clusters = useClusterStore((state) => state.clusters)
   const currentMinute = useClockStore(({ now }) => now - (now % 60_000))
   return (

@@ -65,6 +65,7 @@ it('formats grants and keys', () => {
     grants: [],
     createdAt: '2026-01-02T10:00:00Z',
     usedAt: null,
+    scope: null,
     expiresAt: '2026-02-02T10:00:00Z',
   }
   expect(describeApiKey(key, Date.parse('2026-02-01T00:00:00Z'))).toMatch(

@@ -1,5 +1,11 @@
-import type { HasScope } from '../../../contract/pending-scope.ts'
-import type { ApiKeyRequest, ApiKeyView, Grant, Target, ToolView } from '../../../contract/rest.gen.ts'
+import type {
+  AccessScope,
+  ApiKeyRequest,
+  ApiKeyView,
+  Grant,
+  Target,
+  ToolView,
+} from '../../../contract/rest.gen.ts'
 import { formatTimestamp } from '../../../lib/format.ts'
 import { formatToolName } from '../../tools/formatTool.ts'
 import { formatTokenLifetime } from '../tokenLifetime.ts'
@@ -17,7 +23,8 @@ export interface GrantDraft {
   readonly nodes: string
 }
 
-export interface ApiKeyDraft extends HasScope {
+export interface ApiKeyDraft {
+  readonly scope?: AccessScope | null
   readonly name: string
   readonly role: ApiKeyRole
   readonly ceiling: MaxTier
@@ -42,7 +49,7 @@ function getTargets({ cluster, guests, nodes }: GrantDraft): readonly Target[] {
 }
 
 /** A viewer key is read-only, so the form's ceiling and grants are ignored for it. */
-export function toApiKeyRequest(draft: ApiKeyDraft): ApiKeyRequest & HasScope {
+export function toApiKeyRequest(draft: ApiKeyDraft): ApiKeyRequest {
   const { name, role, ceiling, days, grants, scope } = draft
   const isOperator = role === 'operator'
   return {
@@ -51,7 +58,7 @@ export function toApiKeyRequest(draft: ApiKeyDraft): ApiKeyRequest & HasScope {
     ceiling: isOperator ? ceiling : 'green',
     days: days === '' ? null : Number(days),
     grants: isOperator ? grants.map((grant) => ({ tool: grant.tool, targets: getTargets(grant) })) : [],
-    ...(scope && { scope }),
+    scope: scope ?? null,
   }
 }
 

@@ -1,7 +1,7 @@
 import { Field } from '../../../components/Field.tsx'
 import { ScopeFields } from '../../../components/ScopeFields.tsx'
 import { Select } from '../../../components/Select.tsx'
-import type { OidcGroupMapping } from '../../../contract/pending-oidc.ts'
+import type { OidcGroupMapping } from '../../../contract/rest.gen.ts'
 import { RowButton } from '../RowButton.tsx'
 import { roleOptions } from '../users/roles.ts'
 import './sso.css'
@@ -24,7 +24,9 @@ export function GroupMappings({ mappings, onChange }: Props) {
   }
   return (
     <div className="stack">
-      <p className="dim">The first mapping that matches one of a user’s groups applies. Other users cannot sign in.</p>
+      <p className="dim">
+        The first mapping that matches one of a user’s groups applies. Other users cannot sign in.
+      </p>
       {mappings.map((mapping, index) => (
         // biome-ignore lint/suspicious/noArrayIndexKey: A mapping has no ID, and its fields are controlled.
         <fieldset key={index} className="sso-mapping stack">
@@ -47,7 +49,10 @@ export function GroupMappings({ mappings, onChange }: Props) {
           </div>
           {/* Stays visible for an admin with a scope, so that a role change never drops a scope unnoticed. */}
           {(mapping.role !== 'admin' || mapping.scope) && (
-            <ScopeFields value={mapping.scope ?? null} onChange={(scope) => replace(index, { ...mapping, scope })} />
+            <ScopeFields
+              value={mapping.scope ?? null}
+              onChange={(scope) => replace(index, { ...mapping, scope })}
+            />
           )}
           <div className="inline">
             <RowButton
@@ -56,7 +61,12 @@ export function GroupMappings({ mappings, onChange }: Props) {
               disabled={index === 0}
               onClick={() => moveUp(index, mapping)}
             />
-            <RowButton label="Remove" subject={`mapping ${index + 1}`} danger onClick={() => onChange(without(index))} />
+            <RowButton
+              label="Remove"
+              subject={`mapping ${index + 1}`}
+              danger
+              onClick={() => onChange(without(index))}
+            />
           </div>
         </fieldset>
       ))}

@@ -3,7 +3,7 @@ import { DescriptionList } from '../../../components/DescriptionList.tsx'
 import { ErrorMessage } from '../../../components/ErrorMessage.tsx'
 import { Panel } from '../../../components/Panel.tsx'
 import { describeScope } from '../../../components/ScopeFields.tsx'
-import type { OidcSignInTest } from '../../../contract/pending-oidc.ts'
+import type { OidcSignInTest } from '../../../contract/rest.gen.ts'
 import { useSsoPopup } from '../../../hooks/useSsoPopup.ts'
 
 export function SignInTest() {
@@ -12,7 +12,9 @@ export function SignInTest() {
   return (
     <Panel title="Sign-in test">
       <div className="stack">
-        <p className="dim">Shows the groups and role of a user with the saved settings. No account is created.</p>
+        <p className="dim">
+          Shows the groups and role of a user with the saved settings. No account is created.
+        </p>
         <div className="inline">
           <button
             type="button"

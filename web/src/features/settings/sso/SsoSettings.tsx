@@ -40,7 +40,10 @@ export default function SsoSettings() {
             void queryClient.resetQueries({ queryKey: SSO_QUERY_KEY })
           }}
         >
-          <p>Its users are signed out, and their accounts and API keys lose all access. Local accounts keep working.</p>
+          <p>
+            Its users are signed out, and their accounts and API keys lose all access. Local accounts keep
+            working.
+          </p>
         </RemoveDialog>
       )}
     </>

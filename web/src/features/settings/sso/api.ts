@@ -1,8 +1,4 @@
-import type {
-  OidcConnectionTest,
-  OidcSettingsRequest,
-  OidcSettingsView,
-} from '../../../contract/pending-oidc.ts'
+import type { OidcConnectionTest, OidcSettingsRequest, OidcSettingsView } from '../../../contract/rest.gen.ts'
 import { request, requestVoid } from '../../../lib/request.ts'
 import { PROVIDER_TIMEOUT_MS } from '../../../lib/sso.ts'
 

@@ -3,12 +3,11 @@ import { useState } from 'react'
 import { Form } from '../../../components/Form.tsx'
 import { ScopeFields } from '../../../components/ScopeFields.tsx'
 import { TitledDialog } from '../../../components/TitledDialog.tsx'
-import type { HasScope } from '../../../contract/pending-scope.ts'
 import type { UserView } from '../../../contract/rest.gen.ts'
 import { updateUser } from '../../auth/api.ts'
 
 interface Props {
-  readonly user: UserView & HasScope
+  readonly user: UserView
   readonly onClose: () => void
   readonly onDone: () => void
 }

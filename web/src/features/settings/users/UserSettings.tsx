@@ -5,7 +5,6 @@ import { Panel } from '../../../components/Panel.tsx'
 import { QueryBoundary } from '../../../components/QueryBoundary.tsx'
 import { describeScope } from '../../../components/ScopeFields.tsx'
 import { Select } from '../../../components/Select.tsx'
-import type { HasScope } from '../../../contract/pending-scope.ts'
 import type { Role, UserView } from '../../../contract/rest.gen.ts'
 import { formatCount, formatTimestamp } from '../../../lib/format.ts'
 import { deleteUser, getUsers, updateUser } from '../../auth/api.ts'
@@ -97,14 +96,13 @@ export default function UserSettings() {
 }
 
 interface UserRowProps {
-  readonly user: UserView & HasScope
+  readonly user: UserView
   readonly busy: boolean
   readonly onOpenDialog: (dialog: UserDialog) => void
   readonly onRoleChange: (role: Role) => void
 }
 
 /** Such an account has no password, and its role follows the group mappings. */
-const isSsoAccount = (user: UserView): boolean => 'sso' in user && user.sso === true
 
 const UserRow = ({ user, busy, onOpenDialog, onRoleChange }: UserRowProps) => (
   <li>
@@ -114,7 +112,7 @@ const UserRow = ({ user, busy, onOpenDialog, onRoleChange }: UserRowProps) => (
       <span className="row-about">
         {user.seenAt === null ? 'Never signed in' : `Last active ${formatTimestamp(user.seenAt)}`} ·{' '}
         {formatCount(user.sessions, 'session')} ·{' '}
-        {isSsoAccount(user) ? 'Single sign-on' : `Password set ${formatTimestamp(user.passwordAt)}`}
+        {user.sso ? 'Single sign-on' : `Password set ${formatTimestamp(user.passwordAt)}`}
       </span>
       {user.scope && <span className="row-about">Scope: {describeScope(user.scope)}</span>}
     </div>
@@ -124,7 +122,7 @@ const UserRow = ({ user, busy, onOpenDialog, onRoleChange }: UserRowProps) => (
         hideLabel
         value={user.role}
         options={roleOptions}
-        disabled={busy || user.you || isSsoAccount(user)}
+        disabled={busy || user.you || user.sso}
         onChange={(role) => onRoleChange(role as Role)}
       />
       {user.role !== 'admin' && (
@@ -138,7 +136,7 @@ const UserRow = ({ user, busy, onOpenDialog, onRoleChange }: UserRowProps) => (
       <RowButton
         label="Reset password"
         subject={`of ${user.name}`}
-        disabled={busy || isSsoAccount(user)}
+        disabled={busy || user.sso}
         onClick={() => onOpenDialog({ kind: 'reset', user })}
       />
       <RowButton
