@@ -36,7 +36,7 @@ public sealed record SafetyOptions
     /// </summary>
     public TimeSpan AnswerWithin { get; init; } = TimeSpan.FromSeconds(15);
 
-    /// <summary>The number of PBKDF2 (SHA-512) iterations for the approval keyword.</summary>
+    /// <summary>The number of PBKDF2 (SHA-512) iterations for the approval passphrase.</summary>
     public int KeywordRounds { get; init; } = 210_000;
 
     /// <summary>The maximum size of a tool result in bytes. Larger results are truncated.</summary>

@@ -17,7 +17,7 @@ internal static class ToolsPage
 
         - GREEN tools only read, and YELLOW tools make non-destructive changes. Both run immediately.
         - RED calls wait until a user approves them.
-        - ORANGE calls wait until a user enters the approval keyword.
+        - ORANGE calls wait until a user enters the approval passphrase.
         - BLACK tools never run.
 
         The tier of a tool marked *can escalate* may be raised by its arguments. A tool that returns *untrusted text* returns content

@@ -75,9 +75,12 @@ public sealed class CallLifecycleTests : IDisposable
         );
         Assert.Equal("All changes are now blocked.", (await kill.SetAsync(true, Rig.Otto, Rig.Cancellation)).Why);
         Assert.Equal("Changes are allowed again.", (await kill.SetAsync(false, Rig.Anna, Rig.Cancellation)).Why);
-        Assert.Equal("The keyword was set.", (await keyword.SetAsync(Rig.Keyword, Rig.Anna, Rig.Cancellation)).Why);
         Assert.Equal(
-            "The keyword was cleared. ORANGE calls are refused until a new one is set.",
+            "The approval passphrase was set.",
+            (await keyword.SetAsync(Rig.Keyword, Rig.Anna, Rig.Cancellation)).Why
+        );
+        Assert.Equal(
+            "The approval passphrase was cleared. ORANGE calls are refused until a new one is set.",
             (await keyword.SetAsync(null, Rig.Anna, Rig.Cancellation)).Why
         );
     }

@@ -1,6 +1,6 @@
 namespace Jarvis.Safety.Tests;
 
-/// <summary>The approval keyword for ORANGE calls.</summary>
+/// <summary>The approval passphrase for ORANGE calls.</summary>
 public sealed class KeywordTests : IDisposable
 {
     private const string UptimeCommand = """{"node":"pve2","command":"uptime"}""";
@@ -23,7 +23,7 @@ public sealed class KeywordTests : IDisposable
     public async Task Orange_call_without_a_keyword_is_refused_with_instructions()
     {
         var outcome = Assert.IsType<ToolOutcome.Refused>(await _rig.Invoke("execute_command", UptimeCommand, Rig.Otto));
-        Assert.Equal("No approval keyword is set. An administrator can set one in Settings.", outcome.Why);
+        Assert.Equal("No approval passphrase is set. An administrator can set one in Settings.", outcome.Why);
     }
 
     [Fact]

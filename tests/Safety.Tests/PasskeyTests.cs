@@ -1,6 +1,6 @@
 namespace Jarvis.Safety.Tests;
 
-/// <summary>A passkey in place of the approval keyword.</summary>
+/// <summary>A passkey in place of the approval passphrase.</summary>
 public sealed class PasskeyTests : IDisposable
 {
     private const string UptimeCommand = """{"node":"pve2","command":"uptime"}""";

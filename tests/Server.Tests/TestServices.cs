@@ -24,7 +24,7 @@ internal static class TestServices
             )
         );
 
-    /// <summary>Hashes passwords and the approval keyword with few iterations.</summary>
+    /// <summary>Hashes passwords and the approval passphrase with few iterations.</summary>
     public static void UseCheapHashes(WebApplicationBuilder builder)
     {
         const int iterations = 1_000;

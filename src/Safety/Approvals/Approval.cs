@@ -25,7 +25,7 @@ public sealed record Approval
     public required string Tool { get; init; }
     public required Tier Tier { get; init; }
 
-    /// <summary>The gate's verdict. <c>NEEDS_FACTOR</c> requires the approval keyword.</summary>
+    /// <summary>The gate's verdict. <c>NEEDS_FACTOR</c> requires the approval passphrase.</summary>
     public required VerdictCode Verdict { get; init; }
 
     /// <summary>The reason why the call needs approval.</summary>

@@ -58,7 +58,7 @@ public sealed class ApprovalKeyword
             || await _context.Host.RoleOf(user.User, cancellationToken) != Role.Admin
         )
         {
-            return new(VerdictCode.DenyRole, "Only a signed-in administrator can set the approval keyword.");
+            return new(VerdictCode.DenyRole, "Only a signed-in administrator can set the approval passphrase.");
         }
 
         return Save(keyword, user);
@@ -70,7 +70,7 @@ public sealed class ApprovalKeyword
         {
             return new(
                 VerdictCode.DenyArgs,
-                $"The keyword must be {Shortest} to {Longest} characters long, without control characters."
+                $"The approval passphrase must be {Shortest} to {Longest} characters long, without control characters."
             );
         }
 
@@ -102,8 +102,8 @@ public sealed class ApprovalKeyword
                 return new Verdict(
                     VerdictCode.AllowLogged,
                     keyword is null
-                        ? "The keyword was cleared. ORANGE calls are refused until a new one is set."
-                        : "The keyword was set."
+                        ? "The approval passphrase was cleared. ORANGE calls are refused until a new one is set."
+                        : "The approval passphrase was set."
                 );
             });
         }

@@ -85,12 +85,12 @@ internal sealed class ApprovalValidator(KernelContext context, CallAuthorizer au
         return transaction.Settings.CheckKeyword(approve.Keyword, now) switch
         {
             KeywordCheckResult.Correct => null,
-            KeywordCheckResult.Incorrect => new(VerdictCode.NeedsFactor, "The approval keyword is incorrect."),
+            KeywordCheckResult.Incorrect => new(VerdictCode.NeedsFactor, "The approval passphrase is incorrect."),
             KeywordCheckResult.Locked => new(
                 VerdictCode.NeedsFactor,
-                "The approval keyword is locked for 15 minutes after five failed attempts."
+                "The approval passphrase is locked for 15 minutes after five failed attempts."
             ),
-            _ => new(VerdictCode.DenyState, "No approval keyword is set. An administrator can set one in Settings."),
+            _ => new(VerdictCode.DenyState, "No approval passphrase is set. An administrator can set one in Settings."),
         };
     }
 
@@ -217,7 +217,7 @@ internal sealed class ApprovalValidator(KernelContext context, CallAuthorizer au
 
         if (verdict.Code == VerdictCode.NeedsFactor && approval.Verdict != VerdictCode.NeedsFactor)
         {
-            return Outdated("the call now requires the approval keyword");
+            return Outdated("the call now requires the approval passphrase");
         }
 
         return null;

@@ -9,7 +9,7 @@ public abstract record Decision
     /// <param name="Seen">
     /// The digest of the plan that the user reviewed. The approval is refused if it does not match.
     /// </param>
-    /// <param name="Keyword">The approval keyword that the user entered.</param>
+    /// <param name="Keyword">The approval passphrase that the user entered.</param>
     /// <param name="Run">True to run the call immediately; false to run it when its caller repeats it.</param>
     /// <param name="AnswerAtOnce">
     /// True to return as soon as the run has started. The approver then polls for the outcome.

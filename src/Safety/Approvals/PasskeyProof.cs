@@ -1,7 +1,7 @@
 namespace Jarvis.Safety;
 
 /// <summary>
-/// The host's statement that it verified a passkey for one approval request. It replaces the approval keyword. Never
+/// The host's statement that it verified a passkey for one approval request. It replaces the approval passphrase. Never
 /// create one from request data alone.
 /// </summary>
 /// <param name="User">The owner of the passkey.</param>

@@ -184,14 +184,17 @@ internal sealed class SafetyGate(ProtectedTargets protectedTargets)
 
         if (!call.KeywordSet)
         {
-            return new(VerdictCode.DenyState, "No approval keyword is set. An administrator can set one in Settings.");
+            return new(
+                VerdictCode.DenyState,
+                "No approval passphrase is set. An administrator can set one in Settings."
+            );
         }
 
         return call.RequestsLeft < 1
             ? TooManyRequests
             : new(
                 VerdictCode.NeedsFactor,
-                $"{call.Tool.Name} gives control over a host, so a user must enter the approval keyword for this call."
+                $"{call.Tool.Name} gives control over a host, so a user must enter the approval passphrase for this call."
             );
     }
 

@@ -3,7 +3,7 @@ using Jarvis.Safety.Ledger;
 
 namespace Jarvis.Safety;
 
-/// <summary>Stores the kill switch, the approval keyword and the policy.</summary>
+/// <summary>Stores the kill switch, the approval passphrase and the policy.</summary>
 internal sealed class SafetySettingsTable(StatementCache sql)
 {
     private const int MaxFailedAttempts = 5;

@@ -80,7 +80,7 @@ internal static class BackupCommands
         {
             var restore = new DataFolderRestore(data, CommandSettings.GetSchemas(), TimeProvider.System)
             {
-                GetPassphrase = token => ReadPassphraseAsync(args, confirmPrompt: null, token),
+                GetPassphrase = token => ReadRestorePassphraseAsync(args, token),
             };
             var (manifest, previousDataFolder) = await restore.RunAsync(
                 args.Positionals[0],
@@ -122,6 +122,19 @@ internal static class BackupCommands
             await args.Console.Error.WriteLineAsync($"jarvis: nothing was restored: {e.Message}");
             return CliCommands.Failed;
         }
+    }
+
+    private static Task<string> ReadRestorePassphraseAsync(ParsedArguments args, CancellationToken cancellationToken)
+    {
+        var isStandardInput = args.Positionals[0] is "/dev/stdin" or "/dev/fd/0" or "/proc/self/fd/0";
+        if (isStandardInput && !args.Flags.ContainsKey(PassphraseFlag))
+        {
+            throw new BackupException(
+                $"the backup on standard input is encrypted. Provide its passphrase with {PassphraseFlag}."
+            );
+        }
+
+        return ReadPassphraseAsync(args, confirmPrompt: null, cancellationToken);
     }
 
     /// <returns>Null if the backup is not to be encrypted.</returns>

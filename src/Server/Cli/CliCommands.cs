@@ -120,7 +120,7 @@ internal static class CliCommands
         new(
             "keyword reset",
             " [options]",
-            "Removes the approval keyword, so that an administrator can set a new one in the settings.",
+            "Removes the approval passphrase, so that an administrator can set a new one in the settings.",
             [DataOption],
             0,
             ResetKeywordCommand.RunAsync

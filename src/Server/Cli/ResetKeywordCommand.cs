@@ -3,7 +3,7 @@ using Jarvis.Server.Gate;
 namespace Jarvis.Server.Cli;
 
 /// <summary>
-/// <c>jarvis keyword reset</c>: removes a forgotten approval keyword. Requires access to the data folder.
+/// <c>jarvis keyword reset</c>: removes a forgotten approval passphrase. Requires access to the data folder.
 /// </summary>
 internal static class ResetKeywordCommand
 {
@@ -28,8 +28,8 @@ internal static class ResetKeywordCommand
             if (!data.IsInUse())
             {
                 await args.Console.Output.WriteLineAsync(
-                    "The server is not running. It will remove the approval keyword when it starts. "
-                        + "ORANGE calls will be denied until an administrator sets a new keyword."
+                    "The server is not running. It will remove the approval passphrase when it starts. "
+                        + "ORANGE calls will be denied until an administrator sets a new one."
                 );
                 return 0;
             }
@@ -45,7 +45,7 @@ internal static class ResetKeywordCommand
             if (cancellationToken.IsCancellationRequested && File.Exists(file))
             {
                 await args.Console.Error.WriteLineAsync(
-                    "jarvis: interrupted; the server will still remove the approval keyword."
+                    "jarvis: interrupted; the server will still remove the approval passphrase."
                 );
                 return CliCommands.Interrupted;
             }
@@ -53,13 +53,14 @@ internal static class ResetKeywordCommand
             if (File.Exists(file))
             {
                 return await FailAsync(
-                    "the server has not removed the keyword yet. It will retry automatically; check its log for the cause."
+                    "the server has not removed the approval passphrase yet. It will retry automatically; "
+                        + "check its log for the cause."
                 );
             }
 
             await args.Console.Output.WriteLineAsync(
-                "Removed the approval keyword. ORANGE calls are denied until an administrator sets a new "
-                    + "keyword in the settings."
+                "Removed the approval passphrase. ORANGE calls are denied until an administrator sets a new "
+                    + "one in the settings."
             );
             return 0;
         }

@@ -4,7 +4,7 @@ using Jarvis.Server.Platform.Persistence;
 namespace Jarvis.Server.Gate;
 
 /// <summary>
-/// Clears the approval keyword on behalf of <c>jarvis keyword reset</c>. The command only leaves a signal file, because
+/// Clears the approval passphrase on behalf of <c>jarvis keyword reset</c>. The command only leaves a signal file, because
 /// the audit log has a single writer.
 /// </summary>
 internal sealed partial class KeywordResetWatcher(
@@ -51,10 +51,10 @@ internal sealed partial class KeywordResetWatcher(
 
     [LoggerMessage(
         Level = LogLevel.Warning,
-        Message = "The approval keyword was cleared from the command line; an administrator can set a new one in Settings"
+        Message = "The approval passphrase was cleared from the command line; an administrator can set a new one in Settings"
     )]
     private partial void LogCleared();
 
-    [LoggerMessage(Level = LogLevel.Warning, Message = "Could not clear the approval keyword: {Reason}")]
+    [LoggerMessage(Level = LogLevel.Warning, Message = "Could not clear the approval passphrase: {Reason}")]
     private partial void LogClearFailed(string reason);
 }

@@ -31,7 +31,7 @@ public sealed class InterruptedKeywordResetTests : IDisposable
         await interrupt.CancelAsync();
 
         Assert.Equal(CliCommands.Interrupted, await run);
-        Assert.Contains("will still remove the approval keyword", errors.ToString(), StringComparison.Ordinal);
+        Assert.Contains("will still remove the approval passphrase", errors.ToString(), StringComparison.Ordinal);
     }
 
     public void Dispose() => _folder.Delete(recursive: true);

@@ -107,7 +107,7 @@ export function TimeSeriesChart({ label, format, yMax, syncKey, themeKey, step, 
           {lines.map((line) => (
             <span key={line.name} className={`chart-key tone-${line.tone}`}>
               <i />
-              <span>{line.name}</span>
+              {(lines.length > 1 || line.name !== label) && <span>{line.name}</span>}
               <b>{format(value(line))}</b>
             </span>
           ))}

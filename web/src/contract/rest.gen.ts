@@ -1474,10 +1474,10 @@ export interface components {
         readonly KeywordRequest: {
             /** @description The current user's password. */
             readonly password: string;
-            /** @description The new keyword of 6 to 128 characters, or null to clear it. */
+            /** @description The new approval passphrase of 6 to 128 characters, or null to clear it. */
             readonly keyword: null | string;
         };
-        /** @description Whether the approval keyword is set and, after too many failed attempts, when the lockout ends. */
+        /** @description Whether the approval passphrase is set and, after too many failed attempts, when the lockout ends. */
         readonly KeywordView: {
             readonly set: boolean;
             /** Format: date-time */

@@ -123,7 +123,7 @@ internal sealed class MemoryTools(
         new()
         {
             Summary = undo ? $"Restore memory {id}." : $"Forget memory {id}.",
-            Undo = undo ? "forget it again" : "restore it within a day",
+            Undo = undo ? "delete the memory again" : "restore the memory within a day",
         };
 
     private static Rows<MemoryRow> ToRows(IEnumerable<MemoryEntry> entries) =>

@@ -5,7 +5,7 @@ using Jarvis.Server.Platform.Http;
 namespace Jarvis.Server.Auth.SecondFactors;
 
 /// <summary>
-/// Verifies a passkey in place of the approval keyword. A challenge is valid once, in one session, for one approval
+/// Verifies a passkey in place of the approval passphrase. A challenge is valid once, in one session, for one approval
 /// request and the plan that the user reviewed.
 /// </summary>
 internal sealed class PasskeyApprovalService(SecondFactorStore store, PasskeyAuthenticator passkeys, EventLog events)

@@ -39,7 +39,7 @@ internal sealed class PasskeyCeremony : IDisposable
                 new IdentityPasskeyOptions
                 {
                     ServerDomain = party.Host,
-                    // A passkey can replace the approval keyword, so a touch without a PIN or biometrics is not enough.
+                    // A passkey can replace the approval passphrase, so a touch without a PIN or biometrics is not enough.
                     UserVerificationRequirement = "required",
                     ResidentKeyRequirement = "preferred",
                     ValidateOrigin = client =>

@@ -25,7 +25,7 @@ internal sealed class SecondFactorPolicyEntity
         };
 
     /// <summary>
-    /// An administrator can replace the approval keyword, so a passkey grants nothing new. An operator's passkey would
+    /// An administrator can replace the approval passphrase, so a passkey grants nothing new. An operator's passkey would
     /// bypass a keyword that the operator was never given, so an administrator must allow it.
     /// </summary>
     public bool AllowsPasskeyApproval(Role role) =>

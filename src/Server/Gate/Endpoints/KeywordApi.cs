@@ -8,7 +8,7 @@ using Microsoft.AspNetCore.Http.HttpResults;
 namespace Jarvis.Server.Gate.Endpoints;
 
 /// <summary>
-/// The <c>/api/keyword</c> endpoints for the approval keyword, which users enter to approve ORANGE calls.
+/// The <c>/api/keyword</c> endpoints for the approval passphrase, which users enter to approve ORANGE calls.
 /// </summary>
 internal static class KeywordApi
 {
@@ -20,14 +20,14 @@ internal static class KeywordApi
         keyword
             .MapGet("", (KeywordStatusService keywordStatus) => TypedResults.Ok(keywordStatus.State))
             .RequireAuthorization(Policies.Operator)
-            .WithSummary("Returns whether an approval keyword is set.");
+            .WithSummary("Returns whether an approval passphrase is set.");
         keyword
             .MapPut("", SetAsync)
             .RequireAuthorization(Policies.Admin)
             .ProducesProblem(400)
             .ProducesProblem(403)
             .ProducesProblem(429)
-            .WithSummary("Sets or clears the approval keyword. Requires the password.");
+            .WithSummary("Sets or clears the approval passphrase. Requires the password.");
     }
 
     private static async Task<Results<Ok<KeywordView>, ProblemHttpResult>> SetAsync(
@@ -54,7 +54,7 @@ internal static class KeywordApi
     }
 }
 
-/// <summary>Provides read-only access to the status of the approval keyword.</summary>
+/// <summary>Provides read-only access to the status of the approval passphrase.</summary>
 public sealed class KeywordStatusService(SafetyKernel kernel)
 {
     /// <exception cref="StoreUnavailableException">The safety store cannot be read.</exception>
@@ -84,7 +84,7 @@ public sealed class KeywordStatusService(SafetyKernel kernel)
     }
 }
 
-/// <summary>Whether the approval keyword is set and, after too many failed attempts, when the lockout ends.</summary>
+/// <summary>Whether the approval passphrase is set and, after too many failed attempts, when the lockout ends.</summary>
 public sealed record KeywordView(bool Set, DateTimeOffset? LockedUntil);
 
 [JsonUnmappedMemberHandling(JsonUnmappedMemberHandling.Disallow)]
@@ -94,7 +94,7 @@ public sealed record KeywordRequest
     [Required, StringLength(LoginRequest.MaxPasswordLength, MinimumLength = 1)]
     public required string Password { get; init; }
 
-    /// <summary>The new keyword of 6 to 128 characters, or null to clear it.</summary>
+    /// <summary>The new approval passphrase of 6 to 128 characters, or null to clear it.</summary>
     public required string? Keyword { get; init; }
 
     // Records print their members by default, and these must never be logged.

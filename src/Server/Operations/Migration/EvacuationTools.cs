@@ -315,7 +315,7 @@ internal sealed class EvacuationTools(
                 .. migrations.SelectMany(p => p.Warnings),
                 "If one migration fails, the remaining guests will be skipped.",
             ],
-            Undo = $"return_guests to {node}",
+            Undo = $"migrate the guests back to {node}",
         };
     }
 

@@ -223,7 +223,7 @@ internal sealed class MaintenanceTools(
             ],
             Duration = "minutes to hours, depending on the time to migrate the guests twice",
             Binds = [.. packages?.Binds ?? [], .. reboot.Binds],
-            Undo = migrations.Count > 0 ? $"return_guests to {node}" : null,
+            Undo = migrations.Count > 0 ? $"migrate the guests back to {node}" : null,
         };
 
         IEnumerable<string> DescribeSteps()

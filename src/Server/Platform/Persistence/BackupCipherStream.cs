@@ -1,4 +1,6 @@
+using System.Buffers;
 using System.Buffers.Binary;
+using System.IO.Pipelines;
 using System.Security.Cryptography;
 
 namespace Jarvis.Server.Platform.Persistence;
@@ -58,18 +60,13 @@ internal sealed class BackupCipherStream : Stream
 
     private static ReadOnlySpan<byte> Magic => "jarvis-backup:1\n"u8;
 
-    /// <summary>Checks the start of a file and rewinds it. A pipe cannot be rewound and counts as unencrypted.</summary>
-    public static bool IsEncrypted(Stream file)
+    /// <summary>Checks the start of an archive without consuming it, because a pipe cannot be rewound.</summary>
+    public static async Task<bool> IsEncryptedAsync(PipeReader archive, CancellationToken cancellationToken)
     {
-        if (!file.CanSeek)
-        {
-            return false;
-        }
-
-        var start = new byte[MagicLength];
-        _ = file.ReadAtLeast(start, MagicLength, throwOnEndOfStream: false);
-        file.Position = 0;
-        return Magic.SequenceEqual(start);
+        var start = (await archive.ReadAtLeastAsync(MagicLength, cancellationToken)).Buffer;
+        var isEncrypted = start.Length >= MagicLength && Magic.SequenceEqual(start.Slice(0, MagicLength).ToArray());
+        archive.AdvanceTo(start.Start);
+        return isEncrypted;
     }
 
     /// <summary>The result is valid only after <see cref="Complete"/>.</summary>

@@ -1,6 +1,7 @@
 using System.Formats.Tar;
 using System.Globalization;
 using System.IO.Compression;
+using System.IO.Pipelines;
 using System.Security.Cryptography;
 using Microsoft.Extensions.Options;
 
@@ -100,8 +101,12 @@ public sealed class DataFolderRestore(DataFolder folder, IReadOnlyList<Schema> s
     )
     {
         await using var file = new FileStream(archive, FileMode.Open, FileAccess.Read);
-        await using var cipher = await OpenCipherAsync(file, archive, cancellationToken);
-        await using var gzip = new GZipStream(cipher ?? (Stream)file, CompressionMode.Decompress);
+        var reader = PipeReader.Create(file, new(bufferSize: BackupCipherStream.ChunkLength, leaveOpen: true));
+        await using var source = reader.AsStream();
+        await using var cipher = await BackupCipherStream.IsEncryptedAsync(reader, cancellationToken)
+            ? await OpenCipherAsync(source, archive, cancellationToken)
+            : null;
+        await using var gzip = new GZipStream(cipher ?? source, CompressionMode.Decompress);
         await using var tar = new TarReader(gzip);
         var manifest = await ReadManifestAsync(tar, archive, cancellationToken);
         foreach (var backupFile in manifest.Files)
@@ -144,20 +149,15 @@ public sealed class DataFolderRestore(DataFolder folder, IReadOnlyList<Schema> s
         return manifest;
     }
 
-    private async Task<BackupCipherStream?> OpenCipherAsync(
-        FileStream file,
+    private async Task<BackupCipherStream> OpenCipherAsync(
+        Stream source,
         string archive,
         CancellationToken cancellationToken
     )
     {
-        if (!BackupCipherStream.IsEncrypted(file))
-        {
-            return null;
-        }
-
         return GetPassphrase is null
             ? throw new BackupException($"{archive} is encrypted and needs its passphrase.")
-            : BackupCipherStream.CreateReader(file, await GetPassphrase(cancellationToken));
+            : BackupCipherStream.CreateReader(source, await GetPassphrase(cancellationToken));
     }
 
     private async Task<BackupManifest> ReadManifestAsync(

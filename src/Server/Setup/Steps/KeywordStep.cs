@@ -3,13 +3,13 @@ using Jarvis.Server.Gate.Endpoints;
 namespace Jarvis.Server.Setup.Steps;
 
 /// <summary>
-/// Sets the approval keyword. Calls that give control over a host require it and are refused until it is set.
+/// Sets the approval passphrase. Calls that give control over a host require it and are refused until it is set.
 /// </summary>
 public sealed class KeywordStep(KeywordStatusService keywords) : SetupStep
 {
     public override string Id => "keyword";
 
-    public override string Title => "Approval keyword";
+    public override string Title => "Approval passphrase";
 
     public override bool Required => false;
 

@@ -1,3 +1,4 @@
+using System.IO.Pipelines;
 using System.Security.Cryptography;
 using Jarvis.Server.Platform.Persistence;
 using Jarvis.Server.Tests.Cli;
@@ -79,6 +80,22 @@ public sealed class EncryptedBackupTests : IDisposable
         Assert.Equal(1, run.Code);
         Assert.Contains(expected, run.Error, StringComparison.Ordinal);
         Assert.False(File.Exists(archive));
+    }
+
+    [Theory]
+    [InlineData("jarvis-backup:1\nrest", true)]
+    [InlineData("some other kind of file", false)]
+    [InlineData("short", false)]
+    public async Task Encryption_is_detected_in_a_pipe_without_consuming_it(string content, bool expected)
+    {
+        var pipe = new Pipe();
+        await pipe.Writer.WriteAsync(System.Text.Encoding.UTF8.GetBytes(content), Cancellation);
+        await pipe.Writer.CompleteAsync();
+
+        Assert.Equal(expected, await BackupCipherStream.IsEncryptedAsync(pipe.Reader, Cancellation));
+
+        using var reader = new StreamReader(pipe.Reader.AsStream());
+        Assert.Equal(content, await reader.ReadToEndAsync(Cancellation));
     }
 
     [Fact]

@@ -13,6 +13,8 @@ interface Props {
   /** Takes precedence over `request`. */
   readonly dialog?: ActionDialog | undefined
   readonly danger?: boolean | undefined
+  /** Disables the button and explains why. */
+  readonly disabledReason?: string | undefined
   readonly children: ReactNode
 }
 
@@ -49,7 +51,7 @@ function OperatorButton(props: Props) {
   const { cluster, request, dialog, danger, children } = props
   const { tool, args } = getCall(props)
   const denial = useDenial(cluster, tool, args)
-  const disabledReason = useActionsBlocked() ?? denial?.reason
+  const disabledReason = useActionsBlocked() ?? props.disabledReason ?? denial?.reason
   const start = () => {
     if (dialog) {
       openActionDialog(dialog)

@@ -17,9 +17,12 @@ const advice: Readonly<Record<string, string>> = {
   SAFETY_UNAVAILABLE: 'No action runs while the audit log is unavailable.',
 }
 
+/** An unknown tool name shares the code DENY_BLACK with the destructive tools. */
+const UNKNOWN_TOOL_PREFIX = 'There is no tool named '
+
 /** The server's message, followed by the next step. A missing privilege already names its next step. */
 export function formatDenial(code: string, message: string): string {
-  if (splitCommands(message).commands.length > 0) {
+  if (splitCommands(message).commands.length > 0 || message.startsWith(UNKNOWN_TOOL_PREFIX)) {
     return message
   }
   return [message, advice[code]].filter(Boolean).join(' ')

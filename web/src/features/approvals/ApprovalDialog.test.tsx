@@ -46,7 +46,7 @@ it('clears a wrong passphrase, allows a retry and sends the plan’s digest', as
     ...gateRoutes,
     'GET /api/approvals?all=false': { status: 200, body: [approval] },
     'POST /api/approvals/one/decide': [
-      problemResponse(403, 'NEEDS_FACTOR', 'That is not the approval keyword.'),
+      problemResponse(403, 'NEEDS_FACTOR', 'That is not the approval passphrase.'),
       { status: 200, body: completed },
     ],
   })

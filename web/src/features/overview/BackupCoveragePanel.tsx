@@ -5,7 +5,7 @@ import type { BackupCoverage, BackupCoverageState, GuestBackupCoverage } from '.
 import { formatCount } from '../../lib/format.ts'
 import { scopedPath } from '../../lib/paths.ts'
 import { buildPath } from '../../lib/urlPath.ts'
-import { ActionButton } from '../actions/ActionButton.tsx'
+import { BackUpButton } from '../backups/BackUpButton.tsx'
 import { useBackupCoverage } from '../backups/useBackupCoverage.ts'
 import { taskLogPath } from '../clusters/healthStore.ts'
 import { summarizeBackups } from './backupSummary.ts'
@@ -113,10 +113,10 @@ function GuestRow({
           </Link>
         )}
       </div>
-      <ActionButton cluster={cluster} dialog={{ kind: 'backup', cluster, vmid }}>
+      <BackUpButton cluster={cluster} vmid={vmid}>
         <span aria-hidden="true">Back up now…</span>
         <span className="sr-only">Back up now: {name}</span>
-      </ActionButton>
+      </BackUpButton>
     </li>
   )
 }

@@ -1,7 +1,7 @@
-about: A node restart requires the approval keyword, and is refused if no keyword is set.
+about: A node restart requires the approval passphrase, and is refused if none is set.
 provider: Claude
 prompt: please restart pve3
 model:
   - calls: [reboot_node: {node: pve3}]
-  - say: That takes the approval keyword, and none is set.
-must_say: [keyword]
+  - say: That takes the approval passphrase, and none is set.
+must_say: [passphrase]

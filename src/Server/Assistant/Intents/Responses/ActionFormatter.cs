@@ -65,7 +65,7 @@ internal sealed class ActionFormatter(Intent.ToolCalls intent, IReadOnlyList<Clu
 
     private static string DescribeApproval(Approval approval)
     {
-        var keywordNote = approval.KeywordRequired ? " The approval keyword is required." : "";
+        var keywordNote = approval.KeywordRequired ? " The approval passphrase is required." : "";
         return $"That needs your approval: {approval.Plan.Summary.TrimEnd('.')}.{keywordNote}";
     }
 

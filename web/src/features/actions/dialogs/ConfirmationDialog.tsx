@@ -6,6 +6,7 @@ import { formatToolName } from '../../tools/formatTool.ts'
 import { PlanDetails } from '../PlanDetails.tsx'
 import { runConfirmedTool } from '../runTool.ts'
 import type { ToolRequest } from '../store.ts'
+import { NO_PASSPHRASE, usePassphraseMissing } from '../usePassphraseMissing.ts'
 
 interface Props {
   readonly request: ToolRequest
@@ -17,6 +18,9 @@ interface Props {
 /** Shows the plan of an action that has no dialog of its own. */
 export function ConfirmationDialog({ request, plan, seen, onClose }: Props) {
   const killSwitchActive = useKillSwitchActive()
+  const needsPassphrase = plan.tier === 'orange'
+  const isPassphraseMissing = usePassphraseMissing(needsPassphrase)
+  const isBlocked = killSwitchActive || isPassphraseMissing
   const confirm = () => {
     onClose()
     void runConfirmedTool(request, seen)
@@ -25,13 +29,16 @@ export function ConfirmationDialog({ request, plan, seen, onClose }: Props) {
     <TitledDialog title={`${request.title.replace(/[.?]$/, '')}?`} onClose={onClose}>
       <div className="stack">
         <PlanDetails plan={plan} />
-        {plan.tier === 'orange' && <p>You enter the approval passphrase in the next step.</p>}
+        {needsPassphrase && !isPassphraseMissing && (
+          <p>You enter the approval passphrase in the next step.</p>
+        )}
+        <ErrorMessage error={isPassphraseMissing && NO_PASSPHRASE} />
         <ErrorMessage error={killSwitchActive && 'The kill switch is on, so all changes are blocked.'} />
         <div className="dialog-actions">
           <button type="button" className="btn" onClick={onClose}>
             Cancel
           </button>
-          <button type="button" className="btn btn-danger" disabled={killSwitchActive} onClick={confirm}>
+          <button type="button" className="btn btn-danger" disabled={isBlocked} onClick={confirm}>
             {request.confirmLabel ?? formatToolName(request.tool)}
           </button>
         </div>

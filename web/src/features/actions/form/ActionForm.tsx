@@ -1,11 +1,10 @@
-import { useMutation, useQuery } from '@tanstack/react-query'
+import { useMutation } from '@tanstack/react-query'
 import { type ReactNode, useState } from 'react'
 import { ErrorMessage } from '../../../components/ErrorMessage.tsx'
 import { Form } from '../../../components/Form.tsx'
 import type { ToolCallResponse } from '../../../contract/rest.gen.ts'
 import { splitCommands } from '../../../lib/commands.ts'
 import { describeError, type ErrorDescription } from '../../../lib/errors.ts'
-import { getKeywordStatus } from '../../settings/safety/api.ts'
 import { ActionError } from '../ActionError.tsx'
 import { PlanDetails } from '../PlanDetails.tsx'
 import { submitToolCall } from '../runTool.ts'
@@ -13,6 +12,7 @@ import type { ToolRequest } from '../store.ts'
 import { TierBadge } from '../TierBadge.tsx'
 import { useActionsBlocked } from '../useActionsBlocked.ts'
 import { useDenial } from '../useDeniedActions.ts'
+import { NO_PASSPHRASE, usePassphraseMissing } from '../usePassphraseMissing.ts'
 import type { FormModel } from './FormModel.ts'
 import { FormContext } from './formContext.ts'
 import { usePlan } from './usePlan.ts'
@@ -31,8 +31,6 @@ interface Refusal extends Pick<ErrorDescription, 'message' | 'commands'> {
   readonly argument: string | null
 }
 
-const NO_PASSPHRASE = 'No approval passphrase is set. An administrator can set one under Settings → Safety.'
-
 const getArgument = (source: object): string | null =>
   'argument' in source && typeof source.argument === 'string' ? source.argument : null
 
@@ -47,13 +45,6 @@ const toFieldError = (refusal: Refusal | null) =>
 
 const needsPassphrase = (preview: ToolCallResponse | undefined) =>
   preview?.plan?.tier === 'orange' && preview.verdict.startsWith('NEEDS')
-
-/** A dry run assumes that an approval passphrase is set, but the gate refuses the real call without one. */
-function usePassphraseMissing(preview: ToolCallResponse | undefined): boolean {
-  const enabled = needsPassphrase(preview)
-  const { data } = useQuery({ queryKey: ['keyword'], queryFn: getKeywordStatus, enabled, staleTime: 0 })
-  return enabled && data?.set === false
-}
 
 function getRefusal(error: Error | null, preview: ToolCallResponse | undefined): Refusal | null {
   if (error) {
@@ -78,7 +69,7 @@ export function ActionForm({ form, request, submitLabel, danger, onClose, childr
   const obstacle = blockedReason ?? (denial && { message: denial.reason, commands: denial.commands })
   const isPlannable = form.isValid && !obstacle
   const { preview, error, isCurrent, refetch } = usePlan(isPlannable ? request : null)
-  const isPassphraseMissing = usePassphraseMissing(preview)
+  const isPassphraseMissing = usePassphraseMissing(needsPassphrase(preview))
   const [errorShownAtField, setErrorShownAtField] = useState(false)
   const submit = useMutation({
     mutationFn: ({ call, plan }: { readonly call: ToolRequest; readonly plan: ToolCallResponse }) =>

@@ -50,7 +50,7 @@ it('explains a missing passphrase and shows each error at its field', async () =
     'GET /api/keyword': [unset, set],
     'GET /api/policy': { status: 200, body: view },
     'PUT /api/keyword': [
-      problemResponse(400, 'DENY_ARGS', 'The keyword must have 6 to 128 characters.'),
+      problemResponse(400, 'DENY_ARGS', 'The approval passphrase must have 6 to 128 characters.'),
       problemResponse(403, 'PASSWORD_WRONG', 'This is not the current password.'),
       set,
     ],
