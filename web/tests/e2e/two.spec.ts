@@ -65,10 +65,11 @@ test('guest and storage pages show only their own cluster’s data', async ({ pa
 
   const config = page.locator('.guest-settings > div').filter({ hasText: 'CPU cores' })
   await open('west', `/guest/${guest.vmid}/config`)
-  await expect(config).toContainText(/cores\s*7/i)
+  // The VM is running, so the change is pending until its next start.
+  await expect(config).toContainText('Pending 7')
   await open('east', `/guest/${guest.vmid}/config`)
   await expect(config).toContainText(/cores\s*\d/i)
-  await expect(config).not.toContainText(/cores\s*7/i)
+  await expect(config).not.toContainText('7')
 
   await open('west', `/storage/${node}/local`)
   await expect(pageStatus(page)).toHaveText('Unknown')
