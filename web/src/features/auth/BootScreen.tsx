@@ -60,7 +60,7 @@ function BootCheckList() {
           return (
             <li key={id} data-state={state}>
               <StatusIcon shape={shape} tone={tone} label={label} />
-              <span className="boot-name">{name}</span>
+              <span>{name}</span>
               <span className="boot-message">{message}</span>
               <span className="boot-duration mono">
                 {durationMs === null ? '' : formatMilliseconds(durationMs)}

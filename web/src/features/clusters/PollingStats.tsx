@@ -15,7 +15,7 @@ export function PollingStats() {
   return (
     <Popover
       label={`API usage: ${calls} calls/min`}
-      className="chip chip-load"
+      className="chip"
       trigger={
         <>
           <svg className="mark tone-accent" viewBox="0 0 10 10" aria-hidden="true">

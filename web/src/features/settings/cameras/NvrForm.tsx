@@ -124,7 +124,7 @@ function ConnectionFields({
   onChange,
 }: FieldsProps) {
   const inputProps = {
-    className: 'mono-field',
+    className: 'mono',
     autoComplete: 'off',
     autoCapitalize: 'none',
     spellCheck: false,

@@ -75,7 +75,7 @@ export function HomeAssistantConnection({ setup: { link, address }, admin, onCha
               label="Address"
               value={url}
               onChange={(event) => setUrl(event.target.value)}
-              className="mono-field"
+              className="mono"
               placeholder="http://homeassistant.local:8123"
               inputMode="url"
               maxLength={300}
@@ -89,7 +89,7 @@ export function HomeAssistantConnection({ setup: { link, address }, admin, onCha
               type="password"
               value={token}
               onChange={(event) => setToken(event.target.value)}
-              className="mono-field"
+              className="mono"
               hint="Create it in Home Assistant under Profile → Security, preferably in a separate account for Jarvis."
               maxLength={2_000}
               autoComplete="off"

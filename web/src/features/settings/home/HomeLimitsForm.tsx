@@ -57,7 +57,7 @@ export function HomeLimitsForm({ settings, unit, onChange }: Props) {
             label="Allowed service domains"
             value={domains}
             onChange={(event) => setDomains(event.target.value)}
-            className="mono-field"
+            className="mono"
             hint="Every call needs confirmation. Locks and thermostats have their own tools."
             autoComplete="off"
             autoCapitalize="none"

@@ -36,7 +36,7 @@ export function ResidentForm({ resident, busy, error, onSave, onCancel }: Props)
         label="Home Assistant entity"
         value={person.entity ?? ''}
         onChange={(event) => set({ entity: event.target.value.trim() || null })}
-        className="mono-field"
+        className="mono"
         placeholder="person.anna"
         hint="A person or device_tracker entity. This is the most reliable source."
         maxLength={255}
@@ -48,7 +48,7 @@ export function ResidentForm({ resident, busy, error, onSave, onCancel }: Props)
         label="Phone IP address"
         value={person.phone ?? ''}
         onChange={(event) => set({ phone: event.target.value.trim() || null })}
-        className="mono-field"
+        className="mono"
         placeholder="192.168.1.20"
         hint="Reserve it in your router. A node checks it once a minute."
         maxLength={45}

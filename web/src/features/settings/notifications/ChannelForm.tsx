@@ -121,7 +121,7 @@ function ChannelInput({ field, hasSavedSecret, value, isDeleted, onChange, onDel
         type={secret ? 'password' : 'text'}
         value={value}
         onChange={(event) => onChange(event.target.value)}
-        className="mono-field"
+        className="mono"
         placeholder={example ?? undefined}
         hint={hasSavedSecret ? 'Leave empty to keep the saved value.' : hint}
         maxLength={1_000}

@@ -70,7 +70,7 @@ export function HeartbeatForm({ heartbeat, settings }: Props) {
             type="password"
             value={address}
             onChange={(event) => setAddress(event.target.value)}
-            className="mono-field"
+            className="mono"
             placeholder="https://hc-ping.com/…"
             hint={isSet ? 'Leave empty to keep the saved URL.' : 'Keep this URL secret.'}
             autoComplete="off"

@@ -72,7 +72,7 @@ export function ScheduleForm({ settings }: Props) {
           label="Jarvis URL"
           value={draft.address ?? ''}
           onChange={(event) => updateDraft({ address: event.target.value || null })}
-          className="mono-field"
+          className="mono"
           placeholder={location.origin}
           hint="Used for links in messages. Enter a URL that your phone can reach."
           inputMode="url"
