@@ -191,7 +191,7 @@ test('changing the password ends other sessions and invalidates the old password
   await expect(secondPage.getByText('Your session has ended.')).toBeVisible()
   await expect(liveIndicator(firstPage)).toHaveText('Live')
 
-  await secondPage.getByLabel('User').fill(paul.user)
+  await secondPage.getByLabel('User', { exact: true }).fill(paul.user)
   await secondPage.getByLabel('Password').fill(paul.password)
   await clickButton(secondPage, 'Sign in')
   await expect(secondPage.getByRole('alert')).toBeVisible()

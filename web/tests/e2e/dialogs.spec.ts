@@ -233,6 +233,7 @@ test('a template is downloaded from the create dialog, which keeps its values', 
 })
 
 test('VMs are created from an ISO image and from a template', async ({ page }) => {
+  await proxmoxRequest(lab, 'PUT', '/nodes/pve1/qemu/900/config', { ide2: 'nfs:cloudinit' })
   await signIn(page, server.url, '/c/lab/guests')
   await page.getByRole('button', { name: 'Create VM…' }).click()
   await field(page, 'Name').fill('installer')

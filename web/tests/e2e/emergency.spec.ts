@@ -20,7 +20,7 @@ test('with a broken database, the one-time code signs in once and the dashboard 
     false,
   )
   await page.goto(`${server.url}/c/lab/guests`)
-  await page.getByLabel('User').fill('admin')
+  await page.getByLabel('User', { exact: true }).fill('admin')
   await page.getByLabel('Password').fill('the old password')
   await clickButton(page, 'Sign in')
   await expect(page.getByRole('alert')).toContainText('one-time code that the server printed on its console')
@@ -29,7 +29,7 @@ test('with a broken database, the one-time code signs in once and the dashboard 
   const [, user = '', code = ''] = codePattern.exec(server.output) ?? []
 
   const signInWithCode = async () => {
-    await page.getByLabel('User').fill(user)
+    await page.getByLabel('User', { exact: true }).fill(user)
     await page.getByLabel('Password').fill(code)
     await clickButton(page, 'Sign in')
   }

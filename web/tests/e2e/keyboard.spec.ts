@@ -78,7 +78,7 @@ test('signs in, opens a chart and the settings, and signs out without a mouse', 
     (row) => row.type === 'qemu' && row.status === 'running',
   )
   await page.goto(server.url)
-  await tabTo(page, page.getByLabel('User'))
+  await tabTo(page, page.getByLabel('User', { exact: true }))
   await page.keyboard.type(admin.user)
   await tabTo(page, page.getByLabel('Password'))
   await page.keyboard.type(admin.password)

@@ -78,7 +78,7 @@ test('adds and tests a channel, and an e-mail link opens the approval after sign
 
   const phone = await browser.newPage()
   await phone.goto(link)
-  await phone.getByLabel('User').fill(admin.user)
+  await phone.getByLabel('User', { exact: true }).fill(admin.user)
   await phone.getByLabel('Password').fill(admin.password)
   await press(phone, 'Sign in')
   await expect(phone.getByRole('button', { name: /^(Review|Approve)/ }).first()).toBeVisible()

@@ -44,7 +44,7 @@ async function waitForRedirect(page: Page): Promise<URLSearchParams> {
 test('a user signs in, allows an app and revokes it', async ({ page, request }) => {
   const { clientId, verifier, query } = await registerApp(request, '<i>Notes</i>')
   await page.goto(`${server.url}/oauth/authorize?${query}`)
-  await page.getByLabel('User').fill(admin.user)
+  await page.getByLabel('User', { exact: true }).fill(admin.user)
   await page.getByLabel('Password').fill(admin.password)
   await page.getByRole('button', { name: 'Sign in', exact: true }).click()
 

@@ -39,7 +39,7 @@ async function addVirtualAuthenticator(page: Page): Promise<void> {
 async function submitPassword(page: Page, address: string): Promise<void> {
   await page.context().clearCookies()
   await page.goto(address)
-  await page.getByLabel('User').fill(olga.user)
+  await page.getByLabel('User', { exact: true }).fill(olga.user)
   await page.getByLabel('Password').fill(olga.password)
   await clickButton(page, 'Sign in')
 }

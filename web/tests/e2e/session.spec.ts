@@ -17,7 +17,7 @@ test.afterAll(async () => {
 
 test('rejects a wrong password and allows a retry', { tag: '@journey' }, async ({ page }) => {
   await page.goto(server.url)
-  await page.getByLabel('User').fill(admin.user)
+  await page.getByLabel('User', { exact: true }).fill(admin.user)
   await page.getByLabel('Password').fill('nonsense')
   await page.getByRole('button', { name: 'Sign in' }).click()
   await expect(page.getByRole('alert')).toContainText(/password/i)
@@ -52,7 +52,7 @@ test('returns to the same page after an expired session', { tag: '@journey' }, a
   const status = await page.evaluate(async () => (await fetch('/api/auth/logout', { method: 'POST' })).status)
   expect(status).toBe(204)
   await expect(page.getByText('Your session has ended.')).toBeVisible()
-  await page.getByLabel('User').fill(admin.user)
+  await page.getByLabel('User', { exact: true }).fill(admin.user)
   await page.getByLabel('Password').fill(admin.password)
   await page.getByRole('button', { name: 'Sign in' }).click()
   await expect(liveIndicator(page)).toHaveText('Live')

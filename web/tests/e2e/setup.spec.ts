@@ -72,7 +72,7 @@ test('a new user creates the account, connects a cluster and sees it live', { ta
 test('the demo opens without the wizard, which stays available in the settings', async ({ page }) => {
   const server = await Server.start([], { Jarvis__Demo__First: 'three-nodes' })
   await page.goto(`${server.url}/c/demo/feed`)
-  await page.getByLabel('User').fill(admin.user)
+  await page.getByLabel('User', { exact: true }).fill(admin.user)
   await page.getByLabel('Password').fill(admin.password)
   await clickButton(page, 'Sign in')
   await expect(page.getByRole('heading', { level: 1, name: 'Activity' })).toBeVisible()

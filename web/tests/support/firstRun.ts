@@ -28,7 +28,7 @@ async function expectDashboard(page: Page): Promise<void> {
 export async function setUpDemo(page: Page, clone: Clone): Promise<RunningApp> {
   const jarvis = await clone.run('demo')
   await page.goto(await jarvis.waitForOutput(/Jarvis is ready at (\S+)/))
-  await page.getByLabel('User').fill('admin')
+  await page.getByLabel('User', { exact: true }).fill('admin')
   await page.getByLabel('Password').fill(await jarvis.waitForOutput(/Sign in as admin with (\S+)/))
   await clickButton(page, 'Sign in')
   await expectDashboard(page)

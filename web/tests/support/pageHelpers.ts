@@ -4,7 +4,7 @@ import { admin } from './stack.ts'
 
 export async function signIn(page: Page, url: string, path = '/', account = admin): Promise<void> {
   await page.goto(url + path)
-  await page.getByLabel('User').fill(account.user)
+  await page.getByLabel('User', { exact: true }).fill(account.user)
   await page.getByLabel('Password').fill(account.password)
   await page.getByRole('button', { name: 'Sign in' }).click()
   const dashboard = page.getByTestId('live')

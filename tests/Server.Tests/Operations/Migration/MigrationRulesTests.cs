@@ -62,7 +62,7 @@ public sealed class MigrationRulesTests
         foreach (var guest in new[] { 104, 105, 106 })
         {
             Assert.Contains(
-                "on pve3 to pve1",
+                "from pve3 to pve1",
                 await rig.PlanTextAsync("migrate_guest", new { guest, target_node = "pve1" }),
                 StringComparison.Ordinal
             );
