@@ -132,8 +132,9 @@ internal static class AcceptLossCommand
         name switch
         {
             AppDb.Name => "The next start is a new setup, without accounts, added clusters or dashboard settings.",
-            DataFiles.Safety => "The audit log, the policy and the approval passphrase are gone. The kill switch is on: "
-                + "set the policy and the passphrase again, then turn it off.",
+            DataFiles.Safety =>
+                "The audit log, the policy and the approval passphrase are gone. The kill switch is on: "
+                    + "set the policy and the passphrase again, then turn it off.",
             DataFiles.Events => "The next start begins a new event log, without earlier alerts or incidents.",
             Keyring.FileName => SecretKeyLoss.Consequence,
             DataFiles.History => "Graphs begin again at the next start.",

@@ -269,5 +269,6 @@ test('maintenance needs the passphrase, and a node’s guests migrate to the sel
   await dialog(page).getByRole('checkbox', { name: /^pve2/ }).uncheck()
   await checkAccessibility(page, 'the migrate all guests dialog')
   await dialogButton(page, 'Migrate guests').click()
-  await expect.poll(async () => (await findGuest('ci'))?.node, TASK).toBe('pve1')
+  // This guest has 48 GiB to transfer.
+  await expect.poll(async () => (await findGuest('ci'))?.node, { timeout: 200_000 }).toBe('pve1')
 })

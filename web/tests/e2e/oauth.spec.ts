@@ -80,7 +80,7 @@ test('a user signs in, allows an app and revokes it', async ({ page, request }) 
 
   await page.goto(`${server.url}/settings/apps`)
   const row = page.getByRole('list', { name: 'Connected apps' }).getByRole('listitem')
-  await expect(row).toContainText(/Operator.*yellow.*Cluster IDs: lab/i)
+  await expect(row).toContainText(/Operator.*Runs immediately.*Cluster IDs: lab/i)
   await row.getByRole('button', { name: /^Revoke/ }).click()
   await page.getByRole('button', { name: 'Revoke access' }).click()
   await expect(page.getByText('No connected apps')).toBeVisible()

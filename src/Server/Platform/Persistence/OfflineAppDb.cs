@@ -1,11 +1,12 @@
 using System.Data.Common;
+using System.Text.RegularExpressions;
 
 namespace Jarvis.Server.Platform.Persistence;
 
 /// <summary>
 /// Gives commands access to <c>jarvis.db</c> without a server. Never migrates: only the server does, after a backup.
 /// </summary>
-internal static class OfflineAppDb
+internal static partial class OfflineAppDb
 {
     /// <exception cref="DbException">The file cannot be read.</exception>
     public static T Read<T>(DataFolder folder, Func<AppDbContext, T> read) =>
@@ -32,9 +33,20 @@ internal static class OfflineAppDb
         {
             // The baseline changes nothing in a schema that already has all of its steps.
             var pending = AppDbMigrator.GetPending(connection, AppDbMigrator.Migrations);
-            var steps = AppDbMigrator.Baseline.Single(s => s.Owner == schema).Steps.Count;
-            return pending.Exists(migration => migration != AppDbMigrator.Migrations[0])
+            var steps = AppDbMigrator.Baseline.Single(s => s.Owner == schema).Steps;
+            return pending.Exists(migration =>
+                    migration != AppDbMigrator.Migrations[0] && ChangesTables(migration, steps)
+                )
                 || !connection.HasTable("schema_versions")
-                || SchemaMigrator.ReadVersions(connection).GetValueOrDefault(schema) < steps;
+                || SchemaMigrator.ReadVersions(connection).GetValueOrDefault(schema) < steps.Count;
         });
+
+    // EF Core puts every table name in its scripts in double quotes.
+    private static bool ChangesTables(AppDbMigration migration, IEnumerable<string> steps) =>
+        steps
+            .SelectMany(step => CreatedTable().Matches(step))
+            .Any(table => migration.Script.Value.Contains($"\"{table.Groups[1].Value}\"", StringComparison.Ordinal));
+
+    [GeneratedRegex(@"CREATE TABLE (?:IF NOT EXISTS )?(\w+)")]
+    private static partial Regex CreatedTable();
 }

@@ -71,7 +71,7 @@ public sealed class PageContextTests
         rig.Llm.Add(new LlmReply(new LlmBlock.Output("Once upon a time.")));
 
         await rig.Tools.SendAsync(
-            """{"message":"tell me a tale about this","context":{"cluster":"lab","vmid":105}}""",
+            """{"message":"tell me a tale about this","provider":"Claude","context":{"cluster":"lab","vmid":105}}""",
             path: "/api/chat"
         );
         var (_, answer) = await rig.Tools.SendAsync(
