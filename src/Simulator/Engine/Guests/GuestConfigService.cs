@@ -300,7 +300,7 @@ internal sealed class GuestConfigService(VirtualCluster cluster)
         || HotplugKeys.Contains(key)
         || IsNet(key)
         || GuestDisk.IsSlot(key)
-        || (guest.Kind == GuestKind.Lxc && key is ("cores" or "memory" or "swap"));
+        || (guest.Kind == GuestKind.Lxc && key is ("cores" or "memory" or "swap" or "hostname"));
 
     private static void SetOption(VirtualGuest guest, string key, string value)
     {
