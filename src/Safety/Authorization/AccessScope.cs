@@ -182,7 +182,7 @@ public sealed record AccessScope
     ) => outer.Count == 0 || (inner.Count > 0 && inner.All(entry => Matches(outer, entry, matches)));
 
     // Returns null if the lists exclude each other, because an empty list would mean no limit.
-    private static IReadOnlyList<string>? Intersect(
+    private static List<string>? Intersect(
         IReadOnlyList<string> first,
         IReadOnlyList<string> second,
         Func<string, string, bool> matches

@@ -1,6 +1,7 @@
 using System.Text.Encodings.Web;
 using Jarvis.Server.Auth.SecondFactors;
 using Microsoft.AspNetCore.Authentication;
+using Microsoft.AspNetCore.Http.HttpResults;
 using Microsoft.Extensions.Options;
 
 namespace Jarvis.Server.Auth.Sessions;
@@ -23,7 +24,7 @@ public sealed class SessionAuthenticationHandler(
     public new const string Scheme = "Session";
 
     // The response for a valid session that cannot use this endpoint. Each request has its own handler.
-    private IResult? _refusal;
+    private ProblemHttpResult? _refusal;
 
     protected override async Task<AuthenticateResult> HandleAuthenticateAsync()
     {

@@ -71,15 +71,15 @@ public sealed class PageContextTests
         rig.Llm.Add(new LlmReply(new LlmBlock.Output("Once upon a time.")));
 
         await rig.Tools.SendAsync(
-            """{"message":"tell me a tale about this","provider":"Claude","context":{"cluster":"lab","vmid":105}}""",
+            """{"message":"tell me a tale about this","provider":"Claude","context":{"cluster":"lab1","vmid":105}}""",
             path: "/api/chat"
         );
         var (_, answer) = await rig.Tools.SendAsync(
-            """{"message":"is it running?","provider":"built-in","context":{"cluster":"lab","vmid":105}}""",
+            """{"message":"is it running?","provider":"built-in","context":{"cluster":"lab1","vmid":105}}""",
             path: "/api/chat"
         );
         var (status, _) = await rig.Tools.SendAsync(
-            """{"message":"start it","context":{"cluster":"lab","vmid":999}}""",
+            """{"message":"start it","context":{"cluster":"lab1","vmid":999}}""",
             path: "/api/chat"
         );
 
