@@ -15,6 +15,7 @@ internal static class DependencyRules
         [
             "Assistant",
             "Assistant.Memory",
+            "Backups",
             "Cameras",
             "Clusters",
             "Events",
@@ -56,7 +57,7 @@ internal static class DependencyRules
         ["Assistant.Evaluation"] = ["Assistant", "Auth", "Clusters", "Demo", "Platform.Persistence"],
         ["Assistant.Memory"] = ["Platform.Persistence"],
         ["Auth"] = ["Events", "Platform.Persistence"],
-        ["Backups"] = ["Clusters", "Monitoring"],
+        ["Backups"] = ["Clusters", "Demo", "Events", "Monitoring", "Platform.Persistence"],
         ["Cameras"] = ["Events", "Platform.Persistence"],
         ["Clusters"] = ["Demo", "Events", "Hosts", "Platform.Persistence", "Platform.Realtime"],
         ["Demo"] = [],
@@ -123,7 +124,7 @@ internal static class DependencyRules
     /// <summary>External namespace => the modules that may use it.</summary>
     public static readonly Dictionary<string, string[]> LibraryUsers = new()
     {
-        ["Jarvis.Proxmox"] = ["Clusters", "Hosts.Terminals", "Tools"],
+        ["Jarvis.Proxmox"] = ["Backups", "Clusters", "Hosts.Terminals", "Tools"],
         ["Jarvis.Safety"] =
         [
             "Assistant",

@@ -1,0 +1,120 @@
+using System.Text.Json.Serialization;
+
+namespace Jarvis.Server.Backups.Pbs;
+
+[JsonConverter(typeof(JsonStringEnumConverter<PbsVerification>))]
+internal enum PbsVerification
+{
+    [JsonStringEnumMemberName("none")]
+    None,
+
+    [JsonStringEnumMemberName("ok")]
+    Ok,
+
+    [JsonStringEnumMemberName("failed")]
+    Failed,
+}
+
+/// <summary>A finished backup snapshot.</summary>
+/// <param name="Time">When the backup started.</param>
+/// <param name="SizeBytes">The size before deduplication.</param>
+/// <param name="Verification">The result of the latest verification.</param>
+/// <param name="VerifiedAt">When the latest verification started, whatever its result.</param>
+/// <param name="Protected">Whether pruning skips the snapshot.</param>
+internal readonly record struct PbsSnapshot(
+    DateTimeOffset Time,
+    long SizeBytes,
+    PbsVerification Verification,
+    DateTimeOffset? VerifiedAt,
+    bool Protected
+);
+
+/// <summary>A backup group, such as <c>vm/100</c>. The type is <c>vm</c>, <c>ct</c> or <c>host</c>.</summary>
+internal readonly record struct PbsGroupId(string Type, string Id);
+
+/// <summary>The snapshots of one namespace, without those of its child namespaces.</summary>
+/// <param name="Name">The full path, such as <c>site/lab</c>. Empty for the root namespace.</param>
+/// <param name="Error">Why the snapshots are unknown. If set, empty groups do not mean that there are no backups.</param>
+/// <param name="Groups">The snapshots of each group, newest first.</param>
+internal sealed record PbsNamespaceState(
+    string Name,
+    string? Error,
+    IReadOnlyDictionary<PbsGroupId, IReadOnlyList<PbsSnapshot>> Groups
+)
+{
+    public static PbsNamespaceState Unknown(string name, string error) =>
+        new(name, error, new Dictionary<PbsGroupId, IReadOnlyList<PbsSnapshot>>());
+
+    public IReadOnlyList<PbsSnapshot> GetSnapshots(string type, string id) =>
+        Groups.GetValueOrDefault(new(type, id), []);
+}
+
+/// <summary>A datastore. Its sizes are null if the server does not report them to the token.</summary>
+internal sealed record PbsDatastoreState(string Name)
+{
+    public long? TotalBytes { get; init; }
+    public long? UsedBytes { get; init; }
+    public long? AvailableBytes { get; init; }
+
+    /// <summary>The server's forecast. Null if usage is not growing or the history is too short.</summary>
+    public DateTimeOffset? EstimatedFullAt { get; init; }
+
+    public double? DeduplicationFactor { get; init; }
+
+    /// <summary>Why the datastore or its namespaces cannot be listed.</summary>
+    public string? Error { get; init; }
+
+    public IReadOnlyList<PbsNamespaceState> Namespaces { get; init; } = [];
+
+    /// <summary>The used share, from 0 to 1, of the space that backups can use.</summary>
+    public double? UsedFraction =>
+        UsedBytes + AvailableBytes is > 0 and var usable ? (double?)UsedBytes / usable : null;
+}
+
+/// <summary>The immutable result of one refresh of a Proxmox Backup Server.</summary>
+/// <param name="Key">The connection's key.</param>
+/// <param name="Name">The connection's display name.</param>
+/// <param name="Address">The scheme, host and port.</param>
+/// <param name="Fingerprint">The pinned certificate, or null if a public CA signed it.</param>
+internal sealed record PbsServerState(string Key, string Name, Uri Address, string? Fingerprint)
+{
+    public const int DefaultPort = 8007;
+
+    /// <summary>Why the refresh failed. If set, the state has no datastores and no jobs.</summary>
+    public string? Error { get; init; }
+
+    public DateTimeOffset CheckedAt { get; init; }
+
+    /// <summary>The latest successful refresh since Jarvis started.</summary>
+    public DateTimeOffset? LastSeenAt { get; init; }
+
+    public string? Version { get; init; }
+
+    public IReadOnlyList<PbsDatastoreState> Datastores { get; init; } = [];
+
+    /// <summary>
+    /// Whether a Proxmox VE storage with these settings points at this server. The fingerprint also matches a server
+    /// that Proxmox VE reaches at another address.
+    /// </summary>
+    public bool Matches(string? server, int? port, string? fingerprint) =>
+        (Fingerprint is not null && string.Equals(Fingerprint, fingerprint, StringComparison.OrdinalIgnoreCase))
+        || (
+            string.Equals(Address.IdnHost, server?.Trim('[', ']'), StringComparison.OrdinalIgnoreCase)
+            && Address.Port == (port ?? DefaultPort)
+        );
+
+    /// <summary>Never returns null: a namespace that is unreachable or not listed has an error.</summary>
+    public PbsNamespaceState GetNamespace(string datastore, string? name)
+    {
+        name ??= "";
+        var store = Datastores.FirstOrDefault(d => d.Name == datastore);
+        var subject = name.Length == 0 ? $"datastore {datastore}" : $"namespace {name} of datastore {datastore}";
+        return store?.Namespaces.FirstOrDefault(n => n.Name == name)
+            ?? PbsNamespaceState.Unknown(
+                name,
+                Error
+                    ?? store?.Error
+                    ?? $"{Name} does not list {subject}. It does not exist, or the API token lacks Datastore.Audit."
+            );
+    }
+}
