@@ -53,7 +53,7 @@ export const pages: readonly PageDefinition[] = [
   clusterPage('node', ['/c/$cluster/node/$node/{-$tab}'], () => import('../../features/nodes/NodePage.tsx')),
   clusterPage(
     'backups',
-    ['/c/$cluster/backups', '/backups'],
+    ['/c/$cluster/backups/{-$tab}', '/backups/{-$tab}'],
     () => import('../../features/backups/BackupsPage.tsx'),
   ),
   clusterPage(

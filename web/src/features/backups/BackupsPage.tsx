@@ -1,112 +1,27 @@
-import { Download } from 'lucide-react'
-import { useMemo } from 'react'
-import { Badge } from '../../components/Badge.tsx'
-import { DataTable, type Sort } from '../../components/DataTable.tsx'
+import { Suspense } from 'react'
+import { EmptyState } from '../../components/EmptyState.tsx'
 import { Page } from '../../components/Page.tsx'
-import { QueryBoundary } from '../../components/QueryBoundary.tsx'
-import type { BackupCoverage, GuestBackupCoverage } from '../../contract/rest.gen.ts'
-import { useQueryParams } from '../../hooks/useQueryParams.ts'
-import { downloadCsv } from '../../lib/csv.ts'
-import { formatCount, formatDate } from '../../lib/format.ts'
+import { PageTabs } from '../../components/PageTabs.tsx'
 import type { PageProps } from '../../lib/pageProps.ts'
+import { scopedPath } from '../../lib/paths.ts'
 import { useHasRole } from '../auth/store.ts'
-import { useClusterStore } from '../clusters/store.ts'
-import { SearchInput } from '../guests/SearchInput.tsx'
-import { toCoverageCsvRows } from './backupCsv.ts'
-import { BACKUP_STATES } from './backupStates.ts'
-import { getCoverageColumns } from './coverageColumns.tsx'
-import { UnavailableSources } from './UnavailableSources.tsx'
-import { useBackupCoverage } from './useBackupCoverage.ts'
+import { BACKUP_TABS } from './backupTabs.ts'
 
-const WORST_FIRST: Sort = { id: 'status', desc: false }
-
-const getRowId = ({ cluster, vmid }: GuestBackupCoverage) => `${cluster}/${vmid}`
-
-function getRowTone({ state }: GuestBackupCoverage) {
-  const { tone } = BACKUP_STATES[state]
-  return tone === 'bad' || tone === 'warn' ? tone : undefined
-}
-
-export default function BackupsPage({ cluster }: PageProps) {
-  const coverage = useBackupCoverage(cluster)
-  const showCluster = useClusterStore(({ clusters }) => cluster === '' && Object.keys(clusters).length > 1)
-  return (
-    <Page title="Backups" status={coverage.data && <StateCounts items={coverage.data.items} />}>
-      <QueryBoundary query={coverage} subject="backups" lines={10}>
-        {(data) => <CoverageTable coverage={data} showCluster={showCluster} />}
-      </QueryBoundary>
-    </Page>
-  )
-}
-
-function StateCounts({ items }: Pick<BackupCoverage, 'items'>) {
-  return Object.entries(BACKUP_STATES).map(([state, { label, tone }]) => {
-    const count = items.filter((item) => item.state === state).length
-    return (
-      count > 0 && (
-        <Badge key={state} tone={tone}>
-          {label}: {count.toLocaleString('en')}
-        </Badge>
-      )
-    )
-  })
-}
-
-function getEmptyText({ items, unavailable }: BackupCoverage): string {
-  if (items.length > 0) {
-    return 'No results'
-  }
-  return unavailable.length > 0 ? 'Backup status unknown' : 'No guests'
-}
-
-function CoverageTable({
-  coverage,
-  showCluster,
-}: {
-  readonly coverage: BackupCoverage
-  readonly showCluster: boolean
-}) {
+export default function BackupsPage({ cluster, params }: PageProps) {
   const isOperator = useHasRole('operator')
-  const [{ q: search = '' }, setParams] = useQueryParams()
-  const columns = useMemo(() => getCoverageColumns(showCluster, isOperator), [showCluster, isOperator])
-  const rows = useMemo(() => {
-    const words = search.toLowerCase().split(/\s+/)
-    return coverage.items.filter(({ name, vmid, node, storage }) => {
-      const text = `${name} ${vmid} ${node} ${storage ?? ''}`.toLowerCase()
-      return words.every((word) => text.includes(word))
-    })
-  }, [coverage.items, search])
-  const exportCsv = () => downloadCsv(`backups-${formatDate(Date.now())}.csv`, toCoverageCsvRows(rows))
+  const isAdmin = useHasRole('admin')
+  const tabs = BACKUP_TABS.filter(({ role }) => (role !== 'admin' || isAdmin) && (role !== 'operator' || isOperator))
+  const current = tabs.find(({ id }) => id === (params.tab ?? ''))
+  const path = scopedPath(cluster, 'backups')
   return (
-    <>
-      <UnavailableSources sources={coverage.unavailable} />
-      <DataTable
+    <Page title="Backups">
+      <PageTabs
         label="Backups"
-        rows={rows}
-        columns={columns}
-        getRowId={getRowId}
-        rowTone={getRowTone}
-        defaultSort={WORST_FIRST}
-        empty={getEmptyText(coverage)}
-        toolbar={
-          <SearchInput
-            label="Search backups"
-            placeholder="Guest, node or target"
-            value={search}
-            onChange={(q) => setParams({ q })}
-          />
-        }
-        toolbarEnd={
-          <>
-            <span className="guest-count" role="status">
-              {formatCount(rows.length, 'guest')}
-            </span>
-            <button type="button" className="btn" disabled={rows.length === 0} onClick={exportCsv}>
-              <Download size={14} /> Export CSV
-            </button>
-          </>
-        }
+        tabs={tabs.map(({ id, title }) => ({ title, href: id ? `${path}/${id}` : path, current: id === current?.id }))}
       />
-    </>
+      <Suspense>
+        {current ? <current.component cluster={cluster} params={params} /> : <EmptyState title="Page not found" />}
+      </Suspense>
+    </Page>
   )
 }

@@ -1,0 +1,18 @@
+import type { ComponentType } from 'react'
+import type { PageProps } from '../../lib/pageProps.ts'
+import type { Role } from '../auth/store.ts'
+import CoverageTab from './CoverageTab.tsx'
+
+export interface BackupTab {
+  /** The path segment after `/backups`. Empty for the first tab. */
+  readonly id: string
+  readonly title: string
+  /** Gets an empty `cluster` when all clusters are shown. May be lazy. */
+  readonly component: ComponentType<PageProps>
+  /** The minimum role. Default: any signed-in user. */
+  readonly role?: Role
+}
+
+export const BACKUP_TABS: readonly BackupTab[] = [
+  { id: '', title: 'Coverage', component: CoverageTab },
+]
