@@ -34,6 +34,7 @@ internal sealed record AgentResponse<T>
 [JsonSerializable(typeof(Envelope<IReadOnlyList<ApplianceTemplate>>))]
 [JsonSerializable(typeof(Envelope<IReadOnlyList<AptPackage>>))]
 [JsonSerializable(typeof(Envelope<IReadOnlyList<BackupJob>>))]
+[JsonSerializable(typeof(Envelope<BackupJobContent>))]
 [JsonSerializable(typeof(Envelope<IReadOnlyList<CephPool>>))]
 [JsonSerializable(typeof(Envelope<IReadOnlyList<CertificateInfo>>))]
 [JsonSerializable(typeof(Envelope<IReadOnlyList<ClusterLogRow>>))]

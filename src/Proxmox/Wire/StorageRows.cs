@@ -15,6 +15,17 @@ public sealed record StorageConfig
 
     public string? Server { get; init; }
 
+    /// <summary>Null means the default port of the storage type.</summary>
+    public int? Port { get; init; }
+
+    /// <summary>The pinned certificate of a Proxmox Backup Server.</summary>
+    public string? Fingerprint { get; init; }
+
+    public string? Datastore { get; init; }
+
+    /// <summary>Null means the datastore's root namespace.</summary>
+    public string? Namespace { get; init; }
+
     public string? Export { get; init; }
 
     public string? Pool { get; init; }

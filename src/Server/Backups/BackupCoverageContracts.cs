@@ -1,5 +1,7 @@
 using System.Text.Json;
 using System.Text.Json.Serialization;
+using Jarvis.Server.Backups.Coverage;
+using Jarvis.Server.Backups.Jobs;
 using Jarvis.Server.Clusters.State;
 
 namespace Jarvis.Server.Backups;
@@ -32,7 +34,7 @@ public sealed record GuestBackupCoverage
     /// <summary>The start of the latest successful verification. Only Proxmox Backup Server verifies backups.</summary>
     public required DateTimeOffset? LastVerifiedAt { get; init; }
 
-    /// <summary>Null if no restore has been tested.</summary>
+    /// <summary>The end of the latest restore test that passed.</summary>
     public required DateTimeOffset? LastRestoreTestAt { get; init; }
 
     /// <summary>The number of backups on readable storages that have not failed verification.</summary>
@@ -49,6 +51,11 @@ public sealed record GuestBackupCoverage
 
     /// <summary>The task ID (UPID) of a failed or running attempt.</summary>
     public required string? LastTask { get; init; }
+
+    /// <summary>The gaps in the guest's backups, such as a missing job or an excluded disk.</summary>
+    public required IReadOnlyList<BackupCause> Causes { get; init; }
+
+    public required BackupCalendar Calendar { get; init; }
 }
 
 /// <summary>Ordered from worst to best.</summary>
@@ -72,4 +79,5 @@ public enum BackupResult
 
 [JsonSourceGenerationOptions(JsonSerializerDefaults.Web)]
 [JsonSerializable(typeof(BackupCoverage))]
+[JsonSerializable(typeof(BackupJobList))]
 internal sealed partial class BackupsJson : JsonSerializerContext;

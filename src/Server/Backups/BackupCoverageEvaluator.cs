@@ -1,3 +1,4 @@
+using Jarvis.Server.Backups.Coverage;
 using Jarvis.Server.Clusters.Queries.Backups;
 using Jarvis.Server.Clusters.State;
 using Jarvis.Server.Monitoring.Alerts;
@@ -22,15 +23,35 @@ internal sealed class BackupCoverageEvaluator(
 
     private readonly HashSet<string> _visibleStorages = [.. view.Storages.Where(s => !s.Missing).Select(s => s.Name)];
 
+    public BackupConfig Config { get; init; } = BackupConfig.Empty;
+
+    public IReadOnlySet<SharedBackupGroup> SharedGroups { get; init; } = new HashSet<SharedBackupGroup>();
+
+    /// <summary>The restore tests by VMID, newest first.</summary>
+    public ILookup<int, RestoreTestResult>? RestoreTests { get; init; }
+
+    private BackupCauseFinder CauseFinder => field ??= new(view, status, Config);
+
     public GuestBackupCoverage Evaluate(GuestView guest)
     {
-        var restorable = status.Inventory.GetBackups(guest).Where(b => !b.FailedVerification).ToList();
+        var backups = status.Inventory.GetBackups(guest).ToList();
+        var restorable = backups.FindAll(b => !b.FailedVerification);
         var last = restorable.FirstOrDefault();
         var attempt = attempts.FindLatest(guest);
         // A backup that was taken during or after a failed task makes up for it.
         var failure = attempt is { Error: not null } && !(last?.CreatedAt >= attempt.StartedAt) ? attempt : null;
         var running = attempts.FindRunning(guest);
-        var (state, reason) = GetState(guest, failure);
+        var (state, reason) = GetState(guest, backups, failure);
+        var tests = RestoreTests?[guest.Vmid].ToList() ?? [];
+        var causes = CauseFinder.Find(guest, tests.FirstOrDefault()).ToList();
+        if (
+            state is BackupCoverageState.None or BackupCoverageState.Overdue
+            && causes.Find(c => c.Kind is BackupCauseKind.NoJob or BackupCauseKind.JobDisabled) is { } cause
+        )
+        {
+            reason = $"{reason} {cause.Message}";
+        }
+
         return new()
         {
             Cluster = view.Key,
@@ -42,7 +63,7 @@ internal sealed class BackupCoverageEvaluator(
             Reason = reason,
             LastBackupAt = last?.CreatedAt,
             LastVerifiedAt = restorable.Max(b => b.VerifiedAt),
-            LastRestoreTestAt = null,
+            LastRestoreTestAt = tests.Find(test => test.Error is null)?.FinishedAt,
             Copies = restorable.Count,
             SizeBytes = last?.SizeBytes,
             Storage = last?.Storage,
@@ -54,10 +75,21 @@ internal sealed class BackupCoverageEvaluator(
                 _ => null,
             },
             LastTask = running?.Upid ?? failure?.Upid,
+            Causes = causes,
+            Calendar = BackupCalendar.Create(
+                backups,
+                failure?.StartedAt,
+                state is not BackupCoverageState.Unknown,
+                now.ToOffset(Config.UtcOffset)
+            ),
         };
     }
 
-    private (BackupCoverageState State, string? Reason) GetState(GuestView guest, BackupAttempt? failure)
+    private (BackupCoverageState State, string? Reason) GetState(
+        GuestView guest,
+        List<BackupFile> backups,
+        BackupAttempt? failure
+    )
     {
         if (status.Error is { } error)
         {
@@ -65,11 +97,28 @@ internal sealed class BackupCoverageEvaluator(
         }
 
         var jobs = status.Jobs.Where(job => job.Covers(guest)).ToList();
-        if (DescribeUnreadableStorage(guest, jobs) is { } unreadable)
+        var result = GetListedState(guest, jobs, failure);
+        if (result.State is BackupCoverageState.Ignored)
         {
-            return (BackupCoverageState.Unknown, unreadable);
+            return result;
         }
 
+        // A missing backup may be on any storage, unless a job says where it should be.
+        var anyStorageMatters =
+            backups.Count == 0 || (result.State is BackupCoverageState.Overdue && !jobs.Exists(job => job.WillRun));
+        var doubt =
+            DescribeUnreadableStorage(guest, jobs, backups, anyStorageMatters)
+            ?? (failure is null ? DescribeSharedGroup(guest, backups) : null);
+        return doubt is null ? result : (BackupCoverageState.Unknown, doubt);
+    }
+
+    /// <summary>Returns the state that follows from the backups that could be listed.</summary>
+    private (BackupCoverageState State, string? Reason) GetListedState(
+        GuestView guest,
+        List<ScheduledBackup> jobs,
+        BackupAttempt? failure
+    )
+    {
         if (failure is not null)
         {
             return (BackupCoverageState.Failed, $"The last backup failed: {failure.Error}");
@@ -103,10 +152,27 @@ internal sealed class BackupCoverageEvaluator(
         return (times.Count == 0 ? BackupCoverageState.None : BackupCoverageState.Overdue, missing);
     }
 
-    /// <summary>Describes a storage that may hold backups of the guest but could not be listed.</summary>
-    private string? DescribeUnreadableStorage(GuestView guest, List<ScheduledBackup> jobs)
+    private string? DescribeSharedGroup(GuestView guest, List<BackupFile> backups) =>
+        backups is [var newest, ..] && SharedGroups.Contains(new(newest.Storage, guest.Type, guest.Vmid))
+            ? $"Another cluster uses the same namespace as {newest.Storage} and also has a guest {guest.Vmid}, so the "
+                + "backups may be of that guest. Give each cluster its own namespace."
+            : null;
+
+    /// <summary>Describes a storage that the guest's state depends on but that could not be listed.</summary>
+    private string? DescribeUnreadableStorage(
+        GuestView guest,
+        List<ScheduledBackup> jobs,
+        List<BackupFile> backups,
+        bool anyStorageMatters
+    )
     {
-        if (status.Inventory.GetUnreadableStorages(guest) is [var id, ..])
+        // The ID of a local storage is NODE/NAME. A job without a storage uses the node's default, which is unknown.
+        bool Matters(string storageId) =>
+            anyStorageMatters
+            || jobs.Exists(job => job.WillRun && (job.Storage is null || job.Storage == storageId.Split('/')[^1]))
+            || backups.Exists(backup => backup.StorageId == storageId);
+
+        if (status.Inventory.GetUnreadableStorages(guest).FirstOrDefault(Matters) is { } id)
         {
             var cause = status.UnreadableStorages.First(s => s.Storage == id).Why;
             return $"Cannot list the backups on {id}: {cause}";

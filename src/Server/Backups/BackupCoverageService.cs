@@ -1,4 +1,4 @@
-using Jarvis.Server.Clusters.Queries.Backups;
+using Jarvis.Server.Backups.Coverage;
 using Jarvis.Server.Clusters.State;
 using Jarvis.Server.Monitoring.Alerts;
 using Jarvis.Server.Monitoring.HealthChecks;
@@ -8,7 +8,7 @@ namespace Jarvis.Server.Backups;
 
 /// <summary>Combines the backups of clusters with the monitor's thresholds, alerts and dismissed findings.</summary>
 internal sealed class BackupCoverageService(
-    BackupStatusReader statusReader,
+    CoverageSourceReader sourceReader,
     MonitorSettingsStore settingsStore,
     AlertStore alerts,
     HealthScanWorker healthScans,
@@ -20,13 +20,14 @@ internal sealed class BackupCoverageService(
         var settings = await settingsStore.ReadAsync(cancellationToken);
         await healthScans.Findings.TryCatchUpAsync(cancellationToken);
         await healthScans.Findings.WaitForWritesAsync(cancellationToken);
-        var statuses = await Task.WhenAll(clusters.Select(c => statusReader.GetAsync(c, cancellationToken)));
+        var allSources = await Task.WhenAll(clusters.Select(c => sourceReader.ReadAsync(c, cancellationToken)));
 
         List<GuestBackupCoverage> items = [];
         List<UnavailableBackupSource> unavailable = [];
-        foreach (var (cluster, status) in clusters.Zip(statuses))
+        foreach (var (cluster, sources) in clusters.Zip(allSources))
         {
             var view = cluster.Current.View;
+            var status = sources.Status;
             var evaluator = new BackupCoverageEvaluator(
                 view,
                 status,
@@ -34,7 +35,12 @@ internal sealed class BackupCoverageService(
                 settings,
                 healthScans.Findings.Open,
                 time.GetUtcNow()
-            );
+            )
+            {
+                Config = sources.Config,
+                SharedGroups = sources.SharedGroups,
+                RestoreTests = sources.RestoreTests,
+            };
             items.AddRange(
                 view.Guests.Where(g => !g.Template && !g.Missing)
                     .Select(evaluator.Evaluate)

@@ -1,3 +1,4 @@
+using Jarvis.Server.Backups.Jobs;
 using Jarvis.Server.Clusters.Queries;
 using Jarvis.Server.Clusters.State;
 using Jarvis.Server.Monitoring.Alerts;
@@ -8,7 +9,8 @@ namespace Jarvis.Server.Backups;
 /// <summary>The <c>/api/backups</c> endpoints.</summary>
 internal static class BackupsApi
 {
-    public static void MapBackups(this IEndpointRouteBuilder app) =>
+    public static void MapBackups(this IEndpointRouteBuilder app)
+    {
         app.MapGet("/api/backups/coverage", GetCoverageAsync)
             .WithTags("Backups")
             .RequireAuthorization("viewer")
@@ -16,25 +18,45 @@ internal static class BackupsApi
             .ProducesProblem(404)
             .ProducesProblem(503)
             .WithSummary("Lists the backup state of every guest, worst first.");
+        app.MapGet("/api/backups/jobs", GetJobsAsync)
+            .WithTags("Backups")
+            .RequireAuthorization("viewer")
+            .ProducesProblem(404)
+            .WithSummary("Lists the scheduled backup jobs.");
+    }
 
     private static async Task<Results<Ok<BackupCoverage>, ProblemHttpResult>> GetCoverageAsync(
         string? cluster,
         LiveClusters clusters,
         BackupCoverageService coverage,
         CancellationToken cancellationToken
+    ) =>
+        SelectClusters(clusters, cluster, out var problem) is { } selected
+            ? TypedResults.Ok(await coverage.GetAsync(selected, cancellationToken))
+            : problem!;
+
+    private static async Task<Results<Ok<BackupJobList>, ProblemHttpResult>> GetJobsAsync(
+        string? cluster,
+        LiveClusters clusters,
+        BackupJobService jobs,
+        CancellationToken cancellationToken
+    ) =>
+        SelectClusters(clusters, cluster, out var problem) is { } selected
+            ? TypedResults.Ok(await jobs.ListAsync(selected, cancellationToken))
+            : problem!;
+
+    private static IReadOnlyList<LiveCluster>? SelectClusters(
+        LiveClusters clusters,
+        string? key,
+        out ProblemHttpResult? problem
     )
     {
-        var selected = clusters.All;
-        if (!string.IsNullOrEmpty(cluster))
+        problem = null;
+        if (string.IsNullOrEmpty(key))
         {
-            if (ClusterApi.Find(clusters, cluster, out var problem) is not { } match)
-            {
-                return problem!;
-            }
-
-            selected = [match];
+            return clusters.All;
         }
 
-        return TypedResults.Ok(await coverage.GetAsync(selected, cancellationToken));
+        return ClusterApi.Find(clusters, key, out problem) is { } match ? [match] : null;
     }
 }

@@ -39,6 +39,7 @@ internal static class EndpointCallSequence
                 /access/users/root@pam/token /access/users/root@pam/token/test /access/roles /access/roles/PVEAuditor /access/acl /access/groups
                 /cluster/status /cluster/resources /cluster/tasks /cluster/log /cluster/nextid /cluster/options /cluster/ha/status/current
                 /cluster/ha/status/manager_status /cluster/ha/resources /cluster/ha/resources/vm:100 /cluster/ha/rules /cluster/backup
+                /cluster/backup/backup-3f6c1a70-41d2/included_volumes
                 /cluster/backup/backup-3f6c1a70-41d2 /cluster/backup-info/not-backed-up /cluster/replication /cluster/ceph/status
                 /cluster/metrics/export /cluster/config/join /cluster/config/nodes /cluster/config/qdevice /cluster/sdn/zones
                 /cluster/firewall/options /pools /pools?poolid=prod /pools/prod /storage /storage/nfs /nodes

@@ -91,6 +91,11 @@ internal static class IntentParser
             };
         }
 
+        if (RestoreQuestion.Parse(original, mentions, clusters) is { } restoreQuestion)
+        {
+            return restoreQuestion;
+        }
+
         // Names are masked. Pronouns that refer to an earlier subject stay in the text.
         var input = Vocabulary.CorrectSpelling(original.MaskNames([.. mentions.Where(m => m.Length > 0)]));
         if (MaintenanceIntentParser.Parse(input, mentions, clusters) is { } maintenanceIntent)

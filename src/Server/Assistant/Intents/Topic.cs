@@ -18,6 +18,7 @@ internal enum Topic
     Snapshots,
     Backups,
     NoBackup,
+    Restorability,
     Tasks,
     FailedTasks,
     TaskLog,

@@ -96,6 +96,7 @@ internal static partial class ScopedRoutes
     public static FrozenSet<string> ForWholeClusters { get; } =
         FrozenSet.Create(
             StringComparer.Ordinal,
+            "GET /api/backups/jobs",
             "GET /api/cluster/at",
             "GET /api/observer",
             "GET /api/clusters/{}/at",

@@ -18,11 +18,14 @@ internal static class BackupAgeCheck
     /// <summary>A run this soon after a backup is not counted: daylight saving time may have shifted it.</summary>
     private static readonly TimeSpan ClockTolerance = TimeSpan.FromHours(2);
 
+    /// <summary>A run of a more frequent job can take longer than its interval, and backups are listed every 30 minutes.</summary>
+    private static readonly TimeSpan MinInterval = TimeSpan.FromHours(3);
+
     /// <param name="guest">The guest.</param>
     /// <param name="backups">The times of its backups, newest first.</param>
     /// <param name="jobs">The jobs that cover it. Without any, the schedule is inferred from the backups.</param>
     /// <param name="now">The current time.</param>
-    /// <param name="threshold">The thresholds, in days on which a backup was due.</param>
+    /// <param name="threshold">The thresholds, in missed runs.</param>
     public static AlertCondition? Check(
         GuestView guest,
         IReadOnlyList<DateTimeOffset> backups,
@@ -49,20 +52,20 @@ internal static class BackupAgeCheck
                 : null;
         }
 
-        var missed = CountMissedDays(active, last, now);
+        var missed = CountMissedRuns(active, last, now);
         var state = ThresholdState
             .FromSeverity(null)
             .Next(Measure.BackupAge, threshold with { ForMinutes = 0 }, missed, TimeSpan.Zero, false);
         return state.Severity is { } severity ? Create(guest, last, now, severity, active, "") : null;
     }
 
-    /// <summary>The days since a backup on which a job was due. For a daily job, that is the backup's age.</summary>
-    private static double CountMissedDays(List<ScheduledBackup> jobs, DateTimeOffset last, DateTimeOffset now)
+    /// <summary>The runs that were due since a backup. A job that skips days counts once per day that it runs on.</summary>
+    private static double CountMissedRuns(List<ScheduledBackup> jobs, DateTimeOffset last, DateTimeOffset now)
     {
         var age = (now - last).TotalDays;
-        if (jobs.Exists(job => job.Schedule.RunsDaily))
+        if (jobs.Where(job => job.Schedule.RunsDaily).Min(job => (TimeSpan?)job.Schedule.LongestGap) is { } interval)
         {
-            return age;
+            return age / Math.Max(interval.TotalDays, MinInterval.TotalDays);
         }
 
         Dictionary<DateOnly, DateTimeOffset> runs = [];
@@ -94,16 +97,15 @@ internal static class BackupAgeCheck
     )
     {
         var name = string.Create(CultureInfo.InvariantCulture, $"{guest.Name} ({guest.Vmid})");
+        var age = now - last;
+        var ageText = age.TotalDays < 1 ? Plural.Format(age.TotalHours, "hour") : Plural.Format(age.TotalDays, "day");
         return new(
             AlertKinds.BackupOverdue,
             $"guest/{guest.Vmid}",
             guest.Node,
             name,
             severity,
-            string.Create(
-                CultureInfo.InvariantCulture,
-                $"The last backup of {name} is {Plural.Format((now - last).TotalDays, "day")} old{remark}."
-            ),
+            $"The last backup of {name} is {ageText} old{remark}.",
             [
                 new("last backup", last.ToString("u", CultureInfo.InvariantCulture), null, last),
                 .. jobs.Take(4).Select(job => new Evidence($"backup job {job.Id}", Describe(job))),

@@ -21,6 +21,7 @@ internal static class ScopedTools
             "find_resource",
             "forget",
             "get_alerts",
+            "get_backup_coverage",
             "get_backups",
             "get_cluster_resources",
             "get_cluster_status",
@@ -37,6 +38,7 @@ internal static class ScopedTools
             "get_storage_content",
             "get_task_log",
             "get_vms",
+            "include_disk_in_backup",
             "inspect_guest",
             "migrate_guest",
             "open_url",
@@ -66,7 +68,9 @@ internal static class ScopedTools
     public static FrozenSet<string> ForWholeClusters { get; } =
         FrozenSet.Create(
             StringComparer.Ordinal,
+            "add_to_backup_job",
             "clone_guest",
+            "create_backup_job",
             "create_container",
             "create_vm",
             "create_vm_from_template",
@@ -74,6 +78,7 @@ internal static class ScopedTools
             "download_image",
             "download_template",
             "evacuate_node",
+            "get_backup_jobs",
             "get_ceph_status",
             "get_certificates",
             "get_cluster_at",
@@ -91,7 +96,9 @@ internal static class ScopedTools
             "remove_network_interface",
             "restore_backup",
             "return_guests",
+            "run_backup_job",
             "set_network_interface",
+            "update_backup_job",
             "upgrade_node",
             "wake_node"
         );

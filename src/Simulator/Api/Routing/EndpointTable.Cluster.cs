@@ -96,6 +96,7 @@ internal static partial class EndpointTable
             Get("/cluster/config/nodes", Audit, "", ClusterApi.ConfigNodes),
             Get("/cluster/ha/resources/{sid}", Audit, "", HaApi.Read),
             Get("/cluster/backup/{id}", Audit, "", BackupJobsApi.Read),
+            Get("/cluster/backup/{id}/included_volumes", Audit, "", BackupJobVolumesApi.List),
             Post("/pools", "/pool/{poolid} Pool.Allocate", "poolid comment?", PoolsApi.Add),
             Put(
                 "/pools/{poolid}",

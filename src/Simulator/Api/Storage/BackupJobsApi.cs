@@ -24,8 +24,11 @@ internal static class BackupJobsApi
         var job = new BackupJob
         {
             Id = id,
+            Prune = "",
             Storage = call.Cluster.GetStorage(call.GetOptional("storage") ?? "local").Id,
         };
+        RequireStorageAccess(call, job.Storage);
+        Validate(call);
         Apply(call, job);
         call.Cluster.BackupJobs.Add(job);
     }
@@ -34,6 +37,9 @@ internal static class BackupJobsApi
     {
         call.Cluster.Quorum.Require(call.LocalNode);
         var job = call.Cluster.BackupJobs.Get(call.Path["id"]);
+        RequireStorageAccess(call, job.Storage);
+        RequireStorageAccess(call, call.GetOptional("storage") ?? job.Storage);
+        Validate(call);
         job.Storage = call.GetOptional("storage") is { } storage ? call.Cluster.GetStorage(storage).Id : job.Storage;
         Apply(call, job);
         call.Cluster.BackupJobs.Reschedule(job.Id);
@@ -49,28 +55,74 @@ internal static class BackupJobsApi
             json.WriteString("name"u8, guest.Name);
         });
 
+    private static void RequireStorageAccess(ApiCall call, string storage) =>
+        call.Permissions.Require("/storage/" + storage, "Datastore.Allocate");
+
+    private static void Validate(ApiCall call)
+    {
+        if (call.GetOptional("pool") is { } pool)
+        {
+            call.Permissions.Require("/pool/" + call.Cluster.GetPool(pool).Id, "VM.Backup");
+        }
+
+        var conflict = call.GetFlag("all") ? "all" : Array.Find(["exclude", "pool"], call.Arguments.ContainsKey);
+        if (conflict is not null && call.Arguments.ContainsKey("vmid"))
+        {
+            throw PveException.InvalidParameter(conflict, "option conflicts with option 'vmid'");
+        }
+    }
+
     private static void Apply(ApiCall call, BackupJob job)
     {
         var delete = call.GetList("delete");
         job.Schedule = call.GetOptional("schedule") ?? call.GetOptional("starttime") ?? job.Schedule;
-        job.All = call.GetFlag("all", job.All);
+        job.All = call.GetFlag("all", job.All && !delete.Contains("all"));
         job.Enabled = call.GetFlag("enabled", job.Enabled);
         job.Mode = call.GetOptional("mode") ?? job.Mode;
-        job.Prune = call.GetOptional("prune-backups") ?? job.Prune;
+        job.Prune = delete.Contains("prune-backups") ? "" : call.GetOptional("prune-backups") ?? job.Prune;
         job.Node = delete.Contains("node") ? null : call.GetOptional("node") ?? job.Node;
         job.Pool = delete.Contains("pool") ? null : call.GetOptional("pool") ?? job.Pool;
         job.Comment = delete.Contains("comment") ? null : call.GetOptional("comment") ?? job.Comment;
         job.NotesTemplate = call.GetOptional("notes-template") ?? job.NotesTemplate;
         Replace(call, "vmid", job.Guests);
         Replace(call, "exclude", job.Exclude);
+        KeepOneSelection(call, job);
         if (!job.All && job.Pool is null && job.Guests.Count == 0)
         {
             throw PveException.InvalidParameter("vmid", "property is missing and it is not optional");
         }
     }
 
+    /// <summary>A new selection replaces the other kinds, and an exclusion list implies all guests.</summary>
+    private static void KeepOneSelection(ApiCall call, BackupJob job)
+    {
+        job.All |= job.Exclude.Count > 0 && job.Pool is null;
+        if (call.Arguments.ContainsKey("vmid"))
+        {
+            job.All = false;
+            job.Pool = null;
+            job.Exclude.Clear();
+        }
+        else if (call.GetFlag("all"))
+        {
+            job.Pool = null;
+            job.Guests.Clear();
+        }
+        else if (job.Pool is not null)
+        {
+            job.All = false;
+            job.Guests.Clear();
+            job.Exclude.Clear();
+        }
+    }
+
     private static void Replace(ApiCall call, string name, List<int> list)
     {
+        if (call.GetList("delete").Contains(name))
+        {
+            list.Clear();
+        }
+
         if (call.Arguments.ContainsKey(name))
         {
             list.Clear();

@@ -8,7 +8,7 @@ internal sealed class BackupJob
     public required string Id { get; init; }
     public required string Storage { get; set; }
 
-    /// <summary>A time of day, such as 02:30.</summary>
+    /// <summary>A time of day with optional weekdays, such as <c>02:30</c> or <c>mon..fri 21:00</c>.</summary>
     public string Schedule { get; set; } = "02:30";
     public bool All { get; set; }
     public List<int> Guests { get; init; } = [];
@@ -16,6 +16,8 @@ internal sealed class BackupJob
     public string? Node { get; set; }
     public string? Pool { get; set; }
     public string Mode { get; set; } = "snapshot";
+
+    /// <summary>Empty if the storage's retention applies.</summary>
     public string Prune { get; set; } = "keep-last=3";
     public string? Comment { get; set; }
     public string? NotesTemplate { get; set; } = "{{guestname}}";

@@ -1,4 +1,3 @@
-using System.Globalization;
 using Jarvis.Simulator.Access;
 using Jarvis.Simulator.Engine.Guests;
 
@@ -61,16 +60,7 @@ internal sealed class BackupJobScheduler(VirtualCluster cluster)
 
     private void ScheduleNextRun(BackupJob job)
     {
-        var time =
-            TimeSpan.TryParse(job.Schedule, CultureInfo.InvariantCulture, out var at) && at < TimeSpan.FromDays(1)
-                ? at
-                : new TimeSpan(2, 30, 0);
-        var next = new DateTimeOffset(cluster.Now.UtcDateTime.Date, TimeSpan.Zero) + time;
-        if (next <= cluster.Now)
-        {
-            next += TimeSpan.FromDays(1);
-        }
-
+        var next = BackupJobSchedule.GetNextRun(job.Schedule, cluster.Now);
         job.NextRun = next;
         cluster.ScheduleAt(next, () =>
         {
@@ -102,7 +92,7 @@ internal sealed class BackupJobScheduler(VirtualCluster cluster)
                             Storage = job.Storage,
                             Mode = job.Mode,
                             Notes = job.NotesTemplate,
-                            Prune = job.Prune,
+                            Prune = job.Prune.Length == 0 ? null : job.Prune,
                             JobId = job.Id,
                         },
                         Principal.Root

@@ -155,6 +155,7 @@ internal sealed class ResponseFormatter(Intent.ToolCalls intent, DateTimeOffset 
             "get_guest_config" => new GuestConfigFormatter(intent).DescribeConfig(result),
             "get_snapshots" => new BackupFormatter(intent, now).DescribeSnapshots(result),
             "get_backups" => new BackupFormatter(intent, now).DescribeBackups(result),
+            "get_backup_coverage" => RestorabilityFormatter.Describe(result, now),
             "get_recent_tasks" when TaskQuery.IsFiltered(intent.Focus) => TaskQuery.Describe(intent, result, now)
                 + result.DescribeUnavailable(),
             "get_recent_tasks" => new ActivityFormatter(intent, now).DescribeTasks(result),

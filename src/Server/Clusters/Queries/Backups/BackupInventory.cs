@@ -21,7 +21,7 @@ internal sealed class BackupInventory(IReadOnlyList<BackupFile> files, IReadOnly
             : new([.. files, .. previous.Files.Where(f => unreadableIds.Contains(f.StorageId))], unreadableStorages);
     }
 
-    private IReadOnlyList<BackupFile> Files => files;
+    public IReadOnlyList<BackupFile> Files => files;
 
     /// <summary>Newest first.</summary>
     public IEnumerable<BackupFile> GetBackups(GuestView guest) =>

@@ -27,7 +27,7 @@ internal sealed record BackupFile(string Storage, StorageVolume Volume)
     /// The start of the verification that the backup passed, from its Proxmox Backup Server task ID:
     /// <c>UPID:NODE:PID:PSTART:TASKID:STARTTIME:TYPE:ID:USER:</c>.
     /// </summary>
-    public DateTimeOffset? VerifiedAt =>
+    public DateTimeOffset? VerifiedAt { get; init; } =
         Volume.Verification is { State: "ok", Upid: { } upid }
         && upid.Split(':') is ["UPID", _, _, _, _, var startTime, ..]
         && uint.TryParse(startTime, NumberStyles.AllowHexSpecifier, CultureInfo.InvariantCulture, out var seconds)

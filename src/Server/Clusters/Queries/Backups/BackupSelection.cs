@@ -23,7 +23,7 @@ internal sealed class BackupSelection(string? pool, string? vmids, bool all, str
             : (all || _excluded.Count > 0) && !_excluded.Contains(guest.Vmid);
     }
 
-    private static HashSet<int> ParseIds(string? list) =>
+    public static HashSet<int> ParseIds(string? list) =>
         [
             .. (list ?? "")
                 .Split(Separators, StringSplitOptions.RemoveEmptyEntries)

@@ -16,7 +16,13 @@ internal sealed record BackupStatus(
 )
 {
     /// <summary>The reason why nothing is known about the cluster's backups, or null.</summary>
-    public string? Error { get; private init; }
+    public string? Error { get; init; }
+
+    /// <summary>When the listing of the storages began. Null if the cluster could not be queried at all.</summary>
+    public DateTimeOffset? ListedAt { get; init; }
+
+    /// <summary>False if the jobs could not be read, in which case an empty list proves nothing.</summary>
+    public bool AreJobsKnown { get; init; }
 
     public static BackupStatus Unknown(string error) =>
         new(new([], []), [], [], new Dictionary<string, BackupLog>()) { Error = error };
@@ -70,6 +76,18 @@ internal sealed class BackupStatusReader(
         return await entry.Status.WaitAsync(cancellationToken);
     }
 
+    /// <summary>Makes the next call read the cluster again, because a job has changed.</summary>
+    public void Invalidate(LiveCluster cluster)
+    {
+        lock (_lock)
+        {
+            if (clients.Find(cluster) is { } connection && _entries.TryGetValue(connection, out var entry))
+            {
+                _entries.AddOrUpdate(connection, entry with { IsOutdated = true });
+            }
+        }
+    }
+
     private static string? DescribeUnavailable(LiveCluster cluster) =>
         cluster.Current.View.Header switch
         {
@@ -104,24 +122,28 @@ internal sealed class BackupStatusReader(
             await Task.WhenAny(previous);
         }
 
+        // The jobs are read even if no storage is readable, because a backup server may list the backups instead.
+        var listedAt = clock.GetUtcNow();
         var result = await backupLister.ReadAllNowAsync(cluster, CancellationToken.None);
-        if (result.Value is not { } listing)
-        {
-            return BackupStatus.Unknown(result.Error!.Detail);
-        }
-
+        var listing = result.Value ?? new([], []);
         var snapshot = cluster.Current;
         var unreadable = listing
             .UnreadableStorages.Where(u => snapshot.Storage(u.Storage) is { Missing: false })
             .ToList();
         var earlier = previous is { IsCompletedSuccessfully: true } ? await previous : null;
+        var jobs = await healthData.GetBackupJobsAsync(cluster, CancellationToken.None);
         return new(
             new(listing.Items, [.. unreadable.Select(u => snapshot.Storage(u.Storage)!)]),
             unreadable,
             // Without the jobs, each guest's schedule is inferred from its backups.
-            await healthData.GetBackupJobsAsync(cluster, CancellationToken.None) ?? earlier?.Jobs ?? [],
+            jobs ?? earlier?.Jobs ?? [],
             await ReadFailedTaskLogsAsync(cluster, earlier)
-        );
+        )
+        {
+            Error = result.Error?.Detail,
+            ListedAt = listedAt,
+            AreJobsKnown = jobs is not null || earlier is { AreJobsKnown: true },
+        };
     }
 
     private async Task<Dictionary<string, BackupLog>> ReadFailedTaskLogsAsync(
@@ -156,8 +178,11 @@ internal sealed class BackupStatusReader(
 
     private sealed record Entry(Task<BackupStatus> Status, HashSet<string> Inputs, Freshness Age)
     {
+        public bool IsOutdated { get; init; }
+
         public bool IsCurrent(HashSet<string> inputs) =>
-            inputs.IsSubsetOf(Inputs)
+            !IsOutdated
+            && inputs.IsSubsetOf(Inputs)
             && Status switch
             {
                 { IsCompleted: false } => true,

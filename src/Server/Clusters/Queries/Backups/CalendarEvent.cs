@@ -2,7 +2,7 @@ using System.Globalization;
 
 namespace Jarvis.Server.Clusters.Queries.Backups;
 
-/// <summary>A Proxmox job schedule, such as <c>mon..fri 21:00</c>, reduced to its days and the first run on each.</summary>
+/// <summary>A Proxmox job schedule, such as <c>mon..fri 21:00</c>, reduced to its days and the spacing of its runs.</summary>
 internal sealed class CalendarEvent
 {
     private const int MaxLength = 128;
@@ -31,6 +31,9 @@ internal sealed class CalendarEvent
     public bool IsUtc { get; private set; }
 
     public TimeOnly FirstRun { get; private set; }
+
+    /// <summary>The longest time between two runs, if the schedule runs every day.</summary>
+    public TimeSpan LongestGap { get; private set; } = TimeSpan.FromDays(1);
 
     public bool RunsDaily => _weekdays is null or { Count: 7 } && _years is null && _months is null && _days is null;
 
@@ -61,7 +64,9 @@ internal sealed class CalendarEvent
     private static string ExpandAlias(string text) =>
         text switch
         {
-            "minutely" or "hourly" or "daily" => "0:0",
+            "minutely" => "*:*",
+            "hourly" => "*:0",
+            "daily" => "0:0",
             "weekly" => "mon",
             "monthly" => "*-1",
             "quarterly" => "1,4,7,10-1",
@@ -165,6 +170,14 @@ internal sealed class CalendarEvent
         }
 
         FirstRun = new(hours?.Min() ?? 0, minutes?.Min() ?? 0);
+        var runs = (
+            from hour in hours ?? Enumerable.Range(0, 24)
+            from minute in minutes ?? Enumerable.Range(0, 60)
+            select new TimeSpan(hour, minute, 0)
+        )
+            .Order()
+            .ToList();
+        LongestGap = runs.Zip(runs.Skip(1).Append(runs[0] + TimeSpan.FromDays(1)), (run, next) => next - run).Max();
         return true;
     }
 }

@@ -1,0 +1,98 @@
+using System.Text.Json;
+using Jarvis.Proxmox.Wire;
+
+namespace Jarvis.Proxmox;
+
+// The datacenter's backup jobs.
+public sealed partial class ProxmoxClient
+{
+    /// <summary>The settings of a job that are not vzdump options.</summary>
+    private static readonly string[] JobOnlySettings =
+    [
+        "comment",
+        "dow",
+        "enabled",
+        "id",
+        "next-run",
+        "node",
+        "repeat-missed",
+        "schedule",
+        "starttime",
+        "type",
+    ];
+
+    /// <summary>Returns the backup jobs, bypassing the cache and requests in flight.</summary>
+    public Task<IReadOnlyList<BackupJob>> GetBackupJobsNowAsync(CancellationToken cancellationToken) =>
+        ReadUncachedAsync<IReadOnlyList<BackupJob>>(ApiPath.Create("/cluster/backup"), cancellationToken);
+
+    /// <summary>Returns the guests of a job, and whether each of their volumes is backed up.</summary>
+    public Task<BackupJobContent> GetBackupJobContentAsync(string id, CancellationToken cancellationToken) =>
+        ReadUncachedAsync<BackupJobContent>(
+            ApiPath.Create("/cluster/backup/{id}/included_volumes", id),
+            cancellationToken
+        );
+
+    /// <summary>Returns a job's vzdump options as request parameters. A list option appears once per value.</summary>
+    public async Task<IReadOnlyList<KeyValuePair<string, string>>> GetBackupJobOptionsAsync(
+        string id,
+        CancellationToken cancellationToken
+    )
+    {
+        var settings = await ReadUncachedAsync<IReadOnlyDictionary<string, JsonElement>>(
+            ApiPath.Create("/cluster/backup/{id}", id),
+            cancellationToken
+        );
+        return
+        [
+            .. settings
+                .Where(setting => !JobOnlySettings.Contains(setting.Key, StringComparer.Ordinal))
+                .OrderBy(setting => setting.Key, StringComparer.Ordinal)
+                .SelectMany(setting =>
+                    JobParameter.GetValues(setting.Value).Select(value => KeyValuePair.Create(setting.Key, value))
+                ),
+        ];
+    }
+
+    /// <summary>Needs Sys.Modify on <c>/</c> and Datastore.Allocate on the job's storage.</summary>
+    public Task CreateBackupJobAsync(
+        string id,
+        IReadOnlyDictionary<string, string> settings,
+        CancellationToken cancellationToken
+    ) =>
+        WriteAsync(
+            HttpMethod.Post,
+            ApiPath.Create("/cluster/backup"),
+            CreateJobForm(settings).Add("id", id),
+            cancellationToken
+        );
+
+    /// <summary>Sets and deletes settings of a job, and keeps all others.</summary>
+    public Task UpdateBackupJobAsync(
+        string id,
+        IReadOnlyDictionary<string, string> settings,
+        IReadOnlyCollection<string> delete,
+        CancellationToken cancellationToken
+    ) =>
+        WriteAsync(
+            HttpMethod.Put,
+            ApiPath.Create("/cluster/backup/{id}", id),
+            CreateJobForm(settings).Add("delete", delete.Count == 0 ? null : string.Join(',', delete)),
+            cancellationToken
+        );
+
+    /// <summary>Runs vzdump on one node with a job's options. Returns null if the node has none of its guests.</summary>
+    public Task<Upid?> RunBackupJobAsync(
+        string node,
+        IReadOnlyList<KeyValuePair<string, string>> jobOptions,
+        CancellationToken cancellationToken
+    ) =>
+        StartOptionalTaskAsync(
+            HttpMethod.Post,
+            ApiPath.Create("/nodes/{node}/vzdump", node),
+            CreateJobForm(jobOptions),
+            cancellationToken
+        );
+
+    private static Form CreateJobForm(IEnumerable<KeyValuePair<string, string>> settings) =>
+        settings.Aggregate(new Form(), (form, setting) => form.Add(setting.Key, setting.Value));
+}

@@ -1,0 +1,39 @@
+namespace Jarvis.Server.Backups.Jobs;
+
+/// <summary>The backup jobs of the clusters that could be read, and the clusters that could not.</summary>
+public sealed record BackupJobList(
+    IReadOnlyList<BackupJobView> Items,
+    IReadOnlyList<UnavailableBackupSource> Unavailable
+);
+
+/// <summary>A backup job. It selects a pool, a list of guests, or all guests except some.</summary>
+public sealed record BackupJobView
+{
+    public required string Cluster { get; init; }
+    public required string Id { get; init; }
+    public required bool Enabled { get; init; }
+
+    /// <summary>A calendar event such as <c>mon..fri 21:00</c>, in the nodes' time zone.</summary>
+    public required string Schedule { get; init; }
+    public required DateTimeOffset? NextRunAt { get; init; }
+
+    /// <summary>Null if the job uses the node's default or a directory.</summary>
+    public required string? Storage { get; init; }
+
+    /// <summary>snapshot, suspend or stop.</summary>
+    public required string Mode { get; init; }
+
+    /// <summary>Null if the job runs on every node.</summary>
+    public required string? Node { get; init; }
+    public required bool All { get; init; }
+    public required string? Pool { get; init; }
+    public required IReadOnlyList<int> Guests { get; init; }
+    public required IReadOnlyList<int> Exclude { get; init; }
+
+    /// <summary>The number of existing guests that the job selects.</summary>
+    public required int GuestCount { get; init; }
+
+    /// <summary>Such as <c>keep-daily=7,keep-weekly=4</c>. Null if the storage's retention applies.</summary>
+    public required string? Retention { get; init; }
+    public required string? Comment { get; init; }
+}

@@ -1,0 +1,95 @@
+using Jarvis.Proxmox.Wire;
+using Jarvis.Server.Clusters.Queries;
+using Jarvis.Server.Clusters.Queries.Backups;
+using Jarvis.Server.Clusters.State;
+
+namespace Jarvis.Server.Backups.Jobs;
+
+/// <summary>Lists backup jobs, and keeps the caches that depend on them current when a tool changes one.</summary>
+internal sealed class BackupJobService(LookupService lookupService, BackupStatusReader statusReader) : IDisposable
+{
+    private static readonly TimeSpan CacheDuration = TimeSpan.FromSeconds(5);
+
+    // Proxmox has no digest for jobs, so two edits of one guest list would overwrite each other.
+    private readonly SemaphoreSlim _editLock = new(1, 1);
+
+    public async Task<BackupJobList> ListAsync(IReadOnlyList<LiveCluster> clusters, CancellationToken cancellationToken)
+    {
+        var results = await Task.WhenAll(
+            clusters.Select(cluster =>
+                lookupService.QueryAsync(
+                    cluster,
+                    "backup job list",
+                    CacheDuration,
+                    1,
+                    client => client.GetBackupJobsNowAsync(CancellationToken.None),
+                    cancellationToken
+                )
+            )
+        );
+        List<BackupJobView> items = [];
+        List<UnavailableBackupSource> unavailable = [];
+        foreach (var (cluster, result) in clusters.Zip(results))
+        {
+            if (result.Value is { } jobs)
+            {
+                items.AddRange(jobs.Select(job => CreateView(cluster.Current.View, job)));
+            }
+            else
+            {
+                unavailable.Add(new(cluster.Key, null, result.Error!.Detail));
+            }
+        }
+
+        return new(items, unavailable);
+    }
+
+    /// <summary>Runs one change at a time, and then discards the cached jobs and coverage.</summary>
+    public async Task ChangeAsync(LiveCluster cluster, Func<Task> change, CancellationToken cancellationToken)
+    {
+        await _editLock.WaitAsync(cancellationToken);
+        try
+        {
+            await change();
+        }
+        finally
+        {
+            _editLock.Release();
+            Invalidate(cluster);
+        }
+    }
+
+    public void Invalidate(LiveCluster cluster)
+    {
+        lookupService.Invalidate(cluster);
+        statusReader.Invalidate(cluster);
+    }
+
+    public void Dispose() => _editLock.Dispose();
+
+    private static BackupJobView CreateView(ClusterView view, BackupJob job)
+    {
+        var settings = BackupJobSettings.FromJob(job);
+        return new()
+        {
+            Cluster = view.Key,
+            Id = job.Id,
+            Enabled = settings.Enabled,
+            Schedule = settings["schedule"] ?? "",
+            NextRunAt =
+                settings.Enabled && job.NextRun is > 0 and <= TimestampLimits.MaxUnixSeconds
+                    ? DateTimeOffset.FromUnixTimeSeconds(job.NextRun.Value)
+                    : null,
+            Storage = settings["storage"],
+            Mode = settings.Mode,
+            Node = settings["node"],
+            All = settings.All,
+            Pool = settings["pool"],
+            Guests = settings.Guests,
+            Exclude = settings.Exclude,
+            GuestCount = settings.SelectGuests(view).Count,
+            Retention = settings["prune-backups"],
+            Comment = settings["comment"],
+        };
+    }
+}

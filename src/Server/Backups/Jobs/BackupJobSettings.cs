@@ -1,0 +1,94 @@
+using System.Collections.Immutable;
+using System.Globalization;
+using Jarvis.Proxmox;
+using Jarvis.Proxmox.Wire;
+using Jarvis.Server.Clusters.Queries.Backups;
+using Jarvis.Server.Clusters.State;
+
+namespace Jarvis.Server.Backups.Jobs;
+
+/// <summary>The editable settings of a backup job, by their Proxmox keys. Immutable.</summary>
+internal sealed class BackupJobSettings
+{
+    private static readonly string[] SelectionKeys = ["all", "exclude", "pool", "vmid"];
+
+    private BackupJobSettings(ImmutableSortedDictionary<string, string> values) => Values = values;
+
+    public static BackupJobSettings Empty { get; } =
+        new(ImmutableSortedDictionary.Create<string, string>(StringComparer.Ordinal));
+
+    public ImmutableSortedDictionary<string, string> Values { get; }
+
+    public bool Enabled => this["enabled"] != "0";
+
+    public string Mode => this["mode"] ?? "snapshot";
+
+    public bool All => this["all"] == "1";
+
+    public IReadOnlyList<int> Guests => [.. BackupSelection.ParseIds(this["vmid"]).Order()];
+
+    public IReadOnlyList<int> Exclude => [.. BackupSelection.ParseIds(this["exclude"]).Order()];
+
+    public string? this[string key] => Values.TryGetValue(key, out var value) ? value : null;
+
+    public static BackupJobSettings FromJob(BackupJob job)
+    {
+        var settings = Empty
+            .With("enabled", job.Enabled is false ? "0" : "1")
+            .With("schedule", job.Schedule ?? $"{job.Dow} {job.StartTime}".Trim())
+            .With("storage", job.Storage)
+            .With("mode", job.Mode)
+            .With("node", job.Node)
+            .With("comment", job.Comment)
+            .With("prune-backups", job.PruneBackups is { } prune ? JobParameter.GetValues(prune).FirstOrDefault() : null);
+        return job switch
+        {
+            { Pool.Length: > 0 } => settings.WithPool(job.Pool),
+            { VmId.Length: > 0 } => settings.WithGuests(BackupSelection.ParseIds(job.VmId)),
+            { All: true } or { Exclude.Length: > 0 } => settings.WithAllExcept(BackupSelection.ParseIds(job.Exclude)),
+            _ => settings,
+        };
+    }
+
+    /// <summary>Null keeps the setting, and an empty value removes it.</summary>
+    public BackupJobSettings With(string key, string? value) =>
+        value switch
+        {
+            null => this,
+            "" => new(Values.Remove(key)),
+            _ => new(Values.SetItem(key, value)),
+        };
+
+    public BackupJobSettings WithPool(string pool) => WithoutSelection().With("pool", pool);
+
+    public BackupJobSettings WithGuests(IEnumerable<int> vmids) => WithoutSelection().With("vmid", JoinIds(vmids));
+
+    public BackupJobSettings WithAllExcept(IEnumerable<int> vmids) =>
+        WithoutSelection().With("all", "1").With("exclude", JoinIds(vmids));
+
+    public IReadOnlyList<GuestView> SelectGuests(ClusterView view)
+    {
+        var selection = new BackupSelection(this["pool"], this["vmid"], All, this["exclude"]);
+        var node = this["node"];
+        return [.. view.Guests.Where(g => !g.Missing && (node is null || g.Node == node) && selection.Includes(g))];
+    }
+
+    public IReadOnlyList<string> GetChangedKeys(BackupJobSettings before) =>
+        [.. Values.Keys.Union(before.Values.Keys).Where(key => this[key] != before[key])];
+
+    /// <summary>Returns the settings to send for a change. Proxmox validates a changed selection as a whole.</summary>
+    public (Dictionary<string, string> Set, List<string> Delete) GetUpdate(BackupJobSettings before)
+    {
+        var changed = GetChangedKeys(before);
+        var keys = changed.Intersect(SelectionKeys).Any() ? changed.Union(SelectionKeys) : changed;
+        return (
+            keys.Where(Values.ContainsKey).ToDictionary(key => key, key => Values[key]),
+            [.. changed.Where(key => !Values.ContainsKey(key))]
+        );
+    }
+
+    private static string JoinIds(IEnumerable<int> vmids) =>
+        string.Join(',', vmids.Distinct().Order().Select(vmid => vmid.ToString(CultureInfo.InvariantCulture)));
+
+    private BackupJobSettings WithoutSelection() => new(Values.RemoveRange(SelectionKeys));
+}
