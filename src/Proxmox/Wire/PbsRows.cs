@@ -1,0 +1,94 @@
+namespace Jarvis.Proxmox.Wire;
+
+// Responses of Proxmox Backup Server. Its keys are in kebab case, and times are Unix seconds.
+
+/// <summary><c>GET /version</c>: the version is MAJOR.MINOR, and the release is the patch level.</summary>
+public sealed record PbsVersionRow
+{
+    public required string Version { get; init; }
+    public string? Release { get; init; }
+}
+
+/// <summary><c>GET /status/datastore-usage</c>. The sizes need a privilege on the whole datastore.</summary>
+public sealed record PbsUsageRow
+{
+    public required string Store { get; init; }
+    public long? Total { get; init; }
+    public long? Used { get; init; }
+    public long? Avail { get; init; }
+
+    /// <summary>Missing if the history is too short, zero if usage is flat, and in the past if it shrinks.</summary>
+    public long? EstimatedFullDate { get; init; }
+    public string? Error { get; init; }
+
+    /// <summary>mounted, notmounted or nonremovable.</summary>
+    public string? MountStatus { get; init; }
+    public PbsGcStatus? GcStatus { get; init; }
+}
+
+/// <summary>The sizes before and after deduplication that the last garbage collection measured.</summary>
+public sealed record PbsGcStatus(long? IndexDataBytes, long? DiskBytes);
+
+/// <summary>A namespace path. The root namespace is empty.</summary>
+public sealed record PbsNamespaceRow
+{
+    public required string Ns { get; init; }
+}
+
+/// <summary><c>GET /admin/datastore/{store}/snapshots</c>.</summary>
+public sealed record PbsSnapshotRow
+{
+    /// <summary>vm, ct or host.</summary>
+    public required string BackupType { get; init; }
+    public required string BackupId { get; init; }
+    public required long BackupTime { get; init; }
+
+    /// <summary>Null if the manifest is unreadable, as it is while the backup runs.</summary>
+    public long? Size { get; init; }
+    public bool Protected { get; init; }
+    public PbsVerificationRow? Verification { get; init; }
+}
+
+/// <summary>The state is ok or failed. The task ID holds the time of the verification.</summary>
+public sealed record PbsVerificationRow(string? State, string? Upid);
+
+/// <summary>A row of <c>GET /admin/verify</c>, <c>/admin/prune</c>, <c>/admin/sync</c> or <c>/admin/gc</c>.</summary>
+public sealed record PbsJobRow
+{
+    /// <summary>Null for garbage collection, which has one job per datastore.</summary>
+    public string? Id { get; init; }
+    public required string Store { get; init; }
+    public string? Ns { get; init; }
+    public int? MaxDepth { get; init; }
+    public string? Schedule { get; init; }
+
+    /// <summary>The first scheduled time after the last run, which is in the past if the job is late.</summary>
+    public long? NextRun { get; init; }
+    public string? LastRunUpid { get; init; }
+
+    /// <summary>The last task of a garbage collection job.</summary>
+    public string? Upid { get; init; }
+
+    /// <summary>OK, WARNINGS: N, unknown or the error. Null while the job runs, and before its first run.</summary>
+    public string? LastRunState { get; init; }
+    public long? LastRunEndtime { get; init; }
+    public bool Disable { get; init; }
+    public long? KeepLast { get; init; }
+    public long? KeepHourly { get; init; }
+    public long? KeepDaily { get; init; }
+    public long? KeepWeekly { get; init; }
+    public long? KeepMonthly { get; init; }
+    public long? KeepYearly { get; init; }
+
+    /// <summary>Null for a sync job between two local datastores.</summary>
+    public string? Remote { get; init; }
+    public string? RemoteStore { get; init; }
+    public string? RemoteNs { get; init; }
+    public bool RemoveVanished { get; init; }
+
+    /// <summary>pull or push. Null means pull.</summary>
+    public string? SyncDirection { get; init; }
+}
+
+/// <summary>The status is running or stopped. A stopped task has an exit status.</summary>
+public sealed record PbsTaskRow(string? Status, string? Exitstatus);

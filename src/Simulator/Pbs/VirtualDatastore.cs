@@ -1,0 +1,96 @@
+using System.Globalization;
+using Jarvis.Simulator.Engine;
+using Jarvis.Simulator.Engine.Storage;
+
+namespace Jarvis.Simulator.Pbs;
+
+/// <summary>A backup in a namespace. Its volume ID has the form <c>STORAGE:backup/TYPE/ID/TIME</c>.</summary>
+internal sealed record VirtualSnapshot(string Namespace, StorageVolume Volume)
+{
+    public string Type => Volume.VolId.Split('/')[1];
+
+    public string Id => Volume.VolId.Split('/')[2];
+}
+
+/// <summary>A Proxmox VE storage whose backups are stored in a namespace.</summary>
+internal sealed record AttachedStorage(string Namespace, VirtualCluster Cluster, VirtualStorage Storage);
+
+/// <summary>A datastore. It holds its own snapshots and shows those of the attached Proxmox VE storages.</summary>
+internal sealed class VirtualDatastore(string name)
+{
+    private const long DefaultSize = 4L << 40;
+    private const int DeduplicationFactor = 14;
+    private readonly List<VirtualSnapshot> snapshots = [];
+
+    public string Name => name;
+
+    public SortedSet<string> Namespaces { get; } = new(StringComparer.Ordinal) { "" };
+
+    public List<AttachedStorage> Attached { get; } = [];
+
+    /// <summary>Why the datastore cannot be opened.</summary>
+    public string? Error { get; set; }
+
+    /// <summary>Overrides the computed usage, from 0 to 1.</summary>
+    public double? UsedFraction { get; set; }
+
+    public DateTimeOffset? EstimatedFullAt { get; set; }
+
+    public void AddNamespace(string path)
+    {
+        var parts = path.Split('/', StringSplitOptions.RemoveEmptyEntries);
+        Namespaces.UnionWith(parts.Select((_, index) => string.Join('/', parts[..(index + 1)])));
+    }
+
+    public void Add(string ns, string type, string id, DateTimeOffset time, long size, string? verification)
+    {
+        AddNamespace(ns);
+        var timestamp = time.UtcDateTime.ToString("yyyy-MM-ddTHH:mm:ssZ", CultureInfo.InvariantCulture);
+        snapshots.Add(
+            new(
+                ns,
+                new()
+                {
+                    VolId = $"{name}:backup/{type}/{id}/{timestamp}",
+                    Content = "backup",
+                    Format = $"pbs-{type}",
+                    Size = size,
+                    Used = size / DeduplicationFactor,
+                    Created = time,
+                    Verification = verification,
+                }
+            )
+        );
+    }
+
+    public List<VirtualSnapshot> GetSnapshots()
+    {
+        var all = new List<VirtualSnapshot>(snapshots);
+        foreach (var (ns, cluster, storage) in Attached)
+        {
+            using var scope = cluster.Enter();
+            all.AddRange(storage.Volumes.Where(v => v.Content == "backup").Select(v => new VirtualSnapshot(ns, v)));
+        }
+
+        return all;
+    }
+
+    public void Remove(IReadOnlySet<StorageVolume> volumes)
+    {
+        snapshots.RemoveAll(snapshot => volumes.Contains(snapshot.Volume));
+        foreach (var (_, cluster, storage) in Attached)
+        {
+            using var scope = cluster.Enter();
+            storage.Volumes.Where(volumes.Contains).ToList().ForEach(storage.Remove);
+        }
+    }
+
+    /// <summary>An attached storage reports the same usage as its datastore.</summary>
+    public (long Total, long Used) GetUsage()
+    {
+        var (total, used) = Attached is [var (_, cluster, storage), ..]
+            ? cluster.Read(c => (storage.TotalOn(""), storage.UsedOn("", c.Now)))
+            : (DefaultSize, Math.Min(DefaultSize, snapshots.Sum(snapshot => snapshot.Volume.Used)));
+        return (total, UsedFraction is { } fraction ? (long)(total * fraction) : used);
+    }
+}
