@@ -6,6 +6,7 @@ using Jarvis.Server.Assistant.Spending;
 using Jarvis.Server.Auth;
 using Jarvis.Server.Auth.Hubs;
 using Jarvis.Server.Backups;
+using Jarvis.Server.Backups.Pbs;
 using Jarvis.Server.Cameras;
 using Jarvis.Server.Clusters;
 using Jarvis.Server.Clusters.Hubs;
@@ -98,6 +99,7 @@ internal static class Product
         app.MapMemory();
         app.MapMonitoring();
         app.MapBackups();
+        app.MapPbs();
         app.MapNotifications();
         app.MapHome();
         app.MapCameras();
@@ -130,6 +132,7 @@ internal static class Product
         builder.AddMemory();
         builder.AddMonitoring();
         builder.AddBackups();
+        builder.AddPbs();
         builder.AddNotifications();
         builder.AddHome();
         builder.AddCameras();

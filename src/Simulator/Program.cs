@@ -14,7 +14,7 @@ catch (ArgumentException e)
     await Console.Error.WriteLineAsync(e.Message.Split(" (Parameter", 2)[0]);
     return 2;
 }
-catch (SocketException e)
+catch (Exception e) when (e is SocketException or IOException)
 {
     await Console.Error.WriteLineAsync($"cannot listen: {e.Message}");
     return 1;

@@ -1,6 +1,8 @@
+using System.Net;
 using Jarvis.Simulator.Access;
 using Jarvis.Simulator.Engine;
 using Jarvis.Simulator.Hosting;
+using Jarvis.Simulator.Pbs;
 
 namespace Jarvis.Simulator;
 
@@ -36,6 +38,9 @@ public sealed class SimulatorHost : IAsyncDisposable
     /// <summary>The cluster's simulated clock.</summary>
     public TimeProvider Clock => server.Cluster.Clock;
 
+    /// <summary>The server behind the scenario's <c>pbs</c> storage, with <see cref="SimulatorOptions.PbsPort"/>.</summary>
+    public PbsHost? BackupServer { get; private set; }
+
     internal VirtualCluster Cluster => server.Cluster;
 
     internal TimeSpan KeepAliveTimeout => server.KeepAliveTimeout;
@@ -51,7 +56,18 @@ public sealed class SimulatorHost : IAsyncDisposable
         try
         {
             await server.StartAsync(cancellationToken);
-            return new SimulatorHost(server);
+            var host = new SimulatorHost(server);
+            if (options.PbsPort is { } port)
+            {
+                var pbsOptions = new PbsHostOptions { Listen = new(IPAddress.Loopback, port), Jobs = true };
+                host.BackupServer = await PbsHost.StartAsync(pbsOptions, host.Clock, cancellationToken);
+                if (host.Cluster.Read(c => c.Storages.Values.FirstOrDefault(s => s.Type == "pbs")) is { } storage)
+                {
+                    host.BackupServer.Attach(host, storage.Id);
+                }
+            }
+
+            return host;
         }
         catch
         {
@@ -90,5 +106,13 @@ public sealed class SimulatorHost : IAsyncDisposable
     /// <exception cref="ArgumentException">A command is not supported, or Proxmox would refuse it.</exception>
     public string? RunPveum(string commands) => Pveum.Run(server.Context.Access, commands);
 
-    public ValueTask DisposeAsync() => server.DisposeAsync();
+    public async ValueTask DisposeAsync()
+    {
+        if (BackupServer is not null)
+        {
+            await BackupServer.DisposeAsync();
+        }
+
+        await server.DisposeAsync();
+    }
 }

@@ -32,6 +32,7 @@ internal sealed class DemoSimulator(TimeProvider clock) : IAsyncDisposable
 
     private IAsyncDisposable? _simulator;
     private IAsyncDisposable? _homeAssistant;
+    private DemoBackupServer? _backupServer;
 
     /// <summary>Raised after the demo starts or stops.</summary>
     public event Action? Changed;
@@ -43,6 +44,9 @@ internal sealed class DemoSimulator(TimeProvider clock) : IAsyncDisposable
 
     /// <summary>The simulated Home Assistant, or null if the demo is not running.</summary>
     public DemoHome? Home { get; private set; }
+
+    /// <summary>The simulated Proxmox Backup Server, or null unless the homelab scenario is running.</summary>
+    public DemoBackupServer? BackupServer => Volatile.Read(ref _backupServer);
 
     public static string GetClusterName(string scenario) => $"{scenario} (simulated)";
 
@@ -71,6 +75,11 @@ internal sealed class DemoSimulator(TimeProvider clock) : IAsyncDisposable
     public async Task StopAsync()
     {
         (Admin, Home) = (null, null);
+        if (Interlocked.Exchange(ref _backupServer, null) is { } backupServer)
+        {
+            await backupServer.DisposeAsync();
+        }
+
         if (Interlocked.Exchange(ref _homeAssistant, null) is { } homeAssistant)
         {
             await homeAssistant.DisposeAsync();
@@ -122,6 +131,7 @@ internal sealed class DemoSimulator(TimeProvider clock) : IAsyncDisposable
                 await stream.WriteAsync(host.Token.AsMemory(), cancellationToken);
             }
 
+            _backupServer = demo.Scenario == "homelab" ? new(host, clock) : null;
             return (host, new(host.Endpoints, [.. host.Fingerprints.Values], tokenFile, host.Admin));
         }
         catch

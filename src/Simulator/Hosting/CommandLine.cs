@@ -11,7 +11,7 @@ internal static class CommandLine
 {
     public const string Usage =
         "--scenario homelab|three-nodes|fleet [--nodes N --guests M] [--listen 127.0.0.1:8006] [--admin-port P] "
-        + "[--pveum FILE] "
+        + "[--pbs-port P] [--pveum FILE] "
         + "[--user root@pam --password S] [--token 'root@pam!test=UUID'] [--seed N] [--speed X] [--single-endpoint] "
         + "[--data DIR] [--clock-origin ISO] [--terminal] [--pve-version 7|8|9] "
         + "[--vnc-server 127.0.0.1:5901 --vnc-password S] "
@@ -51,6 +51,7 @@ internal static class CommandLine
                 "--guests" => options with { Guests = ParseInt("--guests", NextValue(), 0, 50_000) },
                 "--listen" => options with { Listen = ParseAddress("--listen", NextValue()) },
                 "--admin-port" => options with { AdminPort = ParseInt("--admin-port", NextValue(), 0, 65535) },
+                "--pbs-port" => options with { PbsPort = ParseInt("--pbs-port", NextValue(), 0, 65535) },
                 "--user" => options with { User = NextValue() },
                 "--pveum" => options with { PveumCommands = ReadCommands(NextValue()) },
                 "--password" => options with { Password = NextValue() },

@@ -34,6 +34,15 @@ internal static class ReadyLine
             json.WriteString("token"u8, token);
         }
 
+        if (host.BackupServer is { } pbs)
+        {
+            json.WriteStartObject("pbs"u8);
+            json.WriteString("address"u8, pbs.Address.AbsoluteUri.TrimEnd('/'));
+            json.WriteString("fingerprint"u8, pbs.Fingerprint);
+            json.WriteString("token"u8, pbs.Token);
+            json.WriteEndObject();
+        }
+
         if (host.PveumToken is { } created)
         {
             json.WriteString("pveumToken"u8, created);

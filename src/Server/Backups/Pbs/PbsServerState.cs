@@ -1,17 +1,11 @@
-using System.Text.Json.Serialization;
+using System.Collections.ObjectModel;
 
 namespace Jarvis.Server.Backups.Pbs;
 
-[JsonConverter(typeof(JsonStringEnumConverter<PbsVerification>))]
-internal enum PbsVerification
+public enum PbsVerification
 {
-    [JsonStringEnumMemberName("none")]
     None,
-
-    [JsonStringEnumMemberName("ok")]
     Ok,
-
-    [JsonStringEnumMemberName("failed")]
     Failed,
 }
 
@@ -64,6 +58,9 @@ internal sealed record PbsDatastoreState(string Name)
     /// <summary>Why the datastore or its namespaces cannot be listed.</summary>
     public string? Error { get; init; }
 
+    /// <summary>Whether the error is only that a removable datastore is not mounted.</summary>
+    public bool IsUnmounted { get; init; }
+
     public IReadOnlyList<PbsNamespaceState> Namespaces { get; init; } = [];
 
     /// <summary>The used share, from 0 to 1, of the space that backups can use.</summary>
@@ -83,6 +80,13 @@ internal sealed record PbsServerState(string Key, string Name, Uri Address, stri
     /// <summary>Why the refresh failed. If set, the state has no datastores and no jobs.</summary>
     public string? Error { get; init; }
 
+    /// <summary>Whether the error is that the server did not respond.</summary>
+    public bool IsUnreachable { get; init; }
+
+    /// <summary>Whether the previous refresh had the same outcome: both succeeded or both failed.</summary>
+    public bool IsRepeated { get; init; }
+
+    /// <summary>When the refresh started. The default value until the first refresh has finished.</summary>
     public DateTimeOffset CheckedAt { get; init; }
 
     /// <summary>The latest successful refresh since Jarvis started.</summary>
@@ -91,6 +95,14 @@ internal sealed record PbsServerState(string Key, string Name, Uri Address, stri
     public string? Version { get; init; }
 
     public IReadOnlyList<PbsDatastoreState> Datastores { get; init; } = [];
+
+    public IReadOnlyList<PbsJobView> Jobs { get; init; } = [];
+
+    /// <summary>Why the jobs of a type could not be listed.</summary>
+    public IReadOnlyDictionary<PbsJobType, string> JobErrors { get; init; } =
+        ReadOnlyDictionary<PbsJobType, string>.Empty;
+
+    public IReadOnlyList<PbsMissingPrivilege> MissingPrivileges { get; init; } = [];
 
     /// <summary>
     /// Whether a Proxmox VE storage with these settings points at this server. The fingerprint also matches a server

@@ -310,7 +310,7 @@ internal sealed class ClusterConnectionTester(TimeProvider clock) : IDisposable
 
     private static string FormatAddress(Uri address) => ProxmoxAddress.Format(address);
 
-    private ApiError? CheckRateLimit()
+    public ApiError? CheckRateLimit()
     {
         using var lease = _rateLimiter.AttemptAcquire();
         return lease.IsAcquired

@@ -10,6 +10,9 @@ namespace Jarvis.Server.Monitoring.Alerts;
 /// </summary>
 public sealed record Alert : IProjectedEntry<Alert>
 {
+    /// <summary>The <see cref="Cluster"/> of alerts about backup servers. It is not a valid cluster key.</summary>
+    internal const string BackupServerCluster = "_pbs";
+
     /// <summary>A unique ID of 1 to 64 characters that is never reused.</summary>
     public required string Id { get; init; }
 

@@ -52,6 +52,13 @@ public static class AlertKinds
     public const string BackupOverdue = "backup-old";
     public const string BackupVerification = "backup-verification";
 
+    /// <summary>A Proxmox Backup Server or one of its datastores cannot be queried.</summary>
+    public const string PbsUnavailable = "pbs-unavailable";
+    public const string PbsJobFailed = "pbs-job-failed";
+    public const string PbsJobOverdue = "pbs-job-overdue";
+    public const string PbsDatastoreFull = "pbs-datastore-full";
+    public const string PbsDatastoreForecast = "pbs-datastore-forecast";
+
     /// <summary>A check has failed repeatedly, so a problem could go unnoticed.</summary>
     public const string CheckFailed = "check-failed";
     public const string Certificate = "certificate";

@@ -23,7 +23,8 @@ internal sealed class MonitorCleanup(
         // An empty list may mean that the clusters have not been loaded yet.
         if (clusters.All.Count > 0)
         {
-            foreach (var alert in alerts.Active.Where(a => clusters.Find(a.Cluster) is null).ToList())
+            var clusterAlerts = alerts.Active.Where(a => a.Cluster != Alert.BackupServerCluster);
+            foreach (var alert in clusterAlerts.Where(a => clusters.Find(a.Cluster) is null).ToList())
             {
                 await alerts.ClearAsync(alert.Id, $"{alert.Cluster} is no longer monitored.", cancellationToken);
             }

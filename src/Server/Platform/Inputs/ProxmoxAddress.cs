@@ -13,8 +13,13 @@ internal sealed partial record ProxmoxAddress(Uri Url, bool IsUrlWithoutPort)
     public const int DefaultPort = 8006;
     private const int HttpsPort = 443;
 
+    private int DirectPort { get; init; } = DefaultPort;
+
     /// <summary>Returns null if the text is not an address.</summary>
-    public static ProxmoxAddress? Parse(string text)
+    public static ProxmoxAddress? Parse(string text) => Parse(text, DefaultPort);
+
+    /// <summary>Parses the address of a Proxmox product whose API uses another port than 8006.</summary>
+    public static ProxmoxAddress? Parse(string text, int defaultPort)
     {
         var match = Parts().Match(PastedText.Clean(text));
         if (!match.Success)
@@ -40,7 +45,7 @@ internal sealed partial record ProxmoxAddress(Uri Url, bool IsUrlWithoutPort)
 
         var hasPort = hostAndPort.Groups["port"].Success;
         var isUrlWithoutPort = match.Groups["scheme"].Success && !hasPort;
-        var port = isUrlWithoutPort ? HttpsPort : DefaultPort;
+        var port = isUrlWithoutPort ? HttpsPort : defaultPort;
         if (hasPort)
         {
             port = int.Parse(hostAndPort.Groups["port"].ValueSpan, CultureInfo.InvariantCulture);
@@ -49,7 +54,7 @@ internal sealed partial record ProxmoxAddress(Uri Url, bool IsUrlWithoutPort)
         return
             port is > 0 and <= IPEndPoint.MaxPort
             && Uri.TryCreate($"https://{hostAndPort.Groups["host"].Value}:{port}", UriKind.Absolute, out var url)
-            ? new(url, isUrlWithoutPort)
+            ? new(url, isUrlWithoutPort) { DirectPort = defaultPort }
             : null;
     }
 
@@ -64,7 +69,7 @@ internal sealed partial record ProxmoxAddress(Uri Url, bool IsUrlWithoutPort)
             return Url;
         }
 
-        var direct = new UriBuilder(Url) { Port = DefaultPort }.Uri;
+        var direct = new UriBuilder(Url) { Port = DirectPort }.Uri;
         return !await acceptsConnections(direct) && await acceptsConnections(Url) ? Url : direct;
     }
 

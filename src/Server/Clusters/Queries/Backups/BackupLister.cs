@@ -1,4 +1,3 @@
-using System.Globalization;
 using Jarvis.Proxmox;
 using Jarvis.Proxmox.Wire;
 using Jarvis.Server.Clusters.Privileges;
@@ -23,16 +22,9 @@ internal sealed record BackupFile(string Storage, StorageVolume Volume)
 
     public long? SizeBytes => Volume.Size;
 
-    /// <summary>
-    /// The start of the verification that the backup passed, from its Proxmox Backup Server task ID:
-    /// <c>UPID:NODE:PID:PSTART:TASKID:STARTTIME:TYPE:ID:USER:</c>.
-    /// </summary>
+    /// <summary>The start of the verification that the backup passed.</summary>
     public DateTimeOffset? VerifiedAt =>
-        Volume.Verification is { State: "ok", Upid: { } upid }
-        && upid.Split(':') is ["UPID", _, _, _, _, var startTime, ..]
-        && uint.TryParse(startTime, NumberStyles.AllowHexSpecifier, CultureInfo.InvariantCulture, out var seconds)
-            ? DateTimeOffset.FromUnixTimeSeconds(seconds)
-            : null;
+        Volume.Verification is { State: "ok", Upid: var upid } ? PbsUpid.GetStartTime(upid) : null;
 
     public DateTimeOffset? CreatedAt =>
         Volume.CTime is { } seconds && seconds is >= 0 and <= TimestampLimits.MaxUnixSeconds

@@ -1,0 +1,109 @@
+using Jarvis.Proxmox;
+
+namespace Jarvis.Server.Backups.Pbs;
+
+/// <summary>One server's client and latest state. Refreshes never overlap.</summary>
+internal sealed class PbsConnection : IDisposable
+{
+    /// <summary>Listing a large datastore can take minutes, which a request must not wait for.</summary>
+    private static readonly TimeSpan MaxWait = TimeSpan.FromSeconds(8);
+    private readonly Lock _lock = new();
+    private readonly TimeProvider _time;
+    private readonly Action _onRefreshed;
+    private volatile PbsServerState _state;
+    private Task? _latestRefresh;
+    private bool _isRefreshQueued;
+
+    /// <summary>A null token, which could not be decrypted, gives a connection that only reports this error.</summary>
+    public PbsConnection(PbsConnectionSettings settings, string? token, TimeProvider time, Action onRefreshed)
+    {
+        Settings = settings;
+        Token = token;
+        Client = token is null ? null : new(settings.Address, settings.Fingerprint, token);
+        _time = time;
+        _onRefreshed = onRefreshed;
+        _state = new(settings.Key, settings.Name, settings.Address, settings.Fingerprint)
+        {
+            Error = token is null
+                ? $"The stored API token of {settings.Name} cannot be decrypted. Edit the connection and enter it again."
+                : $"The first query of {settings.Name} has not finished yet.",
+        };
+    }
+
+    public PbsConnectionSettings Settings { get; }
+
+    public string? Token { get; }
+
+    public PbsClient? Client { get; }
+
+    public PbsServerState State => _state;
+
+    /// <summary>Completes after a refresh that started after this call. Concurrent callers share that refresh.</summary>
+    public Task RefreshAsync()
+    {
+        lock (_lock)
+        {
+            if (_latestRefresh is null || !_isRefreshQueued)
+            {
+                _isRefreshQueued = true;
+                _latestRefresh = RefreshAfterAsync(_latestRefresh ?? Task.CompletedTask);
+            }
+
+            return _latestRefresh;
+        }
+    }
+
+    /// <summary>Returns the cached state, after starting the first refresh if necessary.</summary>
+    public Task<PbsServerState> GetStateAsync(CancellationToken cancellationToken)
+    {
+        if (_state.CheckedAt != default)
+        {
+            return Task.FromResult(_state);
+        }
+
+        Task refresh;
+        lock (_lock)
+        {
+            refresh = _latestRefresh ?? RefreshAsync();
+        }
+
+        return WaitForStateAsync(refresh, cancellationToken);
+    }
+
+    /// <summary>Refreshes the state. Returns the previous state if the refresh is slow.</summary>
+    public Task<PbsServerState> GetFreshStateAsync(CancellationToken cancellationToken) =>
+        WaitForStateAsync(RefreshAsync(), cancellationToken);
+
+    /// <summary>Also ends a running refresh, whose next call fails.</summary>
+    public void Dispose() => Client?.Dispose();
+
+    private async Task<PbsServerState> WaitForStateAsync(Task refresh, CancellationToken cancellationToken)
+    {
+        using var timeout = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken);
+        timeout.CancelAfter(MaxWait);
+        try
+        {
+            await refresh.WaitAsync(timeout.Token);
+        }
+        catch (OperationCanceledException) when (!cancellationToken.IsCancellationRequested)
+        {
+            // The refresh continues in the background.
+        }
+
+        return _state;
+    }
+
+    private async Task RefreshAfterAsync(Task previous)
+    {
+        await previous.ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing | ConfigureAwaitOptions.ForceYielding);
+        lock (_lock)
+        {
+            _isRefreshQueued = false;
+        }
+
+        _state = Client is null
+            ? _state with { CheckedAt = _time.GetUtcNow(), IsRepeated = true }
+            : await new PbsStateReader(Client, _time).ReadAsync(_state, CancellationToken.None);
+        _onRefreshed();
+    }
+}

@@ -1,0 +1,169 @@
+using System.Globalization;
+using System.Text.RegularExpressions;
+using Jarvis.Server.Events;
+using Jarvis.Server.Platform.Http;
+using Jarvis.Server.Platform.Secrets;
+
+namespace Jarvis.Server.Backups.Pbs;
+
+/// <summary>Validates, tests and records changes to the connections, one at a time.</summary>
+internal sealed partial class PbsConnectionService(PbsRegistry registry, PbsConnectionTester tester, EventLog events)
+    : IDisposable
+{
+    public const int MaxServers = 16;
+    private const int MaxKeyLength = 28;
+    private readonly SemaphoreSlim _lock = new(1);
+
+    public static ApiError Unknown(string key) =>
+        ApiError.NotFound("PBS_UNKNOWN", $"No backup server has the key '{key}'.");
+
+    /// <summary>Changes the connection with this key, or adds a connection if the key is null.</summary>
+    public async Task<ApiResult<PbsConnection>> SaveAsync(
+        string? key,
+        PbsServerRequest request,
+        string actor,
+        CancellationToken cancellationToken
+    )
+    {
+        var resolved = await tester.ResolveAsync(request.Address, cancellationToken);
+        if (resolved.Value is not { } address)
+        {
+            return resolved.Error!;
+        }
+
+        await _lock.WaitAsync(cancellationToken);
+        try
+        {
+            var all = await registry.ListAsync(cancellationToken);
+            var current = all.FirstOrDefault(c => c.Settings.Key == key);
+            var others = all.Where(c => c != current).Select(c => c.Settings).ToList();
+            var name = string.IsNullOrWhiteSpace(request.Name) ? address.Host : request.Name.Trim();
+            var settings = new PbsConnectionSettings(
+                key ?? CreateKey(name, others),
+                name,
+                address,
+                request.Fingerprint,
+                request.MayBeOffline
+            );
+            if (((key is null ? null : ValidateKey(key, all)) ?? Validate(settings, others)) is { } invalid)
+            {
+                return invalid;
+            }
+
+            // The stored token is never sent to another address.
+            var storedToken = current?.Settings.Address == address ? current.Token : null;
+            var parsed =
+                string.IsNullOrWhiteSpace(request.Token) && storedToken is not null
+                    ? storedToken
+                    : PbsConnectionTester.ParseToken(request.Token ?? "");
+            if (parsed.Value is not { } token)
+            {
+                return parsed.Error!;
+            }
+
+            // A server that is powered off can still be renamed, or marked as one that may be offline.
+            var isSameConnection = token == storedToken && settings.Fingerprint == current?.Settings.Fingerprint;
+            if (!isSameConnection && await PbsConnectionTester.TestAsync(settings, token, cancellationToken) is { } error)
+            {
+                return error;
+            }
+
+            var connection = await registry.SaveAsync(settings, token, cancellationToken);
+            var (type, verb) = key is null ? ("pbs.added", "added") : ("pbs.changed", "changed");
+            Record(type, $"{actor} {verb} the backup server {name} ({address.Authority}).", actor);
+            return connection;
+        }
+        catch (SecretUnavailableException e)
+        {
+            return ApiError.Unavailable("SECRET_UNAVAILABLE", $"Cannot store the API token: {e.Message}");
+        }
+        finally
+        {
+            _lock.Release();
+        }
+    }
+
+    public async Task<ApiError?> RemoveAsync(string key, string actor, CancellationToken cancellationToken)
+    {
+        await _lock.WaitAsync(cancellationToken);
+        try
+        {
+            var all = await registry.ListAsync(cancellationToken);
+            if (ValidateKey(key, all) is { } error)
+            {
+                return error;
+            }
+
+            await registry.RemoveAsync(key, cancellationToken);
+            var name = all.First(c => c.Settings.Key == key).Settings.Name;
+            Record("pbs.removed", $"{actor} removed the backup server {name}.", actor);
+            return null;
+        }
+        finally
+        {
+            _lock.Release();
+        }
+    }
+
+    public void Dispose() => _lock.Dispose();
+
+    private static ApiError? ValidateKey(string key, IReadOnlyList<PbsConnection> all)
+    {
+        if (!all.Any(c => c.Settings.Key == key))
+        {
+            return Unknown(key);
+        }
+
+        return key == PbsRegistry.DemoKey
+            ? ApiError.Conflict("PBS_SIMULATED", "The simulated backup server is part of the demo cluster.")
+            : null;
+    }
+
+    private static ApiError? Validate(PbsConnectionSettings settings, List<PbsConnectionSettings> others)
+    {
+        if (settings.Name.Any(char.IsControl))
+        {
+            return ApiError.BadRequest("PBS_NAME", "The name must be one line of text.");
+        }
+
+        if (others.Count(other => other.Key != PbsRegistry.DemoKey) >= MaxServers)
+        {
+            return ApiError.Conflict("PBS_LIMIT", $"Jarvis monitors at most {MaxServers} backup servers.");
+        }
+
+        var duplicate = others.Find(other =>
+            other.Address == settings.Address || other.Name.Equals(settings.Name, StringComparison.OrdinalIgnoreCase)
+        );
+        return duplicate is null
+            ? null
+            : ApiError.Conflict("PBS_EXISTS", $"The backup server {duplicate.Name} already has this name or address.");
+    }
+
+    private static string CreateKey(string name, List<PbsConnectionSettings> others)
+    {
+        var slug = KeySeparators().Replace(name.ToLowerInvariant(), "-").Trim('-');
+        slug = slug.Length == 0 ? "pbs" : slug[..Math.Min(slug.Length, MaxKeyLength)].TrimEnd('-');
+        var key = slug;
+        for (var number = 2; key == PbsRegistry.DemoKey || others.Any(other => other.Key == key); number++)
+        {
+            key = string.Create(CultureInfo.InvariantCulture, $"{slug}-{number}");
+        }
+
+        return key;
+    }
+
+    [GeneratedRegex("[^a-z0-9]+")]
+    private static partial Regex KeySeparators();
+
+    private void Record(string type, string summary, string actor) =>
+        events.TryPost(
+            new()
+            {
+                Type = type,
+                Severity = Severity.Info,
+                Source = Source.User,
+                Actor = actor,
+                Summary = summary,
+            }
+        );
+}

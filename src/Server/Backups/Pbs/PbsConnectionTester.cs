@@ -1,0 +1,112 @@
+using Jarvis.Proxmox;
+using Jarvis.Server.Clusters.Registry;
+using Jarvis.Server.Platform.Http;
+using Jarvis.Server.Platform.Inputs;
+
+namespace Jarvis.Server.Backups.Pbs;
+
+/// <summary>Probes and tests a server before it is saved. It shares the rate limit of cluster connection tests.</summary>
+internal sealed class PbsConnectionTester(ClusterConnectionTester clusterTester)
+{
+    private const string PortHint = "Proxmox Backup Server uses port 8007.";
+    private static readonly TimeSpan Timeout = TimeSpan.FromSeconds(10);
+
+    /// <summary>Extracts <c>USER@REALM!TOKENID:SECRET</c> from pasted text.</summary>
+    public static ApiResult<string> ParseToken(string text)
+    {
+        if (!ApiToken.TryParse(text, out var token, out var error))
+        {
+            return ApiError.Unprocessable("TOKEN_FORMAT", error.Replace("=SECRET", ":SECRET", StringComparison.Ordinal));
+        }
+
+        return string.Join(':', token.Split('=', 2));
+    }
+
+    public static string GetTokenId(string token) => token.Split(':')[0];
+
+    public async Task<ApiResult<Uri>> ResolveAsync(string text, CancellationToken cancellationToken)
+    {
+        if (ProxmoxAddress.Parse(text, PbsServerState.DefaultPort) is not { } address)
+        {
+            return ApiError.BadRequest(
+                "ADDRESS",
+                "Enter the address as HOST, HOST:PORT or https://HOST:PORT. The default port is 8007."
+            );
+        }
+
+        if (clusterTester.CheckRateLimit() is { } error)
+        {
+            return error;
+        }
+
+        return await ClusterConnectionTester.ResolveAsync(address, cancellationToken);
+    }
+
+    /// <summary>Returns the certificate that an address presents. No secret is sent.</summary>
+    public async Task<ApiResult<PbsProbeResponse>> ProbeAsync(string text, CancellationToken cancellationToken)
+    {
+        var resolved = await ResolveAsync(text, cancellationToken);
+        if (resolved.Value is not { } address)
+        {
+            return resolved.Error!;
+        }
+
+        try
+        {
+            var certificate = await ProxmoxClient.ProbeAsync(address, Timeout, cancellationToken);
+            return new PbsProbeResponse(
+                ProxmoxAddress.Format(address),
+                certificate.Fingerprint,
+                certificate.Subject,
+                certificate.IsTrusted,
+                PbsPrivileges.SetupCommands
+            );
+        }
+        catch (ProxmoxException failure)
+        {
+            return ApiError.Unprocessable(
+                failure.Kind is ProxmoxFailure.Tls ? "NO_TLS" : "UNREACHABLE",
+                $"Cannot connect to {failure.Message.TrimEnd('.')}. Check the host name and port. {PortHint}"
+            );
+        }
+    }
+
+    /// <summary>Returns null if the token can sign in and may list datastores.</summary>
+    public static async Task<ApiError?> TestAsync(
+        PbsConnectionSettings settings,
+        string token,
+        CancellationToken cancellationToken
+    )
+    {
+        var address = ProxmoxAddress.Format(settings.Address);
+        using var client = new PbsClient(settings.Address, settings.Fingerprint, token);
+        try
+        {
+            var privileges = new PbsPrivileges(await client.GetPermissionsAsync(cancellationToken));
+            var datastores = await client.GetDatastoresAsync(cancellationToken);
+            if (datastores.Count > 0 || privileges.Has("/datastore", PbsPrivileges.Audit))
+            {
+                return null;
+            }
+
+            var missing = privileges.FindMissing([]).Where(m => m.Privilege.EndsWith(".Audit", StringComparison.Ordinal));
+            return new(
+                StatusCodes.Status422UnprocessableEntity,
+                "TOKEN_PRIVILEGES",
+                "The API token sees no datastore: it lacks Datastore.Audit on /datastore. Run this on the server:",
+                PbsPrivileges.GetGrantCommands(GetTokenId(token), [.. missing])
+            );
+        }
+        catch (ProxmoxException failure)
+        {
+            var message = PbsStateReader.Describe(address, failure);
+            return failure.Kind switch
+            {
+                ProxmoxFailure.Tls => ApiError.Unprocessable("FINGERPRINT_DIFFERS", message),
+                ProxmoxFailure.Unauthorized => ApiError.Unprocessable("TOKEN_REFUSED", $"{message} {PortHint}"),
+                _ when PbsStateReader.IsUnreachable(failure) => ApiError.Unprocessable("UNREACHABLE", message),
+                _ => ApiError.Unprocessable("NOT_PBS", $"{message} {PortHint}"),
+            };
+        }
+    }
+}

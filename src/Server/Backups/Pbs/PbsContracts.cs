@@ -1,0 +1,158 @@
+using System.ComponentModel.DataAnnotations;
+using System.Text.Json;
+using System.Text.Json.Serialization;
+using Jarvis.Server.Clusters.Registry;
+using Jarvis.Server.Platform.Inputs;
+
+namespace Jarvis.Server.Backups.Pbs;
+
+public sealed record PbsServerList(IReadOnlyList<PbsServerView> Items);
+
+/// <summary>
+/// A Proxmox Backup Server. If <c>Error</c> is set, its datastores and jobs are unknown. <c>JobErrors</c> names the job
+/// types that could not be listed.
+/// </summary>
+public sealed record PbsServerView(
+    string Key,
+    string Name,
+    string Address,
+    bool Simulated,
+    string? Version,
+    string? Error,
+    DateTimeOffset? LastSeenAt,
+    IReadOnlyList<PbsMissingPrivilege> MissingPrivileges,
+    IReadOnlyList<PbsDatastoreView> Datastores,
+    IReadOnlyList<PbsJobView> Jobs,
+    IReadOnlyList<string> JobErrors
+);
+
+/// <summary>A privilege that the token lacks on an ACL path, and the feature that needs it.</summary>
+public sealed record PbsMissingPrivilege(string Privilege, string Path, string NeededTo);
+
+/// <summary>A datastore. <c>EstimatedFullAt</c> is null if usage is not growing or its history is too short.</summary>
+public sealed record PbsDatastoreView(
+    string Name,
+    long? TotalBytes,
+    long? UsedBytes,
+    double? UsedFraction,
+    DateTimeOffset? EstimatedFullAt,
+    double? DeduplicationFactor,
+    string? Error,
+    IReadOnlyList<PbsNamespaceView> Namespaces
+);
+
+/// <summary>
+/// The snapshot counts of a namespace, which are null if <c>Error</c> is set. The root namespace has an empty name.
+/// </summary>
+public sealed record PbsNamespaceView(
+    string Name,
+    string? Error,
+    int? Groups,
+    int? Snapshots,
+    int? Verified,
+    int? FailedVerification,
+    DateTimeOffset? LastBackupAt
+);
+
+public enum PbsJobType
+{
+    Verify,
+    Prune,
+    Sync,
+    Gc,
+}
+
+public enum PbsJobStatus
+{
+    Ok,
+    Warning,
+    Failed,
+    Overdue,
+    Running,
+    Pending,
+    Disabled,
+    Unknown,
+}
+
+/// <summary>
+/// A job. A garbage collection job has the ID of its datastore. <c>Details</c> is the retention of a prune job or the
+/// direction of a sync job.
+/// </summary>
+public sealed record PbsJobView(
+    PbsJobType Type,
+    string Id,
+    string Datastore,
+    string Namespace,
+    string? Schedule,
+    string? Details,
+    PbsJobStatus Status,
+    string? LastResult,
+    DateTimeOffset? LastRunAt,
+    DateTimeOffset? NextRunAt
+);
+
+/// <summary>The newest matching snapshots, and the number of all matches.</summary>
+public sealed record PbsSnapshotPage(IReadOnlyList<PbsSnapshotView> Items, int Total);
+
+/// <summary>A finished snapshot of a group such as <c>vm/100</c>.</summary>
+public sealed record PbsSnapshotView(
+    string Group,
+    DateTimeOffset Time,
+    long SizeBytes,
+    PbsVerification Verification,
+    DateTimeOffset? VerifiedAt,
+    bool Protected
+);
+
+/// <summary>The certificate that an address presents, and the commands that create a token on the server.</summary>
+public sealed record PbsProbeResponse(
+    string Address,
+    string Fingerprint,
+    string Subject,
+    bool PubliclyTrusted,
+    IReadOnlyList<string> SetupCommands
+);
+
+[JsonUnmappedMemberHandling(JsonUnmappedMemberHandling.Disallow)]
+public sealed record PbsServerRequest
+{
+    /// <summary>Defaults to the host name.</summary>
+    [MaxLength(60)]
+    public string? Name { get; init; }
+
+    [Required, MaxLength(300)]
+    public required string Address { get; init; }
+
+    /// <summary>Null validates the certificate against public CAs.</summary>
+    [CertificateFingerprint]
+    public string? Fingerprint
+    {
+        get;
+        init => field = CertificateFingerprint.NormalizeOptional(value);
+    }
+
+    /// <summary>USER@REALM!TOKENID:SECRET. A change that keeps the address can omit it.</summary>
+    [MaxLength(ApiToken.MaxTextLength)]
+    public string? Token { get; init; }
+
+    /// <summary>The server is powered off at times, so being unreachable raises no alert.</summary>
+    public bool MayBeOffline { get; init; }
+}
+
+/// <summary>A connection's settings without the secret, and the commands that grant its missing privileges.</summary>
+public sealed record PbsServerSettings(
+    string Name,
+    string Address,
+    string? Fingerprint,
+    string? TokenId,
+    bool MayBeOffline,
+    IReadOnlyList<string> GrantCommands
+);
+
+[JsonSourceGenerationOptions(JsonSerializerDefaults.Web)]
+[JsonSerializable(typeof(PbsServerList))]
+[JsonSerializable(typeof(PbsSnapshotPage))]
+[JsonSerializable(typeof(PbsProbeResponse))]
+[JsonSerializable(typeof(PbsServerRequest))]
+[JsonSerializable(typeof(PbsServerSettings))]
+internal sealed partial class PbsApiJson : JsonSerializerContext;

@@ -1,0 +1,19 @@
+namespace Jarvis.Server.Backups.Pbs;
+
+internal static class PbsSetup
+{
+    public static IHostApplicationBuilder AddPbs(this IHostApplicationBuilder builder)
+    {
+        builder
+            .Services.AddSingleton<PbsServerStore>()
+            .AddSingleton<PbsRegistry>()
+            .AddSingleton<IPbsStateSource>(services => services.GetRequiredService<PbsRegistry>())
+            .AddSingleton<PbsConnectionTester>()
+            .AddSingleton<PbsConnectionService>()
+            .AddHostedService<PbsMonitor>();
+        builder.Services.ConfigureHttpJsonOptions(o =>
+            o.SerializerOptions.TypeInfoResolverChain.Insert(0, PbsApiJson.Default)
+        );
+        return builder;
+    }
+}
