@@ -5,7 +5,8 @@ import { buildClusterView, buildDelta } from '../../../tests/support/clusterFixt
 import { mockFetch } from '../../../tests/support/mockFetch.ts'
 import { renderWithProviders } from '../../../tests/support/render.tsx'
 import type { TaskView } from '../../contract/hubs.gen.ts'
-import type { BackupCoverageState, GuestBackupCoverage } from '../../contract/rest.gen.ts'
+import type { GuestBackupCoverage } from '../../contract/pending-coverage.ts'
+import type { BackupCoverageState } from '../../contract/rest.gen.ts'
 import { useSessionStore } from '../auth/store.ts'
 import { applyDelta, clusterFromView } from '../clusters/clusterState.ts'
 import { setCluster } from '../clusters/store.ts'
@@ -29,6 +30,8 @@ const buildItem = (vmid: number, state: BackupCoverageState): GuestBackupCoverag
   storage: null,
   lastResult: null,
   lastTask: null,
+  causes: [],
+  calendar: { lastDay: '2026-03-02', days: '-'.repeat(30) },
 })
 
 const respondWith = (...items: GuestBackupCoverage[]) => ({ status: 200, body: { items, unavailable: [] } })
@@ -48,6 +51,21 @@ it('lists guests without a backup first and links a failed backup to its log', a
   expect(getStatuses()).toEqual(['No backup', 'Failed', 'Backed up'])
   const logUrl = decodeURIComponent(screen.getByText('Failed (log)').getAttribute('href') ?? '')
   expect(logUrl).toBe('/c/lab/tasks?upid=UPID:pve1:1')
+})
+
+it('shows the cause with its fix, and dates the days of the calendar', async () => {
+  useSessionStore.setState({ role: 'operator' })
+  const item: GuestBackupCoverage = {
+    ...buildItem(100, 'ok'),
+    causes: [{ kind: 'diskExcluded', message: 'Disk scsi1 is excluded from backups.', job: null, disk: 'scsi1' }],
+    calendar: { lastDay: '2026-03-02', days: `${'-'.repeat(27)}dbv` },
+  }
+  mockFetch({ [COVERAGE]: respondWith(item) })
+  renderPage()
+  expect(await screen.findByText('Include disk…')).toBeTruthy()
+  expect(screen.getByText('Disk scsi1 is excluded from backups.')).toBeTruthy()
+  expect(screen.getByTitle('2026-02-28: Damaged')).toBeTruthy()
+  expect(screen.getByTitle('2026-03-02: Verified')).toBeTruthy()
 })
 
 it('reports an unreadable cluster as unknown', async () => {

@@ -1,9 +1,9 @@
 import { Download } from 'lucide-react'
-import { useMemo } from 'react'
+import { useMemo, useState } from 'react'
 import { Badge } from '../../components/Badge.tsx'
 import { DataTable, type Sort } from '../../components/DataTable.tsx'
 import { QueryBoundary } from '../../components/QueryBoundary.tsx'
-import type { BackupCoverage, GuestBackupCoverage } from '../../contract/rest.gen.ts'
+import type { BackupCoverage, GuestBackupCoverage } from '../../contract/pending-coverage.ts'
 import { useQueryParams } from '../../hooks/useQueryParams.ts'
 import { downloadCsv } from '../../lib/csv.ts'
 import { formatCount, formatDate } from '../../lib/format.ts'
@@ -13,7 +13,10 @@ import { useClusterStore } from '../clusters/store.ts'
 import { SearchInput } from '../guests/SearchInput.tsx'
 import { toCoverageCsvRows } from './backupCsv.ts'
 import { BACKUP_STATES } from './backupStates.ts'
+import { CalendarLegend } from './CalendarStrip.tsx'
 import { getCoverageColumns } from './coverageColumns.tsx'
+import { AddToJobDialog, type AddToJobTarget } from './jobs/AddToJobDialog.tsx'
+import { MissingBackupsNotice } from './MissingBackupsNotice.tsx'
 import { UnavailableSources } from './UnavailableSources.tsx'
 import { useBackupCoverage } from './useBackupCoverage.ts'
 
@@ -72,7 +75,11 @@ function CoverageTable({
 }) {
   const isOperator = useHasRole('operator')
   const [{ q: search = '' }, setParams] = useQueryParams()
-  const columns = useMemo(() => getCoverageColumns(showCluster, isOperator), [showCluster, isOperator])
+  const [jobTarget, setJobTarget] = useState<AddToJobTarget | null>(null)
+  const columns = useMemo(
+    () => getCoverageColumns(showCluster, isOperator ? setJobTarget : null),
+    [showCluster, isOperator],
+  )
   const rows = useMemo(() => {
     const words = search.toLowerCase().split(/\s+/)
     return coverage.items.filter(({ name, vmid, node, storage }) => {
@@ -84,7 +91,9 @@ function CoverageTable({
   return (
     <>
       <UnavailableSources sources={coverage.unavailable} />
+      <MissingBackupsNotice items={coverage.items} showCluster={showCluster} onAddToJob={setJobTarget} />
       <DataTable
+        columnChooserKey="backup-coverage"
         label="Backups"
         rows={rows}
         columns={columns}
@@ -111,6 +120,8 @@ function CoverageTable({
           </>
         }
       />
+      {rows.length > 0 && <CalendarLegend />}
+      {jobTarget && <AddToJobDialog target={jobTarget} onClose={() => setJobTarget(null)} />}
     </>
   )
 }

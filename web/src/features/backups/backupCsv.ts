@@ -1,4 +1,5 @@
-import type { BackupView, GuestBackupCoverage } from '../../contract/rest.gen.ts'
+import type { GuestBackupCoverage } from '../../contract/pending-coverage.ts'
+import type { BackupView } from '../../contract/rest.gen.ts'
 import type { CsvValue } from '../../lib/csv.ts'
 
 export const toCoverageCsvRows = (items: readonly GuestBackupCoverage[]): CsvValue[][] => [
@@ -14,6 +15,9 @@ export const toCoverageCsvRows = (items: readonly GuestBackupCoverage[]): CsvVal
     'Copies',
     'Result',
     'Details',
+    'Last verified',
+    'Last restore test',
+    'Causes',
   ],
   ...items.map((item) => [
     item.cluster,
@@ -27,6 +31,9 @@ export const toCoverageCsvRows = (items: readonly GuestBackupCoverage[]): CsvVal
     item.copies,
     item.lastResult,
     item.reason,
+    item.lastVerifiedAt,
+    item.lastRestoreTestAt,
+    item.causes.map(({ message }) => message).join(' '),
   ]),
 ]
 
