@@ -60,6 +60,7 @@ IReadOnlyList<Scenario> scenarios =
     .. ExternalBench.Scenarios,
     .. GateBench.Scenarios,
     .. ChatBench.Scenarios,
+    .. BackupCoverageBench.Scenarios,
     .. FilesBench.Scenarios,
     .. SshBench.Scenarios,
     .. VoiceBench.Scenarios,

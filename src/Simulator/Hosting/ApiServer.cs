@@ -45,12 +45,13 @@ internal sealed partial class ApiServer : IAsyncDisposable
 
         this.options = options;
         var scaled = new ScaledTimeProvider(options.ClockOrigin ?? clock.GetUtcNow(), options.Speed, clock);
+        var scenario = ScenarioCatalog
+            .Load(options.Scenario, options.Nodes ?? 10, options.Guests ?? 200)
+            .WithVersion(options.Version);
         Cluster = new VirtualCluster(
             scaled,
             options.Seed,
-            ScenarioCatalog
-                .Load(options.Scenario, options.Nodes ?? 10, options.Guests ?? 200)
-                .WithVersion(options.Version)
+            options.PbsPort is null ? scenario : ScenarioCatalog.WithBackupServer(scenario)
         );
         nodes = [.. Cluster.Nodes.Keys];
         var builder = WebApplication.CreateEmptyBuilder(new WebApplicationOptions());

@@ -26,6 +26,26 @@ internal static class ScenarioCatalog
             ),
         };
 
+    /// <summary>Returns the scenario with an empty storage <c>pbs</c>, unless it has a backup server already.</summary>
+    public static Scenario WithBackupServer(Scenario scenario) =>
+        scenario.Storages.Any(storage => storage.Type == "pbs")
+            ? scenario
+            : scenario with
+            {
+                Storages =
+                [
+                    .. scenario.Storages,
+                    new StorageSpec
+                    {
+                        Id = "pbs",
+                        Type = "pbs",
+                        Content = "backup",
+                        Shared = true,
+                        TotalGib = 100_000,
+                    },
+                ],
+            };
+
     private static Scenario Read(string name)
     {
         using var stream = typeof(ScenarioCatalog).Assembly.GetManifestResourceStream(name + ".json")

@@ -1,4 +1,5 @@
 using Jarvis.Server.Backups;
+using Jarvis.Server.Backups.Coverage;
 using Jarvis.Server.Clusters.Queries.Backups;
 using Jarvis.Server.Clusters.Queries.Checks;
 using Jarvis.Server.Clusters.State;
@@ -128,6 +129,85 @@ public sealed class BackupCoverageEvaluatorTests
         var attempt = new BackupAttempts(view, status, []) { HideJobErrors = true }.FindLatest(view.Guests[0]);
 
         Assert.Equal("the job ended before it reached this guest", attempt?.Error);
+    }
+
+    [Theory]
+    [InlineData("nfs", 1, BackupCoverageState.Ok)]
+    [InlineData("nfs", 20, BackupCoverageState.Overdue)]
+    [InlineData("usb", 1, BackupCoverageState.Unknown)]
+    [InlineData(null, 1, BackupCoverageState.Ok)]
+    [InlineData(null, 20, BackupCoverageState.Unknown)]
+    public void An_unreadable_storage_matters_only_if_it_could_change_the_state(
+        string? jobStorage,
+        int ageDays,
+        BackupCoverageState expected
+    )
+    {
+        var status = CreateStatus() with
+        {
+            Inventory = new([CreateBackup(ageDays)], [View.Storages[0] with { Id = "pve1/usb", Name = "usb" }]),
+            UnreadableStorages = [new("pve1/usb", "The request timed out.")],
+            Jobs = jobStorage is null ? [] : [CreateJob("02:30") with { Storage = jobStorage }],
+        };
+
+        Assert.Equal(expected, Evaluate(status).State);
+    }
+
+    [Fact]
+    public void A_missing_job_is_a_cause_only_if_the_jobs_are_known()
+    {
+        var status = CreateStatus() with { ListedAt = Start, AreJobsKnown = true };
+        var disabled = status with { Jobs = [CreateJob("02:30") with { Enabled = false }] };
+
+        Assert.Equal("guest-100 (100) has no backup. No backup job includes this guest.", Evaluate(status).Reason);
+        Assert.Equal("nightly", Assert.Single(Evaluate(disabled).Causes).Job);
+        Assert.Equal(
+            BackupCauseKind.NotChecked,
+            Assert.Single(Evaluate(status with { AreJobsKnown = false }).Causes).Kind
+        );
+    }
+
+    [Fact]
+    public void Backups_that_are_all_on_the_guests_node_are_a_cause()
+    {
+        var view = Build(Reading(0, Node("pve1"), Guest(100), Storage("local", "pve1", shared: false)));
+        var local = CreateBackup(1) with { StorageId = "pve1/local" };
+        IEnumerable<BackupCauseKind> FindCauses(params BackupFile[] backups) =>
+            new BackupCauseFinder(view, CreateStatus(backups), BackupConfig.Empty)
+                .Find(view.Guests[0], null)
+                .Select(cause => cause.Kind);
+
+        Assert.Equal([BackupCauseKind.SameNode], FindCauses(local));
+        Assert.Empty(FindCauses(local, CreateBackup(2)));
+        Assert.Empty(FindCauses());
+    }
+
+    [Fact]
+    public void A_failed_restore_test_is_a_cause_and_keeps_the_date_of_the_last_passed_test()
+    {
+        var status = CreateStatus(CreateBackup(1));
+        RestoreTestResult[] tests = [new(100, Start, "The guest did not boot."), new(100, Start.AddDays(-7), null)];
+        var evaluator = new BackupCoverageEvaluator(View, status, new(View, status, []), new(), [], Start)
+        {
+            RestoreTests = tests.ToLookup(test => test.Vmid),
+        };
+
+        var item = evaluator.Evaluate(View.Guests[0]);
+
+        Assert.Equal(Start.AddDays(-7), item.LastRestoreTestAt);
+        Assert.Equal(BackupCauseKind.RestoreTestFailed, Assert.Single(item.Causes).Kind);
+    }
+
+    [Fact]
+    public void The_calendar_marks_the_last_thirty_days()
+    {
+        BackupFile[] backups = [CreateBackup(1), CreateBackup(2, "failed"), CreateBackup(29, "ok"), CreateBackup(30)];
+
+        var calendar = BackupCalendar.Create(backups, Start, true, Start.ToOffset(TimeSpan.FromHours(-7)));
+
+        Assert.Equal($"v{new string('-', 26)}dbf", calendar.Days);
+        Assert.Equal(DateOnly.FromDateTime(Start.UtcDateTime.AddHours(-7)), calendar.LastDay);
+        Assert.Equal(new string('?', 30), BackupCalendar.Create([], null, false, Start).Days);
     }
 
     private static GuestBackupCoverage Evaluate(BackupStatus status, TaskView? task = null, Finding? finding = null)

@@ -2,8 +2,10 @@ using System.Globalization;
 using System.Runtime.CompilerServices;
 using Jarvis.Proxmox.Wire;
 using Jarvis.Server.Backups.Pbs;
+using Jarvis.Server.Clusters.Queries;
 using Jarvis.Server.Clusters.Queries.Backups;
 using Jarvis.Server.Clusters.State;
+using StorageStatus = Jarvis.Server.Clusters.State.StorageStatus;
 
 namespace Jarvis.Server.Backups.Coverage;
 
@@ -62,13 +64,19 @@ internal sealed class PbsListingMerger
             var location = locations[storage.Name];
             var server = servers.FirstOrDefault(s => s.Matches(location.Server, location.Port, location.Fingerprint));
             var isListed = !unreadable.Exists(u => u.Storage == storage.Id);
+            // An offline storage stays unknown: the server's cached listing may be from before it went down.
             if (
-                server?.GetNamespace(location.Datastore, location.Namespace) is { Error: null } snapshots
+                storage.Status is StorageStatus.Available
+                && server?.GetNamespace(location.Datastore, location.Namespace) is { Error: null } snapshots
                 && (!isListed || server.CheckedAt >= status.ListedAt)
             )
             {
+                // Proxmox VE hides the groups of other owners, which it could not restore.
+                var groups = isListed
+                    ? files.Where(file => file.StorageId == storage.Id).Select(GetGroup).ToHashSet()
+                    : null;
                 files.RemoveAll(file => file.StorageId == storage.Id);
-                files.AddRange(ToFiles(storage, snapshots));
+                files.AddRange(ToFiles(storage, snapshots).Where(file => groups?.Contains(GetGroup(file)) is not false));
                 unreadable.RemoveAll(u => u.Storage == storage.Id);
                 isListed = true;
             }
@@ -96,6 +104,9 @@ internal sealed class PbsListingMerger
             UnreadableStorages = unreadable,
         };
     }
+
+    private static (GuestType? Type, int? Vmid) GetGroup(BackupFile file) =>
+        (BackupOwner.GetGuestType(file.Volume), file.Volume.VmId);
 
     private static IEnumerable<BackupFile> ToFiles(StorageView storage, PbsNamespaceState snapshots)
     {

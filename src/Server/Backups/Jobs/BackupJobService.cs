@@ -1,4 +1,5 @@
 using Jarvis.Proxmox.Wire;
+using Jarvis.Server.Clusters;
 using Jarvis.Server.Clusters.Queries;
 using Jarvis.Server.Clusters.Queries.Backups;
 using Jarvis.Server.Clusters.State;

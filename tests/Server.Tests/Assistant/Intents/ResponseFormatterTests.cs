@@ -37,6 +37,28 @@ public sealed class ResponseFormatterTests
             )
         );
 
+    [Theory]
+    [InlineData("can I restore db?", "ok", "Yes, db has a current backup.")]
+    [InlineData("Can old-wordpress be restored?", "damaged", "db has a backup, but there is a problem.")]
+    [InlineData("is vm 101 restorable", "unknown", "I cannot tell whether db can be restored.")]
+    public void A_restore_question_is_answered_with_the_dates(string question, string state, string verdict)
+    {
+        var guest = new
+        {
+            name = "db",
+            state,
+            storage = "pbs",
+            lastBackupAt = Lab.Now.AddHours(-13),
+            lastVerifiedAt = Lab.Now.AddDays(-2),
+        };
+
+        var answer = FormatAnswer(question, new { items = new[] { guest } });
+
+        Assert.StartsWith($"{verdict} Last backup: 2026-11-22 02:30 UTC", answer, StringComparison.Ordinal);
+        Assert.Contains("Last verification: 2026-11-20 15:30 UTC", answer, StringComparison.Ordinal);
+        Assert.EndsWith("Last passed restore test: none.", answer, StringComparison.Ordinal);
+    }
+
     [Fact]
     public void Temperatures_are_listed_by_sensor() =>
         Assert.Equal(

@@ -89,7 +89,12 @@ public sealed class BackupScheduleTests
     [InlineData("sun 01:00", 2, "06-06 23:01", "06-20 22:00", null)]
     [InlineData("sun 01:00", 2, "06-06 23:01", "06-21 00:00", AlertSeverity.Warning)]
     [InlineData("monthly", 0, "06-01 00:01", "07-31 12:00", null)]
-    public void A_single_backup_is_overdue_after_two_missed_days(
+    [InlineData("*/6:00", 0, "06-01 00:01", "06-01 11:00", null)]
+    [InlineData("*/6:00", 0, "06-01 00:01", "06-01 13:00", AlertSeverity.Warning)]
+    [InlineData("hourly", 0, "06-01 00:01", "06-01 05:00", null)]
+    [InlineData("hourly", 0, "06-01 00:01", "06-01 22:00", AlertSeverity.Critical)]
+    [InlineData("8..18:00", 0, "06-01 18:01", "06-02 07:59", null)]
+    public void A_single_backup_is_overdue_after_two_missed_runs(
         string schedule,
         int utcOffset,
         string last,
