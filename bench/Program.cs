@@ -52,6 +52,7 @@ IReadOnlyList<Scenario> scenarios =
     .. StartupBench.Scenarios,
     .. ClusterStateBench.Scenarios,
     .. PollCycleBench.Scenarios,
+    .. PbsRefreshBench.Scenarios,
     .. MonitorEvaluationBench.Scenarios,
     .. ResponsivenessBench.Scenarios,
     .. ProcessingTimeBench.Scenarios,

@@ -78,7 +78,7 @@ internal static class PbsApi
         }
 
         var verification = failed is true ? PbsVerification.Failed : (PbsVerification?)null;
-        return TypedResults.Ok(PbsViews.ListSnapshots(state, search?.Trim(), verification, limit ?? 200));
+        return TypedResults.Ok(PbsViews.ListSnapshots(state, search?.Trim(), verification, limit ?? 100));
     }
 
     private static async Task<Results<Ok<PbsServerView>, ProblemHttpResult>> RefreshAsync(

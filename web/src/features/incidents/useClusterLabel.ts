@@ -1,7 +1,10 @@
 import { useClusterStore } from '../clusters/store.ts'
+import { BACKUP_SERVER_CLUSTER } from './incidentDisplay.ts'
 
 /** The cluster's name if the page's `scope` covers several clusters, otherwise null. */
 export const useClusterLabel = (scope: string, cluster: string): string | null =>
   useClusterStore(({ clusters }) =>
-    scope === '' && Object.keys(clusters).length > 1 ? (clusters[cluster]?.header.name ?? cluster) : null,
+    scope === '' && cluster !== BACKUP_SERVER_CLUSTER && Object.keys(clusters).length > 1
+      ? (clusters[cluster]?.header.name ?? cluster)
+      : null,
   )

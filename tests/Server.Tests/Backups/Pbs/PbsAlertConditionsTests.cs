@@ -1,0 +1,113 @@
+using Jarvis.Proxmox.Wire;
+using Jarvis.Server.Backups.Pbs;
+using Jarvis.Server.Monitoring.Alerts;
+
+namespace Jarvis.Server.Tests.Backups.Pbs;
+
+public sealed class PbsAlertConditionsTests
+{
+    private const string JobTarget = "pbs/vault/verify/nightly";
+    private static readonly DateTimeOffset Now = new(2026, 3, 2, 12, 0, 0, TimeSpan.Zero);
+    private static readonly PbsServerState Server = new("vault", "vault", new("https://127.0.0.1:8007"), null)
+    {
+        CheckedAt = Now,
+        IsRepeated = true,
+    };
+
+    [Theory]
+    [InlineData("OK", 60, PbsJobStatus.Ok, null)]
+    [InlineData("OK", -59, PbsJobStatus.Ok, null)]
+    [InlineData("OK", -61, PbsJobStatus.Overdue, AlertKinds.PbsJobOverdue)]
+    [InlineData("WARNINGS: 2", 60, PbsJobStatus.Warning, null)]
+    [InlineData("unknown", 60, PbsJobStatus.Unknown, AlertKinds.PbsJobFailed)]
+    [InlineData("no space left", -600, PbsJobStatus.Failed, AlertKinds.PbsJobFailed)]
+    [InlineData(null, -600, PbsJobStatus.Running, null)]
+    public void A_job_is_judged_by_its_result_and_schedule(string? result, int dueInMinutes, PbsJobStatus status, string? kind)
+    {
+        var job = CreateJob(result, dueInMinutes);
+
+        Assert.Equal(status, job.Status);
+        Assert.Equal(kind, Evaluate(Server with { Jobs = [job] }).SingleOrDefault());
+    }
+
+    [Fact]
+    public void A_server_that_just_woke_up_has_no_overdue_jobs() =>
+        Assert.Empty(Evaluate(Server with { Jobs = [CreateJob("OK", -600)], IsRepeated = false }));
+
+    [Theory]
+    [InlineData(84, 30, null)]
+    [InlineData(85, 30, AlertKinds.PbsDatastoreFull)]
+    [InlineData(50, 13, AlertKinds.PbsDatastoreForecast)]
+    public void A_filling_datastore_uses_the_storage_thresholds(int percent, int daysLeft, string? kind)
+    {
+        var store = new PbsDatastoreState("main")
+        {
+            UsedBytes = percent,
+            AvailableBytes = 100 - percent,
+            EstimatedFullAt = Now.AddDays(daysLeft),
+        };
+
+        Assert.Equal(kind, Evaluate(Server with { Datastores = [store] }).SingleOrDefault());
+    }
+
+    [Fact]
+    public void A_failed_job_stays_alerted_until_a_run_succeeds()
+    {
+        var alert = new Alert
+        {
+            Id = "1",
+            Kind = AlertKinds.PbsJobFailed,
+            Cluster = Alert.BackupServerCluster,
+            Target = JobTarget,
+            Name = "nightly",
+            Severity = AlertSeverity.Warning,
+            Summary = "The job failed.",
+            RaisedAt = Now,
+        };
+        PbsServerState[] undecided =
+        [
+            Server with { Error = "unreachable", IsUnreachable = true },
+            Server with { JobErrors = new Dictionary<PbsJobType, string> { [PbsJobType.Verify] = "timeout" } },
+            Server with { Jobs = [CreateJob(null, 60)] },
+        ];
+
+        Assert.All(undecided, state => Assert.Contains(AlertKinds.PbsJobFailed, Evaluate(state, active: alert)));
+        Assert.Empty(Evaluate(Server with { Jobs = [CreateJob("OK", 60)] }, active: alert));
+    }
+
+    [Theory]
+    [InlineData(true, false, true, AlertKinds.PbsUnavailable)]
+    [InlineData(true, false, false, null)]
+    [InlineData(true, true, true, null)]
+    [InlineData(false, true, true, AlertKinds.PbsUnavailable)]
+    public void Only_a_repeated_and_unexpected_outage_is_alerted(
+        bool isUnreachable,
+        bool mayBeOffline,
+        bool isRepeated,
+        string? kind
+    )
+    {
+        var state = Server with { Error = "error", IsUnreachable = isUnreachable, IsRepeated = isRepeated };
+
+        Assert.Equal(kind, Evaluate(state, mayBeOffline).SingleOrDefault());
+    }
+
+    private static PbsJobView CreateJob(string? result, int dueInMinutes) =>
+        PbsJobs.Create(
+            PbsJobType.Verify,
+            new PbsJobRow
+            {
+                Id = "nightly",
+                Store = "main",
+                LastRunUpid = "UPID:pbs",
+                LastRunState = result,
+                NextRun = Now.AddMinutes(dueInMinutes).ToUnixTimeSeconds(),
+            },
+            Now
+        );
+
+    private static List<string> Evaluate(PbsServerState state, bool mayBeOffline = false, Alert? active = null) =>
+        new PbsAlertConditions(state, mayBeOffline, active is null ? [] : [active], new())
+            .Evaluate()
+            .ConvertAll(condition => condition.Kind);
+}

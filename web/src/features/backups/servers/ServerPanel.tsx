@@ -1,0 +1,106 @@
+import { useMutation, useQueryClient } from '@tanstack/react-query'
+import { useState } from 'react'
+import { CommandSnippet } from '../../../components/CommandSnippet.tsx'
+import { ErrorMessage } from '../../../components/ErrorMessage.tsx'
+import { Menu } from '../../../components/Menu.tsx'
+import { Notice } from '../../../components/Notice.tsx'
+import { Panel } from '../../../components/Panel.tsx'
+import type { PbsServerView } from '../../../contract/pending-pbs.ts'
+import { formatCount, formatTimestamp } from '../../../lib/format.ts'
+import { useHasRole } from '../../auth/store.ts'
+import { RemoveDialog } from '../../settings/RemoveDialog.tsx'
+import { PBS_QUERY_KEY, refreshServer, removeServer } from './api.ts'
+import { DatastoreTables } from './DatastoreTables.tsx'
+import { JobTable } from './JobTable.tsx'
+import { EditServerDialog } from './ServerDialogs.tsx'
+import { useServerSettings } from './useServerSettings.ts'
+
+export function ServerPanel({ server }: { readonly server: PbsServerView }) {
+  const client = useQueryClient()
+  const isOperator = useHasRole('operator')
+  const isAdmin = useHasRole('admin')
+  const [dialog, setDialog] = useState<'edit' | 'remove' | null>(null)
+  const reload = () => client.invalidateQueries({ queryKey: PBS_QUERY_KEY })
+  const refresh = useMutation({ mutationFn: () => refreshServer(server.key), onSuccess: reload })
+  const facts = [
+    server.address,
+    server.version && `Version ${server.version}`,
+    server.lastSeenAt && `Last contact ${formatTimestamp(server.lastSeenAt)}`,
+  ]
+  return (
+    <Panel
+      title={server.name}
+      actions={
+        isOperator && (
+          <>
+            <button
+              type="button"
+              className="btn btn-small"
+              disabled={refresh.isPending}
+              onClick={() => refresh.mutate()}
+            >
+              {refresh.isPending ? 'Refreshing…' : 'Refresh'}
+            </button>
+            {isAdmin && !server.simulated && (
+              <Menu
+                label={`Actions for ${server.name}`}
+                items={[
+                  { label: 'Edit connection', onSelect: () => setDialog('edit') },
+                  { label: 'Remove server', danger: true, onSelect: () => setDialog('remove') },
+                ]}
+              />
+            )}
+          </>
+        )
+      }
+    >
+      <div className="stack">
+        <p className="dim">{facts.filter(Boolean).join(' · ')}</p>
+        <ErrorMessage error={refresh.error} />
+        {server.error === null ? (
+          <>
+            <DatastoreTables server={server} />
+            <JobTable server={server} />
+          </>
+        ) : (
+          <Notice title="Status unknown" tone="warn" banner>
+            <p>{server.error}</p>
+          </Notice>
+        )}
+        {server.missingPrivileges.length > 0 && (
+          <details>
+            <summary>The API token lacks {formatCount(server.missingPrivileges.length, 'privilege')}</summary>
+            <ul>
+              {server.missingPrivileges.map(({ privilege, path, neededTo }) => (
+                <li key={`${privilege} ${path}`}>
+                  <code>{privilege}</code> on <code>{path}</code>, to {neededTo}
+                </li>
+              ))}
+            </ul>
+            {isAdmin && <GrantCommands serverKey={server.key} />}
+          </details>
+        )}
+      </div>
+      {dialog === 'edit' && <EditServerDialog serverKey={server.key} onClose={() => setDialog(null)} />}
+      {dialog === 'remove' && (
+        <RemoveDialog
+          title={`Remove ${server.name}?`}
+          confirmLabel="Remove server"
+          remove={() => removeServer(server.key)}
+          onDone={() => {
+            setDialog(null)
+            void reload()
+          }}
+          onClose={() => setDialog(null)}
+        >
+          Jarvis stops monitoring the server and deletes its stored token. The backups are not changed.
+        </RemoveDialog>
+      )}
+    </Panel>
+  )
+}
+
+function GrantCommands({ serverKey }: { readonly serverKey: string }) {
+  const { data, error } = useServerSettings(serverKey)
+  return data ? <CommandSnippet commands={data.grantCommands} /> : <ErrorMessage error={error} />
+}

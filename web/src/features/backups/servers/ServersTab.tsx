@@ -1,0 +1,58 @@
+import { useQuery } from '@tanstack/react-query'
+import { useState } from 'react'
+import { EmptyState } from '../../../components/EmptyState.tsx'
+import { QueryBoundary } from '../../../components/QueryBoundary.tsx'
+import { useHasRole, useIsScopedUser } from '../../auth/store.ts'
+import { AlertList } from '../../incidents/AlertList.tsx'
+import { BACKUP_SERVER_CLUSTER } from '../../incidents/incidentDisplay.ts'
+import { getServers, PBS_QUERY_KEY } from './api.ts'
+import { AddServerDialog } from './ServerDialogs.tsx'
+import { ServerPanel } from './ServerPanel.tsx'
+
+const REFETCH_INTERVAL_MS = 30_000
+const noIds: ReadonlySet<string> = new Set()
+
+export default function ServersTab() {
+  return useIsScopedUser() ? (
+    <EmptyState title="Not available">Backup servers are outside the scope of your account.</EmptyState>
+  ) : (
+    <ServerList />
+  )
+}
+
+function ServerList() {
+  const isAdmin = useHasRole('admin')
+  const [isAdding, setAdding] = useState(false)
+  const servers = useQuery({
+    queryKey: PBS_QUERY_KEY,
+    queryFn: getServers,
+    refetchInterval: REFETCH_INTERVAL_MS,
+  })
+  const addButton = isAdmin && (
+    <button type="button" className="btn" onClick={() => setAdding(true)}>
+      Add backup server
+    </button>
+  )
+  return (
+    <>
+      <QueryBoundary query={servers} subject="backup servers">
+        {({ items }) =>
+          items.length === 0 ? (
+            <EmptyState title="No backup servers" action={addButton}>
+              Connect a Proxmox Backup Server to monitor its datastores, snapshots and jobs.
+            </EmptyState>
+          ) : (
+            <>
+              {addButton && <div className="inline">{addButton}</div>}
+              {items.map((server) => (
+                <ServerPanel key={server.key} server={server} />
+              ))}
+              <AlertList cluster={BACKUP_SERVER_CLUSTER} hiddenIds={noIds} />
+            </>
+          )
+        }
+      </QueryBoundary>
+      {isAdding && <AddServerDialog onClose={() => setAdding(false)} />}
+    </>
+  )
+}
