@@ -24,7 +24,7 @@ internal sealed class DemoBackupServer(SimulatorHost cluster, TimeProvider clock
 
     public async ValueTask DisposeAsync()
     {
-        if (_host.IsValueCreated)
+        if (_host is { IsValueCreated: true, Value.IsFaulted: false })
         {
             var host = await _host.Value;
             await host.DisposeAsync();

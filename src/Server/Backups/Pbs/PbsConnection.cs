@@ -7,6 +7,7 @@ internal sealed class PbsConnection : IDisposable
 {
     /// <summary>Listing a large datastore can take minutes, which a request must not wait for.</summary>
     private static readonly TimeSpan MaxWait = TimeSpan.FromSeconds(8);
+    private static readonly TimeSpan MaxRefreshDuration = TimeSpan.FromMinutes(10);
     private readonly Lock _lock = new();
     private readonly TimeProvider _time;
     private readonly Action _onRefreshed;
@@ -101,9 +102,31 @@ internal sealed class PbsConnection : IDisposable
             _isRefreshQueued = false;
         }
 
-        _state = Client is null
-            ? _state with { CheckedAt = _time.GetUtcNow(), IsRepeated = true }
-            : await new PbsStateReader(Client, _time).ReadAsync(_state, CancellationToken.None);
+        _state = Client is null ? CreateErrorState(_state.Error) : await ReadAsync(Client);
         _onRefreshed();
     }
+
+    /// <summary>Never throws, because the previous state would then continue to look current.</summary>
+    private async Task<PbsServerState> ReadAsync(PbsClient client)
+    {
+        using var timeout = new CancellationTokenSource(MaxRefreshDuration);
+        try
+        {
+            return await new PbsStateReader(client, _time).ReadAsync(_state, timeout.Token);
+        }
+        catch (Exception e)
+        {
+            var reason = e is OperationCanceledException ? "the refresh timed out." : e.Message;
+            return CreateErrorState($"Cannot query {Settings.Name}: {reason}");
+        }
+    }
+
+    private PbsServerState CreateErrorState(string? error) =>
+        new(Settings.Key, Settings.Name, Settings.Address, Settings.Fingerprint)
+        {
+            Error = error,
+            CheckedAt = _time.GetUtcNow(),
+            LastSeenAt = _state.LastSeenAt,
+            IsRepeated = _state.Error is not null,
+        };
 }

@@ -4,6 +4,7 @@ using Jarvis.Server.Monitoring.Alerts;
 using Jarvis.Server.Monitoring.Detection;
 using Jarvis.Server.Tests.Operations;
 using Jarvis.Simulator.Pbs;
+using Microsoft.Extensions.DependencyInjection;
 
 namespace Jarvis.Server.Tests.Backups.Pbs;
 
@@ -23,7 +24,7 @@ public sealed class PbsApiTests
 
         var prune = new { type = "prune", job = "prune-main" };
         var (_, pending) = await rig.CallAsync("run_pbs_job", prune);
-        Assert.Equal("red", pending.GetProperty("approval").GetProperty("plan").GetProperty("tier").GetString());
+        Assert.Equal("red", pending.GetProperty("approval").GetProperty("tier").GetString());
         Assert.Equal(30, pbs.CountSnapshots("main"));
         await rig.RunAsync("run_pbs_job", prune, confirmed: true);
         // keep-last=10, and one more if the snapshots span midnight.
