@@ -16,4 +16,5 @@ export interface BackupTab {
 export const BACKUP_TABS: readonly BackupTab[] = [
   { id: '', title: 'Coverage', component: CoverageTab },
   { id: 'jobs', title: 'Jobs', component: lazy(() => import('./jobs/JobsTab.tsx')) },
+  { id: 'servers', title: 'Backup servers', component: lazy(() => import('./servers/ServersTab.tsx')) },
 ]
