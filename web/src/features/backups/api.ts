@@ -1,4 +1,5 @@
-import type { BackupCoverage, BackupList } from '../../contract/rest.gen.ts'
+import type { BackupCoverage } from '../../contract/pending-coverage.ts'
+import type { BackupList } from '../../contract/rest.gen.ts'
 import { request } from '../../lib/request.ts'
 import { buildPath } from '../../lib/urlPath.ts'
 

@@ -1,0 +1,58 @@
+import type { BackupCause, GuestBackupCoverage } from '../../contract/pending-coverage.ts'
+import { ActionButton } from '../actions/ActionButton.tsx'
+import { useActionsBlocked } from '../actions/useActionsBlocked.ts'
+import type { AddToJobTarget } from './jobs/AddToJobDialog.tsx'
+
+const isFixable = ({ kind, disk }: BackupCause) =>
+  kind === 'noJob' || kind === 'jobDisabled' || kind === 'sameNode' || disk !== null
+
+interface Props {
+  readonly item: GuestBackupCoverage
+  readonly onAddToJob: (target: AddToJobTarget) => void
+}
+
+/** Fixes the guest's first cause that has a fix. */
+export function FixButton({ item: { cluster, vmid, name, state, causes }, onAddToJob }: Props) {
+  const blockedReason = useActionsBlocked()
+  const cause = causes.find(isFixable)
+  if (!cause || state === 'ignored') {
+    return null
+  }
+  if (cause.job !== null) {
+    const request = {
+      title: `Change backup job ${cause.job}`,
+      tool: 'update_backup_job',
+      args: { job: cause.job, enabled: true, cluster },
+      confirmLabel: 'Enable job',
+    }
+    return (
+      <ActionButton cluster={cluster} request={request}>
+        Enable job…
+      </ActionButton>
+    )
+  }
+  if (cause.disk !== null) {
+    const request = {
+      title: `Add ${cause.disk} to the backups of ${name}`,
+      tool: 'include_disk_in_backup',
+      args: { guest: vmid, disk: cause.disk, cluster },
+      confirmLabel: 'Include disk',
+    }
+    return (
+      <ActionButton cluster={cluster} request={request}>
+        Include disk…
+      </ActionButton>
+    )
+  }
+  return (
+    <button
+      type="button"
+      className="btn"
+      disabled={Boolean(blockedReason)}
+      title={blockedReason ?? undefined}
+      onClick={() => onAddToJob({ cluster, guests: [{ vmid, name }], sharedOnly: cause.kind === 'sameNode' })}
+    >
+      Add to job…
+    </button>
+  )
+}
