@@ -15,6 +15,7 @@ internal static class DependencyRules
         [
             "Assistant",
             "Assistant.Memory",
+            "Backups",
             "Cameras",
             "Clusters",
             "Events",
@@ -56,7 +57,7 @@ internal static class DependencyRules
         ["Assistant.Evaluation"] = ["Assistant", "Auth", "Clusters", "Demo", "Platform.Persistence"],
         ["Assistant.Memory"] = ["Platform.Persistence"],
         ["Auth"] = ["Events", "Platform.Persistence"],
-        ["Backups"] = ["Clusters", "Monitoring"],
+        ["Backups"] = ["Clusters", "Events", "Monitoring", "Platform.Persistence"],
         ["Cameras"] = ["Events", "Platform.Persistence"],
         ["Clusters"] = ["Demo", "Events", "Hosts", "Platform.Persistence", "Platform.Realtime"],
         ["Demo"] = [],

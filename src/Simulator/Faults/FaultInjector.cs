@@ -138,6 +138,15 @@ internal sealed class FaultInjector(VirtualCluster cluster)
             guest.HungSince = cluster.Now;
         }
 
+        if (guest is { Unbootable: true, Kind: GuestKind.Qemu })
+        {
+            guest.HungSince = cluster.Now;
+        }
+        else if (guest.Unbootable)
+        {
+            cluster.ScheduleAfter(TimeSpan.FromSeconds(5), () => guest.MarkStopped(cluster.Now));
+        }
+
         if (FindGuestFault("guest-oom-loop", guest) is { } leak)
         {
             effects.StartMemoryLeak(guest, leak);
@@ -150,6 +159,10 @@ internal sealed class FaultInjector(VirtualCluster cluster)
             is { } fault
             ? fault.Parameters.GetValueOrDefault("error", "vma_queue_write: write error - No space left on device")
             : null;
+
+    /// <summary>Returns the fault of this kind that applies to the backups of a guest, or null.</summary>
+    internal Fault? FindRestoreFault(string kind, int? backupVmid) =>
+        OfKind(kind).FirstOrDefault(f => f.Target == "*" || f.Target == VirtualGuest.FormatVmId(backupVmid ?? 0));
 
     /// <summary>Whether the node's consoles reject API tokens.</summary>
     internal bool ConsolesRejectTokens(string node) =>

@@ -36,6 +36,8 @@ internal sealed record FaultKind(string Name, string TargetType, string[] Parame
         new("ceph-absent", "node", []),
         new("ceph-warn", "cluster", ["health", "check"]),
         new("backup-fail", "guest or *", ["error"]),
+        new("restore-fail", "guest or *", ["error"]),
+        new("restore-unbootable", "guest or *", []),
         new("task-warnings", "node or *", []),
         new("backups-stored", "storage", ["vmid", "type", "ages", "verification"]),
         new("replication-disabled", "guest", []),

@@ -373,11 +373,14 @@ internal sealed partial class ClusterPoller(
 
         cluster.ConfirmedStates.MoveNodesTo(_newDetails);
         var next = _builder.Build(
-            cluster.Current.View,
+            cluster.TemporaryGuests.RemoveFrom(cluster.Current.View),
             poll.Reading with
             {
                 Resources = poll.Reading.Resources is { } rows
-                    ? cluster.ConfirmedStates.Apply(rows, poll.Reading.At)
+                    ? cluster.TemporaryGuests.RemoveFrom(
+                        cluster.ConfirmedStates.Apply(rows, poll.Reading.At),
+                        poll.Reading.At
+                    )
                     : null,
                 Details = new Dictionary<string, Jarvis.Proxmox.Wire.NodeStatus>(_newDetails),
             }

@@ -97,6 +97,8 @@ public sealed class LiveCluster
 
     internal ConfirmedStates ConfirmedStates { get; } = new();
 
+    internal TemporaryGuests TemporaryGuests { get; } = new();
+
     internal bool HasTaskSubscribers => !_taskSubscribers.IsEmpty;
 
     internal void PublishTaskProgress(TaskProgress progress)

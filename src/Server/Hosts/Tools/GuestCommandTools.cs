@@ -157,7 +157,7 @@ internal sealed class GuestCommandTools(
             return new(output.ExitCode, false, output.Output, output.Errors, output.BytesLeftOut);
         });
 
-    private async Task<CommandOutput> RunAsync(
+    internal async Task<CommandOutput> RunAsync(
         GuestHandle handle,
         IReadOnlyList<string> command,
         TimeSpan timeout,

@@ -484,7 +484,7 @@ internal sealed class BackupTools(TargetResolver resolver, BackupVolumeReader ba
     private static GuestView? FindOriginalGuest(LiveCluster liveCluster, BackupVolume backup) =>
         backup.Vmid is { } vmid && liveCluster.Current.Guest(vmid) is { Missing: false } guest ? guest : null;
 
-    private static string DescribeBackup(LiveCluster liveCluster, BackupVolume backup)
+    internal static string DescribeBackup(LiveCluster liveCluster, BackupVolume backup)
     {
         if (backup is not { Vmid: { } vmid, At: { } createdAt })
         {

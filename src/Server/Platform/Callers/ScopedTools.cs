@@ -92,6 +92,7 @@ internal static class ScopedTools
             "restore_backup",
             "return_guests",
             "set_network_interface",
+            "test_restore",
             "upgrade_node",
             "wake_node"
         );

@@ -36,7 +36,8 @@ internal static class LifecycleApi
                     call.User,
                     call.GetOptional("storage"),
                     call.GetFlag("force"),
-                    call.GetFlag("start")
+                    call.GetFlag("start"),
+                    call.Arguments.ToDictionary(a => a.Key, a => a.Value[0], StringComparer.Ordinal)
                 )
             );
             return;

@@ -7,7 +7,7 @@ namespace Jarvis.Simulator.Engine.Guests;
 /// <summary>Creates, clones and destroys guests.</summary>
 internal sealed class GuestLifecycleService(VirtualCluster cluster)
 {
-    private static readonly FrozenSet<string> CreateOnlyOptions =
+    public static readonly FrozenSet<string> CreateOnlyOptions =
     [
         "vmid",
         "node",
@@ -406,7 +406,7 @@ internal sealed class GuestLifecycleService(VirtualCluster cluster)
         guest.SetUuids(Noise.Hash((ulong)cluster.UnixTime ^ ((ulong)guest.VmId << 40)));
     }
 
-    private static string WithoutMac(GuestKind kind, string net)
+    public static string WithoutMac(GuestKind kind, string net)
     {
         var parts = net.Split(',').ToList();
         if (kind == GuestKind.Qemu)

@@ -70,6 +70,9 @@ internal sealed class VirtualGuest
     /// <summary>Since when the guest OS has been unresponsive, to both the guest agent and ACPI.</summary>
     public DateTimeOffset? HungSince { get; set; }
 
+    /// <summary>Whether the operating system fails to boot: a VM hangs, and a container stops.</summary>
+    public bool Unbootable { get; set; }
+
     public LoadOverride? LoadOverride { get; set; }
 
     /// <summary>Since when memory use has been growing. It grows until the host kills the guest.</summary>

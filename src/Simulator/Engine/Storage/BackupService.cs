@@ -62,7 +62,8 @@ internal sealed class BackupService(VirtualCluster cluster)
         string user,
         string? storage = null,
         bool force = false,
-        bool start = false
+        bool start = false,
+        IReadOnlyDictionary<string, string>? parameters = null
     )
     {
         var node = cluster.GetLiveNode(nodeName);
@@ -97,6 +98,7 @@ internal sealed class BackupService(VirtualCluster cluster)
         // A VM's disks return to their own storages. All of a container's go to one storage, by default local.
         storage ??= kind == GuestKind.Lxc ? "local" : null;
         var targetStorage = storage is null ? null : cluster.GetStorageOn(nodeName, storage);
+        var saved = RestoredConfig.Merge(cluster, kind, backup.SavedConfig, parameters);
         return cluster.Tasks.Launch(
             node,
             kind == GuestKind.Qemu ? "qmrestore" : "vzrestore",
@@ -114,7 +116,7 @@ internal sealed class BackupService(VirtualCluster cluster)
                 if (
                     kind == GuestKind.Lxc
                     && user != Principal.Root
-                    && backup.SavedConfig.Disks().FirstOrDefault(d => d.IsHostPath) is { } mount
+                    && saved.Disks().FirstOrDefault(d => d.IsHostPath) is { } mount
                 )
                 {
                     throw PveException.Failed($"restoring '{mount.Slot}' to bind mount is only possible for root");
@@ -125,7 +127,6 @@ internal sealed class BackupService(VirtualCluster cluster)
                     cluster.Lifecycle.RemoveGuest(existing);
                 }
 
-                var saved = backup.SavedConfig;
                 var guest = cluster.Lifecycle.NewGuest(
                     nodeName,
                     kind,
@@ -135,7 +136,8 @@ internal sealed class BackupService(VirtualCluster cluster)
                 );
                 guest.Lock = "create";
                 cluster.Add(guest);
-                run.OnAbort(() => cluster.Lifecycle.RemoveGuest(guest));
+                guest.Unbootable = cluster.Faults.FindRestoreFault("restore-unbootable", backup.VmId) is not null;
+                run.OnAbort(() => AbortRestore(guest));
                 foreach (var (key, value) in saved.Values.Where(v => !GuestDisk.IsSlot(v.Key)))
                 {
                     guest.Config[key] = value;
@@ -151,6 +153,13 @@ internal sealed class BackupService(VirtualCluster cluster)
                 run.Log($"restore {(sourceStorage.Type == "pbs" ? "proxmox backup image" : "vma archive")}: {archive}");
                 run.SimulateCopy(Math.Max(backup.Size, 32 * ByteSizes.MiB), cluster.Random.Between(110.0, 260.0), () =>
                 {
+                    if (cluster.Faults.FindRestoreFault("restore-fail", backup.VmId) is { } fault)
+                    {
+                        throw PveException.Failed(
+                            fault.Parameters.GetValueOrDefault("error", "restore failed - checksum mismatch")
+                        );
+                    }
+
                     foreach (var (disk, i) in disks.Select((d, i) => (d, i)))
                     {
                         var diskStorage = targetStorage
@@ -161,6 +170,7 @@ internal sealed class BackupService(VirtualCluster cluster)
                                         $"storage '{disk.Storage}' is not available on node '{nodeName}'"
                                     )
                             );
+                        cluster.Volumes.RequireSpace(diskStorage, nodeName, 0);
                         VolumeService.Allocate(
                             guest,
                             disk.Slot,
@@ -261,6 +271,19 @@ internal sealed class BackupService(VirtualCluster cluster)
         var timestamp = at.UtcDateTime.ToString("yyyy_MM_dd-HH_mm_ss", CultureInfo.InvariantCulture);
         var format = guest.Kind == GuestKind.Qemu ? "vma" : "tar";
         return $"{storage.Id}:backup/vzdump-{guest.TypeName}-{guest.VmId}-{timestamp}.{format}{extension}";
+    }
+
+    /// <summary>Proxmox removes a container whose restore failed, but leaves a VM without disks or settings.</summary>
+    private void AbortRestore(VirtualGuest guest)
+    {
+        cluster.Lifecycle.RemoveGuest(guest);
+        if (guest.Kind == GuestKind.Qemu)
+        {
+            var placeholder = cluster.Lifecycle.NewGuest(guest.Node, guest.Kind, guest.VmId, null, null);
+            placeholder.Config["memory"] = "128";
+            placeholder.Refresh();
+            cluster.Add(placeholder);
+        }
     }
 
     private static void WaitForBackupLock(TaskContext run, VirtualNode node, bool isFirstAttempt, Action continuation)

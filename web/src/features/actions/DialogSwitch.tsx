@@ -6,6 +6,7 @@ import { NodeActionDialog } from './dialogs/NodeActionDialog.tsx'
 import { PrivilegesDialog } from './dialogs/PrivilegesDialog.tsx'
 import { ProvisioningActionDialog } from './dialogs/ProvisioningActionDialog.tsx'
 import { RestoreBackupDialog } from './dialogs/RestoreBackupDialog.tsx'
+import { RestoreDrillDialog } from './dialogs/RestoreDrillDialog.tsx'
 import { type ActionDialogState, closeActionDialog } from './store.ts'
 
 export default function DialogSwitch({ dialog }: { readonly dialog: ActionDialogState }) {
@@ -28,6 +29,8 @@ export default function DialogSwitch({ dialog }: { readonly dialog: ActionDialog
       return <PrivilegesDialog denials={dialog.denials} onClose={onClose} />
     case 'restore':
       return <RestoreBackupDialog key={JSON.stringify(dialog)} dialog={dialog} onClose={onClose} />
+    case 'drill':
+      return <RestoreDrillDialog key={JSON.stringify(dialog)} dialog={dialog} onClose={onClose} />
     case 'createContainer':
     case 'createVm':
     case 'download':

@@ -22,6 +22,7 @@ const verbs: readonly (readonly [string, string, string])[] = [
   ['Start', 'Starting', 'Started'],
   ['Stop', 'Stopping', 'Stopped'],
   ['Take snapshot', 'Taking snapshot', 'Took snapshot'],
+  ['Test', 'Testing', 'Tested'],
   ['Unlock', 'Unlocking', 'Unlocked'],
   ['Upgrade', 'Upgrading', 'Upgraded'],
 ]

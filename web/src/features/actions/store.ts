@@ -47,6 +47,12 @@ export interface RestoreDialog {
   readonly node?: string | undefined
 }
 
+export interface DrillDialog {
+  readonly kind: 'drill'
+  readonly cluster: string
+  readonly vmid?: number | undefined
+}
+
 export interface ProvisioningDialog {
   readonly kind: 'createContainer' | 'createVm' | 'download'
   readonly cluster: string
@@ -62,7 +68,7 @@ export interface NodeDialog {
   readonly node: string
 }
 
-export type ActionDialog = GuestDialog | RestoreDialog | ProvisioningDialog | NodeDialog
+export type ActionDialog = GuestDialog | RestoreDialog | DrillDialog | ProvisioningDialog | NodeDialog
 
 export interface ResourceAction extends ToolRequest {
   readonly label: string

@@ -106,6 +106,11 @@ export function GuestBackupsTab({ cluster, guest }: GuestProps) {
           <Download size={14} /> Export CSV
         </button>
       )}
+      {items.length > 0 && !guest.template && !guest.missing && (
+        <ActionButton cluster={cluster} dialog={{ kind: 'drill', cluster, vmid }}>
+          Test restore…
+        </ActionButton>
+      )}
       {!guest.template && !guest.missing && <BackUpButton cluster={cluster} vmid={vmid} />}
     </div>
   )

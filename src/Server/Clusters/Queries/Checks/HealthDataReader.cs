@@ -542,6 +542,7 @@ internal sealed partial class HealthDataReader(
                     .Where(v =>
                         v is { Content: "images" or "rootdir", VmId: > 0 }
                         && cluster.Current.Guest(v.VmId.Value) is null
+                        && !cluster.TemporaryGuests.Contains(v.VmId.Value)
                     )
                     .Select(v => new OrphanedDisk(v.VolId, v.VmId!.Value, v.Size ?? 0)),
             ];

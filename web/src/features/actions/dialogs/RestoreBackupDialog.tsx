@@ -30,7 +30,7 @@ interface Props {
 
 const isContainerBackup = (volume: string) => /vzdump-lxc-|:backup\/ct\//.test(volume)
 
-function toOptions(backups: readonly BackupView[], preselected: string | undefined) {
+export function toBackupOptions(backups: readonly BackupView[], preselected: string | undefined) {
   const options = [...backups]
     .sort((a, b) => (b.at ?? '').localeCompare(a.at ?? ''))
     .map(({ volume, at, storage, bytes }) => ({
@@ -63,7 +63,7 @@ export function RestoreBackupDialog({ dialog, onClose }: Props) {
   const vmid = readSourceVmid(form, dialog)
   // A backup can outlive its guest, whose other backups then cannot be listed.
   const backups = useBackups(cluster, guest || !dialog.volume ? vmid : undefined)
-  const volumes = toOptions(backups.data?.items ?? [], dialog.volume)
+  const volumes = toBackupOptions(backups.data?.items ?? [], dialog.volume)
   const emptyText = backups.isLoading ? 'Loading backups…' : 'No backups found.'
   const volume = form.choice(
     'volume',

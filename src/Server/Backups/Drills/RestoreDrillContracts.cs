@@ -1,0 +1,59 @@
+using System.Text.Json.Serialization;
+using Jarvis.Server.Clusters.State;
+using Jarvis.Server.Events;
+
+namespace Jarvis.Server.Backups.Drills;
+
+[JsonConverter(typeof(CamelCaseEnumConverter<RestoreDrillResult>))]
+public enum RestoreDrillResult
+{
+    Running,
+    Passed,
+
+    /// <summary>The backup did not restore, or the restored guest did not come up.</summary>
+    Failed,
+
+    /// <summary>The drill proves nothing about the backup, for example because the storage filled up.</summary>
+    Inconclusive,
+    Interrupted,
+}
+
+[JsonConverter(typeof(CamelCaseEnumConverter<RestoreDrillCleanup>))]
+public enum RestoreDrillCleanup
+{
+    /// <summary>The temporary guest may exist.</summary>
+    Pending,
+    Removed,
+
+    /// <summary>A guest has the temporary VMID, but Jarvis cannot prove that it is the drill's.</summary>
+    Skipped,
+}
+
+/// <summary>A restore drill. <c>Vmid</c> and <c>Name</c> are those of the guest whose backup was tested.</summary>
+public sealed record RestoreDrill(
+    string Id,
+    string Cluster,
+    int Vmid,
+    string Name,
+    GuestType Type,
+    string Volume,
+    DateTimeOffset? BackupAt,
+    string Node,
+    string Storage,
+    int TemporaryVmid,
+    DateTimeOffset StartedAt,
+    DateTimeOffset? FinishedAt,
+    double? RestoreSeconds,
+    double? BootSeconds,
+    RestoreDrillResult Result,
+    string Message,
+    RestoreDrillCleanup Cleanup,
+    string? CleanupMessage
+);
+
+/// <summary>Restore drills, newest first.</summary>
+public sealed record RestoreDrillList(IReadOnlyList<RestoreDrill> Items);
+
+[JsonSourceGenerationOptions(JsonSerializerDefaults.Web)]
+[JsonSerializable(typeof(RestoreDrillList))]
+internal sealed partial class RestoreDrillJson : JsonSerializerContext;

@@ -1,0 +1,49 @@
+using Jarvis.Server.Clusters.Queries;
+using Jarvis.Server.Clusters.State;
+using Jarvis.Server.Monitoring.Alerts;
+using Jarvis.Server.Platform.Callers;
+using Microsoft.AspNetCore.Http.HttpResults;
+
+namespace Jarvis.Server.Backups.Drills;
+
+/// <summary>The <c>/api/backups/drills</c> endpoint.</summary>
+internal static class RestoreDrillsApi
+{
+    public static void MapRestoreDrills(this IEndpointRouteBuilder app) =>
+        app.MapGet("/api/backups/drills", ListAsync)
+            .WithTags("Backups")
+            .RequireAuthorization("viewer")
+            .AllowScoped()
+            .AddEndpointFilter(AlertsApi.HandleStoreErrorsAsync)
+            .ProducesProblem(404)
+            .ProducesProblem(503)
+            .WithSummary("Lists restore drills, newest first, up to 500 per cluster.");
+
+    private static async Task<Results<Ok<RestoreDrillList>, ProblemHttpResult>> ListAsync(
+        string? cluster,
+        LiveClusters clusters,
+        RestoreDrillStore store,
+        CancellationToken cancellationToken
+    )
+    {
+        var selected = clusters.All;
+        if (!string.IsNullOrEmpty(cluster))
+        {
+            if (ClusterApi.Find(clusters, cluster, out var problem) is not { } match)
+            {
+                return problem!;
+            }
+
+            selected = [match];
+        }
+
+        List<RestoreDrill> drills = [];
+        foreach (var live in selected)
+        {
+            var visibleVmids = live.CanSeeAll() ? null : live.Current.View.Guests.Select(g => g.Vmid).ToList();
+            drills.AddRange(await store.ListAsync(live.Key, visibleVmids, cancellationToken));
+        }
+
+        return TypedResults.Ok(new RestoreDrillList([.. drills.OrderByDescending(d => d.StartedAt)]));
+    }
+}

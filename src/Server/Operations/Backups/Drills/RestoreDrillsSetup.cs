@@ -1,0 +1,30 @@
+using Jarvis.Safety;
+using Jarvis.Server.Backups.Coverage;
+using Jarvis.Server.Backups.Drills;
+
+namespace Jarvis.Server.Operations.Backups.Drills;
+
+internal static class RestoreDrillsSetup
+{
+    public static IHostApplicationBuilder AddRestoreDrills(this IHostApplicationBuilder builder)
+    {
+        builder
+            .Services.AddSingleton<RestoreDrillStore>()
+            .AddSingleton<IRestoreTestHistory>(services => services.GetRequiredService<RestoreDrillStore>())
+            .AddSingleton<DrillPlanner>()
+            .AddSingleton<DrillRecorder>()
+            .AddSingleton<DrillBootChecker>()
+            .AddSingleton<DrillCleaner>()
+            .AddSingleton<DrillRunner>()
+            // Lazy, because the kernel is built from the tools, which use the cleaner.
+            .AddSingleton(services => new Lazy<KillSwitch>(() =>
+                services.GetRequiredService<SafetyKernel>().KillSwitch
+            ))
+            .AddSingleton<DrillCleanupWorker>()
+            .AddHostedService(services => services.GetRequiredService<DrillCleanupWorker>());
+        builder.Services.ConfigureHttpJsonOptions(o =>
+            o.SerializerOptions.TypeInfoResolverChain.Insert(0, RestoreDrillJson.Default)
+        );
+        return builder;
+    }
+}

@@ -1,0 +1,58 @@
+using System.Globalization;
+using Jarvis.Simulator.Engine.Guests;
+
+namespace Jarvis.Simulator.Engine.Storage;
+
+/// <summary>Merges the parameters of a restore request into the configuration from a backup.</summary>
+internal static class RestoredConfig
+{
+    public static GuestConfig Merge(
+        VirtualCluster cluster,
+        GuestKind kind,
+        GuestConfig saved,
+        IReadOnlyDictionary<string, string>? parameters
+    )
+    {
+        var config = saved.Copy();
+        if (parameters is null)
+        {
+            return config;
+        }
+
+        // With an explicit rootfs, a container gets only the mount points in the request.
+        if (kind == GuestKind.Lxc && parameters.ContainsKey("rootfs"))
+        {
+            foreach (var disk in saved.Disks())
+            {
+                config[disk.Slot] = null;
+            }
+        }
+
+        foreach (var (key, value) in parameters.Where(p => !GuestLifecycleService.CreateOnlyOptions.Contains(p.Key)))
+        {
+            config[key] = GuestDisk.Parse(key, value) is { } disk ? WithRequestedSize(kind, disk) : value;
+        }
+
+        if (parameters.GetValueOrDefault("unique") is "1")
+        {
+            foreach (var (key, value) in saved.Values.Where(v => GuestConfigService.IsNet(v.Key)))
+            {
+                config[key] = cluster.Configs.WithMac(kind, GuestLifecycleService.WithoutMac(kind, value));
+            }
+        }
+
+        return config;
+    }
+
+    private static string WithRequestedSize(GuestKind kind, GuestDisk disk)
+    {
+        if (kind == GuestKind.Qemu)
+        {
+            throw PveException.InvalidParameter(disk.Slot, "option conflicts with option 'archive'");
+        }
+
+        return double.TryParse(disk.Volume.Split(':')[^1], CultureInfo.InvariantCulture, out var gib)
+            ? (disk with { Size = (long)(gib * ByteSizes.GiB) }).PropertyString
+            : disk.PropertyString;
+    }
+}

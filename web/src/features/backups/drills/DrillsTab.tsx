@@ -1,0 +1,135 @@
+import { useQuery } from '@tanstack/react-query'
+import { useMemo } from 'react'
+import { Badge, type BadgeTone } from '../../../components/Badge.tsx'
+import { type Column, DataTable, type Sort } from '../../../components/DataTable.tsx'
+import { EmptyState } from '../../../components/EmptyState.tsx'
+import { QueryBoundary } from '../../../components/QueryBoundary.tsx'
+import type { RestoreDrill, RestoreDrillList, RestoreDrillResult } from '../../../contract/pending-drill.ts'
+import { formatDuration } from '../../../lib/format.ts'
+import type { PageProps } from '../../../lib/pageProps.ts'
+import { request } from '../../../lib/request.ts'
+import { ActionButton } from '../../actions/ActionButton.tsx'
+import { useClusterStore } from '../../clusters/store.ts'
+import { formatBackupTime } from '../formatBackupTime.ts'
+
+const REFRESH_MS = 5_000
+const NEWEST_FIRST: Sort = { id: 'started', desc: true }
+
+const RESULTS: Readonly<Record<RestoreDrillResult, { readonly label: string; readonly tone: BadgeTone }>> = {
+  running: { label: 'Running', tone: 'info' },
+  passed: { label: 'Passed', tone: 'ok' },
+  failed: { label: 'Failed', tone: 'bad' },
+  inconclusive: { label: 'Inconclusive', tone: 'warn' },
+  interrupted: { label: 'Interrupted', tone: 'neutral' },
+}
+
+const getDrills = (cluster: string): Promise<RestoreDrillList> =>
+  request('/api/backups/drills', { query: { cluster: cluster || null } })
+
+function Details({ drill }: { readonly drill: RestoreDrill }) {
+  const { message, result, cleanup, cleanupMessage, temporaryVmid } = drill
+  return (
+    <>
+      {message}{' '}
+      {cleanup === 'pending' && result !== 'running' && (
+        <span className="text-warn">Removing temporary guest {temporaryVmid}… </span>
+      )}
+      {cleanupMessage && <span className="text-warn">{cleanupMessage}</span>}
+    </>
+  )
+}
+
+const getDurationColumn = (id: 'restoreSeconds' | 'bootSeconds', header: string): Column<RestoreDrill> => ({
+  id,
+  header,
+  value: (drill) => drill[id],
+  cell: (drill) => formatDuration(drill[id]),
+  align: 'right',
+  width: 110,
+  hideBelow: 'md',
+})
+
+const CLUSTER_COLUMN: Column<RestoreDrill> = {
+  id: 'cluster',
+  header: 'Cluster',
+  value: ({ cluster }) => cluster,
+  width: 110,
+  hideBelow: 'sm',
+}
+
+const COLUMNS: readonly Column<RestoreDrill>[] = [
+  { id: 'guest', header: 'Guest', value: ({ name, vmid }) => `${name} (${vmid})`, width: 170, rowHeader: true },
+  {
+    id: 'result',
+    header: 'Result',
+    value: ({ result }) => result,
+    cell: ({ result }) => <Badge tone={RESULTS[result].tone}>{RESULTS[result].label}</Badge>,
+    width: 120,
+  },
+  {
+    id: 'started',
+    header: 'Started',
+    value: ({ startedAt }) => Date.parse(startedAt),
+    cell: ({ startedAt }) => formatBackupTime(startedAt),
+    width: 130,
+    descFirst: true,
+    hideBelow: 'sm',
+  },
+  {
+    id: 'backup',
+    header: 'Backup',
+    value: ({ backupAt }) => (backupAt === null ? null : Date.parse(backupAt)),
+    cell: ({ backupAt, volume }) => (
+      <span title={volume}>{backupAt === null ? 'Unknown' : formatBackupTime(backupAt)}</span>
+    ),
+    width: 130,
+    descFirst: true,
+    hideBelow: 'md',
+  },
+  getDurationColumn('restoreSeconds', 'Restore time'),
+  getDurationColumn('bootSeconds', 'Boot time'),
+  { id: 'details', header: 'Details', cell: (drill) => <Details drill={drill} />, wrap: true },
+]
+
+const getRowId = ({ id }: RestoreDrill) => id
+
+export default function DrillsTab({ cluster }: PageProps) {
+  const drills = useQuery({
+    queryKey: ['restoreDrills', cluster],
+    queryFn: () => getDrills(cluster),
+    refetchInterval: REFRESH_MS,
+  })
+  const columns = useMemo(() => (cluster === '' ? [...COLUMNS, CLUSTER_COLUMN] : COLUMNS), [cluster])
+  const onlyCluster = useClusterStore(({ clusters }) => {
+    const keys = Object.keys(clusters)
+    return keys.length === 1 ? keys[0] : undefined
+  })
+  const target = cluster || onlyCluster
+  return (
+    <QueryBoundary query={drills} subject="restore drills">
+      {({ items }) => (
+        <DataTable
+          label="Restore drills"
+          rows={items}
+          columns={columns}
+          getRowId={getRowId}
+          defaultSort={NEWEST_FIRST}
+          empty={
+            <EmptyState title="No restore drills">
+              A drill restores a backup to an isolated temporary guest, checks that it boots, and deletes it.
+            </EmptyState>
+          }
+          toolbarEnd={
+            target ? (
+              <ActionButton cluster={target} dialog={{ kind: 'drill', cluster: target }}>
+                Test restore…
+              </ActionButton>
+            ) : (
+              <span className="dim">Select a cluster to start a drill.</span>
+            )
+          }
+        />
+      )}
+    </QueryBoundary>
+  )
+}
