@@ -1,5 +1,6 @@
 using System.Runtime.InteropServices;
 using Jarvis.Bench;
+using Jarvis.Bench.Backups;
 using Jarvis.Bench.Chat;
 using Jarvis.Bench.EventStore;
 using Jarvis.Bench.Files;
@@ -13,6 +14,10 @@ using Jarvis.Bench.Voice;
 if (args is ["event-store", .. var eventStoreArgs])
 {
     return await EventStoreBench.RunAsync(eventStoreArgs, CancellationToken.None);
+}
+if (args is ["drill", "kill"])
+{
+    return await DrillCrashTest.RunAsync(CancellationToken.None);
 }
 if (args is ["gate", .. var gateArgs])
 {

@@ -60,6 +60,21 @@ public sealed class RestoreDrillTests
     }
 
     [Fact]
+    [Trait(TestLevel.Name, TestLevel.Full)]
+    public async Task Container_with_a_bind_mount_is_tested_without_it()
+    {
+        await using var rig = await StartAsync();
+        await rig.PutToProxmoxAsync("/nodes/pve2/lxc/103/config", ("mp0", "/tank/media,mp=/media"));
+        await rig.RunAsync("backup_guest", new { guest = 103 });
+
+        await BeginAsync(rig, 103);
+        var config = await rig.GetFromProxmoxAsync($"{await WaitForBootAsync(rig, "lxc")}/config");
+
+        Assert.False(config.TryGetProperty("mp0", out _));
+        Assert.Equal(("passed", "removed"), GetOutcome(await WaitForCleanupAsync(rig)));
+    }
+
+    [Fact]
     public async Task Drill_is_refused_without_space_or_a_backup_of_that_guest()
     {
         await using var rig = await StartAsync();
