@@ -58,6 +58,7 @@ internal static class DependencyRules
         ["Assistant.Memory"] = ["Platform.Persistence"],
         ["Auth"] = ["Events", "Platform.Persistence"],
         ["Backups"] = ["Clusters", "Demo", "Events", "Monitoring", "Platform.Persistence"],
+        ["Backups"] = ["Clusters", "Events", "Monitoring", "Platform.Persistence"],
         ["Cameras"] = ["Events", "Platform.Persistence"],
         ["Clusters"] = ["Demo", "Events", "Hosts", "Platform.Persistence", "Platform.Realtime"],
         ["Demo"] = [],

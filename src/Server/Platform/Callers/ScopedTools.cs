@@ -99,6 +99,7 @@ internal static class ScopedTools
             "run_backup_job",
             "set_network_interface",
             "update_backup_job",
+            "test_restore",
             "upgrade_node",
             "wake_node"
         );

@@ -17,4 +17,5 @@ export const BACKUP_TABS: readonly BackupTab[] = [
   { id: '', title: 'Coverage', component: CoverageTab },
   { id: 'jobs', title: 'Jobs', component: lazy(() => import('./jobs/JobsTab.tsx')) },
   { id: 'servers', title: 'Backup servers', component: lazy(() => import('./servers/ServersTab.tsx')) },
+  { id: 'drills', title: 'Restore drills', component: lazy(() => import('./drills/DrillsTab.tsx')) },
 ]
