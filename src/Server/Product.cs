@@ -6,6 +6,8 @@ using Jarvis.Server.Assistant.Spending;
 using Jarvis.Server.Auth;
 using Jarvis.Server.Auth.Hubs;
 using Jarvis.Server.Backups;
+using Jarvis.Server.Backups.FileRestore;
+using Jarvis.Server.Backups.HostConfig;
 using Jarvis.Server.Cameras;
 using Jarvis.Server.Clusters;
 using Jarvis.Server.Clusters.Hubs;
@@ -94,6 +96,8 @@ internal static class Product
         app.MapSsh();
         app.MapGate();
         app.MapPickersApi();
+        app.MapFileRestore();
+        app.MapHostConfig();
         app.MapAssistant();
         app.MapMemory();
         app.MapMonitoring();
@@ -124,6 +128,8 @@ internal static class Product
         builder.AddCluster();
         builder.AddSsh();
         builder.AddTerminal();
+        builder.AddFileRestore();
+        builder.AddHostConfig();
         builder.AddTools();
         builder.AddGate();
         builder.AddAssistant();

@@ -71,6 +71,9 @@ internal static class DependencyRules
         ["Notifications"] = ["Clusters", "Events", "Platform.Persistence"],
         ["Setup"] = ["Assistant", "Auth", "Clusters", "Events", "Gate", "Monitoring", "Platform.Persistence"],
         ["Voice"] = ["Assistant", "Clusters", "Events", "Notifications", "Platform.Persistence"],
+        // No module may use these two, which keeps them out of reach of tools and models.
+        ["Backups.FileRestore"] = ["Auth", "Clusters", "Events"],
+        ["Backups.HostConfig"] = ["Auth", "Clusters", "Events", "Hosts", "Platform.Persistence"],
         // The platform, which uses no feature.
         ["Migrations"] = ["Platform.Persistence"],
         ["Platform"] = [],
@@ -124,7 +127,7 @@ internal static class DependencyRules
     /// <summary>External namespace => the modules that may use it.</summary>
     public static readonly Dictionary<string, string[]> LibraryUsers = new()
     {
-        ["Jarvis.Proxmox"] = ["Backups", "Clusters", "Hosts.Terminals", "Tools"],
+        ["Jarvis.Proxmox"] = ["Backups", "Backups.FileRestore", "Clusters", "Hosts.Terminals", "Tools"],
         ["Jarvis.Safety"] =
         [
             "Assistant",

@@ -33,6 +33,7 @@ internal sealed record AgentResponse<T>
 [JsonSerializable(typeof(Envelope<IReadOnlyList<AclRow>>))]
 [JsonSerializable(typeof(Envelope<IReadOnlyList<ApplianceTemplate>>))]
 [JsonSerializable(typeof(Envelope<IReadOnlyList<AptPackage>>))]
+[JsonSerializable(typeof(Envelope<IReadOnlyList<BackupFileRow>>))]
 [JsonSerializable(typeof(Envelope<IReadOnlyList<BackupJob>>))]
 [JsonSerializable(typeof(Envelope<IReadOnlyList<CephPool>>))]
 [JsonSerializable(typeof(Envelope<IReadOnlyList<CertificateInfo>>))]

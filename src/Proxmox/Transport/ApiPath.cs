@@ -49,6 +49,7 @@ internal readonly record struct ApiPath(string Template, string Value)
             is "/nodes/{node}/storage"
                 or "/nodes/{node}/storage/{storage}/status"
                 or "/nodes/{node}/storage/{storage}/content"
+                or "/nodes/{node}/storage/{storage}/file-restore/list"
                 or "/nodes/{node}/disks/list"
                 or "/nodes/{node}/disks/smart";
 

@@ -48,6 +48,12 @@ become() {
   echo "$1" >etc/hostname
   printf '127.0.0.1 localhost\n127.0.1.1 %s\n' "$1" >etc/hosts
   printf 'auto lo\niface lo inet loopback\n' >etc/network/interfaces
+  mkdir -p etc/default etc/pve/priv
+  printf 'keyboard: en-us\nmigration: secure\n' >etc/pve/datacenter.cfg
+  printf 'dir: local\n\tpath /var/lib/vz\n\tcontent iso,vztmpl,backup\n' >etc/pve/storage.cfg
+  echo 'This file stands in for the secrets of a real node.' >etc/pve/priv/token.cfg
+  printf '/dev/pve/root / ext4 errors=remount-ro 0 1\n' >etc/fstab
+  printf 'GRUB_DEFAULT=0\nGRUB_CMDLINE_LINUX_DEFAULT="quiet"\n' >etc/default/grub
   printf 'root:x:0:0:root:/root:/bin/bash\nnobody:x:65534:65534:nobody:/nonexistent:/usr/sbin/nologin\n' >etc/passwd
   printf 'root:x:0:\nnogroup:x:65534:\n' >etc/group
   # shellcheck disable=SC2016  # expanded by shells in the sandbox

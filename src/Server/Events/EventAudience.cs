@@ -9,10 +9,12 @@ namespace Jarvis.Server.Events;
 /// <param name="IsAdmin">Whether the reader is an administrator.</param>
 public sealed partial record EventAudience(string? User, bool IsOperator, bool IsAdmin)
 {
-    /// <summary>The families of events that contain sign-ins, client addresses, accounts or credentials.</summary>
+    /// <summary>The families of events that contain sign-ins, client addresses, accounts, credentials or file names.</summary>
     private static readonly string[] AdminFamilies =
     [
         "auth",
+        "file-restore",
+        "host-config",
         "key",
         "mfa",
         "oauth",

@@ -30,6 +30,9 @@ internal sealed class ApiCall
     /// <summary>Delays the response by the time that real Proxmox would need.</summary>
     public TimeSpan Delay { get; set; }
 
+    /// <summary>The content of a download, which is sent instead of JSON.</summary>
+    public byte[]? Download { get; set; }
+
     public VirtualCluster Cluster => Context.Cluster;
 
     /// <summary>The major version of the simulated Proxmox VE.</summary>

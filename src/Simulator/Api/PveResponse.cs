@@ -65,6 +65,11 @@ internal sealed class PveResponse(int status, string reason, ReadOnlyMemory<byte
             json.WritePropertyName("data"u8);
             var before = json.BytesCommitted + json.BytesPending;
             call.Endpoint.Handler(call, json);
+            if (call.Download is { } download)
+            {
+                return new(200, "OK", download, "application/octet-stream");
+            }
+
             if (json.BytesCommitted + json.BytesPending == before)
             {
                 json.WriteNullValue();

@@ -62,6 +62,15 @@ internal static class EndpointCallSequence
             Get("/nodes/pve1/ceph/cmd-safety?service=osd&id=0&action=stop"),
             Get("/nodes/pve1/vzdump/defaults?storage=nfs"),
             Get("/nodes/pve1/vzdump/extractconfig?volume=<backup>"),
+            // This scenario has no backup server. FileRestoreTests checks the successful responses.
+            Get("/nodes/pve1/storage/pbs/file-restore/list?volume=x&filepath=Lw==") with
+            {
+                ExpectedError = "storage 'pbs' does not exist",
+            },
+            Get("/nodes/pve1/storage/pbs/file-restore/download?volume=x&filepath=Lw==") with
+            {
+                ExpectedError = "storage 'pbs' does not exist",
+            },
             Put("/storage/local", ("prune-backups", "keep-last=9")),
             Get("/cluster/ha/groups") with
             {

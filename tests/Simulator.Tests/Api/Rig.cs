@@ -44,13 +44,13 @@ internal sealed class Rig : IAsyncDisposable
 
     public static CancellationToken TestCancellation => TestContext.Current.CancellationToken;
 
-    public static async Task<Rig> StartAsync(SimulatorOptions? options = null)
+    public static async Task<Rig> StartAsync(SimulatorOptions? options = null, string scenario = "three-nodes")
     {
         var clock = new FakeTimeProvider(new DateTimeOffset(2026, 3, 4, 12, 0, 0, TimeSpan.Zero));
         var host = await SimulatorHost.StartAsync(
             (options ?? new SimulatorOptions()) with
             {
-                Scenario = options?.Scenario is "fleet" ? "fleet" : "three-nodes",
+                Scenario = options?.Scenario is "fleet" ? "fleet" : scenario,
                 Listen = new(System.Net.IPAddress.Loopback, 0),
                 AdminPort = 0,
                 User = "root@pam",

@@ -2,8 +2,8 @@ using System.ComponentModel.DataAnnotations;
 using System.Text.Json;
 using Jarvis.Safety;
 using Jarvis.Server.Auth;
+using Jarvis.Server.Platform.Http;
 using Microsoft.AspNetCore.Http.HttpResults;
-using Microsoft.Net.Http.Headers;
 
 namespace Jarvis.Server.Gate.Endpoints;
 
@@ -33,7 +33,7 @@ internal static class FileExportApi
         var caller = CallerFactory.CreateOperator(CurrentUser.From(http.User)!, kernel);
         var turn = new Turn("rest", caller.Session)
         {
-            Receive = (name, size) => StartDownload(http.Response, name, size),
+            Receive = (name, size) => http.Response.StartDownload(name, size),
         };
         var outcome = await kernel.Invoker.InvokeAsync(
             "export_file",
@@ -70,17 +70,6 @@ internal static class FileExportApi
         // Abort the connection, so that the browser does not save a partial file as complete.
         http.Abort();
         return TypedResults.Empty;
-    }
-
-    private static Stream StartDownload(HttpResponse response, string name, long size)
-    {
-        response.ContentType = "application/octet-stream";
-        response.ContentLength = size;
-        response.Headers.ContentDisposition = new ContentDispositionHeaderValue("attachment")
-        {
-            FileNameStar = name,
-        }.ToString();
-        return response.Body;
     }
 }
 

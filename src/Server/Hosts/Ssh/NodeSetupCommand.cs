@@ -1,3 +1,5 @@
+using Jarvis.Server.Hosts.ConfigFiles;
+
 namespace Jarvis.Server.Hosts.Ssh;
 
 /// <summary>
@@ -34,6 +36,7 @@ internal static class NodeSetupCommand
         "/usr/sbin/smartctl *",
         "/usr/bin/dmesg *",
         "/usr/bin/dmesg",
+        HostConfigCommand.SudoRule,
         "/usr/bin/kill -TERM -- *",
         "/usr/bin/kill -KILL -- *",
     ];

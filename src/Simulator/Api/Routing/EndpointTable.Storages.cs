@@ -78,6 +78,13 @@ internal static partial class EndpointTable
                 "prune-backups? type?:enum(qemu|lxc) vmid?:vmid",
                 ContentApi.Prune
             ),
+            Get("/nodes/{node}/storage/{storage}/file-restore/list", "all", "filepath volume", FileRestoreApi.List),
+            Get(
+                "/nodes/{node}/storage/{storage}/file-restore/download",
+                "all",
+                "filepath volume",
+                FileRestoreApi.Download
+            ),
             Put("/storage/{storage}", "/storage Datastore.Allocate", "prune-backups?", StorageApi.Update),
             Get("/storage/{storage}", "/storage/{storage} Datastore.Allocate", "", StorageApi.ReadConfiguration),
         ];

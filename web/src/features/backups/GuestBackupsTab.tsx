@@ -14,6 +14,7 @@ import { useGuestQuery } from '../guests/detail/useGuestQuery.ts'
 import { getGuestBackups } from './api.ts'
 import { BackUpButton } from './BackUpButton.tsx'
 import { toBackupCsvRows } from './backupCsv.ts'
+import { BrowseFilesButton } from './fileRestore/BrowseFilesButton.tsx'
 import { formatBackupTime } from './formatBackupTime.ts'
 import { UnavailableSources } from './UnavailableSources.tsx'
 import '../guests/guests.css'
@@ -69,6 +70,7 @@ const getActionColumn = (cluster: string, vmid: number, node: string): Column<Ba
   header: 'Actions',
   cell: ({ volume }) => (
     <>
+      <BrowseFilesButton cluster={cluster} volume={volume} />
       <ActionButton cluster={cluster} dialog={{ kind: 'restore', cluster, vmid, volume, node }}>
         Restore…
       </ActionButton>{' '}
@@ -81,7 +83,8 @@ const getActionColumn = (cluster: string, vmid: number, node: string): Column<Ba
       </ActionButton>
     </>
   ),
-  width: 230,
+  width: 340,
+  wrap: true,
   align: 'right',
   hideHeader: true,
 })

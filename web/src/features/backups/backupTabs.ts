@@ -1,4 +1,4 @@
-import type { ComponentType } from 'react'
+import { type ComponentType, lazy } from 'react'
 import type { PageProps } from '../../lib/pageProps.ts'
 import type { Role } from '../auth/store.ts'
 import CoverageTab from './CoverageTab.tsx'
@@ -15,4 +15,5 @@ export interface BackupTab {
 
 export const BACKUP_TABS: readonly BackupTab[] = [
   { id: '', title: 'Coverage', component: CoverageTab },
+  { id: 'hosts', title: 'Host configuration', component: lazy(() => import('./hostConfig/HostConfigTab.tsx')), role: 'admin' },
 ]
