@@ -10,6 +10,7 @@ import type { VolumePage, VolumeView } from '../../contract/rest.gen.ts'
 import { formatBytes, formatCount, formatTimestamp, UNKNOWN } from '../../lib/format.ts'
 import { guestPath } from '../../lib/paths.ts'
 import { ActionButton } from '../actions/ActionButton.tsx'
+import { BrowseFilesButton } from '../backups/fileRestore/BrowseFilesButton.tsx'
 import { useClusterStore } from '../clusters/store.ts'
 import { getStorageContent } from './api.ts'
 import { getContentName } from './storageText.ts'
@@ -66,12 +67,15 @@ function VolumeAction({
   switch (volume.kind) {
     case 'backup':
       return (
-        <ActionButton
-          cluster={cluster}
-          dialog={{ kind: 'restore', cluster, node, volume: volume.volume, vmid: volume.vmid ?? undefined }}
-        >
-          Restore…
-        </ActionButton>
+        <>
+          <BrowseFilesButton cluster={cluster} volume={volume.volume} />
+          <ActionButton
+            cluster={cluster}
+            dialog={{ kind: 'restore', cluster, node, volume: volume.volume, vmid: volume.vmid ?? undefined }}
+          >
+            Restore…
+          </ActionButton>
+        </>
       )
     case 'vztmpl':
       return (
@@ -134,7 +138,7 @@ const createVolumeColumns = (cluster: string, node: string | undefined): readonl
     id: 'actions',
     header: 'Actions',
     hideHeader: true,
-    width: 160,
+    width: 270,
     align: 'right',
     cell: (row) => (
       <span className="volume-action">
