@@ -8,6 +8,8 @@ using Jarvis.Server.Auth.Hubs;
 using Jarvis.Server.Backups;
 using Jarvis.Server.Backups.Pbs;
 using Jarvis.Server.Backups.Drills;
+using Jarvis.Server.Backups.FileRestore;
+using Jarvis.Server.Backups.HostConfig;
 using Jarvis.Server.Cameras;
 using Jarvis.Server.Clusters;
 using Jarvis.Server.Clusters.Hubs;
@@ -98,6 +100,8 @@ internal static class Product
         app.MapGate();
         app.MapPickersApi();
         app.MapRestoreDrills();
+        app.MapFileRestore();
+        app.MapHostConfig();
         app.MapAssistant();
         app.MapMemory();
         app.MapMonitoring();
@@ -129,6 +133,8 @@ internal static class Product
         builder.AddCluster();
         builder.AddSsh();
         builder.AddTerminal();
+        builder.AddFileRestore();
+        builder.AddHostConfig();
         builder.AddTools();
         builder.AddGate();
         builder.AddRestoreDrills();
