@@ -5,6 +5,7 @@ using Jarvis.Server.Assistant.Providers;
 using Jarvis.Server.Assistant.Spending;
 using Jarvis.Server.Auth;
 using Jarvis.Server.Auth.Hubs;
+using Jarvis.Server.Automation.Schedules;
 using Jarvis.Server.Backups;
 using Jarvis.Server.Cameras;
 using Jarvis.Server.Clusters;
@@ -126,6 +127,7 @@ internal static class Product
         builder.AddTerminal();
         builder.AddTools();
         builder.AddGate();
+        builder.AddSchedules();
         builder.AddAssistant();
         builder.AddMemory();
         builder.AddMonitoring();

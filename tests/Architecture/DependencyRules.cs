@@ -15,6 +15,7 @@ internal static class DependencyRules
         [
             "Assistant",
             "Assistant.Memory",
+            "Automation.Schedules",
             "Cameras",
             "Clusters",
             "Events",
@@ -56,6 +57,7 @@ internal static class DependencyRules
         ["Assistant.Evaluation"] = ["Assistant", "Auth", "Clusters", "Demo", "Platform.Persistence"],
         ["Assistant.Memory"] = ["Platform.Persistence"],
         ["Auth"] = ["Events", "Platform.Persistence"],
+        ["Automation.Schedules"] = ["Auth", "Clusters", "Events", "Gate", "Platform.Persistence"],
         ["Backups"] = ["Clusters", "Monitoring"],
         ["Cameras"] = ["Events", "Platform.Persistence"],
         ["Clusters"] = ["Demo", "Events", "Hosts", "Platform.Persistence", "Platform.Realtime"],
@@ -129,6 +131,7 @@ internal static class DependencyRules
             "Assistant",
             "Assistant.Evaluation",
             "Assistant.Memory",
+            "Automation.Schedules",
             "Cameras",
             "Cli",
             "Composition",

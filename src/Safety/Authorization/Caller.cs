@@ -11,6 +11,7 @@ namespace Jarvis.Safety;
 [JsonDerivedType(typeof(McpClient), "mcp")]
 [JsonDerivedType(typeof(ApiKey), "key")]
 [JsonDerivedType(typeof(Runbook), "runbook")]
+[JsonDerivedType(typeof(Schedule), "schedule")]
 public abstract record Caller
 {
     private Caller() { }
@@ -106,6 +107,20 @@ public abstract record Caller
         /// <summary>At autonomy level 3 and above, a runbook runs YELLOW tools without approval.</summary>
         internal override Tier Ceiling => Autonomy >= 3 ? Tier.Yellow : Tier.Green;
         public override string Kind => "runbook";
+    }
+
+    /// <summary>A schedule that runs the one call that was approved for it. No user is present to answer.</summary>
+    public sealed record Schedule : Caller
+    {
+        public required string Id { get; init; }
+
+        /// <summary>The user who created the schedule.</summary>
+        public required string Owner { get; init; }
+        public required ScheduleApproval Approval { get; init; }
+        public override string Actor => $"schedule:{Id}";
+        public override string Person => Owner;
+        internal override Tier Ceiling => Tier.Green;
+        public override string Kind => "schedule";
     }
 }
 

@@ -88,7 +88,7 @@ export const pages: readonly PageDefinition[] = [
   ),
   clusterPage(
     'automation',
-    ['/c/$cluster/automation', '/automation', '/c/$cluster/runbooks'],
+    ['/c/$cluster/automation/{-$tab}', '/automation/{-$tab}', '/c/$cluster/runbooks'],
     () => import('../../features/automation/AutomationPage.tsx'),
   ),
   clusterPage(

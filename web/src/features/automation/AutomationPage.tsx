@@ -1,45 +1,33 @@
-import { useShallow } from 'zustand/react/shallow'
+import { Suspense } from 'react'
+import { EmptyState } from '../../components/EmptyState.tsx'
 import { Page } from '../../components/Page.tsx'
-import { Panel } from '../../components/Panel.tsx'
-import { QueryBoundary } from '../../components/QueryBoundary.tsx'
+import { PageTabs } from '../../components/PageTabs.tsx'
+import { usePathname } from '../../lib/navigation.ts'
 import type { PageProps } from '../../lib/pageProps.ts'
 import { scopedPath } from '../../lib/paths.ts'
-import { useClusterStore } from '../clusters/store.ts'
-import { AutonomyStatus } from '../incidents/AutonomyStatus.tsx'
-import { useClusterLabel } from '../incidents/useClusterLabel.ts'
-import { RunbookRow } from './RunbookRow.tsx'
-import { useRunbooks } from './useRunbooks.ts'
+import { useIsScopedUser } from '../auth/store.ts'
+import { automationTabs } from './tabs.ts'
 
-export default function AutomationPage({ cluster }: PageProps) {
-  const keys = useClusterStore(
-    useShallow(({ clusters }) => (cluster === '' ? Object.keys(clusters).sort() : [cluster])),
-  )
+export default function AutomationPage({ cluster, params }: PageProps) {
+  const isScoped = useIsScopedUser()
+  // The released URL /c/KEY/runbooks has no tab parameter.
+  const isRunbooksPath = usePathname(({ path }) => path.endsWith('/runbooks'))
+  const tabs = automationTabs.filter((tab) => !isScoped || tab.allowScoped)
+  const requested = params.tab ?? (isRunbooksPath ? 'runbooks' : undefined)
+  const current = tabs.find((tab) => tab.id === requested) ?? tabs[0]
   return (
-    <Page title="Automation" description={<AutonomyStatus cluster={cluster} />}>
-      {keys.map((key) => (
-        <ClusterRunbooks key={key} scope={cluster} cluster={key} />
-      ))}
+    <Page title="Automation">
+      <PageTabs
+        label="Automation sections"
+        tabs={tabs.map((tab) => ({
+          title: tab.title,
+          href: `${scopedPath(cluster, 'automation')}/${tab.id}`,
+          current: tab === current,
+        }))}
+      />
+      <Suspense>
+        {current ? <current.component cluster={cluster} params={params} /> : <EmptyState title="No access" />}
+      </Suspense>
     </Page>
-  )
-}
-
-function ClusterRunbooks({ scope, cluster }: { readonly scope: string; readonly cluster: string }) {
-  const runbooks = useRunbooks(cluster)
-  const clusterLabel = useClusterLabel(scope, cluster)
-  return (
-    <Panel
-      title={clusterLabel ? `Runbooks in ${clusterLabel}` : 'Runbooks'}
-      link={{ label: 'View incidents', to: scopedPath(cluster, 'incidents') }}
-    >
-      <QueryBoundary subject="runbooks" query={runbooks} lines={8}>
-        {(items) => (
-          <ul>
-            {items.map((runbook) => (
-              <RunbookRow key={runbook.name} cluster={cluster} runbook={runbook} />
-            ))}
-          </ul>
-        )}
-      </QueryBoundary>
-    </Panel>
   )
 }

@@ -1,0 +1,27 @@
+namespace Jarvis.Safety;
+
+/// <summary>
+/// The standing approval of a schedule. The kernel issues it as <c>ToolRun.ScheduleApproval</c>, the host stores it and
+/// passes it with every run, and the gate refuses any call that it does not cover.
+/// </summary>
+public sealed record ScheduleApproval
+{
+    public required string Tool { get; init; }
+
+    /// <summary>The arguments as canonical JSON, with guest names resolved to VMIDs.</summary>
+    public required string Arguments { get; init; }
+
+    /// <summary>The highest tier that the approval covers.</summary>
+    public required Tier Tier { get; init; }
+
+    /// <summary>The guests that the call named or selected when it was approved.</summary>
+    public required IReadOnlyList<PinnedGuest> Guests { get; init; }
+
+    public string ApprovedBy { get; init; } = "";
+
+    /// <summary>Whether a user other than the creator approved the schedule.</summary>
+    public bool ApprovedBySecondPerson { get; init; }
+}
+
+/// <summary>A guest and the value that distinguishes it from a later guest with the same VMID.</summary>
+public sealed record PinnedGuest(Target Target, string Identity);

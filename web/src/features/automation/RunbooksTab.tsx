@@ -1,0 +1,47 @@
+import { useShallow } from 'zustand/react/shallow'
+import { Panel } from '../../components/Panel.tsx'
+import { QueryBoundary } from '../../components/QueryBoundary.tsx'
+import type { PageProps } from '../../lib/pageProps.ts'
+import { scopedPath } from '../../lib/paths.ts'
+import { useClusterStore } from '../clusters/store.ts'
+import { AutonomyStatus } from '../incidents/AutonomyStatus.tsx'
+import { useClusterLabel } from '../incidents/useClusterLabel.ts'
+import { RunbookRow } from './RunbookRow.tsx'
+import { useRunbooks } from './useRunbooks.ts'
+
+export default function RunbooksTab({ cluster }: PageProps) {
+  const keys = useClusterStore(
+    useShallow(({ clusters }) => (cluster === '' ? Object.keys(clusters).sort() : [cluster])),
+  )
+  return (
+    <>
+      <div className="dim">
+        <AutonomyStatus cluster={cluster} />
+      </div>
+      {keys.map((key) => (
+        <ClusterRunbooks key={key} scope={cluster} cluster={key} />
+      ))}
+    </>
+  )
+}
+
+function ClusterRunbooks({ scope, cluster }: { readonly scope: string; readonly cluster: string }) {
+  const runbooks = useRunbooks(cluster)
+  const clusterLabel = useClusterLabel(scope, cluster)
+  return (
+    <Panel
+      title={clusterLabel ? `Runbooks in ${clusterLabel}` : 'Runbooks'}
+      link={{ label: 'View incidents', to: scopedPath(cluster, 'incidents') }}
+    >
+      <QueryBoundary subject="runbooks" query={runbooks} lines={8}>
+        {(items) => (
+          <ul>
+            {items.map((runbook) => (
+              <RunbookRow key={runbook.name} cluster={cluster} runbook={runbook} />
+            ))}
+          </ul>
+        )}
+      </QueryBoundary>
+    </Panel>
+  )
+}
