@@ -1,3 +1,5 @@
+using System.Text.Json.Nodes;
+
 namespace Jarvis.Safety;
 
 /// <summary>Creates and holds the services that the components of the safety kernel share.</summary>
@@ -25,7 +27,8 @@ internal sealed class KernelContext
             AfterOpen = host.AfterStoreOpen,
         };
         KillSwitch = new KillSwitchState(Store);
-        Preparer = new ToolCallPreparer(catalog, Host, options.PlanWithin, time);
+        var schedules = new ScheduleRequestPreparer(catalog, Host, ContainsSecret);
+        Preparer = new ToolCallPreparer(catalog, Host, schedules, options.PlanWithin, time);
         Executor = new ToolExecutor(this);
         RequestLimit = new RequestLimit(this);
     }
@@ -43,6 +46,9 @@ internal sealed class KernelContext
     public ToolExecutor Executor { get; }
     public RequestLimit RequestLimit { get; }
     public Action<FaultPoint> InjectFault { get; set; } = static _ => { };
+
+    private bool ContainsSecret(string arguments) =>
+        !JsonNode.DeepEquals(JsonNode.Parse(arguments), JsonNode.Parse(Rules.Output.RedactArguments(arguments)));
 
     /// <summary>A failing listener must not interrupt the kernel.</summary>
     private static Action<Notice> IgnoreExceptions(Action<Notice> notify) =>

@@ -94,6 +94,7 @@ internal static class Product
         app.MapCluster();
         app.MapSsh();
         app.MapGate();
+        app.MapSchedules();
         app.MapPickersApi();
         app.MapAssistant();
         app.MapMemory();

@@ -81,7 +81,7 @@ internal sealed class ApprovalExecutor(KernelContext context, CallAuthorizer aut
 
             started = true;
             var outcome = await context.Executor.RunAsync(
-                call,
+                call.ApprovedBy(approval.DecidedBy!, approval.TwoPersons || approval.DecidedBy != approval.Person),
                 caller,
                 turn,
                 verdict,

@@ -23,7 +23,16 @@ public sealed record Plan
     /// Skips the snapshot that the tool normally takes first, because it would interfere with this operation.
     /// </summary>
     public bool WithoutSnapshot { get; init; }
+
+    /// <summary>
+    /// The call that this tool schedules. The request then needs that call's approval, at least a confirmation, and the
+    /// tool receives <see cref="ToolRun.ScheduleApproval"/>.
+    /// </summary>
+    public ScheduledCall? Schedules { get; init; }
 }
+
+/// <summary>A tool and its arguments as JSON.</summary>
+public sealed record ScheduledCall(string Tool, string Arguments);
 
 public sealed record Change(string What, string? Before, string? After);
 

@@ -1,8 +1,8 @@
 namespace Jarvis.Safety;
 
 /// <summary>
-/// The standing approval of a schedule. The kernel issues it as <c>ToolRun.ScheduleApproval</c>, the host stores it and
-/// passes it with every run, and the gate refuses any call that it does not cover.
+/// The standing approval of a schedule. The kernel issues it as <see cref="ToolRun.ScheduleApproval"/>, the host
+/// stores it and passes it with every run, and the gate refuses any call that it does not cover.
 /// </summary>
 public sealed record ScheduleApproval
 {
@@ -11,7 +11,7 @@ public sealed record ScheduleApproval
     /// <summary>The arguments as canonical JSON, with guest names resolved to VMIDs.</summary>
     public required string Arguments { get; init; }
 
-    /// <summary>The highest tier that the approval covers.</summary>
+    /// <summary>The tier of the call when it was approved.</summary>
     public required Tier Tier { get; init; }
 
     /// <summary>The guests that the call named or selected when it was approved.</summary>

@@ -28,6 +28,12 @@ internal sealed record GateInput
     public required bool RequestedByUser { get; init; }
     public required bool IsQuestion { get; init; }
 
+    /// <summary>The tool that the call schedules, or null.</summary>
+    public Tool? ScheduledTool { get; init; }
+
+    /// <inheritdoc cref="PreparedToolCall.ScheduleRefusal"/>
+    public Verdict? ScheduleRefusal { get; init; } = ScheduleRules.NotVerified;
+
     /// <summary>Whether a two-person rule matches a target.</summary>
     public required bool RequiresTwoPersons { get; init; }
     public required bool KillSwitchOn { get; init; }
@@ -50,5 +56,6 @@ internal sealed record GateInput
 
     public int BudgetUnits => Math.Max(1, Targets.Count);
 
-    public bool CountsAgainstBudget => Tier > Tier.Green && Caller is not Caller.Operator;
+    /// <summary>A schedule has no budget, because its approval covers how often it runs.</summary>
+    public bool CountsAgainstBudget => Tier > Tier.Green && Caller is not (Caller.Operator or Caller.Schedule);
 }

@@ -10,7 +10,7 @@ internal sealed class SafetyGate(ProtectedTargets protectedTargets)
     {
         try
         {
-            return FindRefusal(call) ?? EvaluateTier(call);
+            return FindRefusal(call) ?? EvaluateSchedule(call) ?? EvaluateTier(call);
         }
         catch (Exception e)
         {
@@ -143,6 +143,55 @@ internal sealed class SafetyGate(ProtectedTargets protectedTargets)
                     : "This caller has reached its hourly write limit."
             );
     }
+
+    /// <summary>Evaluates a schedule's run or a request for a schedule. Returns null for all other calls.</summary>
+    private Verdict? EvaluateSchedule(GateInput call)
+    {
+        if (call.Caller is Caller.Schedule schedule)
+        {
+            return call.ScheduleRefusal ?? EvaluateScheduledRun(call, schedule.Approval);
+        }
+
+        if (call.ScheduledTool is not { } scheduledTool)
+        {
+            return null;
+        }
+
+        if (call.Caller is Caller.Runbook)
+        {
+            return new(VerdictCode.DenyRole, "A runbook cannot create schedules.");
+        }
+
+        return FindRefusal(call with { Tool = scheduledTool })
+            ?? EvaluateTier(call with { Caller = WithoutAdvanceApprovals(call.Caller) });
+    }
+
+    // A schedule outlasts break-glass and keys, so a user must approve each one.
+    private static Caller WithoutAdvanceApprovals(Caller caller) =>
+        caller switch
+        {
+            Caller.Operator user => user with { BreakGlass = null },
+            Caller.ApiKey key => key with { Grants = [] },
+            Caller.McpClient client => client with { Grants = [] },
+            _ => caller,
+        };
+
+    // No user is present, so a run that its approval does not cover is refused instead of waiting.
+    private static Verdict EvaluateScheduledRun(GateInput call, ScheduleApproval approval) =>
+        call switch
+        {
+            { ScheduledTool: not null } => new(VerdictCode.DenyRole, "A schedule cannot create schedules."),
+            { Tainted: true } => new(VerdictCode.DenyTaint, "A schedule cannot run after untrusted text was read."),
+            { Tier: > Tier.Yellow, RequiresTwoPersons: true } when !approval.ApprovedBySecondPerson => new(
+                VerdictCode.DenyRole,
+                "The two-person rule now applies to a target. Create the schedule again."
+            ),
+            { Tier: Tier.Orange, KeywordSet: false } => new(
+                VerdictCode.DenyState,
+                "The approval passphrase was removed, which turns off ORANGE calls."
+            ),
+            _ => PreApproved(Consent.Standing, $"{PlainText.Shown(approval.ApprovedBy, 100)} approved this schedule"),
+        };
 
     private static Verdict EvaluateTier(GateInput call) =>
         call.Tier switch

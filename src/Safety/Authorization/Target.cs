@@ -48,6 +48,12 @@ public sealed record TargetState
     public required string Fingerprint { get; init; }
 
     /// <summary>
+    /// A value that stays the same for the life of a guest and differs for a later guest with the same VMID. Null if it
+    /// was not read.
+    /// </summary>
+    public string? Identity { get; init; }
+
+    /// <summary>
     /// The dependents that stop with this target: a node's running guests, or the guests on a storage.
     /// </summary>
     public IReadOnlyList<TargetState> Holds { get; init; } = [];

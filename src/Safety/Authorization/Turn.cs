@@ -43,6 +43,9 @@ public sealed class Turn(string channel, string conversation)
     /// <summary>Whether the user only asked a question, in which case the model's writes are refused.</summary>
     public bool IsQuestion { get; init; }
 
+    /// <summary>Whether the user asked for a later action, so that a schedule can be requested despite <see cref="IsQuestion"/>.</summary>
+    public bool AllowsScheduling { get; init; }
+
     /// <summary>The text of the user's current message, and anything that the user agreed to in it.</summary>
     public string? Said { get; init; }
 

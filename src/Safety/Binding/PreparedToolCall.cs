@@ -32,6 +32,12 @@ internal sealed record PreparedToolCall
             ? Tool.Parameters.Members[index].Name
             : null;
 
+    /// <summary>The call that this call schedules, or null.</summary>
+    public PreparedSchedule? Schedule { get; init; }
+
+    /// <summary>The reason why a schedule may not run this call, or null. Ignored for other callers.</summary>
+    public Verdict? ScheduleRefusal { get; init; } = ScheduleRules.NotVerified;
+
     public string Cluster => Targets.FirstOrDefault(t => t.State.Target.Cluster.Length > 0)?.State.Target.Cluster ?? "";
 
     /// <summary>
@@ -44,6 +50,18 @@ internal sealed record PreparedToolCall
     public string PreviewDigest => Hash($"{Digest}\n{Fingerprint}");
 
     public string TargetsText => string.Join(", ", Targets.Select(t => t.State.Target.ToString()));
+
+    /// <summary>Records the approver in the standing approval that the call issues, if any.</summary>
+    public PreparedToolCall ApprovedBy(string user, bool isSecondPerson) =>
+        Schedule is null
+            ? this
+            : this with
+            {
+                Schedule = Schedule with
+                {
+                    Approval = Schedule.Approval with { ApprovedBy = user, ApprovedBySecondPerson = isSecondPerson },
+                },
+            };
 
     public static string Hash(string text) => Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes(text)));
 

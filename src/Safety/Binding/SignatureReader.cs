@@ -116,6 +116,7 @@ internal sealed class SignatureReader(string location, ICollection<string> probl
                 RemotePath.Parse(text, pathPolicy)
             ),
             _ when type == typeof(PublicUrl) => new ParsedStringType(PublicUrl.Legal, PublicUrl.Parse),
+            _ when type == typeof(ToolArguments) => new ToolArgumentsType(),
             _ when type == typeof(FileHash) => new TextValueType<FileHash>(),
             _ => null,
         };

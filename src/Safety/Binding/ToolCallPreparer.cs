@@ -7,7 +7,13 @@ namespace Jarvis.Safety;
 /// Binds arguments, resolves targets, escalates the tier, builds the plan and predicts side effects. Changes nothing.
 /// Tools and targets outside the <see cref="AmbientScope"/> are refused before a plan can describe them.
 /// </summary>
-internal sealed class ToolCallPreparer(ToolCatalogue catalog, HostDelegates host, TimeSpan timeout, TimeProvider time)
+internal sealed class ToolCallPreparer(
+    ToolCatalogue catalog,
+    HostDelegates host,
+    ScheduleRequestPreparer schedules,
+    TimeSpan timeout,
+    TimeProvider time
+)
 {
     private const int MaxTargets = 500;
 
@@ -25,7 +31,10 @@ internal sealed class ToolCallPreparer(ToolCatalogue catalog, HostDelegates host
     {
         try
         {
-            return await PrepareCoreAsync(tool, json, cancellationToken);
+            var call = await PrepareCoreAsync(tool, json, cancellationToken);
+            return call.Plan?.Schedules is { } scheduled
+                ? await schedules.PrepareAsync(call, scheduled, PrepareCoreAsync, cancellationToken)
+                : call;
         }
         catch (Exception e) when (Verdict.FromException(e) is { } code)
         {

@@ -140,6 +140,9 @@ internal sealed class ToolExecutor(KernelContext context)
         )
         {
             Plan = call.Plan,
+            ScheduleApproval = (verdict.Consent is Consent.Own ? call.ApprovedBy(caller.Person!, false) : call)
+                .Schedule
+                ?.Approval,
         };
         ToolOutcome outcome;
         using (var timeoutSource = new CancellationTokenSource(call.Tool.Timeout, context.Time))

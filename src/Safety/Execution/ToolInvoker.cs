@@ -41,7 +41,7 @@ public sealed class ToolInvoker
             );
         }
 
-        var (call, refusal) = await PrepareAsync(definition, argumentsJson, cancellationToken);
+        var (call, refusal) = await PrepareAsync(definition, argumentsJson, caller, cancellationToken);
         if (call is null)
         {
             return Refuse(id, tool, definition, caller, turn, refusal!);
@@ -131,7 +131,7 @@ public sealed class ToolInvoker
             );
         }
 
-        var (call, refusal) = await PrepareAsync(definition, argumentsJson, cancellationToken);
+        var (call, refusal) = await PrepareAsync(definition, argumentsJson, caller, cancellationToken);
         if (call is null)
         {
             return new(refusal!, null);
@@ -271,13 +271,15 @@ public sealed class ToolInvoker
     private async Task<(PreparedToolCall? Call, Verdict? Refusal)> PrepareAsync(
         Tool tool,
         ReadOnlyMemory<byte> json,
+        Caller caller,
         CancellationToken cancellationToken
     )
     {
         try
         {
             _context.InjectFault(FaultPoint.Prepare);
-            return (await _context.Preparer.PrepareAsync(tool, json, cancellationToken), null);
+            var call = await _context.Preparer.PrepareAsync(tool, json, cancellationToken);
+            return (await ScheduleRules.VerifyAsync(call, caller, _context.Host, cancellationToken), null);
         }
         catch (InvalidArgumentsException e)
         {

@@ -42,6 +42,9 @@ public sealed class ToolRun
     /// <summary>The plan that was authorized.</summary>
     public Plan? Plan { get; internal init; }
 
+    /// <summary>The standing approval for the call in <see cref="Jarvis.Safety.Plan.Schedules"/>, or null.</summary>
+    public ScheduleApproval? ScheduleApproval { get; internal init; }
+
     /// <summary>The name of the snapshot taken before the run, if any.</summary>
     public string? Snapshot { get; internal set; }
 

@@ -74,6 +74,8 @@ internal static class ClusterSetup
             .AddSingleton<CephNooutLog>()
             .AddSingleton<UncheckedItems>()
             .AddSingleton<SafetySnapshotService>()
+            .AddSingleton<ManagedSnapshotStore>()
+            .AddSingleton<IClusterTable>(s => s.GetRequiredService<ManagedSnapshotStore>())
             .AddSingleton<WriteAccess>();
         builder
             .Services.AddSingleton<TemperaturePoller>()

@@ -63,7 +63,7 @@ internal sealed class BulkTools(TargetResolver resolver, ProxmoxTaskRunner taskR
     {
         // Acts only on the approved guests, not on any that have come to match the selector since.
         var approvedIds = run.Targets.Select(t => t.State.Target.Id).ToHashSet(StringComparer.Ordinal);
-        var (liveCluster, selected) = SelectGuests(selector, order, cluster);
+        var (liveCluster, selected) = SelectGuests(resolver, selector, order, cluster);
         var guests = selected.Where(g => approvedIds.Contains(PlanText.FormatNumber(g.Vmid))).ToList();
         var snapshotName = $"bulk-{time.GetUtcNow().ToString("yyyyMMdd-HHmmss", CultureInfo.InvariantCulture)}";
         List<BulkStep> steps = [];
@@ -123,7 +123,7 @@ internal sealed class BulkTools(TargetResolver resolver, ProxmoxTaskRunner taskR
         CancellationToken cancellationToken
     )
     {
-        var (liveCluster, selected) = SelectGuests(selector, order, cluster);
+        var (liveCluster, selected) = SelectGuests(resolver, selector, order, cluster);
         var matching = selected.Where(g => !g.Template).ToList();
         var eligible = matching.Where(g => IsEligible(action, g)).ToList();
         var paused = action is BulkAction.Shutdown or BulkAction.Restart
@@ -281,7 +281,8 @@ internal sealed class BulkTools(TargetResolver resolver, ProxmoxTaskRunner taskR
         return paused;
     }
 
-    private (LiveCluster At, IReadOnlyList<GuestView> Guests) SelectGuests(
+    internal static (LiveCluster At, IReadOnlyList<GuestView> Guests) SelectGuests(
+        TargetResolver resolver,
         GuestSelector selector,
         BulkOrder order,
         ClusterKey? cluster

@@ -44,6 +44,14 @@ internal sealed class AgentTurnFactory(
             systemPrompt = systemPrompt with { CurrentState = $"{systemPrompt.CurrentState}\n\n{page}" };
         }
 
+        if (chat.TimeZone is { } zone)
+        {
+            systemPrompt = systemPrompt with
+            {
+                CurrentState = $"{systemPrompt.CurrentState}\n\nThe user's time zone, for schedules, is {zone}.",
+            };
+        }
+
         if (chat.Turn.Channel is "voice")
         {
             systemPrompt = systemPrompt with

@@ -12,14 +12,16 @@ namespace Jarvis.Server.Assistant.Chat;
 
 /// <summary>
 /// A chat message. Without a session id it starts a new conversation. With <c>From</c> it replaces that line and all
-/// later lines. <c>Context</c> is the page that "it" and "this" refer to.
+/// later lines. <c>Context</c> is the page that "it" and "this" refer to. <c>TimeZone</c> is the user's IANA time
+/// zone, for schedules.
 /// </summary>
 public sealed record ChatRequest(
     string Message,
     string? SessionId = null,
     string? Provider = null,
     int? From = null,
-    ChatContext? Context = null
+    ChatContext? Context = null,
+    string? TimeZone = null
 );
 
 /// <summary>The complete answer to a message.</summary>

@@ -59,7 +59,15 @@ internal sealed class ChatMessageInterpreter(
         }
 
         var homeNames = homeDevices.GetNames();
-        var intent = IntentParser.Parse(message, context, time.GetUtcNow(), homeNames);
+        var now = time.GetUtcNow();
+        var intent = Parse(message);
+        if (retraction is null && intent is not (Intent.ToolCalls { Action: not null } or Intent.Hypothetical))
+        {
+            intent = ScheduleIntentParser.Parse(message, Parse, now, request.TimeZone) ?? intent;
+        }
+
         return new(message, intent, context, homeNames);
+
+        Intent Parse(Utterance text) => IntentParser.Parse(text, context, now, homeNames);
     }
 }

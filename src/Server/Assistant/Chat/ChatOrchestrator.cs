@@ -23,7 +23,8 @@ internal sealed record ChatTurnRequest(
     string? Provider,
     int? From,
     bool SingleResponse = false,
-    PageContext? Page = null
+    PageContext? Page = null,
+    string? TimeZone = null
 );
 
 /// <summary>
@@ -146,6 +147,7 @@ internal sealed class ChatOrchestrator(
                 SummaryProvider = summaryProvider,
                 Memory = memory,
                 PageDescription = request.Page?.Describe(message.Context),
+                TimeZone = request.TimeZone,
                 Stored = stored,
                 History = history,
                 Actions = actionSequences.Create(request.Message, request.SingleResponse),

@@ -5,6 +5,7 @@ using Jarvis.Server.Assistant.Loop;
 using Jarvis.Server.Clusters.State;
 using Jarvis.Server.Platform.Callers;
 using Jarvis.Server.Platform.Http;
+using Jarvis.Server.Platform.Scheduling;
 
 namespace Jarvis.Server.Assistant.Chat;
 
@@ -109,7 +110,10 @@ internal sealed class ChatRequestHandler(
         try
         {
             var run = await orchestrator.StartAnswerAsync(
-                new(caller, channel, message, request.SessionId, provider, request.From, singleResponse, page),
+                new(caller, channel, message, request.SessionId, provider, request.From, singleResponse, page)
+                {
+                    TimeZone = TimeZones.FindId(request.TimeZone),
+                },
                 cancellationToken
             );
             return run is null ? (null, new(404, "CHAT_UNKNOWN", "The conversation was not found.")) : (run, null);

@@ -26,6 +26,7 @@ internal sealed class GateTurnFactory(LiveClusters clusters, IHomeDeviceDirector
         var turn = new Turn(request.Channel, id)
         {
             IsQuestion = !ModelActionGuard.AllowsAction(message.Utterance, intent),
+            AllowsScheduling = ModelActionGuard.AllowsScheduling(message.Utterance, intent),
             Progress = answerBuilder.ReportProgress,
             AnswerAtOnce = true,
             Said = GetUserText(request.Message, intent),

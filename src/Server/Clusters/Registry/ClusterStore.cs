@@ -47,7 +47,7 @@ internal sealed record StoredCluster
 /// Stores added clusters and the paused state of all clusters. Every method throws <see cref="DbException"/> while
 /// the database is unavailable.
 /// </summary>
-internal sealed class ClusterStore(AppDb db, TimeProvider clock)
+internal sealed class ClusterStore(AppDb db, TimeProvider clock, IEnumerable<IClusterTable> clusterTables)
 {
     /// <summary>Why the database is unavailable; null if it is available.</summary>
     public string? UnavailableReason => db.UnavailableReason;
@@ -105,6 +105,11 @@ internal sealed class ClusterStore(AppDb db, TimeProvider clock)
         db.WriteAsync(
             context =>
             {
+                foreach (var table in clusterTables)
+                {
+                    table.DeleteCluster(context, key);
+                }
+
                 context.Set<ClusterEntity>().Where(e => e.Key == key).ExecuteDelete();
                 context.Set<PausedClusterEntity>().Where(e => e.Key == key).ExecuteDelete();
             },

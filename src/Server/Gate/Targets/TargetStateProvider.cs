@@ -90,13 +90,8 @@ internal sealed class TargetStateProvider(
         var guestView = guestCluster.Current.Guest(
             int.Parse(matches[0].Target.Id, System.Globalization.CultureInfo.InvariantCulture)
         )!;
-        return
-        [
-            matches[0] with
-            {
-                Fingerprint = await facts.GetFingerprintAsync(guestCluster, guestView, cancellationToken),
-            },
-        ];
+        var (fingerprint, identity) = await facts.GetFingerprintAsync(guestCluster, guestView, cancellationToken);
+        return [matches[0] with { Fingerprint = fingerprint, Identity = identity }];
     }
 
     /// <summary>Returns a guest from the cached cluster state, without a call to Proxmox.</summary>

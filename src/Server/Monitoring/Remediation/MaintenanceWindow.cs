@@ -21,12 +21,16 @@ public sealed record MaintenanceWindow
     public required string Target { get; init; }
     public required DateTimeOffset From { get; init; }
     public DateTimeOffset? Until { get; init; }
+
+    /// <summary>If set, the window is active only during these recurring periods between its start and end.</summary>
+    public MaintenanceRepeat? Repeat { get; init; }
     public string? Reason { get; init; }
     public required string By { get; init; }
 
     [JsonIgnore]
     public string InWords =>
         $"{(Target == WholeCluster ? $"The cluster {Cluster}" : Target)} is in maintenance "
+        + (Repeat is null ? "" : $"for {Repeat.DurationMinutes} min on the schedule {Repeat.Schedule} ({Repeat.TimeZone}), ")
         + $"{(Until is { } end ? $"until {end:yyyy-MM-dd HH:mm} UTC" : "until further notice")}{(Reason is null ? "" : $": {Reason}")}";
 
     /// <summary>Whether the window is active at the given time and covers the target or its node.</summary>
@@ -34,5 +38,6 @@ public sealed record MaintenanceWindow
         Cluster == cluster
         && From <= at
         && !(Until <= at)
-        && (Target == WholeCluster || Target == target || node is not null && Target == $"node/{node}");
+        && (Target == WholeCluster || Target == target || node is not null && Target == $"node/{node}")
+        && Repeat?.IsActive(at) is not false;
 }

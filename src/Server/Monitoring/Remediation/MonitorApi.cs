@@ -65,7 +65,8 @@ public sealed record WindowRequest(
     [property: MaxLength(300)] string? Target,
     DateTimeOffset? From,
     DateTimeOffset? Until,
-    [property: MaxLength(300)] string? Reason
+    [property: MaxLength(300)] string? Reason,
+    MaintenanceRepeat? Repeat = null
 );
 
 /// <summary>Endpoints for monitor status, autonomy levels and maintenance windows.</summary>
@@ -262,6 +263,11 @@ internal static partial class MonitorApi
                 .ToProblem();
         }
 
+        if (request.Repeat?.Validate(now) is { } problem)
+        {
+            return ApiError.BadRequest("WINDOW_REPEAT", problem).ToProblem();
+        }
+
         var window = await rules.AddWindowAsync(
             new()
             {
@@ -270,6 +276,7 @@ internal static partial class MonitorApi
                 Target = target,
                 From = from,
                 Until = request.Until,
+                Repeat = request.Repeat,
                 Reason = string.IsNullOrWhiteSpace(request.Reason) ? null : request.Reason.Trim(),
                 By = callerResolver.ResolveOperator(user)!.User,
             },

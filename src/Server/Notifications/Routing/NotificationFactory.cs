@@ -39,6 +39,12 @@ internal static class NotificationFactory
                 Text = GetString(row.Event.Data, "text"),
             },
             "reminder" => CreateBasic(row, $"event {row.Id}", NotificationKind.Message, "/"),
+            "schedule" when row.Event.Severity >= Severity.Warning => CreateBasic(
+                row,
+                $"event {row.Id}",
+                NotificationKind.Problem,
+                "/automation/runs"
+            ),
             "camera" when row.Event.Type is "camera.offline" or "camera.online" => CreateBasic(
                 row,
                 $"{row.Event.Target ?? "cameras"}",

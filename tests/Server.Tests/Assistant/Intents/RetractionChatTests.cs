@@ -50,8 +50,8 @@ public sealed class RetractionChatTests
             new LlmReply(new LlmBlock.Output("I cannot schedule that."))
         );
 
-        var withModel = await rig.AskAsync("start spare in 2 hours");
-        var withoutModel = await rig.AskAsync("start spare in 2 hours", provider: "built-in");
+        var withModel = await rig.AskAsync("start spare next week");
+        var withoutModel = await rig.AskAsync("start spare next week", provider: "built-in");
 
         Assert.Equal("Claude", withModel.GetProperty("provider").GetString());
         var call = Assert.Single(withModel.GetProperty("tools").EnumerateArray());

@@ -22,8 +22,8 @@ public sealed class WordCoverageTests
 
     [Theory]
     [InlineData(
-        "start windows-11 in 2 hours",
-        "I cannot schedule, repeat or time an action (“in 2 hours”), so nothing was done. To run it now, say “start windows-11”."
+        "start windows-11 next week",
+        "I cannot schedule an action for “next week”, so nothing was done. Give a time such as “at 3” or “every night at 2”. To run it now, say “start windows-11”."
     )]
     [InlineData(
         "start windows-11 only if atlas has 80 gb free",
@@ -31,7 +31,7 @@ public sealed class WordCoverageTests
     )]
     [InlineData(
         "can I restart gitea? >> yes but tomorrow",
-        "I cannot schedule, repeat or time an action (“tomorrow”), so nothing was done. Ask again when it should run."
+        "I cannot schedule an action for “tomorrow”, so nothing was done. Give a time such as “at 3” or “every night at 2”. Ask again when it should run."
     )]
     [InlineData(
         "how do i pass a gpu through to jellyfin",

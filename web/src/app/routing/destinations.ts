@@ -36,7 +36,7 @@ export const destinations = {
   automation: {
     title: 'Automation',
     target: 'automation',
-    keywords: 'runbooks fixes remediation self healing dry run',
+    keywords: 'schedules cron runbooks fixes remediation self healing dry run',
   },
   audit: { title: 'Audit log', target: '/audit', role: 'admin', keywords: 'activity record verify' },
   chat: { title: 'Assistant', target: '/chat', key: 'c', keywords: 'chat ask jarvis conversations' },

@@ -107,7 +107,6 @@ export function useNavigationItems(): readonly NavigationItem[] {
   const configured: Partial<Record<SectionId, boolean>> = {
     ...useIntegrations(),
     updates: useHasWholeClusters(),
-    automation: !useIsScopedUser(),
   }
   const badges = useBadges(scope)
   return SECTIONS.filter(([id]) => configured[id] !== false || id === section).map(([id, icon]) => ({

@@ -12,5 +12,12 @@ export interface AutomationTab {
 
 /** The tabs of the Automation page. The first one is the default. */
 export const automationTabs: readonly AutomationTab[] = [
+  {
+    id: 'schedules',
+    title: 'Schedules',
+    component: lazy(() => import('./schedules/SchedulesTab.tsx')),
+    allowScoped: true,
+  },
+  { id: 'runs', title: 'Runs', component: lazy(() => import('./schedules/RunsTab.tsx')), allowScoped: true },
   { id: 'runbooks', title: 'Runbooks', component: lazy(() => import('./RunbooksTab.tsx')) },
 ]

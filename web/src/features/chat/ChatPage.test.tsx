@@ -101,7 +101,14 @@ it('streams an answer and shows it once when it is stored', async () => {
   sendMessage('how is it going?')
   await waitFor(() => expect(screen.getByText('how is it going?')).toBeTruthy())
   expect(getSentMessages()).toEqual([
-    { message: 'how is it going?', sessionId: 's1', provider: null, from: null, context: null },
+    {
+      message: 'how is it going?',
+      sessionId: 's1',
+      provider: null,
+      from: null,
+      context: null,
+      timeZone: Intl.DateTimeFormat().resolvedOptions().timeZone,
+    },
   ])
   emit(1, { $type: 'routed', provider: 'Claude', model: 'm', reasons: ['Default provider.'] })
   emit(2, { $type: 'token', text: 'All is ' })

@@ -2,6 +2,7 @@ import type { ChatChange, ChatClient, ChatHub, ChatRequest } from '../../contrac
 import { describeError } from '../../lib/errors.ts'
 import { type ConnectionCallbacks, createHubClient, type HubClient } from '../../lib/realtime.ts'
 import { getSessionEpoch } from '../../lib/sessionEpoch.ts'
+import { getTimeZone } from '../../lib/timeZone.ts'
 import { waitForState } from '../../lib/waitForState.ts'
 import { getConversation } from './api.ts'
 import {
@@ -124,9 +125,10 @@ export async function loadConversation(id: string): Promise<void> {
 }
 
 /** Sends a message and returns the id of its conversation. Waits for the connection if necessary. */
-export async function sendChatMessage(request: ChatRequest): Promise<string> {
+export async function sendChatMessage(request: Omit<ChatRequest, 'timeZone'>): Promise<string> {
   const client = await waitForHub()
-  const { sessionId, runId, refusal } = await client.invoke('Send', request)
+  const withTimeZone = { ...request, timeZone: getTimeZone() }
+  const { sessionId, runId, refusal } = await client.invoke('Send', withTimeZone)
   if (sessionId === null || runId === null) {
     // The edited message may no longer be the last one.
     if (request.from !== null && request.sessionId !== null) {

@@ -74,7 +74,7 @@ internal static class ExamplePhrases
                 FormatHelpLine("use smart home devices and cameras", "who is at the door?"),
                 FormatHelpLine("save notes and reminders", "remind me in 2 hours to check the backups"),
                 "",
-                "Risky actions wait for your approval. I cannot schedule actions or give how-to advice."
+                "Risky actions wait for your approval. Add a time, such as “every night at 2”, to schedule one. I cannot give how-to advice."
             )
             .Replace("{guest}", FindName(clusters, "{guest}") ?? "NAME", StringComparison.Ordinal)
             .Replace("{node}", FindName(clusters, "{node}") ?? "NODE", StringComparison.Ordinal)

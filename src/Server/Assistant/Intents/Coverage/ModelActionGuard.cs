@@ -8,6 +8,7 @@ internal static class ModelActionGuard
     public static bool AllowsAction(Utterance message, Intent intent) =>
         intent switch
         {
+            Intent.ToolCalls { Requests: [{ Tool: ScheduleIntentParser.Tool }] } => false,
             Intent.ToolCalls { IsExact: true, Action: not (null or ActionKind.Remember or ActionKind.Forget) } => true,
             _ when message.SentenceType is not SentenceType.Request => false,
             // The parser has accounted for every word of this action.
@@ -21,6 +22,11 @@ internal static class ModelActionGuard
                 when !HasDescription(message) => false,
             _ => !HasQualifier(message, "guard.negation"),
         };
+
+    /// <summary>Whether a model may request a schedule, which always waits for the user's approval.</summary>
+    public static bool AllowsScheduling(Utterance message, Intent intent) =>
+        message.SentenceType is SentenceType.Request
+        || intent is Intent.ToolCalls { Requests: [{ Tool: ScheduleIntentParser.Tool }] };
 
     private static bool HasDescription(Utterance message) =>
         message.Lexicon.Matches("guard.description", Token.Split(message, message.NamedResources));

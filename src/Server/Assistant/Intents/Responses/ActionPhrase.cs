@@ -38,6 +38,14 @@ internal sealed record ActionPhrase(string Verb, string Rest)
         return call.Tool switch
         {
             "create_snapshot" => new("create", name is "" ? $"a snapshot of {guest}" : $"snapshot {name} of {guest}"),
+            "create_scheduled_snapshot" => ForGuestAction(
+                "snapshot",
+                guest is "" ? DescribeSelector(call.Arguments["selector"]) : guest
+            ),
+            "create_schedule" => call.Arguments["args"] is JsonObject args
+            && Create(new(GetArgument("tool"), args)) is { } scheduled
+                ? new("create", $"a schedule to {scheduled.Imperative}")
+                : new("create", "a schedule"),
             "rollback_snapshot" => new("roll back", $"{guest} to snapshot {name}"),
             "delete_snapshot" => new("delete", $"snapshot {name} of {guest}"),
             "backup_guest" => new("back up", guest),

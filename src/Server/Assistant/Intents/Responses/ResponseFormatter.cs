@@ -140,6 +140,7 @@ internal sealed class ResponseFormatter(Intent.ToolCalls intent, DateTimeOffset 
                 result,
                 answers.Skip(1).Select(a => a.Result).OfType<JsonElement>().FirstOrDefault()
             ),
+            "get_schedules" => ScheduleFormatter.DescribeSchedules(result),
             "get_cluster_resources" when intent.Topic is Topic.Capacity => CapacityQuery.Describe(intent, result)
                 + result.DescribeTruncation()
                 + result.DescribeUnavailable(),

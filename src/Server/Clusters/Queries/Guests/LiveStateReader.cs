@@ -13,11 +13,12 @@ namespace Jarvis.Server.Clusters.Queries.Guests;
 internal sealed class LiveStateReader(ClusterClients clients)
 {
     /// <summary>
-    /// Returns a hash of a guest's node, status and configuration, which changes whenever the guest does.
+    /// Returns a hash of a guest's node, status and configuration, which changes whenever the guest does, and its
+    /// <see cref="GuestIdentity"/>.
     /// </summary>
     /// <exception cref="InvalidOperationException">The cluster is paused or reconnecting.</exception>
     /// <exception cref="ProxmoxException">The guest could not be read.</exception>
-    public async Task<string> GetFingerprintAsync(
+    public async Task<(string Fingerprint, string Identity)> GetFingerprintAsync(
         LiveCluster cluster,
         GuestView guest,
         CancellationToken cancellationToken
@@ -36,7 +37,10 @@ internal sealed class LiveStateReader(ClusterClients clients)
             '\n',
             [guest.Node, status.Status, status.QmpStatus, status.Lock, status.Ha?.State, .. settings]
         );
-        return Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes(text)));
+        return (
+            Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes(text))),
+            GuestIdentity.FromSettings((await config).Settings)
+        );
     }
 
     /// <summary>Whether a guest is running. False if its status cannot be read.</summary>

@@ -1,10 +1,15 @@
+using System.Data.Common;
 using Jarvis.Proxmox;
 using Jarvis.Server.Clusters.State;
 
 namespace Jarvis.Server.Clusters.Queries.Guests;
 
 /// <summary>Creates a snapshot before a guest is changed, so that the change can be rolled back.</summary>
-internal sealed class SafetySnapshotService(LiveStateReader stateReader)
+internal sealed partial class SafetySnapshotService(
+    LiveStateReader stateReader,
+    ManagedSnapshotStore records,
+    ILogger<SafetySnapshotService> log
+)
 {
     private const string NotSupportedMessage = "snapshot feature is not available";
 
@@ -36,13 +41,16 @@ internal sealed class SafetySnapshotService(LiveStateReader stateReader)
                 cancellationToken
             );
             var result = await client.WaitAsync(upid, null, cancellationToken);
-            return result.Outcome is TaskOutcome.Ok or TaskOutcome.Warnings
-                || (
-                    result.ExitStatus.Contains(NotSupportedMessage, StringComparison.Ordinal)
-                        ? false
-                        : throw new InvalidOperationException(
-                            $"Nothing was changed, because the safety snapshot failed: {result.ExitStatus}"
-                        )
+            if (result.Outcome is TaskOutcome.Ok or TaskOutcome.Warnings)
+            {
+                await TryRecordAsync(client, cluster, guest, name, cancellationToken);
+                return true;
+            }
+
+            return result.ExitStatus.Contains(NotSupportedMessage, StringComparison.Ordinal)
+                ? false
+                : throw new InvalidOperationException(
+                    $"Nothing was changed, because the safety snapshot failed: {result.ExitStatus}"
                 );
         }
         catch (ProxmoxException e) when (e.Reason?.Contains(NotSupportedMessage, StringComparison.Ordinal) is true)
@@ -50,4 +58,26 @@ internal sealed class SafetySnapshotService(LiveStateReader stateReader)
             return false;
         }
     }
+
+    // A snapshot without a record never expires, which is no reason to fail the change.
+    private async Task TryRecordAsync(
+        ProxmoxClient client,
+        LiveCluster cluster,
+        GuestView guest,
+        string name,
+        CancellationToken cancellationToken
+    )
+    {
+        try
+        {
+            await records.RecordAsync(client, cluster.Key, guest, name, scheduleId: null, cancellationToken);
+        }
+        catch (Exception e) when (e is ProxmoxException or DbException)
+        {
+            LogNotRecorded(name, e.Message);
+        }
+    }
+
+    [LoggerMessage(Level = LogLevel.Warning, Message = "Safety snapshot {Name} will not expire: {Reason}")]
+    private partial void LogNotRecorded(string name, string reason);
 }

@@ -1,5 +1,6 @@
 import { useMutation, useQuery } from '@tanstack/react-query'
 import { useState } from 'react'
+import { Checkbox } from '../../../components/Checkbox.tsx'
 import { ErrorMessage } from '../../../components/ErrorMessage.tsx'
 import { Field } from '../../../components/Field.tsx'
 import { Form } from '../../../components/Form.tsx'
@@ -7,10 +8,14 @@ import { Panel } from '../../../components/Panel.tsx'
 import { QueryBoundary } from '../../../components/QueryBoundary.tsx'
 import { Select } from '../../../components/Select.tsx'
 import { TitledDialog } from '../../../components/TitledDialog.tsx'
+import type { MaintenanceRepeat } from '../../../contract/pending-schedules.ts'
 import type { MaintenanceWindow } from '../../../contract/rest.gen.ts'
 import { useClockStore } from '../../../lib/clockStore.ts'
-import { formatTimestamp } from '../../../lib/format.ts'
+import { formatDuration, formatTimestamp } from '../../../lib/format.ts'
+import { getTimeZone } from '../../../lib/timeZone.ts'
 import { useHasRole } from '../../auth/store.ts'
+import { TimingFields } from '../../automation/schedules/TimingFields.tsx'
+import { DEFAULT_TIMING, toSchedule } from '../../automation/schedules/timing.ts'
 import { createMaintenanceWindow, endMaintenanceWindow, getMaintenanceWindows } from '../../incidents/api.ts'
 import { RowButton } from '../RowButton.tsx'
 import { getDefaultScope, ScopeFields } from './ScopeFields.tsx'
@@ -21,6 +26,9 @@ const DURATION_OPTIONS = [
   ['1440', '1 day'],
   ['', 'Until ended manually'],
 ] as const
+
+const formatRepeat = ({ schedule, timeZone, durationMinutes }: MaintenanceRepeat) =>
+  `Repeats for ${formatDuration(durationMinutes * 60)} at ${schedule} (${timeZone}) · `
 
 export function MaintenanceWindows() {
   const windows = useQuery({ queryKey: ['maintenanceWindows'], queryFn: getMaintenanceWindows })
@@ -50,13 +58,14 @@ export function MaintenanceWindows() {
         {(items) => (
           <ul className="rows">
             {!items.some(isCurrent) && <li className="dim">No maintenance windows</li>}
-            {items.filter(isCurrent).map(({ id, cluster, target, from, until, reason, by }) => (
+            {items.filter(isCurrent).map(({ id, cluster, target, from, until, reason, by, repeat }) => (
               <li key={id}>
                 <span className="row-main">
                   <b>
                     {cluster}: {target === 'cluster' ? 'entire cluster' : target}
                   </b>
                   <span className="row-about">
+                    {repeat && formatRepeat(repeat)}
                     From {formatTimestamp(from)} until{' '}
                     {until === null ? 'ended manually' : formatTimestamp(until)} ·{' '}
                     {reason ?? 'No reason given'} · {by}
@@ -93,12 +102,21 @@ function AddWindowDialog({
   const [scope, setScope] = useState(getDefaultScope)
   const [minutes, setMinutes] = useState('60')
   const [reason, setReason] = useState('')
+  const [repeats, setRepeats] = useState(false)
+  const [timing, setTiming] = useState(DEFAULT_TIMING)
+  const getPeriod = () => {
+    if (repeats) {
+      const schedule = toSchedule(timing)
+      return { until: null, repeat: { schedule, timeZone: getTimeZone(), durationMinutes: Number(minutes) } }
+    }
+    return { until: minutes === '' ? null : new Date(Date.now() + Number(minutes) * 60_000).toISOString() }
+  }
   const add = useMutation({
     mutationFn: () =>
       createMaintenanceWindow({
         cluster: scope.cluster,
         target: scope.target || null,
-        until: minutes === '' ? null : new Date(Date.now() + Number(minutes) * 60_000).toISOString(),
+        ...getPeriod(),
         reason: reason.trim() || null,
       }),
     onSuccess: () => {
@@ -109,15 +127,30 @@ function AddWindowDialog({
   return (
     <TitledDialog title="Add maintenance window" onClose={onClose}>
       <Form
-        submitLabel="Start maintenance"
-        busyLabel="Starting…"
+        submitLabel={repeats ? 'Add recurring window' : 'Start maintenance'}
+        busyLabel={repeats ? 'Adding…' : 'Starting…'}
         busy={add.isPending}
         error={add.error}
         onSubmit={() => add.mutate()}
         onCancel={onClose}
       >
         <ScopeFields scope={scope} emptyLabel="Entire cluster" onChange={setScope} />
-        <Select label="Duration" value={minutes} options={DURATION_OPTIONS} onChange={setMinutes} />
+        <Select
+          label="Duration"
+          value={minutes}
+          options={DURATION_OPTIONS.filter(([value]) => !repeats || value !== '')}
+          onChange={setMinutes}
+        />
+        <Checkbox
+          label="Recurring"
+          hint={repeats ? `Times are in ${getTimeZone()}.` : undefined}
+          checked={repeats}
+          onChange={(checked) => {
+            setRepeats(checked)
+            setMinutes(minutes || '60')
+          }}
+        />
+        {repeats && <TimingFields timing={timing} recurringOnly onChange={setTiming} />}
         <Field
           label="Reason (optional)"
           value={reason}

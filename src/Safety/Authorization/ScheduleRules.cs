@@ -1,0 +1,86 @@
+using System.Text;
+
+namespace Jarvis.Safety;
+
+/// <summary>Checks that a schedule's standing approval still covers a run.</summary>
+internal static class ScheduleRules
+{
+    /// <summary>The refusal of a schedule's call that has not been through <see cref="VerifyAsync"/>.</summary>
+    public static Verdict NotVerified { get; } = new(VerdictCode.DenyRole, "The schedule's approval was not verified.");
+
+    /// <summary>Returns the call with the result of the check in <see cref="PreparedToolCall.ScheduleRefusal"/>.</summary>
+    public static async Task<PreparedToolCall> VerifyAsync(
+        PreparedToolCall call,
+        Caller caller,
+        HostDelegates host,
+        CancellationToken cancellationToken
+    )
+    {
+        if (caller is not Caller.Schedule schedule)
+        {
+            return call;
+        }
+
+        var approval = schedule.Approval;
+        return call with
+        {
+            ScheduleRefusal =
+                CheckCall(call, approval)
+                ?? CheckGuests(call, approval)
+                ?? await CheckUserAsync(schedule.Owner, schedule.Role, schedule.Access, host, cancellationToken)
+                ?? await CheckUserAsync(approval.ApprovedBy, Role.Operator, schedule.Access, host, cancellationToken),
+        };
+    }
+
+    private static Verdict? CheckCall(PreparedToolCall call, ScheduleApproval approval)
+    {
+        if (call.Tool.Name != approval.Tool || call.CanonicalArguments != Canonicalize(call.Tool, approval.Arguments))
+        {
+            return new(VerdictCode.DenyRole, "The schedule's approval does not cover this call.");
+        }
+
+        return call.Tier == approval.Tier || call.Tier is Tier.Yellow
+            ? null
+            : new(VerdictCode.DenyRole, $"The tier of {call.Tool.Name} has changed. Create the schedule again.");
+    }
+
+    // Binding again fills in the defaults of parameters that a later version has added.
+    private static string Canonicalize(Tool tool, string arguments)
+    {
+        var values = ArgumentBinder.Bind(tool.Parameters, Encoding.UTF8.GetBytes(arguments));
+        return Encoding.UTF8.GetString(CanonicalJson.Serialize(tool.Parameters, values));
+    }
+
+    private static Verdict? CheckGuests(PreparedToolCall call, ScheduleApproval approval)
+    {
+        var replaced = call.Targets.FirstOrDefault(t =>
+            t.Effect > Effect.Reads
+            && approval.Guests.Any(g => g.Target == t.State.Target && g.Identity != t.State.Identity)
+        );
+        return replaced is null
+            ? null
+            : new(
+                VerdictCode.DenyState,
+                $"The {replaced.State.Target} was replaced after the schedule was approved. Create the schedule again."
+            );
+    }
+
+    private static async Task<Verdict?> CheckUserAsync(
+        string user,
+        Role role,
+        AccessScope? access,
+        HostDelegates host,
+        CancellationToken cancellationToken
+    )
+    {
+        var name = PlainText.Shown(user, 100);
+        if (await host.RoleOf(user, cancellationToken) is not { } currentRole || currentRole < role)
+        {
+            return new(VerdictCode.DenyRole, $"The user {name} no longer has the role that this schedule needs.");
+        }
+
+        return await host.ScopeOf(user, cancellationToken) is { } scope && !scope.Contains(access)
+            ? new(VerdictCode.DenyRole, $"The scope of {name} no longer covers this schedule.")
+            : null;
+    }
+}

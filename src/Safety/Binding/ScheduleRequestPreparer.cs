@@ -1,0 +1,175 @@
+using System.Text;
+
+namespace Jarvis.Safety;
+
+/// <summary>The call that a schedule request would run later, and the approval that the request would issue.</summary>
+internal sealed record PreparedSchedule(Tool Tool, ScheduleApproval Approval);
+
+/// <summary>
+/// Gives a call that creates a schedule the tier, targets and plan of the scheduled call, so that the gate and the
+/// approver evaluate what will run.
+/// </summary>
+internal sealed class ScheduleRequestPreparer(
+    ToolCatalogue catalog,
+    HostDelegates host,
+    Func<string, bool> containsSecret
+)
+{
+    /// <exception cref="InvalidArgumentsException">The call cannot be scheduled.</exception>
+    public async Task<PreparedToolCall> PrepareAsync(
+        PreparedToolCall request,
+        ScheduledCall scheduled,
+        Func<Tool, ReadOnlyMemory<byte>, CancellationToken, Task<PreparedToolCall>> prepare,
+        CancellationToken cancellationToken
+    )
+    {
+        var tool = FindSchedulableTool(scheduled.Tool);
+        var call = await PrepareCallAsync(tool, scheduled.Arguments, prepare, cancellationToken);
+        var approval = new ScheduleApproval
+        {
+            Tool = tool.Name,
+            Arguments = WithCluster(call),
+            Tier = call.Tier,
+            Guests = await PinGuestsAsync(call, cancellationToken),
+        };
+        var tier = call.Tier is Tier.Yellow ? Tier.Red : call.Tier;
+        return request with
+        {
+            Schedule = new PreparedSchedule(tool, approval),
+            Tier = tier,
+            EscalationReason =
+                tier is Tier.Red ? null : call.EscalationReason ?? $"the scheduled tool {tool.Name} has this tier",
+            Targets = [.. request.Targets, .. call.Targets],
+            Plan = MergePlans(request.Plan!, call, approval),
+        };
+    }
+
+    private Tool FindSchedulableTool(string name)
+    {
+        var tool = catalog.Find(name);
+        var problem = tool switch
+        {
+            null => $"There is no tool named {PlainText.Shown(name, 60)}.",
+            { Tier: Tier.Green } => $"{name} is read-only, so there is nothing to schedule.",
+            _ when tool.Parameters.Members.Any(m => m.Type == typeof(ToolArguments)) =>
+                "A schedule cannot create schedules.",
+            _ => null,
+        };
+        return problem is null ? tool! : throw new InvalidArgumentsException(problem) { Argument = "tool" };
+    }
+
+    private async Task<PreparedToolCall> PrepareCallAsync(
+        Tool tool,
+        string arguments,
+        Func<Tool, ReadOnlyMemory<byte>, CancellationToken, Task<PreparedToolCall>> prepare,
+        CancellationToken cancellationToken
+    )
+    {
+        try
+        {
+            var call = await prepare(tool, Encoding.UTF8.GetBytes(arguments), cancellationToken);
+            if (call.SecretArgument is not null || containsSecret(call.CanonicalArguments))
+            {
+                throw new InvalidArgumentsException("The arguments contain a secret, which a schedule cannot store.");
+            }
+
+            // The state of a target can change before the first run. An invalid argument stays invalid.
+            return call is { StateError: { } error, StateErrorArgument: not null }
+                ? throw new InvalidArgumentsException(PlainText.Shown(error, 500), VerdictCode.DenyState)
+                : call;
+        }
+        catch (InvalidArgumentsException e)
+        {
+            e.Argument = "args";
+            throw;
+        }
+    }
+
+    // A selector without a cluster must not apply to a cluster that is added later.
+    private static string WithCluster(PreparedToolCall call)
+    {
+        object?[] values = [.. call.Values];
+        foreach (var (index, member) in call.Tool.Parameters.Members.Index())
+        {
+            if (member.Type == typeof(ClusterKey) && values[index] is null && ClusterKey.TryParse(call.Cluster, out var key))
+            {
+                values[index] = key;
+            }
+        }
+
+        return Encoding.UTF8.GetString(CanonicalJson.Serialize(call.Tool.Parameters, values));
+    }
+
+    /// <summary>
+    /// Pins the guests that the call changes, and those that a selector names but skips in their current state. The
+    /// guests of a node operation are not pinned, because they come and go.
+    /// </summary>
+    private async Task<IReadOnlyList<PinnedGuest>> PinGuestsAsync(
+        PreparedToolCall call,
+        CancellationToken cancellationToken
+    )
+    {
+        var changesNode = call.Targets.Any(t => t is { State.Target.Kind: Kind.Node, Effect: > Effect.Adds });
+        var guests = call
+            .Targets.Where(t => !changesNode && t is { State.Target.Kind: Kind.Guest, Effect: > Effect.Reads })
+            .Select(t => t.State)
+            .ToList();
+        var cluster = call.Values.OfType<ClusterKey>().Select(key => key.Value).FirstOrDefault();
+        foreach (var guest in FindGuestReferences(call.Tool.Parameters, call.Values))
+        {
+            var query = new TargetQuery(Kind.Guest, TargetVisitor.ToText(guest), cluster) { Effect = Effect.Changes };
+            if (ScopeRules.Filter(await host.Find(query, cancellationToken), AmbientScope.Current) is [var named])
+            {
+                guests.Add(named);
+            }
+        }
+
+        return
+        [
+            .. guests
+                .DistinctBy(guest => guest.Target)
+                .Select(guest => new PinnedGuest(
+                    guest.Target,
+                    guest.Identity
+                        ?? throw new InvalidArgumentsException(
+                            $"Cannot identify {guest.Target}, so a later guest with its ID could not be detected.",
+                            VerdictCode.DenyState
+                        )
+                )),
+        ];
+    }
+
+    private static IEnumerable<GuestRef> FindGuestReferences(ParameterType type, object? value) =>
+        (type, value) switch
+        {
+            (_, GuestRef guest) => [guest],
+            (ObjectType fields, object?[] values) => fields.Members.SelectMany(
+                (member, index) => FindGuestReferences(member.ParameterType, values[index])
+            ),
+            (RecordType recordType, not null) => FindGuestReferences(recordType.Fields, recordType.GetValues(value)),
+            (ArrayType arrayType, Array items) => items
+                .Cast<object>()
+                .SelectMany(item => FindGuestReferences(arrayType.Element, item)),
+            _ => [],
+        };
+
+    private static Plan MergePlans(Plan request, PreparedToolCall call, ScheduleApproval approval)
+    {
+        var obstacles = call.Consequences.Select(c => c.Text).Append(call.StateError).OfType<string>();
+        var action = call.Plan?.Summary ?? $"Run {call.Tool.Name} with {approval.Arguments}.";
+        return request with
+        {
+            Summary = $"{request.Summary} {action}",
+            Changes = [.. request.Changes, .. call.Plan?.Changes ?? []],
+            Warnings =
+            [
+                .. request.Warnings,
+                .. obstacles.Select(text => $"A run would be refused right now: {text}"),
+                .. call.Plan?.Warnings ?? [],
+                .. call.Tool.SnapshotFirst ? (string[])["Each run can leave a safety snapshot (jarvis-…)."] : [],
+            ],
+            Duration = call.Plan?.Duration,
+            Binds = [.. request.Binds, approval.Arguments, .. approval.Guests.Select(g => $"{g.Target}|{g.Identity}")],
+        };
+    }
+}

@@ -1,0 +1,40 @@
+using System.Text.Json;
+using System.Text.Json.Nodes;
+
+namespace Jarvis.Safety;
+
+internal sealed class ToolArgumentsType : ParameterType
+{
+    private const int MaxLength = 16_000;
+
+    public override string ExpectedFormat => $"an object of at most {MaxLength} characters without duplicate names";
+
+    public override JsonObject Schema() => new() { ["type"] = "object", ["additionalProperties"] = true };
+
+    public override object Read(ref Utf8JsonReader reader, string path)
+    {
+        if (reader.TokenType != JsonTokenType.StartObject)
+        {
+            throw InvalidValue(path, DescribeToken(reader));
+        }
+
+        var json = JsonElement.ParseValue(ref reader).GetRawText();
+        if (json.Length > MaxLength)
+        {
+            throw InvalidValue(path, "longer");
+        }
+
+        try
+        {
+            var node = JsonNode.Parse(json, documentOptions: new() { AllowDuplicateProperties = false });
+            return new ToolArguments(node!.ToJsonString());
+        }
+        catch (Exception e) when (e is JsonException or ArgumentException)
+        {
+            throw InvalidValue(path);
+        }
+    }
+
+    public override void Write(Utf8JsonWriter writer, object value) =>
+        writer.WriteRawValue(((ToolArguments)value).Json);
+}

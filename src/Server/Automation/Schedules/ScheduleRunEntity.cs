@@ -1,0 +1,29 @@
+using Microsoft.EntityFrameworkCore;
+using Microsoft.EntityFrameworkCore.Metadata.Builders;
+
+namespace Jarvis.Server.Automation.Schedules;
+
+/// <summary>A run of a schedule. It outlives the schedule.</summary>
+internal sealed class ScheduleRunEntity
+{
+    public long Id { get; set; }
+    public required string ScheduleId { get; set; }
+    public required string Cluster { get; set; }
+    public required string Tool { get; set; }
+    public required string Targets { get; set; }
+    public required DateTimeOffset DueAt { get; set; }
+    public DateTimeOffset? FinishedAt { get; set; }
+    public required ScheduleRunStatus Status { get; set; }
+    public string? Message { get; set; }
+    public string? AuditId { get; set; }
+
+    internal sealed class Configuration : IEntityTypeConfiguration<ScheduleRunEntity>
+    {
+        public void Configure(EntityTypeBuilder<ScheduleRunEntity> builder)
+        {
+            builder.ToTable("schedule_runs");
+            builder.Property(e => e.Status).HasConversion<string>();
+            builder.HasIndex(e => e.ScheduleId);
+        }
+    }
+}

@@ -1,0 +1,99 @@
+using System.ComponentModel.DataAnnotations;
+using System.Security.Claims;
+using Jarvis.Safety;
+using Jarvis.Server.Auth;
+using Jarvis.Server.Gate;
+using Jarvis.Server.Platform.Callers;
+using Microsoft.AspNetCore.Http.HttpResults;
+using Microsoft.AspNetCore.Mvc;
+
+namespace Jarvis.Server.Automation.Schedules;
+
+/// <summary>
+/// The <c>/api/schedules</c> endpoints. They work while the kill switch is on. The <c>create_schedule</c> tool creates
+/// schedules, because that needs an approval.
+/// </summary>
+internal static class SchedulesApi
+{
+    private const int DefaultRunCount = 200;
+
+    public static void MapSchedules(this IEndpointRouteBuilder app)
+    {
+        var schedules = app.MapGroup("/api/schedules").WithTags("Schedules").ProducesProblem(503);
+        schedules
+            .MapGet("", ListAsync)
+            .RequireAuthorization("viewer")
+            .AllowScoped()
+            .WithSummary("Lists schedules with their next and last runs.");
+        schedules
+            .MapGet("/runs", ListRunsAsync)
+            .RequireAuthorization("viewer")
+            .AllowScoped()
+            .ProducesProblem(400)
+            .WithSummary("Lists past and current runs of schedules, newest first.");
+        schedules
+            .MapPatch("/{id}", UpdateAsync)
+            .RequireAuthorization("operator")
+            .AllowScoped()
+            .WithMetadata(new RequestSizeLimitAttribute(1024))
+            .ProducesProblem(400)
+            .ProducesProblem(403)
+            .ProducesProblem(404)
+            .ProducesProblem(409)
+            .WithSummary("Pauses or resumes a schedule.");
+        schedules
+            .MapDelete("/{id}", DeleteAsync)
+            .RequireAuthorization("operator")
+            .AllowScoped()
+            .ProducesProblem(404)
+            .WithSummary("Deletes a schedule and revokes its approval.");
+    }
+
+    private static async Task<ScheduleList> ListAsync(
+        [MaxLength(64)] string? cluster,
+        ScheduleService schedules,
+        ClaimsPrincipal user,
+        SafetyKernel kernel,
+        CancellationToken cancellationToken
+    ) => new(await schedules.ListAsync(GetCaller(user, kernel), cluster, cancellationToken));
+
+    private static async Task<ScheduleRunList> ListRunsAsync(
+        [MaxLength(64)] string? cluster,
+        [MaxLength(64)] string? schedule,
+        [Range(1, 1000)] int? limit,
+        ScheduleService schedules,
+        ClaimsPrincipal user,
+        SafetyKernel kernel,
+        CancellationToken cancellationToken
+    )
+    {
+        var caller = GetCaller(user, kernel);
+        return new(await schedules.ListRunsAsync(caller, cluster, schedule, limit ?? DefaultRunCount, cancellationToken));
+    }
+
+    private static async Task<Results<NoContent, ProblemHttpResult>> UpdateAsync(
+        string id,
+        ScheduleUpdateRequest request,
+        ScheduleService schedules,
+        ClaimsPrincipal user,
+        SafetyKernel kernel,
+        CancellationToken cancellationToken
+    ) =>
+        await schedules.SetPausedAsync(id, request.Paused, GetCaller(user, kernel), cancellationToken) is { } error
+            ? error.ToProblem()
+            : TypedResults.NoContent();
+
+    private static async Task<Results<NoContent, ProblemHttpResult>> DeleteAsync(
+        string id,
+        ScheduleService schedules,
+        ClaimsPrincipal user,
+        SafetyKernel kernel,
+        CancellationToken cancellationToken
+    ) =>
+        await schedules.DeleteAsync(id, GetCaller(user, kernel), cancellationToken) is { } error
+            ? error.ToProblem()
+            : TypedResults.NoContent();
+
+    private static Caller.Operator GetCaller(ClaimsPrincipal user, SafetyKernel kernel) =>
+        CallerFactory.CreateOperator(CurrentUser.From(user)!, kernel);
+}

@@ -1,0 +1,156 @@
+import { useMutation } from '@tanstack/react-query'
+import { useState } from 'react'
+import { useShallow } from 'zustand/react/shallow'
+import { Field } from '../../../components/Field.tsx'
+import { Form } from '../../../components/Form.tsx'
+import { QueryBoundary } from '../../../components/QueryBoundary.tsx'
+import { Select } from '../../../components/Select.tsx'
+import { TitledDialog } from '../../../components/TitledDialog.tsx'
+import type { ToolView } from '../../../contract/rest.gen.ts'
+import { getTimeZone } from '../../../lib/timeZone.ts'
+import { planToolCall } from '../../actions/api.ts'
+import { formatDenial } from '../../actions/denialMessages.ts'
+import { setActionDialog, type ToolRequest } from '../../actions/store.ts'
+import { useTools } from '../../actions/useTools.ts'
+import { useClusterStore } from '../../clusters/store.ts'
+import { SchemaFields } from '../../tools/SchemaFields.tsx'
+import { asSchema, type JsonSchema, toFormValues, toToolArguments } from '../../tools/schema.ts'
+import { formatAction, SNAPSHOT_TOOL } from './scheduleDisplay.tsx'
+import { TimingFields } from './TimingFields.tsx'
+import { DEFAULT_TIMING, toSchedule } from './timing.ts'
+import '../../tools/tools.css'
+
+/** The tools that the server refuses to schedule, and create_snapshot, which has a scheduled variant. */
+const HIDDEN_TOOLS = new Set([
+  'create_schedule',
+  'create_snapshot',
+  'delete_schedule',
+  'forget',
+  'remember',
+  'transfer_file',
+  'upload_file',
+])
+
+/** The initial action and arguments. */
+export interface ScheduleDraft {
+  readonly tool: string
+  readonly args: Readonly<Record<string, unknown>>
+}
+
+interface Props {
+  /** Empty for "All clusters". */
+  readonly cluster: string
+  readonly draft: ScheduleDraft
+  readonly onClose: () => void
+}
+
+const isSchedulable = ({ name, tier }: ToolView) =>
+  tier !== 'green' && tier !== 'black' && !HIDDEN_TOOLS.has(name)
+
+/** The cluster has its own field, and a schedule cannot store a password. */
+function getVisibleSchema(schema: JsonSchema, hidden: readonly string[]): JsonSchema {
+  const properties = Object.entries(schema.properties ?? {}).filter(
+    ([name]) => !['cluster', 'password', ...hidden].includes(name),
+  )
+  return { ...schema, properties: Object.fromEntries(properties) }
+}
+
+/** Throws a refusal, so that the form can show it. Otherwise opens the plan for confirmation. */
+async function showPlan(request: ToolRequest): Promise<void> {
+  const { verdict, plan, seen, why: reason } = await planToolCall(request)
+  if (!verdict.startsWith('NEEDS') || !plan) {
+    throw new Error(formatDenial(verdict, reason ?? ''))
+  }
+  setActionDialog({ kind: 'confirm', request, plan, seen })
+}
+
+export function CreateScheduleDialog(props: Props) {
+  const tools = useTools()
+  return (
+    <TitledDialog title="Create schedule" onClose={props.onClose}>
+      <QueryBoundary subject="actions" query={tools}>
+        {(items) => <ScheduleForm {...props} tools={items.filter(isSchedulable)} />}
+      </QueryBoundary>
+    </TitledDialog>
+  )
+}
+
+function ScheduleForm({ cluster, draft, tools, onClose }: Props & { readonly tools: readonly ToolView[] }) {
+  const getSchema = (name: string) => asSchema(tools.find((tool) => tool.name === name)?.schema)
+  const clusterKeys = useClusterStore(useShallow(({ clusters }) => Object.keys(clusters).sort()))
+  const [tool, setTool] = useState(tools.some(({ name }) => name === draft.tool) ? draft.tool : SNAPSHOT_TOOL)
+  const [values, setValues] = useState(() => toFormValues(getSchema(tool), draft.args))
+  const [usesSelector, setUsesSelector] = useState('selector' in draft.args)
+  const [chosenCluster, setChosenCluster] = useState(cluster)
+  const [timing, setTiming] = useState(DEFAULT_TIMING)
+  const [timeZone, setTimeZone] = useState(getTimeZone)
+  const review = useMutation({ mutationFn: showPlan, onSuccess: onClose })
+
+  const fullSchema = getSchema(tool)
+  const has = (name: string) => fullSchema.properties?.[name] !== undefined
+  const hasTargetChoice = has('guest') && has('selector')
+  const unusedTarget = usesSelector ? 'guest' : 'selector'
+  const schema = getVisibleSchema(fullSchema, hasTargetChoice ? [unusedTarget] : [])
+  const clusterKey = chosenCluster || (clusterKeys[0] ?? '')
+
+  const submit = () => {
+    const args = { ...toToolArguments(schema, values), ...(has('cluster') ? { cluster: clusterKey } : {}) }
+    review.mutate({
+      title: `Create schedule: ${formatAction(tool)}`,
+      tool: 'create_schedule',
+      args: { tool, args, schedule: toSchedule(timing), time_zone: timeZone.trim() },
+    })
+  }
+
+  return (
+    <Form
+      submitLabel="Review schedule"
+      busyLabel="Checking…"
+      busy={review.isPending}
+      error={review.error}
+      onSubmit={submit}
+      onCancel={onClose}
+    >
+      <Select
+        label="Action"
+        value={tool}
+        options={tools
+          .map(({ name }) => ({ value: name, label: formatAction(name) }))
+          .sort((a, b) => a.label.localeCompare(b.label))}
+        onChange={(name) => {
+          setTool(name)
+          setValues({ guest: values.guest })
+        }}
+      />
+      {cluster === '' && has('cluster') && (
+        <Select
+          label="Cluster"
+          value={clusterKey}
+          options={clusterKeys.map((key) => ({ value: key, label: key }))}
+          onChange={setChosenCluster}
+        />
+      )}
+      {hasTargetChoice && (
+        <Select
+          label="Apply to"
+          value={usesSelector ? 'selector' : 'guest'}
+          options={[
+            { value: 'guest', label: 'One guest' },
+            { value: 'selector', label: 'Guests by node, tag, pool or name' },
+          ]}
+          onChange={(value) => setUsesSelector(value === 'selector')}
+        />
+      )}
+      <SchemaFields schema={schema} values={values} onChange={setValues} />
+      <TimingFields timing={timing} onChange={setTiming} />
+      <Field
+        label="Time zone"
+        required
+        maxLength={64}
+        spellCheck={false}
+        value={timeZone}
+        onChange={(event) => setTimeZone(event.target.value)}
+      />
+    </Form>
+  )
+}

@@ -1,0 +1,73 @@
+import { type Column, DataTable } from '../../../components/DataTable.tsx'
+import { Panel } from '../../../components/Panel.tsx'
+import { QueryBoundary } from '../../../components/QueryBoundary.tsx'
+import type { ScheduleRunView, ScheduleView } from '../../../contract/pending-schedules.ts'
+import { formatTimestamp } from '../../../lib/format.ts'
+import type { PageProps } from '../../../lib/pageProps.ts'
+import { useScheduleRuns, useSchedules } from './api.ts'
+import { formatCall, RunStatusBadge } from './scheduleDisplay.tsx'
+
+const MAX_UPCOMING = 10
+
+type Run = Pick<ScheduleRunView, 'scheduleId' | 'cluster' | 'tool' | 'targets' | 'dueAt'>
+
+const UPCOMING_COLUMNS: readonly Column<Run>[] = [
+  { id: 'due', header: 'Due', value: (run) => run.dueAt, cell: (run) => formatTimestamp(run.dueAt), width: 170 },
+  { id: 'action', header: 'Action', value: formatCall, rowHeader: true, wrap: true },
+  { id: 'cluster', header: 'Cluster', value: (run) => run.cluster || null, width: 120, hideBelow: 'md' },
+]
+
+const PAST_COLUMNS: readonly Column<ScheduleRunView>[] = [
+  ...UPCOMING_COLUMNS,
+  {
+    id: 'status',
+    header: 'Result',
+    value: (run) => run.status,
+    cell: (run) => <RunStatusBadge status={run.status} />,
+    width: 110,
+  },
+  { id: 'message', header: 'Details', value: (run) => run.message, wrap: true },
+]
+
+const getUpcomingRuns = (schedules: readonly ScheduleView[]): Run[] =>
+  schedules
+    .flatMap(({ id, cluster, tool, targets, upcoming }) =>
+      upcoming.map((dueAt) => ({ scheduleId: id, cluster, tool, targets, dueAt })),
+    )
+    .sort((a, b) => Date.parse(a.dueAt) - Date.parse(b.dueAt))
+    .slice(0, MAX_UPCOMING)
+
+export default function RunsTab({ cluster }: PageProps) {
+  const schedules = useSchedules(cluster)
+  const runs = useScheduleRuns(cluster)
+  return (
+    <>
+      <Panel title="Upcoming runs" flush>
+        <QueryBoundary subject="upcoming runs" query={schedules}>
+          {({ items }) => (
+            <DataTable
+              label="Upcoming runs"
+              rows={getUpcomingRuns(items)}
+              columns={UPCOMING_COLUMNS}
+              getRowId={(run) => `${run.scheduleId} ${run.dueAt}`}
+              empty="No upcoming runs"
+            />
+          )}
+        </QueryBoundary>
+      </Panel>
+      <Panel title="Past runs" flush>
+        <QueryBoundary subject="past runs" query={runs}>
+          {({ items }) => (
+            <DataTable
+              label="Past runs"
+              rows={items}
+              columns={PAST_COLUMNS}
+              getRowId={(run) => String(run.id)}
+              empty="No past runs"
+            />
+          )}
+        </QueryBoundary>
+      </Panel>
+    </>
+  )
+}

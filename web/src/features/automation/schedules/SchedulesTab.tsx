@@ -1,0 +1,180 @@
+import { useMutation, useQueryClient } from '@tanstack/react-query'
+import { useMemo, useState } from 'react'
+import { Badge } from '../../../components/Badge.tsx'
+import { type Column, DataTable } from '../../../components/DataTable.tsx'
+import { ErrorMessage } from '../../../components/ErrorMessage.tsx'
+import { Menu } from '../../../components/Menu.tsx'
+import { Panel } from '../../../components/Panel.tsx'
+import { QueryBoundary } from '../../../components/QueryBoundary.tsx'
+import { ConfirmDialog } from '../../../components/TitledDialog.tsx'
+import type { ScheduleView } from '../../../contract/pending-schedules.ts'
+import { capitalize, formatTimestamp } from '../../../lib/format.ts'
+import { navigate } from '../../../lib/navigation.ts'
+import type { PageProps } from '../../../lib/pageProps.ts'
+import { useOnToolRunFinished } from '../../actions/useOnToolRunFinished.ts'
+import { useHasRole } from '../../auth/store.ts'
+import { formatToolArguments } from '../../tools/formatTool.ts'
+import { deleteSchedule, setSchedulePaused, useSchedules } from './api.ts'
+import { CreateScheduleDialog, type ScheduleDraft } from './CreateScheduleDialog.tsx'
+import { EXPIRY_TOOL, formatCall, RunStatusBadge, SNAPSHOT_TOOL } from './scheduleDisplay.tsx'
+
+const SNAPSHOT_DRAFT: ScheduleDraft = { tool: SNAPSHOT_TOOL, args: { keep: 7 } }
+const EXPIRY_DRAFT: ScheduleDraft = { tool: EXPIRY_TOOL, args: { older_than_days: 14 } }
+
+const COLUMNS: readonly Column<ScheduleView>[] = [
+  {
+    id: 'action',
+    header: 'Action',
+    value: formatCall,
+    cell: (row) => (
+      <>
+        {formatCall(row)}
+        <div className="dim">{formatToolArguments(row.args)}</div>
+      </>
+    ),
+    rowHeader: true,
+    wrap: true,
+  },
+  {
+    id: 'schedule',
+    header: 'Schedule',
+    value: (row) => `${capitalize(row.description)} (${row.timeZone})`,
+    width: 240,
+    wrap: true,
+    hideBelow: 'sm',
+  },
+  { id: 'next', header: 'Next run', value: (row) => row.nextRunAt, cell: renderNextRun, width: 170 },
+  {
+    id: 'last',
+    header: 'Last run',
+    value: (row) => row.lastRun?.status,
+    cell: (row) => (row.lastRun ? <RunStatusBadge status={row.lastRun.status} /> : 'Never'),
+    width: 110,
+  },
+  { id: 'creator', header: 'Created by', value: (row) => row.createdBy, width: 110, hideBelow: 'md' },
+  { id: 'approver', header: 'Approved by', value: (row) => row.approvedBy, width: 110, hideBelow: 'lg' },
+]
+
+function renderNextRun({ nextRunAt, paused }: ScheduleView) {
+  if (nextRunAt !== null) {
+    return formatTimestamp(nextRunAt)
+  }
+  return paused ? <Badge tone="warn">Paused</Badge> : <Badge>Finished</Badge>
+}
+
+/** Other pages link to `?new=TOOL&args=JSON` to open the dialog with these values. */
+function readDraftFromUrl(): ScheduleDraft | null {
+  const query = new URLSearchParams(location.search)
+  const tool = query.get('new')
+  if (tool === null) {
+    return null
+  }
+  try {
+    return { tool, args: { ...JSON.parse(query.get('args') ?? '{}') } }
+  } catch {
+    return { tool, args: {} }
+  }
+}
+
+export default function SchedulesTab({ cluster }: PageProps) {
+  const client = useQueryClient()
+  const schedules = useSchedules(cluster)
+  const isOperator = useHasRole('operator')
+  const isAdmin = useHasRole('admin')
+  const [draft, setDraft] = useState(readDraftFromUrl)
+  const [deleting, setDeleting] = useState<ScheduleView | null>(null)
+  const refresh = () => client.invalidateQueries({ queryKey: ['schedules'] })
+  useOnToolRunFinished(() => void refresh())
+  const { mutate: togglePaused, error: pauseError } = useMutation({
+    mutationFn: ({ id, paused }: ScheduleView) => setSchedulePaused(id, !paused),
+    onSuccess: refresh,
+  })
+
+  const columns = useMemo((): readonly Column<ScheduleView>[] => {
+    const actions: Column<ScheduleView> = {
+      id: 'actions',
+      header: 'Actions',
+      hideHeader: true,
+      width: 56,
+      cell: (row) => (
+        <Menu
+          label={`Actions for ${formatCall(row)}`}
+          items={() => [
+            (row.paused || row.nextRunAt !== null) && {
+              label: row.paused ? 'Resume schedule' : 'Pause schedule',
+              onSelect: () => togglePaused(row),
+            },
+            { label: 'Delete schedule…', danger: true, onSelect: () => setDeleting(row) },
+          ]}
+        />
+      ),
+    }
+    return isOperator ? [...COLUMNS, actions] : COLUMNS
+  }, [isOperator, togglePaused])
+
+  const closeDraft = () => {
+    setDraft(null)
+    if (location.search !== '') {
+      navigate(location.pathname, true)
+    }
+  }
+  const buttons = (
+    <>
+      {isAdmin && (
+        <button type="button" className="btn btn-small" onClick={() => setDraft(EXPIRY_DRAFT)}>
+          Expire safety snapshots…
+        </button>
+      )}
+      <button type="button" className="btn btn-small btn-strong" onClick={() => setDraft(SNAPSHOT_DRAFT)}>
+        Create schedule
+      </button>
+    </>
+  )
+  return (
+    <Panel title="Schedules" actions={isOperator && buttons} flush>
+      <ErrorMessage error={pauseError} />
+      <QueryBoundary subject="schedules" query={schedules}>
+        {({ items }) => (
+          <DataTable
+            label="Schedules"
+            rows={items}
+            columns={columns}
+            getRowId={(row) => row.id}
+            empty="No schedules"
+          />
+        )}
+      </QueryBoundary>
+      {isOperator && draft && <CreateScheduleDialog cluster={cluster} draft={draft} onClose={closeDraft} />}
+      {deleting && <DeleteDialog schedule={deleting} onDeleted={refresh} onClose={() => setDeleting(null)} />}
+    </Panel>
+  )
+}
+
+interface DeleteDialogProps {
+  readonly schedule: ScheduleView
+  readonly onDeleted: () => Promise<void>
+  readonly onClose: () => void
+}
+
+function DeleteDialog({ schedule, onDeleted, onClose }: DeleteDialogProps) {
+  const remove = useMutation({
+    mutationFn: () => deleteSchedule(schedule.id),
+    onSuccess: () => onDeleted().then(onClose),
+  })
+  return (
+    <ConfirmDialog
+      title="Delete schedule?"
+      confirmLabel="Delete schedule"
+      busyLabel="Deleting…"
+      busy={remove.isPending}
+      error={remove.error}
+      onConfirm={() => remove.mutate()}
+      onClose={onClose}
+    >
+      <p>
+        {formatCall(schedule)}, {schedule.description}. Its approval will be revoked. The snapshots and backups
+        that it created are kept.
+      </p>
+    </ConfirmDialog>
+  )
+}

@@ -1,0 +1,27 @@
+import { Badge, type BadgeTone } from '../../../components/Badge.tsx'
+import type { ScheduleRunStatus } from '../../../contract/pending-schedules.ts'
+import { capitalize } from '../../../lib/format.ts'
+import { formatToolName } from '../../tools/formatTool.ts'
+
+export const SNAPSHOT_TOOL = 'create_scheduled_snapshot'
+export const EXPIRY_TOOL = 'expire_safety_snapshots'
+
+const TONES: Record<ScheduleRunStatus, BadgeTone> = {
+  running: 'info',
+  succeeded: 'ok',
+  failed: 'bad',
+  refused: 'bad',
+  missed: 'warn',
+  unknown: 'warn',
+}
+
+export const formatAction = (tool: string): string =>
+  tool === SNAPSHOT_TOOL ? 'Create snapshot' : formatToolName(tool)
+
+/** Such as "Restart VM: web (101)". */
+export const formatCall = ({ tool, targets }: { readonly tool: string; readonly targets: string }): string =>
+  targets === '' ? formatAction(tool) : `${formatAction(tool)}: ${targets}`
+
+export const RunStatusBadge = ({ status }: { readonly status: ScheduleRunStatus }) => (
+  <Badge tone={TONES[status]}>{capitalize(status)}</Badge>
+)
