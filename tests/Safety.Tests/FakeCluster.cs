@@ -135,5 +135,6 @@ internal sealed class FakeCluster
         {
             Node = node,
             Tags = tags,
+            Identity = $"original {vmid}",
         };
 }

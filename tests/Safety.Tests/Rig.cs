@@ -61,10 +61,12 @@ internal sealed class Rig : IDisposable
     public const string Keyword = "correct horse";
 
     private readonly object? _tools;
+    private readonly object[] _extraTools;
 
-    public Rig(SafetyOptions? options = null, object? tools = null)
+    public Rig(SafetyOptions? options = null, object? tools = null, object[]? extraTools = null)
     {
         _tools = tools;
+        _extraTools = extraTools ?? [];
         Options = (options ?? new SafetyOptions()) with { KeywordRounds = 10 };
         Kernel = Open();
     }
@@ -93,7 +95,7 @@ internal sealed class Rig : IDisposable
     public static CancellationToken Cancellation => TestContext.Current.CancellationToken;
 
     public SafetyKernel Open() =>
-        new(ToolCatalogue.Of(_tools ?? new RigTools(Cluster)), Cluster.Host, Options, Folder, Time);
+        new(ToolCatalogue.Of(_extraTools.Prepend(_tools ?? new RigTools(Cluster))), Cluster.Host, Options, Folder, Time);
 
     public void Reopen()
     {

@@ -14,7 +14,7 @@ import {
   Workflow,
 } from 'lucide-react'
 import { useShallow } from 'zustand/react/shallow'
-import { useHasWholeClusters, useIsScopedUser } from '../../features/auth/store.ts'
+import { useHasWholeClusters } from '../../features/auth/store.ts'
 import type { Cluster } from '../../features/clusters/clusterState.ts'
 import { useClusterStore } from '../../features/clusters/store.ts'
 import { useHasCriticalIncident, useIncidentCount } from '../../features/incidents/useIncidentCount.ts'

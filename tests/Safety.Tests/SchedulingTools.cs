@@ -1,0 +1,34 @@
+using System.Collections.Concurrent;
+using System.ComponentModel;
+
+namespace Jarvis.Safety.Tests;
+
+/// <summary>A tool that creates schedules, and the callers of the schedules that it created.</summary>
+internal sealed class SchedulingTools
+{
+    public ConcurrentQueue<Caller.Schedule> Created { get; } = new();
+
+    public static string Request(string tool, string args) => $$"""{"tool":"{{tool}}","args":{{args}}}""";
+
+    [Tool(Tier.Red, Outside = false, Plan = nameof(PlanCreate)), ClusterWide, Description("Schedules a call.")]
+    public string CreateSchedule(string tool, ToolArguments args, ToolRun run)
+    {
+        Created.Enqueue(
+            new()
+            {
+                Id = run.AuditId,
+                Owner = run.Caller.Person!,
+                Role = run.Caller.Role,
+                Access = run.Caller.Access,
+                Approval = run.ScheduleApproval!,
+            }
+        );
+        return $"scheduled {tool} {args.Json}";
+    }
+
+    [Tool(Tier.Red, Outside = false, MinRole = Role.Admin), ClusterWide, Description("Needs an administrator.")]
+    public string Administer() => $"{Created.Count} schedules";
+
+    private static Plan PlanCreate(string tool, ToolArguments args) =>
+        new() { Summary = "Run every day:", Schedules = new(tool, args.Json) };
+}

@@ -1,0 +1,249 @@
+using System.Net;
+using System.Text.Json;
+using Jarvis.Server.Auth.Accounts;
+using Jarvis.Server.Automation.Schedules;
+using Jarvis.Server.Clusters.Queries.Guests;
+using Jarvis.Server.Events;
+using Jarvis.Server.Notifications.Routing;
+using Jarvis.Server.Tests.Operations;
+using Microsoft.Extensions.DependencyInjection;
+
+namespace Jarvis.Server.Tests.Automation.Schedules;
+
+/// <summary>Schedules against the simulator, on the fake clock.</summary>
+public sealed class ScheduleRunTests
+{
+    private const string EveryMinute = "* * * * *";
+    private const string Snapshot = "create_snapshot";
+    private const string SnapshotsPath = "/nodes/pve3/qemu/104/snapshot";
+
+    private static CancellationToken Cancellation => ToolRig.Cancellation;
+
+    [Fact]
+    [CoversTools("create_schedule", "create_scheduled_snapshot", "get_schedules", "delete_schedule")]
+    public async Task Retention_deletes_only_the_snapshots_of_its_own_schedule()
+    {
+        await using var rig = await ToolRig.StartAsync();
+        await rig.RunInProxmoxAsync(SnapshotsPath, ("snapname", "auto-20200101-000000"));
+        var id = await CreateAsync(rig, Snapshot, new { guest = 104, keep = 1 }, EveryMinute);
+        var listed = Assert.Single((await rig.Cluster.RequestAsync("/api/schedules")).GetProperty("items").EnumerateArray());
+        Assert.Equal(
+            (id, 104, EveryMinute, "Europe/Berlin"),
+            (
+                listed.GetProperty("id").GetString(),
+                listed.GetProperty("args").GetProperty("guest").GetInt32(),
+                listed.GetProperty("schedule").GetString(),
+                listed.GetProperty("timeZone").GetString()
+            )
+        );
+
+        await WaitForRunsAsync(rig, runs => runs.Count(r => r.Status is ScheduleRunStatus.Succeeded) >= 2);
+        await rig.RunAsync("delete_schedule", new { id }, confirmed: true);
+        await WaitForRunsAsync(rig, runs => runs.TrueForAll(r => r.Status is not ScheduleRunStatus.Running));
+
+        var names = await GetSnapshotNamesAsync(rig);
+        Assert.Equal(2, names.Count(name => name.StartsWith("auto-", StringComparison.Ordinal)));
+        Assert.Contains("auto-20200101-000000", names);
+        Assert.Empty((await rig.ReadAsync("get_schedules")).GetProperty("items").EnumerateArray());
+    }
+
+    [Fact]
+    [CoversTools("expire_safety_snapshots")]
+    public async Task Expiry_deletes_only_recorded_safety_snapshots()
+    {
+        await using var rig = await ToolRig.StartAsync();
+        var guest = rig.Cluster.Clusters.All[0].Current.Guest(104)!;
+        var snapshots = rig.Cluster.Server.Services.GetRequiredService<SafetySnapshotService>();
+        foreach (var name in new[] { "jarvis-00000001", "jarvis-00000002" })
+        {
+            await rig.WithClockAsync(snapshots.TryCreateAsync(rig.Cluster.Clusters.All[0], guest, name, Cancellation));
+        }
+
+        // A user replaces one of them with a snapshot of the same name.
+        await rig.RunAsync("delete_snapshot", new { guest = 104, name = "jarvis-00000002" }, confirmed: true);
+        rig.Cluster.Server.Time.Advance(TimeSpan.FromHours(25));
+        await rig.RunInProxmoxAsync(SnapshotsPath, ("snapname", "jarvis-00000002"));
+        rig.Cluster.Signed = await rig.Cluster.Server.SignInAsync();
+        var cluster = rig.Cluster.Clusters.All[0].Key;
+
+        await rig.RunAsync("expire_safety_snapshots", new { older_than_days = 1, cluster }, confirmed: true);
+
+        var names = await GetSnapshotNamesAsync(rig);
+        Assert.Equal(["jarvis-00000002"], names.Where(name => name.StartsWith("jarvis-", StringComparison.Ordinal)));
+    }
+
+    [Fact]
+    [Trait(TestLevel.Name, TestLevel.Full)]
+    public async Task A_scheduled_snapshot_waits_for_the_lock_of_its_guest()
+    {
+        await using var rig = await ToolRig.StartAsync();
+        var before = await GetSnapshotNamesAsync(rig);
+        var snapshotLock = rig.Cluster.Server.Services.GetRequiredService<GuestSnapshotLock>();
+        using (await snapshotLock.AcquireAsync(rig.Cluster.Clusters.All[0].Key, 104, Cancellation))
+        {
+            await CreateAsync(rig, Snapshot, new { guest = 104 }, EveryMinute);
+            var runs = await WaitForRunsAsync(rig, runs => runs.Count >= 2);
+            Assert.Equal((ScheduleRunStatus.Running, ScheduleRunStatus.Missed), (runs[0].Status, runs[1].Status));
+            Assert.Equal(before, await GetSnapshotNamesAsync(rig));
+        }
+
+        await WaitForRunsAsync(rig, runs => runs[0].Status is ScheduleRunStatus.Succeeded);
+    }
+
+    [Fact]
+    [Trait(TestLevel.Name, TestLevel.Full)]
+    public async Task A_run_that_was_due_during_downtime_is_missed_and_notified()
+    {
+        await using var rig = await ToolRig.StartAsync();
+        var (time, before) = (rig.Cluster.Server.Time, await GetSnapshotNamesAsync(rig));
+        await CreateAsync(rig, Snapshot, new { guest = 104 }, $"{time.GetUtcNow().AddHours(1):yyyy-MM-ddTHH:mm:ssZ}");
+
+        await rig.Cluster.RestartAsync(() =>
+        {
+            time.Advance(TimeSpan.FromHours(2));
+            return Task.CompletedTask;
+        });
+
+        Assert.Equal(ScheduleRunStatus.Missed, Assert.Single(await WaitForRunsAsync(rig, runs => runs.Count > 0)).Status);
+        Assert.Equal(before, await GetSnapshotNamesAsync(rig));
+        var events = rig.Cluster.Server.Services.GetRequiredService<EventLog>();
+        EventRow? missed = null;
+        using var timeout = new CancellationTokenSource(TestTimeout.Hang);
+        while (missed is null)
+        {
+            await rig.TickAsync();
+            missed = (await events.ReadAfterAsync(0, 1000, timeout.Token)).FirstOrDefault(e => e.Event.Type is "schedule.missed");
+            Assert.False(timeout.IsCancellationRequested, "No event was posted.");
+        }
+
+        Assert.Equal("/automation/runs", NotificationFactory.FromEvent(missed)?.Path);
+    }
+
+    [Fact]
+    [Trait(TestLevel.Name, TestLevel.Full)]
+    public async Task A_run_that_a_crash_interrupted_is_never_repeated()
+    {
+        await using var rig = await ToolRig.StartAsync();
+        var (time, before) = (rig.Cluster.Server.Time, await GetSnapshotNamesAsync(rig));
+        var due = time.GetUtcNow().AddHours(1);
+        var id = await CreateAsync(rig, Snapshot, new { guest = 104 }, $"{due:yyyy-MM-ddTHH:mm:ssZ}");
+        var store = rig.Cluster.Server.Services.GetRequiredService<ScheduleStore>();
+        var schedule = Assert.Single(await store.ListAsync(Cancellation));
+        ScheduleRunEntity[] claimed =
+        [
+            new()
+            {
+                ScheduleId = id,
+                Cluster = schedule.Cluster,
+                Tool = schedule.Tool,
+                Targets = schedule.Targets,
+                DueAt = due,
+                Status = ScheduleRunStatus.Running,
+            },
+        ];
+        // This is all that a process leaves behind if it is killed during the run.
+        Assert.True(await store.ClaimAsync(schedule, null, claimed, Cancellation));
+        Assert.False(await store.ClaimAsync(schedule, null, claimed, Cancellation));
+
+        await rig.Cluster.RestartAsync(() =>
+        {
+            time.Advance(TimeSpan.FromMinutes(61));
+            return Task.CompletedTask;
+        });
+
+        Assert.Single(await WaitForRunsAsync(rig, runs => runs[0].Status is ScheduleRunStatus.Unknown));
+        Assert.Equal(before, await GetSnapshotNamesAsync(rig));
+    }
+
+    [Fact]
+    [Trait(TestLevel.Name, TestLevel.Full)]
+    public async Task The_kill_switch_refuses_a_run_but_not_a_revocation()
+    {
+        await using var rig = await ToolRig.StartAsync();
+        var before = await GetSnapshotNamesAsync(rig);
+        var id = await CreateAsync(rig, Snapshot, new { guest = 104 }, InFiveMinutes(rig));
+        await rig.SendAsync("""{"active":true}""", path: "/api/monitor/killswitch", method: HttpMethod.Put);
+
+        var run = Assert.Single(await WaitForRunsAsync(rig, runs => runs is [{ FinishedAt: not null }]));
+
+        Assert.Equal(ScheduleRunStatus.Refused, run.Status);
+        Assert.Contains("kill switch", run.Message, StringComparison.Ordinal);
+        Assert.Equal(before, await GetSnapshotNamesAsync(rig));
+        using var deleted = await rig.Cluster.RequestAsync(HttpMethod.Delete, $"/api/schedules/{id}");
+        Assert.Equal(HttpStatusCode.NoContent, deleted.StatusCode);
+    }
+
+    [Theory]
+    [InlineData(false)]
+    [InlineData(true)]
+    [Trait(TestLevel.Name, TestLevel.Full)]
+    public async Task A_deleted_creator_stops_the_schedule(bool isNameReused)
+    {
+        await using var rig = await ToolRig.StartAsync();
+        var server = rig.Cluster.Server;
+        await server.AddAccountAsync("otto", Role.Operator, TestServer.Password);
+        var otto = (await server.SignInAsync("otto")).Access;
+        await CreateAsync(rig, Snapshot, new { guest = 104 }, InFiveMinutes(rig), otto);
+        Assert.True(await server.Services.GetRequiredService<AccountStore>().RemoveAsync("otto", Cancellation));
+        server.Time.Advance(TimeSpan.FromSeconds(1));
+        if (isNameReused)
+        {
+            await server.AddAccountAsync("otto", Role.Operator, TestServer.Password);
+        }
+
+        var run = Assert.Single(await WaitForRunsAsync(rig, runs => runs is [{ FinishedAt: not null }]));
+
+        Assert.Equal(ScheduleRunStatus.Refused, run.Status);
+        Assert.Contains("otto, was deleted", run.Message, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    [Trait(TestLevel.Name, TestLevel.Full)]
+    public async Task A_paused_schedule_has_no_next_run_until_it_is_resumed()
+    {
+        await using var rig = await ToolRig.StartAsync();
+        var id = await CreateAsync(rig, Snapshot, new { guest = 104 }, "0 2 1 1 *");
+
+        foreach (var paused in new[] { true, false })
+        {
+            using var response = await rig.Cluster.RequestAsync(HttpMethod.Patch, $"/api/schedules/{id}", new { paused });
+            Assert.Equal(HttpStatusCode.NoContent, response.StatusCode);
+            var schedule = (await rig.Cluster.RequestAsync("/api/schedules")).GetProperty("items")[0];
+            Assert.Equal(paused, schedule.GetProperty("nextRunAt").ValueKind is JsonValueKind.Null);
+        }
+    }
+
+    private static string InFiveMinutes(ToolRig rig) =>
+        $"{rig.Cluster.Server.Time.GetUtcNow().AddMinutes(5):yyyy-MM-ddTHH:mm:ssZ}";
+
+    private static async Task<string> CreateAsync(ToolRig rig, string tool, object args, string schedule, string? bearer = null)
+    {
+        var request = new { tool, args, schedule, time_zone = "Europe/Berlin" };
+        var answer = await rig.RunAsync("create_schedule", request, confirmed: true, bearer);
+        return answer.GetProperty("result").GetProperty("id").GetString()!;
+    }
+
+    private static async Task<List<string>> GetSnapshotNamesAsync(ToolRig rig) =>
+        [.. (await rig.GetFromProxmoxAsync(SnapshotsPath)).EnumerateArray().Select(s => s.GetProperty("name").GetString()!)];
+
+    /// <summary>Advances the clock until the runs, oldest first, meet the condition.</summary>
+    private static async Task<List<ScheduleRunEntity>> WaitForRunsAsync(ToolRig rig, Func<List<ScheduleRunEntity>, bool> condition)
+    {
+        var store = rig.Cluster.Server.Services.GetRequiredService<ScheduleStore>();
+        using var timeout = new CancellationTokenSource(TestTimeout.Hang);
+        while (true)
+        {
+            var runs = await store.ListRunsAsync(null, null, 100, Cancellation);
+            runs.Reverse();
+            if (condition(runs))
+            {
+                rig.Cluster.Signed = await rig.Cluster.Server.SignInAsync();
+                return runs;
+            }
+
+            Assert.False(timeout.IsCancellationRequested, string.Join('\n', runs.Select(r => $"{r.Status} {r.Message}")));
+            await rig.TickAsync();
+            rig.Cluster.Server.Time.Advance(TimeSpan.FromSeconds(2));
+        }
+    }
+}

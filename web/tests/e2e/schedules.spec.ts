@@ -1,0 +1,48 @@
+import { expect, test } from '@playwright/test'
+import { collectPageErrors, signIn } from '../support/pageHelpers.ts'
+import { Server, Simulator } from '../support/stack.ts'
+
+let lab: Simulator
+let server: Server
+
+test.use({ timezoneId: 'Europe/Berlin' })
+
+test.beforeEach(async () => {
+  lab = await Simulator.start('--scenario', 'three-nodes')
+  server = await Server.start([{ key: 'lab', name: 'Lab', simulator: lab }])
+})
+
+test.afterEach(async () => {
+  await server?.stop()
+  await lab?.stop()
+})
+
+test('creates, pauses and deletes a nightly snapshot schedule', async ({ page }) => {
+  const pageErrors = collectPageErrors(page)
+  await signIn(page, server.url, '/c/lab/automation')
+  await expect(page.getByText('No schedules')).toBeVisible()
+
+  await page.getByRole('button', { name: 'Create schedule' }).click()
+  await page.getByLabel('Guest (optional)').fill('104')
+  await page.getByRole('button', { name: 'Review schedule' }).click()
+  const plan = page.getByRole('dialog', { name: 'Create schedule: Create snapshot?' })
+  await expect(plan).toContainText('every day at 02:00 (Europe/Berlin)')
+  await expect(plan).toContainText('keep the newest 7')
+  await plan.getByRole('button', { name: 'Create schedule' }).click()
+  const row = page.getByRole('row').filter({ hasText: '(104)' })
+  await expect(row).toContainText('Every day at 02:00')
+
+  const tabs = page.getByRole('navigation', { name: 'Automation sections' })
+  await tabs.getByRole('link', { name: 'Runs', exact: true }).click()
+  await expect(row).toHaveCount(5)
+  await tabs.getByRole('link', { name: 'Schedules' }).click()
+
+  await page.getByRole('button', { name: /^Actions for Create snapshot/ }).click()
+  await page.getByRole('menuitem', { name: 'Pause schedule' }).click()
+  await expect(row).toContainText('Paused')
+  await page.getByRole('button', { name: /^Actions for Create snapshot/ }).click()
+  await page.getByRole('menuitem', { name: 'Delete schedule…' }).click()
+  await page.getByRole('dialog').getByRole('button', { name: 'Delete schedule' }).click()
+  await expect(page.getByText('No schedules')).toBeVisible()
+  expect(pageErrors).toEqual([])
+})
