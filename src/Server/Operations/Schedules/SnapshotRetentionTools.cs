@@ -5,7 +5,6 @@ using Jarvis.Proxmox;
 using Jarvis.Safety;
 using Jarvis.Server.Automation.Schedules;
 using Jarvis.Server.Clusters.Queries.Guests;
-using Jarvis.Server.Clusters.State;
 using Jarvis.Server.Operations.Snapshots;
 using GuestStatus = Jarvis.Server.Clusters.State.GuestStatus;
 using GuestType = Jarvis.Server.Clusters.State.GuestType;
