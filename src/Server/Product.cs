@@ -5,6 +5,7 @@ using Jarvis.Server.Assistant.Providers;
 using Jarvis.Server.Assistant.Spending;
 using Jarvis.Server.Auth;
 using Jarvis.Server.Auth.Hubs;
+using Jarvis.Server.Automation.Schedules;
 using Jarvis.Server.Backups;
 using Jarvis.Server.Backups.Pbs;
 using Jarvis.Server.Backups.Drills;
@@ -98,6 +99,7 @@ internal static class Product
         app.MapCluster();
         app.MapSsh();
         app.MapGate();
+        app.MapSchedules();
         app.MapPickersApi();
         app.MapRestoreDrills();
         app.MapFileRestore();
@@ -138,6 +140,7 @@ internal static class Product
         builder.AddTools();
         builder.AddGate();
         builder.AddRestoreDrills();
+        builder.AddSchedules();
         builder.AddAssistant();
         builder.AddMemory();
         builder.AddMonitoring();

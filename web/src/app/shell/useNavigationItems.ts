@@ -14,7 +14,7 @@ import {
   Workflow,
 } from 'lucide-react'
 import { useShallow } from 'zustand/react/shallow'
-import { useHasWholeClusters, useIsScopedUser } from '../../features/auth/store.ts'
+import { useHasWholeClusters } from '../../features/auth/store.ts'
 import type { Cluster } from '../../features/clusters/clusterState.ts'
 import { useClusterStore } from '../../features/clusters/store.ts'
 import { useHasCriticalIncident, useIncidentCount } from '../../features/incidents/useIncidentCount.ts'
@@ -107,7 +107,6 @@ export function useNavigationItems(): readonly NavigationItem[] {
   const configured: Partial<Record<SectionId, boolean>> = {
     ...useIntegrations(),
     updates: useHasWholeClusters(),
-    automation: !useIsScopedUser(),
   }
   const badges = useBadges(scope)
   return SECTIONS.filter(([id]) => configured[id] !== false || id === section).map(([id, icon]) => ({
