@@ -34,6 +34,7 @@ internal static class ToolsSetup
         builder.Services.AddSingleton<NewGuestFinisher>().AddSingleton<DownloadUrlChecker>();
         builder.Services.AddSingleton<ProvisioningChoicesReader>();
         builder.Services.AddSingleton<CephRebootGuard>().AddSingleton<QDeviceRebootGuard>();
+        builder.Services.AddSingleton<GuestCommandRunner>();
         builder.Services.AddSingleton<NodeShellService>().AddSingleton<PackageUpgrader>();
         builder.Services.AddSingleton<IReadOnlyList<WakeOptions>>(s =>
             s.GetRequiredService<IConfiguration>().GetSection(WakeOptions.Section[..^2]).Get<List<WakeOptions>>() ?? []

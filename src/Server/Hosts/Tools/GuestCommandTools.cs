@@ -1,6 +1,5 @@
 using System.ComponentModel;
 using System.ComponentModel.DataAnnotations;
-using System.Globalization;
 using Jarvis.Proxmox;
 using Jarvis.Safety;
 using Jarvis.Server.Hosts.Files;
@@ -15,11 +14,9 @@ internal sealed class GuestCommandTools(
     TargetResolver resolver,
     NodeShellService shellService,
     PathPolicy pathPolicy,
-    TimeProvider time
+    GuestCommandRunner commands
 )
 {
-    private static readonly TimeSpan PollInterval = TimeSpan.FromMilliseconds(300);
-
     /// <summary>Binds an approval to the shell that its plan named.</summary>
     private const string PowerShellBinding = "shell: PowerShell";
 
@@ -39,7 +36,7 @@ internal sealed class GuestCommandTools(
     {
         var handle = resolver.GetGuest(guest, cluster);
         await CheckPathsAsync(handle, command, cancellationToken);
-        return await RunAsync(handle, command.Arguments, TimeSpan.FromSeconds(timeoutS), cancellationToken);
+        return await commands.RunAsync(handle, command.Arguments, TimeSpan.FromSeconds(timeoutS), cancellationToken);
     }
 
     [Tool(
@@ -65,7 +62,7 @@ internal sealed class GuestCommandTools(
         string[] arguments = run.Plan?.Binds.Contains(PowerShellBinding) is true
             ? ["powershell.exe", "-NoProfile", "-NonInteractive", "-Command", command]
             : ["sh", "-c", command];
-        return RunAsync(
+        return commands.RunAsync(
             resolver.GetGuest(guest, cluster),
             arguments,
             TimeSpan.FromSeconds(timeoutS),
@@ -153,83 +150,7 @@ internal sealed class GuestCommandTools(
         CancellationToken cancellationToken
     ) => RemotePathResolver.ResolveAsync(pathPolicy, command.Paths, async arguments =>
         {
-            var output = await RunAsync(handle, arguments, TimeSpan.FromSeconds(15), cancellationToken);
+            var output = await commands.RunAsync(handle, arguments, TimeSpan.FromSeconds(15), cancellationToken);
             return new(output.ExitCode, false, output.Output, output.Errors, output.BytesLeftOut);
         });
-
-    private async Task<CommandOutput> RunAsync(
-        GuestHandle handle,
-        IReadOnlyList<string> command,
-        TimeSpan timeout,
-        CancellationToken cancellationToken
-    )
-    {
-        if (handle.Type is GuestType.Qemu)
-        {
-            return await RunViaAgentAsync(handle, command, timeout, cancellationToken);
-        }
-
-        var shell = shellService.GetContainerHostShell(handle);
-        string[] pctCommand = ["pct", "exec", handle.Vmid.ToString(CultureInfo.InvariantCulture), "--", .. command];
-        return NodeShellService.ToOutput(
-            shell,
-            handle.DisplayName,
-            await shellService.RunAsync(shell, new(pctCommand) { AsRoot = true, Timeout = timeout }, cancellationToken)
-        );
-    }
-
-    private async Task<CommandOutput> RunViaAgentAsync(
-        GuestHandle handle,
-        IReadOnlyList<string> command,
-        TimeSpan timeout,
-        CancellationToken cancellationToken
-    )
-    {
-        var startedAt = time.GetTimestamp();
-        var process = await handle.Client.ExecuteInGuestAsync(
-            handle.Guest.Node,
-            handle.Vmid,
-            command,
-            null,
-            cancellationToken
-        );
-        while (true)
-        {
-            var execution = await handle.Client.GetExecutionAsync(
-                handle.Guest.Node,
-                handle.Vmid,
-                process,
-                cancellationToken
-            );
-            if (execution.Exited)
-            {
-                return new(
-                    handle.Cluster.Key,
-                    handle.DisplayName,
-                    execution.ExitCode,
-                    execution.OutData ?? "",
-                    execution.ErrData ?? "",
-                    0
-                )
-                {
-                    Truncated = execution.OutTruncated is true || execution.ErrTruncated is true,
-                    Signal = execution.Signal,
-                };
-            }
-
-            // The guest agent cannot terminate a process that it started.
-            if (time.GetElapsedTime(startedAt) > timeout)
-            {
-                throw new OutcomeUnknownException(
-                    string.Create(
-                        CultureInfo.InvariantCulture,
-                        $"The command is still running in {handle.DisplayName} after {timeout.TotalSeconds:0} s, as process "
-                            + $"{process}. Jarvis cannot terminate it."
-                    )
-                );
-            }
-
-            await Task.Delay(PollInterval, time, cancellationToken);
-        }
-    }
 }
