@@ -1,5 +1,6 @@
 using Jarvis.Simulator.Access;
 using Jarvis.Simulator.Engine;
+using Jarvis.Simulator.Engine.Guests;
 using Jarvis.Simulator.Hosting;
 
 namespace Jarvis.Simulator;
@@ -80,6 +81,10 @@ public sealed class SimulatorHost : IAsyncDisposable
         await server.ReconcileAsync(cancellationToken);
         return removed;
     }
+
+    /// <summary>Whether the services inside a guest would answer. False if there is no such guest.</summary>
+    public bool AreServicesUp(int vmid) =>
+        Cluster.Read(cluster => cluster.FindGuest(vmid) is { } guest && GuestServices.AreUp(cluster, guest));
 
     /// <summary>Repairs the damage that faults have left on a node.</summary>
     /// <exception cref="ArgumentException">There is no such node. The message lists the valid names.</exception>

@@ -5,6 +5,7 @@ using Jarvis.Server.Cameras.Streaming;
 using Jarvis.Server.Gate;
 using Jarvis.Server.Hosts.Ssh;
 using Jarvis.Server.Mcp;
+using Jarvis.Server.Monitoring.ServiceChecks.Probes;
 using Microsoft.AspNetCore.Authentication;
 
 namespace Jarvis.Server.Composition;
@@ -26,6 +27,7 @@ internal static class AdaptersSetup
             )
             .AddSingleton<INodeDirectory, ClusterNodeDirectory>()
             .AddSingleton<ISimulatedHosts, SimulatedHosts>()
+            .AddSingleton<ISimulatedServices, SimulatedServices>()
             .AddSingleton<ISimulatedNvr, SimulatedNvr>()
             .AddSingleton<ICameraViewerAccess, CameraViewerAccess>()
             .AddSingleton<IProposedFixSource, ProposedFixSource>();

@@ -44,6 +44,8 @@ internal sealed class DemoSimulator(TimeProvider clock) : IAsyncDisposable
     /// <summary>The simulated Home Assistant, or null if the demo is not running.</summary>
     public DemoHome? Home { get; private set; }
 
+    public bool AreServicesUp(int vmid) => _simulator is SimulatorHost host && host.AreServicesUp(vmid);
+
     public static string GetClusterName(string scenario) => $"{scenario} (simulated)";
 
     /// <summary>

@@ -7,6 +7,7 @@ using Jarvis.Server.Monitoring.HealthChecks;
 using Jarvis.Server.Monitoring.Incidents;
 using Jarvis.Server.Monitoring.Remediation;
 using Jarvis.Server.Monitoring.Runbooks;
+using Jarvis.Server.Monitoring.ServiceChecks;
 using Jarvis.Server.Platform.Persistence;
 using Jarvis.Server.Platform.Telemetry;
 
@@ -50,6 +51,7 @@ internal static class MonitoringSetup
             .AddSingleton<HealthScanWorker>()
             .AddHostedService(s => s.GetRequiredService<HealthScanWorker>());
         builder.AddRemediation();
+        builder.AddServiceChecks();
         builder.Services.AddHealthChecks().AddCheck<MonitoringHealthCheck>("monitoring");
         builder.Services.ConfigureHttpJsonOptions(o =>
         {
@@ -66,6 +68,7 @@ internal static class MonitoringSetup
         app.MapIncidentsApi();
         app.MapMonitorApi();
         app.MapRunbooksApi();
+        app.MapServiceChecksApi();
         app.MapStorageOutlookApi();
     }
 }

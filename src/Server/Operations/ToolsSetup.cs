@@ -1,6 +1,7 @@
 using Jarvis.Safety;
 using Jarvis.Server.Assistant.Tools;
 using Jarvis.Server.Hosts.Tools;
+using Jarvis.Server.Monitoring.ServiceChecks.Probes;
 using Jarvis.Server.Operations.Migration;
 using Jarvis.Server.Operations.Nodes;
 using Jarvis.Server.Operations.Packages;
@@ -35,6 +36,7 @@ internal static class ToolsSetup
         builder.Services.AddSingleton<ProvisioningChoicesReader>();
         builder.Services.AddSingleton<CephRebootGuard>().AddSingleton<QDeviceRebootGuard>();
         builder.Services.AddSingleton<GuestCommandRunner>();
+        builder.Services.AddSingleton<IGuestProbeShell, GuestProbeShell>();
         builder.Services.AddSingleton<NodeShellService>().AddSingleton<PackageUpgrader>();
         builder.Services.AddSingleton<IReadOnlyList<WakeOptions>>(s =>
             s.GetRequiredService<IConfiguration>().GetSection(WakeOptions.Section[..^2]).Get<List<WakeOptions>>() ?? []

@@ -15,6 +15,7 @@ internal sealed record FaultKind(string Name, string TargetType, string[] Parame
         new("guest-halt", "guest", ["state"]),
         new("guest-no-balloon", "guest", []),
         new("guest-readonly-mount", "guest", []),
+        new("guest-service-down", "guest", []),
         new("guest-oom-loop", "guest", ["seconds"]),
         new("guest-load", "guest", ["memory", "root"]),
         new("node-load", "node", ["cpu", "load", "memory", "root", "arc"]),

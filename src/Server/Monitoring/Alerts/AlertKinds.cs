@@ -42,6 +42,13 @@ public static class AlertKinds
     public const string StuckTask = "stuck-task";
     public const string HighAvailability = "ha";
     public const string ServiceFailed = "service-failed";
+
+    /// <summary>A service check of a guest is failing.</summary>
+    public const string ServiceDown = "service-down";
+
+    /// <summary>A service check of a guest cannot run.</summary>
+    public const string ServiceUnknown = "service-unknown";
+    public const string ServiceCertificate = "service-certificate";
     public const string Replication = "replication";
     public const string DiskHealth = "disk-health";
     public const string PoolHealth = "pool-health";

@@ -108,6 +108,7 @@ internal sealed class AlertReconciler(AlertStore alerts, RunbookResolver runbook
             AlertKinds.GuestMissing or AlertKinds.NodeMissing => $"{alert.Name} is listed again or was removed.",
             AlertKinds.GuestUnreachable or AlertKinds.NodeNotReporting => $"{alert.Name} is reachable again.",
             AlertKinds.NodeOffline => $"{alert.Name} is online again or is intentionally off.",
+            AlertKinds.ServiceDown => $"The service checks of {alert.Name} pass again or no longer apply.",
             AlertKinds.QuorumLost => $"{alert.Name} has quorum again.",
             AlertKinds.ClusterUnreachable => $"{alert.Name} is reachable again.",
             _ => $"Cleared: {alert.Summary}",

@@ -1,3 +1,6 @@
+using System.Text.Json.Serialization;
+using Jarvis.Server.Events;
+
 namespace Jarvis.Server.Monitoring.ServiceChecks;
 
 /// <summary>Lists and runs the service checks of a guest. The caller must already have checked access to the guest.</summary>
@@ -15,6 +18,7 @@ public interface IGuestServiceChecks
     IDisposable SuppressAlerts(string cluster, int vmid);
 }
 
+[JsonConverter(typeof(CamelCaseEnumConverter<ServiceCheckKind>))]
 public enum ServiceCheckKind
 {
     Http,
@@ -25,6 +29,7 @@ public enum ServiceCheckKind
     Docker,
 }
 
+[JsonConverter(typeof(CamelCaseEnumConverter<ServiceCheckStatus>))]
 public enum ServiceCheckStatus
 {
     /// <summary>Jarvis could not run the check, so the state of the service is not known.</summary>

@@ -32,6 +32,7 @@ internal static class ScopedTools
             "get_metrics_history",
             "get_node_status",
             "get_recent_tasks",
+            "get_service_checks",
             "get_snapshots",
             "get_storage",
             "get_storage_content",

@@ -21,6 +21,11 @@ internal sealed class GuestShell(VirtualCluster cluster, VirtualGuest guest)
             return (127, "", "no command\n");
         }
 
+        if (GuestServices.Query(cluster, guest, words) is { } state)
+        {
+            return state;
+        }
+
         var sample = guest.Sample(cluster.Now);
         var name = words[0].Split('/')[^1];
         var output = name switch
@@ -60,7 +65,6 @@ internal sealed class GuestShell(VirtualCluster cluster, VirtualGuest guest)
                     )
             ),
             "systemctl" when words.Length > 1 && words[1] == "is-system-running" => "running\n",
-            "systemctl" when words.Length > 2 && words[1] == "is-active" => "active\n",
             "ps" =>
                 "    PID TTY          TIME CMD\n      1 ?        00:00:09 systemd\n    412 ?        00:00:02 qemu-ga\n",
             "ls" => "bin\nboot\ndev\netc\nhome\nopt\nroot\nsrv\ntmp\nusr\nvar\n",

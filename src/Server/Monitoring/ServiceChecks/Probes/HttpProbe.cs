@@ -1,0 +1,149 @@
+using System.Net;
+using System.Net.Security;
+using System.Net.Sockets;
+using System.Security.Cryptography.X509Certificates;
+using System.Text;
+
+namespace Jarvis.Server.Monitoring.ServiceChecks.Probes;
+
+/// <summary>
+/// Sends one GET request. Each run has its own handler, because a pooled connection or a resumed TLS session would hide
+/// a closed port or a replaced certificate.
+/// </summary>
+internal sealed class HttpProbe(ServiceCheckSettings settings, TimeProvider time)
+{
+    internal const int MaxBodyBytes = 1024 * 1024;
+    private const int BufferBytes = 8 * 1024;
+    private DateTimeOffset? _certificateExpiresAt;
+    private SslPolicyErrors _certificateErrors;
+
+    public async Task<ProbeResult> RunAsync(CancellationToken cancellationToken)
+    {
+        var result = await SendAsync(cancellationToken);
+        return result with { CertificateExpiresAt = _certificateExpiresAt };
+    }
+
+    private async Task<ProbeResult> SendAsync(CancellationToken cancellationToken)
+    {
+        var url = new Uri(settings.Target);
+        var addresses = await AddressGuard.ResolveAsync(url.IdnHost, cancellationToken);
+        // Connecting here lets the timeout cancel the attempt, which the handler would continue in the background.
+        using var socket = await TcpProbe.ConnectAsync(addresses, url.Port, cancellationToken);
+        using var client = new HttpMessageInvoker(CreateHandler(socket));
+        using var request = new HttpRequestMessage(HttpMethod.Get, url);
+        request.Headers.ConnectionClose = true;
+        request.Headers.UserAgent.Add(new("Jarvis", null));
+        request.Headers.Accept.Add(new("*/*"));
+        try
+        {
+            using var response = await client.SendAsync(request, cancellationToken);
+            return await EvaluateAsync(response, cancellationToken);
+        }
+        catch (HttpRequestException e) when (e.HttpRequestError is HttpRequestError.SecureConnectionError)
+        {
+            return ProbeResult.Fail(DescribeTlsError());
+        }
+        catch (Exception e) when (e is HttpRequestException or IOException)
+        {
+            cancellationToken.ThrowIfCancellationRequested();
+            return ProbeResult.Fail("The service closed the connection or sent an invalid HTTP response.");
+        }
+    }
+
+    private SocketsHttpHandler CreateHandler(Socket socket)
+    {
+        Stream? unused = new NetworkStream(socket, ownsSocket: true);
+        return new()
+        {
+            ConnectCallback = (_, _) =>
+                ValueTask.FromResult(
+                    Interlocked.Exchange(ref unused, null) ?? throw new IOException("The connection was closed.")
+                ),
+            UseProxy = false,
+            UseCookies = false,
+            AllowAutoRedirect = false,
+            AutomaticDecompression = DecompressionMethods.None,
+            MaxResponseDrainSize = 0,
+            ActivityHeadersPropagator = null,
+            SslOptions = new()
+            {
+                AllowTlsResume = false,
+                RemoteCertificateValidationCallback = AcceptCertificate,
+                // A download would contact an address that the service chose.
+                CertificateChainPolicy = new()
+                {
+                    DisableCertificateDownloads = true,
+                    RevocationMode = X509RevocationMode.NoCheck,
+                },
+            },
+        };
+    }
+
+    private bool AcceptCertificate(object sender, X509Certificate? certificate, X509Chain? chain, SslPolicyErrors errors)
+    {
+        _certificateExpiresAt = (certificate as X509Certificate2)?.NotAfter.ToUniversalTime();
+        _certificateErrors = settings.VerifyCertificate ? errors : SslPolicyErrors.None;
+        return _certificateErrors is SslPolicyErrors.None;
+    }
+
+    private string DescribeTlsError() =>
+        _certificateErrors switch
+        {
+            SslPolicyErrors.None => "The TLS handshake failed.",
+            _ when _certificateExpiresAt < time.GetUtcNow() => "The certificate has expired.",
+            SslPolicyErrors.RemoteCertificateNameMismatch => "The certificate is for another host name.",
+            _ => "The certificate is not trusted.",
+        };
+
+    private async Task<ProbeResult> EvaluateAsync(HttpResponseMessage response, CancellationToken cancellationToken)
+    {
+        var status = (int)response.StatusCode;
+        if (settings.ExpectedStatus is { } expected && status != expected)
+        {
+            return ProbeResult.Fail($"HTTP status {status}, expected {expected}.");
+        }
+
+        if (settings.ExpectedStatus is null && status is < 200 or >= 400)
+        {
+            return ProbeResult.Fail($"HTTP status {status}.");
+        }
+
+        if (settings.ExpectedText is { } text)
+        {
+            await using var body = await response.Content.ReadAsStreamAsync(cancellationToken);
+            if (!await ContainsAsync(body, Encoding.UTF8.GetBytes(text), cancellationToken))
+            {
+                return ProbeResult.Fail($"HTTP status {status}, but the expected text was not found.");
+            }
+        }
+
+        return ProbeResult.Pass($"HTTP status {status}.");
+    }
+
+    private static async Task<bool> ContainsAsync(Stream body, byte[] text, CancellationToken cancellationToken)
+    {
+        var buffer = new byte[BufferBytes];
+        var (kept, remaining) = (0, MaxBodyBytes);
+        while (remaining > 0)
+        {
+            var read = await body.ReadAsync(buffer.AsMemory(kept, Math.Min(BufferBytes - kept, remaining)), cancellationToken);
+            if (read == 0)
+            {
+                break;
+            }
+
+            var length = kept + read;
+            if (buffer.AsSpan(0, length).IndexOf(text) >= 0)
+            {
+                return true;
+            }
+
+            // The text can span two reads.
+            kept = Math.Min(length, text.Length - 1);
+            buffer.AsSpan(length - kept, kept).CopyTo(buffer);
+            remaining -= read;
+        }
+
+        return false;
+    }
+}

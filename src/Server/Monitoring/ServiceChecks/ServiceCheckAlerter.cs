@@ -1,0 +1,63 @@
+using System.Collections.Immutable;
+using Jarvis.Server.Clusters.State;
+using Jarvis.Server.Monitoring.Alerts;
+using Jarvis.Server.Monitoring.Detection;
+
+namespace Jarvis.Server.Monitoring.ServiceChecks;
+
+/// <summary>Raises and clears the alerts of service checks.</summary>
+internal sealed class ServiceCheckAlerter(
+    AlertStore alerts,
+    AlertReconciler reconciler,
+    EvaluationContextFactory contexts
+)
+{
+    /// <summary>A guest is listed once for each caller that suppresses its alerts.</summary>
+    private ImmutableList<(string Cluster, int Vmid)> _suppressed = [];
+
+    public IDisposable Suppress(string cluster, int vmid)
+    {
+        ImmutableInterlocked.Update(ref _suppressed, all => all.Add((cluster, vmid)));
+        return new CallbackDisposable(() =>
+            ImmutableInterlocked.Update(ref _suppressed, all => all.Remove((cluster, vmid)))
+        );
+    }
+
+    public bool HasOutage(string cluster, GuestView guest) =>
+        ServiceCheckConditions.HasOwnOutage(guest, alerts.Active.Where(a => a.Cluster == cluster));
+
+    /// <param name="state">The cluster.</param>
+    /// <param name="checks">The cluster's enabled checks.</param>
+    /// <param name="cancellationToken">Cancels between two alerts.</param>
+    public async Task EvaluateAsync(
+        ClusterMonitorState state,
+        IReadOnlyList<TrackedCheck> checks,
+        CancellationToken cancellationToken
+    )
+    {
+        var (key, snapshot) = (state.Cluster.Key, state.Cluster.Current);
+        var active = alerts.Active.Where(a => a.Cluster == key).ToList();
+        if (
+            snapshot.View.Header.ObservedAt is null
+            || (checks.Count == 0 && !active.Exists(a => ServiceCheckConditions.Kinds.Contains(a.Kind)))
+        )
+        {
+            return;
+        }
+
+        var context = await contexts.CreateAsync(state, cancellationToken);
+        List<AlertCondition> conditions = [];
+        foreach (var group in checks.GroupBy(c => c.Definition.Vmid))
+        {
+            if (snapshot.Guest(group.Key) is { } guest)
+            {
+                var isSuppressed =
+                    _suppressed.Contains((key, guest.Vmid))
+                    || context.FindMaintenance(ServiceCheckConditions.GetTarget(guest), guest.Node) is not null;
+                conditions.AddRange(ServiceCheckConditions.Create(guest, [.. group], active, isSuppressed, context.Now));
+            }
+        }
+
+        await reconciler.ReconcileAsync(key, ServiceCheckConditions.Kinds, conditions, cancellationToken);
+    }
+}

@@ -1,0 +1,136 @@
+using System.Globalization;
+using Jarvis.Server.Clusters.State;
+using Jarvis.Server.Monitoring.Alerts;
+using Jarvis.Server.Monitoring.Detection;
+
+namespace Jarvis.Server.Monitoring.ServiceChecks;
+
+/// <summary>Derives the alert conditions of a guest from its checks. One alert of each kind lists all affected checks.</summary>
+internal static class ServiceCheckConditions
+{
+    /// <summary>Long enough for the monitor to detect an outage of the guest or its node first.</summary>
+    private static readonly TimeSpan MinFailureTime = TimeSpan.FromMinutes(1);
+
+    private static readonly Rule[] Rules =
+    [
+        new(AlertKinds.ServiceDown, AlertSeverity.Critical, "Service check failing", EvaluateFailures),
+        new(AlertKinds.ServiceUnknown, AlertSeverity.Warning, "Service check cannot run", EvaluateUnknowns),
+        new(AlertKinds.ServiceCertificate, AlertSeverity.Warning, "Certificate expired or expiring", EvaluateExpiry),
+    ];
+
+    public static IReadOnlySet<string> Kinds { get; } = Rules.Select(rule => rule.Kind).ToHashSet();
+
+    public static bool IsStopped(GuestView guest) => guest.Status is not (GuestStatus.Running or GuestStatus.Unknown);
+
+    public static string GetTarget(GuestView guest) => string.Create(CultureInfo.InvariantCulture, $"guest/{guest.Vmid}");
+
+    /// <summary>Returns the alert for an outage of the guest or its node, or else for the unreachable cluster.</summary>
+    public static Alert? FindOutage(GuestView guest, IReadOnlyList<Alert> clusterAlerts) =>
+        clusterAlerts.FirstOrDefault(a => IsGuestOutage(a.Kind) && a.Target == GetTarget(guest))
+        ?? clusterAlerts.FirstOrDefault(a => IsNodeOutage(a.Kind) && a.Target == $"node/{guest.Node}")
+        ?? clusterAlerts.FirstOrDefault(a => a.Kind is AlertKinds.GuestUnreachable && a.Target == GetTarget(guest))
+        ?? clusterAlerts.FirstOrDefault(a => a.Kind is AlertKinds.ClusterUnreachable);
+
+    /// <summary>Whether the guest is down unintentionally. An outage of its node says nothing about a stopped guest.</summary>
+    public static bool HasOwnOutage(GuestView guest, IEnumerable<Alert> clusterAlerts) =>
+        clusterAlerts.Any(a => IsGuestOutage(a.Kind) && a.Target == GetTarget(guest));
+
+    /// <param name="guest">The guest.</param>
+    /// <param name="checks">The guest's enabled checks.</param>
+    /// <param name="clusterAlerts">The active alerts of the guest's cluster.</param>
+    /// <param name="isSuppressed">Whether new alerts are withheld. Existing ones remain.</param>
+    /// <param name="now">The current time.</param>
+    public static IEnumerable<AlertCondition> Create(
+        GuestView guest,
+        IReadOnlyList<TrackedCheck> checks,
+        IReadOnlyList<Alert> clusterAlerts,
+        bool isSuppressed,
+        DateTimeOffset now
+    )
+    {
+        if (IsStopped(guest) && !HasOwnOutage(guest, clusterAlerts))
+        {
+            yield break;
+        }
+
+        var target = GetTarget(guest);
+        foreach (var rule in Rules)
+        {
+            var active = clusterAlerts.FirstOrDefault(a => a.Kind == rule.Kind && a.Target == target);
+            var evidence = checks
+                .Select(check => GetEvidence(rule, check, active, now))
+                .OfType<Evidence>()
+                .OrderBy(e => e.What, StringComparer.Ordinal)
+                .ToList();
+            if (evidence.Count == 0 || (active is null && isSuppressed))
+            {
+                continue;
+            }
+
+            var name = string.Create(CultureInfo.InvariantCulture, $"{guest.Name} ({guest.Vmid})");
+            var outage = rule.Kind is AlertKinds.ServiceCertificate ? null : FindOutage(guest, clusterAlerts);
+            var summary = $"{rule.Title} on {name}: {string.Join(", ", evidence.Select(e => e.What))}.";
+            yield return new(rule.Kind, target, guest.Node, name, rule.Severity, summary, evidence)
+            {
+                Parent = outage is null ? null : (outage.Kind, outage.Target),
+            };
+        }
+    }
+
+    // Without a verdict, such as after a restart, a check stays in the alert that already lists it.
+    private static Evidence? GetEvidence(Rule rule, TrackedCheck check, Alert? active, DateTimeOffset now)
+    {
+        var state = check.State;
+        return rule.Evaluate(check.Settings, state, now) switch
+        {
+            { Problem: { } problem } => new(check.Settings.Name, problem, At: state.CheckedAt),
+            { IsHealthy: true } => null,
+            _ => active?.Why.FirstOrDefault(e => e.What == check.Settings.Name),
+        };
+    }
+
+    private static Verdict EvaluateFailures(ServiceCheckSettings settings, ServiceCheckState state, DateTimeOffset now) =>
+        state.Failures >= settings.FailureThreshold && now - state.FailingSince >= MinFailureTime
+            ? new(Problem: state.LastKnown?.Message)
+            : new(IsHealthy: state.LastKnown?.Status is ServiceCheckStatus.Passing);
+
+    private static Verdict EvaluateUnknowns(ServiceCheckSettings settings, ServiceCheckState state, DateTimeOffset now) =>
+        state.Unknowns >= settings.FailureThreshold
+            ? new(Problem: state.Last?.Message)
+            : new(IsHealthy: state.Last is { Status: not ServiceCheckStatus.Unknown });
+
+    private static Verdict EvaluateExpiry(ServiceCheckSettings settings, ServiceCheckState state, DateTimeOffset now)
+    {
+        if (settings.CertificateWarningDays == 0 || state.CertificateExpiresAt is not { } expiry)
+        {
+            return new(
+                IsHealthy: settings.CertificateWarningDays == 0 || state.LastKnown?.Status is ServiceCheckStatus.Passing
+            );
+        }
+
+        return expiry - now <= TimeSpan.FromDays(settings.CertificateWarningDays)
+            ? new(Problem: string.Create(CultureInfo.InvariantCulture, $"valid until {expiry.UtcDateTime:yyyy-MM-dd HH:mm} UTC"))
+            : new(IsHealthy: true);
+    }
+
+    private static bool IsGuestOutage(string kind) =>
+        kind
+            is AlertKinds.GuestCrashed
+                or AlertKinds.GuestFlapping
+                or AlertKinds.GuestPaused
+                or AlertKinds.GuestDiskError
+                or AlertKinds.GuestInternalError
+                or AlertKinds.GuestMissing;
+
+    private static bool IsNodeOutage(string kind) =>
+        kind is AlertKinds.NodeOffline or AlertKinds.NodeNotReporting or AlertKinds.NodeMissing;
+
+    private readonly record struct Verdict(string? Problem = null, bool IsHealthy = false);
+
+    private sealed record Rule(
+        string Kind,
+        AlertSeverity Severity,
+        string Title,
+        Func<ServiceCheckSettings, ServiceCheckState, DateTimeOffset, Verdict> Evaluate
+    );
+}

@@ -1,0 +1,156 @@
+using System.Collections.Concurrent;
+using System.Data.Common;
+using Jarvis.Server.Clusters.State;
+using Jarvis.Server.Monitoring.Detection;
+using Jarvis.Server.Monitoring.ServiceChecks.Storage;
+
+namespace Jarvis.Server.Monitoring.ServiceChecks;
+
+/// <summary>Starts the checks that are due, evaluates their alerts and saves their history.</summary>
+internal sealed class ServiceCheckWorker(
+    ServiceCheckRegistry registry,
+    ServiceCheckRunner runner,
+    ServiceCheckAlerter alerter,
+    ServiceCheckHistoryStore history,
+    LiveClusters clusters,
+    MonitorStateRegistry monitorStates,
+    MonitorErrorHandler errors,
+    TimeProvider time
+) : BackgroundService
+{
+    private const string Tier = "service checks";
+    private const int MaxConcurrentNetworkChecks = 256;
+
+    /// <summary>Leaves one of a node's four SSH channels for tools.</summary>
+    private const int MaxConcurrentGuestChecks = 3;
+
+    /// <summary>Spreads the first runs after a start, and with them all later runs.</summary>
+    private const int MaxFirstRunsPerTick = 100;
+    private static readonly TimeSpan TickInterval = TimeSpan.FromSeconds(5);
+    private static readonly TimeSpan MaxRetryInterval = TimeSpan.FromMinutes(1);
+    private readonly SemaphoreSlim _networkSlots = new(MaxConcurrentNetworkChecks);
+    private readonly SemaphoreSlim _guestSlots = new(MaxConcurrentGuestChecks);
+    private readonly ConcurrentQueue<string> _removedClusters = new();
+    private readonly HashSet<LiveCluster> _seededDemos = [];
+    private readonly List<Task> _runs = [];
+
+    protected override async Task ExecuteAsync(CancellationToken stoppingToken)
+    {
+        var known = clusters.All;
+        using var subscription = clusters.Subscribe(current =>
+        {
+            foreach (var key in known.Select(c => c.Key).Except(current.Select(c => c.Key)))
+            {
+                _removedClusters.Enqueue(key);
+            }
+
+            known = current;
+        });
+        using var timer = new PeriodicTimer(TickInterval, time);
+        try
+        {
+            while (await timer.WaitForNextTickAsync(stoppingToken))
+            {
+                await errors.RunGuardedAsync(Tier, TickAsync, stoppingToken);
+            }
+        }
+        finally
+        {
+            await Task.WhenAll(_runs).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+            await errors.RunGuardedAsync(Tier, history.FlushAsync, CancellationToken.None);
+        }
+    }
+
+    private async Task TickAsync(CancellationToken cancellationToken)
+    {
+        try
+        {
+            await SyncClustersAsync(cancellationToken);
+            var checks = (await registry.GetAllAsync(cancellationToken))
+                .Values.Where(c => c.Settings.Enabled)
+                .ToLookup(c => c.Definition.Cluster);
+            _runs.RemoveAll(run => run.IsCompleted);
+            foreach (var state in monitorStates.Active)
+            {
+                List<TrackedCheck> clusterChecks = [.. checks[state.Cluster.Key]];
+                StartDueChecks(clusterChecks, cancellationToken);
+                await errors.RunGuardedAsync(
+                    Tier,
+                    token => alerter.EvaluateAsync(state, clusterChecks, token),
+                    cancellationToken
+                );
+            }
+
+            await history.FlushIfDueAsync(cancellationToken);
+        }
+        catch (DbException)
+        {
+            // The database reports its own errors, and the next tick retries.
+        }
+    }
+
+    private async Task SyncClustersAsync(CancellationToken cancellationToken)
+    {
+        while (_removedClusters.TryPeek(out var key))
+        {
+            await registry.DeleteAsync(check => check.Cluster == key, cancellationToken);
+            _removedClusters.TryDequeue(out _);
+        }
+
+        foreach (var cluster in clusters.All)
+        {
+            if (
+                cluster is { Entry.Origin: ClusterOrigin.Demo, Current.View.Header.ObservedAt: not null }
+                && _seededDemos.Add(cluster)
+            )
+            {
+                await DemoServiceChecks.AddAsync(registry, cluster, cancellationToken);
+            }
+        }
+    }
+
+    private void StartDueChecks(List<TrackedCheck> checks, CancellationToken cancellationToken)
+    {
+        var (now, firstRuns) = (time.GetTimestamp(), 0);
+        foreach (var check in checks.Where(c => c.ScheduledRun.IsCompleted))
+        {
+            // Half a tick of tolerance, so that timer jitter does not postpone a run by a whole tick.
+            var isDue = check.StartedAt is { } startedAt
+                ? time.GetElapsedTime(startedAt, now) >= GetInterval(check) - (TickInterval / 2)
+                : firstRuns++ < MaxFirstRunsPerTick;
+            if (isDue)
+            {
+                check.StartedAt = now;
+                check.ScheduledRun = errors.RunGuardedAsync(Tier, token => RunAsync(check, token), cancellationToken);
+                _runs.Add(check.ScheduledRun);
+            }
+        }
+    }
+
+    // A check that does not pass is retried sooner, so that a long interval delays neither the alert nor its end.
+    private static TimeSpan GetInterval(TrackedCheck check)
+    {
+        var interval = TimeSpan.FromSeconds(check.Settings.IntervalSeconds);
+        return interval > MaxRetryInterval && check.State.Last?.Status is not ServiceCheckStatus.Passing
+            ? MaxRetryInterval
+            : interval;
+    }
+
+    private async Task RunAsync(TrackedCheck check, CancellationToken cancellationToken)
+    {
+        var slots = check.Settings.RunsInGuest() ? _guestSlots : _networkSlots;
+        await slots.WaitAsync(cancellationToken);
+        try
+        {
+            // The check may have been edited or deleted while it waited.
+            if ((await registry.GetAllAsync(cancellationToken)).GetValueOrDefault(check.Definition.Id) == check)
+            {
+                await runner.RunCheckAsync(check, probeIfStopped: false, cancellationToken);
+            }
+        }
+        finally
+        {
+            slots.Release();
+        }
+    }
+}

@@ -1,0 +1,25 @@
+using Jarvis.Server.Monitoring.ServiceChecks.Probes;
+using Jarvis.Server.Monitoring.ServiceChecks.Storage;
+
+namespace Jarvis.Server.Monitoring.ServiceChecks;
+
+internal static class ServiceChecksSetup
+{
+    public static void AddServiceChecks(this IHostApplicationBuilder builder)
+    {
+        builder
+            .Services.AddSingleton<ServiceCheckStore>()
+            .AddSingleton<ServiceCheckHistoryStore>()
+            .AddSingleton<ServiceCheckRegistry>()
+            .AddSingleton<ServiceCheckReader>()
+            .AddSingleton<ServiceProber>()
+            .AddSingleton<ServiceCheckAlerter>()
+            .AddSingleton<ServiceCheckRunner>()
+            .AddSingleton<IGuestServiceChecks>(s => s.GetRequiredService<ServiceCheckRunner>())
+            .AddSingleton<ServiceCheckWorker>()
+            .AddHostedService(s => s.GetRequiredService<ServiceCheckWorker>());
+        builder.Services.ConfigureHttpJsonOptions(o =>
+            o.SerializerOptions.TypeInfoResolverChain.Insert(0, ServiceChecksJson.Default)
+        );
+    }
+}

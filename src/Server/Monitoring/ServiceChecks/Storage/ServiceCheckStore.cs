@@ -1,0 +1,47 @@
+using System.Text.Json;
+using Jarvis.Server.Platform.Persistence;
+using Microsoft.EntityFrameworkCore;
+
+namespace Jarvis.Server.Monitoring.ServiceChecks.Storage;
+
+/// <summary>Stores the definitions of service checks.</summary>
+internal sealed class ServiceCheckStore(AppDb db)
+{
+    public Task<List<ServiceCheck>> ReadAllAsync(CancellationToken cancellationToken) =>
+        db.ReadAsync(context => context.Set<ServiceCheckEntity>().AsEnumerable().Select(ToCheck).ToList(), cancellationToken);
+
+    public Task SaveAsync(ServiceCheck check, CancellationToken cancellationToken) =>
+        db.WriteAsync(
+            context =>
+                context.Upsert(
+                    new ServiceCheckEntity
+                    {
+                        Id = check.Id,
+                        Cluster = check.Cluster,
+                        Vmid = check.Vmid,
+                        Settings = JsonSerializer.Serialize(check.Settings, ServiceChecksJson.Default.ServiceCheckSettings),
+                    }
+                ),
+            cancellationToken
+        );
+
+    /// <summary>Deletes checks with their history.</summary>
+    public Task DeleteAsync(List<string> ids, CancellationToken cancellationToken) =>
+        db.WriteAsync(
+            context =>
+            {
+                context.Set<ServiceCheckEntity>().Where(e => ids.Contains(e.Id)).ExecuteDelete();
+                context.Set<ServiceCheckHourEntity>().Where(e => ids.Contains(e.CheckId)).ExecuteDelete();
+                context.Set<ServiceCheckChangeEntity>().Where(e => ids.Contains(e.CheckId)).ExecuteDelete();
+            },
+            cancellationToken
+        );
+
+    private static ServiceCheck ToCheck(ServiceCheckEntity row) =>
+        new(
+            row.Id,
+            row.Cluster,
+            row.Vmid,
+            JsonSerializer.Deserialize(row.Settings, ServiceChecksJson.Default.ServiceCheckSettings)!
+        );
+}
