@@ -57,6 +57,7 @@ IReadOnlyList<Scenario> scenarios =
     .. ProcessingTimeBench.Scenarios,
     .. AlertLatencyBench.Scenarios,
     .. CameraEventBench.Scenarios,
+    .. ServiceCheckBench.Scenarios,
     .. ExternalBench.Scenarios,
     .. GateBench.Scenarios,
     .. ChatBench.Scenarios,

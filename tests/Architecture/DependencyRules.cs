@@ -202,6 +202,7 @@ internal static class DependencyRules
     {
         ["Anthropic"] = ["Assistant.Providers.ClaudeMessagesClient"],
         ["OpenAI"] = ["Assistant.Providers.ChatCompletionsClient"],
+        ["DnsClient"] = ["Monitoring.ServiceChecks.Probes.DnsProbe"],
         ["MailKit"] = ["Notifications.Channels.EmailChannel"],
         ["MimeKit"] = ["Notifications.Channels.EmailChannel"],
         ["MQTTnet"] = ["Cameras.Frigate.FrigateMqttSubscriber", "Notifications.Channels.MqttChannel"],

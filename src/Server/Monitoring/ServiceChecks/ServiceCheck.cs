@@ -24,13 +24,23 @@ internal sealed record ServiceCheckState
     /// <summary>The expiry of the last certificate that the service presented.</summary>
     public DateTimeOffset? CertificateExpiresAt { get; init; }
 
+    /// <summary>Whether the latest result was recorded during an outage of the guest or its node.</summary>
+    public bool IsFromOutage { get; init; }
+
     /// <param name="result">The new result.</param>
     /// <param name="now">When the run ended.</param>
     /// <param name="isExpected">The guest is off or booting, so a result that does not pass is not counted.</param>
-    public ServiceCheckState Apply(ProbeResult result, DateTimeOffset now, bool isExpected = false)
+    /// <param name="inOutage">The guest or its node has an outage alert. Counting starts again when that ends.</param>
+    public ServiceCheckState Apply(ProbeResult result, DateTimeOffset now, bool isExpected = false, bool inOutage = false)
     {
+        if (IsFromOutage && !inOutage)
+        {
+            return new ServiceCheckState { CertificateExpiresAt = CertificateExpiresAt }.Apply(result, now, isExpected);
+        }
+
         var next = this with
         {
+            IsFromOutage = inOutage,
             Last = result,
             CheckedAt = now,
             LastKnown = result.Status is ServiceCheckStatus.Unknown ? LastKnown : result,

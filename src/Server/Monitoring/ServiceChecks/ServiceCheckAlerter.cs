@@ -23,7 +23,10 @@ internal sealed class ServiceCheckAlerter(
         );
     }
 
-    public bool HasOutage(string cluster, GuestView guest) =>
+    public Alert? FindOutage(string cluster, GuestView guest) =>
+        ServiceCheckConditions.FindOutage(guest, [.. alerts.Active.Where(a => a.Cluster == cluster)]);
+
+    public bool HasOwnOutage(string cluster, GuestView guest) =>
         ServiceCheckConditions.HasOwnOutage(guest, alerts.Active.Where(a => a.Cluster == cluster));
 
     /// <param name="state">The cluster.</param>

@@ -57,8 +57,14 @@ internal static class ServiceCheckConditions
         foreach (var rule in Rules)
         {
             var active = clusterAlerts.FirstOrDefault(a => a.Kind == rule.Kind && a.Target == target);
+            var isGrouped = rule.Kind is not AlertKinds.ServiceCertificate;
+            var outage = isGrouped ? FindOutage(guest, clusterAlerts) : null;
+            // An alert ends with the outage that caused it. Otherwise it would be notified while the guest boots.
+            var outageEnded = isGrouped && outage is null;
+            var held = outageEnded && active?.Cause is not null ? null : active;
             var evidence = checks
-                .Select(check => GetEvidence(rule, check, active, now))
+                .Where(check => !(outageEnded && check.State.IsFromOutage))
+                .Select(check => GetEvidence(rule, check, held, now))
                 .OfType<Evidence>()
                 .OrderBy(e => e.What, StringComparer.Ordinal)
                 .ToList();
@@ -68,7 +74,6 @@ internal static class ServiceCheckConditions
             }
 
             var name = string.Create(CultureInfo.InvariantCulture, $"{guest.Name} ({guest.Vmid})");
-            var outage = rule.Kind is AlertKinds.ServiceCertificate ? null : FindOutage(guest, clusterAlerts);
             var summary = $"{rule.Title} on {name}: {string.Join(", ", evidence.Select(e => e.What))}.";
             yield return new(rule.Kind, target, guest.Node, name, rule.Severity, summary, evidence)
             {

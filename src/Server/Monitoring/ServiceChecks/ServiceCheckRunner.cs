@@ -56,7 +56,10 @@ internal sealed class ServiceCheckRunner(
         {
             var (result, isExpected) = await GetResultAsync(check.Definition, probeIfStopped, cancellationToken);
             var (previous, now) = (check.State, time.GetUtcNow());
-            check.State = previous.Apply(result, now, isExpected);
+            var inOutage =
+                clusters.Find(check.Definition.Cluster)?.Current.Guest(check.Definition.Vmid) is { } guest
+                && alerter.FindOutage(check.Definition.Cluster, guest) is not null;
+            check.State = previous.Apply(result, now, isExpected, inOutage);
             history.Record(check.Definition.Id, result, now, isChange: previous.Last?.Status != result.Status);
             return result;
         }
@@ -85,7 +88,7 @@ internal sealed class ServiceCheckRunner(
         var isStopped = ServiceCheckConditions.IsStopped(guest);
         if (isStopped && !probeIfStopped)
         {
-            return alerter.HasOutage(check.Cluster, guest)
+            return alerter.HasOwnOutage(check.Cluster, guest)
                 ? (ProbeResult.Fail("The guest is down."), false)
                 : (ProbeResult.Unknown("The guest is not running."), true);
         }

@@ -13,4 +13,10 @@ export interface AutomationTab {
 /** The tabs of the Automation page. The first one is the default. */
 export const automationTabs: readonly AutomationTab[] = [
   { id: 'runbooks', title: 'Runbooks', component: lazy(() => import('./RunbooksTab.tsx')) },
+  {
+    id: 'checks',
+    title: 'Service checks',
+    component: lazy(() => import('../service-checks/ServiceChecksTab.tsx')),
+    allowScoped: true,
+  },
 ]

@@ -1,4 +1,5 @@
 import { GuestBackupsTab } from '../../backups/GuestBackupsTab.tsx'
+import { GuestChecksTab } from '../../service-checks/GuestChecksTab.tsx'
 import { HardwareTab } from './HardwareTab.tsx'
 import { SnapshotsTab } from './SnapshotsTab.tsx'
 import { SummaryTab } from './SummaryTab.tsx'
@@ -10,5 +11,6 @@ export const guestTabs = [
   { id: 'config', title: 'Hardware', Component: HardwareTab },
   { id: 'snapshots', title: 'Snapshots', Component: SnapshotsTab },
   { id: 'backups', title: 'Backups', Component: GuestBackupsTab },
+  { id: 'checks', title: 'Service checks', Component: GuestChecksTab },
   { id: 'tasks', title: 'Tasks', Component: TasksTab },
 ] as const

@@ -1,0 +1,166 @@
+using System.Net;
+using System.Text.Json;
+using Jarvis.Server.Auth.Accounts;
+using Jarvis.Server.Monitoring.Alerts;
+using Jarvis.Server.Monitoring.Incidents;
+using Jarvis.Server.Monitoring.ServiceChecks;
+using Jarvis.Server.Monitoring.ServiceChecks.Probes;
+using Jarvis.Server.Monitoring.ServiceChecks.Storage;
+using Jarvis.Server.Tests.Operations;
+using Microsoft.Extensions.DependencyInjection;
+
+namespace Jarvis.Server.Tests.Monitoring.ServiceChecks;
+
+/// <summary>Service checks in the whole server, against the simulator and loopback servers.</summary>
+public sealed class ServiceCheckScenarioTests
+{
+    private const string Route = "/api/service-checks";
+    private static readonly DateTimeOffset Expiry = new(2040, 1, 1, 0, 0, 0, TimeSpan.Zero);
+
+    private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
+
+    [Fact]
+    [CoversTools("get_service_checks")]
+    public async Task Only_a_signed_in_administrator_defines_a_check_and_sees_its_address()
+    {
+        await using var services = await LoopbackServices.StartAsync(Expiry, Cancellation);
+        await using var rig = await RemediationRig.StartAsync(level: 1);
+        var settings = new { name = "Web", kind = "http", target = $"{services.Http}?token=private" };
+        var id = await AddAsync(rig, 100, settings);
+        await rig.SendAsync(HttpMethod.Post, Route, new { vmid = 100, settings }, HttpStatusCode.Conflict);
+        await rig.SendAsync(HttpMethod.Post, Route, new { vmid = 999, settings }, HttpStatusCode.NotFound);
+        await rig.SendAsync(HttpMethod.Put, $"{Route}/{id}", settings with { target = "x" }, HttpStatusCode.BadRequest);
+
+        var run = await rig.SendAsync(HttpMethod.Post, $"{Route}/{id}/run");
+        Assert.Equal("passing", run.GetProperty("status").GetString());
+        Assert.Equal(60, run.GetProperty("settings").GetProperty("intervalSeconds").GetInt32());
+
+        await rig.Cluster.Server.AddAccountAsync("olga", Role.Operator, TestServer.Password);
+        var keyRequest = new { name = "robot", role = "operator", ceiling = "green" };
+        var key = await rig.SendAsync(HttpMethod.Post, "/api/keys", keyRequest, HttpStatusCode.Created);
+        var operatorToken = (await rig.Cluster.Server.SignInAsync("olga")).Access;
+        foreach (var bearer in (string[])[operatorToken, key.GetProperty("secret").GetString()!])
+        {
+            using var created = await rig.Cluster.RequestAsync(HttpMethod.Post, Route, new { vmid = 102, settings }, bearer);
+            using var changed = await rig.Cluster.RequestAsync(HttpMethod.Put, $"{Route}/{id}", settings, bearer);
+            using var deleted = await rig.Cluster.RequestAsync(HttpMethod.Delete, $"{Route}/{id}", null, bearer);
+            Assert.All([created, changed, deleted], r => Assert.Equal(HttpStatusCode.Forbidden, r.StatusCode));
+        }
+
+        using var listed = await rig.Cluster.RequestAsync(HttpMethod.Get, Route, null, operatorToken);
+        var tool = await rig.Tools.ReadAsync("get_service_checks", new { guest = "web" }, operatorToken);
+        foreach (var text in (string[])[await listed.Content.ReadAsStringAsync(Cancellation), tool.GetRawText()])
+        {
+            Assert.Contains("\"passing\"", text, StringComparison.Ordinal);
+            Assert.DoesNotContain("private", text, StringComparison.Ordinal);
+        }
+
+        await rig.SendAsync(HttpMethod.Delete, $"{Route}/{id}", null, HttpStatusCode.NoContent);
+        await rig.SendAsync(HttpMethod.Get, $"{Route}/{id}/history", null, HttpStatusCode.NotFound);
+    }
+
+    [Fact]
+    [Trait(TestLevel.Name, TestLevel.Full)]
+    public async Task A_failing_service_opens_an_incident_that_survives_a_restart_and_resolves()
+    {
+        await using var services = await LoopbackServices.StartAsync(Expiry, Cancellation);
+        await using var rig = await RemediationRig.StartAsync(level: 1);
+        var id = await AddAsync(rig, 102, new { name = "Web", kind = "http", target = services.Http, intervalSeconds = 10 });
+        await rig.SendAsync(HttpMethod.Post, $"{Route}/{id}/run");
+
+        services.Status = 503;
+        var incident = await rig.WaitForIncidentAsync("guest/102", i => i.Kind is AlertKinds.ServiceDown);
+        await rig.RestartAsync();
+        await rig.AdvanceAsync(TimeSpan.FromSeconds(20));
+        Assert.Contains(rig.Alerts.Active, a => a.Id == incident.Alerts[0]);
+
+        services.Status = 200;
+        await rig.WaitForIncidentAsync("guest/102", i => i.Id == incident.Id && i.State is IncidentState.Resolved);
+        var history = (await rig.SendAsync(HttpMethod.Get, $"{Route}/{id}/history")).Deserialize(
+            ServiceChecksJson.Default.ServiceCheckHistory
+        )!;
+        Assert.InRange(history.Hours.Sum(h => h.Failed), 3, int.MaxValue);
+        Assert.Equal(ServiceCheckStatus.Passing, history.Changes[0].Status);
+        Assert.Contains(history.Changes, c => c.Message is "HTTP status 503.");
+    }
+
+    [Theory]
+    [Trait(TestLevel.Name, TestLevel.Full)]
+    [InlineData("guest-crash", "102", "guest/102")]
+    [InlineData("node-off", "pve2", "node/pve2")]
+    public async Task A_failing_service_joins_the_incident_of_its_outage(string fault, string faultTarget, string target)
+    {
+        await using var services = await LoopbackServices.StartAsync(Expiry, Cancellation);
+        await using var rig = await RemediationRig.StartAsync(level: 1);
+        await AddAsync(rig, 102, new { name = "Web", kind = "http", target = services.Http });
+
+        services.Status = 503;
+        await rig.FaultAsync(fault, faultTarget);
+        var incident = await rig.WaitForIncidentAsync(target, i =>
+            rig.Alerts.Active.Any(a => a.Kind is AlertKinds.ServiceDown && i.Alerts.Contains(a.Id))
+        );
+
+        Assert.Equal(incident.Alerts[0], rig.Alerts.Active.Single(a => a.Kind is AlertKinds.ServiceDown).Cause);
+        Assert.DoesNotContain(rig.ListIncidents(), i => i.Kind is AlertKinds.ServiceDown);
+    }
+
+    [Fact]
+    public async Task Units_and_containers_are_checked_through_the_guest_agent()
+    {
+        await using var rig = await RemediationRig.StartAsync(level: 1);
+        await AddAsync(rig, 100, new { name = "Unit", kind = "systemd", target = "nginx" });
+        await AddAsync(rig, 100, new { name = "App", kind = "docker", target = "app" });
+        await AddAsync(rig, 100, new { name = "Paused", kind = "docker", target = "old", enabled = false });
+        await AddAsync(rig, 101, new { name = "Unit", kind = "systemd", target = "unbound" });
+        var checks = rig.Cluster.Server.Services.GetRequiredService<IGuestServiceChecks>();
+
+        Assert.Equal(["App", "Unit"], (await checks.ListAsync(rig.Lab, 100, Cancellation)).Select(c => c.Name));
+        Assert.Empty(await checks.ListAsync(rig.Lab, 102, Cancellation));
+        Assert.Equal([ServiceCheckStatus.Passing, ServiceCheckStatus.Passing], await RunAsync(100));
+        await rig.FaultAsync("guest-service-down", "100");
+        Assert.Equal([ServiceCheckStatus.Failing, ServiceCheckStatus.Failing], await RunAsync(100));
+        // The container's node has no SSH.
+        Assert.Equal([ServiceCheckStatus.Unknown], await RunAsync(101));
+
+        async Task<IEnumerable<ServiceCheckStatus>> RunAsync(int vmid) =>
+            (await rig.Tools.WithClockAsync(checks.RunAsync(rig.Lab, vmid, Cancellation))).Select(r => r.Status);
+    }
+
+    [Fact]
+    [Trait(TestLevel.Name, TestLevel.Full)]
+    public async Task History_is_limited_and_is_deleted_with_its_cluster()
+    {
+        await using var rig = await RemediationRig.StartAsync(level: 1);
+        await rig.Cluster.AddAsync("extra", await rig.Cluster.SimulateAsync(9));
+        await rig.WaitUntilAsync(() => rig.Cluster.Clusters.Find("extra")!.Current.Guest(100) is not null, "a poll");
+        var settings = new { name = "Unit", kind = "systemd", target = "nginx", enabled = false };
+        var id = await AddAsync(rig, 100, settings, "extra");
+        var history = rig.Cluster.Server.Services.GetRequiredService<ServiceCheckHistoryStore>();
+
+        history.Record(id, ProbeResult.Fail("Expired."), rig.Now.AddDays(-31), isChange: false);
+        for (var i = 0; i < 150; i++)
+        {
+            history.Record(id, ProbeResult.Pass($"Run {i}.") with { DurationMs = 4 }, rig.Now, isChange: true);
+            await history.ReadAsync(id, Cancellation);
+        }
+
+        var stored = await history.ReadAsync(id, Cancellation);
+        var hour = Assert.Single(stored.Hours);
+        Assert.Equal((150, 0, 4d), (hour.Passed, hour.Failed, hour.AverageMs));
+        Assert.Equal((100, "Run 149."), (stored.Changes.Count, stored.Changes[0].Message));
+
+        await rig.SendAsync(HttpMethod.Delete, "/api/clusters/extra", null, HttpStatusCode.NoContent);
+        var store = rig.Cluster.Server.Services.GetRequiredService<ServiceCheckStore>();
+        while ((await store.ReadAllAsync(Cancellation)).Count > 0)
+        {
+            await rig.AdvanceAsync(TimeSpan.FromSeconds(5));
+        }
+
+        Assert.Empty((await history.ReadAsync(id, Cancellation)).Hours);
+    }
+
+    private static async Task<string> AddAsync(RemediationRig rig, int vmid, object settings, string? cluster = null) =>
+        (await rig.SendAsync(HttpMethod.Post, Route, new { cluster, vmid, settings }, HttpStatusCode.Created))
+            .GetProperty("id")
+            .GetString()!;
+}
