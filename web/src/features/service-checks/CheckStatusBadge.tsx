@@ -1,0 +1,9 @@
+import { Badge } from '../../components/Badge.tsx'
+import type { ServiceCheckStatus } from '../../contract/pending-checks.ts'
+import { capitalize } from '../../lib/format.ts'
+
+const TONES = { passing: 'ok', failing: 'bad', unknown: 'warn' } as const
+
+export const CheckStatusBadge = ({ status }: { readonly status: ServiceCheckStatus }) => (
+  <Badge tone={TONES[status]}>{capitalize(status)}</Badge>
+)

@@ -1,0 +1,6 @@
+import type { PageProps } from '../../lib/pageProps.ts'
+import { ServiceChecksPanel } from './ServiceChecksPanel.tsx'
+
+export default function ServiceChecksTab({ cluster }: PageProps) {
+  return <ServiceChecksPanel cluster={cluster} vmid={null} />
+}
