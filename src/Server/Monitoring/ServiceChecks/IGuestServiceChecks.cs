@@ -40,5 +40,5 @@ public enum ServiceCheckStatus
 
 public sealed record ServiceCheckSummary(string Id, string Name, ServiceCheckKind Kind);
 
-/// <param name="Message">One sentence written by Jarvis. It never contains text from the service's response.</param>
+/// <summary>The result of one check. The message never contains text from the service's response.</summary>
 public sealed record ServiceCheckRun(string Id, string Name, ServiceCheckStatus Status, string Message);

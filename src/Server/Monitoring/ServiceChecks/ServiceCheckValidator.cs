@@ -20,6 +20,8 @@ internal static partial class ServiceCheckValidator
     private static string? GetCommonError(ServiceCheckSettings settings) =>
         settings switch
         {
+            // The JSON converter combines a list such as "dns, docker" into an undefined value.
+            _ when !Enum.IsDefined(settings.Kind) => "The kind must be http, tcp, dns, ping, systemd or docker.",
             _ when !IsLine(settings.Name, MaxNameLength) =>
                 $"The name must be one line of 1 to {MaxNameLength} characters.",
             _ when !IsLine(settings.Target, MaxTargetLength) =>

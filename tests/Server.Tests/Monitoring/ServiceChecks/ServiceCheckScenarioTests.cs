@@ -132,7 +132,6 @@ public sealed class ServiceCheckScenarioTests
     {
         await using var rig = await RemediationRig.StartAsync(level: 1);
         await rig.Cluster.AddAsync("extra", await rig.Cluster.SimulateAsync(9));
-        await rig.WaitUntilAsync(() => rig.Cluster.Clusters.Find("extra")!.Current.Guest(100) is not null, "a poll");
         var settings = new { name = "Unit", kind = "systemd", target = "nginx", enabled = false };
         var id = await AddAsync(rig, 100, settings, "extra");
         var history = rig.Cluster.Server.Services.GetRequiredService<ServiceCheckHistoryStore>();

@@ -69,6 +69,7 @@ public sealed class ServiceCheckValidatorTests
         [
             (null, "required"),
             (valid with { Name = new('a', 61) }, "name"),
+            (valid with { Kind = (ServiceCheckKind)7 }, "kind"),
             (valid with { IntervalSeconds = 9 }, "interval"),
             (valid with { TimeoutSeconds = 31 }, "timeout"),
             (valid with { FailureThreshold = 0 }, "threshold"),
