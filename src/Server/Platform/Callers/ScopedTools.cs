@@ -37,6 +37,7 @@ internal static class ScopedTools
             "get_node_status",
             "get_recent_tasks",
             "get_schedules",
+            "get_service_checks",
             "get_snapshots",
             "get_storage",
             "get_storage_content",

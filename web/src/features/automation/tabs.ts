@@ -20,4 +20,10 @@ export const automationTabs: readonly AutomationTab[] = [
   },
   { id: 'runs', title: 'Runs', component: lazy(() => import('./schedules/RunsTab.tsx')), allowScoped: true },
   { id: 'runbooks', title: 'Runbooks', component: lazy(() => import('./RunbooksTab.tsx')) },
+  {
+    id: 'checks',
+    title: 'Service checks',
+    component: lazy(() => import('../service-checks/ServiceChecksTab.tsx')),
+    allowScoped: true,
+  },
 ]
