@@ -5,6 +5,7 @@ using Jarvis.Server.Assistant.Providers;
 using Jarvis.Server.Assistant.Spending;
 using Jarvis.Server.Auth;
 using Jarvis.Server.Auth.Hubs;
+using Jarvis.Server.Automation.RollingUpdates;
 using Jarvis.Server.Automation.Schedules;
 using Jarvis.Server.Backups;
 using Jarvis.Server.Cameras;
@@ -95,6 +96,7 @@ internal static class Product
         app.MapSsh();
         app.MapGate();
         app.MapPickersApi();
+        app.MapRollingUpdates();
         app.MapAssistant();
         app.MapMemory();
         app.MapMonitoring();
@@ -127,6 +129,7 @@ internal static class Product
         builder.AddTerminal();
         builder.AddTools();
         builder.AddGate();
+        builder.AddRollingUpdates();
         builder.AddSchedules();
         builder.AddAssistant();
         builder.AddMemory();

@@ -15,6 +15,7 @@ internal static class DependencyRules
         [
             "Assistant",
             "Assistant.Memory",
+            "Automation.RollingUpdates",
             "Automation.Schedules",
             "Cameras",
             "Clusters",
@@ -57,6 +58,7 @@ internal static class DependencyRules
         ["Assistant.Evaluation"] = ["Assistant", "Auth", "Clusters", "Demo", "Platform.Persistence"],
         ["Assistant.Memory"] = ["Platform.Persistence"],
         ["Auth"] = ["Events", "Platform.Persistence"],
+        ["Automation.RollingUpdates"] = ["Clusters", "Events", "Gate", "Platform.Persistence"],
         ["Automation.Schedules"] = ["Auth", "Clusters", "Events", "Gate", "Platform.Persistence"],
         ["Backups"] = ["Clusters", "Monitoring"],
         ["Cameras"] = ["Events", "Platform.Persistence"],
@@ -131,6 +133,7 @@ internal static class DependencyRules
             "Assistant",
             "Assistant.Evaluation",
             "Assistant.Memory",
+            "Automation.RollingUpdates",
             "Automation.Schedules",
             "Cameras",
             "Cli",

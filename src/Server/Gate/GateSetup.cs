@@ -51,7 +51,10 @@ internal static class GateSetup
                     AllowsScoped = ScopedTools.Allows,
                     Foresee = services.GetRequiredService<ImpactAnalyzer>().AnalyzeAsync,
                     Snapshot = targets.SnapshotAsync,
-                    Reconcile = targets.ReconcileAsync,
+                    Reconcile = (run, cancellationToken) =>
+                        services.GetServices<IRunReconciler>().FirstOrDefault(r => r.Handles(run.Tool)) is { } owner
+                            ? owner.ReconcileAsync(run, cancellationToken)
+                            : targets.ReconcileAsync(run, cancellationToken),
                     Tell = services.GetRequiredService<SafetyEventPublisher>().Publish,
                     BeforeStoreOpen = () => guard.BeforeOpen(DataFiles.Safety),
                     AfterStoreOpen = () => guard.AfterOpen(DataFiles.Safety),

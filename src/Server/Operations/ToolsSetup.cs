@@ -1,5 +1,6 @@
 using Jarvis.Safety;
 using Jarvis.Server.Assistant.Tools;
+using Jarvis.Server.Automation.Tools.RollingUpdates;
 using Jarvis.Server.Hosts.Tools;
 using Jarvis.Server.Operations.Migration;
 using Jarvis.Server.Operations.Nodes;
@@ -34,6 +35,8 @@ internal static class ToolsSetup
         builder.Services.AddSingleton<NewGuestFinisher>().AddSingleton<DownloadUrlChecker>();
         builder.Services.AddSingleton<ProvisioningChoicesReader>();
         builder.Services.AddSingleton<CephRebootGuard>().AddSingleton<QDeviceRebootGuard>();
+        builder.Services.AddSingleton<RollingUpdateChecks>().AddSingleton<RollingUpdatePlanner>();
+        builder.Services.AddSingleton<RollingUpdateSteps>().AddSingleton<RollingUpdateRunner>();
         builder.Services.AddSingleton<NodeShellService>().AddSingleton<PackageUpgrader>();
         builder.Services.AddSingleton<IReadOnlyList<WakeOptions>>(s =>
             s.GetRequiredService<IConfiguration>().GetSection(WakeOptions.Section[..^2]).Get<List<WakeOptions>>() ?? []

@@ -53,10 +53,12 @@ internal sealed class ClusterRig : IAsyncDisposable
     /// <param name="seeds">One seed per cluster.</param>
     /// <param name="extraSettings">Additional server settings.</param>
     /// <param name="configure">Overrides the server's services.</param>
+    /// <param name="scenario">Selects another scenario than three-nodes.</param>
     public static async Task<ClusterRig> StartAsync(
         int[] seeds,
         (string Key, string Value)[] extraSettings,
-        Action<WebApplicationBuilder>? configure = null
+        Action<WebApplicationBuilder>? configure = null,
+        SimulatorOptions? scenario = null
     )
     {
         var folder = new TestFolder();
@@ -67,9 +69,8 @@ internal sealed class ClusterRig : IAsyncDisposable
         foreach (var (i, seed) in seeds.Index())
         {
             var host = await SimulatorHost.StartAsync(
-                new()
+                (scenario ?? new() { Scenario = "three-nodes" }) with
                 {
-                    Scenario = "three-nodes",
                     Seed = seed,
                     Listen = new(IPAddress.Loopback, 0),
                     UnauthorizedDelay = TimeSpan.Zero,

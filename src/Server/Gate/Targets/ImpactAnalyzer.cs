@@ -19,6 +19,26 @@ internal sealed class ImpactAnalyzer(
 {
     public async ValueTask<IReadOnlyList<Consequence>> AnalyzeAsync(Intended call, CancellationToken cancellationToken)
     {
+        if (call.Tool is not ("rolling_update" or "resume_rolling_update"))
+        {
+            return await AnalyzeTogetherAsync(call, cancellationToken);
+        }
+
+        // A rolling update has only one node down at a time.
+        List<Consequence> consequences = [];
+        foreach (var target in call.Touched)
+        {
+            consequences.AddRange(await AnalyzeTogetherAsync(call with { Touched = [target] }, cancellationToken));
+        }
+
+        return [.. consequences.Distinct()];
+    }
+
+    private async Task<IReadOnlyList<Consequence>> AnalyzeTogetherAsync(
+        Intended call,
+        CancellationToken cancellationToken
+    )
+    {
         List<Consequence> consequences = [];
         foreach (
             var targets in call

@@ -73,6 +73,12 @@ internal static class NotificationFactory
             {
                 Over = row.Event.Type is "home.online",
             },
+            "rolling-update" when row.Event.Severity >= Severity.Warning => CreateBasic(
+                row,
+                $"event {row.Id}",
+                NotificationKind.Problem,
+                "/automation/rolling-updates"
+            ),
             "ssh" when row.Event.Severity >= Severity.Critical => CreateBasic(
                 row,
                 $"event {row.Id}",

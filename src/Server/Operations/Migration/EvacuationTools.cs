@@ -167,6 +167,26 @@ internal sealed class EvacuationTools(
         }
     }
 
+    /// <summary>Runs the migrations one at a time, and stops at the first failure.</summary>
+    internal async Task<EvacuationReport> MigrateAllAsync(
+        LiveCluster liveCluster,
+        NodeName node,
+        IReadOnlyList<PreparedMigration> migrations,
+        ToolRun run,
+        CancellationToken cancellationToken
+    )
+    {
+        List<EvacuationStep> steps = [];
+        await MigrateInOrderAsync(
+            liveCluster,
+            [.. migrations.Select(p => (p.Handle.Guest, p.Target))],
+            steps,
+            run,
+            cancellationToken
+        );
+        return ReportOrThrow(node, steps);
+    }
+
     private async Task MigrateInOrderAsync(
         LiveCluster liveCluster,
         IReadOnlyList<(GuestView Guest, string Target)> moves,
@@ -383,7 +403,7 @@ internal sealed class EvacuationTools(
     /// Assigns each guest, largest first, to the suitable node with the most free memory. Each pass assigns from known
     /// data, checks all assignments with Proxmox in parallel, and leaves the refused guests for the next pass.
     /// </summary>
-    private async Task<(
+    internal async Task<(
         IReadOnlyList<PreparedMigration> Migrations,
         IReadOnlyList<(GuestView Guest, string Reason)> Unmovable
     )> AssignTargetsAsync(

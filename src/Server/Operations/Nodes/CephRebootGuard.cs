@@ -68,6 +68,34 @@ internal sealed class CephRebootGuard(TargetResolver resolver, CephNooutLog noou
         }
     }
 
+    /// <summary>After a reboot that no run saw to its end, waits until no placement group is degraded.</summary>
+    /// <exception cref="TaskFailedException">Ceph did not recover in time.</exception>
+    public async Task WaitUntilCleanAsync(
+        LiveCluster cluster,
+        string node,
+        ToolRun run,
+        CancellationToken cancellationToken
+    )
+    {
+        if (await CephNodeState.ReadAsync(resolver.GetClient(cluster), node, cancellationToken) is { } state)
+        {
+            var clean = state with { Status = state.Status with { PgMap = null } };
+            await WaitForRecoveryAsync(cluster, node, clean, run, cancellationToken);
+        }
+    }
+
+    /// <summary>Clears a flag that an earlier run left set. The caller's approved plan must include this.</summary>
+    /// <exception cref="TaskFailedException">The flag could not be cleared.</exception>
+    public async Task ClearAbandonedNooutAsync(LiveCluster cluster, NooutRecord record)
+    {
+        if (await TryClearNooutAsync(cluster) is { } error)
+        {
+            throw new TaskFailedException($"Could not clear Ceph's noout flag ({error}). {ClearCommand}");
+        }
+
+        await nooutLog.CloseAsync(cluster, record.Node, record.RunId);
+    }
+
     private async Task<T> RunWithNooutAsync<T>(
         LiveCluster cluster,
         string node,

@@ -13,4 +13,9 @@ export interface AutomationTab {
 /** The tabs of the Automation page. The first one is the default. */
 export const automationTabs: readonly AutomationTab[] = [
   { id: 'runbooks', title: 'Runbooks', component: lazy(() => import('./RunbooksTab.tsx')) },
+  {
+    id: 'rolling-updates',
+    title: 'Rolling updates',
+    component: lazy(() => import('./rolling/RollingUpdatesTab.tsx')),
+  },
 ]

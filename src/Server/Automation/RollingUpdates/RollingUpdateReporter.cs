@@ -1,0 +1,87 @@
+using Jarvis.Server.Clusters.Queries.Checks;
+using Jarvis.Server.Clusters.State;
+using Jarvis.Server.Events;
+
+namespace Jarvis.Server.Automation.RollingUpdates;
+
+/// <summary>Describes the state in which a rolling update has left its cluster, and logs it as an event.</summary>
+internal sealed class RollingUpdateReporter(EventLog events, CephNooutLog nooutLog)
+{
+    private const int MaxSummaryLength = 400;
+    private const int MaxReasonLength = 2500;
+    private const string ClearCommand = "ceph osd unset noout";
+
+    /// <summary>Returns the record of a noout flag that one of the update's runs set and did not clear.</summary>
+    /// <exception cref="EventLogUnavailableException">The event log cannot be read.</exception>
+    public async Task<NooutRecord?> FindNooutAsync(
+        LiveCluster cluster,
+        RollingUpdate update,
+        CancellationToken cancellationToken
+    ) =>
+        await nooutLog.FindAbandonedAsync(cluster, cancellationToken) is { } record
+        && update.AuditIds.Contains(record.RunId)
+            ? record
+            : null;
+
+    /// <summary>Ceph comes first, so that no length limit can cut it off.</summary>
+    public async Task<string> DescribeAsync(LiveCluster cluster, RollingUpdate update, string reason)
+    {
+        var away = update.FindCurrentNode() is { } node
+            ? node
+                .MigratedGuests.Select(cluster.Current.Guest)
+                .OfType<GuestView>()
+                .Where(g => !g.Missing && g.Node != node.Name)
+                .Select(g => $"{g.Name} ({g.Vmid}) on {g.Node}")
+                .ToList()
+            : [];
+        string?[] sentences =
+        [
+            await DescribeNooutAsync(cluster, update),
+            Truncate(reason, MaxReasonLength),
+            List("Updated", GetNames(RollingUpdateNodeState.Done)),
+            List("Not finished", GetNames(RollingUpdateNodeState.InProgress)),
+            List("Not started", GetNames(RollingUpdateNodeState.Pending)),
+            List("Skipped", GetNames(RollingUpdateNodeState.Skipped)),
+            List("Guests on other nodes", away),
+        ];
+        return string.Join(' ', sentences.OfType<string>());
+
+        List<string> GetNames(RollingUpdateNodeState state) =>
+            [.. update.Nodes.Where(n => n.State == state).Select(n => n.Name)];
+
+        static string? List(string label, List<string> items) =>
+            items.Count == 0 ? null : $"{label}: {string.Join(", ", items)}.";
+    }
+
+    public void Publish(RollingUpdate update) =>
+        events.TryPost(
+            new()
+            {
+                Type = $"rolling-update.{update.State.ToString().ToLowerInvariant()}",
+                Severity = update.State is RollingUpdateState.Completed or RollingUpdateState.Paused
+                    ? Severity.Info
+                    : Severity.Warning,
+                Source = Source.System,
+                Summary = Truncate($"Rolling update of {update.Cluster}: {update.Message}", MaxSummaryLength),
+                Cluster = update.Cluster,
+                Correlation = update.AuditIds[^1],
+            }
+        );
+
+    private async Task<string?> DescribeNooutAsync(LiveCluster cluster, RollingUpdate update)
+    {
+        try
+        {
+            return await FindNooutAsync(cluster, update, CancellationToken.None) is null
+                ? null
+                : $"Ceph's noout flag may still be set. Resume the update, or run \"{ClearCommand}\" on a node.";
+        }
+        catch (EventLogUnavailableException)
+        {
+            return "If the cluster runs Ceph, check that the noout flag is not set.";
+        }
+    }
+
+    private static string Truncate(string text, int maxLength) =>
+        text.Length <= maxLength ? text : $"{text[..maxLength]}…";
+}

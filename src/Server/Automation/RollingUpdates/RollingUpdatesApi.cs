@@ -1,0 +1,37 @@
+using Jarvis.Server.Clusters.Queries;
+using Jarvis.Server.Clusters.State;
+using Microsoft.AspNetCore.Http.HttpResults;
+
+namespace Jarvis.Server.Automation.RollingUpdates;
+
+/// <summary>The <c>/api/rolling-updates</c> endpoint. Tools start, pause and resume an update.</summary>
+internal static class RollingUpdatesApi
+{
+    public static void MapRollingUpdates(this IEndpointRouteBuilder app) =>
+        app.MapGet("/api/rolling-updates", ListAsync)
+            .WithTags("Automation")
+            .RequireAuthorization("viewer")
+            .ProducesProblem(404)
+            .ProducesProblem(503)
+            .WithSummary("Lists rolling updates with the progress of each node, newest first.");
+
+    private static async Task<Results<Ok<RollingUpdateList>, ProblemHttpResult>> ListAsync(
+        string? cluster,
+        LiveClusters clusters,
+        RollingUpdateTracker tracker,
+        CancellationToken cancellationToken
+    )
+    {
+        if (string.IsNullOrEmpty(cluster))
+        {
+            return TypedResults.Ok(await tracker.ListAsync(clusters.All, cancellationToken));
+        }
+
+        if (ClusterApi.Find(clusters, cluster, out var problem) is not { } match)
+        {
+            return problem!;
+        }
+
+        return TypedResults.Ok(await tracker.ListAsync([match], cancellationToken));
+    }
+}

@@ -1,0 +1,23 @@
+using Jarvis.Safety;
+using Jarvis.Server.Platform.Callers;
+
+namespace Jarvis.Server.Automation.RollingUpdates;
+
+internal static class RollingUpdatesSetup
+{
+    public static IHostApplicationBuilder AddRollingUpdates(this IHostApplicationBuilder builder)
+    {
+        builder
+            .Services.AddSingleton<RollingUpdateStore>()
+            .AddSingleton<RollingUpdateTracker>()
+            .AddSingleton<RollingUpdateReporter>()
+            .AddSingleton<RollingUpdateGuard>()
+            .AddSingleton<Func<SafetyKernel>>(services => services.GetRequiredService<SafetyKernel>)
+            .AddSingleton<IRunReconciler, RollingUpdateReconciler>()
+            .AddHostedService<RollingUpdateCleanupWorker>();
+        builder.Services.ConfigureHttpJsonOptions(o =>
+            o.SerializerOptions.TypeInfoResolverChain.Insert(0, RollingUpdatesJson.Default)
+        );
+        return builder;
+    }
+}

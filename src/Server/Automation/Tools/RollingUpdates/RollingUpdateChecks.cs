@@ -1,0 +1,93 @@
+using Jarvis.Safety;
+using Jarvis.Server.Clusters.Queries;
+using Jarvis.Server.Clusters.Queries.Guests;
+using Jarvis.Server.Clusters.State;
+using Jarvis.Server.Operations;
+using Jarvis.Server.Operations.Migration;
+using Jarvis.Server.Operations.Nodes;
+
+namespace Jarvis.Server.Automation.Tools.RollingUpdates;
+
+/// <summary>The checks that a rolling update makes in its plan, and again when it reaches each node.</summary>
+internal sealed class RollingUpdateChecks(LiveStateReader stateReader, CephRebootGuard ceph, EvacuationTools evacuations)
+{
+    /// <summary>Returns the warnings about Ceph.</summary>
+    /// <exception cref="WrongStateException">Rebooting the node is not safe for quorum or for Ceph.</exception>
+    public async Task<IReadOnlyList<string>> RequireSafeToRebootAsync(
+        LiveCluster cluster,
+        string node,
+        CancellationToken cancellationToken
+    )
+    {
+        if (TargetResolver.GetReadProblem(cluster) is not null || cluster.Current.View.Header.Quorate is not true)
+        {
+            throw new WrongStateException($"Cannot update {node}: the cluster is unreachable or has no quorum.");
+        }
+
+        var votes = await QuorumVotes.ReadAsync(
+            stateReader,
+            cluster,
+            new HashSet<string>(StringComparer.Ordinal) { node },
+            cancellationToken
+        );
+        if (votes.Remaining < votes.Needed)
+        {
+            throw new WrongStateException(
+                $"Cannot update {node}: the cluster would lose quorum during the reboot. {votes.Remaining} of "
+                    + $"{votes.Expected} votes would remain, but {votes.Needed} are needed."
+            );
+        }
+
+        return await ceph.PlanAsync(cluster, node, cancellationToken);
+    }
+
+    /// <summary>
+    /// Assigns the guests to online nodes by memory, storage and HA rules. The node that is updated next receives none.
+    /// </summary>
+    public async Task<(
+        IReadOnlyList<PreparedMigration> Migrations,
+        IReadOnlyList<(GuestView Guest, string Reason)> Unmovable
+    )> AssignAsync(
+        LiveCluster cluster,
+        List<GuestView> guests,
+        IEnumerable<string> candidates,
+        string? nextNode,
+        CancellationToken cancellationToken
+    )
+    {
+        var receivers = candidates
+            .Where(name => name != nextNode && !guests.Exists(g => g.Node == name))
+            .Select(cluster.Current.Node)
+            .OfType<NodeView>()
+            .Where(n => n is { Missing: false, Status: NodeStatus.Online })
+            .ToList();
+        if (receivers.Count > 0 && guests.Count > 0)
+        {
+            return await evacuations.AssignTargetsAsync(cluster, guests, receivers, cancellationToken);
+        }
+
+        var reason = nextNode is null
+            ? "No other node is online."
+            : $"The only other online node, {nextNode}, is updated next.";
+        return ([], [.. guests.Select(g => (g, reason))]);
+    }
+
+    /// <summary>Returns the guests that a reboot of the node would interrupt, largest first.</summary>
+    public static List<GuestView> GetRunningGuests(LiveCluster cluster, string node) =>
+        [
+            .. cluster
+                .Current.View.Guests.Where(g => g.Node == node && !g.Template && g.MayBeRunning())
+                .OrderByDescending(g => g.MaxMemory)
+                .ThenBy(g => g.Vmid),
+        ];
+
+    public static List<string> GetOnlineNodes(LiveCluster cluster) =>
+        [
+            .. cluster
+                .Current.View.Nodes.Where(n => n is { Missing: false, Status: NodeStatus.Online })
+                .Select(n => n.Name),
+        ];
+
+    public static string DescribeUnmovable(IEnumerable<(GuestView Guest, string Reason)> unmovable) =>
+        string.Join(' ', unmovable.Select(u => $"{u.Guest.Name} ({u.Guest.Vmid}) cannot migrate. {u.Reason}"));
+}

@@ -1,0 +1,202 @@
+using System.Collections.Concurrent;
+using System.Text.Json;
+using Jarvis.Server.Automation.RollingUpdates;
+using Jarvis.Server.Clusters.State;
+using Jarvis.Server.Hosts.Ssh;
+using Jarvis.Server.Tests.Clusters;
+using Jarvis.Server.Tests.Hosts;
+using Jarvis.Server.Tests.Operations;
+using Microsoft.Extensions.DependencyInjection;
+
+namespace Jarvis.Server.Tests.Automation.RollingUpdates;
+
+/// <summary>
+/// The server on five simulated Ceph nodes. node001 to node005 run the guests 105, 101, 102, 103 and 104. With SSH,
+/// each node has a stub for apt that offers one upgrade.
+/// </summary>
+internal sealed class RollingUpdateRig(ToolRig tools, Sshd? host) : IAsyncDisposable
+{
+    private const string AptStub = """
+        here=$(dirname "$0")
+        case "$*" in
+          *--simulate*) [ -e "$here/upgraded" ] || echo "Inst alpha [1.0] (1.1 Debian:13.2/stable [all])";;
+          *) [ ! -e "$here/broken" ] || { echo "E: dpkg failed"; exit 100; }; touch "$here/upgraded";;
+        esac
+        """;
+
+    private static readonly TimeSpan ClockStep = TimeSpan.FromSeconds(5);
+    private static readonly TimeSpan MaxDuration = TimeSpan.FromHours(6);
+    private readonly ConcurrentQueue<ClusterView> _views = new();
+    private IDisposable? _subscription;
+
+    public static IReadOnlyList<string> NodeNames { get; } = ["node001", "node002", "node003", "node004", "node005"];
+
+    public ToolRig Tools => tools;
+
+    public string CephFault { get; private set; } = "";
+
+    public LiveCluster Cluster => tools.Cluster.Clusters.Only!;
+
+    /// <summary>Every state of the cluster that the first server has seen.</summary>
+    public IReadOnlyCollection<ClusterView> Views => _views;
+
+    private RollingUpdateTracker Tracker => tools.Cluster.Server.Services.GetRequiredService<RollingUpdateTracker>();
+
+    public static async Task<RollingUpdateRig> StartAsync(bool withSsh = false)
+    {
+        var host = withSsh ? await Sshd.StartAsync() : null;
+        List<(string Key, string Value)> settings = [("Auth:AccessMinutes", "60"), ("Safety:PlanSeconds", "40")];
+        if (host is not null)
+        {
+            host.AddStub("apt-mark", "exit 0");
+            host.AddStub("dpkg", "exit 0");
+            host.AddStub("pgrep", "exit 1");
+            foreach (var (index, node) in NodeNames.Index())
+            {
+                Directory.CreateDirectory(Path.Combine(host.StubFolder, node));
+                host.AddStub($"{node}/apt-get", AptStub);
+                settings.AddRange(
+                    host.Settings(node, index)
+                        .Select(s =>
+                            s.Key.EndsWith(":Path", StringComparison.Ordinal)
+                                ? (s.Key, $"{host.StubFolder}/{node}:{s.Value}")
+                                : s
+                        )
+                );
+            }
+        }
+
+        var cluster = await ClusterRig.StartAsync(
+            [1],
+            [.. settings],
+            TestServices.RemoveMonitor,
+            new()
+            {
+                Scenario = "fleet",
+                Nodes = NodeNames.Count,
+                Guests = 6,
+            }
+        );
+        if (host is not null)
+        {
+            var hosts = cluster.Server.Services.GetRequiredService<SshHostService>();
+            var fingerprint = await host.FingerprintAsync();
+            foreach (var node in NodeNames)
+            {
+                Assert.True(await hosts.AcceptAsync("lab1", node, fingerprint, "admin", ToolRig.Cancellation));
+            }
+        }
+
+        var rig = new RollingUpdateRig(new() { Cluster = cluster }, host);
+        await rig.Tools.SetKeywordAsync();
+        rig.CephFault = await rig.Tools.FaultAsync("ceph", "cluster");
+        var live = rig.Cluster;
+        rig._subscription = live.Subscribe(_ => rig._views.Enqueue(live.Current.View));
+        return rig;
+    }
+
+    /// <summary>Returns a file of the node's apt stub: <c>upgraded</c> or <c>broken</c>.</summary>
+    public string GetAptFile(string node, string name) => Path.Combine(host!.StubFolder, node, name);
+
+    /// <summary>Approves a call that starts or resumes an update, and waits until the run has recorded itself.</summary>
+    public async Task ApproveAsync(string tool = "rolling_update", object? args = null) =>
+        await WaitForStartAsync(await tools.ApproveAsync(tool, args ?? new { }));
+
+    public Task WaitForStartAsync(JsonElement run)
+    {
+        Assert.True(run.TryGetProperty("outcome", out _), run.ToString());
+        var auditId = run.GetProperty("auditId").GetString();
+        return AdvanceUntilAsync(async () => (await FindAsync())?.AuditIds[^1] == auditId);
+    }
+
+    public async Task<RollingUpdate?> FindAsync() =>
+        (await Tracker.ListAsync([Cluster], ToolRig.Cancellation)).Items is [var latest, ..] ? latest : null;
+
+    public Task WaitForStepAsync(string node, RollingUpdateStep step) =>
+        AdvanceUntilAsync(async () =>
+        {
+            var update = (await FindAsync())!;
+            Assert.True(update.State is RollingUpdateState.Running, update.Message);
+            return update.FindCurrentNode() is { } current && (current.Name, current.Step) == (node, step);
+        });
+
+    /// <summary>Waits until Jarvis has set noout and the node has gone down.</summary>
+    public async Task WaitForRebootAsync(string node)
+    {
+        await WaitForStepAsync(node, RollingUpdateStep.Reboot);
+        await AdvanceUntilAsync(() => Task.FromResult(Cluster.Current.Node(node)!.Status is not NodeStatus.Online));
+        Assert.True(await IsNooutSetAsync());
+    }
+
+    public async Task<RollingUpdate> WaitForEndAsync()
+    {
+        await AdvanceUntilAsync(() => Task.FromResult(!Tracker.IsActive(Cluster.Key)));
+        return (await FindAsync())!;
+    }
+
+    public Task AdvanceAsync(TimeSpan duration)
+    {
+        var time = tools.Cluster.Server.Time;
+        var end = time.GetUtcNow() + duration;
+        return AdvanceUntilAsync(() => Task.FromResult(time.GetUtcNow() >= end));
+    }
+
+    /// <summary>Signs in again afterwards, because an update outlasts an access token.</summary>
+    public async Task AdvanceUntilAsync(Func<Task<bool>> condition)
+    {
+        var time = tools.Cluster.Server.Time;
+        var startedAt = time.GetUtcNow();
+        while (true)
+        {
+            await Task.Delay(TimeSpan.FromMilliseconds(12), TimeProvider.System, ToolRig.Cancellation);
+            await time.WaitUntilIdleAsync();
+            if (await condition())
+            {
+                break;
+            }
+
+            Assert.True(time.GetUtcNow() - startedAt < MaxDuration, "The condition was never met.");
+            time.Advance(ClockStep);
+        }
+
+        if (time.GetUtcNow() > startedAt)
+        {
+            tools.Cluster.Signed = await tools.Cluster.Server.SignInAsync();
+        }
+    }
+
+    public Task ClearFaultAsync(string id) => tools.Cluster.Simulators[0].RemoveFaultAsync(id, ToolRig.Cancellation);
+
+    public async Task<bool> IsNooutSetAsync() =>
+        (await tools.GetFromProxmoxAsync("/cluster/ceph/flags/noout")).GetInt32() == 1;
+
+    /// <summary>Every node starts with an uptime of at least ten days.</summary>
+    public async Task<IReadOnlyList<string>> GetRebootedNodesAsync() =>
+        [
+            .. (await tools.GetFromProxmoxAsync("/cluster/resources?type=node"))
+                .EnumerateArray()
+                .Where(n => n.TryGetProperty("uptime", out var uptime) && uptime.GetInt64() is > 0 and < 86_400)
+                .Select(n => n.GetProperty("node").GetString()!)
+                .Order(StringComparer.Ordinal),
+        ];
+
+    public void AssertQuorumHeld(int maxNodesDown = 1)
+    {
+        Assert.NotEmpty(_views);
+        Assert.All(_views, view =>
+        {
+            Assert.NotEqual(false, view.Header.Quorate);
+            Assert.InRange(view.Nodes.Count(n => n.Status is NodeStatus.Offline), 0, maxNodesDown);
+        });
+    }
+
+    public async ValueTask DisposeAsync()
+    {
+        _subscription?.Dispose();
+        await tools.DisposeAsync();
+        if (host is not null)
+        {
+            await host.DisposeAsync();
+        }
+    }
+}

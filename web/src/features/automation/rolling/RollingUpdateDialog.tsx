@@ -1,0 +1,66 @@
+import { Link } from '@tanstack/react-router'
+import { Checkbox } from '../../../components/Checkbox.tsx'
+import { TitledDialog } from '../../../components/TitledDialog.tsx'
+import { scopedPath } from '../../../lib/paths.ts'
+import { useNodes } from '../../actions/dialogs/pickers.tsx'
+import { ActionForm } from '../../actions/form/ActionForm.tsx'
+import { useFormModel } from '../../actions/form/FormModel.ts'
+import { CheckboxInput } from '../../actions/form/inputs.tsx'
+
+interface Props {
+  readonly cluster: string
+  readonly name: string
+  readonly onClose: () => void
+}
+
+const excludeField = (node: string) => `exclude ${node}`
+
+export function RollingUpdateDialog({ cluster, name, onClose }: Props) {
+  const form = useFormModel({ upgrade: true, only_if_needed: false, allow_shutdown: false })
+  const nodes = useNodes(cluster).map((node) => node.name)
+  const selected = nodes.filter((node) => !form.flag(excludeField(node)))
+  if (selected.length === 0) {
+    form.prompts.push('Select at least one node.')
+  }
+  const upgrade = form.flag('upgrade')
+  const args = {
+    nodes: selected.length < nodes.length ? selected : undefined,
+    upgrade,
+    only_if_needed: upgrade && form.flag('only_if_needed'),
+    allow_shutdown: form.flag('allow_shutdown'),
+    cluster,
+  }
+  const query = new URLSearchParams({ new: 'rolling_update', args: JSON.stringify(args) })
+  const scheduleUrl = `${scopedPath(cluster, 'automation')}/schedules?${query}`
+  return (
+    <TitledDialog title={`Rolling update of ${name}`} wide onClose={onClose}>
+      <ActionForm
+        form={form}
+        request={{ title: `Rolling update of ${name}`, tool: 'rolling_update', args }}
+        submitLabel="Start rolling update"
+        onClose={onClose}
+      >
+        <p>One node at a time: its running guests move away, the node reboots, and the guests return.</p>
+        <CheckboxInput name="upgrade" label="Install updates" />
+        {upgrade && (
+          <CheckboxInput name="only_if_needed" label="Skip up-to-date nodes, and reboot only if required" />
+        )}
+        <CheckboxInput name="allow_shutdown" label="Allow shutdowns of guests that cannot migrate" />
+        <fieldset className="action-checkboxes">
+          <legend>Nodes</legend>
+          {nodes.map((node) => (
+            <Checkbox
+              key={node}
+              label={node}
+              checked={selected.includes(node)}
+              onChange={(checked) => form.set(excludeField(node), !checked)}
+            />
+          ))}
+        </fieldset>
+        <Link className="link" to={scheduleUrl} href={scheduleUrl}>
+          Schedule this update…
+        </Link>
+      </ActionForm>
+    </TitledDialog>
+  )
+}

@@ -1,0 +1,101 @@
+import { useQuery } from '@tanstack/react-query'
+import { useState } from 'react'
+import { EmptyState } from '../../../components/EmptyState.tsx'
+import { Panel } from '../../../components/Panel.tsx'
+import { QueryBoundary } from '../../../components/QueryBoundary.tsx'
+import type { RollingUpdate } from '../../../contract/pending-rolling.ts'
+import type { PageProps } from '../../../lib/pageProps.ts'
+import { ActionButton } from '../../actions/ActionButton.tsx'
+import { useOnToolRunFinished } from '../../actions/useOnToolRunFinished.ts'
+import { useHasRole } from '../../auth/store.ts'
+import { useScopedClusters } from '../../clusters/useScopedClusters.ts'
+import { getRollingUpdates } from './api.ts'
+import { RollingUpdateDetails, RollingUpdateHeading } from './RollingUpdateDetails.tsx'
+import { RollingUpdateDialog } from './RollingUpdateDialog.tsx'
+
+const REFRESH_INTERVAL_MS = 3000
+
+export default function RollingUpdatesTab({ cluster }: PageProps) {
+  const clusters = useScopedClusters(cluster)
+  const updates = useQuery({
+    queryKey: ['rollingUpdates', cluster],
+    queryFn: () => getRollingUpdates(cluster),
+    refetchInterval: REFRESH_INTERVAL_MS,
+  })
+  useOnToolRunFinished(() => void updates.refetch())
+  return (
+    <QueryBoundary query={updates} subject="rolling updates">
+      {({ items }) =>
+        clusters.map(({ key, header }) => (
+          <ClusterUpdates
+            key={key}
+            cluster={key}
+            name={header.name}
+            updates={items.filter((update) => update.cluster === key)}
+          />
+        ))
+      }
+    </QueryBoundary>
+  )
+}
+
+interface ClusterUpdatesProps {
+  readonly cluster: string
+  readonly name: string
+  /** Newest first. */
+  readonly updates: readonly RollingUpdate[]
+}
+
+function ClusterUpdates({ cluster, name, updates: [latest, ...earlier] }: ClusterUpdatesProps) {
+  const isOperator = useHasRole('operator')
+  const [isDialogOpen, setDialogOpen] = useState(false)
+  const state = latest?.state ?? 'completed'
+  const isActive = state === 'running' || state === 'pausing'
+  const createRequest = (verb: string, tool: string) => ({
+    title: `${verb} the rolling update of ${name}`,
+    tool,
+    args: { cluster },
+  })
+  const actions = (
+    <>
+      {state === 'running' && (
+        <ActionButton cluster={cluster} request={createRequest('Pause', 'pause_rolling_update')}>
+          Pause update
+        </ActionButton>
+      )}
+      {!isActive && state !== 'completed' && (
+        <ActionButton cluster={cluster} request={createRequest('Resume', 'resume_rolling_update')}>
+          Resume update
+        </ActionButton>
+      )}
+      {isOperator && !isActive && (
+        <button type="button" className="btn btn-small" onClick={() => setDialogOpen(true)}>
+          Start rolling update…
+        </button>
+      )}
+    </>
+  )
+  return (
+    <Panel title={name} actions={actions}>
+      {latest ? (
+        <div className="stack">
+          <p role="status">
+            <RollingUpdateHeading update={latest} />
+          </p>
+          <RollingUpdateDetails update={latest} />
+          {earlier.map((update) => (
+            <details key={update.id}>
+              <summary>
+                <RollingUpdateHeading update={update} />
+              </summary>
+              <RollingUpdateDetails update={update} />
+            </details>
+          ))}
+        </div>
+      ) : (
+        <EmptyState title="No rolling updates" />
+      )}
+      {isDialogOpen && <RollingUpdateDialog cluster={cluster} name={name} onClose={() => setDialogOpen(false)} />}
+    </Panel>
+  )
+}
