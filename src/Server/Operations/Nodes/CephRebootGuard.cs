@@ -77,7 +77,17 @@ internal sealed class CephRebootGuard(TargetResolver resolver, CephNooutLog noou
         CancellationToken cancellationToken
     )
     {
-        if (await CephNodeState.ReadAsync(resolver.GetClient(cluster), node, cancellationToken) is { } state)
+        CephNodeState? state;
+        try
+        {
+            state = await CephNodeState.ReadAsync(resolver.GetClient(cluster), node, cancellationToken);
+        }
+        catch (ProxmoxException) when (!HasCephStorage(cluster))
+        {
+            return;
+        }
+
+        if (state is not null)
         {
             var clean = state with { Status = state.Status with { PgMap = null } };
             await WaitForRecoveryAsync(cluster, node, clean, run, cancellationToken);
@@ -282,10 +292,7 @@ internal sealed class CephRebootGuard(TargetResolver resolver, CephNooutLog noou
         catch (ProxmoxException e)
         {
             var reason = e.Reason ?? e.Kind.ToString();
-            if (
-                state is not null
-                || cluster.Current.View.Storages.Any(s => s is { Missing: false, Type: "rbd" or "cephfs" })
-            )
+            if (state is not null || HasCephStorage(cluster))
             {
                 throw new WrongStateException(
                     $"Cannot reboot {node}: Ceph could not be checked ({reason}). Check Ceph and reboot the node in Proxmox."
@@ -301,6 +308,9 @@ internal sealed class CephRebootGuard(TargetResolver resolver, CephNooutLog noou
             );
         }
     }
+
+    private static bool HasCephStorage(LiveCluster cluster) =>
+        cluster.Current.View.Storages.Any(s => s is { Missing: false, Type: "rbd" or "cephfs" });
 
     private static async Task RequireSafeToStopAsync(
         ProxmoxClient client,

@@ -180,13 +180,13 @@ internal sealed class RollingUpdateRig(ToolRig tools, Sshd? host) : IAsyncDispos
                 .Order(StringComparer.Ordinal),
         ];
 
-    public void AssertQuorumHeld(int maxNodesDown = 1)
+    public void AssertQuorumHeld()
     {
         Assert.NotEmpty(_views);
         Assert.All(_views, view =>
         {
-            Assert.NotEqual(false, view.Header.Quorate);
-            Assert.InRange(view.Nodes.Count(n => n.Status is NodeStatus.Offline), 0, maxNodesDown);
+            Assert.False(view.Header.Quorate is false);
+            Assert.InRange(view.Nodes.Count(n => n.Status is NodeStatus.Offline), 0, 1);
         });
     }
 

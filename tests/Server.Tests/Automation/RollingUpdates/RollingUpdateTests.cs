@@ -174,7 +174,6 @@ public sealed class RollingUpdateTests
         await rig.AdvanceUntilAsync(async () =>
         {
             approval = (await rig.Tools.Cluster.RequestAsync("/api/approvals"))
-                .GetProperty("items")
                 .EnumerateArray()
                 .FirstOrDefault();
             return approval.ValueKind is JsonValueKind.Object;
