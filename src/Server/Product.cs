@@ -5,6 +5,7 @@ using Jarvis.Server.Assistant.Providers;
 using Jarvis.Server.Assistant.Spending;
 using Jarvis.Server.Auth;
 using Jarvis.Server.Auth.Hubs;
+using Jarvis.Server.Automation.RollingUpdates;
 using Jarvis.Server.Automation.Schedules;
 using Jarvis.Server.Backups;
 using Jarvis.Server.Backups.Pbs;
@@ -104,6 +105,7 @@ internal static class Product
         app.MapRestoreDrills();
         app.MapFileRestore();
         app.MapHostConfig();
+        app.MapRollingUpdates();
         app.MapAssistant();
         app.MapMemory();
         app.MapMonitoring();
@@ -140,6 +142,7 @@ internal static class Product
         builder.AddTools();
         builder.AddGate();
         builder.AddRestoreDrills();
+        builder.AddRollingUpdates();
         builder.AddSchedules();
         builder.AddAssistant();
         builder.AddMemory();

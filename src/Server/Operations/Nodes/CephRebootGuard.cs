@@ -68,6 +68,44 @@ internal sealed class CephRebootGuard(TargetResolver resolver, CephNooutLog noou
         }
     }
 
+    /// <summary>After a reboot that no run saw to its end, waits until no placement group is degraded.</summary>
+    /// <exception cref="TaskFailedException">Ceph did not recover in time.</exception>
+    public async Task WaitUntilCleanAsync(
+        LiveCluster cluster,
+        string node,
+        ToolRun run,
+        CancellationToken cancellationToken
+    )
+    {
+        CephNodeState? state;
+        try
+        {
+            state = await CephNodeState.ReadAsync(resolver.GetClient(cluster), node, cancellationToken);
+        }
+        catch (ProxmoxException) when (!HasCephStorage(cluster))
+        {
+            return;
+        }
+
+        if (state is not null)
+        {
+            var clean = state with { Status = state.Status with { PgMap = null } };
+            await WaitForRecoveryAsync(cluster, node, clean, run, cancellationToken);
+        }
+    }
+
+    /// <summary>Clears a flag that an earlier run left set. The caller's approved plan must include this.</summary>
+    /// <exception cref="TaskFailedException">The flag could not be cleared.</exception>
+    public async Task ClearAbandonedNooutAsync(LiveCluster cluster, NooutRecord record)
+    {
+        if (await TryClearNooutAsync(cluster) is { } error)
+        {
+            throw new TaskFailedException($"Could not clear Ceph's noout flag ({error}). {ClearCommand}");
+        }
+
+        await nooutLog.CloseAsync(cluster, record.Node, record.RunId);
+    }
+
     private async Task<T> RunWithNooutAsync<T>(
         LiveCluster cluster,
         string node,
@@ -254,10 +292,7 @@ internal sealed class CephRebootGuard(TargetResolver resolver, CephNooutLog noou
         catch (ProxmoxException e)
         {
             var reason = e.Reason ?? e.Kind.ToString();
-            if (
-                state is not null
-                || cluster.Current.View.Storages.Any(s => s is { Missing: false, Type: "rbd" or "cephfs" })
-            )
+            if (state is not null || HasCephStorage(cluster))
             {
                 throw new WrongStateException(
                     $"Cannot reboot {node}: Ceph could not be checked ({reason}). Check Ceph and reboot the node in Proxmox."
@@ -273,6 +308,9 @@ internal sealed class CephRebootGuard(TargetResolver resolver, CephNooutLog noou
             );
         }
     }
+
+    private static bool HasCephStorage(LiveCluster cluster) =>
+        cluster.Current.View.Storages.Any(s => s is { Missing: false, Type: "rbd" or "cephfs" });
 
     private static async Task RequireSafeToStopAsync(
         ProxmoxClient client,
