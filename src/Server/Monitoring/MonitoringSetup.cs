@@ -7,6 +7,7 @@ using Jarvis.Server.Monitoring.HealthChecks;
 using Jarvis.Server.Monitoring.Incidents;
 using Jarvis.Server.Monitoring.Remediation;
 using Jarvis.Server.Monitoring.Runbooks;
+using Jarvis.Server.Monitoring.Runbooks.Custom;
 using Jarvis.Server.Platform.Persistence;
 using Jarvis.Server.Platform.Telemetry;
 
@@ -66,6 +67,7 @@ internal static class MonitoringSetup
         app.MapIncidentsApi();
         app.MapMonitorApi();
         app.MapRunbooksApi();
+        app.MapCustomRunbooksApi();
         app.MapStorageOutlookApi();
     }
 }

@@ -2,6 +2,7 @@ using Jarvis.Server.Clusters.State;
 using Jarvis.Server.Monitoring.Incidents;
 using Jarvis.Server.Monitoring.Remediation;
 using Jarvis.Server.Monitoring.Runbooks;
+using Jarvis.Server.Monitoring.Runbooks.Custom;
 
 namespace Jarvis.Server.Monitoring;
 
@@ -13,7 +14,7 @@ internal static class RemediationSetup
         foreach (
             var runbook in typeof(Runbook)
                 .Assembly.GetTypes()
-                .Where(t => !t.IsAbstract && t.IsSubclassOf(typeof(Runbook)))
+                .Where(t => !t.IsAbstract && t.IsSubclassOf(typeof(Runbook)) && t != typeof(CustomRunbook))
         )
         {
             builder.Services.AddSingleton(typeof(Runbook), runbook);
@@ -21,6 +22,7 @@ internal static class RemediationSetup
 
         builder
             .Services.AddSingleton<RemediationRuleStore>()
+            .AddCustomRunbooks()
             .AddSingleton<RunbookToolInvoker>()
             .AddSingleton<RunbookResolver>()
             .AddSingleton<EvidenceCollector>()

@@ -54,6 +54,11 @@ internal sealed partial class IncidentReconciler(
 
         try
         {
+            if (alerts.Active.Count > 0 || incidents.Open.Count > 0)
+            {
+                await runbookResolver.RefreshAsync(cancellationToken);
+            }
+
             await OpenIncidentsAsync(alerts.Active, cancellationToken);
             await Task.WhenAll(
                 incidents.Open.GroupBy(i => i.Cluster).Select(group => ProcessAsync([.. group], cancellationToken))
@@ -200,6 +205,12 @@ internal sealed partial class IncidentReconciler(
 
     private async Task<Incident?> StepAsync(Incident incident, CancellationToken cancellationToken)
     {
+        if (remediation.HasUnfinishedRun(incident))
+        {
+            var alert = await GetPrimaryAlertAsync(incident, cancellationToken);
+            return await remediation.ContinueRunAsync(incident, alert, cancellationToken);
+        }
+
         var active = alerts.Active;
         var remaining = active.Where(a => incident.Alerts.Contains(a.Id)).ToList();
         // Wait for a running call to finish, so that its result is recorded in the incident.

@@ -40,6 +40,7 @@ internal sealed class FixProposalService(
             return pending;
         }
 
+        await runbookResolver.RefreshAsync(cancellationToken);
         var evidence = alerts.Active.FirstOrDefault(a => a.Id == incident.Alerts[0])?.Why ?? [];
         if (
             runbookResolver.CreateContext(incident, evidence) is not { } context

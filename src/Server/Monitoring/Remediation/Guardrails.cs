@@ -43,8 +43,7 @@ internal static class Guardrails
         ?? CheckMaintenance(context)
         ?? CheckClusterState(context)
         ?? CheckFlapping(context)
-        ?? CheckRateLimit(context)
-        ?? CheckCoolDown(context)
+        ?? (context.Runbook.ContinuesRun ? null : CheckRateLimit(context) ?? CheckCoolDown(context))
         ?? CheckConcurrentFix(context)
         ?? CheckAutonomy(context);
 
@@ -97,7 +96,7 @@ internal static class Guardrails
     private static GuardrailViolation? CheckFlapping(GuardrailContext context)
     {
         var attemptCount = GetAttempts(context).Count(a => IsWithin(context, a, FlappingWindow));
-        return context.Incident.Kind == AlertKinds.GuestFlapping || attemptCount >= MaxAttempts
+        return context.Incident.Kind == AlertKinds.GuestFlapping || attemptCount >= MaxAttempts && !context.Runbook.ContinuesRun
             ? new(
                 GuardrailKind.Flapping,
                 $"{context.Incident.Name} failed repeatedly within {FlappingWindow.TotalMinutes:0} minutes, so "
@@ -183,13 +182,13 @@ internal static class Guardrails
         return null;
     }
 
-    /// <summary>Returns all attempts of this runbook on this target, across incidents.</summary>
+    /// <summary>Returns all attempts of this runbook on this target, across incidents. The steps of a run count once.</summary>
     private static IEnumerable<RemediationAttempt> GetAttempts(GuardrailContext context) =>
         context
             .RecentIncidents.Where(i => i.Id != context.Incident.Id && i.Target == context.Incident.Target)
             .Append(context.Incident)
-            .SelectMany(i => i.Attempts)
-            .Where(a => a.Runbook == context.Runbook.Name);
+            .SelectMany(i => i.Attempts.Where(a => a.Runbook == context.Runbook.Name).Chunk(context.Runbook.StepCount))
+            .Select(steps => steps[^1]);
 
     // Attempts in the future count too, because the clock may have been set back.
     private static bool IsWithin(GuardrailContext context, RemediationAttempt attempt, TimeSpan span) =>

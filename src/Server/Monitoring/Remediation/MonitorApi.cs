@@ -176,6 +176,7 @@ internal static partial class MonitorApi
                 .ToProblem();
         }
 
+        await runbookResolver.RefreshAsync(cancellationToken);
         if (request.Runbook is { } runbookName && runbookResolver.Runbooks.All(r => r.Name != runbookName))
         {
             return UnknownRunbook(runbookResolver, runbookName).ToProblem();

@@ -85,6 +85,41 @@ internal sealed class RemediationEngine(
     }
 
     /// <summary>
+    /// Whether a custom runbook has steps left or has stopped early. Its incident must stay open even if the alert has
+    /// cleared: a step that stops a guest can clear the alert before the step that starts it again.
+    /// </summary>
+    public bool HasUnfinishedRun(Incident incident) =>
+        incident.State is not (IncidentState.Acting or IncidentState.Escalated)
+        && runbookResolver.FindStartedRunbook(incident.Attempts) is { } runbook
+        && (runbook.ContinuesRun || runbook.GetStopReason(incident, time.GetUtcNow()) is not null)
+        && runbookResolver.CreateContext(incident, []) is not null;
+
+    /// <summary>Advances an incident for which <see cref="HasUnfinishedRun"/> is true.</summary>
+    public Task<Incident?> ContinueRunAsync(Incident incident, Alert alert, CancellationToken cancellationToken)
+    {
+        var runbook = runbookResolver.FindStartedRunbook(incident.Attempts);
+        if (runbook?.GetStopReason(incident, time.GetUtcNow()) is { } reason)
+        {
+            return EscalateAsync(incident, reason, cancellationToken);
+        }
+
+        if (incident.State is not IncidentState.Verifying)
+        {
+            return StepAsync(incident, alert, cancellationToken);
+        }
+
+        ClearState(incident.Id);
+        return incidents.ChangeAsync(
+            incident.Id,
+            "incident.changed",
+            $"{incident.Name}: {incident.Runbook} continues with its next step.",
+            i => i.State is IncidentState.Verifying ? i with { State = IncidentState.Diagnosing } : null,
+            null,
+            cancellationToken
+        );
+    }
+
+    /// <summary>
     /// Whether the alert has cleared but the runbook's readiness check has not passed yet. Escalates the incident if
     /// that takes too long.
     /// </summary>
@@ -292,7 +327,7 @@ internal sealed class RemediationEngine(
             i =>
                 i.State is IncidentState.Acting or IncidentState.Verifying or IncidentState.Escalated
                 || i is { State: IncidentState.Proposed }
-                    && i.Proposal?.Arguments == call.Arguments
+                    && (i.Runbook, i.Proposal?.Tool, i.Proposal?.Arguments) == (runbook.Name, call.Tool, call.Arguments)
                     && i.Blocked == plan.ApprovalReason
                     ? null
                     : EndAutomaticSilence(i) with
@@ -388,7 +423,11 @@ internal sealed class RemediationEngine(
         var retryOutcome = runbookResolver.Runbooks.FirstOrDefault(r => r.Name == attempt.Runbook) is { } runbook
             ? await invoker.StartAsync(
                 incident.Proposal!,
-                RunbookToolInvoker.CreateCaller(runbook, incident.Id, AutonomyLevel.Act),
+                RunbookToolInvoker.CreateCaller(
+                    runbookResolver.FindStartedRunbook(incident.Attempts) ?? runbook,
+                    incident.Id,
+                    AutonomyLevel.Act
+                ),
                 incident.Id,
                 attempt.Key!,
                 cancellationToken
@@ -548,11 +587,13 @@ internal sealed class RemediationEngine(
     )
     {
         var attempt = incident.Attempts[^1];
+        if (runbookResolver.Runbooks.FirstOrDefault(r => r.Name == attempt.Runbook) is not { } runbook)
+        {
+            return await EscalateAsync(incident, $"The runbook {attempt.Runbook} no longer exists.", cancellationToken);
+        }
+
         // The problem is fixed, and the alert will clear shortly.
-        if (
-            runbookResolver.Runbooks.FirstOrDefault(r => r.Name == attempt.Runbook) is not { } runbook
-            || await runbook.IsFixedAsync(context, cancellationToken)
-        )
+        if (!runbook.IsVerifiedByAlert && await runbook.IsFixedAsync(context, cancellationToken))
         {
             return null;
         }

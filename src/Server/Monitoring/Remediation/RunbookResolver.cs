@@ -4,12 +4,14 @@ using Jarvis.Server.Clusters.State;
 using Jarvis.Server.Monitoring.Alerts;
 using Jarvis.Server.Monitoring.Incidents;
 using Jarvis.Server.Monitoring.Runbooks;
+using Jarvis.Server.Monitoring.Runbooks.Custom;
 
 namespace Jarvis.Server.Monitoring.Remediation;
 
 /// <summary>Finds the runbook for an alert, and builds its context and autonomy level.</summary>
 internal sealed class RunbookResolver(
     IEnumerable<Runbook> runbooks,
+    CustomRunbookRegistry customRunbooks,
     RunbookToolInvoker invoker,
     RemediationRuleStore rules,
     LiveClusters clusters,
@@ -19,7 +21,23 @@ internal sealed class RunbookResolver(
 {
     private static readonly TimeSpan QuietFixWindow = TimeSpan.FromMinutes(15);
 
-    public IReadOnlyList<Runbook> Runbooks { get; } = [.. runbooks.OrderBy(r => r.Name, StringComparer.Ordinal)];
+    private readonly List<Runbook> _builtIn = [.. runbooks.OrderBy(r => r.Name, StringComparer.Ordinal)];
+
+    /// <summary>The built-in runbooks, followed by the custom ones that <see cref="RefreshAsync"/> has loaded.</summary>
+    public IReadOnlyList<Runbook> Runbooks => [.. _builtIn, .. customRunbooks.Runbooks];
+
+    /// <summary>Loads the custom runbooks. If the database fails, the last known ones stay in use.</summary>
+    public async Task RefreshAsync(CancellationToken cancellationToken)
+    {
+        try
+        {
+            await customRunbooks.RefreshAsync(cancellationToken);
+        }
+        catch (DbException)
+        {
+            // Incidents must still open. No fix runs, because the guardrails need the database too.
+        }
+    }
 
     /// <summary>
     /// Creates the context for an incident from the current cluster state. Returns null if the cluster is no longer
@@ -32,6 +50,8 @@ internal sealed class RunbookResolver(
             {
                 OpenedAt = incident.OpenedAt,
                 IncidentEvidence = incident.Evidence,
+                Severity = incident.Severity,
+                Attempts = incident.Attempts,
             }
             : null;
 
@@ -57,10 +77,11 @@ internal sealed class RunbookResolver(
             Node = node,
             AlertEvidence = evidence,
             Snapshot = live.Current,
+            WritesPerIncident = invoker.WritesPerIncident,
             ReadAsync = static (_, _, _) => Task.FromResult(new ToolReadResult(null, null)),
         };
-        // Reads are made as the runbook that will apply the fix.
-        var callerRunbook = FindRunbook(context) ?? Runbooks[0];
+        // Reads are made as the built-in runbook for the alert. Custom runbooks read nothing.
+        var callerRunbook = FindBuiltIn(context) ?? _builtIn[0];
         return context with
         {
             ReadAsync = async (tool, arguments, cancellationToken) =>
@@ -85,14 +106,29 @@ internal sealed class RunbookResolver(
         };
     }
 
+    /// <summary>A custom runbook that has started keeps its incident. Custom runbooks precede built-in ones.</summary>
     public Runbook? FindRunbook(RunbookContext context) =>
-        Runbooks.FirstOrDefault(r => r.AlertKind == context.Kind && r.AppliesTo(context));
+        FindStartedRunbook(context.Attempts) ?? customRunbooks.Match(context) ?? FindBuiltIn(context);
+
+    /// <summary>Returns the custom runbook that made the last attempt, at its next step.</summary>
+    public CustomRunbook? FindStartedRunbook(IReadOnlyList<RemediationAttempt> attempts) =>
+        attempts is [.., var last] ? customRunbooks.Find(last.Runbook)?.AtNextStep(attempts) : null;
+
+    private Runbook? FindBuiltIn(RunbookContext context) =>
+        _builtIn.Find(r => r.AlertKind == context.Kind && r.AppliesTo(context));
+
+    private RunbookContext? CreateContext(Alert alert) =>
+        CreateContext(alert.Cluster, alert.Kind, alert.Target, alert.Node, alert.Id, alert.Why) is { } context
+            ? context with
+            {
+                Severity = alert.Severity,
+            }
+            : null;
 
     /// <summary>Whether an alert needs an incident: it is critical, or a runbook handles it as a warning.</summary>
     public bool NeedsIncident(Alert alert) =>
         alert.Severity is AlertSeverity.Critical
-        || CreateContext(alert.Cluster, alert.Kind, alert.Target, alert.Node, alert.Id, alert.Why) is { } context
-            && FindRunbook(context) is { HandlesWarnings: true };
+        || CreateContext(alert) is { } context && FindRunbook(context) is { HandlesWarnings: true };
 
     /// <summary>
     /// Returns how long the autonomy level silences a new alert: indefinitely at the record-only level, and briefly if
@@ -100,7 +136,8 @@ internal sealed class RunbookResolver(
     /// </summary>
     public async Task<DateTimeOffset?> GetSilencedUntilAsync(Alert alert, CancellationToken cancellationToken)
     {
-        if (CreateContext(alert.Cluster, alert.Kind, alert.Target, alert.Node, alert.Id, alert.Why) is not { } context)
+        await RefreshAsync(cancellationToken);
+        if (CreateContext(alert) is not { } context)
         {
             return null;
         }

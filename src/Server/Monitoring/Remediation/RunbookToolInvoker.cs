@@ -19,6 +19,8 @@ internal sealed class RunbookToolInvoker(SafetyKernel kernel)
     public string? SafetyStoreError =>
         kernel.KillSwitch.IsUnreadable ? kernel.Audit.Trouble ?? "the state of the kill switch cannot be read" : null;
 
+    public int WritesPerIncident => kernel.Options.WritesPerIncident;
+
     public async Task<ToolReadResult> ReadAsync(
         string tool,
         JsonObject arguments,
@@ -123,7 +125,7 @@ internal sealed class RunbookToolInvoker(SafetyKernel kernel)
             Incident = incidentId,
             Autonomy = (int)level,
             Standing =
-                runbook.RequiredAutonomy >= AutonomyLevel.Act
+                runbook.HasStandingApproval
                     ?
                     [
                         new(
@@ -138,7 +140,11 @@ internal sealed class RunbookToolInvoker(SafetyKernel kernel)
         };
 
     public static ProposedCall CreateCall(Runbook runbook, RemediationPlan.Call plan, string cluster) =>
-        new(runbook.Tool, WithCluster(plan.Arguments, cluster).ToJsonString(), plan.Description);
+        new(
+            runbook.Tool,
+            (runbook.ToolTakesCluster ? WithCluster(plan.Arguments, cluster) : plan.Arguments).ToJsonString(),
+            plan.Description
+        );
 
     // Names and IDs are unique only within a cluster.
     private static JsonObject WithCluster(JsonObject arguments, string cluster)

@@ -4,7 +4,7 @@ using Jarvis.Server.Monitoring.Remediation;
 
 namespace Jarvis.Server.Monitoring.Runbooks;
 
-/// <summary>Fixes one kind of alert with one tool. Subclasses are registered automatically.</summary>
+/// <summary>Fixes one kind of alert with one tool. Built-in subclasses are registered automatically.</summary>
 internal abstract class Runbook
 {
     /// <summary>
@@ -38,6 +38,21 @@ internal abstract class Runbook
 
     /// <summary>Whether the incident is escalated after one unsuccessful attempt.</summary>
     public virtual bool IsSingleAttempt => false;
+
+    /// <summary>Whether the runbook may make RED calls without approval from its required autonomy level up.</summary>
+    public virtual bool HasStandingApproval => RequiredAutonomy >= AutonomyLevel.Act;
+
+    /// <summary>Whether <see cref="Tool"/> has a <c>cluster</c> parameter.</summary>
+    public virtual bool ToolTakesCluster => true;
+
+    /// <summary>The number of calls in one run. Each is recorded as an attempt.</summary>
+    public virtual int StepCount => 1;
+
+    /// <summary>Whether the next call is a later step of a run that has started.</summary>
+    public virtual bool ContinuesRun => false;
+
+    /// <summary>Whether the alert must clear within the verification timeout, in addition to <see cref="IsFixedAsync"/>.</summary>
+    public virtual bool IsVerifiedByAlert => false;
 
     /// <summary>Returns how long the target may take to recover after the call.</summary>
     public abstract TimeSpan GetVerificationTimeout(int attempt);

@@ -4,6 +4,7 @@ using System.Text.Json.Nodes;
 using Jarvis.Safety;
 using Jarvis.Server.Clusters.State;
 using Jarvis.Server.Monitoring.Alerts;
+using Jarvis.Server.Monitoring.Incidents;
 
 namespace Jarvis.Server.Monitoring.Runbooks;
 
@@ -33,6 +34,15 @@ internal sealed record RunbookContext
     /// <summary>When the incident was opened, or null for a manual run.</summary>
     public DateTimeOffset? OpenedAt { get; init; }
 
+    /// <summary>Null for a manual run.</summary>
+    public AlertSeverity? Severity { get; init; }
+
+    /// <summary>The incident's attempts so far.</summary>
+    public IReadOnlyList<RemediationAttempt> Attempts { get; init; } = [];
+
+    /// <summary>The number of changes per incident and hour that the gate allows.</summary>
+    public int WritesPerIncident { get; init; } = int.MaxValue;
+
     /// <summary>Calls a read-only tool.</summary>
     public required Func<string, JsonObject, CancellationToken, Task<ToolReadResult>> ReadAsync { get; init; }
 
@@ -50,6 +60,9 @@ internal sealed record RunbookContext
     public NodeView? TargetNode => GetTargetId("node/") is { } name ? Snapshot.Node(name) : null;
 
     public StorageView? Storage => GetTargetId("storage/") is { } id ? Snapshot.Storage(id) : null;
+
+    /// <summary>The target itself or the node that it is on. Null for the cluster.</summary>
+    public string? NodeName => Guest?.Node ?? TargetNode?.Name ?? Storage?.Node ?? Node;
 
     /// <summary>The target's tags, which can override the autonomy level.</summary>
     public IReadOnlyList<string> Tags => Guest?.Tags ?? [];

@@ -127,6 +127,7 @@ internal static class RunbooksApi
             return lookup.Error!.ToProblem();
         }
 
+        await runbookResolver.RefreshAsync(cancellationToken);
         var autonomyRules = await rules.GetRulesAsync(liveCluster.Key, cancellationToken);
         var recent = await incidentStore.Entries.ListAsync(
             liveCluster.Key,
@@ -188,6 +189,7 @@ internal static class RunbooksApi
             return lookup.Error!.ToProblem();
         }
 
+        await runbookResolver.RefreshAsync(cancellationToken);
         if (runbookResolver.Runbooks.All(r => r.Name != name))
         {
             return MonitorApi.UnknownRunbook(runbookResolver, name).ToProblem();
@@ -263,6 +265,13 @@ internal static class RunbooksApi
             return ApiError.Conflict("RUNBOOK_NOT_NOW", blockedReason).ToProblem();
         }
 
+        if (preparedRunbook.Runbook.StepCount > 1)
+        {
+            return ApiError
+                .Conflict("RUNBOOK_NOT_NOW", $"{name} has several steps, so it runs only for an incident.")
+                .ToProblem();
+        }
+
         var outcome = await invoker.SubmitAsync(
             RunbookToolInvoker.CreateCall(
                 preparedRunbook.Runbook,
@@ -301,6 +310,7 @@ internal static class RunbooksApi
             return lookup.Error!;
         }
 
+        await runbookResolver.RefreshAsync(cancellationToken);
         if (runbookResolver.Runbooks.FirstOrDefault(r => r.Name == name) is not { } runbook)
         {
             return MonitorApi.UnknownRunbook(runbookResolver, name);

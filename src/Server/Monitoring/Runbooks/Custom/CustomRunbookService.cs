@@ -1,0 +1,174 @@
+using Jarvis.Server.Clusters.State;
+using Jarvis.Server.Events;
+using Jarvis.Server.Monitoring.Incidents;
+using Jarvis.Server.Monitoring.Remediation;
+using Jarvis.Server.Platform.Http;
+
+namespace Jarvis.Server.Monitoring.Runbooks.Custom;
+
+/// <summary>Saves and deletes custom runbooks. No tool calls it, so models and API keys cannot change a runbook.</summary>
+internal sealed class CustomRunbookService(
+    CustomRunbookRegistry registry,
+    CustomRunbookStore store,
+    RemediationRuleStore rules,
+    RemediationEngine remediationEngine,
+    IncidentStore incidents,
+    LiveClusters clusters,
+    EventLog events,
+    TimeProvider time
+) : IDisposable
+{
+    public const int MaxRunbooks = 100;
+
+    private readonly SemaphoreSlim _lock = new(1, 1);
+
+    public void Dispose() => _lock.Dispose();
+
+    /// <param name="existingName">The runbook to replace, or null to create one.</param>
+    /// <param name="yaml">The runbook's text.</param>
+    /// <param name="user">The administrator who saves it.</param>
+    /// <param name="cancellationToken">Cancels the request before it is stored.</param>
+    public async Task<ApiResult<LoadedRunbook>> SaveAsync(
+        string? existingName,
+        string yaml,
+        string user,
+        CancellationToken cancellationToken
+    )
+    {
+        var (definition, errors) = registry.Parse(yaml);
+        if (definition is null)
+        {
+            var lines = errors.Select(error => $"Line {error.Line}: {error.Message}");
+            return ApiError.BadRequest("RUNBOOK_INVALID", $"The runbook was not saved. {string.Join(' ', lines)}");
+        }
+
+        await _lock.WaitAsync(cancellationToken);
+        try
+        {
+            await registry.RefreshAsync(cancellationToken);
+            var name = definition.Name;
+            if ((existingName is null ? CheckCreate(name) : CheckUpdate(existingName, name)) is { } refusal)
+            {
+                return refusal;
+            }
+
+            // Saving stops a run in progress, which the same text should not do.
+            if (Find(name) is { } unchanged && unchanged.Stored.Yaml == yaml)
+            {
+                return unchanged;
+            }
+
+            var stored = new StoredRunbook(name, yaml, user, time.GetUtcNow());
+            await store.SaveAsync(stored, cancellationToken);
+            await PublishAsync(stored, user, existingName is null ? "created" : "changed");
+            return Find(name)!;
+        }
+        finally
+        {
+            _lock.Release();
+        }
+    }
+
+    public async Task<ApiError?> DeleteAsync(string name, string user, CancellationToken cancellationToken)
+    {
+        await _lock.WaitAsync(cancellationToken);
+        try
+        {
+            await registry.RefreshAsync(cancellationToken);
+            if (Find(name) is not { } runbook)
+            {
+                return UnknownRunbook(name);
+            }
+
+            await store.DeleteAsync(name, cancellationToken);
+            await PublishAsync(runbook.Stored, user, "deleted");
+            await DeleteSettingsAsync(name, user);
+            return null;
+        }
+        finally
+        {
+            _lock.Release();
+        }
+    }
+
+    private LoadedRunbook? Find(string name) => registry.All.FirstOrDefault(runbook => runbook.Stored.Name == name);
+
+    private ApiError? CheckCreate(string name)
+    {
+        if (Find(name) is not null)
+        {
+            return ApiError.Conflict("RUNBOOK_EXISTS", $"A runbook named {name} already exists. Choose another name.");
+        }
+
+        return registry.All.Count >= MaxRunbooks
+            ? ApiError.Conflict("RUNBOOK_LIMIT", $"The limit of {MaxRunbooks} runbooks has been reached. Delete one first.")
+            : null;
+    }
+
+    private ApiError? CheckUpdate(string existingName, string name)
+    {
+        if (Find(existingName) is null)
+        {
+            return UnknownRunbook(existingName);
+        }
+
+        if (name != existingName)
+        {
+            return ApiError.BadRequest(
+                "RUNBOOK_INVALID",
+                $"Cannot rename {existingName}. Create a runbook with the new name, then delete this one."
+            );
+        }
+
+        // The approved step would come from the old text, and the following steps from the new one.
+        return incidents.Open.FirstOrDefault(i => i.Runbook == name && i.Approval is not null) is { } incident
+            ? ApiError.Conflict(
+                "RUNBOOK_BUSY",
+                $"Cannot change {name} while its fix for {incident.Name} is being reviewed. Approve or deny it first."
+            )
+            : null;
+    }
+
+    /// <summary>A later runbook with the same name must not inherit an autonomy level.</summary>
+    private async Task DeleteSettingsAsync(string name, string user)
+    {
+        foreach (var cluster in clusters.All)
+        {
+            var existing = await rules.GetRulesAsync(cluster.Key, CancellationToken.None);
+            if (existing.Runbooks.ContainsKey(name) || existing.Disabled.Contains(name))
+            {
+                await rules.UpdateRulesAsync(
+                    cluster.Key,
+                    current =>
+                        current with
+                        {
+                            Runbooks = current.Runbooks.Where(level => level.Key != name).ToDictionary(),
+                            Disabled = [.. current.Disabled.Where(disabled => disabled != name)],
+                        },
+                    user,
+                    $"Removed the settings of the deleted runbook {name}.",
+                    CancellationToken.None
+                );
+            }
+        }
+    }
+
+    private async Task PublishAsync(StoredRunbook runbook, string user, string action)
+    {
+        events.TryPost(
+            new()
+            {
+                Type = "monitor.runbook",
+                Severity = Severity.Info,
+                Source = Source.User,
+                Actor = user,
+                Summary = $"{user} {action} the runbook {runbook.Name}.",
+            }
+        );
+        await registry.ReloadAsync();
+        remediationEngine.RecheckAll();
+    }
+
+    private static ApiError UnknownRunbook(string name) =>
+        ApiError.NotFound("RUNBOOK_UNKNOWN", $"There is no custom runbook named '{name}'.");
+}

@@ -1,0 +1,14 @@
+namespace Jarvis.Server.Monitoring.Runbooks.Custom;
+
+/// <summary>Registers the services for user-written runbooks.</summary>
+internal static class CustomRunbooksSetup
+{
+    public static IServiceCollection AddCustomRunbooks(this IServiceCollection services) =>
+        services
+            .AddSingleton<CustomRunbookStore>()
+            .AddSingleton<CustomRunbookRegistry>()
+            .AddSingleton<CustomRunbookService>()
+            .AddSingleton<RunbookPreviewService>()
+            .AddSingleton<RunbookDraftService>()
+            .ConfigureHttpJsonOptions(o => o.SerializerOptions.TypeInfoResolverChain.Insert(0, CustomRunbookJson.Default));
+}

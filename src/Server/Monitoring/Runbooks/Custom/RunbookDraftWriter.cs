@@ -1,0 +1,97 @@
+using System.Globalization;
+using System.Text.Encodings.Web;
+using System.Text.Json;
+using System.Text.Json.Nodes;
+using Jarvis.Safety;
+using Jarvis.Server.Monitoring.Incidents;
+
+namespace Jarvis.Server.Monitoring.Runbooks.Custom;
+
+/// <summary>A tool call from the audit log, with its canonical arguments.</summary>
+internal sealed record RecordedCall(Tool Tool, JsonObject Arguments);
+
+/// <summary>Writes the YAML of a runbook that repeats the calls with which a user fixed an incident.</summary>
+internal static class RunbookDraftWriter
+{
+    private static readonly JsonSerializerOptions ValueFormat = new()
+    {
+        Encoder = JavaScriptEncoder.UnsafeRelaxedJsonEscaping,
+    };
+
+    /// <summary>Whether a call was made in the incident's cluster and, for a guest, on that guest or its node.</summary>
+    public static bool IsRelated(Incident incident, RecordedCall call)
+    {
+        if (call.Arguments["cluster"]?.ToString() != incident.Cluster)
+        {
+            return false;
+        }
+
+        if (incident.Target.Split('/', 2) is not ["guest", var vmid])
+        {
+            return true;
+        }
+
+        return call.Arguments["guest"] is { } guest
+            ? guest.ToString() == vmid
+            : incident.Node is not null && call.Arguments["node"]?.ToString() == incident.Node;
+    }
+
+    public static string Write(Incident incident, IReadOnlyList<RecordedCall> calls)
+    {
+        var parts = incident.Target.Split('/');
+        var (kind, id) = (parts[0], parts[^1]);
+        var suffix = string.Concat(id.ToLowerInvariant().Select(c => char.IsAsciiLetterOrDigit(c) ? c : '-').Take(30));
+        List<string> lines =
+        [
+            string.Create(
+                CultureInfo.InvariantCulture,
+                $"# Drafted from the actions taken during the incident of {incident.OpenedAt.UtcDateTime:yyyy-MM-dd HH:mm} UTC."
+            ),
+            $"name: fix-{incident.Kind}-{suffix}",
+            "trigger:",
+            $"  alert: {incident.Kind}",
+            "  selector:",
+            $"    clusters: [{Format(incident.Cluster)}]",
+        ];
+        if (kind is "guest" or "node" or "storage")
+        {
+            lines.Add($"    {kind}s: [{(kind is "guest" ? id : Format(id))}]");
+        }
+
+        lines.Add("steps:");
+        foreach (var call in calls)
+        {
+            lines.Add($"  - tool: {call.Tool.Name}");
+            var arguments = call
+                .Arguments.Where(argument => IsNeeded(call.Tool, argument.Key, argument.Value))
+                .Select(argument => $"      {argument.Key}: {FormatArgument(call.Tool, argument.Key, argument.Value!)}")
+                .ToList();
+            if (arguments.Count > 0)
+            {
+                lines.AddRange(["    args:", .. arguments]);
+            }
+        }
+
+        lines.AddRange(["verify:", "  timeout: 5m", "approval: always", ""]);
+        return string.Join('\n', lines);
+
+        string FormatArgument(Tool tool, string name, JsonNode value) =>
+            name switch
+            {
+                "guest" when kind is "guest" && value.ToString() == id => "${guest}",
+                "storage" when kind is "storage" && value.ToString() == id => "${storage}",
+                "node" when value.ToString() == incident.Node => "${node}",
+                // A second snapshot cannot have the same name.
+                "name" when tool.Name is "create_snapshot" => "fix-${time}",
+                _ => Format(value),
+            };
+    }
+
+    private static bool IsNeeded(Tool tool, string name, JsonNode? value) =>
+        value is not null
+        && RunbookTools.GetArgumentSchema(tool)["properties"]![name] is { } parameter
+        && !JsonNode.DeepEquals(parameter["default"], value);
+
+    // JSON is valid YAML and has no line breaks, so a value cannot add keys or steps.
+    private static string Format(JsonNode value) => PlainText.Stripped(value.ToJsonString(ValueFormat));
+}

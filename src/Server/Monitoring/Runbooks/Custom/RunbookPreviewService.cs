@@ -1,0 +1,92 @@
+using Jarvis.Server.Clusters.History;
+using Jarvis.Server.Clusters.State;
+using Jarvis.Server.Monitoring.Incidents;
+using Jarvis.Server.Monitoring.Remediation;
+
+namespace Jarvis.Server.Monitoring.Runbooks.Custom;
+
+/// <summary>Validates a runbook and finds the past incidents on which it would have run. Changes nothing.</summary>
+internal sealed class RunbookPreviewService(
+    CustomRunbookRegistry registry,
+    RunbookResolver runbookResolver,
+    IncidentStore incidents,
+    ClusterStateHistory history,
+    LiveClusters clusters,
+    TimeProvider time
+)
+{
+    private const int MaxIncidents = 500;
+    private const int MaxMatches = 25;
+
+    public async Task<RunbookPreview> PreviewAsync(string yaml, CancellationToken cancellationToken)
+    {
+        var (definition, errors) = registry.Parse(yaml);
+        if (definition is null)
+        {
+            return new(errors, [], [], 0, 0);
+        }
+
+        var runbook = registry.Create(definition, time.GetUtcNow());
+        var recent = await incidents.Entries.ListAsync(null, null, null, MaxIncidents, cancellationToken);
+        var matching = recent
+            .Select(incident => (Incident: incident, Context: runbookResolver.CreateContext(incident, [])))
+            .Where(match => match.Context is not null && runbook.AppliesTo(match.Context))
+            .ToList();
+        List<RunbookPreviewMatch> matches = [];
+        foreach (var (incident, context) in matching.Take(MaxMatches))
+        {
+            var (result, reason) = await EvaluateAsync(runbook, incident, context!, cancellationToken);
+            matches.Add(new(incident.Id, incident.Cluster, incident.Name, incident.OpenedAt, result, reason));
+        }
+
+        return new([], CustomRunbookStep.ListSteps(runbook), matches, matching.Count, recent.Count);
+    }
+
+    private async Task<(RunbookPreviewResult Result, string? Reason)> EvaluateAsync(
+        CustomRunbook runbook,
+        Incident incident,
+        RunbookContext context,
+        CancellationToken cancellationToken
+    )
+    {
+        var startAt = incident.OpenedAt + runbook.Delay;
+        if (startAt > (incident.ResolvedAt ?? time.GetUtcNow()))
+        {
+            return (
+                RunbookPreviewResult.WouldNotRun,
+                $"The incident was open for less than {runbook.Definition.Trigger.For}."
+            );
+        }
+
+        var conditions = runbook.Definition.Conditions ?? [];
+        var state =
+            conditions.Count > 0 && clusters.Find(incident.Cluster) is { } cluster
+                ? await history.GetStateAtAsync(cluster, startAt, cancellationToken)
+                : null;
+        var values = conditions
+            .Select(condition => (Condition: condition, Value: GetPastValue(condition.Field, state, context)))
+            .ToList();
+        if (values.Find(v => v.Value is not null && !v.Condition.IsMetBy(v.Value)) is { Condition: { } unmet } past)
+        {
+            return (RunbookPreviewResult.WouldNotRun, $"{unmet.Field} was {past.Value}.");
+        }
+
+        var unknown = values.Where(v => v.Value is null).Select(v => v.Condition.Describe()).ToList();
+        return unknown.Count == 0
+            ? (RunbookPreviewResult.WouldRun, null)
+            : (RunbookPreviewResult.Unknown, $"The history does not show whether {string.Join(" and ", unknown)}.");
+    }
+
+    /// <summary>The history has statuses only.</summary>
+    private static string? GetPastValue(string field, HistoricalClusterState? state, RunbookContext context)
+    {
+        var guest = state?.Guests.FirstOrDefault(g => g.Vmid == context.Guest?.Vmid);
+        return field switch
+        {
+            ConditionFields.GuestStatusField => guest?.Status,
+            ConditionFields.NodeStatusField => state?.Nodes.GetValueOrDefault(guest?.Node ?? context.NodeName ?? ""),
+            ConditionFields.StorageStatusField => state?.Storages.GetValueOrDefault(context.Storage?.Id ?? ""),
+            _ => null,
+        };
+    }
+}

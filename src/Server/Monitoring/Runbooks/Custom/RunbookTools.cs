@@ -1,0 +1,37 @@
+using System.Text.Json.Nodes;
+using Jarvis.Safety;
+
+namespace Jarvis.Server.Monitoring.Runbooks.Custom;
+
+/// <summary>Decides which tools and arguments a step of a custom runbook can use.</summary>
+internal static class RunbookTools
+{
+    /// <summary>The incident decides the cluster, and a runbook is stored as plain text.</summary>
+    public static IReadOnlyList<string> ReservedArguments { get; } = ["cluster", "password"];
+
+    /// <summary>
+    /// Allows the tools that change a cluster, and two that reach out to people and devices. Tools that act for a user,
+    /// need a browser or call another tool later are excluded.
+    /// </summary>
+    public static bool IsAllowed(Tool tool) =>
+        tool is { Tier: > Tier.Green and < Tier.Black, MinRole: <= Role.Operator }
+        && (HasParameter(tool, "cluster") || tool.Name is "notify" or "call_home_service")
+        && !HasParameter(tool, "tool")
+        && !HasParameter(tool, "upload");
+
+    public static bool HasParameter(Tool tool, string name) =>
+        tool.Schema.GetProperty("properties").TryGetProperty(name, out _);
+
+    /// <summary>Returns the tool's schema without the reserved arguments.</summary>
+    public static JsonObject GetArgumentSchema(Tool tool)
+    {
+        var schema = JsonNode.Parse(tool.Schema.GetRawText())!.AsObject();
+        foreach (var name in ReservedArguments)
+        {
+            schema["properties"]!.AsObject().Remove(name);
+        }
+
+        schema["required"]!.AsArray().RemoveAll(name => ReservedArguments.Contains((string)name!));
+        return schema;
+    }
+}
