@@ -16,6 +16,7 @@ public sealed class StrictRequestTests
         "/api/auth/factor-policy",
         "/api/break-glass",
         "/api/cameras/settings/rules",
+        "/api/custom-runbooks",
         "/api/home/settings",
         "/api/keys",
         "/api/keyword",

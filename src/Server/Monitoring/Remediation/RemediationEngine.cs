@@ -6,6 +6,7 @@ using Jarvis.Server.Monitoring.Alerts;
 using Jarvis.Server.Monitoring.Detection;
 using Jarvis.Server.Monitoring.Incidents;
 using Jarvis.Server.Monitoring.Runbooks;
+using Jarvis.Server.Monitoring.Runbooks.Custom;
 using Jarvis.Server.Monitoring.Storage;
 using Jarvis.Server.Platform.Formatting;
 
@@ -261,10 +262,14 @@ internal sealed class RemediationEngine(
         var plan = await runbook.PlanAsync(context, cancellationToken);
         if (plan is RemediationPlan.Blocked(var reason))
         {
-            // Planning may have made API calls, which should not be repeated right away.
-            _nextCheckAt[incident.Id] =
-                time.GetUtcNow()
-                + (runbook.CoolDown < ProposalRecheckInterval ? runbook.CoolDown : ProposalRecheckInterval);
+            // A built-in runbook may have made API calls while planning, which should not be repeated right away.
+            if (runbook is not CustomRunbook)
+            {
+                _nextCheckAt[incident.Id] =
+                    time.GetUtcNow()
+                    + (runbook.CoolDown < ProposalRecheckInterval ? runbook.CoolDown : ProposalRecheckInterval);
+            }
+
             return await BlockAsync(incident, reason, plan, cancellationToken);
         }
 

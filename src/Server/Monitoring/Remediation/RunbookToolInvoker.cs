@@ -19,7 +19,7 @@ internal sealed class RunbookToolInvoker(SafetyKernel kernel)
     public string? SafetyStoreError =>
         kernel.KillSwitch.IsUnreadable ? kernel.Audit.Trouble ?? "the state of the kill switch cannot be read" : null;
 
-    public int WritesPerIncident => kernel.Options.WritesPerIncident;
+    public int WritesPerIncident => kernel.Policy.Current.WritesPerIncident;
 
     public async Task<ToolReadResult> ReadAsync(
         string tool,

@@ -8,6 +8,7 @@ using Jarvis.Server.Clusters.State;
 using Jarvis.Server.Monitoring.Alerts;
 using Jarvis.Server.Monitoring.Incidents;
 using Jarvis.Server.Monitoring.Remediation;
+using Jarvis.Server.Monitoring.Runbooks.Custom;
 using Jarvis.Server.Platform.Callers;
 using Jarvis.Server.Platform.Http;
 using Microsoft.AspNetCore.Http.HttpResults;
@@ -144,7 +145,7 @@ internal static class RunbooksApi
                     Summary = r.Summary,
                     Cures = r.AlertKind,
                     Tool = r.Tool,
-                    Needs = (int)r.RequiredAutonomy,
+                    Needs = (int)(r is CustomRunbook { HasApprovalStep: true } ? AutonomyLevel.Propose : r.RequiredAutonomy),
                     CoolDownSeconds = r.CoolDown.TotalSeconds,
                     Enabled = !autonomyRules.Disabled.Contains(r.Name),
                     Level = (int)AutonomyResolver.Resolve(autonomyRules, liveCluster.Entry.IsDemo, r.Name, []).Level,

@@ -3,13 +3,18 @@ import { Panel } from '../../components/Panel.tsx'
 import { QueryBoundary } from '../../components/QueryBoundary.tsx'
 import type { PageProps } from '../../lib/pageProps.ts'
 import { scopedPath } from '../../lib/paths.ts'
+import { useHasRole } from '../auth/store.ts'
 import { useClusterStore } from '../clusters/store.ts'
 import { AutonomyStatus } from '../incidents/AutonomyStatus.tsx'
 import { useClusterLabel } from '../incidents/useClusterLabel.ts'
+import { CustomRunbooks } from './custom-runbooks/CustomRunbooks.tsx'
+import { RunbookDrafts } from './custom-runbooks/RunbookDrafts.tsx'
 import { RunbookRow } from './RunbookRow.tsx'
 import { useRunbooks } from './useRunbooks.ts'
 
 export default function RunbooksTab({ cluster }: PageProps) {
+  const isAdmin = useHasRole('admin')
+  const isOperator = useHasRole('operator')
   const keys = useClusterStore(
     useShallow(({ clusters }) => (cluster === '' ? Object.keys(clusters).sort() : [cluster])),
   )
@@ -18,6 +23,8 @@ export default function RunbooksTab({ cluster }: PageProps) {
       <div className="dim">
         <AutonomyStatus cluster={cluster} />
       </div>
+      {isAdmin && <RunbookDrafts cluster={cluster} incident={null} />}
+      {isOperator && <CustomRunbooks />}
       {keys.map((key) => (
         <ClusterRunbooks key={key} scope={cluster} cluster={key} />
       ))}

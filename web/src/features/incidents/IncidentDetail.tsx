@@ -13,6 +13,7 @@ import { buildPath } from '../../lib/urlPath.ts'
 import { startsNewDay } from '../activity/events/startsNewDay.ts'
 import { useLiveQuery } from '../activity/events/useLiveQuery.ts'
 import { useHasRole } from '../auth/store.ts'
+import { RunbookDrafts } from '../automation/custom-runbooks/RunbookDrafts.tsx'
 import { AlertControls } from './AlertControls.tsx'
 import { getIncident } from './api.ts'
 import { EvidenceList } from './EvidenceList.tsx'
@@ -35,6 +36,7 @@ export function IncidentDetail({ cluster, id }: { readonly cluster: string; read
     cluster,
     refreshOn: ['incident.', 'approval.'],
   })
+  const isAdmin = useHasRole('admin')
   const breadcrumb = [{ label: 'Incidents', to: scopedPath(cluster, 'incidents') }]
   if (describeError(details.error).status === 404) {
     return (
@@ -62,6 +64,7 @@ export function IncidentDetail({ cluster, id }: { readonly cluster: string; read
         {(loaded) => (
           <>
             {loaded.incident.resolvedAt === null && <Fixes incident={loaded.incident} />}
+            {loaded.incident.resolvedAt !== null && isAdmin && <RunbookDrafts cluster={cluster} incident={id} />}
             <IncidentEvidence incident={loaded.incident} />
             <Timeline {...loaded} />
           </>

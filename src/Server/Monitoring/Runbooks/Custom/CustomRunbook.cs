@@ -66,6 +66,10 @@ internal sealed class CustomRunbook(
     /// <summary>How long an incident must be open before the first step.</summary>
     public TimeSpan Delay => RunbookDefinition.ParseDuration(definition.Trigger.For ?? "0s");
 
+    public bool HasApprovalStep => definition.Steps.Any(AlwaysNeedsApproval);
+
+    private int StepNumber => stepIndex + 1;
+
     private IReadOnlyList<RunbookCondition> VerifyConditions => definition.Verify?.Conditions ?? [];
 
     public bool AlwaysNeedsApproval(RunbookStep step) =>
@@ -104,8 +108,6 @@ internal sealed class CustomRunbook(
             ? null
             : $"{Name} stopped at step {next.StepNumber} of {StepCount}: {last.Outcome}";
     }
-
-    private int StepNumber => stepIndex + 1;
 
     public override bool AppliesTo(RunbookContext context)
     {

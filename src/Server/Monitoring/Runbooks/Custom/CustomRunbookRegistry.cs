@@ -73,7 +73,7 @@ internal sealed class CustomRunbookRegistry(
     }
 
     /// <summary>Validates a runbook that a user has entered, against the current policy.</summary>
-    public ParsedRunbook Parse(string yaml) => CreateParser(kernel.Options.WritesPerIncident).Parse(yaml);
+    public ParsedRunbook Parse(string yaml) => CreateParser(kernel.Policy.Current.WritesPerIncident).Parse(yaml);
 
     public CustomRunbook Create(RunbookDefinition definition, DateTimeOffset savedAt) =>
         new(definition, savedAt, kernel.Invoker.Catalogue);

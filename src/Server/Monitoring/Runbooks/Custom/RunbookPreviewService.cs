@@ -81,12 +81,13 @@ internal sealed class RunbookPreviewService(
     private static string? GetPastValue(string field, HistoricalClusterState? state, RunbookContext context)
     {
         var guest = state?.Guests.FirstOrDefault(g => g.Vmid == context.Guest?.Vmid);
-        return field switch
+        var status = field switch
         {
             ConditionFields.GuestStatusField => guest?.Status,
             ConditionFields.NodeStatusField => state?.Nodes.GetValueOrDefault(guest?.Node ?? context.NodeName ?? ""),
             ConditionFields.StorageStatusField => state?.Storages.GetValueOrDefault(context.Storage?.Id ?? ""),
             _ => null,
         };
+        return status is "unknown" or "missing" ? null : status;
     }
 }
