@@ -38,7 +38,7 @@ test('corrects, saves, edits and deletes a runbook', async ({ page }) => {
   await expect(save).toBeDisabled()
   await page.getByRole('button', { name: 'Line 5' }).click()
   await expect(editor).toBeFocused()
-  await checkAccessibility(page)
+  await checkAccessibility(page, 'the runbook editor')
 
   await editor.fill(RUNBOOK)
   await expect(page.getByRole('region', { name: 'Past incidents' })).toContainText('None recorded')

@@ -33,8 +33,7 @@ internal sealed class RunbookYaml
         }
         catch (YamlException e)
         {
-            var prefix = e is SyntaxErrorException or SemanticErrorException ? "Invalid YAML: " : "";
-            document.Error = new((int)Math.Max(1, e.Start.Line), prefix + PlainText.Shown(e.Message, 300));
+            document.Error ??= new((int)Math.Max(1, e.Start.Line), $"Invalid YAML: {PlainText.Shown(e.Message, 300)}");
         }
         catch (Exception e) when (e is not OutOfMemoryException)
         {
@@ -61,7 +60,7 @@ internal sealed class RunbookYaml
     {
         if (Encoding.UTF8.GetByteCount(text) > MaxBytes)
         {
-            throw new YamlException($"The runbook is larger than {MaxBytes / 1024} KiB.");
+            throw Refuse(1, $"The runbook is larger than {MaxBytes / 1024} KiB.");
         }
 
         using var reader = new StringReader(text.TrimStart('\uFEFF'));
@@ -69,13 +68,13 @@ internal sealed class RunbookYaml
         parser.Consume<StreamStart>();
         if (!parser.TryConsume<DocumentStart>(out _))
         {
-            throw new YamlException("The runbook is empty.");
+            throw Refuse(1, "The runbook is empty.");
         }
 
         var root = ReadValue(parser, "", 1);
         parser.Consume<DocumentEnd>();
         return parser.TryConsume<DocumentStart>(out var second)
-            ? throw CreateError(second, "Only one YAML document is allowed. Save each runbook separately.")
+            ? throw Refuse(second.Start.Line, "Only one YAML document is allowed. Save each runbook separately.")
             : root;
     }
 
@@ -90,7 +89,7 @@ internal sealed class RunbookYaml
 
         if (depth > MaxDepth)
         {
-            throw CreateError(start, $"The runbook is nested more than {MaxDepth} levels deep.");
+            throw Refuse(_currentLine, $"The runbook is nested more than {MaxDepth} levels deep.");
         }
 
         if (start is MappingStart)
@@ -115,12 +114,12 @@ internal sealed class RunbookYaml
             var start = ReadNodeStart(parser);
             if (start is not Scalar { Value: var key })
             {
-                throw CreateError(start, "A key must be text.");
+                throw Refuse(_currentLine, "A key must be text.");
             }
 
             if (mapping.ContainsKey(key))
             {
-                throw CreateError(start, $"The key '{PlainText.Shown(key, 60)}' is specified twice.");
+                throw Refuse(_currentLine, $"The key '{PlainText.Shown(key, 60)}' is specified twice.");
             }
 
             var childPath = path.Length == 0 ? key : $"{path}.{key}";
@@ -137,10 +136,10 @@ internal sealed class RunbookYaml
         _currentLine = (int)next.Start.Line;
         if (next is not NodeEvent { Anchor.IsEmpty: true } node)
         {
-            throw CreateError(next, "Anchors and aliases are not supported. Repeat the value instead.");
+            throw Refuse(_currentLine, "Anchors and aliases are not supported. Repeat the value instead.");
         }
 
-        return node.Tag.IsEmpty ? node : throw CreateError(node, "YAML tags are not supported.");
+        return node.Tag.IsEmpty ? node : throw Refuse(_currentLine, "YAML tags are not supported.");
     }
 
     // Only JSON's literals have a type, so a tag named "no" or a storage named "0755" stays text.
@@ -164,5 +163,10 @@ internal sealed class RunbookYaml
         return isNumber || text is "true" or "false" ? JsonNode.Parse(text) : JsonValue.Create(text);
     }
 
-    private static YamlException CreateError(ParsingEvent at, string message) => new(at.Start, at.End, message);
+    /// <summary>Records why valid YAML is not accepted, and returns the exception that ends parsing.</summary>
+    private YamlException Refuse(long line, string message)
+    {
+        Error = new((int)line, message);
+        return new(message);
+    }
 }

@@ -134,7 +134,7 @@ public sealed class RunbookGatePropertyTests
                     new([new TargetState { Target = new("lab1", query.Kind, query.Text), Fingerprint = "unchanged" }]),
                 RoleOf = (_, _) => new(Role.Admin),
             },
-            new() { Protected = [new(Kind.Guest) { Id = ProtectedGuest }] },
+            new() { Protected = [new() { Kind = Kind.Guest, Id = ProtectedGuest }] },
             folder,
             time
         );
