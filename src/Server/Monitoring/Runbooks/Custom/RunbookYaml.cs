@@ -4,6 +4,7 @@ using System.Text.Json.Nodes;
 using Jarvis.Safety;
 using YamlDotNet.Core;
 using YamlDotNet.Core.Events;
+using YamlScalar = YamlDotNet.Core.Events.Scalar;
 
 namespace Jarvis.Server.Monitoring.Runbooks.Custom;
 
@@ -82,7 +83,7 @@ internal sealed class RunbookYaml
     {
         var start = ReadNodeStart(parser);
         _lines.TryAdd(path, _currentLine);
-        if (start is Scalar scalar)
+        if (start is YamlScalar scalar)
         {
             return ConvertScalar(scalar);
         }
@@ -112,7 +113,7 @@ internal sealed class RunbookYaml
         while (!parser.TryConsume<MappingEnd>(out _))
         {
             var start = ReadNodeStart(parser);
-            if (start is not Scalar { Value: var key })
+            if (start is not YamlScalar { Value: var key })
             {
                 throw Refuse(_currentLine, "A key must be text.");
             }
@@ -143,7 +144,7 @@ internal sealed class RunbookYaml
     }
 
     // Only JSON's literals have a type, so a tag named "no" or a storage named "0755" stays text.
-    private static JsonNode? ConvertScalar(Scalar scalar)
+    private static JsonNode? ConvertScalar(YamlScalar scalar)
     {
         var text = scalar.Value;
         if (scalar.Style is not ScalarStyle.Plain)

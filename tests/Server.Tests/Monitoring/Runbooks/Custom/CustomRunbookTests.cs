@@ -11,6 +11,8 @@ namespace Jarvis.Server.Tests.Monitoring.Runbooks.Custom;
 /// <summary>Unit tests of triggers, conditions, steps and drafts.</summary>
 public sealed class CustomRunbookTests
 {
+    private static readonly string[] YamlFragments = ["\n", "\r\n", "\"", "'", "\\", "#", "é", "\u2028", "\u0085", "  - tool: stop_vm", "approval: by-level"];
+
     private static readonly RemediationAttempt Done = new(Now, "sample", "audit", RemediationAttempt.Completed);
 
     [Theory]
@@ -97,7 +99,8 @@ public sealed class CustomRunbookTests
 
     [Fact]
     public void Text_in_a_recorded_call_cannot_add_to_a_draft_or_remove_its_approval() =>
-        Gen.OneOfConst("\n", "\r\n", "\"", "'", "\\", "#", "é", "\u2028", "\u0085", "  - tool: stop_vm", "approval: by-level")
+        Gen.Int[0, YamlFragments.Length - 1]
+            .Select(index => YamlFragments[index])
             .Array[1, 8]
             .Sample(parts =>
             {
