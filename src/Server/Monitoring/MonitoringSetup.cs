@@ -8,6 +8,7 @@ using Jarvis.Server.Monitoring.Incidents;
 using Jarvis.Server.Monitoring.Remediation;
 using Jarvis.Server.Monitoring.Runbooks;
 using Jarvis.Server.Monitoring.ServiceChecks;
+using Jarvis.Server.Monitoring.Runbooks.Custom;
 using Jarvis.Server.Platform.Persistence;
 using Jarvis.Server.Platform.Telemetry;
 
@@ -69,6 +70,7 @@ internal static class MonitoringSetup
         app.MapMonitorApi();
         app.MapRunbooksApi();
         app.MapServiceChecksApi();
+        app.MapCustomRunbooksApi();
         app.MapStorageOutlookApi();
     }
 }

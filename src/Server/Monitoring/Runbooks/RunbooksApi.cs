@@ -8,6 +8,7 @@ using Jarvis.Server.Clusters.State;
 using Jarvis.Server.Monitoring.Alerts;
 using Jarvis.Server.Monitoring.Incidents;
 using Jarvis.Server.Monitoring.Remediation;
+using Jarvis.Server.Monitoring.Runbooks.Custom;
 using Jarvis.Server.Platform.Callers;
 using Jarvis.Server.Platform.Http;
 using Microsoft.AspNetCore.Http.HttpResults;
@@ -127,6 +128,7 @@ internal static class RunbooksApi
             return lookup.Error!.ToProblem();
         }
 
+        await runbookResolver.RefreshAsync(cancellationToken);
         var autonomyRules = await rules.GetRulesAsync(liveCluster.Key, cancellationToken);
         var recent = await incidentStore.Entries.ListAsync(
             liveCluster.Key,
@@ -143,7 +145,7 @@ internal static class RunbooksApi
                     Summary = r.Summary,
                     Cures = r.AlertKind,
                     Tool = r.Tool,
-                    Needs = (int)r.RequiredAutonomy,
+                    Needs = (int)(r is CustomRunbook { HasApprovalStep: true } ? AutonomyLevel.Propose : r.RequiredAutonomy),
                     CoolDownSeconds = r.CoolDown.TotalSeconds,
                     Enabled = !autonomyRules.Disabled.Contains(r.Name),
                     Level = (int)AutonomyResolver.Resolve(autonomyRules, liveCluster.Entry.IsDemo, r.Name, []).Level,
@@ -188,6 +190,7 @@ internal static class RunbooksApi
             return lookup.Error!.ToProblem();
         }
 
+        await runbookResolver.RefreshAsync(cancellationToken);
         if (runbookResolver.Runbooks.All(r => r.Name != name))
         {
             return MonitorApi.UnknownRunbook(runbookResolver, name).ToProblem();
@@ -263,6 +266,13 @@ internal static class RunbooksApi
             return ApiError.Conflict("RUNBOOK_NOT_NOW", blockedReason).ToProblem();
         }
 
+        if (preparedRunbook.Runbook.StepCount > 1)
+        {
+            return ApiError
+                .Conflict("RUNBOOK_NOT_NOW", $"{name} has several steps, so it runs only for an incident.")
+                .ToProblem();
+        }
+
         var outcome = await invoker.SubmitAsync(
             RunbookToolInvoker.CreateCall(
                 preparedRunbook.Runbook,
@@ -301,6 +311,7 @@ internal static class RunbooksApi
             return lookup.Error!;
         }
 
+        await runbookResolver.RefreshAsync(cancellationToken);
         if (runbookResolver.Runbooks.FirstOrDefault(r => r.Name == name) is not { } runbook)
         {
             return MonitorApi.UnknownRunbook(runbookResolver, name);
