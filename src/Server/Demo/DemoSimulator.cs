@@ -47,6 +47,7 @@ internal sealed class DemoSimulator(TimeProvider clock) : IAsyncDisposable
 
     /// <summary>The simulated Proxmox Backup Server, or null unless the homelab scenario is running.</summary>
     public DemoBackupServer? BackupServer => Volatile.Read(ref _backupServer);
+
     public bool AreServicesUp(int vmid) => _simulator is SimulatorHost host && host.AreServicesUp(vmid);
 
     public static string GetClusterName(string scenario) => $"{scenario} (simulated)";

@@ -25,6 +25,8 @@ export const automationTabs: readonly AutomationTab[] = [
     title: 'Service checks',
     component: lazy(() => import('../service-checks/ServiceChecksTab.tsx')),
     allowScoped: true,
+  },
+  {
     id: 'rolling-updates',
     title: 'Rolling updates',
     component: lazy(() => import('./rolling/RollingUpdatesTab.tsx')),

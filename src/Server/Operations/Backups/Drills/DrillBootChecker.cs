@@ -11,7 +11,7 @@ internal sealed record BootCheck(IReadOnlyList<string>? Command, TimeSpan Timeou
 internal sealed record DrillVerdict(RestoreDrillResult Result, string Message);
 
 /// <summary>Waits for a drill's temporary guest to come up.</summary>
-internal sealed class DrillBootChecker(GuestCommandTools commands, TimeProvider time)
+internal sealed class DrillBootChecker(GuestCommandRunner commands, TimeProvider time)
 {
     /// <summary>How long a guest that cannot be asked must keep running.</summary>
     public const int MinUptimeSeconds = 30;
