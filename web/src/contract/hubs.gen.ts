@@ -127,6 +127,7 @@ export interface ChatRequest {
   readonly provider: string | null;
   readonly from: number | null;
   readonly context: ChatContext | null;
+  readonly timeZone: string | null;
 }
 
 export interface ChatSendResult {

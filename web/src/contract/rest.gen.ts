@@ -366,6 +366,30 @@ export interface components {
             readonly address: null | string;
             readonly key: null | string;
         };
+        /** @description A guest's backups of the last 30 days, in the time zone of its cluster. */
+        readonly BackupCalendar: {
+            /**
+             * Format: date
+             * @description Today.
+             */
+            readonly lastDay: string;
+            /**
+             * @description One character per day, oldest first: `v` verified, `b` backed up, `d` damaged, `f` the last
+             *     attempt failed, `-` no stored backup, `?` unknown.
+             */
+            readonly days: string;
+        };
+        /** @description A gap in a guest's backups. A guest with a current backup can still have some. */
+        readonly BackupCause: {
+            readonly kind: components["schemas"]["BackupCauseKind"];
+            readonly message: string;
+            /** @description The ID of the disabled job. */
+            readonly job: null | string;
+            /** @description The key of the excluded disk, such as `scsi1`. Null if it cannot be included. */
+            readonly disk: null | string;
+        };
+        /** @enum {string} */
+        readonly BackupCauseKind: "noJob" | "jobDisabled" | "diskExcluded" | "sameNode" | "restoreTestFailed" | "notChecked";
         /** @description The backup state of every guest, worst first, and the sources that could not be read. */
         readonly BackupCoverage: {
             readonly items: readonly components["schemas"]["GuestBackupCoverage"][];
@@ -376,6 +400,70 @@ export interface components {
          * @enum {string}
          */
         readonly BackupCoverageState: "none" | "failed" | "damaged" | "overdue" | "unknown" | "ok" | "ignored";
+        /** @description A directory in a backup, with directories first. */
+        readonly BackupDirectory: {
+            /** @description At most 10,000 entries. */
+            readonly entries: readonly components["schemas"]["BackupEntry"][];
+            /**
+             * Format: int32
+             * @description The number of entries in the directory.
+             */
+            readonly total: number;
+        };
+        /** @description An entry of a directory in a backup. */
+        readonly BackupEntry: {
+            /** @description Identifies the entry in requests. Base64-encoded, because names need not be valid text. */
+            readonly path: string;
+            /** @description The name to show. */
+            readonly name: string;
+            /** @description The type of the entry. */
+            readonly kind: components["schemas"]["BackupEntryKind"];
+            /**
+             * Format: int64
+             * @description The size, if the backup reports one.
+             */
+            readonly sizeBytes: null | number;
+            /**
+             * Format: date-time
+             * @description The modification time of a file.
+             */
+            readonly modifiedAt: null | string;
+        };
+        /** @enum {string} */
+        readonly BackupEntryKind: "disk" | "directory" | "file" | "hardLink" | "other";
+        /** @description The backup jobs of the clusters that could be read, and the clusters that could not. */
+        readonly BackupJobList: {
+            readonly items: readonly components["schemas"]["BackupJobView"][];
+            readonly unavailable: readonly components["schemas"]["UnavailableBackupSource"][];
+        };
+        /** @description A backup job. It selects a pool, a list of guests, or all guests except some. */
+        readonly BackupJobView: {
+            readonly cluster: string;
+            readonly id: string;
+            readonly enabled: boolean;
+            /** @description A calendar event such as `mon..fri 21:00`, in the nodes' time zone. */
+            readonly schedule: string;
+            /** Format: date-time */
+            readonly nextRunAt: null | string;
+            /** @description Null if the job uses the node's default or a directory. */
+            readonly storage: null | string;
+            /** @description snapshot, suspend or stop. */
+            readonly mode: string;
+            /** @description Null if the job runs on every node. */
+            readonly node: null | string;
+            readonly all: boolean;
+            readonly pool: null | string;
+            readonly guests: readonly number[];
+            readonly exclude: readonly number[];
+            /**
+             * Format: int32
+             * @description The number of existing guests that the job selects.
+             */
+            readonly guestCount: number;
+            /** @description Such as `keep-daily=7,keep-weekly=4`. Null if the storage's retention applies. */
+            readonly retention: null | string;
+            readonly comment: null | string;
+        };
         /** @description The backups that were listed, newest first, and the unreadable storages that may contain more. */
         readonly BackupList: {
             readonly items: readonly components["schemas"]["BackupView"][];
@@ -820,6 +908,12 @@ export interface components {
             readonly user: string;
             readonly password: string;
         };
+        readonly CreateServiceCheckRequest: {
+            /** Format: int32 */
+            readonly vmid: number;
+            readonly settings: components["schemas"]["ServiceCheckSettingsInput"];
+            readonly cluster: null | string;
+        };
         readonly CreateUserRequest: {
             readonly name: string;
             readonly role: string;
@@ -845,6 +939,25 @@ export interface components {
             readonly emergency: boolean;
             readonly wall: boolean;
             readonly scope: null | components["schemas"]["AccessScope"];
+        };
+        /** @description The YAML text of a runbook, up to 16 KiB. */
+        readonly CustomRunbookRequest: {
+            readonly yaml: string;
+        };
+        /** @description A step of a runbook, and whether it needs approval at every autonomy level. */
+        readonly CustomRunbookStep: {
+            readonly tool: string;
+            readonly needsApproval: boolean;
+        };
+        /** @description A saved runbook. If it has errors, for example after an upgrade, it does not run. */
+        readonly CustomRunbookView: {
+            readonly name: string;
+            readonly yaml: string;
+            readonly steps: readonly components["schemas"]["CustomRunbookStep"][];
+            readonly errors: readonly components["schemas"]["RunbookError"][];
+            readonly updatedBy: string;
+            /** Format: date-time */
+            readonly updatedAt: string;
         };
         /** @description A decision on an approval request. `args` replaces the requested arguments. */
         readonly DecisionRequest: {
@@ -918,6 +1031,21 @@ export interface components {
             readonly snapshot: null | string;
             readonly clip: null | string;
         };
+        /** @description Consecutive lines of a diff. */
+        readonly DiffHunk: {
+            readonly lines: readonly components["schemas"]["DiffLine"][];
+        };
+        /** @description A line of a diff, with its 1-based number in each text that contains it. */
+        readonly DiffLine: {
+            readonly kind: components["schemas"]["DiffLineKind"];
+            /** Format: int32 */
+            readonly oldNumber: null | number;
+            /** Format: int32 */
+            readonly newNumber: null | number;
+            readonly text: string;
+        };
+        /** @enum {string} */
+        readonly DiffLineKind: "unchanged" | "added" | "removed";
         /** @description A container template in a node's template index. */
         readonly DownloadableTemplate: {
             readonly template: string;
@@ -1094,7 +1222,7 @@ export interface components {
             readonly lastVerifiedAt: null | string;
             /**
              * Format: date-time
-             * @description Null if no restore has been tested.
+             * @description The end of the latest restore test that passed.
              */
             readonly lastRestoreTestAt: null | string;
             /**
@@ -1112,6 +1240,9 @@ export interface components {
             readonly lastResult: null | components["schemas"]["BackupResult"];
             /** @description The task ID (UPID) of a failed or running attempt. */
             readonly lastTask: null | string;
+            /** @description The gaps in the guest's backups, such as a missing job or an excluded disk. */
+            readonly causes: readonly components["schemas"]["BackupCause"][];
+            readonly calendar: components["schemas"]["BackupCalendar"];
         };
         /** @description A guest's configuration with Proxmox's keys, sorted by key. Secrets are masked. */
         readonly GuestConfig: {
@@ -1412,6 +1543,82 @@ export interface components {
             readonly people: readonly components["schemas"]["PersonView"][];
             readonly presence: boolean;
         };
+        /** @description The result of a backup. If nothing has changed, `Version` is the existing version. */
+        readonly HostConfigBackupResult: {
+            readonly version: components["schemas"]["HostConfigVersion"];
+            readonly changed: boolean;
+        };
+        /** @enum {string} */
+        readonly HostConfigChangeKind: "added" | "removed" | "modified";
+        /** @description The differences between two versions. */
+        readonly HostConfigChanges: {
+            /** @description The first 200 changed files, ordered by path. */
+            readonly files: readonly components["schemas"]["HostConfigFileChange"][];
+            /**
+             * Format: int32
+             * @description The number of changed files.
+             */
+            readonly total: number;
+            /** @description Up to 100 files that were left out of the newer version because they hold secrets. */
+            readonly excludedPaths: readonly string[];
+        };
+        /** @description A changed file. */
+        readonly HostConfigFileChange: {
+            /** @description The absolute path. */
+            readonly path: string;
+            /** @description How the file has changed. */
+            readonly kind: components["schemas"]["HostConfigChangeKind"];
+            /** @description The change of mode or owner, such as `644 0:0 → 600 0:0`, if there is one. */
+            readonly permissions: null | string;
+            readonly diff: null | components["schemas"]["TextDiff"];
+        };
+        /** @description The configuration backups of a node. */
+        readonly HostConfigNode: {
+            /** @description The cluster key. */
+            readonly cluster: string;
+            /** @description The node name. */
+            readonly node: string;
+            /** @description False if SSH is not set up for the node, or the node has left the cluster. */
+            readonly canBackUp: boolean;
+            /** @description Why the latest attempt since the server started has failed. */
+            readonly error: null | string;
+            /** @description The stored versions, newest first. */
+            readonly versions: readonly components["schemas"]["HostConfigVersion"][];
+        };
+        /** @description A stored version of a node's configuration. */
+        readonly HostConfigVersion: {
+            /**
+             * Format: int64
+             * @description The version's ID.
+             */
+            readonly id: number;
+            /** @description The cluster key. */
+            readonly cluster: string;
+            /** @description The node name. */
+            readonly node: string;
+            /**
+             * Format: date-time
+             * @description When this configuration was first read.
+             */
+            readonly createdAt: string;
+            /**
+             * Format: date-time
+             * @description When this configuration was last read.
+             */
+            readonly checkedAt: string;
+            /** @description The administrator, or null for a daily backup. */
+            readonly createdBy: null | string;
+            /**
+             * Format: int32
+             * @description The number of files.
+             */
+            readonly fileCount: number;
+            /**
+             * Format: int64
+             * @description The size of the compressed archive.
+             */
+            readonly sizeBytes: number;
+        };
         /** @description An SSH host key: its algorithm, and its fingerprint as `ssh-keygen -l` prints it. */
         readonly HostKey: {
             readonly kind: string;
@@ -1529,6 +1736,13 @@ export interface components {
             readonly code: null | string;
             readonly passkey: null | components["schemas"]["PasskeyResponse"];
         };
+        /** @description Makes a maintenance window active for a duration from each occurrence of a five-field cron expression. */
+        readonly MaintenanceRepeat: {
+            readonly schedule: string;
+            readonly timeZone: string;
+            /** Format: int32 */
+            readonly durationMinutes: number;
+        };
         /**
          * @description A period of planned work. Outages and slowdowns of the target are expected, and no fixes run. A window without an
          *     end marks the target as intentionally off.
@@ -1546,6 +1760,7 @@ export interface components {
             readonly from: string;
             /** Format: date-time */
             readonly until: null | string;
+            readonly repeat: null | components["schemas"]["MaintenanceRepeat"];
             readonly reason: null | string;
             readonly by: string;
         };
@@ -2222,6 +2437,134 @@ export interface components {
             readonly current: string;
             readonly next: string;
         };
+        /** @description A datastore. `EstimatedFullAt` is null if usage is not growing or its history is too short. */
+        readonly PbsDatastoreView: {
+            readonly name: string;
+            /** Format: int64 */
+            readonly totalBytes: null | number;
+            /** Format: int64 */
+            readonly usedBytes: null | number;
+            /** Format: double */
+            readonly usedFraction: null | number;
+            /** Format: date-time */
+            readonly estimatedFullAt: null | string;
+            /** Format: double */
+            readonly deduplicationFactor: null | number;
+            readonly error: null | string;
+            readonly namespaces: readonly components["schemas"]["PbsNamespaceView"][];
+        };
+        /** @enum {string} */
+        readonly PbsJobStatus: "ok" | "warning" | "failed" | "overdue" | "running" | "pending" | "disabled" | "unknown";
+        /** @enum {string} */
+        readonly PbsJobType: "verify" | "prune" | "sync" | "gc";
+        /**
+         * @description A job. A garbage collection job has the ID of its datastore. `Details` is the retention of a prune job or the
+         *     direction of a sync job.
+         */
+        readonly PbsJobView: {
+            readonly type: components["schemas"]["PbsJobType"];
+            readonly id: string;
+            readonly datastore: string;
+            readonly namespace: string;
+            readonly schedule: null | string;
+            readonly details: null | string;
+            readonly status: components["schemas"]["PbsJobStatus"];
+            readonly lastResult: null | string;
+            /** Format: date-time */
+            readonly lastRunAt: null | string;
+            /** Format: date-time */
+            readonly nextRunAt: null | string;
+        };
+        /** @description A privilege that the token lacks on an ACL path, and the feature that needs it. */
+        readonly PbsMissingPrivilege: {
+            readonly privilege: string;
+            readonly path: string;
+            readonly neededTo: string;
+        };
+        /** @description The snapshot counts of a namespace, which are null if `Error` is set. The root namespace has an empty name. */
+        readonly PbsNamespaceView: {
+            readonly name: string;
+            readonly error: null | string;
+            /** Format: int32 */
+            readonly groups: null | number;
+            /** Format: int32 */
+            readonly snapshots: null | number;
+            /** Format: int32 */
+            readonly verified: null | number;
+            /** Format: int32 */
+            readonly failedVerification: null | number;
+            /** Format: date-time */
+            readonly lastBackupAt: null | string;
+        };
+        /** @description The certificate that an address presents, and the commands that create a token on the server. */
+        readonly PbsProbeResponse: {
+            readonly address: string;
+            readonly fingerprint: string;
+            readonly subject: string;
+            readonly publiclyTrusted: boolean;
+            readonly setupCommands: readonly string[];
+        };
+        readonly PbsServerList: {
+            readonly items: readonly components["schemas"]["PbsServerView"][];
+        };
+        readonly PbsServerRequest: {
+            /** @description Defaults to the host name. */
+            readonly name: null | string;
+            readonly address: string;
+            /** @description Null validates the certificate against public CAs. */
+            readonly fingerprint: null | string;
+            /** @description USER@REALM!TOKENID:SECRET. A change that keeps the address can omit it. */
+            readonly token: null | string;
+            /** @description The server is powered off at times, so being unreachable raises no alert. */
+            readonly mayBeOffline: boolean;
+        };
+        /** @description A connection's settings without the secret, and the commands that grant its missing privileges. */
+        readonly PbsServerSettings: {
+            readonly name: string;
+            readonly address: string;
+            readonly fingerprint: null | string;
+            readonly tokenId: null | string;
+            readonly mayBeOffline: boolean;
+            readonly grantCommands: readonly string[];
+        };
+        /**
+         * @description A Proxmox Backup Server. If `Error` is set, its datastores and jobs are unknown. `JobErrors` names the job
+         *     types that could not be listed.
+         */
+        readonly PbsServerView: {
+            readonly key: string;
+            readonly name: string;
+            readonly address: string;
+            readonly simulated: boolean;
+            readonly version: null | string;
+            readonly error: null | string;
+            /** Format: date-time */
+            readonly lastSeenAt: null | string;
+            readonly missingPrivileges: readonly components["schemas"]["PbsMissingPrivilege"][];
+            readonly datastores: readonly components["schemas"]["PbsDatastoreView"][];
+            readonly jobs: readonly components["schemas"]["PbsJobView"][];
+            readonly jobErrors: readonly string[];
+        };
+        /** @description The newest matching snapshots, and the number of all matches. */
+        readonly PbsSnapshotPage: {
+            readonly items: readonly components["schemas"]["PbsSnapshotView"][];
+            /** Format: int32 */
+            readonly total: number;
+        };
+        /** @description A finished snapshot of a group such as `vm/100`. */
+        readonly PbsSnapshotView: {
+            readonly group: string;
+            /** Format: date-time */
+            readonly time: string;
+            /** Format: int64 */
+            readonly sizeBytes: number;
+            readonly verification: components["schemas"]["PbsVerification"];
+            /** Format: date-time */
+            readonly verifiedAt: null | string;
+            readonly protected: boolean;
+        };
+        /** @enum {string} */
+        readonly PbsVerification: "none" | "ok" | "failed";
         /**
          * @description A setting. `Value` is in effect now. `Pending` replaces it, or `PendingDelete` removes it, when the
          *     guest next starts.
@@ -2470,11 +2813,101 @@ export interface components {
             /** @description The resident's face name in Frigate; null to use the resident's name. */
             readonly face: null | string;
         };
+        /** @description A restore drill. `Vmid` and `Name` are those of the guest whose backup was tested. */
+        readonly RestoreDrill: {
+            readonly id: string;
+            readonly cluster: string;
+            /** Format: int32 */
+            readonly vmid: number;
+            readonly name: string;
+            readonly type: components["schemas"]["GuestType"];
+            readonly volume: string;
+            /** Format: date-time */
+            readonly backupAt: null | string;
+            readonly node: string;
+            readonly storage: string;
+            /** Format: int32 */
+            readonly temporaryVmid: number;
+            /** Format: date-time */
+            readonly startedAt: string;
+            /** Format: date-time */
+            readonly finishedAt: null | string;
+            /** Format: double */
+            readonly restoreSeconds: null | number;
+            /** Format: double */
+            readonly bootSeconds: null | number;
+            readonly result: components["schemas"]["RestoreDrillResult"];
+            readonly message: string;
+            readonly cleanup: components["schemas"]["RestoreDrillCleanup"];
+            readonly cleanupMessage: null | string;
+        };
+        /** @enum {string} */
+        readonly RestoreDrillCleanup: "pending" | "removed" | "skipped";
+        /** @description Restore drills, newest first. */
+        readonly RestoreDrillList: {
+            readonly items: readonly components["schemas"]["RestoreDrill"][];
+        };
+        /** @enum {string} */
+        readonly RestoreDrillResult: "running" | "passed" | "failed" | "inconclusive" | "interrupted";
         /**
          * @description The role of an account. Each role includes the roles before it. A device can only use the voice assistant.
          * @enum {string}
          */
         readonly Role: "device" | "viewer" | "operator" | "admin";
+        /** @description The progress of a rolling update. It is saved before every step, so that another run can continue it. */
+        readonly RollingUpdate: {
+            /** Format: uuid */
+            readonly id: string;
+            readonly cluster: string;
+            readonly state: components["schemas"]["RollingUpdateState"];
+            /** @description The user who requested the latest run. */
+            readonly requestedBy: null | string;
+            /** Format: date-time */
+            readonly startedAt: string;
+            /** Format: date-time */
+            readonly updatedAt: string;
+            /** @description The audit IDs of the first run and of each run that resumed it. */
+            readonly auditIds: readonly string[];
+            readonly choices: components["schemas"]["RollingUpdateChoices"];
+            /** @description The nodes in the order in which they are updated. */
+            readonly nodes: readonly components["schemas"]["RollingUpdateNode"][];
+            /** @description Why the update is not running, and the state in which it left the cluster. */
+            readonly message: null | string;
+        };
+        /** @description The arguments of `rolling_update` that also apply when it is resumed. */
+        readonly RollingUpdateChoices: {
+            readonly upgrade: boolean;
+            readonly onlyIfNeeded: boolean;
+            readonly allowShutdown: boolean;
+        };
+        /** @description Rolling updates, newest first. */
+        readonly RollingUpdateList: {
+            readonly items: readonly components["schemas"]["RollingUpdate"][];
+        };
+        /** @description One node of a rolling update. */
+        readonly RollingUpdateNode: {
+            readonly name: string;
+            readonly state: components["schemas"]["RollingUpdateNodeState"];
+            readonly step: null | components["schemas"]["RollingUpdateStep"];
+            /** @description The VMIDs of the guests that are migrated away and back. */
+            readonly migratedGuests: readonly number[];
+            /** @description The VMIDs of the guests that cannot migrate and shut down with the node. */
+            readonly shutDownGuests: readonly number[];
+            readonly upgradeStarted: boolean;
+            readonly needsReboot: boolean;
+            /** Format: date-time */
+            readonly rebootRequestedAt: null | string;
+            /** @description The results of the finished steps, or the reason why the node is skipped. */
+            readonly notes: readonly string[];
+            /** @description How to update a skipped node by hand. */
+            readonly manualSteps: readonly string[];
+        };
+        /** @enum {string} */
+        readonly RollingUpdateNodeState: "pending" | "inProgress" | "done" | "skipped";
+        /** @enum {string} */
+        readonly RollingUpdateState: "running" | "pausing" | "paused" | "stopped" | "failed" | "interrupted" | "completed";
+        /** @enum {string} */
+        readonly RollingUpdateStep: "check" | "drain" | "upgrade" | "reboot" | "return";
         readonly RunEvent: Hubs.RunEvent;
         /** @description The progress of a run. `Share` is the completed fraction from 0 to 1, or null if unknown. */
         readonly RunProgress: {
@@ -2494,6 +2927,20 @@ export interface components {
             readonly at: string;
             readonly progress: null | components["schemas"]["RunProgress"];
         };
+        /** @description An unsaved runbook that repeats the tool calls with which a user fixed an incident. */
+        readonly RunbookDraft: {
+            readonly incident: string;
+            readonly cluster: string;
+            readonly summary: string;
+            readonly tools: readonly string[];
+            readonly yaml: string;
+        };
+        /** @description An error in a runbook. Lines start at 1. */
+        readonly RunbookError: {
+            /** Format: int32 */
+            readonly line: number;
+            readonly message: string;
+        };
         /** @description The result of a dry run. */
         readonly RunbookPlan: {
             /** @description The reason why the runbook would do nothing, or null if it would run. */
@@ -2507,6 +2954,36 @@ export interface components {
             /** @description The facts that the call is based on. */
             readonly evidence: readonly components["schemas"]["Evidence"][];
         };
+        readonly RunbookPreview: {
+            /** @description If there are any, the other lists are empty. */
+            readonly errors: readonly components["schemas"]["RunbookError"][];
+            /** @description The runbook's steps. */
+            readonly steps: readonly components["schemas"]["CustomRunbookStep"][];
+            /** @description The newest incidents that match the trigger, at most 25. */
+            readonly matches: readonly components["schemas"]["RunbookPreviewMatch"][];
+            /**
+             * Format: int32
+             * @description The number of incidents that match the trigger.
+             */
+            readonly matchCount: number;
+            /**
+             * Format: int32
+             * @description The number of incidents that were searched, at most 500.
+             */
+            readonly incidentCount: number;
+        };
+        /** @description An incident that matches a runbook's trigger, and whether the runbook's conditions were met. */
+        readonly RunbookPreviewMatch: {
+            readonly incident: string;
+            readonly cluster: string;
+            readonly name: string;
+            /** Format: date-time */
+            readonly openedAt: string;
+            readonly result: components["schemas"]["RunbookPreviewResult"];
+            readonly reason: null | string;
+        };
+        /** @enum {string} */
+        readonly RunbookPreviewResult: "wouldRun" | "wouldNotRun" | "unknown";
         /** @description Enables or disables a runbook in a cluster. */
         readonly RunbookRequest: {
             readonly enabled: boolean;
@@ -2557,6 +3034,59 @@ export interface components {
             readonly coolDownSeconds: number;
             readonly runs: readonly components["schemas"]["RunbookRun"][];
         };
+        readonly ScheduleList: {
+            readonly items: readonly components["schemas"]["ScheduleView"][];
+        };
+        readonly ScheduleRunList: {
+            readonly items: readonly components["schemas"]["ScheduleRunView"][];
+        };
+        /** @enum {string} */
+        readonly ScheduleRunStatus: "running" | "succeeded" | "failed" | "refused" | "missed" | "unknown";
+        readonly ScheduleRunView: {
+            /** Format: int64 */
+            readonly id: number;
+            readonly scheduleId: string;
+            readonly cluster: string;
+            readonly tool: string;
+            readonly targets: string;
+            /** Format: date-time */
+            readonly dueAt: string;
+            /** Format: date-time */
+            readonly finishedAt: null | string;
+            readonly status: components["schemas"]["ScheduleRunStatus"];
+            readonly message: null | string;
+            readonly auditId: null | string;
+        };
+        readonly ScheduleUpdateRequest: {
+            readonly paused: boolean;
+        };
+        /** @description A tool call that runs once or repeatedly under a standing approval. */
+        readonly ScheduleView: {
+            readonly id: string;
+            readonly tool: string;
+            readonly args: components["schemas"]["JsonElement"];
+            /** @description A five-field cron expression, or the time of the single run. */
+            readonly schedule: string;
+            readonly timeZone: string;
+            /**
+             * Format: date-time
+             * @description Null while the schedule is paused, and after its last run.
+             */
+            readonly nextRunAt: null | string;
+            readonly lastRun: null | components["schemas"]["ScheduleRunView"];
+            /** @description The timing in words, such as "every day at 02:00". */
+            readonly description: string;
+            /** @description The next runs, at most five. */
+            readonly upcoming: readonly string[];
+            readonly cluster: string;
+            /** @description The names of the targets when the schedule was created. */
+            readonly targets: string;
+            readonly paused: boolean;
+            readonly createdBy: string;
+            readonly approvedBy: string;
+            /** Format: date-time */
+            readonly createdAt: string;
+        };
         readonly SecondFactorPolicyRequest: {
             readonly requiredRoles: readonly components["schemas"]["Role"][];
             readonly operatorPasskeyApproval: boolean;
@@ -2587,6 +3117,173 @@ export interface components {
             /** @description Whether the user can approve ORANGE calls with a passkey. */
             readonly passkeyApproval: boolean;
         };
+        readonly ServiceCheckChange: {
+            /** Format: date-time */
+            readonly at: string;
+            readonly status: components["schemas"]["ServiceCheckStatus"];
+            readonly message: string;
+        };
+        /** @description Hourly results, oldest first, and status changes, newest first. */
+        readonly ServiceCheckHistory: {
+            readonly hours: readonly components["schemas"]["ServiceCheckHour"][];
+            readonly changes: readonly components["schemas"]["ServiceCheckChange"][];
+        };
+        /** @description The number of results in one hour, and the average duration of those that passed. */
+        readonly ServiceCheckHour: {
+            /** Format: date-time */
+            readonly start: string;
+            /** Format: int32 */
+            readonly passed: number;
+            /** Format: int32 */
+            readonly failed: number;
+            /** Format: int32 */
+            readonly unknown: number;
+            /** Format: double */
+            readonly averageMs: null | number;
+        };
+        /** @description A check and its latest result. Only administrators get `Settings`, because a URL can hold a token. */
+        readonly ServiceCheckItem: {
+            readonly id: string;
+            readonly cluster: string;
+            /** Format: int32 */
+            readonly vmid: number;
+            readonly guestName: null | string;
+            readonly name: string;
+            readonly kind: components["schemas"]["ServiceCheckKind"];
+            readonly enabled: boolean;
+            readonly status: components["schemas"]["ServiceCheckStatus"];
+            readonly message: string;
+            /** Format: date-time */
+            readonly checkedAt: null | string;
+            /** Format: double */
+            readonly durationMs: null | number;
+            /** Format: date-time */
+            readonly certificateExpiresAt: null | string;
+            readonly settings: null | components["schemas"]["ServiceCheckSettings"];
+        };
+        /** @enum {string} */
+        readonly ServiceCheckKind: "http" | "tcp" | "dns" | "ping" | "systemd" | "docker";
+        readonly ServiceCheckList: {
+            readonly items: readonly components["schemas"]["ServiceCheckItem"][];
+        };
+        readonly ServiceCheckSettings: {
+            /** @description Unique among the guest's checks. */
+            readonly name: string;
+            /** @description The type of check. */
+            readonly kind: components["schemas"]["ServiceCheckKind"];
+            /** @description The URL, host, DNS server, systemd unit or Docker container, depending on the kind. */
+            readonly target: string;
+            /**
+             * Format: int32
+             * @description Required for TCP. For DNS, the default is 53.
+             */
+            readonly port: null | number;
+            /**
+             * Format: int32
+             * @description HTTP: the required status. By default, 200 to 399 pass.
+             */
+            readonly expectedStatus: null | number;
+            /** @description HTTP: text that the body must contain. DNS: the value that one record must have. */
+            readonly expectedText: null | string;
+            /**
+             * @description HTTPS: whether an untrusted certificate fails the check.
+             * @default true
+             */
+            readonly verifyCertificate: boolean;
+            /**
+             * Format: int32
+             * @description HTTPS: how many days before expiry an alert is raised. 0 turns that off.
+             * @default 14
+             */
+            readonly certificateWarningDays: number;
+            /** @description DNS: the name to look up. */
+            readonly dnsName: null | string;
+            /** @description DNS: A (the default), AAAA, CNAME, MX, NS or TXT. */
+            readonly dnsRecordType: null | string;
+            /**
+             * Format: int32
+             * @description The time between two runs.
+             * @default 60
+             */
+            readonly intervalSeconds: number;
+            /**
+             * Format: int32
+             * @description The time limit of one run.
+             * @default 10
+             */
+            readonly timeoutSeconds: number;
+            /**
+             * Format: int32
+             * @description The number of consecutive failures that raises an alert.
+             * @default 3
+             */
+            readonly failureThreshold: number;
+            /**
+             * @description False pauses the check.
+             * @default true
+             */
+            readonly enabled: boolean;
+        };
+        readonly ServiceCheckSettingsInput: {
+            /** @description Unique among the guest's checks. */
+            readonly name: string;
+            /** @description The type of check. */
+            readonly kind: components["schemas"]["ServiceCheckKind"];
+            /** @description The URL, host, DNS server, systemd unit or Docker container, depending on the kind. */
+            readonly target: string;
+            /**
+             * Format: int32
+             * @description Required for TCP. For DNS, the default is 53.
+             */
+            readonly port: null | number;
+            /**
+             * Format: int32
+             * @description HTTP: the required status. By default, 200 to 399 pass.
+             */
+            readonly expectedStatus: null | number;
+            /** @description HTTP: text that the body must contain. DNS: the value that one record must have. */
+            readonly expectedText: null | string;
+            /**
+             * @description HTTPS: whether an untrusted certificate fails the check.
+             * @default true
+             */
+            readonly verifyCertificate: boolean;
+            /**
+             * Format: int32
+             * @description HTTPS: how many days before expiry an alert is raised. 0 turns that off.
+             * @default 14
+             */
+            readonly certificateWarningDays: number;
+            /** @description DNS: the name to look up. */
+            readonly dnsName: null | string;
+            /** @description DNS: A (the default), AAAA, CNAME, MX, NS or TXT. */
+            readonly dnsRecordType: null | string;
+            /**
+             * Format: int32
+             * @description The time between two runs.
+             * @default 60
+             */
+            readonly intervalSeconds: number;
+            /**
+             * Format: int32
+             * @description The time limit of one run.
+             * @default 10
+             */
+            readonly timeoutSeconds: number;
+            /**
+             * Format: int32
+             * @description The number of consecutive failures that raises an alert.
+             * @default 3
+             */
+            readonly failureThreshold: number;
+            /**
+             * @description False pauses the check.
+             * @default true
+             */
+            readonly enabled: boolean;
+        };
+        /** @enum {string} */
+        readonly ServiceCheckStatus: "unknown" | "passing" | "failing";
         /** @description An active session. */
         readonly SessionView: {
             /**
@@ -2872,6 +3569,23 @@ export interface components {
         };
         readonly TaskState: Hubs.TaskState;
         readonly TaskView: Hubs.TaskView;
+        /** @description The line-by-line difference between two texts. */
+        readonly TextDiff: {
+            /** @description The changed lines, each group with up to three lines of context on either side. */
+            readonly hunks: readonly components["schemas"]["DiffHunk"][];
+            /**
+             * Format: int32
+             * @description The number of added lines.
+             */
+            readonly added: number;
+            /**
+             * Format: int32
+             * @description The number of removed lines.
+             */
+            readonly removed: number;
+            /** @description True if the texts differ but are too large to compare. There are no hunks then. */
+            readonly tooLarge: boolean;
+        };
         /**
          * @description A thermostat. Temperatures are in Home Assistant's unit, and null if not reported. `Least` and `Most` are
          *     the target limits.
@@ -3309,6 +4023,7 @@ export interface components {
             /** Format: date-time */
             readonly until: null | string;
             readonly reason: null | string;
+            readonly repeat: null | components["schemas"]["MaintenanceRepeat"];
         };
     };
     responses: never;
@@ -3348,8 +4063,16 @@ export type AutonomyRules = components['schemas']['AutonomyRules'];
 export type AvailableModel = components['schemas']['AvailableModel'];
 export type AvailableModels = components['schemas']['AvailableModels'];
 export type AvailableModelsRequest = components['schemas']['AvailableModelsRequest'];
+export type BackupCalendar = components['schemas']['BackupCalendar'];
+export type BackupCause = components['schemas']['BackupCause'];
+export type BackupCauseKind = components['schemas']['BackupCauseKind'];
 export type BackupCoverage = components['schemas']['BackupCoverage'];
 export type BackupCoverageState = components['schemas']['BackupCoverageState'];
+export type BackupDirectory = components['schemas']['BackupDirectory'];
+export type BackupEntry = components['schemas']['BackupEntry'];
+export type BackupEntryKind = components['schemas']['BackupEntryKind'];
+export type BackupJobList = components['schemas']['BackupJobList'];
+export type BackupJobView = components['schemas']['BackupJobView'];
 export type BackupList = components['schemas']['BackupList'];
 export type BackupResult = components['schemas']['BackupResult'];
 export type BackupView = components['schemas']['BackupView'];
@@ -3399,9 +4122,13 @@ export type ConnectionTestNode = components['schemas']['ConnectionTestNode'];
 export type ConnectionTestRequest = components['schemas']['ConnectionTestRequest'];
 export type ConnectionTestResponse = components['schemas']['ConnectionTestResponse'];
 export type CreateFirstAdminRequest = components['schemas']['CreateFirstAdminRequest'];
+export type CreateServiceCheckRequest = components['schemas']['CreateServiceCheckRequest'];
 export type CreateUserRequest = components['schemas']['CreateUserRequest'];
 export type CreateWallTokenRequest = components['schemas']['CreateWallTokenRequest'];
 export type CurrentUserResponse = components['schemas']['CurrentUserResponse'];
+export type CustomRunbookRequest = components['schemas']['CustomRunbookRequest'];
+export type CustomRunbookStep = components['schemas']['CustomRunbookStep'];
+export type CustomRunbookView = components['schemas']['CustomRunbookView'];
 export type DecisionRequest = components['schemas']['DecisionRequest'];
 export type DeliveryState = components['schemas']['DeliveryState'];
 export type DeliveryView = components['schemas']['DeliveryView'];
@@ -3410,6 +4137,9 @@ export type DeniedAction = components['schemas']['DeniedAction'];
 export type DeniedActions = components['schemas']['DeniedActions'];
 export type DetectionPage = components['schemas']['DetectionPage'];
 export type DetectionView = components['schemas']['DetectionView'];
+export type DiffHunk = components['schemas']['DiffHunk'];
+export type DiffLine = components['schemas']['DiffLine'];
+export type DiffLineKind = components['schemas']['DiffLineKind'];
 export type DownloadableTemplate = components['schemas']['DownloadableTemplate'];
 export type DownloadableTemplates = components['schemas']['DownloadableTemplates'];
 export type EditMemoryRequest = components['schemas']['EditMemoryRequest'];
@@ -3460,6 +4190,12 @@ export type HomeSettings = components['schemas']['HomeSettings'];
 export type HomeSettingsInput = components['schemas']['HomeSettingsInput'];
 export type HomeSetupView = components['schemas']['HomeSetupView'];
 export type HomeView = components['schemas']['HomeView'];
+export type HostConfigBackupResult = components['schemas']['HostConfigBackupResult'];
+export type HostConfigChangeKind = components['schemas']['HostConfigChangeKind'];
+export type HostConfigChanges = components['schemas']['HostConfigChanges'];
+export type HostConfigFileChange = components['schemas']['HostConfigFileChange'];
+export type HostConfigNode = components['schemas']['HostConfigNode'];
+export type HostConfigVersion = components['schemas']['HostConfigVersion'];
 export type HostKey = components['schemas']['HostKey'];
 export type Incident = components['schemas']['Incident'];
 export type IncidentDetails = components['schemas']['IncidentDetails'];
@@ -3476,6 +4212,7 @@ export type LastDeliveryAttempt = components['schemas']['LastDeliveryAttempt'];
 export type LockState = components['schemas']['LockState'];
 export type LockView = components['schemas']['LockView'];
 export type LoginRequest = components['schemas']['LoginRequest'];
+export type MaintenanceRepeat = components['schemas']['MaintenanceRepeat'];
 export type MaintenanceWindow = components['schemas']['MaintenanceWindow'];
 export type MeasureSettings = components['schemas']['MeasureSettings'];
 export type MediaOption = components['schemas']['MediaOption'];
@@ -3531,6 +4268,20 @@ export type PasskeyChallenge = components['schemas']['PasskeyChallenge'];
 export type PasskeyResponse = components['schemas']['PasskeyResponse'];
 export type PasskeyView = components['schemas']['PasskeyView'];
 export type PasswordRequest = components['schemas']['PasswordRequest'];
+export type PbsDatastoreView = components['schemas']['PbsDatastoreView'];
+export type PbsJobStatus = components['schemas']['PbsJobStatus'];
+export type PbsJobType = components['schemas']['PbsJobType'];
+export type PbsJobView = components['schemas']['PbsJobView'];
+export type PbsMissingPrivilege = components['schemas']['PbsMissingPrivilege'];
+export type PbsNamespaceView = components['schemas']['PbsNamespaceView'];
+export type PbsProbeResponse = components['schemas']['PbsProbeResponse'];
+export type PbsServerList = components['schemas']['PbsServerList'];
+export type PbsServerRequest = components['schemas']['PbsServerRequest'];
+export type PbsServerSettings = components['schemas']['PbsServerSettings'];
+export type PbsServerView = components['schemas']['PbsServerView'];
+export type PbsSnapshotPage = components['schemas']['PbsSnapshotPage'];
+export type PbsSnapshotView = components['schemas']['PbsSnapshotView'];
+export type PbsVerification = components['schemas']['PbsVerification'];
 export type PendingConfigEntry = components['schemas']['PendingConfigEntry'];
 export type PendingFix = components['schemas']['PendingFix'];
 export type PendingGuestConfig = components['schemas']['PendingGuestConfig'];
@@ -3554,19 +4305,50 @@ export type RemediationAttempt = components['schemas']['RemediationAttempt'];
 export type ReplayRequest = components['schemas']['ReplayRequest'];
 export type Resident = components['schemas']['Resident'];
 export type ResidentInput = components['schemas']['ResidentInput'];
+export type RestoreDrill = components['schemas']['RestoreDrill'];
+export type RestoreDrillCleanup = components['schemas']['RestoreDrillCleanup'];
+export type RestoreDrillList = components['schemas']['RestoreDrillList'];
+export type RestoreDrillResult = components['schemas']['RestoreDrillResult'];
 export type Role = components['schemas']['Role'];
+export type RollingUpdate = components['schemas']['RollingUpdate'];
+export type RollingUpdateChoices = components['schemas']['RollingUpdateChoices'];
+export type RollingUpdateList = components['schemas']['RollingUpdateList'];
+export type RollingUpdateNode = components['schemas']['RollingUpdateNode'];
+export type RollingUpdateNodeState = components['schemas']['RollingUpdateNodeState'];
+export type RollingUpdateState = components['schemas']['RollingUpdateState'];
+export type RollingUpdateStep = components['schemas']['RollingUpdateStep'];
 export type RunEvent = components['schemas']['RunEvent'];
 export type RunProgress = components['schemas']['RunProgress'];
 export type RunView = components['schemas']['RunView'];
+export type RunbookDraft = components['schemas']['RunbookDraft'];
+export type RunbookError = components['schemas']['RunbookError'];
 export type RunbookPlan = components['schemas']['RunbookPlan'];
+export type RunbookPreview = components['schemas']['RunbookPreview'];
+export type RunbookPreviewMatch = components['schemas']['RunbookPreviewMatch'];
+export type RunbookPreviewResult = components['schemas']['RunbookPreviewResult'];
 export type RunbookRequest = components['schemas']['RunbookRequest'];
 export type RunbookRun = components['schemas']['RunbookRun'];
 export type RunbookStarted = components['schemas']['RunbookStarted'];
 export type RunbookTarget = components['schemas']['RunbookTarget'];
 export type RunbookView = components['schemas']['RunbookView'];
+export type ScheduleList = components['schemas']['ScheduleList'];
+export type ScheduleRunList = components['schemas']['ScheduleRunList'];
+export type ScheduleRunStatus = components['schemas']['ScheduleRunStatus'];
+export type ScheduleRunView = components['schemas']['ScheduleRunView'];
+export type ScheduleUpdateRequest = components['schemas']['ScheduleUpdateRequest'];
+export type ScheduleView = components['schemas']['ScheduleView'];
 export type SecondFactorPolicyRequest = components['schemas']['SecondFactorPolicyRequest'];
 export type SecondFactorPolicyView = components['schemas']['SecondFactorPolicyView'];
 export type SecondFactorsView = components['schemas']['SecondFactorsView'];
+export type ServiceCheckChange = components['schemas']['ServiceCheckChange'];
+export type ServiceCheckHistory = components['schemas']['ServiceCheckHistory'];
+export type ServiceCheckHour = components['schemas']['ServiceCheckHour'];
+export type ServiceCheckItem = components['schemas']['ServiceCheckItem'];
+export type ServiceCheckKind = components['schemas']['ServiceCheckKind'];
+export type ServiceCheckList = components['schemas']['ServiceCheckList'];
+export type ServiceCheckSettings = components['schemas']['ServiceCheckSettings'];
+export type ServiceCheckSettingsInput = components['schemas']['ServiceCheckSettingsInput'];
+export type ServiceCheckStatus = components['schemas']['ServiceCheckStatus'];
 export type SessionView = components['schemas']['SessionView'];
 export type SettingsPage = components['schemas']['SettingsPage'];
 export type SetupState = components['schemas']['SetupState'];
@@ -3596,6 +4378,7 @@ export type TargetRuleInput = components['schemas']['TargetRuleInput'];
 export type TaskLog = components['schemas']['TaskLog'];
 export type TaskState = components['schemas']['TaskState'];
 export type TaskView = components['schemas']['TaskView'];
+export type TextDiff = components['schemas']['TextDiff'];
 export type ThermostatView = components['schemas']['ThermostatView'];
 export type ThinkingMode = components['schemas']['ThinkingMode'];
 export type ThresholdBreach = components['schemas']['ThresholdBreach'];
