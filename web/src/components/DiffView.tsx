@@ -1,4 +1,4 @@
-import type { DiffLine, DiffLineKind, TextDiff } from '../contract/pending-diff.ts'
+import type { DiffLine, DiffLineKind, TextDiff } from '../contract/rest.gen.ts'
 import './diff-view.css'
 
 interface Props {

@@ -26,7 +26,9 @@ test('starts a rolling update of the selected nodes with the passphrase, and pau
   await page.getByRole('button', { name: 'Start rolling update…' }).click()
   const dialog = page.getByRole('dialog')
   await dialog.getByRole('checkbox', { name: 'node001' }).uncheck()
-  await expect(dialog).toContainText('Update 4 nodes of lab, one at a time: node002, node003, node004, node005.')
+  await expect(dialog).toContainText(
+    'Update 4 nodes of lab, one at a time: node002, node003, node004, node005.',
+  )
   await checkAccessibility(page, 'rolling update dialog')
   await dialog.getByRole('button', { name: 'Start rolling update' }).click()
   await dialog.getByLabel('Approval passphrase').fill(passphrase)

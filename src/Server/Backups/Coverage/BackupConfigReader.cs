@@ -25,7 +25,6 @@ internal sealed class BackupConfigReader(LookupService lookupService)
     private const int MaxJobs = 50;
     private const long MaxUtcOffsetMinutes = 14 * 60;
     private static readonly TimeSpan CacheDuration = TimeSpan.FromMinutes(5);
-    private static readonly Dictionary<string, BackupLocation> NoLocations = [];
 
     /// <summary>Returns the locations of the cluster's PBS storages by storage name; none if they cannot be read.</summary>
     public async Task<IReadOnlyDictionary<string, BackupLocation>> GetLocationsAsync(
@@ -37,7 +36,7 @@ internal sealed class BackupConfigReader(LookupService lookupService)
         var view = cluster.Current.View;
         if (view.Header.BlindSince is not null || !view.Storages.Any(storage => storage.Type == "pbs"))
         {
-            return NoLocations;
+            return new Dictionary<string, BackupLocation>();
         }
 
         var result = await lookupService.QueryAsync(
@@ -48,7 +47,7 @@ internal sealed class BackupConfigReader(LookupService lookupService)
             ReadLocationsAsync,
             cancellationToken
         );
-        return result.Value ?? NoLocations;
+        return result.Value ?? new Dictionary<string, BackupLocation>();
     }
 
     public async Task<BackupConfig> GetAsync(

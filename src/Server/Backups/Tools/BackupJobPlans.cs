@@ -1,3 +1,4 @@
+using System.Collections.Frozen;
 using System.Globalization;
 using System.Security.Cryptography;
 using System.Text;
@@ -13,13 +14,13 @@ internal static class BackupJobPlans
 {
     private const int MaxNames = 10;
 
-    private static readonly Dictionary<string, string> Labels = new(StringComparer.Ordinal)
+    private static readonly FrozenDictionary<string, string> Labels = new Dictionary<string, string>
     {
         ["all"] = "all guests",
         ["exclude"] = "excluded guests",
         ["prune-backups"] = "retention",
         ["vmid"] = "guests",
-    };
+    }.ToFrozenDictionary(StringComparer.Ordinal);
 
     /// <exception cref="WrongStateException">Nothing would change.</exception>
     public static Plan ForChange(string summary, BackupJobSettings before, BackupJobSettings after, ClusterView view)

@@ -22,7 +22,12 @@ const nodeTools = new Set([
 ])
 
 /** The tools that a scope with nodes, pools or tags excludes. */
-const scopeDenials: readonly DeniedAction[] = [...nodeTools, 'clone_guest', 'maintain_node', 'test_restore'].map((tool) => ({
+const scopeDenials: readonly DeniedAction[] = [
+  ...nodeTools,
+  'clone_guest',
+  'maintain_node',
+  'test_restore',
+].map((tool) => ({
   tool,
   reason: 'Not available with your scope.',
   missing: [],

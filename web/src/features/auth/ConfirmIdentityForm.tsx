@@ -18,7 +18,11 @@ export const needsReauthentication = (error: unknown): boolean =>
 
 export function ConfirmIdentityForm({ purpose, onConfirmed, onCancel }: Props) {
   const [password, setPassword] = useState('')
-  const confirm = useMutation({ mutationFn: () => confirmPassword(password), onSuccess: onConfirmed, gcTime: 0 })
+  const confirm = useMutation({
+    mutationFn: () => confirmPassword(password),
+    onSuccess: onConfirmed,
+    gcTime: 0,
+  })
   return (
     <Form
       submitLabel="Confirm"

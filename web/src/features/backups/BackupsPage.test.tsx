@@ -5,8 +5,7 @@ import { buildClusterView, buildDelta } from '../../../tests/support/clusterFixt
 import { mockFetch } from '../../../tests/support/mockFetch.ts'
 import { renderWithProviders } from '../../../tests/support/render.tsx'
 import type { TaskView } from '../../contract/hubs.gen.ts'
-import type { GuestBackupCoverage } from '../../contract/pending-coverage.ts'
-import type { BackupCoverageState } from '../../contract/rest.gen.ts'
+import type { BackupCoverageState, GuestBackupCoverage } from '../../contract/rest.gen.ts'
 import { useSessionStore } from '../auth/store.ts'
 import { applyDelta, clusterFromView } from '../clusters/clusterState.ts'
 import { setCluster } from '../clusters/store.ts'
@@ -57,7 +56,9 @@ it('shows the cause with its fix, and dates the days of the calendar', async () 
   useSessionStore.setState({ role: 'operator' })
   const item: GuestBackupCoverage = {
     ...buildItem(100, 'ok'),
-    causes: [{ kind: 'diskExcluded', message: 'Disk scsi1 is excluded from backups.', job: null, disk: 'scsi1' }],
+    causes: [
+      { kind: 'diskExcluded', message: 'Disk scsi1 is excluded from backups.', job: null, disk: 'scsi1' },
+    ],
     calendar: { lastDay: '2026-03-02', days: `${'-'.repeat(27)}dbv` },
   }
   mockFetch({ [COVERAGE]: respondWith(item) })

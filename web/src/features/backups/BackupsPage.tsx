@@ -10,17 +10,27 @@ import { BACKUP_TABS } from './backupTabs.ts'
 export default function BackupsPage({ cluster, params }: PageProps) {
   const isOperator = useHasRole('operator')
   const isAdmin = useHasRole('admin')
-  const tabs = BACKUP_TABS.filter(({ role }) => (role !== 'admin' || isAdmin) && (role !== 'operator' || isOperator))
+  const tabs = BACKUP_TABS.filter(
+    ({ role }) => (role !== 'admin' || isAdmin) && (role !== 'operator' || isOperator),
+  )
   const current = tabs.find(({ id }) => id === (params.tab ?? ''))
   const path = scopedPath(cluster, 'backups')
   return (
     <Page title="Backups">
       <PageTabs
         label="Backups"
-        tabs={tabs.map(({ id, title }) => ({ title, href: id ? `${path}/${id}` : path, current: id === current?.id }))}
+        tabs={tabs.map(({ id, title }) => ({
+          title,
+          href: id ? `${path}/${id}` : path,
+          current: id === current?.id,
+        }))}
       />
       <Suspense>
-        {current ? <current.component cluster={cluster} params={params} /> : <EmptyState title="Page not found" />}
+        {current ? (
+          <current.component cluster={cluster} params={params} />
+        ) : (
+          <EmptyState title="Page not found" />
+        )}
       </Suspense>
     </Page>
   )

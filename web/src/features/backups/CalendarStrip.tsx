@@ -1,4 +1,4 @@
-import type { BackupCalendar } from '../../contract/pending-coverage.ts'
+import type { BackupCalendar } from '../../contract/rest.gen.ts'
 import './coverage.css'
 
 const DAY_MS = 86_400_000
@@ -23,7 +23,11 @@ export function CalendarStrip({ calendar: { lastDay, days } }: { readonly calend
     .filter(({ count }) => count > 0)
     .map(({ label, count }) => `${label}: ${count}`)
   return (
-    <span className="backup-calendar" role="img" aria-label={`Last ${days.length} days. ${summary.join(', ')}`}>
+    <span
+      className="backup-calendar"
+      role="img"
+      aria-label={`Last ${days.length} days. ${summary.join(', ')}`}
+    >
       {marks.map(({ mark, date }) => (
         <i key={date} data-mark={mark} title={`${date}: ${MARKS[mark]}`} />
       ))}

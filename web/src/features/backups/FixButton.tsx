@@ -1,4 +1,4 @@
-import type { BackupCause, GuestBackupCoverage } from '../../contract/pending-coverage.ts'
+import type { BackupCause, GuestBackupCoverage } from '../../contract/rest.gen.ts'
 import { ActionButton } from '../actions/ActionButton.tsx'
 import { useActionsBlocked } from '../actions/useActionsBlocked.ts'
 import type { AddToJobTarget } from './jobs/AddToJobDialog.tsx'

@@ -1,5 +1,5 @@
 import { Notice } from '../../components/Notice.tsx'
-import type { GuestBackupCoverage } from '../../contract/pending-coverage.ts'
+import type { GuestBackupCoverage } from '../../contract/rest.gen.ts'
 import { formatCount } from '../../lib/format.ts'
 import { useHasRole } from '../auth/store.ts'
 import type { AddToJobTarget } from './jobs/AddToJobDialog.tsx'

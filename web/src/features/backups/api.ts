@@ -1,5 +1,4 @@
-import type { BackupCoverage } from '../../contract/pending-coverage.ts'
-import type { BackupList } from '../../contract/rest.gen.ts'
+import type { BackupCoverage, BackupList } from '../../contract/rest.gen.ts'
 import { request } from '../../lib/request.ts'
 import { buildPath } from '../../lib/urlPath.ts'
 

@@ -1,5 +1,4 @@
-import type { GuestBackupCoverage } from '../../contract/pending-coverage.ts'
-import type { BackupView } from '../../contract/rest.gen.ts'
+import type { BackupView, GuestBackupCoverage } from '../../contract/rest.gen.ts'
 import type { CsvValue } from '../../lib/csv.ts'
 
 export const toCoverageCsvRows = (items: readonly GuestBackupCoverage[]): CsvValue[][] => [

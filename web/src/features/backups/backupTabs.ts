@@ -18,5 +18,10 @@ export const BACKUP_TABS: readonly BackupTab[] = [
   { id: 'jobs', title: 'Jobs', component: lazy(() => import('./jobs/JobsTab.tsx')) },
   { id: 'servers', title: 'Backup servers', component: lazy(() => import('./servers/ServersTab.tsx')) },
   { id: 'drills', title: 'Restore drills', component: lazy(() => import('./drills/DrillsTab.tsx')) },
-  { id: 'hosts', title: 'Host configuration', component: lazy(() => import('./hostConfig/HostConfigTab.tsx')), role: 'admin' },
+  {
+    id: 'hosts',
+    title: 'Host configuration',
+    component: lazy(() => import('./hostConfig/HostConfigTab.tsx')),
+    role: 'admin',
+  },
 ]

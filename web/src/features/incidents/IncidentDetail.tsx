@@ -64,7 +64,9 @@ export function IncidentDetail({ cluster, id }: { readonly cluster: string; read
         {(loaded) => (
           <>
             {loaded.incident.resolvedAt === null && <Fixes incident={loaded.incident} />}
-            {loaded.incident.resolvedAt !== null && isAdmin && <RunbookDrafts cluster={cluster} incident={id} />}
+            {loaded.incident.resolvedAt !== null && isAdmin && (
+              <RunbookDrafts cluster={cluster} incident={id} />
+            )}
             <IncidentEvidence incident={loaded.incident} />
             <Timeline {...loaded} />
           </>

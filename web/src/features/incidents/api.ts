@@ -1,4 +1,3 @@
-import type { RepeatingWindow } from '../../contract/pending-schedules.ts'
 import type {
   Alert,
   AlertPage,
@@ -81,7 +80,7 @@ export const dryRunRunbook = (name: string, cluster: string, target: string): Pr
 export const runRunbook = (name: string, cluster: string, target: string): Promise<RunbookStarted> =>
   request(buildPath('api', 'runbooks', name, 'run'), { method: 'POST', body: { target, cluster } })
 
-export const getMaintenanceWindows = (): Promise<readonly (MaintenanceWindow & RepeatingWindow)[]> =>
+export const getMaintenanceWindows = (): Promise<readonly MaintenanceWindow[]> =>
   request('/api/monitor/windows')
 
 export const createMaintenanceWindow = (window: Partial<WindowRequest>): Promise<MaintenanceWindow> =>

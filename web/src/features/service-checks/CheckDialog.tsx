@@ -5,7 +5,7 @@ import { Field } from '../../components/Field.tsx'
 import { Form } from '../../components/Form.tsx'
 import { Select } from '../../components/Select.tsx'
 import { TitledDialog } from '../../components/TitledDialog.tsx'
-import type { ServiceCheckItem, ServiceCheckKind } from '../../contract/pending-checks.ts'
+import type { ServiceCheckItem, ServiceCheckKind } from '../../contract/rest.gen.ts'
 import { useClusterStore } from '../clusters/store.ts'
 import { createServiceCheck, SERVICE_CHECKS_KEY, updateServiceCheck } from './api.ts'
 import { CHECK_KINDS, type CheckForm, toForm, toSettings } from './checkForm.ts'
@@ -65,7 +65,12 @@ export function CheckDialog({ cluster, vmid, check, onClose }: Props) {
     value: form[field],
     onChange: (event: ChangeEvent<HTMLInputElement>) => update({ [field]: event.target.value }),
   })
-  const number = (field: TextField, min: number, max: number) => ({ ...text(field), type: 'number', min, max })
+  const number = (field: TextField, min: number, max: number) => ({
+    ...text(field),
+    type: 'number',
+    min,
+    max,
+  })
   const kind = CHECK_KINDS[form.kind]
 
   return (
@@ -80,7 +85,13 @@ export function CheckDialog({ cluster, vmid, check, onClose }: Props) {
         onCancel={onClose}
       >
         {needsGuest && (
-          <Select label="Guest" placeholder="Choose a guest" value={guest} options={guestOptions} onChange={setGuest} />
+          <Select
+            label="Guest"
+            placeholder="Choose a guest"
+            value={guest}
+            options={guestOptions}
+            onChange={setGuest}
+          />
         )}
         <div className="field-row">
           <Field label="Name" required maxLength={60} {...text('name')} />
@@ -127,7 +138,12 @@ export function CheckDialog({ cluster, vmid, check, onClose }: Props) {
               />
             </div>
             <div className="field-row">
-              <Field label="Expected value" placeholder="Optional" maxLength={200} {...text('expectedText')} />
+              <Field
+                label="Expected value"
+                placeholder="Optional"
+                maxLength={200}
+                {...text('expectedText')}
+              />
               <Field label="Port" placeholder="53" {...number('port', 1, 65_535)} />
             </div>
           </>

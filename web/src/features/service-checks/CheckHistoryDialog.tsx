@@ -3,7 +3,7 @@ import { type Column, DataTable } from '../../components/DataTable.tsx'
 import { DescriptionList } from '../../components/DescriptionList.tsx'
 import { QueryBoundary } from '../../components/QueryBoundary.tsx'
 import { TitledDialog } from '../../components/TitledDialog.tsx'
-import type { ServiceCheckChange, ServiceCheckItem } from '../../contract/pending-checks.ts'
+import type { ServiceCheckChange, ServiceCheckItem } from '../../contract/rest.gen.ts'
 import { formatTimestamp } from '../../lib/format.ts'
 import { getServiceCheckHistory, SERVICE_CHECKS_KEY } from './api.ts'
 import { describeAvailability } from './availability.ts'
@@ -38,7 +38,10 @@ export function CheckHistoryDialog({ check, onClose }: Props) {
         {({ hours, changes }) => (
           <div className="stack">
             <DescriptionList
-              rows={PERIODS.map(([label, length]) => [label, describeAvailability(hours, length, history.dataUpdatedAt)])}
+              rows={PERIODS.map(([label, length]) => [
+                label,
+                describeAvailability(hours, length, history.dataUpdatedAt),
+              ])}
             />
             <DataTable
               label="Status changes"

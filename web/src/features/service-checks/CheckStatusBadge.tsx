@@ -1,5 +1,5 @@
 import { Badge } from '../../components/Badge.tsx'
-import type { ServiceCheckStatus } from '../../contract/pending-checks.ts'
+import type { ServiceCheckStatus } from '../../contract/rest.gen.ts'
 import { capitalize } from '../../lib/format.ts'
 
 const TONES = { passing: 'ok', failing: 'bad', unknown: 'warn' } as const

@@ -6,9 +6,15 @@ import { ErrorMessage } from '../../components/ErrorMessage.tsx'
 import { Panel } from '../../components/Panel.tsx'
 import { QueryBoundary } from '../../components/QueryBoundary.tsx'
 import { ConfirmDialog } from '../../components/TitledDialog.tsx'
-import type { ServiceCheckItem } from '../../contract/pending-checks.ts'
+import type { ServiceCheckItem } from '../../contract/rest.gen.ts'
 import { useHasRole } from '../auth/store.ts'
-import { deleteServiceCheck, getServiceChecks, runServiceCheck, SERVICE_CHECKS_KEY, updateServiceCheck } from './api.ts'
+import {
+  deleteServiceCheck,
+  getServiceChecks,
+  runServiceCheck,
+  SERVICE_CHECKS_KEY,
+  updateServiceCheck,
+} from './api.ts'
 import { CheckDialog } from './CheckDialog.tsx'
 import { CheckHistoryDialog } from './CheckHistoryDialog.tsx'
 import { buildCheckColumns } from './checkColumns.tsx'
@@ -37,7 +43,11 @@ export function ServiceChecksPanel({ cluster, vmid }: Props) {
     queryFn: () => getServiceChecks(cluster, vmid),
     refetchInterval: REFRESH_MS,
   })
-  const { mutate: perform, error, isPending } = useMutation({
+  const {
+    mutate: perform,
+    error,
+    isPending,
+  } = useMutation({
     mutationFn: (action: () => Promise<unknown>) => action(),
     onSettled: () => queryClient.invalidateQueries({ queryKey: [SERVICE_CHECKS_KEY] }),
   })
@@ -54,7 +64,11 @@ export function ServiceChecksPanel({ cluster, vmid }: Props) {
             label: enabled ? 'Pause check' : 'Resume check',
             onSelect: () => perform(() => updateServiceCheck(id, { ...settings, enabled: !enabled })),
           },
-          settings && { label: 'Delete check', danger: true, onSelect: () => setDialog({ type: 'delete', check }) },
+          settings && {
+            label: 'Delete check',
+            danger: true,
+            onSelect: () => setDialog({ type: 'delete', check }),
+          },
         ]
       }),
     [cluster, vmid, isOperator, perform],
@@ -69,7 +83,11 @@ export function ServiceChecksPanel({ cluster, vmid }: Props) {
             {isPending && 'Working…'}
           </span>
           {isAdmin && (
-            <button type="button" className="btn btn-small" onClick={() => setDialog({ type: 'edit', check: null })}>
+            <button
+              type="button"
+              className="btn btn-small"
+              onClick={() => setDialog({ type: 'edit', check: null })}
+            >
               Add check
             </button>
           )}
@@ -92,7 +110,9 @@ export function ServiceChecksPanel({ cluster, vmid }: Props) {
           />
         )}
       </QueryBoundary>
-      {dialog?.type === 'edit' && <CheckDialog cluster={cluster} vmid={vmid} check={dialog.check} onClose={close} />}
+      {dialog?.type === 'edit' && (
+        <CheckDialog cluster={cluster} vmid={vmid} check={dialog.check} onClose={close} />
+      )}
       {dialog?.type === 'history' && <CheckHistoryDialog check={dialog.check} onClose={close} />}
       {dialog?.type === 'delete' && (
         <ConfirmDialog

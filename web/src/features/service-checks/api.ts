@@ -4,7 +4,7 @@ import type {
   ServiceCheckItem,
   ServiceCheckList,
   ServiceCheckSettings,
-} from '../../contract/pending-checks.ts'
+} from '../../contract/rest.gen.ts'
 import { request, requestVoid } from '../../lib/request.ts'
 import { buildPath } from '../../lib/urlPath.ts'
 

@@ -1,4 +1,4 @@
-import type { ServiceCheckKind, ServiceCheckSettings } from '../../contract/pending-checks.ts'
+import type { ServiceCheckKind, ServiceCheckSettings } from '../../contract/rest.gen.ts'
 
 interface KindText {
   readonly title: string
@@ -9,7 +9,11 @@ interface KindText {
 const IN_GUEST = 'A VM needs the guest agent. A container needs SSH to its node.'
 
 export const CHECK_KINDS: Readonly<Record<ServiceCheckKind, KindText>> = {
-  http: { title: 'HTTP(S)', targetLabel: 'URL', hint: 'Jarvis sends a GET request and follows no redirects.' },
+  http: {
+    title: 'HTTP(S)',
+    targetLabel: 'URL',
+    hint: 'Jarvis sends a GET request and follows no redirects.',
+  },
   tcp: { title: 'TCP port', targetLabel: 'Host', hint: 'A host name or IP address.' },
   dns: { title: 'DNS', targetLabel: 'DNS server', hint: 'A host name or IP address.' },
   ping: { title: 'Ping', targetLabel: 'Host', hint: 'A host name or IP address.' },

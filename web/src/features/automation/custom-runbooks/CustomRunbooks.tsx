@@ -5,7 +5,7 @@ import { EmptyState } from '../../../components/EmptyState.tsx'
 import { Panel } from '../../../components/Panel.tsx'
 import { QueryBoundary } from '../../../components/QueryBoundary.tsx'
 import { ConfirmDialog } from '../../../components/TitledDialog.tsx'
-import type { CustomRunbookView } from '../../../contract/pending-runbooks.ts'
+import type { CustomRunbookView } from '../../../contract/rest.gen.ts'
 import { formatTimestamp } from '../../../lib/format.ts'
 import { useLiveQuery } from '../../activity/events/useLiveQuery.ts'
 import { useHasRole } from '../../auth/store.ts'
@@ -44,12 +44,20 @@ export function CustomRunbooks() {
           )
         }
       </QueryBoundary>
-      {isCreating && <RunbookEditorDialog name={null} initialYaml={NEW_RUNBOOK} onClose={() => setCreating(false)} />}
+      {isCreating && (
+        <RunbookEditorDialog name={null} initialYaml={NEW_RUNBOOK} onClose={() => setCreating(false)} />
+      )}
     </Panel>
   )
 }
 
-function CustomRunbookRow({ runbook, canEdit }: { readonly runbook: CustomRunbookView; readonly canEdit: boolean }) {
+function CustomRunbookRow({
+  runbook,
+  canEdit,
+}: {
+  readonly runbook: CustomRunbookView
+  readonly canEdit: boolean
+}) {
   const { name, yaml, steps, errors, updatedBy, updatedAt } = runbook
   const [dialog, setDialog] = useState<'edit' | 'delete' | null>(null)
   const remove = useMutation({ mutationFn: () => deleteRunbook(name), onSuccess: useRefreshRunbooks() })
@@ -77,7 +85,12 @@ function CustomRunbookRow({ runbook, canEdit }: { readonly runbook: CustomRunboo
           <button type="button" className="btn" aria-label={`Edit ${name}`} onClick={() => setDialog('edit')}>
             Edit…
           </button>
-          <button type="button" className="btn" aria-label={`Delete ${name}`} onClick={() => setDialog('delete')}>
+          <button
+            type="button"
+            className="btn"
+            aria-label={`Delete ${name}`}
+            onClick={() => setDialog('delete')}
+          >
             Delete…
           </button>
         </div>

@@ -1,5 +1,5 @@
 import { Badge, type BadgeTone } from '../../../components/Badge.tsx'
-import type { RunbookPreview, RunbookPreviewResult } from '../../../contract/pending-runbooks.ts'
+import type { RunbookPreview, RunbookPreviewResult } from '../../../contract/rest.gen.ts'
 import { formatTimestamp } from '../../../lib/format.ts'
 
 const RESULTS: Record<RunbookPreviewResult, { readonly label: string; readonly tone: BadgeTone }> = {
@@ -15,7 +15,9 @@ export function PastIncidents({ preview }: { readonly preview: RunbookPreview })
     <section className="stack" aria-label="Past incidents">
       <p>
         <b>Past incidents:</b>{' '}
-        {incidentCount === 0 ? 'None recorded' : `${matchCount} of the last ${incidentCount} matched the trigger.`}
+        {incidentCount === 0
+          ? 'None recorded'
+          : `${matchCount} of the last ${incidentCount} matched the trigger.`}
         {matchCount > matches.length && ` Showing the newest ${matches.length}.`}
       </p>
       {matches.length > 0 && (

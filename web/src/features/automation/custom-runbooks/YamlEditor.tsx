@@ -1,5 +1,5 @@
 import { useId, useRef } from 'react'
-import type { RunbookError } from '../../../contract/pending-runbooks.ts'
+import type { RunbookError } from '../../../contract/rest.gen.ts'
 import { getLineRange } from './runbookText.ts'
 import './yamlEditor.css'
 

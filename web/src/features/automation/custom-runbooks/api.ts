@@ -1,4 +1,4 @@
-import type { CustomRunbookView, RunbookDraft, RunbookPreview } from '../../../contract/pending-runbooks.ts'
+import type { CustomRunbookView, RunbookDraft, RunbookPreview } from '../../../contract/rest.gen.ts'
 import { request, requestVoid } from '../../../lib/request.ts'
 import { buildPath } from '../../../lib/urlPath.ts'
 

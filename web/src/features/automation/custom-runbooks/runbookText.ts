@@ -1,4 +1,4 @@
-import type { CustomRunbookStep } from '../../../contract/pending-runbooks.ts'
+import type { CustomRunbookStep } from '../../../contract/rest.gen.ts'
 
 export const NEW_RUNBOOK = `name: restart-on-high-memory
 description: Restarts a container that has been low on memory for ten minutes.

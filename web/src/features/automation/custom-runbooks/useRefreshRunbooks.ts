@@ -5,7 +5,9 @@ export function useRefreshRunbooks(): () => Promise<void> {
   const client = useQueryClient()
   return async () => {
     await Promise.all(
-      ['customRunbooks', 'runbooks', 'runbookDrafts'].map((key) => client.invalidateQueries({ queryKey: [key] })),
+      ['customRunbooks', 'runbooks', 'runbookDrafts'].map((key) =>
+        client.invalidateQueries({ queryKey: [key] }),
+      ),
     )
   }
 }

@@ -5,7 +5,7 @@ import type {
   RollingUpdateNode,
   RollingUpdateState,
   RollingUpdateStep,
-} from '../../../contract/pending-rolling.ts'
+} from '../../../contract/rest.gen.ts'
 import { capitalize, formatTimestamp } from '../../../lib/format.ts'
 
 const tones: Readonly<Record<RollingUpdateState, BadgeTone>> = {

@@ -3,7 +3,7 @@ import { useState } from 'react'
 import { EmptyState } from '../../../components/EmptyState.tsx'
 import { Panel } from '../../../components/Panel.tsx'
 import { QueryBoundary } from '../../../components/QueryBoundary.tsx'
-import type { RollingUpdate } from '../../../contract/pending-rolling.ts'
+import type { RollingUpdate } from '../../../contract/rest.gen.ts'
 import type { PageProps } from '../../../lib/pageProps.ts'
 import { ActionButton } from '../../actions/ActionButton.tsx'
 import { useOnToolRunFinished } from '../../actions/useOnToolRunFinished.ts'
@@ -95,7 +95,9 @@ function ClusterUpdates({ cluster, name, updates: [latest, ...earlier] }: Cluste
       ) : (
         <EmptyState title="No rolling updates" />
       )}
-      {isDialogOpen && <RollingUpdateDialog cluster={cluster} name={name} onClose={() => setDialogOpen(false)} />}
+      {isDialogOpen && (
+        <RollingUpdateDialog cluster={cluster} name={name} onClose={() => setDialogOpen(false)} />
+      )}
     </Panel>
   )
 }

@@ -1,7 +1,7 @@
 import { type Column, DataTable } from '../../../components/DataTable.tsx'
 import { Panel } from '../../../components/Panel.tsx'
 import { QueryBoundary } from '../../../components/QueryBoundary.tsx'
-import type { ScheduleRunView, ScheduleView } from '../../../contract/pending-schedules.ts'
+import type { ScheduleRunView, ScheduleView } from '../../../contract/rest.gen.ts'
 import { formatTimestamp } from '../../../lib/format.ts'
 import type { PageProps } from '../../../lib/pageProps.ts'
 import { useScheduleRuns, useSchedules } from './api.ts'
@@ -12,7 +12,13 @@ const MAX_UPCOMING = 10
 type Run = Pick<ScheduleRunView, 'scheduleId' | 'cluster' | 'tool' | 'targets' | 'dueAt'>
 
 const UPCOMING_COLUMNS: readonly Column<Run>[] = [
-  { id: 'due', header: 'Due', value: (run) => run.dueAt, cell: (run) => formatTimestamp(run.dueAt), width: 170 },
+  {
+    id: 'due',
+    header: 'Due',
+    value: (run) => run.dueAt,
+    cell: (run) => formatTimestamp(run.dueAt),
+    width: 170,
+  },
   { id: 'action', header: 'Action', value: formatCall, rowHeader: true, wrap: true },
   { id: 'cluster', header: 'Cluster', value: (run) => run.cluster || null, width: 120, hideBelow: 'md' },
 ]

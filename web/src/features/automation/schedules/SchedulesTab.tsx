@@ -7,7 +7,7 @@ import { Menu } from '../../../components/Menu.tsx'
 import { Panel } from '../../../components/Panel.tsx'
 import { QueryBoundary } from '../../../components/QueryBoundary.tsx'
 import { ConfirmDialog } from '../../../components/TitledDialog.tsx'
-import type { ScheduleView } from '../../../contract/pending-schedules.ts'
+import type { ScheduleView } from '../../../contract/rest.gen.ts'
 import { capitalize, formatTimestamp } from '../../../lib/format.ts'
 import { navigate } from '../../../lib/navigation.ts'
 import type { PageProps } from '../../../lib/pageProps.ts'
@@ -172,8 +172,8 @@ function DeleteDialog({ schedule, onDeleted, onClose }: DeleteDialogProps) {
       onClose={onClose}
     >
       <p>
-        {formatCall(schedule)}, {schedule.description}. Its approval will be revoked. The snapshots and backups
-        that it created are kept.
+        {formatCall(schedule)}, {schedule.description}. Its approval will be revoked. The snapshots and
+        backups that it created are kept.
       </p>
     </ConfirmDialog>
   )

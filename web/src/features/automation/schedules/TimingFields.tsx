@@ -48,7 +48,12 @@ export function TimingFields({ timing, recurringOnly, onChange }: Props) {
         />
       )}
       {frequency === 'weekly' && (
-        <Select label="Day" value={timing.weekday} options={WEEKDAYS} onChange={(weekday) => set({ weekday })} />
+        <Select
+          label="Day"
+          value={timing.weekday}
+          options={WEEKDAYS}
+          onChange={(weekday) => set({ weekday })}
+        />
       )}
       {frequency === 'monthly' && (
         <Select

@@ -1,5 +1,5 @@
 import { useQuery } from '@tanstack/react-query'
-import type { ScheduleList, ScheduleRunList } from '../../../contract/pending-schedules.ts'
+import type { ScheduleList, ScheduleRunList } from '../../../contract/rest.gen.ts'
 import { request, requestVoid } from '../../../lib/request.ts'
 import { buildPath } from '../../../lib/urlPath.ts'
 

@@ -1,5 +1,5 @@
 import { Badge, type BadgeTone } from '../../../components/Badge.tsx'
-import type { ScheduleRunStatus } from '../../../contract/pending-schedules.ts'
+import type { ScheduleRunStatus } from '../../../contract/rest.gen.ts'
 import { capitalize } from '../../../lib/format.ts'
 import { formatToolName } from '../../tools/formatTool.ts'
 

@@ -4,7 +4,7 @@ import { Badge, type BadgeTone } from '../../../components/Badge.tsx'
 import { type Column, DataTable, type Sort } from '../../../components/DataTable.tsx'
 import { EmptyState } from '../../../components/EmptyState.tsx'
 import { QueryBoundary } from '../../../components/QueryBoundary.tsx'
-import type { RestoreDrill, RestoreDrillList, RestoreDrillResult } from '../../../contract/pending-drill.ts'
+import type { RestoreDrill, RestoreDrillList, RestoreDrillResult } from '../../../contract/rest.gen.ts'
 import { formatDuration } from '../../../lib/format.ts'
 import type { PageProps } from '../../../lib/pageProps.ts'
 import { request } from '../../../lib/request.ts'
@@ -58,7 +58,13 @@ const CLUSTER_COLUMN: Column<RestoreDrill> = {
 }
 
 const COLUMNS: readonly Column<RestoreDrill>[] = [
-  { id: 'guest', header: 'Guest', value: ({ name, vmid }) => `${name} (${vmid})`, width: 170, rowHeader: true },
+  {
+    id: 'guest',
+    header: 'Guest',
+    value: ({ name, vmid }) => `${name} (${vmid})`,
+    width: 170,
+    rowHeader: true,
+  },
   {
     id: 'result',
     header: 'Result',

@@ -2,7 +2,7 @@ import { File, Folder, HardDrive } from 'lucide-react'
 import { useMemo } from 'react'
 import { type Column, DataTable } from '../../../components/DataTable.tsx'
 import { Field } from '../../../components/Field.tsx'
-import type { BackupDirectory, BackupEntry } from '../../../contract/pending-files.ts'
+import type { BackupDirectory, BackupEntry } from '../../../contract/rest.gen.ts'
 import { formatBytes } from '../../../lib/format.ts'
 import { formatBackupTime } from '../formatBackupTime.ts'
 
@@ -36,7 +36,14 @@ function EntryName({ entry, onOpen }: { readonly entry: BackupEntry; readonly on
   )
 }
 
-export function BackupEntryTable({ directory, filter, downloading, onFilterChange, onOpen, onDownload }: Props) {
+export function BackupEntryTable({
+  directory,
+  filter,
+  downloading,
+  onFilterChange,
+  onOpen,
+  onDownload,
+}: Props) {
   const matches = useMemo(
     () => directory.entries.filter(({ name }) => name.toLowerCase().includes(filter.trim().toLowerCase())),
     [directory, filter],
@@ -51,7 +58,13 @@ export function BackupEntryTable({ directory, filter, downloading, onFilterChang
         rowHeader: true,
         wrap: true,
       },
-      { id: 'size', header: 'Size', cell: ({ sizeBytes }) => formatBytes(sizeBytes), align: 'right', width: 90 },
+      {
+        id: 'size',
+        header: 'Size',
+        cell: ({ sizeBytes }) => formatBytes(sizeBytes),
+        align: 'right',
+        width: 90,
+      },
       {
         id: 'modified',
         header: 'Modified',
@@ -108,8 +121,8 @@ export function BackupEntryTable({ directory, filter, downloading, onFilterChang
       )}
       {directory.total > directory.entries.length && (
         <p className="dim">
-          Only {directory.entries.length} of {directory.total} entries were loaded. Download the directory to get
-          all of them.
+          Only {directory.entries.length} of {directory.total} entries were loaded. Download the directory to
+          get all of them.
         </p>
       )}
     </>

@@ -4,7 +4,13 @@ import { isPbsBackup } from './api.ts'
 import { FileRestoreDialog } from './FileRestoreDialog.tsx'
 
 /** Shown only to administrators, and only for backups on a Proxmox Backup Server. */
-export function BrowseFilesButton({ cluster, volume }: { readonly cluster: string; readonly volume: string }) {
+export function BrowseFilesButton({
+  cluster,
+  volume,
+}: {
+  readonly cluster: string
+  readonly volume: string
+}) {
   const isAdmin = useHasRole('admin')
   const [open, setOpen] = useState(false)
   if (!isAdmin || !isPbsBackup(volume)) {

@@ -3,7 +3,7 @@ import { Fragment, useCallback, useState } from 'react'
 import { ErrorMessage } from '../../../components/ErrorMessage.tsx'
 import { QueryBoundary } from '../../../components/QueryBoundary.tsx'
 import { TitledDialog } from '../../../components/TitledDialog.tsx'
-import type { BackupEntry } from '../../../contract/pending-files.ts'
+import type { BackupEntry } from '../../../contract/rest.gen.ts'
 import { describeError } from '../../../lib/errors.ts'
 import { ConfirmIdentityForm, needsReauthentication } from '../../auth/ConfirmIdentityForm.tsx'
 import { listBackupFiles } from './api.ts'
@@ -29,7 +29,8 @@ export function FileRestoreDialog({ cluster, volume, onClose }: Props) {
     // Every request is audited, and a backup never changes.
     staleTime: Number.POSITIVE_INFINITY,
     gcTime: 0,
-    retry: (count, error) => describeError(error).code === 'FILE_RESTORE_PENDING' && count < MAX_PENDING_RETRIES,
+    retry: (count, error) =>
+      describeError(error).code === 'FILE_RESTORE_PENDING' && count < MAX_PENDING_RETRIES,
     retryDelay: 1000,
   })
   const { download, cancel } = useBackupDownload(cluster, volume)

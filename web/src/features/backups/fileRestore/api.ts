@@ -1,4 +1,4 @@
-import type { BackupDirectory } from '../../../contract/pending-files.ts'
+import type { BackupDirectory } from '../../../contract/rest.gen.ts'
 import { fetchWithAuth, request } from '../../../lib/request.ts'
 import { buildPath } from '../../../lib/urlPath.ts'
 

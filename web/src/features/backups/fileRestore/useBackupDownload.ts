@@ -1,6 +1,6 @@
 import { useMutation } from '@tanstack/react-query'
 import { useEffect, useRef } from 'react'
-import type { BackupEntry } from '../../../contract/pending-files.ts'
+import type { BackupEntry } from '../../../contract/rest.gen.ts'
 import { saveFile } from '../../../lib/saveFile.ts'
 import { downloadBackupFile } from './api.ts'
 

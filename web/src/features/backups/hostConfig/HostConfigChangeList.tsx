@@ -5,7 +5,7 @@ import type {
   HostConfigChangeKind,
   HostConfigChanges,
   HostConfigFileChange,
-} from '../../../contract/pending-files.ts'
+} from '../../../contract/rest.gen.ts'
 import { capitalize, formatCount } from '../../../lib/format.ts'
 
 const TONES: Record<HostConfigChangeKind, BadgeTone> = { added: 'ok', removed: 'bad', modified: 'info' }
@@ -13,7 +13,13 @@ const TONES: Record<HostConfigChangeKind, BadgeTone> = { added: 'ok', removed: '
 /** Longer lists start collapsed. */
 const MAX_EXPANDED_FILES = 5
 
-function FileChange({ change, expanded }: { readonly change: HostConfigFileChange; readonly expanded: boolean }) {
+function FileChange({
+  change,
+  expanded,
+}: {
+  readonly change: HostConfigFileChange
+  readonly expanded: boolean
+}) {
   const [open, setOpen] = useState(expanded)
   const { path, kind, permissions, diff } = change
   return (

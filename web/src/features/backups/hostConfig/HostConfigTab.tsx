@@ -6,7 +6,7 @@ import { ErrorMessage } from '../../../components/ErrorMessage.tsx'
 import { Panel } from '../../../components/Panel.tsx'
 import { QueryBoundary } from '../../../components/QueryBoundary.tsx'
 import { TitledDialog } from '../../../components/TitledDialog.tsx'
-import type { HostConfigBackupResult, HostConfigNode } from '../../../contract/pending-files.ts'
+import type { HostConfigBackupResult, HostConfigNode } from '../../../contract/rest.gen.ts'
 import type { PageProps } from '../../../lib/pageProps.ts'
 import { ConfirmIdentityForm, needsReauthentication } from '../../auth/ConfirmIdentityForm.tsx'
 import { formatBackupTime } from '../formatBackupTime.ts'
@@ -87,8 +87,8 @@ export default function HostConfigTab({ cluster }: PageProps) {
   return (
     <>
       <p className="dim">
-        Encrypted copies of /etc/pve and each node’s network, storage and boot configuration, without private keys.
-        A node needs SSH access (Settings → SSH). After its first backup, it is backed up daily.
+        Encrypted copies of /etc/pve and each node’s network, storage and boot configuration, without private
+        keys. A node needs SSH access (Settings → SSH). After its first backup, it is backed up daily.
       </p>
       <p role="status">
         {backup.isPending && `Backing up the configuration of ${backup.variables.node}…`}

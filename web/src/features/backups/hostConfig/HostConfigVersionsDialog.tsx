@@ -4,7 +4,7 @@ import { ErrorMessage } from '../../../components/ErrorMessage.tsx'
 import { QueryBoundary } from '../../../components/QueryBoundary.tsx'
 import { Select } from '../../../components/Select.tsx'
 import { ConfirmDialog, TitledDialog } from '../../../components/TitledDialog.tsx'
-import type { HostConfigNode, HostConfigVersion } from '../../../contract/pending-files.ts'
+import type { HostConfigNode, HostConfigVersion } from '../../../contract/rest.gen.ts'
 import { formatBytes, formatCount } from '../../../lib/format.ts'
 import { ConfirmIdentityForm, needsReauthentication } from '../../auth/ConfirmIdentityForm.tsx'
 import { formatBackupTime } from '../formatBackupTime.ts'
@@ -106,7 +106,12 @@ export function HostConfigVersionsDialog({ node, latest, onClose }: Props) {
             {formatCount(version.fileCount, 'file')}, {formatBytes(version.sizeBytes)}. Downloads are not
             encrypted.
           </span>
-          <button type="button" className="btn" disabled={download.isPending} onClick={() => download.mutate()}>
+          <button
+            type="button"
+            className="btn"
+            disabled={download.isPending}
+            onClick={() => download.mutate()}
+          >
             Download archive
           </button>
           <button type="button" className="btn btn-danger" onClick={() => setConfirmingDelete(true)}>

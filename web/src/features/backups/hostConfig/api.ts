@@ -3,7 +3,7 @@ import type {
   HostConfigChanges,
   HostConfigNode,
   HostConfigVersion,
-} from '../../../contract/pending-files.ts'
+} from '../../../contract/rest.gen.ts'
 import { fetchWithAuth, request, requestVoid } from '../../../lib/request.ts'
 import { saveFile } from '../../../lib/saveFile.ts'
 import { buildPath } from '../../../lib/urlPath.ts'

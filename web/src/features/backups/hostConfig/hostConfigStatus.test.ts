@@ -1,10 +1,18 @@
 import { expect, it } from 'vitest'
-import type { HostConfigNode } from '../../../contract/pending-files.ts'
+import type { HostConfigNode } from '../../../contract/rest.gen.ts'
 import { getHostConfigStatus } from './hostConfigStatus.ts'
 
 const checkedAt = '2026-06-01T12:00:00Z'
 const id = { cluster: 'lab', node: 'pve1' }
-const version = { ...id, id: 1, createdAt: checkedAt, checkedAt, createdBy: null, fileCount: 3, sizeBytes: 400 }
+const version = {
+  ...id,
+  id: 1,
+  createdAt: checkedAt,
+  checkedAt,
+  createdBy: null,
+  fileCount: 3,
+  sizeBytes: 400,
+}
 const node: HostConfigNode = { ...id, canBackUp: true, error: null, versions: [version] }
 
 it.each<[string, Partial<HostConfigNode>, number]>([

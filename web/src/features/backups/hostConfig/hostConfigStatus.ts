@@ -1,5 +1,5 @@
 import type { BadgeTone } from '../../../components/Badge.tsx'
-import type { HostConfigNode } from '../../../contract/pending-files.ts'
+import type { HostConfigNode } from '../../../contract/rest.gen.ts'
 
 /** A day, plus time for the hourly check and one retry. */
 const OVERDUE_AFTER_MS = 26 * 60 * 60 * 1000

@@ -1,7 +1,7 @@
 import { useState } from 'react'
 import { QueryBoundary } from '../../../components/QueryBoundary.tsx'
 import { TitledDialog } from '../../../components/TitledDialog.tsx'
-import type { BackupJobView } from '../../../contract/pending-coverage.ts'
+import type { BackupJobView } from '../../../contract/rest.gen.ts'
 import { formatCount } from '../../../lib/format.ts'
 import { ActionForm } from '../../actions/form/ActionForm.tsx'
 import { useFormModel } from '../../actions/form/FormModel.ts'
@@ -52,7 +52,9 @@ function AddToJobForm({ target, jobs, onClose }: Props & { readonly jobs: readon
   const vmids = guests.map(({ vmid }) => vmid)
   const suitable = jobs.filter(
     ({ enabled, pool, storage }) =>
-      enabled && pool === null && (!sharedOnly || storages.some(({ name, shared }) => shared && name === storage)),
+      enabled &&
+      pool === null &&
+      (!sharedOnly || storages.some(({ name, shared }) => shared && name === storage)),
   )
   if (isCreating || suitable.length === 0) {
     return <JobForm cluster={cluster} guests={vmids} onClose={onClose} />

@@ -1,4 +1,4 @@
-import type { BackupJobView } from '../../../contract/pending-coverage.ts'
+import type { BackupJobView } from '../../../contract/rest.gen.ts'
 import { useNodes } from '../../actions/dialogs/pickers.tsx'
 import { ActionForm } from '../../actions/form/ActionForm.tsx'
 import { type FormModel, type FormValues, useFormModel } from '../../actions/form/FormModel.ts'
@@ -119,13 +119,20 @@ export function JobForm({ cluster, job, guests = [], onClose }: Props) {
         <SelectInput name="storage" label="Storage" options={storageOptions} />
         <SelectInput name="mode" label="Mode" options={MODES} />
       </div>
-      <TextInput name="schedule" label="Schedule" hint="Such as 21:00, sun 01:00 or mon..fri 22:30, in node time." />
+      <TextInput
+        name="schedule"
+        label="Schedule"
+        hint="Such as 21:00, sun 01:00 or mon..fri 22:30, in node time."
+      />
       <div className="field-row">
         <SelectInput name="selection" label="Back up" options={SELECTIONS} />
         <SelectInput
           name="node"
           label="Node"
-          options={[{ value: '', label: 'All nodes' }, ...nodes.map(({ name }) => ({ value: name, label: name }))]}
+          options={[
+            { value: '', label: 'All nodes' },
+            ...nodes.map(({ name }) => ({ value: name, label: name })),
+          ]}
         />
       </div>
       {selection === 'pool' ? (

@@ -3,7 +3,7 @@ import { useMemo, useState } from 'react'
 import { DataTable } from '../../../components/DataTable.tsx'
 import { QueryBoundary } from '../../../components/QueryBoundary.tsx'
 import { TitledDialog } from '../../../components/TitledDialog.tsx'
-import type { BackupJobView } from '../../../contract/pending-coverage.ts'
+import type { BackupJobView } from '../../../contract/rest.gen.ts'
 import type { PageProps } from '../../../lib/pageProps.ts'
 import { useHasRole } from '../../auth/store.ts'
 import { useClusterStore } from '../../clusters/store.ts'
@@ -54,7 +54,11 @@ export default function JobsTab({ cluster }: PageProps) {
         )}
       </QueryBoundary>
       {editing && (
-        <TitledDialog title={editing.job ? `Edit backup job ${editing.job.id}` : 'Create backup job'} wide onClose={close}>
+        <TitledDialog
+          title={editing.job ? `Edit backup job ${editing.job.id}` : 'Create backup job'}
+          wide
+          onClose={close}
+        >
           <JobForm cluster={editing.cluster} job={editing.job} onClose={close} />
         </TitledDialog>
       )}

@@ -1,6 +1,6 @@
 import { Badge } from '../../../components/Badge.tsx'
 import type { Column } from '../../../components/DataTable.tsx'
-import type { BackupJobView } from '../../../contract/pending-coverage.ts'
+import type { BackupJobView } from '../../../contract/rest.gen.ts'
 import { formatCount, UNKNOWN } from '../../../lib/format.ts'
 import { ActionButton } from '../../actions/ActionButton.tsx'
 import { formatBackupTime } from '../formatBackupTime.ts'
@@ -57,7 +57,13 @@ export function getJobColumns(
       rowHeader: true,
       wrap: true,
     },
-    showCluster && { id: 'cluster', header: 'Cluster', value: ({ cluster }) => cluster, width: 96, hideBelow: 'sm' },
+    showCluster && {
+      id: 'cluster',
+      header: 'Cluster',
+      value: ({ cluster }) => cluster,
+      width: 96,
+      hideBelow: 'sm',
+    },
     { id: 'schedule', header: 'Schedule', value: ({ schedule }) => schedule, width: 130, hideBelow: 'sm' },
     {
       id: 'nextRun',

@@ -8,5 +8,7 @@ export function useBackupStorages(cluster: string): readonly { name: string; sha
       .filter(({ content, missing }) => !missing && content.includes('backup'))
       .map(({ name, shared }) => [name, { name, shared }]),
   )
-  return [...byName.values()].sort((a, b) => Number(b.shared) - Number(a.shared) || a.name.localeCompare(b.name))
+  return [...byName.values()].sort(
+    (a, b) => Number(b.shared) - Number(a.shared) || a.name.localeCompare(b.name),
+  )
 }

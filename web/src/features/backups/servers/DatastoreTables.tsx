@@ -1,7 +1,7 @@
 import { useMemo, useState } from 'react'
 import { type Column, DataTable } from '../../../components/DataTable.tsx'
 import { UsageBar } from '../../../components/UsageBar.tsx'
-import type { PbsDatastoreView, PbsNamespaceView, PbsServerView } from '../../../contract/pending-pbs.ts'
+import type { PbsDatastoreView, PbsNamespaceView, PbsServerView } from '../../../contract/rest.gen.ts'
 import { formatDate, formatTimestamp, formatUsage, UNKNOWN } from '../../../lib/format.ts'
 import { SnapshotsDialog } from './SnapshotsDialog.tsx'
 

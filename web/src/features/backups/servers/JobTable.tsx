@@ -1,7 +1,7 @@
 import { useMemo } from 'react'
 import { Badge, type BadgeTone } from '../../../components/Badge.tsx'
 import { type Column, DataTable } from '../../../components/DataTable.tsx'
-import type { PbsJobStatus, PbsJobType, PbsJobView, PbsServerView } from '../../../contract/pending-pbs.ts'
+import type { PbsJobStatus, PbsJobType, PbsJobView, PbsServerView } from '../../../contract/rest.gen.ts'
 import { capitalize, formatTimestamp, UNKNOWN } from '../../../lib/format.ts'
 import { ActionButton } from '../../actions/ActionButton.tsx'
 

@@ -6,7 +6,7 @@ import { Field } from '../../../components/Field.tsx'
 import { Form } from '../../../components/Form.tsx'
 import { QueryBoundary } from '../../../components/QueryBoundary.tsx'
 import { TitledDialog } from '../../../components/TitledDialog.tsx'
-import type { PbsProbeResponse, PbsServerSettings } from '../../../contract/pending-pbs.ts'
+import type { PbsProbeResponse, PbsServerSettings } from '../../../contract/rest.gen.ts'
 import { PBS_QUERY_KEY, probeServer, saveServer } from './api.ts'
 import { useServerSettings } from './useServerSettings.ts'
 

@@ -6,7 +6,7 @@ import { type Column, DataTable } from '../../../components/DataTable.tsx'
 import { Field } from '../../../components/Field.tsx'
 import { QueryBoundary } from '../../../components/QueryBoundary.tsx'
 import { TitledDialog } from '../../../components/TitledDialog.tsx'
-import type { PbsSnapshotView, PbsVerification } from '../../../contract/pending-pbs.ts'
+import type { PbsSnapshotView, PbsVerification } from '../../../contract/rest.gen.ts'
 import { formatBytes, formatTimestamp, UNKNOWN } from '../../../lib/format.ts'
 import { getSnapshots, PBS_QUERY_KEY } from './api.ts'
 

@@ -5,7 +5,7 @@ import type {
   PbsServerSettings,
   PbsServerView,
   PbsSnapshotPage,
-} from '../../../contract/pending-pbs.ts'
+} from '../../../contract/rest.gen.ts'
 import { request, requestVoid } from '../../../lib/request.ts'
 import { buildPath } from '../../../lib/urlPath.ts'
 
