@@ -1,0 +1,58 @@
+using Jarvis.Server.Platform.Formatting;
+
+namespace Jarvis.Server.Investigation.Changes;
+
+internal enum ChangeEntryKind
+{
+    GuestConfig,
+    NetworkConfig,
+    StorageConfig,
+    PackageUpgrade,
+    Migration,
+    Reboot,
+
+    /// <summary>Any other task, such as a start, a backup or a snapshot.</summary>
+    Task,
+}
+
+/// <summary>An entry of the timeline. All of its text comes from the cluster and is untrusted.</summary>
+/// <param name="At">When the change happened or, if <paramref name="NotBefore"/> is set, when it was detected.</param>
+internal sealed record ChangeEntry(string Id, ChangeEntryKind Kind, DateTimeOffset At, string Summary)
+{
+    /// <summary>Set if the exact time is unknown: the change happened between this time and <see cref="At"/>.</summary>
+    public DateTimeOffset? NotBefore { get; init; }
+
+    public string? Node { get; init; }
+
+    public int? Vmid { get; init; }
+
+    public string? Storage { get; init; }
+
+    /// <summary>The Proxmox user or token, if a task or the cluster log names one.</summary>
+    public string? User { get; init; }
+
+    public string? Upid { get; init; }
+
+    /// <summary>The Proxmox task type, such as <c>qmstart</c>.</summary>
+    public string? TaskType { get; init; }
+
+    /// <summary>The status of a failed task.</summary>
+    public string? Error { get; init; }
+
+    /// <summary>The changed settings, or the changed packages with their versions.</summary>
+    public IReadOnlyList<ChangedSetting> Settings { get; init; } = [];
+
+    public TextDiff? Diff { get; init; }
+}
+
+/// <param name="Before">Null if the setting was added.</param>
+/// <param name="After">Null if the setting was removed.</param>
+internal sealed record ChangedSetting(string Key, string? Before, string? After);
+
+/// <param name="Truncated">Whether older entries in the period were left out.</param>
+/// <param name="Warnings">The reasons why the list may be incomplete.</param>
+internal sealed record ChangeTimelineResponse(
+    IReadOnlyList<ChangeEntry> Entries,
+    bool Truncated,
+    IReadOnlyList<string> Warnings
+);
