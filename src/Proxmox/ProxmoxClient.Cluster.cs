@@ -70,6 +70,13 @@ public sealed partial class ProxmoxClient
     public Task<VersionInfo> GetVersionAsync(CancellationToken cancellationToken) =>
         ReadAsync<VersionInfo>(ApiPath.Create("/version"), options.StatusAge, cancellationToken);
 
+    /// <summary>Reads the newest rows of the cluster log, bypassing the cache.</summary>
+    public Task<IReadOnlyList<ClusterLogRow>> GetClusterLogNowAsync(int maxRows, CancellationToken cancellationToken) =>
+        ReadUncachedAsync<IReadOnlyList<ClusterLogRow>>(
+            ApiPath.Create("/cluster/log").WithQuery(new Form().Add("max", maxRows)),
+            cancellationToken
+        );
+
     public Task<IReadOnlyList<ClusterLogRow>> GetClusterLogAsync(int most, CancellationToken cancellationToken) =>
         ReadAsync<IReadOnlyList<ClusterLogRow>>(
             ApiPath.Create("/cluster/log").WithQuery(new Form().Add("max", most)),

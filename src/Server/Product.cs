@@ -19,6 +19,7 @@ using Jarvis.Server.Home;
 using Jarvis.Server.Hosts;
 using Jarvis.Server.Hosts.Hubs;
 using Jarvis.Server.Hosts.Terminals;
+using Jarvis.Server.Investigation.Changes;
 using Jarvis.Server.Mcp;
 using Jarvis.Server.Monitoring;
 using Jarvis.Server.Notifications;
@@ -91,6 +92,7 @@ internal static class Product
         app.MapAuth();
         app.MapGroup("/api").MapEvents();
         app.MapCluster();
+        app.MapChanges();
         app.MapSsh();
         app.MapGate();
         app.MapPickersApi();
@@ -122,6 +124,7 @@ internal static class Product
         builder.AddEvents();
         builder.AddAuth();
         builder.AddCluster();
+        builder.AddChanges();
         builder.AddSsh();
         builder.AddTerminal();
         builder.AddTools();

@@ -20,6 +20,7 @@ internal static class DependencyRules
             "Events",
             "Home",
             "Hosts",
+            "Investigation.Changes",
             "Monitoring",
             "Notifications",
         ],
@@ -65,6 +66,7 @@ internal static class DependencyRules
         ["Home"] = ["Cameras", "Clusters", "Demo", "Events", "Hosts", "Platform.Persistence"],
         ["Hosts"] = ["Events", "Platform.Persistence"],
         ["Hosts.Terminals"] = ["Auth", "Clusters", "Events", "Hosts", "Platform.Persistence"],
+        ["Investigation.Changes"] = ["Clusters", "Events", "Platform.Persistence"],
         ["Mcp"] = ["Clusters", "Events", "Platform.ToolSchemas"],
         ["Monitoring"] = ["Assistant", "Clusters", "Events", "Platform.Persistence"],
         ["Notifications"] = ["Clusters", "Events", "Platform.Persistence"],
@@ -123,7 +125,7 @@ internal static class DependencyRules
     /// <summary>External namespace => the modules that may use it.</summary>
     public static readonly Dictionary<string, string[]> LibraryUsers = new()
     {
-        ["Jarvis.Proxmox"] = ["Clusters", "Hosts.Terminals", "Tools"],
+        ["Jarvis.Proxmox"] = ["Clusters", "Hosts.Terminals", "Investigation.Changes", "Tools"],
         ["Jarvis.Safety"] =
         [
             "Assistant",
@@ -135,6 +137,7 @@ internal static class DependencyRules
             "Gate",
             "Home",
             "Hosts",
+            "Investigation.Changes",
             "Mcp",
             "Monitoring",
             "Notifications",

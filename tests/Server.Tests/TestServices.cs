@@ -1,5 +1,6 @@
 using Jarvis.Safety;
 using Jarvis.Server.Assistant.Actions;
+using Jarvis.Server.Investigation.Changes;
 using Jarvis.Server.Monitoring.Detection;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Identity;
@@ -16,13 +17,16 @@ internal static class TestServices
     /// Stops the monitor from running in the background. Its checks cost CPU time, and they add API calls, alerts and
     /// audit rows at moments that a test does not control.
     /// </summary>
-    public static void RemoveMonitor(WebApplicationBuilder builder) =>
+    public static void RemoveMonitor(WebApplicationBuilder builder)
+    {
+        builder.Services.Remove(builder.Services.Single(s => s.ImplementationType == typeof(ConfigTrackingWorker)));
         builder.Services.Remove(
             builder.Services.Single(service =>
                 service.ServiceType == typeof(IHostedService)
                 && service.ImplementationFactory?.Method.ReturnType == typeof(ClusterMonitor)
             )
         );
+    }
 
     /// <summary>Hashes passwords and the approval passphrase with few iterations.</summary>
     public static void UseCheapHashes(WebApplicationBuilder builder)

@@ -1,5 +1,6 @@
 using System.Net;
 using Jarvis.Simulator.Access;
+using Jarvis.Simulator.Api.Cluster;
 using Jarvis.Simulator.Engine;
 using Jarvis.Simulator.Engine.Nodes;
 using Jarvis.Simulator.Hosting;
@@ -25,6 +26,7 @@ internal sealed class ApiContext(
     public Authenticator Authenticator => authenticator;
     public NodeCertificates Certificates => certificates;
     public ConsolePorts Consoles => consolePorts;
+    public ClusterLog ClusterLog { get; } = new();
 
     /// <summary>The listening address of each node, which is also the address that the API reports for it.</summary>
     public IReadOnlyDictionary<string, IPEndPoint> Addresses => addresses;

@@ -22,6 +22,7 @@ internal static class ScopedTools
             "forget",
             "get_alerts",
             "get_backups",
+            "get_change_timeline",
             "get_cluster_resources",
             "get_cluster_status",
             "get_containers",

@@ -86,20 +86,28 @@ internal static class ClusterApi
                     }
                     : [(At: t.Started, Task: t, Text: "starting task ")]
             )
+            .Select(r => new ClusterLogEntry(
+                r.At,
+                (uint)Noise.Key(r.Task.Upid.Pid, r.Text + r.Task.Id),
+                r.Task.Upid.Pid,
+                r.Task.Upid.Node,
+                r.Task.Upid.User,
+                r.Text + r.Task.Id
+            ))
+            .Concat(call.Context.ClusterLog.Entries.Where(entry => all || entry.User == call.User))
             .OrderByDescending(r => r.At)
             .Take(call.GetInt("max") ?? 50);
         json.WriteObjectArray(rows, row =>
         {
-            var uid = (uint)Noise.Key(row.Task.Upid.Pid, row.Text + row.Task.Id);
-            json.WriteNumber("uid"u8, uid);
-            json.WriteString("id"u8, $"{uid}:{row.Task.Upid.Node}");
+            json.WriteNumber("uid"u8, row.Uid);
+            json.WriteString("id"u8, $"{row.Uid}:{row.Node}");
             json.WriteNumber("time"u8, row.At.ToUnixTimeSeconds());
             json.WriteNumber("pri"u8, 6);
             json.WriteString("tag"u8, "pvedaemon");
-            json.WriteNumber("pid"u8, row.Task.Upid.Pid);
-            json.WriteString("node"u8, row.Task.Upid.Node);
-            json.WriteString("user"u8, row.Task.Upid.User);
-            json.WriteString("msg"u8, row.Text + row.Task.Id);
+            json.WriteNumber("pid"u8, row.Pid);
+            json.WriteString("node"u8, row.Node);
+            json.WriteString("user"u8, row.User);
+            json.WriteString("msg"u8, row.Message);
         });
     }
 

@@ -60,6 +60,7 @@ internal static class ConfigApi
             PowerApi.SkipLock(call),
             call.GetList("revert")
         );
+        call.Context.ClusterLog.AddConfigUpdate(call);
     }
 
     public static void UpdateInTask(ApiCall call, Utf8JsonWriter json)
@@ -76,6 +77,7 @@ internal static class ConfigApi
                 call.GetList("revert")
             )
         );
+        call.Context.ClusterLog.AddConfigUpdate(call);
     }
 
     public static void Pending(ApiCall call, Utf8JsonWriter json)

@@ -3,6 +3,7 @@ import { EmptyState } from '../../components/EmptyState.tsx'
 import type { NodeView } from '../../contract/hubs.gen.ts'
 import type { PageProps } from '../../lib/pageProps.ts'
 import { CreateButtons } from '../actions/CreateButtons.tsx'
+import { NodeChangesTab } from '../changes/ChangesTabs.tsx'
 import { GuestTable } from '../guests/GuestTable.tsx'
 import { NodeUpdatesPanel } from '../updates/NodeUpdatesPanel.tsx'
 import { NodeLayout } from './NodeLayout.tsx'
@@ -44,6 +45,7 @@ const tabComponents: Readonly<Partial<Record<NodeTab, ComponentType<NodeTabProps
   network: NetworkTab,
   services: ServicesTab,
   updates: UpdatesTab,
+  changes: NodeChangesTab,
   shell: ShellTab,
 }
 

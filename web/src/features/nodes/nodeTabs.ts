@@ -9,6 +9,7 @@ export const nodeTabs = [
   { id: 'network', title: 'Network' },
   { id: 'services', title: 'Services' },
   { id: 'updates', title: 'Updates' },
+  { id: 'changes', title: 'Changes' },
   { id: 'shell', title: 'Shell' },
   { id: 'files', title: 'Files' },
 ] as const

@@ -1,4 +1,5 @@
 import { GuestBackupsTab } from '../../backups/GuestBackupsTab.tsx'
+import { GuestChangesTab } from '../../changes/ChangesTabs.tsx'
 import { HardwareTab } from './HardwareTab.tsx'
 import { SnapshotsTab } from './SnapshotsTab.tsx'
 import { SummaryTab } from './SummaryTab.tsx'
@@ -11,4 +12,5 @@ export const guestTabs = [
   { id: 'snapshots', title: 'Snapshots', Component: SnapshotsTab },
   { id: 'backups', title: 'Backups', Component: GuestBackupsTab },
   { id: 'tasks', title: 'Tasks', Component: TasksTab },
+  { id: 'changes', title: 'Changes', Component: GuestChangesTab },
 ] as const

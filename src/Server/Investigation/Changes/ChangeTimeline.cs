@@ -1,0 +1,214 @@
+using System.Data.Common;
+using System.Globalization;
+using Jarvis.Server.Clusters.State;
+using Jarvis.Server.Events;
+
+namespace Jarvis.Server.Investigation.Changes;
+
+/// <summary>Joins configuration versions, Proxmox's task lists and the event log.</summary>
+internal sealed class ChangeTimeline(
+    LiveClusters clusters,
+    ConfigRecorder recorder,
+    ConfigVersionStore store,
+    ChangeSourceReader reader,
+    EventLog events
+) : IChangeTimeline
+{
+    public const int MaxHours = 90 * 24;
+    public const int MaxLimit = 500;
+    private const int MaxNodesQueried = 32;
+
+    public async Task<ChangeTimelineResponse> GetAsync(ChangeQuery query, CancellationToken cancellationToken)
+    {
+        if (clusters.Find(query.Cluster) is not { } cluster)
+        {
+            return new([], Truncated: false, [$"There is no cluster {query.Cluster}."]);
+        }
+
+        if (query.Vmid is not null && !cluster.CanSeeGuest(query.Vmid))
+        {
+            return new([], Truncated: false, [$"{query.Cluster} has no guest {query.Vmid}."]);
+        }
+
+        var parts = await Task.WhenAll(
+            GetVersionsAsync(cluster, query, cancellationToken),
+            GetActivityAsync(cluster, query, cancellationToken)
+        );
+        var limit = Math.Clamp(query.Limit, 1, MaxLimit);
+        var entries = parts
+            .SelectMany(part => part.Entries)
+            .Where(entry => entry.At >= query.Since && (entry.NotBefore ?? entry.At) <= query.Until)
+            .Where(entry => cluster.CanSeeGuest(entry.Vmid))
+            .OrderByDescending(entry => entry.At)
+            .ToList();
+        return new(
+            [.. entries.Take(limit)],
+            entries.Count > limit || parts.Any(part => part.Truncated),
+            [.. parts.SelectMany(part => part.Warnings)]
+        );
+    }
+
+    private async Task<ChangeTimelineResponse> GetVersionsAsync(
+        LiveCluster cluster,
+        ChangeQuery query,
+        CancellationToken cancellationToken
+    )
+    {
+        var node = query.Vmid is { } vmid ? cluster.Current.Guest(vmid)?.Node : query.Node;
+        try
+        {
+            await recorder.RecordBootsAsync(cluster, cancellationToken);
+            var warnings = await Task.WhenAll(
+                GetSubjects(cluster, query).Select(subject => RefreshAsync(cluster, subject, query, cancellationToken))
+            );
+            var versions = await store.ListAsync(query, node, cancellationToken);
+            var entries = versions.SelectMany(VersionEntries.Create).ToList();
+            if (query.Vmid is { } guest)
+            {
+                var latest = await store.GetLatestAsync(cluster.Key, ConfigSubject.ForGuest(guest), cancellationToken);
+                var storages = ConfigSettings
+                    .Parse(latest?.Settings ?? "{}")
+                    .Values.Values.Select(value => value.Split(':')[0])
+                    .ToHashSet(StringComparer.Ordinal);
+                entries.RemoveAll(entry => entry.Storage is { } storage && !storages.Contains(storage));
+            }
+
+            return new(entries, versions.Count >= ConfigVersionStore.MaxRowsPerQuery, [.. warnings.OfType<string>()]);
+        }
+        catch (DbException exception)
+        {
+            return new([], Truncated: false, [$"Cannot read the configuration history: {exception.Message}"]);
+        }
+    }
+
+    /// <summary>Returns the configurations to read again for a query.</summary>
+    private static List<ConfigSubject> GetSubjects(LiveCluster cluster, ChangeQuery query) =>
+        query switch
+        {
+            { Vmid: { } vmid } => [ConfigSubject.ForGuest(vmid)],
+            _ when !cluster.CanSeeAll() => [],
+            { Node: { } node } =>
+            [
+                new(ConfigKind.Network, node),
+                new(ConfigKind.Packages, node),
+                ConfigSubject.Storage,
+            ],
+            _ => [ConfigSubject.Storage],
+        };
+
+    /// <summary>Records the current version. Returns a warning if the history does not cover the whole period.</summary>
+    private async Task<string?> RefreshAsync(
+        LiveCluster cluster,
+        ConfigSubject subject,
+        ChangeQuery query,
+        CancellationToken cancellationToken
+    )
+    {
+        if (await recorder.RecordAsync(cluster, subject, cancellationToken) is { } error)
+        {
+            return $"Cannot read the {subject.Describe()}: {error}";
+        }
+
+        var start = await store.GetHistoryStartAsync(cluster.Key, subject, cancellationToken);
+        return start > query.Since
+            ? string.Create(
+                CultureInfo.InvariantCulture,
+                $"The history of the {subject.Describe()} starts at {start.Value.UtcDateTime:yyyy-MM-dd HH:mm} UTC."
+            )
+            : null;
+    }
+
+    private async Task<ChangeTimelineResponse> GetActivityAsync(
+        LiveCluster cluster,
+        ChangeQuery query,
+        CancellationToken cancellationToken
+    )
+    {
+        List<string> warnings = [];
+        var (tasks, hasMoreTasks) = await ReadTasksAsync(cluster, query, warnings, cancellationToken);
+        var (rows, hasMoreEvents) = await ReadEventsAsync(query, warnings, cancellationToken);
+        var entries = TaskEntries
+            .Create(tasks, rows)
+            .Where(entry => query.Vmid is null || entry.Vmid == query.Vmid)
+            .ToList();
+        return new(entries, hasMoreTasks || hasMoreEvents, warnings);
+    }
+
+    private async Task<(List<TaskView> Tasks, bool HasMore)> ReadTasksAsync(
+        LiveCluster cluster,
+        ChangeQuery query,
+        List<string> warnings,
+        CancellationToken cancellationToken
+    )
+    {
+        // A task stays on the node that ran it, so a guest's tasks can be on any node.
+        var view = cluster.Current.View;
+        var onlyNode = query.Vmid is null ? query.Node : null;
+        var guestNode = query.Vmid is { } vmid ? cluster.Current.Guest(vmid)?.Node : null;
+        var tasks = view.Tasks.Where(task => onlyNode is null || task.Node == onlyNode).ToList();
+        if (cluster.Entry.Paused || view.Header is { ObservedAt: null } or { BlindSince: not null })
+        {
+            warnings.Add("Cannot read the task history: the cluster is paused or unreachable.");
+            return (tasks, false);
+        }
+
+        var nodes = view
+            .Nodes.Where(node => onlyNode is null || node.Name == onlyNode)
+            .OrderByDescending(node => node.Name == guestNode)
+            .ToLookup(node => node.Status is NodeStatus.Online, node => node.Name);
+        warnings.AddRange(nodes[false].Select(node => $"Cannot read the tasks of {node}: the node is not online."));
+        if (nodes[true].Skip(MaxNodesQueried).Any())
+        {
+            warnings.Add($"Older tasks were read from only {MaxNodesQueried} nodes.");
+        }
+
+        var results = await Task.WhenAll(
+            nodes[true]
+                .Take(MaxNodesQueried)
+                .Select(async node => (node, await reader.ReadTasksAsync(cluster, node, query, cancellationToken)))
+        );
+        var hasMore = false;
+        foreach (var (node, result) in results)
+        {
+            if (result.Value is { } rows)
+            {
+                tasks.AddRange(rows.Select(row => TaskEntries.ToView(row, node)));
+                hasMore |= rows.Count >= ChangeSourceReader.MaxTasksPerNode;
+            }
+            else
+            {
+                warnings.Add($"Cannot read the tasks of {node}: {result.Error!.Detail}");
+            }
+        }
+
+        return (tasks, hasMore);
+    }
+
+    private async Task<(List<EventRow> Rows, bool HasMore)> ReadEventsAsync(
+        ChangeQuery query,
+        List<string> warnings,
+        CancellationToken cancellationToken
+    )
+    {
+        var filter = new EventQuery
+        {
+            Cluster = query.Cluster,
+            Target = query.Vmid is { } vmid ? $"guest/{vmid}" : null,
+            Node = query.Vmid is null ? query.Node : null,
+            From = query.Since,
+            To = query.Until,
+            Limit = MaxLimit,
+        };
+        try
+        {
+            var migrations = await events.ReadAsync(filter with { Type = TaskEntries.MigratedEvent }, cancellationToken);
+            var restarts = await events.ReadAsync(filter with { Type = TaskEntries.RestartedEvent }, cancellationToken);
+            return ([.. migrations.Items, .. restarts.Items], (migrations.Next ?? restarts.Next) is not null);
+        }
+        catch (EventLogUnavailableException exception)
+        {
+            warnings.Add($"Cannot read the event log: {exception.Message}");
+            return ([], false);
+        }
+    }
+}

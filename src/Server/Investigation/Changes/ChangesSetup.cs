@@ -1,0 +1,17 @@
+namespace Jarvis.Server.Investigation.Changes;
+
+internal static class ChangesSetup
+{
+    public static IHostApplicationBuilder AddChanges(this IHostApplicationBuilder builder)
+    {
+        builder.Services.AddSingleton<ConfigVersionStore>();
+        builder.Services.AddSingleton<ChangeSourceReader>();
+        builder.Services.AddSingleton<ConfigRecorder>();
+        builder.Services.AddSingleton<IChangeTimeline, ChangeTimeline>();
+        builder.Services.AddHostedService<ConfigTrackingWorker>();
+        builder.Services.ConfigureHttpJsonOptions(o =>
+            o.SerializerOptions.TypeInfoResolverChain.Insert(0, ChangesJson.Default)
+        );
+        return builder;
+    }
+}

@@ -1,0 +1,169 @@
+using System.Collections.Concurrent;
+using System.Runtime.CompilerServices;
+using Jarvis.Server.Clusters.State;
+using AmbientScope = Jarvis.Safety.AmbientScope;
+
+namespace Jarvis.Server.Investigation.Changes;
+
+/// <summary>Reads a configuration and stores a new version if it differs from the latest one.</summary>
+internal sealed class ConfigRecorder(ChangeSourceReader reader, ConfigVersionStore store, TimeProvider clock)
+{
+    /// <summary>The read, and the cluster log if there is a change.</summary>
+    public const int MaxCallsPerRecording = 2;
+
+    private static readonly TimeSpan MinReadInterval = TimeSpan.FromSeconds(2);
+
+    /// <summary>A boot time is derived from the uptime, so it varies between readings.</summary>
+    private static readonly TimeSpan BootTimeTolerance = TimeSpan.FromMinutes(1);
+
+    private readonly ConditionalWeakTable<LiveCluster, ConcurrentDictionary<ConfigSubject, SubjectState>> _states = [];
+
+    /// <summary>Returns why the configuration could not be read, or null on success.</summary>
+    /// <exception cref="System.Data.Common.DbException">The database is unavailable.</exception>
+    public async Task<string?> RecordAsync(
+        LiveCluster cluster,
+        ConfigSubject subject,
+        CancellationToken cancellationToken
+    )
+    {
+        using var unscoped = AmbientScope.Enter(null);
+        var state = GetState(cluster, subject);
+        // One read at a time, or an older response could be stored after a newer one.
+        await state.Lock.WaitAsync(cancellationToken);
+        try
+        {
+            if (state.ReadAt is not { } readAt || clock.GetElapsedTime(readAt) >= MinReadInterval)
+            {
+                var result = await reader.ReadConfigAsync(cluster, subject, cancellationToken);
+                if (result.Value is { } settings)
+                {
+                    await SaveAsync(cluster, subject, settings, state, cancellationToken);
+                }
+
+                state.Error = result.Error?.Detail;
+                state.ReadAt = clock.GetTimestamp();
+            }
+
+            return state.Error;
+        }
+        finally
+        {
+            state.Lock.Release();
+        }
+    }
+
+    /// <summary>Stores the boot times in the polled state, which has only each node's latest. Makes no Proxmox call.</summary>
+    public async Task RecordBootsAsync(LiveCluster cluster, CancellationToken cancellationToken)
+    {
+        foreach (var node in cluster.Unfiltered.View.Nodes)
+        {
+            if (node is { Status: NodeStatus.Online, StartedAt: { } bootedAt })
+            {
+                await RecordBootAsync(cluster, node.Name, bootedAt, cancellationToken);
+            }
+        }
+    }
+
+    /// <summary>Returns the current versions, with the time at which Proxmox last returned each.</summary>
+    public IEnumerable<(long Id, DateTimeOffset SeenAt)> GetSeenVersions(LiveCluster cluster) =>
+        _states
+            .GetOrCreateValue(cluster)
+            .Values.Select(state => state.Seen)
+            .OfType<SeenVersion>()
+            .Select(seen => (seen.Id, seen.At));
+
+    private async Task RecordBootAsync(
+        LiveCluster cluster,
+        string node,
+        DateTimeOffset bootedAt,
+        CancellationToken cancellationToken
+    )
+    {
+        var subject = new ConfigSubject(ConfigKind.Boot, node);
+        var state = GetState(cluster, subject);
+        await state.Lock.WaitAsync(cancellationToken);
+        try
+        {
+            state.BootedAt ??= (await store.GetLatestAsync(cluster.Key, subject, cancellationToken))?.At;
+            if (state.BootedAt is null || bootedAt - state.BootedAt > BootTimeTolerance)
+            {
+                await store.AddAsync(CreateVersion(cluster, subject, new([]), bootedAt), cancellationToken);
+                state.BootedAt = bootedAt;
+            }
+        }
+        finally
+        {
+            state.Lock.Release();
+        }
+    }
+
+    private async Task SaveAsync(
+        LiveCluster cluster,
+        ConfigSubject subject,
+        ConfigSettings settings,
+        SubjectState state,
+        CancellationToken cancellationToken
+    )
+    {
+        var now = clock.GetUtcNow();
+        var latest = await store.GetLatestAsync(cluster.Key, subject, cancellationToken);
+        var version = CreateVersion(cluster, subject, settings, now);
+        if (latest is not null)
+        {
+            var changes = settings.GetChangesSince(ConfigSettings.Parse(latest.Settings));
+            if (changes.Count == 0)
+            {
+                state.Seen = new(latest.Id, now);
+                return;
+            }
+
+            version.PreviousSettings = latest.Settings;
+            (version.At, version.NotBefore, version.User) = ChangeAttribution.Create(
+                subject,
+                [.. changes.Select(change => change.Key)],
+                state.Seen?.At ?? latest.SeenAt,
+                now,
+                subject.Kind is ConfigKind.Guest ? await reader.ReadLogAsync(cluster, cancellationToken) : [],
+                cluster.Unfiltered.View.Tasks
+            );
+        }
+
+        await store.AddAsync(version, cancellationToken);
+        state.Seen = new(version.Id, now);
+    }
+
+    private ConfigVersionEntity CreateVersion(
+        LiveCluster cluster,
+        ConfigSubject subject,
+        ConfigSettings settings,
+        DateTimeOffset at
+    ) =>
+        new()
+        {
+            Cluster = cluster.Key,
+            Kind = subject.Kind,
+            Name = subject.Name,
+            Node = ChangeSourceReader.GetNode(cluster.Unfiltered, subject),
+            Settings = settings.ToJson(),
+            At = at,
+            SeenAt = clock.GetUtcNow(),
+        };
+
+    private SubjectState GetState(LiveCluster cluster, ConfigSubject subject) =>
+        _states.GetOrCreateValue(cluster).GetOrAdd(subject, static _ => new(new(1, 1)));
+
+    private sealed record SeenVersion(long Id, DateTimeOffset At);
+
+    private sealed class SubjectState(SemaphoreSlim semaphore)
+    {
+        public SemaphoreSlim Lock => semaphore;
+
+        public long? ReadAt { get; set; }
+
+        public string? Error { get; set; }
+
+        public SeenVersion? Seen { get; set; }
+
+        public DateTimeOffset? BootedAt { get; set; }
+    }
+}

@@ -1,0 +1,84 @@
+using System.Globalization;
+using Jarvis.Server.Platform.Formatting;
+
+namespace Jarvis.Server.Investigation.Changes;
+
+/// <summary>Converts stored configuration versions to timeline entries.</summary>
+internal static class VersionEntries
+{
+    private const int MaxNamesInSummary = 5;
+
+    /// <summary>Returns one entry, or one for each storage that changed.</summary>
+    public static IEnumerable<ChangeEntry> Create(ConfigVersionEntity version)
+    {
+        var before = ConfigSettings.Parse(version.PreviousSettings ?? "{}");
+        var after = ConfigSettings.Parse(version.Settings);
+        var changes = after.GetChangesSince(before);
+        var keys = changes.Select(change => change.Key).ToList();
+        var sections = keys.Select(ConfigSettings.GetSectionName).Distinct(StringComparer.Ordinal).ToList();
+        var (kind, summary) = version.Kind switch
+        {
+            ConfigKind.Guest => (
+                ChangeEntryKind.GuestConfig,
+                $"Configuration of guest {version.Name} changed: {List(keys)}"
+            ),
+            ConfigKind.Network => (
+                ChangeEntryKind.NetworkConfig,
+                $"Network configuration of {version.Name} changed: {List(sections)}"
+            ),
+            ConfigKind.Packages => (
+                ChangeEntryKind.PackageUpgrade,
+                $"{Plural.Format(keys.Count, "package")} changed on {version.Name}: {List(keys)}"
+            ),
+            ConfigKind.Boot => (ChangeEntryKind.Reboot, $"Node {version.Name} booted"),
+            _ => (ChangeEntryKind.StorageConfig, ""),
+        };
+        var id = string.Create(CultureInfo.InvariantCulture, $"version/{version.Id}");
+        var entry = new ChangeEntry(id, kind, version.At, summary)
+        {
+            NotBefore = version.NotBefore,
+            Node = version.Node,
+            Vmid = new ConfigSubject(version.Kind, version.Name).Vmid,
+            User = version.User,
+        };
+        return version.Kind switch
+        {
+            ConfigKind.Boot => [entry],
+            ConfigKind.Storage => sections.Select(name =>
+                CreateForStorage(entry, name, before.GetSection(name), after.GetSection(name))
+            ),
+            _ => [entry with { Settings = changes, Diff = after.GetDiffSince(before) }],
+        };
+    }
+
+    private static ChangeEntry CreateForStorage(
+        ChangeEntry entry,
+        string name,
+        ConfigSettings before,
+        ConfigSettings after
+    )
+    {
+        var changes = after.GetChangesSince(before);
+        return entry with
+        {
+            Id = $"{entry.Id}/{name}",
+            Summary = (before.Values.Count, after.Values.Count) switch
+            {
+                (0, _) => $"Storage {name} was added",
+                (_, 0) => $"Storage {name} was removed",
+                _ => $"Configuration of storage {name} changed: {List([.. changes.Select(change => change.Key)])}",
+            },
+            Storage = name,
+            Settings = changes,
+            Diff = after.GetDiffSince(before),
+        };
+    }
+
+    private static string List(List<string> names)
+    {
+        var listed = string.Join(", ", names.Take(MaxNamesInSummary));
+        return names.Count > MaxNamesInSummary
+            ? string.Create(CultureInfo.InvariantCulture, $"{listed} and {names.Count - MaxNamesInSummary} more")
+            : listed;
+    }
+}

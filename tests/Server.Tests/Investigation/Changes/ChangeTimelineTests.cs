@@ -1,0 +1,102 @@
+using System.Net;
+using System.Text.Json;
+using Jarvis.Server.Clusters.Registry;
+using Jarvis.Server.Investigation.Changes;
+using Jarvis.Server.Tests.Operations;
+using Microsoft.Extensions.DependencyInjection;
+
+namespace Jarvis.Server.Tests.Investigation.Changes;
+
+public sealed class ChangeTimelineTests
+{
+    private const string Api = "/api/clusters/lab1/changes";
+
+    [Fact]
+    [CoversTools("get_change_timeline")]
+    public async Task A_guest_timeline_has_configuration_changes_with_their_user_and_tasks()
+    {
+        await using var rig = await ToolRig.StartAsync();
+        var first = await rig.Cluster.RequestAsync($"{Api}?vmid=105");
+        Assert.Empty(GetEntries(first, "guestConfig"));
+        Assert.Contains("starts at", first.GetProperty("warnings")[0].GetString(), StringComparison.Ordinal);
+
+        await rig.AdvanceOneMinuteAsync();
+        await rig.PutToProxmoxAsync("/nodes/pve3/qemu/105/config", ("cores", "3"), ("description", "root hunter2"));
+        await rig.PostToProxmoxAsync("/nodes/pve3/qemu/105/status/start");
+        await rig.AdvanceOneMinuteAsync();
+
+        var result = (await rig.ReadAsync("get_change_timeline", new { guest = "spare" })).GetProperty("clusters")[0];
+        Assert.Contains(GetEntries(result, "task"), entry => entry.GetProperty("taskType").GetString() == "qmstart");
+        Assert.DoesNotContain("hunter2", result.GetRawText(), StringComparison.Ordinal);
+
+        var change = Assert.Single(GetEntries(await rig.Cluster.RequestAsync($"{Api}?vmid=105"), "guestConfig"));
+        Assert.Contains("@", change.GetProperty("user").GetString(), StringComparison.Ordinal);
+        Assert.Equal(JsonValueKind.Null, change.GetProperty("notBefore").ValueKind);
+        Assert.Contains("cores: 3", change.GetProperty("diff").GetRawText(), StringComparison.Ordinal);
+        Assert.Empty(GetEntries(await rig.Cluster.RequestAsync($"{Api}?vmid=100"), "guestConfig"));
+    }
+
+    [Fact]
+    [Trait(TestLevel.Name, TestLevel.Full)]
+    public async Task A_node_timeline_has_network_changes_and_rejects_invalid_queries()
+    {
+        await using var rig = await ToolRig.StartAsync();
+        await rig.Cluster.RequestAsync($"{Api}?node=pve1");
+        await rig.SendToProxmoxAsync(HttpMethod.Post, "/nodes/pve1/network", ("iface", "vmbr9"), ("type", "bridge"));
+        await rig.AdvanceOneMinuteAsync();
+
+        var change = Assert.Single(GetEntries(await rig.Cluster.RequestAsync($"{Api}?node=pve1"), "networkConfig"));
+        Assert.Equal("Network configuration of pve1 changed: vmbr9", change.GetProperty("summary").GetString());
+        Assert.Empty(GetEntries(await rig.Cluster.RequestAsync($"{Api}?node=pve2"), "networkConfig"));
+
+        (string Query, HttpStatusCode Status)[] invalid =
+        [
+            ("hours=0", HttpStatusCode.BadRequest),
+            ("vmid=100&node=pve1", HttpStatusCode.BadRequest),
+            ("vmid=999", HttpStatusCode.NotFound),
+            ("node=pve9", HttpStatusCode.NotFound),
+        ];
+        foreach (var (query, status) in invalid)
+        {
+            using var response = await rig.Cluster.RequestAsync(HttpMethod.Get, $"{Api}?{query}");
+            Assert.Equal(status, response.StatusCode);
+        }
+    }
+
+    [Fact]
+    [Trait(TestLevel.Name, TestLevel.Full)]
+    public async Task The_worker_records_versions_within_the_call_budget_and_they_expire()
+    {
+        const int maxCallsPerMinute = 30;
+        const int maxMinutes = 30;
+        await using var rig = await ToolRig.StartAsync();
+        var services = rig.Cluster.Server.Services;
+        var store = services.GetRequiredService<ConfigVersionStore>();
+        var budget = services.GetRequiredService<ClusterClients>().Find(rig.Cluster.Clusters.Only!)!.Budget;
+        var subject = ConfigSubject.ForGuest(105);
+        using var worker = ActivatorUtilities.CreateInstance<ConfigTrackingWorker>(services);
+        await worker.StartAsync(ToolRig.Cancellation);
+
+        var deadline = rig.Cluster.Server.Time.GetUtcNow().AddMinutes(maxMinutes);
+        while (await store.GetLatestAsync("lab1", subject, ToolRig.Cancellation) is null)
+        {
+            Assert.True(rig.Cluster.Server.Time.GetUtcNow() < deadline, "The worker recorded no version.");
+            await rig.AdvanceOneMinuteAsync();
+            Assert.InRange(budget.CallsInLastMinute, 0, maxCallsPerMinute);
+        }
+
+        await worker.StopAsync(ToolRig.Cancellation);
+        await store.MaintainAsync([], deadline, ToolRig.Cancellation);
+        Assert.NotNull(await store.GetLatestAsync("lab1", subject, ToolRig.Cancellation));
+        await store.MaintainAsync([], deadline.AddDays(1) + ConfigVersionStore.Retention, ToolRig.Cancellation);
+        Assert.Null(await store.GetLatestAsync("lab1", subject, ToolRig.Cancellation));
+    }
+
+    private static List<JsonElement> GetEntries(JsonElement timeline, string kind) =>
+        [
+            .. timeline
+                .GetProperty("entries")
+                .EnumerateArray()
+                .Where(entry => entry.GetProperty("kind").GetString() == kind),
+        ];
+}

@@ -1,0 +1,84 @@
+import { useQuery } from '@tanstack/react-query'
+import { useState } from 'react'
+import { Checkbox } from '../../components/Checkbox.tsx'
+import { EmptyState } from '../../components/EmptyState.tsx'
+import { Panel } from '../../components/Panel.tsx'
+import { QueryBoundary } from '../../components/QueryBoundary.tsx'
+import { Select } from '../../components/Select.tsx'
+import { Toolbar } from '../../components/Toolbar.tsx'
+import type { ChangeTimelineResponse } from '../../contract/pending-changes.ts'
+import { useRefetchOnTasks } from '../guests/useRefetchOnTasks.ts'
+import { type ChangeTarget, getChanges } from './api.ts'
+import { ChangeItem } from './ChangeItem.tsx'
+import './changes.css'
+
+/** The values are hours. */
+const PERIODS = [
+  { value: '24', label: 'Last 24 hours' },
+  { value: '168', label: 'Last 7 days' },
+  { value: '720', label: 'Last 30 days' },
+  { value: '2160', label: 'Last 90 days' },
+]
+
+interface Props {
+  readonly cluster: string
+  readonly target: ChangeTarget
+}
+
+export function ChangeTimeline({ cluster, target }: Props) {
+  const [hours, setHours] = useState('168')
+  const [showTasks, setShowTasks] = useState(true)
+  const queryKey = ['changes', cluster, target, hours]
+  const changes = useQuery({ queryKey, queryFn: () => getChanges(cluster, target, Number(hours)) })
+  useRefetchOnTasks(queryKey, cluster, (task) =>
+    'vmid' in target ? task.target === String(target.vmid) : task.node === target.node,
+  )
+  return (
+    <Panel title="Changes">
+      <div className="stack">
+        <Toolbar
+          end={
+            <button type="button" className="btn" onClick={() => void changes.refetch()}>
+              Refresh
+            </button>
+          }
+        >
+          <Select label="Period" hideLabel value={hours} options={PERIODS} onChange={setHours} />
+          <Checkbox label="Show tasks" checked={showTasks} onChange={setShowTasks} />
+        </Toolbar>
+        <QueryBoundary query={changes} subject="changes">
+          {(timeline) => <ChangeList timeline={timeline} showTasks={showTasks} />}
+        </QueryBoundary>
+      </div>
+    </Panel>
+  )
+}
+
+function ChangeList({
+  timeline,
+  showTasks,
+}: {
+  readonly timeline: ChangeTimelineResponse
+  readonly showTasks: boolean
+}) {
+  const entries = timeline.entries.filter(({ kind }) => showTasks || kind !== 'task')
+  return (
+    <>
+      {timeline.warnings.map((warning) => (
+        <p key={warning} className="dim">
+          {warning}
+        </p>
+      ))}
+      {entries.length === 0 ? (
+        <EmptyState title="No recorded changes in this period" />
+      ) : (
+        <ol className="change-list" aria-label="Timeline">
+          {entries.map((entry) => (
+            <ChangeItem key={entry.id} entry={entry} />
+          ))}
+        </ol>
+      )}
+      {timeline.truncated && <p className="dim">Only the newest entries of this period are shown.</p>}
+    </>
+  )
+}
