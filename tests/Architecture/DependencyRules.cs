@@ -23,6 +23,7 @@ internal static class DependencyRules
             "Events",
             "Home",
             "Hosts",
+            "Investigation.Changes",
             "Monitoring",
             "Notifications",
         ],
@@ -70,6 +71,7 @@ internal static class DependencyRules
         ["Home"] = ["Cameras", "Clusters", "Demo", "Events", "Hosts", "Platform.Persistence"],
         ["Hosts"] = ["Events", "Platform.Persistence"],
         ["Hosts.Terminals"] = ["Auth", "Clusters", "Events", "Hosts", "Platform.Persistence"],
+        ["Investigation.Changes"] = ["Clusters", "Events", "Platform.Persistence"],
         ["Mcp"] = ["Clusters", "Events", "Platform.ToolSchemas"],
         ["Monitoring"] = ["Assistant", "Clusters", "Events", "Platform.Persistence"],
         ["Notifications"] = ["Clusters", "Events", "Platform.Persistence"],
@@ -132,6 +134,7 @@ internal static class DependencyRules
     public static readonly Dictionary<string, string[]> LibraryUsers = new()
     {
         ["Jarvis.Proxmox"] = ["Backups", "Backups.FileRestore", "Clusters", "Hosts.Terminals", "Tools"],
+        ["Jarvis.Proxmox"] = ["Clusters", "Hosts.Terminals", "Investigation.Changes", "Tools"],
         ["Jarvis.Safety"] =
         [
             "Assistant",
@@ -145,6 +148,7 @@ internal static class DependencyRules
             "Gate",
             "Home",
             "Hosts",
+            "Investigation.Changes",
             "Mcp",
             "Monitoring",
             "Notifications",

@@ -26,6 +26,7 @@ internal static class ScopedTools
             "get_alerts",
             "get_backup_coverage",
             "get_backups",
+            "get_change_timeline",
             "get_cluster_resources",
             "get_cluster_status",
             "get_containers",

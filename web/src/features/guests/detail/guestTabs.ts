@@ -1,5 +1,6 @@
 import { GuestBackupsTab } from '../../backups/GuestBackupsTab.tsx'
 import { GuestChecksTab } from '../../service-checks/GuestChecksTab.tsx'
+import { GuestChangesTab } from '../../changes/ChangesTabs.tsx'
 import { HardwareTab } from './HardwareTab.tsx'
 import { SnapshotsTab } from './SnapshotsTab.tsx'
 import { SummaryTab } from './SummaryTab.tsx'
@@ -13,4 +14,5 @@ export const guestTabs = [
   { id: 'backups', title: 'Backups', Component: GuestBackupsTab },
   { id: 'checks', title: 'Service checks', Component: GuestChecksTab },
   { id: 'tasks', title: 'Tasks', Component: TasksTab },
+  { id: 'changes', title: 'Changes', Component: GuestChangesTab },
 ] as const
