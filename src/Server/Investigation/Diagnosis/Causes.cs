@@ -1,0 +1,42 @@
+namespace Jarvis.Server.Investigation.Diagnosis;
+
+/// <summary>The causes that a diagnosis can name. The values are part of the API.</summary>
+internal static class Causes
+{
+    public const string OutOfMemory = "out-of-memory";
+    public const string StorageFull = "storage-full";
+    public const string ThinPoolFull = "thin-pool-full";
+    public const string FailingDisk = "failing-disk";
+    public const string ShareLost = "share-lost";
+    public const string StaleLock = "stale-lock";
+    public const string NoisyNeighbor = "noisy-neighbor";
+    public const string IoDelay = "io-delay";
+    public const string NodeFenced = "node-fenced";
+    public const string RecentChange = "recent-change";
+
+    /// <summary>The guest's QEMU or LXC process crashed.</summary>
+    public const string ProcessCrash = "process-crash";
+
+    /// <summary>A backup failed with an error that no other cause explains.</summary>
+    public const string BackupError = "backup-error";
+
+    /// <summary>A guest failed to start with an error that no other cause explains.</summary>
+    public const string StartError = "start-error";
+
+    public static IReadOnlyList<string> All { get; } =
+    [
+        OutOfMemory,
+        StorageFull,
+        ThinPoolFull,
+        FailingDisk,
+        ShareLost,
+        StaleLock,
+        NoisyNeighbor,
+        IoDelay,
+        NodeFenced,
+        RecentChange,
+        ProcessCrash,
+        BackupError,
+        StartError,
+    ];
+}

@@ -1,0 +1,50 @@
+using System.Text.Json.Serialization;
+using Jarvis.Server.Events;
+using Jarvis.Server.Monitoring.Alerts;
+
+namespace Jarvis.Server.Investigation.Diagnosis;
+
+/// <summary>What was observed. A cause is reported only if it can produce the symptom.</summary>
+[JsonConverter(typeof(CamelCaseEnumConverter<Symptom>))]
+public enum Symptom
+{
+    Unspecified,
+
+    /// <summary>A guest stopped or restarted without a request.</summary>
+    Stopped,
+    StartFailed,
+
+    /// <summary>A guest is paused, hangs or reports disk errors.</summary>
+    Frozen,
+    Slow,
+    Locked,
+    BackupFailed,
+
+    /// <summary>A node is offline or rebooted without a request.</summary>
+    NodeDown,
+
+    /// <summary>A storage or disk is full, offline or degraded.</summary>
+    StorageError,
+
+    /// <summary>A running guest or node cannot be reached over the network.</summary>
+    Unreachable,
+}
+
+internal static class Symptoms
+{
+    /// <summary>Returns null for alerts that state their own cause, such as an expiring certificate.</summary>
+    public static Symptom? FromAlertKind(string kind) =>
+        kind switch
+        {
+            AlertKinds.GuestCrashed or AlertKinds.GuestFlapping => Symptom.Stopped,
+            AlertKinds.GuestPaused or AlertKinds.GuestDiskError or AlertKinds.GuestInternalError => Symptom.Frozen,
+            AlertKinds.NodeOffline or AlertKinds.NodeNotReporting or AlertKinds.GuestUnreachable => Symptom.NodeDown,
+            AlertKinds.Cpu or AlertKinds.Load => Symptom.Slow,
+            AlertKinds.StorageFull or AlertKinds.StorageOffline => Symptom.StorageError,
+            AlertKinds.DiskHealth or AlertKinds.PoolHealth => Symptom.StorageError,
+            AlertKinds.StaleLock => Symptom.Locked,
+            AlertKinds.BackupFailed => Symptom.BackupFailed,
+            AlertKinds.HighAvailability => Symptom.Unspecified,
+            _ => null,
+        };
+}
