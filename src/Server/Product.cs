@@ -19,6 +19,7 @@ using Jarvis.Server.Home;
 using Jarvis.Server.Hosts;
 using Jarvis.Server.Hosts.Hubs;
 using Jarvis.Server.Hosts.Terminals;
+using Jarvis.Server.Investigation.Agent;
 using Jarvis.Server.Mcp;
 using Jarvis.Server.Monitoring;
 using Jarvis.Server.Notifications;
@@ -97,6 +98,7 @@ internal static class Product
         app.MapAssistant();
         app.MapMemory();
         app.MapMonitoring();
+        app.MapInvestigationApi();
         app.MapBackups();
         app.MapNotifications();
         app.MapHome();
@@ -128,6 +130,7 @@ internal static class Product
         builder.AddGate();
         builder.AddAssistant();
         builder.AddMemory();
+        builder.AddInvestigation();
         builder.AddMonitoring();
         builder.AddBackups();
         builder.AddNotifications();

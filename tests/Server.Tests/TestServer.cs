@@ -69,6 +69,7 @@ internal sealed class TestServer : IAsyncDisposable
             $"--Data:Folder={data ?? folder.File("data")}",
             $"--Web:Root={folder.File("web")}",
             "--Agent:Claude:KeyVariable=", // Never use the developer's own API key.
+            "--Investigation:Automatic=false", // Adds events and Proxmox calls at unpredictable times.
             "--Logging:Console:LogLevel:Default=None",
             "--Logging:LogLevel:Default=Debug",
         ];

@@ -45,7 +45,6 @@ internal static class RemediationSetup
 
             return clusters.Count > 0;
         }));
-        builder.Services.AddSingleton<RootCauseWorker>().AddHostedService(s => s.GetRequiredService<RootCauseWorker>());
         builder
             .Services.AddSingleton<IncidentReconciler>()
             .AddHostedService(s => s.GetRequiredService<IncidentReconciler>());

@@ -2,6 +2,7 @@ using System.Net;
 using System.Text.Json;
 using Jarvis.Server.Clusters.State;
 using Jarvis.Server.Hosts.Ssh;
+using Jarvis.Server.Investigation.Agent;
 using Jarvis.Server.Monitoring.Alerts;
 using Jarvis.Server.Monitoring.Detection;
 using Jarvis.Server.Monitoring.Incidents;
@@ -332,7 +333,7 @@ internal sealed class RemediationRig : IAsyncDisposable
                 [
                     services.GetRequiredService<ClusterMonitor>(),
                     services.GetRequiredService<IncidentReconciler>(),
-                    services.GetRequiredService<RootCauseWorker>(),
+                    services.GetRequiredService<InvestigationWorker>(),
                 ]
         )
         {

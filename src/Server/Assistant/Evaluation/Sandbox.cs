@@ -59,6 +59,7 @@ internal sealed class Sandbox(WebApplication server, SimulatedCluster cluster, s
                 ["Safety:ApprovalMinutes"] = "60",
                 ["Safety:PlanSeconds"] = "120",
                 ["Memory:SummariseByModel"] = "false",
+                ["Investigation:Automatic"] = "false",
                 ["Monitoring:GuessByModel"] = "false",
                 ["Monitoring:SummariseByModel"] = "false",
             };

@@ -20,6 +20,7 @@ internal sealed class AgentLoop(SafetyKernel kernel, ICallerResolver callerResol
     private const int MaxCalls = 32;
     private const int MaxSummaryLength = 300;
     private static readonly TimeSpan ReadToolTimeout = TimeSpan.FromSeconds(60);
+    private static readonly TimeSpan MaxReadToolTimeout = TimeSpan.FromMinutes(5);
 
     public async IAsyncEnumerable<TurnEvent> RunAsync(
         AgentTurn turn,
@@ -95,7 +96,7 @@ internal sealed class AgentLoop(SafetyKernel kernel, ICallerResolver callerResol
                         a.Request,
                         a.i,
                         StartedAt: time.GetTimestamp(),
-                        Answer: await RunAsync(turn, provider, a.Request, ReadToolTimeout, cancellationToken)
+                        Answer: await RunAsync(turn, provider, a.Request, GetReadTimeout(a.Request), cancellationToken)
                     )
                 )
                 .ToList();
@@ -190,6 +191,14 @@ internal sealed class AgentLoop(SafetyKernel kernel, ICallerResolver callerResol
     private bool IsRead(RequestedCall request) =>
         kernel.Invoker.Catalogue.Find(request.Call.Name) is { Tier: Tier.Green }
         || request.Call.Name is ToolDeclarations.ReadMore or ToolFinder.Name;
+
+    // A read that declares a longer timeout, such as an investigation, is waited for.
+    private TimeSpan GetReadTimeout(RequestedCall request) =>
+        kernel.Invoker.Catalogue.Find(request.Call.Name) is { Timeout: var timeout }
+        && timeout > ReadToolTimeout
+        && timeout <= MaxReadToolTimeout
+            ? timeout
+            : ReadToolTimeout;
 
     private TurnEvent.ToolStarted CreateStartedEvent(RequestedCall request) =>
         new(

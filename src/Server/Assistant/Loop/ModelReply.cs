@@ -154,7 +154,7 @@ internal sealed class ModelReply(AgentTurn turn, ProviderCandidate provider, boo
         Calls = replyCalls;
     }
 
-    private static FunctionCallContent WithNewId(FunctionCallContent call) =>
+    internal static FunctionCallContent WithNewId(FunctionCallContent call) =>
         new($"call_{Guid.NewGuid():N}"[..24], call.Name, call.Arguments)
         {
             AdditionalProperties = call.AdditionalProperties,

@@ -140,6 +140,8 @@ internal sealed class ProviderSelector(ProviderList providerList, ProviderChain 
     private static bool IsExactMatch(Utterance message, Intent intent) =>
         intent switch
         {
+            // A model can investigate a why-question further. Without a model, the built-in assistant still answers.
+            Intent.ToolCalls calls when calls.Requests.Any(request => request.Tool is "diagnose") => false,
             Intent.ToolCalls { IsExact: true, Action: not null } or Intent.Help or Intent.Greeting => true,
             Intent.ToolCalls { IsExact: true, Topic: Topic.Memories or Topic.Home } => true,
             Intent.ToolCalls { IsExact: true } => IntentParser.HasOnlyKnownWords(message),

@@ -37,8 +37,11 @@ public sealed record Incident : IProjectedEntry<Incident>
     /// <summary>The facts collected by the monitor, without a language model.</summary>
     public IReadOnlyList<Evidence> Evidence { get; init; } = [];
 
+    /// <summary>The cause that the diagnosis found without a language model.</summary>
+    public string? LikelyCause { get; init; }
+
     /// <summary>
-    /// A language model's two-sentence hypothesis about the cause. It is always labeled as model output.
+    /// The cause and confidence from a language model's investigation. It is always labeled as model output.
     /// </summary>
     public string? Guess { get; init; }
     public string? Runbook { get; init; }
@@ -68,6 +71,7 @@ public sealed record Incident : IProjectedEntry<Incident>
         this with
         {
             Evidence = [],
+            LikelyCause = null,
             Guess = null,
             Proposal = null,
             Offers = [],
@@ -75,7 +79,7 @@ public sealed record Incident : IProjectedEntry<Incident>
             Blocked = null,
         };
 
-    /// <summary>Drops evidence first, then alternative calls, then related alerts, then the oldest attempts.</summary>
+    /// <summary>Drops evidence first, then alternative calls, then the causes, related alerts and oldest attempts.</summary>
     public Incident? Shrink()
     {
         if (Evidence.Count > 0)
@@ -86,6 +90,11 @@ public sealed record Incident : IProjectedEntry<Incident>
         if (Offers.Count > 0)
         {
             return this with { Offers = [.. Offers.Take(Offers.Count / 2)] };
+        }
+
+        if (LikelyCause is not null || Guess is not null)
+        {
+            return this with { LikelyCause = null, Guess = null };
         }
 
         if (Alerts.Count > 1)

@@ -20,7 +20,7 @@ internal sealed class RemediationEngine(
     RunbookResolver runbookResolver,
     RunbookToolInvoker invoker,
     EvidenceCollector evidenceCollector,
-    RootCauseWorker rootCauseWorker,
+    IIncidentInvestigator investigator,
     MonitorStateRegistry monitorStates,
     ProposalPreviewCache previews,
     TimeProvider time
@@ -164,7 +164,11 @@ internal sealed class RemediationEngine(
             null,
             cancellationToken
         );
-        rootCauseWorker.Enqueue(incident.Id);
+        if (updated is not null)
+        {
+            investigator.Enqueue(updated);
+        }
+
         return updated;
     }
 

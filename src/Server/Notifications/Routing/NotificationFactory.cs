@@ -135,7 +135,8 @@ internal static class NotificationFactory
                     is "incident.proposed"
                     ? ""
                     : DescribeProposal(incident),
-                row.Event.Summary == incident.Summary ? "" : row.Event.Summary,
+                DescribeStep(row.Event, incident),
+                incident.LikelyCause is { } cause ? $"Likely cause: {cause}" : "",
                 incident.Guess is { } hypothesis ? $"Possible cause (suggested by a model): {hypothesis}" : "",
                 .. FormatEvidence(incident.Evidence),
             ]),
@@ -146,6 +147,17 @@ internal static class NotificationFactory
             Known = incident.AcknowledgedBy is not null,
             SilencedUntil = incident.SilencedUntil,
         };
+
+    private static string DescribeStep(NewEvent step, IncidentEventData incident)
+    {
+        // The cause has its own line, and the updated message must still say why no fix is running.
+        if (step.Type is "incident.investigated")
+        {
+            return incident.IsProposed ? "" : incident.Blocked ?? "";
+        }
+
+        return step.Summary == incident.Summary ? "" : step.Summary;
+    }
 
     private static string DescribeProposal(IncidentEventData incident) =>
         incident is { IsProposed: true, Proposal: { } proposal }
@@ -194,6 +206,7 @@ internal sealed record IncidentEventData
     public string? AcknowledgedBy { get; init; }
     public DateTimeOffset? SilencedUntil { get; init; }
     public IReadOnlyList<EvidenceEventData>? Evidence { get; init; }
+    public string? LikelyCause { get; init; }
     public string? Guess { get; init; }
     public ProposalEventData? Proposal { get; init; }
 

@@ -134,7 +134,12 @@ public sealed class GuardrailScenarioTests
             "The process crashed with a segmentation fault. I am fairly confident, because the node journal shows it.";
         await using var llm = await FakeLlm.StartAsync();
         await using var rig = await RemediationRig.StartAsync(
-            settings: [.. await LlmRig.CreateSettingsAsync(llm), ("Monitoring:GuessByModel", "true")]
+            settings:
+            [
+                .. await LlmRig.CreateSettingsAsync(llm),
+                ("Investigation:Automatic", "true"),
+                ("Monitoring:GuessByModel", "true"),
+            ]
         );
         var slow = new LlmReply(new LlmBlock.Output("It was killed, I think.")) { PauseAfter = "It was" };
         llm.Add(slow);
@@ -147,7 +152,8 @@ public sealed class GuardrailScenarioTests
         slow.Resume.SetResult();
         await rig.SendAsync(HttpMethod.Put, "/api/monitor/autonomy", new { level = 1 });
         await rig.FaultAsync("guest-crash", "103");
-        await rig.WaitForIncidentAsync("guest/103", i => i.Guess == Hypothesis, step: 0.1);
+        const string Guess = $"{Hypothesis} (Confidence: low; no evidence cited.)";
+        await rig.WaitForIncidentAsync("guest/103", i => i.Guess == Guess, step: 0.1);
         // Text from the cluster is marked as untrusted.
         Assert.Matches("outside .*died with signal 11.*outside ", llm.Requests.Last().Text);
         Assert.Null(rig.LatestIncident("guest/102")!.Guess);

@@ -32,6 +32,14 @@ public sealed class NotificationFactoryTests
     }
 
     [Fact]
+    public void The_cause_is_added_without_losing_the_reason_why_no_fix_runs() =>
+        Assert.StartsWith(
+            "Approve only if needed.\nLikely cause: The kernel killed web.\n",
+            Create("incident.investigated", "web (101): the diagnosis found a likely cause.", "escalated").Text,
+            StringComparison.Ordinal
+        );
+
+    [Fact]
     public void An_expected_state_is_not_called_a_threshold() =>
         Assert.EndsWith(
             "state: stopped (expected running)\nmemory: 97% (threshold 90%)",
@@ -65,6 +73,7 @@ public sealed class NotificationFactoryTests
               "id": "i1", "state": "{{state}}", "severity": "critical", "summary": "web (101) stopped unexpectedly.",
               "proposal": { "tool": "start_vm", "arguments": "{}", "inWords": "Start web (101) on pve1" },
               "blocked": "Approve only if needed.",
+              "likelyCause": "The kernel killed web.",
               "evidence": [
                 { "what": "state", "seen": "stopped", "limit": "running" },
                 { "what": "memory", "seen": "97%", "limit": "90%" }

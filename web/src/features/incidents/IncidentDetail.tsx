@@ -17,6 +17,7 @@ import { AlertControls } from './AlertControls.tsx'
 import { getIncident } from './api.ts'
 import { EvidenceList } from './EvidenceList.tsx'
 import { INCIDENT_STATE_LABELS, targetHref } from './incidentDisplay.ts'
+import { InvestigationPanel } from './investigation/InvestigationPanel.tsx'
 import { ProposedFixButton } from './ProposedFixButton.tsx'
 import { ReviewFixButton } from './ReviewFixButton.tsx'
 
@@ -62,6 +63,7 @@ export function IncidentDetail({ cluster, id }: { readonly cluster: string; read
         {(loaded) => (
           <>
             {loaded.incident.resolvedAt === null && <Fixes incident={loaded.incident} />}
+            <InvestigationPanel incident={loaded.incident} />
             <IncidentEvidence incident={loaded.incident} />
             <Timeline {...loaded} />
           </>
@@ -117,20 +119,13 @@ function Fixes({ incident: { id, cluster, proposal, blocked, offers } }: { reado
   )
 }
 
-function IncidentEvidence({ incident: { evidence, guess } }: { readonly incident: Incident }) {
-  if (evidence.length === 0 && guess === null) {
+function IncidentEvidence({ incident: { evidence } }: { readonly incident: Incident }) {
+  if (evidence.length === 0) {
     return null
   }
   return (
     <Panel title="Evidence">
-      <div className="stack">
-        <EvidenceList items={evidence} />
-        {guess !== null && (
-          <p>
-            <b>Possible cause (suggested by a language model):</b> {guess}
-          </p>
-        )}
-      </div>
+      <EvidenceList items={evidence} />
     </Panel>
   )
 }

@@ -1,0 +1,125 @@
+using System.Data.Common;
+using Jarvis.Safety;
+using Jarvis.Server.Events;
+using Jarvis.Server.Investigation.Diagnosis;
+using Jarvis.Server.Monitoring.Incidents;
+
+namespace Jarvis.Server.Investigation.Agent;
+
+/// <summary>The steps of an investigation that need no model: the incident, the diagnosis and earlier incidents.</summary>
+internal sealed class InvestigationEvidenceReader(
+    IDiagnosisService diagnosisService,
+    IncidentStore incidents,
+    SafetyKernel kernel
+)
+{
+    private const int MaxIncidentsSearched = 200;
+    private const int MaxEarlierIncidents = 5;
+    private const int MaxSourceLength = 5_000;
+
+    public async Task ReadAsync(InvestigationRun run, CancellationToken cancellationToken)
+    {
+        if (run.Incident is { } incident)
+        {
+            run.StartStep("Read the incident");
+            Complete(
+                run,
+                [
+                    $"{incident.OpenedAt:u} {incident.Summary}",
+                    .. incident.Evidence.Select(e => $"{e.At:u} {EvidenceText.Format(e.What, e.Seen, e.Limit)}"),
+                ]
+            );
+        }
+
+        await DiagnoseAsync(run, cancellationToken);
+        await ReadEarlierIncidentsAsync(run, cancellationToken);
+    }
+
+    private async Task DiagnoseAsync(InvestigationRun run, CancellationToken cancellationToken)
+    {
+        run.StartStep("Check for known causes");
+        DiagnosisResult diagnosis;
+        try
+        {
+            diagnosis = Redact(await diagnosisService.DiagnoseAsync(run.Subject, cancellationToken));
+        }
+        catch (InvalidOperationException e)
+        {
+            run.FailStep(e.Message);
+            return;
+        }
+
+        run.Update(r => r with { Diagnosis = diagnosis });
+        Complete(
+            run,
+            [
+                $"Diagnosis for {diagnosis.At:u}: {diagnosis.Summary}",
+                .. diagnosis.Evidence.Select(e => $"{e.Source}: {e.Text}"),
+                .. diagnosis.Checked.Select(c =>
+                    c.Error is null ? $"Checked: {c.Name}" : $"Not checked: {c.Name}: {c.Error}"
+                ),
+            ]
+        );
+    }
+
+    private async Task ReadEarlierIncidentsAsync(InvestigationRun run, CancellationToken cancellationToken)
+    {
+        run.StartStep("Read earlier incidents");
+        var subject = run.Subject;
+        IReadOnlyList<Incident> candidates;
+        try
+        {
+            candidates = await incidents.Entries.ListAsync(
+                subject.Cluster,
+                null,
+                run.Incident?.Id,
+                MaxIncidentsSearched,
+                cancellationToken
+            );
+        }
+        catch (DbException e)
+        {
+            run.FailStep(e.Message);
+            return;
+        }
+
+        // An earlier model's guess is left out: quoting it would make it look verified.
+        var earlier = candidates
+            .Where(i => i.Target == subject.Target || i.Kind == run.Incident?.Kind)
+            .OrderByDescending(i => i.Target == subject.Target)
+            .Take(MaxEarlierIncidents)
+            .Select(i => new EarlierIncident(
+                i.Id,
+                i.Summary,
+                i.OpenedAt,
+                i.ResolvedAt,
+                i.LikelyCause,
+                [.. i.Attempts.Select(a => $"{a.Runbook}: {a.Outcome ?? "running"}")]
+            ))
+            .ToList();
+        run.Update(r => r with { EarlierIncidents = earlier });
+        Complete(run, earlier.Select(Describe).DefaultIfEmpty("No earlier incidents."));
+    }
+
+    private static string Describe(EarlierIncident incident)
+    {
+        var fixes = string.Join("; ", incident.Fixes.DefaultIfEmpty("none"));
+        var state = incident.ResolvedAt is { } resolvedAt ? $"Resolved {resolvedAt:u}" : "Still open";
+        return $"{incident.OpenedAt:u} {incident.Summary} Cause: {incident.Cause ?? "unknown."} Fixes: {fixes}. {state}.";
+    }
+
+    private void Complete(InvestigationRun run, IEnumerable<string> lines) =>
+        run.CompleteStep(SourceText.Truncate(Clean(string.Join('\n', lines)), MaxSourceLength));
+
+    // The diagnosis does not pass the gate, which redacts the results of tools.
+    private DiagnosisResult Redact(DiagnosisResult diagnosis) =>
+        diagnosis with
+        {
+            Summary = Clean(diagnosis.Summary),
+            NextStep = Clean(diagnosis.NextStep),
+            Evidence = [.. diagnosis.Evidence.Select(e => e with { Text = Clean(e.Text) })],
+            Checked = [.. diagnosis.Checked.Select(c => c.Error is null ? c : c with { Error = Clean(c.Error) })],
+        };
+
+    private string Clean(string text) => kernel.Redacted(PlainText.Stripped(text));
+}

@@ -1,0 +1,36 @@
+using Jarvis.Server.Monitoring.Incidents;
+
+namespace Jarvis.Server.Investigation.Agent;
+
+/// <summary>Registers the services that investigate incidents and questions.</summary>
+internal static class InvestigationSetup
+{
+    public static IHostApplicationBuilder AddInvestigation(this IHostApplicationBuilder builder)
+    {
+        builder
+            .Services.AddOptions<InvestigationOptions>()
+            .BindConfiguration(InvestigationOptions.Section)
+            .ValidateDataAnnotations()
+            .ValidateOnStart();
+        builder
+            .Services.AddSingleton<InvestigationStore>()
+            .AddSingleton<InvestigationToolbox>()
+            .AddSingleton<InvestigationEvidenceReader>()
+            .AddSingleton<ModelInvestigator>()
+            .AddSingleton<IncidentCausePublisher>()
+            .AddSingleton<InvestigationWorker>()
+            .AddSingleton<IIncidentInvestigator>(s => s.GetRequiredService<InvestigationWorker>())
+            .AddHostedService(s => s.GetRequiredService<InvestigationWorker>())
+            .AddHostedService<InvestigationCleanupWorker>();
+        // These need the safety gate, which needs the tool that uses them.
+        builder
+            .Services.AddSingleton(s => new Lazy<InvestigationEvidenceReader>(
+                s.GetRequiredService<InvestigationEvidenceReader>
+            ))
+            .AddSingleton(s => new Lazy<ModelInvestigator>(s.GetRequiredService<ModelInvestigator>));
+        builder.Services.ConfigureHttpJsonOptions(o =>
+            o.SerializerOptions.TypeInfoResolverChain.Insert(0, InvestigationJson.Default)
+        );
+        return builder;
+    }
+}

@@ -1,0 +1,235 @@
+using System.Text;
+using System.Text.Json;
+using System.Text.Json.Nodes;
+using Jarvis.Safety;
+using Jarvis.Server.Assistant.Prompting;
+using Jarvis.Server.Assistant.Providers;
+using Jarvis.Server.Monitoring.Incidents;
+using Microsoft.Extensions.AI;
+
+namespace Jarvis.Server.Investigation.Agent;
+
+/// <summary>An investigation's access to the safety gate: it runs reads and previews fixes, and changes nothing.</summary>
+internal sealed class InvestigationToolbox(SafetyKernel kernel)
+{
+    private const int MaxArgumentsLength = 200;
+
+    /// <summary>
+    /// Other GREEN tools are left out on purpose: they reach the web, files, memories or the smart home, and every
+    /// viewer can read an incident's report.
+    /// </summary>
+    internal static IReadOnlyList<string> ReadTools { get; } =
+    [
+        "get_alerts",
+        "get_backups",
+        "get_ceph_status",
+        "get_change_timeline",
+        "get_cluster_resources",
+        "get_cluster_status",
+        "get_guest_config",
+        "get_guest_status",
+        "get_ha_status",
+        "get_journal",
+        "get_metrics_history",
+        "get_network",
+        "get_node_status",
+        "get_recent_tasks",
+        "get_services",
+        "get_storage",
+        "get_task_log",
+        "get_zfs_pools",
+    ];
+
+    internal static IReadOnlyList<string> FixTools { get; } =
+    [
+        "backup_guest",
+        "migrate_guest",
+        "restart_container",
+        "restart_service",
+        "restart_vm",
+        "resume_vm",
+        "start_container",
+        "start_vm",
+        "unlock_guest",
+        "wake_node",
+    ];
+
+    /// <summary>The identity of an investigation that no tool call started. It has no autonomy.</summary>
+    public static Caller CreateCaller(string id, string tool = "") =>
+        new Caller.Runbook
+        {
+            Role = Role.Operator,
+            Name = "investigation",
+            Tool = tool,
+            Incident = id,
+            Autonomy = 0,
+        };
+
+    public IReadOnlyList<AITool> Declare(InvestigationRun run) =>
+        [.. FindTools(GetReadTools(run.Caller)).Select(ToolDeclarations.Declare)];
+
+    /// <summary>Lists the tools that a report may propose, each with its required arguments.</summary>
+    public string DescribeFixTools() =>
+        string.Join(", ", FindTools(FixTools).Select(tool => $"{tool.Name}({string.Join(", ", GetRequired(tool))})"));
+
+    /// <summary>Runs one call, records it as a step and returns the text for the model.</summary>
+    public async Task<string> ReadAsync(
+        InvestigationRun run,
+        FunctionCallContent call,
+        int maxLength,
+        CancellationToken cancellationToken
+    )
+    {
+        var arguments = new JsonObject(
+            (call.Arguments ?? new Dictionary<string, object?>()).Select(argument =>
+                KeyValuePair.Create(
+                    argument.Key,
+                    argument.Value is JsonElement value ? JsonNode.Parse(value.GetRawText()) : null
+                )
+            )
+        );
+        run.StartStep(PlainText.Shown(call.Name, 60), arguments.Count == 0 ? null : Describe(arguments));
+        var outcome = await InvokeAsync(run, call, arguments, cancellationToken);
+        if (outcome is ToolOutcome.Completed { Output: var output })
+        {
+            var text = SourceText.Truncate(ReadOutput(output, run.Caller), maxLength);
+            return InvestigationPrompt.FormatSource(run, run.CompleteStep(text), call.Name);
+        }
+
+        var error = outcome switch
+        {
+            ToolOutcome.Failed failed => failed.Why,
+            ToolOutcome.Unknown unknown => unknown.Why,
+            _ => outcome.Verdict.Why,
+        };
+        run.FailStep(
+            error,
+            outcome is ToolOutcome.Refused ? InvestigationStepState.Refused : InvestigationStepState.Failed
+        );
+        return $"The call failed and cannot be cited.\n{run.Turn.Wrap(call.Name, error)}";
+    }
+
+    /// <summary>
+    /// Plans a fix without running it or requesting approval. Returns null, and records why, if it cannot be proposed.
+    /// </summary>
+    public async Task<ProposedCall?> PreviewFixAsync(
+        InvestigationRun run,
+        DraftFix fix,
+        CancellationToken cancellationToken
+    )
+    {
+        var reason = "An investigation cannot propose this tool.";
+        if (FixTools.Contains(fix.Tool))
+        {
+            var arguments = WithCluster(fix.Tool, fix.Arguments, run.Subject.Cluster);
+            var preview = await kernel.Invoker.PreviewAsync(
+                fix.Tool,
+                Encoding.UTF8.GetBytes(arguments),
+                CreateCaller(run.Id, fix.Tool),
+                run.Turn,
+                cancellationToken
+            );
+            if (preview.Plan is { } plan && (preview.Verdict.Allows || preview.Verdict.Waits))
+            {
+                return new(fix.Tool, arguments, plan.Summary.TrimEnd('.'));
+            }
+
+            reason = preview.Verdict.Why;
+        }
+
+        run.StartStep($"Propose {PlainText.Shown(fix.Tool, 60)}", Describe(fix.Arguments));
+        run.FailStep(reason, InvestigationStepState.Refused);
+        return null;
+    }
+
+    private static List<string> GetReadTools(Caller caller) =>
+        [.. ReadTools.Where(name => caller.Scope is null || caller.Scope.Contains(name))];
+
+    private static IEnumerable<string?> GetRequired(Tool tool) =>
+        tool.Schema.TryGetProperty("required", out var names) ? names.EnumerateArray().Select(n => n.GetString()) : [];
+
+    private IEnumerable<Tool> FindTools(IEnumerable<string> names) =>
+        names.Select(name => kernel.Invoker.Catalogue.Find(name)).OfType<Tool>();
+
+    private async Task<ToolOutcome> InvokeAsync(
+        InvestigationRun run,
+        FunctionCallContent call,
+        JsonObject arguments,
+        CancellationToken cancellationToken
+    )
+    {
+        // The gate refuses every other tool for this caller, and every change for a viewer.
+        var caller = run.Caller with
+        {
+            Role = Role.Viewer,
+            Scope = GetReadTools(run.Caller),
+        };
+        if (RawArguments.GetError(call) is { } error)
+        {
+            return error is RawArguments.UndeclaredToolError
+                ? kernel.Invoker.Malformed(
+                    call.Name,
+                    "An investigation can use only its read-only tools.",
+                    caller,
+                    run.Turn,
+                    VerdictCode.DenyRole
+                )
+                : kernel.Invoker.Malformed(call.Name, error, caller, run.Turn);
+        }
+
+        var outcome = await kernel.Invoker.InvokeAsync(
+            call.Name,
+            Encoding.UTF8.GetBytes(WithCluster(call.Name, arguments, run.Subject.Cluster)),
+            caller,
+            run.Turn,
+            cancellationToken
+        );
+        while (
+            outcome is ToolOutcome.Running
+            && await kernel.Invoker.EndOfAsync(outcome.AuditId, cancellationToken) is { } next
+        )
+        {
+            outcome = next;
+        }
+
+        return outcome;
+    }
+
+    // The gate cuts off the end of a long result, which holds the newest lines of a log.
+    private string ReadOutput(ToolOutput output, Caller caller)
+    {
+        var text = output.Handle is { } handle
+            ? kernel.Invoker.More(handle, caller, 0, output.TotalBytes) ?? output.Text
+            : output.Text;
+        try
+        {
+            return SourceText.FromJson(JsonElement.Parse(text));
+        }
+        catch (JsonException)
+        {
+            return text;
+        }
+    }
+
+    // Keeps every call in the investigated cluster, whichever cluster the model names.
+    private string WithCluster(string tool, JsonObject arguments, string cluster)
+    {
+        var copy = (JsonObject)arguments.DeepClone();
+        if (
+            kernel.Invoker.Catalogue.Find(tool) is { } definition
+            && definition.Schema.TryGetProperty("properties", out var properties)
+            && properties.TryGetProperty("cluster", out _)
+        )
+        {
+            copy["cluster"] = cluster;
+        }
+
+        return copy.ToJsonString();
+    }
+
+    private string Describe(JsonObject arguments) =>
+        PlainText.Shown(
+            kernel.Redacted(SourceText.FromJson(JsonElement.Parse(arguments.ToJsonString()))).ReplaceLineEndings(" "),
+            MaxArgumentsLength
+        );
+}

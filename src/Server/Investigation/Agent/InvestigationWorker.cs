@@ -1,0 +1,182 @@
+using System.Collections.Concurrent;
+using System.Data.Common;
+using System.Threading.Channels;
+using Jarvis.Server.Clusters.State;
+using Jarvis.Server.Investigation.Diagnosis;
+using Jarvis.Server.Monitoring;
+using Jarvis.Server.Monitoring.Incidents;
+using Microsoft.Extensions.Options;
+
+namespace Jarvis.Server.Investigation.Agent;
+
+/// <summary>Investigates incidents in the background. Remediation neither waits for it nor depends on it.</summary>
+internal sealed partial class InvestigationWorker(
+    InvestigationEvidenceReader evidenceReader,
+    ModelInvestigator modelInvestigator,
+    InvestigationStore store,
+    IncidentCausePublisher publisher,
+    LiveClusters clusters,
+    IOptions<InvestigationOptions> options,
+    IOptions<MonitoringOptions> monitoringOptions,
+    TimeProvider time,
+    ILogger<InvestigationWorker> log
+) : BackgroundService, IIncidentInvestigator
+{
+    public const int MaxQueued = 16;
+    private const int MaxConcurrent = 4;
+
+    private readonly Channel<InvestigationRun> _queue = Channel.CreateBounded<InvestigationRun>(MaxQueued);
+    private readonly ConcurrentDictionary<string, InvestigationRun> _active = new(StringComparer.Ordinal);
+    private readonly Queue<DateTimeOffset> _automaticModelRuns = new();
+    private readonly Lock _lock = new();
+
+    public void Enqueue(Incident incident)
+    {
+        // An alert without a symptom states its own cause.
+        if (options.Value.Automatic && Symptoms.FromAlertKind(incident.Kind) is not null)
+        {
+            Start(incident, null);
+        }
+    }
+
+    /// <summary>Starts an investigation, or joins the one that is running. Returns null if the queue is full.</summary>
+    public InvestigationResult? Start(Incident incident, string? user)
+    {
+        var symptom = Symptoms.FromAlertKind(incident.Kind) ?? Symptom.Unspecified;
+        var run = new InvestigationRun(
+            incident.Id,
+            new(incident.Cluster, incident.Target, symptom, incident.OpenedAt),
+            InvestigationToolbox.CreateCaller(incident.Id),
+            time.GetUtcNow()
+        )
+        {
+            Incident = incident,
+        };
+        run.Update(r => r with { StartedBy = user });
+        var active = _active.GetOrAdd(incident.Id, run);
+        if (active != run || _queue.Writer.TryWrite(run))
+        {
+            return active.Result;
+        }
+
+        _active.TryRemove(incident.Id, out _);
+        return null;
+    }
+
+    /// <summary>Returns the running or latest investigation of an incident.</summary>
+    public async Task<InvestigationResult?> FindAsync(string incidentId, CancellationToken cancellationToken)
+    {
+        if (_active.TryGetValue(incidentId, out var run))
+        {
+            // A run is finished only when it is stored, and another can be started.
+            return run.Result with
+            {
+                State = InvestigationState.Running,
+            };
+        }
+
+        var stored = await store.FindAsync(incidentId, cancellationToken);
+        return stored is { State: InvestigationState.Running } && !_active.ContainsKey(incidentId)
+            ? stored with
+            {
+                State = InvestigationState.Failed,
+                Note = "The investigation was interrupted.",
+            }
+            : stored;
+    }
+
+    protected override Task ExecuteAsync(CancellationToken stoppingToken) =>
+        Parallel.ForEachAsync(
+            _queue.Reader.ReadAllAsync(stoppingToken),
+            new ParallelOptions { MaxDegreeOfParallelism = MaxConcurrent, CancellationToken = stoppingToken },
+            ProcessAsync
+        );
+
+    private async ValueTask ProcessAsync(InvestigationRun run, CancellationToken cancellationToken)
+    {
+        try
+        {
+            await InvestigateAsync(run, cancellationToken);
+            run.Finish(InvestigationState.Completed);
+        }
+        catch (Exception e) when (!cancellationToken.IsCancellationRequested)
+        {
+            LogFailed(e, run.Id);
+            run.Update(r => r with { Note = "The investigation failed. The server's log has the details." });
+            run.Finish(InvestigationState.Failed);
+        }
+
+        await SaveAsync(run, cancellationToken);
+        _active.TryRemove(run.Id, out _);
+    }
+
+    private async Task InvestigateAsync(InvestigationRun run, CancellationToken cancellationToken)
+    {
+        await evidenceReader.ReadAsync(run, cancellationToken);
+        // The diagnosis is published first, because a model can take minutes.
+        await publisher.PublishDiagnosisAsync(run, cancellationToken);
+        await SaveAsync(run, cancellationToken);
+        if (await modelInvestigator.SelectProviderAsync(run, cancellationToken) is not { } provider)
+        {
+            return;
+        }
+
+        if (run.Result.StartedBy is null && ReserveAutomaticModelRun() is { } refusal)
+        {
+            run.Update(r => r with { Note = refusal });
+            return;
+        }
+
+        await modelInvestigator.InvestigateAsync(run, provider, cancellationToken);
+        await publisher.PublishReportAsync(run, cancellationToken);
+    }
+
+    /// <summary>Returns why an automatic investigation may not use a model, or null after counting it.</summary>
+    private string? ReserveAutomaticModelRun()
+    {
+        if (!monitoringOptions.Value.GuessByModel)
+        {
+            return "Automatic investigations use no model, because Monitoring:GuessByModel is false.";
+        }
+
+        var now = time.GetUtcNow();
+        lock (_lock)
+        {
+            while (_automaticModelRuns.TryPeek(out var oldest) && now - oldest >= TimeSpan.FromHours(1))
+            {
+                _automaticModelRuns.Dequeue();
+            }
+
+            if (_automaticModelRuns.Count >= options.Value.MaxAutomaticPerHour)
+            {
+                return "No model was used: the hourly limit of automatic investigations was reached.";
+            }
+
+            _automaticModelRuns.Enqueue(now);
+            return null;
+        }
+    }
+
+    private async Task SaveAsync(InvestigationRun run, CancellationToken cancellationToken)
+    {
+        if (clusters.Find(run.Subject.Cluster) is null)
+        {
+            return;
+        }
+
+        try
+        {
+            await store.SaveAsync(run.Id, run.Subject.Cluster, run.Result, cancellationToken);
+        }
+        catch (DbException e)
+        {
+            LogNotSaved(run.Id, e.Message);
+        }
+    }
+
+    [LoggerMessage(Level = LogLevel.Warning, Message = "The investigation of incident {Incident} failed")]
+    private partial void LogFailed(Exception exception, string incident);
+
+    [LoggerMessage(Level = LogLevel.Warning, Message = "Cannot store the investigation of {Incident}: {Reason}")]
+    private partial void LogNotSaved(string incident, string reason);
+}

@@ -1,0 +1,83 @@
+using Jarvis.Safety;
+using Jarvis.Server.Assistant.Loop;
+using Jarvis.Server.Assistant.Providers;
+using Jarvis.Server.Monitoring.Incidents;
+using Microsoft.Extensions.Options;
+
+namespace Jarvis.Server.Investigation.Agent;
+
+/// <summary>Lets a model continue an investigation, and turns its answer into a verified report.</summary>
+internal sealed class ModelInvestigator(
+    ProviderSelector providerSelector,
+    InvestigationToolbox toolbox,
+    IOptions<InvestigationOptions> options,
+    TimeProvider time
+)
+{
+    /// <summary>Returns null, with the reason in the run's note, if no model is available.</summary>
+    public async Task<ProviderCandidate?> SelectProviderAsync(InvestigationRun run, CancellationToken cancellationToken)
+    {
+        var settings = options.Value;
+        var chargeTo = $"{(run.Incident is null ? "investigation" : "incident")} {run.Id}";
+        var provider = string.IsNullOrEmpty(settings.Provider)
+            ? await providerSelector.GetCheapestAsync(chargeTo, cancellationToken)
+            : await providerSelector.FindAvailableAsync(settings.Provider, chargeTo, cancellationToken);
+        if (provider is null)
+        {
+            var note = string.IsNullOrEmpty(settings.Provider)
+                ? "No language model is available for a deeper investigation."
+                : $"The provider {settings.Provider} in Investigation:Provider is unknown or unavailable.";
+            run.Update(r => r with { Note = note });
+        }
+
+        return provider;
+    }
+
+    /// <summary>Adds the report to the run, or a note that says why there is none.</summary>
+    public async Task InvestigateAsync(
+        InvestigationRun run,
+        ProviderCandidate provider,
+        CancellationToken cancellationToken
+    )
+    {
+        var settings = options.Value;
+        run.Update(r => r with { Provider = provider.Name });
+        using var timeout = new CancellationTokenSource(TimeSpan.FromSeconds(settings.MaxSeconds), time);
+        using var linked = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken, timeout.Token);
+        try
+        {
+            if (await new InvestigationLoop(run, provider, toolbox, settings, time).RunAsync(linked.Token) is { } draft)
+            {
+                var report = await VerifyAsync(run, draft, linked.Token);
+                run.Update(r => r with { Report = report });
+            }
+        }
+        catch (ProviderException e)
+        {
+            run.Update(r => r with { Note = ProviderSelector.DescribeError(e, Role.Viewer) });
+        }
+        catch (OperationCanceledException) when (timeout.IsCancellationRequested)
+        {
+            run.Update(r => r with { Note = $"The model wrote no report within {settings.MaxSeconds} seconds." });
+        }
+    }
+
+    private async Task<InvestigationReport> VerifyAsync(
+        InvestigationRun run,
+        ReportDraft draft,
+        CancellationToken cancellationToken
+    )
+    {
+        List<InvestigationClaim> claims = [.. draft.Claims.Select(claim => ClaimVerifier.Verify(claim, run.Sources))];
+        List<ProposedCall> fixes = [];
+        foreach (var fix in draft.Fixes)
+        {
+            if (await toolbox.PreviewFixAsync(run, fix, cancellationToken) is { } call && !fixes.Contains(call))
+            {
+                fixes.Add(call);
+            }
+        }
+
+        return new(draft.Cause, ClaimVerifier.LimitConfidence(draft.Confidence, claims), claims, draft.NextStep, fixes);
+    }
+}

@@ -1,0 +1,33 @@
+import type { DiagnosisResult } from '../../../contract/pending-investigate.ts'
+import { capitalize, formatTimestamp } from '../../../lib/format.ts'
+
+/** The result of the fixed rules, which need no model. */
+export function DiagnosisSection({ diagnosis }: { readonly diagnosis: DiagnosisResult }) {
+  const { summary, nextStep, evidence, checked } = diagnosis
+  const read = checked.filter(({ error }) => error === null).map(({ name }) => name)
+  const unread = checked.filter(({ error }) => error !== null)
+  return (
+    <div className="stack">
+      <h3>Diagnosis</h3>
+      <p>{summary}</p>
+      {evidence.map(({ source, text, at }) => (
+        <div key={`${source} ${at} ${text}`}>
+          <blockquote className="mono">{text}</blockquote>
+          <span className="dim">
+            {capitalize(source)}
+            {at !== null && ` · ${formatTimestamp(at)}`}
+          </span>
+        </div>
+      ))}
+      <p>
+        <b>Next step:</b> {nextStep}
+      </p>
+      {read.length > 0 && <p className="dim">Checked: {read.join(', ')}</p>}
+      {unread.map(({ name, error }) => (
+        <p key={name} className="text-warn">
+          Not checked: {name}. {error}
+        </p>
+      ))}
+    </div>
+  )
+}

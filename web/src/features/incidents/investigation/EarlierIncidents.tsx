@@ -1,0 +1,31 @@
+import { Link } from '@tanstack/react-router'
+import type { EarlierIncident } from '../../../contract/pending-investigate.ts'
+import { formatTimestamp } from '../../../lib/format.ts'
+import { buildPath } from '../../../lib/urlPath.ts'
+
+interface Props {
+  readonly cluster: string
+  readonly incidents: readonly EarlierIncident[]
+}
+
+export function EarlierIncidents({ cluster, incidents }: Props) {
+  return (
+    <div className="stack">
+      <h3>Earlier incidents</h3>
+      <ul className="stack" aria-label="Earlier incidents">
+        {incidents.map(({ id, summary, openedAt, resolvedAt, cause, fixes }) => (
+          <li key={id}>
+            <Link className="link" to={buildPath('c', cluster, 'incidents', id)}>
+              {summary}
+            </Link>
+            {cause !== null && <p>{cause}</p>}
+            <p className="dim">
+              {formatTimestamp(openedAt)} · {resolvedAt === null ? 'Still open' : 'Resolved'} · Fixes:{' '}
+              {fixes.join(', ') || 'none'}
+            </p>
+          </li>
+        ))}
+      </ul>
+    </div>
+  )
+}
