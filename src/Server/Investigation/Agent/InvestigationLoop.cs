@@ -86,7 +86,7 @@ internal sealed class InvestigationLoop
 
     private async Task<ReportDraft?> RequestReportAsync(CancellationToken cancellationToken)
     {
-        _messages.Add(new(ChatRole.User, InvestigationPrompt.WriteReport));
+        AppendInstruction(InvestigationPrompt.WriteReport);
         if (!_budget.CanAfford(InputTokens))
         {
             SetNote("The model wrote no report: it could cost more than Investigation:MaxCostCents allows.");
@@ -108,6 +108,24 @@ internal sealed class InvestigationLoop
 
         SetNote("The model's answer was not a valid report.");
         return null;
+    }
+
+    // Some chat templates reject a user message that does not follow an answer.
+    private void AppendInstruction(string text)
+    {
+        var last = _messages[^1];
+        if (last.Role == ChatRole.Assistant)
+        {
+            _messages.Add(new(ChatRole.User, text));
+        }
+        else if (last.Contents is [.., FunctionResultContent result])
+        {
+            result.Result = $"{result.Result}\n\n{text}";
+        }
+        else
+        {
+            _messages[^1] = new(ChatRole.User, $"{last.Text}\n\n{text}");
+        }
     }
 
     private async Task<ChatResponse> SendAsync(ChatToolMode toolMode, CancellationToken cancellationToken)
