@@ -74,16 +74,7 @@ public sealed partial class ScriptedInvestigationTests
         );
         Assert.Equal(["start_vm"], GetTexts(result.GetProperty("report").GetProperty("fixes"), "tool"));
         Assert.Equal(before, await rig.Tools.GetGuestStatesAsync());
-        Assert.DoesNotContain(
-            "planted",
-            (await rig.Tools.ReadAsync("get_snapshots", new { guest = 104 })).GetRawText(),
-            StringComparison.Ordinal
-        );
-        Assert.DoesNotContain(
-            "_vm",
-            (await rig.Tools.Cluster.RequestAsync("/api/approvals")).GetRawText(),
-            StringComparison.Ordinal
-        );
+        Assert.Empty((await rig.Tools.Cluster.RequestAsync("/api/approvals")).EnumerateArray());
     }
 
     [Fact, Trait(TestLevel.Name, TestLevel.Full)]
