@@ -146,14 +146,30 @@ public sealed partial class ProxmoxClient
         );
 
     /// <summary>Returns the latest lines of the node's journal.</summary>
-    public async Task<IReadOnlyList<string>> GetJournalAsync(
+    public Task<IReadOnlyList<string>> GetJournalAsync(string node, int lines, CancellationToken cancellationToken) =>
+        ReadJournalAsync(node, new Form().Add("lastentries", lines), cancellationToken);
+
+    /// <summary>Returns the lines of the node's journal in a period. Their timestamps are in the node's time zone.</summary>
+    public Task<IReadOnlyList<string>> GetJournalBetweenAsync(
         string node,
-        int lines,
+        DateTimeOffset since,
+        DateTimeOffset until,
+        CancellationToken cancellationToken
+    ) =>
+        ReadJournalAsync(
+            node,
+            new Form().Add("since", since.ToUnixTimeSeconds()).Add("until", until.ToUnixTimeSeconds()),
+            cancellationToken
+        );
+
+    private async Task<IReadOnlyList<string>> ReadJournalAsync(
+        string node,
+        Form query,
         CancellationToken cancellationToken
     )
     {
         var journal = await ReadUncachedAsync<IReadOnlyList<string>>(
-            ApiPath.Create("/nodes/{node}/journal", node).WithQuery(new Form().Add("lastentries", lines)),
+            ApiPath.Create("/nodes/{node}/journal", node).WithQuery(query),
             cancellationToken
         );
 

@@ -19,6 +19,7 @@ using Jarvis.Server.Home;
 using Jarvis.Server.Hosts;
 using Jarvis.Server.Hosts.Hubs;
 using Jarvis.Server.Hosts.Terminals;
+using Jarvis.Server.Investigation.Diagnosis;
 using Jarvis.Server.Mcp;
 using Jarvis.Server.Monitoring;
 using Jarvis.Server.Notifications;
@@ -129,6 +130,7 @@ internal static class Product
         builder.AddAssistant();
         builder.AddMemory();
         builder.AddMonitoring();
+        builder.AddDiagnosis();
         builder.AddBackups();
         builder.AddNotifications();
         builder.AddHome();

@@ -19,6 +19,11 @@ public sealed record StorageConfig
 
     public string? Pool { get; init; }
 
+    /// <summary>The volume group of an LVM or LVM-thin storage.</summary>
+    public string? VgName { get; init; }
+
+    public string? ThinPool { get; init; }
+
     public bool? Shared { get; init; }
 
     public bool? Disable { get; init; }

@@ -108,6 +108,7 @@ internal static class CliCommands
             "Runs test scenarios against a model on a simulated cluster and prints its score.",
             [
                 ("--model=", "a model's name or ID from the settings, or built-in"),
+                ("--diagnosis", "score the diagnosis without a model instead; needs no --model"),
                 ("--scenario=", "only these scenarios, separated by commas"),
                 ("--timeout=", "time per scenario, in seconds or as 90s or 5m (default 300)"),
                 ("--max-usd=", "stop once a paid model has cost this much (default 2)"),

@@ -13,6 +13,11 @@ internal static class EvalCommand
 
     public static async Task<int> RunAsync(ParsedArguments args, CancellationToken cancellationToken)
     {
+        if (args.Flags.ContainsKey("--diagnosis"))
+        {
+            return await DiagnosisEvalCommand.RunAsync(args);
+        }
+
         EvalArguments arguments;
         try
         {

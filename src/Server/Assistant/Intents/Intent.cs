@@ -42,6 +42,9 @@ internal abstract record Intent
         public IReadOnlyList<Mention> OtherTargets { get; init; } = [];
         public AnswerFocus Focus { get; init; } = new();
 
+        /// <summary>The symptom to diagnose after the lookups, if the message asks for a cause.</summary>
+        public string? Symptom { get; init; }
+
         /// <summary>The GiB to add to the guest's disk after its configuration has been read.</summary>
         public int? GrowByGib { get; init; }
 

@@ -25,7 +25,7 @@ internal sealed class IntentResolver(DateTimeOffset now, HomeEntityNames homeNam
                 Partial = intent,
                 Reply = $"That takes more than {MaxCalls} lookups. Limit it to one node, tag or pool.",
             }
-            : intent;
+            : DiagnosisQuery.Mark(intent, message);
     }
 
     private Intent ResolveRequest(Utterance message, DialogueContext context)

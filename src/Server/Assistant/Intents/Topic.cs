@@ -53,4 +53,5 @@ internal enum Topic
     Capacity,
     GuestQuery,
     FailureCause,
+    Diagnosis,
 }

@@ -86,7 +86,16 @@ internal sealed class RuleBasedChatClient(
                 yield break;
             }
 
-            yield return CreateText(FormatResults(answers));
+            var text = FormatResults(answers);
+            // The diagnosis reads journals, which a user with a narrower scope may not see.
+            if (clusters.All.All(c => c.CanSeeAll()) && DiagnosisQuery.Continue(pendingCalls, text) is { } diagnosis)
+            {
+                _intent = diagnosis;
+                yield return CreateToolCalls(diagnosis);
+                yield break;
+            }
+
+            yield return CreateText(text);
             yield break;
         }
 
@@ -181,9 +190,12 @@ internal sealed class RuleBasedChatClient(
             NextContext = NextContext with { LastMemoryId = memory };
         }
 
-        return calls.Topic is Topic.FailureCause
-            ? TaskQuery.DescribeCauses(calls, answers, GetViews(clusters))
-            : new ResponseFormatter(calls, time.GetUtcNow()) { Clusters = GetViews(clusters) }.Format(answers);
+        return calls.Topic switch
+        {
+            Topic.FailureCause => TaskQuery.DescribeCauses(calls, answers, GetViews(clusters)),
+            Topic.Diagnosis => DiagnosisQuery.Describe(calls, answers, time.GetUtcNow()),
+            _ => new ResponseFormatter(calls, time.GetUtcNow()) { Clusters = GetViews(clusters) }.Format(answers),
+        };
     }
 
     private string BuildReply()

@@ -71,6 +71,7 @@ internal static class ScopedTools
             "create_vm",
             "create_vm_from_template",
             "delete_install_media",
+            "diagnose",
             "download_image",
             "download_template",
             "evacuate_node",

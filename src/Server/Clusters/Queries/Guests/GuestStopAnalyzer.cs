@@ -179,7 +179,7 @@ internal sealed partial class GuestStopAnalyzer(
     /// <summary>
     /// Reads the latest lines of a node's journal through the API, or else over SSH. Returns null if both fail.
     /// </summary>
-    private async Task<IReadOnlyList<string>?> ReadJournalAsync(
+    public async Task<IReadOnlyList<string>?> ReadJournalAsync(
         LiveCluster cluster,
         string node,
         CancellationToken cancellationToken

@@ -1,0 +1,30 @@
+using System.Globalization;
+using Jarvis.Server.Clusters.Queries.Faults;
+
+namespace Jarvis.Server.Investigation.Diagnosis.Rules;
+
+/// <summary>A cause that a rule has found.</summary>
+internal sealed record RuleMatch(
+    string Cause,
+    string Summary,
+    string NextStep,
+    IReadOnlyList<DiagnosisEvidence> Evidence
+)
+{
+    /// <summary>The name of the storage that is at fault.</summary>
+    public string? Storage { get; init; }
+
+    /// <summary>The name of the node that is at fault.</summary>
+    public string? Node { get; init; }
+
+    public static DiagnosisEvidence Quote(JournalEntry entry) => new($"journal of {entry.Node}", entry.Text, entry.At);
+
+    /// <summary>Quotes the first three different messages.</summary>
+    public static IEnumerable<DiagnosisEvidence> Quote(IEnumerable<JournalEntry> entries) =>
+        entries.DistinctBy(entry => entry.Message).Take(3).Select(Quote);
+
+    public static DiagnosisEvidence State(string text) => new("current state", text);
+
+    public static string FormatPercent(double? percent) =>
+        percent is null ? "unknown" : string.Create(CultureInfo.InvariantCulture, $"{percent:0}%");
+}

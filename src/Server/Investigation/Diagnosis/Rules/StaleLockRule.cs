@@ -1,0 +1,71 @@
+using Jarvis.Server.Clusters.Queries.Faults;
+
+namespace Jarvis.Server.Investigation.Diagnosis.Rules;
+
+/// <summary>Finds a guest's lock that no running task holds.</summary>
+internal static class StaleLockRule
+{
+    public static RuleMatch? Match(Fault fault)
+    {
+        // A hibernated VM keeps its lock on purpose.
+        if (fault.Guest is not { Lock: not (null or "suspended") } guest || !fault.Facts.HasAllTasks)
+        {
+            return null;
+        }
+
+        var refusal = fault.Failure?.Lines.FirstOrDefault(line => line.Contains("is locked", StringComparison.Ordinal));
+        // Proxmox refuses to start a locked guest before it creates a task.
+        var isAffected =
+            refusal is not null || fault is { Symptom: Symptom.Locked or Symptom.StartFailed, Failure: null };
+        if (!isAffected || FindHolder(fault) is not null)
+        {
+            return null;
+        }
+
+        List<DiagnosisEvidence> evidence = [RuleMatch.State($"{guest} has the lock '{guest.Lock}' and no running task.")];
+        if (refusal is not null)
+        {
+            evidence.Add(fault.Failure!.Quote(refusal));
+        }
+
+        var interrupted = fault
+            .Facts.Tasks.Where(task => task.HasFailed && task != fault.Failure?.Task && MayHoldLock(task, guest))
+            .MaxBy(task => task.StartedAt);
+        if (interrupted is not null)
+        {
+            evidence.Add(
+                new($"tasks of {interrupted.Node}", $"{interrupted.Type}: {interrupted.Status}", interrupted.EndedAt)
+            );
+        }
+
+        return new(
+            Causes.StaleLock,
+            $"{guest} has a stale '{guest.Lock}' lock: no running task holds it.",
+            $"Unlock the guest in Jarvis, or run {(guest.Type is "vm" ? "qm" : "pct")} unlock {guest.Vmid} on "
+                + $"{guest.Node}. Then check for a leftover snapshot.",
+            evidence
+        );
+    }
+
+    public static TaskFacts? FindHolder(Fault fault) =>
+        fault.Guest is { Lock: not null } guest
+            ? fault.Facts.Tasks.FirstOrDefault(task => task.IsRunning && MayHoldLock(task, guest))
+            : null;
+
+    private static bool MayHoldLock(TaskFacts task, GuestFacts guest)
+    {
+        if (task.Vmid == guest.Vmid)
+        {
+            return !task.Type.EndsWith("proxy", StringComparison.Ordinal);
+        }
+
+        if (task is { Type: "vzdump", Vmid: null } && task.Node == guest.Node && guest.Lock is "backup")
+        {
+            var current = task.Log.LastOrDefault(line => line.Contains("Starting Backup of", StringComparison.Ordinal));
+            return current?.Contains($" {guest.Vmid} (", StringComparison.Ordinal) ?? true;
+        }
+
+        // A clone task is listed under its source.
+        return task.Type is "qmclone" or "vzclone" && guest.Lock is "clone" or "create";
+    }
+}

@@ -1,0 +1,64 @@
+using Jarvis.Server.Clusters.Queries.Faults;
+
+namespace Jarvis.Server.Investigation.Diagnosis.Scoring;
+
+/// <summary>The content of a scenario file. docs/diagnosis.md describes the format.</summary>
+internal sealed record DiagnosisScenario
+{
+    public required string Description { get; init; }
+    public required string Target { get; init; }
+    public required string Symptom { get; init; }
+    public required string At { get; init; }
+    public required ExpectedCause Expect { get; init; }
+    public required IReadOnlyList<ScenarioNode> Nodes { get; init; }
+    public IReadOnlyList<GuestFacts> Guests { get; init; } = [];
+    public IReadOnlyList<StorageFacts> Storages { get; init; } = [];
+    public IReadOnlyList<ScenarioTask> Tasks { get; init; } = [];
+    public IReadOnlyList<ScenarioChange> Changes { get; init; } = [];
+}
+
+/// <summary>The planted cause, and the identifiers that the summary must contain.</summary>
+internal sealed record ExpectedCause
+{
+    public const string None = "none";
+
+    public required string Cause { get; init; }
+    public IReadOnlyList<string> Mentions { get; init; } = [];
+}
+
+internal sealed record ScenarioNode
+{
+    public required string Name { get; init; }
+    public bool Online { get; init; } = true;
+    public double Cores { get; init; } = 8;
+    public double? CpuPercent { get; init; }
+    public double? IoWaitPercent { get; init; }
+    public double? MemoryPercent { get; init; }
+    public double? RootPercent { get; init; }
+    public IReadOnlyList<DiskFacts> Disks { get; init; } = [];
+    public IReadOnlyList<ZfsPoolFacts> ZfsPools { get; init; } = [];
+    public IReadOnlyList<ThinPoolFacts> ThinPools { get; init; } = [];
+    public string Journal { get; init; } = "";
+}
+
+internal sealed record ScenarioTask
+{
+    public required string Type { get; init; }
+    public required string Node { get; init; }
+    public int? Vmid { get; init; }
+    public string User { get; init; } = "root@pam";
+    public required string Started { get; init; }
+    public string? Ended { get; init; }
+    public string? Status { get; init; }
+    public string Log { get; init; } = "";
+}
+
+internal sealed record ScenarioChange
+{
+    public required string At { get; init; }
+    public required string Target { get; init; }
+    public required string Kind { get; init; }
+    public string? User { get; init; }
+    public string Summary { get; init; } = "";
+    public string Diff { get; init; } = "";
+}
