@@ -20,6 +20,7 @@ using Jarvis.Server.Hosts;
 using Jarvis.Server.Hosts.Hubs;
 using Jarvis.Server.Hosts.Terminals;
 using Jarvis.Server.Investigation.Agent;
+using Jarvis.Server.Investigation.Diagnosis;
 using Jarvis.Server.Mcp;
 using Jarvis.Server.Monitoring;
 using Jarvis.Server.Notifications;
@@ -132,6 +133,7 @@ internal static class Product
         builder.AddMemory();
         builder.AddInvestigation();
         builder.AddMonitoring();
+        builder.AddDiagnosis();
         builder.AddBackups();
         builder.AddNotifications();
         builder.AddHome();
