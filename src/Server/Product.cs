@@ -26,6 +26,8 @@ using Jarvis.Server.Hosts;
 using Jarvis.Server.Hosts.Hubs;
 using Jarvis.Server.Hosts.Terminals;
 using Jarvis.Server.Investigation.Changes;
+using Jarvis.Server.Investigation.Agent;
+using Jarvis.Server.Investigation.Diagnosis;
 using Jarvis.Server.Mcp;
 using Jarvis.Server.Monitoring;
 using Jarvis.Server.Notifications;
@@ -111,6 +113,7 @@ internal static class Product
         app.MapAssistant();
         app.MapMemory();
         app.MapMonitoring();
+        app.MapInvestigationApi();
         app.MapBackups();
         app.MapPbs();
         app.MapNotifications();
@@ -149,7 +152,9 @@ internal static class Product
         builder.AddSchedules();
         builder.AddAssistant();
         builder.AddMemory();
+        builder.AddInvestigation();
         builder.AddMonitoring();
+        builder.AddDiagnosis();
         builder.AddBackups();
         builder.AddPbs();
         builder.AddNotifications();

@@ -54,4 +54,5 @@ internal enum Topic
     Capacity,
     GuestQuery,
     FailureCause,
+    Diagnosis,
 }

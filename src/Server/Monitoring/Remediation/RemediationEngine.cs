@@ -21,7 +21,7 @@ internal sealed class RemediationEngine(
     RunbookResolver runbookResolver,
     RunbookToolInvoker invoker,
     EvidenceCollector evidenceCollector,
-    RootCauseWorker rootCauseWorker,
+    IIncidentInvestigator investigator,
     MonitorStateRegistry monitorStates,
     ProposalPreviewCache previews,
     TimeProvider time
@@ -200,7 +200,11 @@ internal sealed class RemediationEngine(
             null,
             cancellationToken
         );
-        rootCauseWorker.Enqueue(incident.Id);
+        if (updated is not null)
+        {
+            investigator.Enqueue(updated);
+        }
+
         return updated;
     }
 
