@@ -1,5 +1,4 @@
 import type { DiffLine, DiffLineKind, TextDiff } from '../contract/rest.gen.ts'
-import type { DiffLine, DiffLineKind, TextDiff } from '../contract/pending-diff.ts'
 import './diff-view.css'
 
 interface Props {
