@@ -1,5 +1,6 @@
 using Jarvis.Safety;
 using Jarvis.Server.Assistant.Tools;
+using Jarvis.Server.Automation.Tools.RollingUpdates;
 using Jarvis.Server.Hosts.Tools;
 using Jarvis.Server.Monitoring.ServiceChecks.Probes;
 using Jarvis.Server.Operations.Migration;
@@ -37,6 +38,8 @@ internal static class ToolsSetup
         builder.Services.AddSingleton<CephRebootGuard>().AddSingleton<QDeviceRebootGuard>();
         builder.Services.AddSingleton<GuestCommandRunner>();
         builder.Services.AddSingleton<IGuestProbeShell, GuestProbeShell>();
+        builder.Services.AddSingleton<RollingUpdateChecks>().AddSingleton<RollingUpdatePlanner>();
+        builder.Services.AddSingleton<RollingUpdateSteps>().AddSingleton<RollingUpdateRunner>();
         builder.Services.AddSingleton<NodeShellService>().AddSingleton<PackageUpgrader>();
         builder.Services.AddSingleton<IReadOnlyList<WakeOptions>>(s =>
             s.GetRequiredService<IConfiguration>().GetSection(WakeOptions.Section[..^2]).Get<List<WakeOptions>>() ?? []

@@ -26,4 +26,9 @@ export const automationTabs: readonly AutomationTab[] = [
     component: lazy(() => import('../service-checks/ServiceChecksTab.tsx')),
     allowScoped: true,
   },
+  {
+    id: 'rolling-updates',
+    title: 'Rolling updates',
+    component: lazy(() => import('./rolling/RollingUpdatesTab.tsx')),
+  },
 ]
