@@ -5,6 +5,7 @@ using Jarvis.Server.Assistant.Providers;
 using Jarvis.Server.Assistant.Spending;
 using Jarvis.Server.Auth;
 using Jarvis.Server.Auth.Hubs;
+using Jarvis.Server.Automation.GuestUpdates;
 using Jarvis.Server.Automation.RollingUpdates;
 using Jarvis.Server.Automation.Schedules;
 using Jarvis.Server.Backups;
@@ -98,6 +99,7 @@ internal static class Product
         app.MapSchedules();
         app.MapPickersApi();
         app.MapRollingUpdates();
+        app.MapGuestUpdates();
         app.MapAssistant();
         app.MapMemory();
         app.MapMonitoring();
@@ -131,6 +133,7 @@ internal static class Product
         builder.AddTools();
         builder.AddGate();
         builder.AddRollingUpdates();
+        builder.AddGuestUpdates();
         builder.AddSchedules();
         builder.AddAssistant();
         builder.AddMemory();

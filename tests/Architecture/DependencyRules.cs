@@ -15,6 +15,7 @@ internal static class DependencyRules
         [
             "Assistant",
             "Assistant.Memory",
+            "Automation.GuestUpdates",
             "Automation.RollingUpdates",
             "Automation.Schedules",
             "Cameras",
@@ -58,6 +59,15 @@ internal static class DependencyRules
         ["Assistant.Evaluation"] = ["Assistant", "Auth", "Clusters", "Demo", "Platform.Persistence"],
         ["Assistant.Memory"] = ["Platform.Persistence"],
         ["Auth"] = ["Events", "Platform.Persistence"],
+        ["Automation.GuestUpdates"] =
+        [
+            "Automation.RollingUpdates",
+            "Clusters",
+            "Events",
+            "Gate",
+            "Monitoring",
+            "Platform.Persistence",
+        ],
         ["Automation.RollingUpdates"] = ["Clusters", "Events", "Gate", "Platform.Persistence"],
         ["Automation.Schedules"] = ["Auth", "Clusters", "Events", "Gate", "Platform.Persistence"],
         ["Backups"] = ["Clusters", "Monitoring"],
@@ -133,6 +143,7 @@ internal static class DependencyRules
             "Assistant",
             "Assistant.Evaluation",
             "Assistant.Memory",
+            "Automation.GuestUpdates",
             "Automation.RollingUpdates",
             "Automation.Schedules",
             "Cameras",

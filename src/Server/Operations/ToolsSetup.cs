@@ -1,5 +1,6 @@
 using Jarvis.Safety;
 using Jarvis.Server.Assistant.Tools;
+using Jarvis.Server.Automation.Tools.GuestUpdates;
 using Jarvis.Server.Automation.Tools.RollingUpdates;
 using Jarvis.Server.Hosts.Tools;
 using Jarvis.Server.Monitoring.ServiceChecks.Probes;
@@ -40,6 +41,8 @@ internal static class ToolsSetup
         builder.Services.AddSingleton<IGuestProbeShell, GuestProbeShell>();
         builder.Services.AddSingleton<RollingUpdateChecks>().AddSingleton<RollingUpdatePlanner>();
         builder.Services.AddSingleton<RollingUpdateSteps>().AddSingleton<RollingUpdateRunner>();
+        builder.Services.AddSingleton<GuestUpdatePlanner>().AddSingleton<GuestAptRunner>();
+        builder.Services.AddSingleton<GuestUpdateSteps>().AddSingleton<GuestUpdater>();
         builder.Services.AddSingleton<NodeShellService>().AddSingleton<PackageUpgrader>();
         builder.Services.AddSingleton<IReadOnlyList<WakeOptions>>(s =>
             s.GetRequiredService<IConfiguration>().GetSection(WakeOptions.Section[..^2]).Get<List<WakeOptions>>() ?? []

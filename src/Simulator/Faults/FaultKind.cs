@@ -16,6 +16,8 @@ internal sealed record FaultKind(string Name, string TargetType, string[] Parame
         new("guest-no-balloon", "guest", []),
         new("guest-readonly-mount", "guest", []),
         new("guest-service-down", "guest", []),
+        new("guest-bad-upgrade", "guest", []),
+        new("guest-upgrade-fails", "guest", []),
         new("guest-oom-loop", "guest", ["seconds"]),
         new("guest-load", "guest", ["memory", "root"]),
         new("node-load", "node", ["cpu", "load", "memory", "root", "arc"]),

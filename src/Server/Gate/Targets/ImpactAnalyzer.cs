@@ -19,12 +19,12 @@ internal sealed class ImpactAnalyzer(
 {
     public async ValueTask<IReadOnlyList<Consequence>> AnalyzeAsync(Intended call, CancellationToken cancellationToken)
     {
-        if (call.Tool is not ("rolling_update" or "resume_rolling_update"))
+        if (call.Tool is not ("rolling_update" or "resume_rolling_update" or "safe_update_guest"))
         {
             return await AnalyzeTogetherAsync(call, cancellationToken);
         }
 
-        // A rolling update has only one node down at a time.
+        // These updates have only one node or guest down at a time.
         List<Consequence> consequences = [];
         foreach (var target in call.Touched)
         {

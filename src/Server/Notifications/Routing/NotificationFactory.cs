@@ -79,6 +79,12 @@ internal static class NotificationFactory
             {
                 Over = row.Event.Type is "home.online",
             },
+            "guest-update" when row.Event.Severity >= Severity.Warning => CreateBasic(
+                row,
+                $"event {row.Id}",
+                NotificationKind.Problem,
+                "/automation/guest-updates"
+            ),
             "rolling-update" when row.Event.Severity >= Severity.Warning => CreateBasic(
                 row,
                 $"event {row.Id}",

@@ -53,6 +53,7 @@ internal static class ScopedTools
             "restart_vm",
             "resume_vm",
             "rollback_snapshot",
+            "safe_update_guest",
             "shutdown_container",
             "shutdown_vm",
             "silence_alert",

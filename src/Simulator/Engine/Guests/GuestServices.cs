@@ -7,6 +7,7 @@ internal static class GuestServices
 {
     public static bool AreUp(VirtualCluster cluster, VirtualGuest guest) =>
         guest is { Running: true, HungSince: null, PausedAt: null, HaltReason: null }
+        && guest.Packages is not PackageState.Broken
         && !cluster.Faults.OfKind("guest-service-down").Any(f => FaultKind.FindGuest(cluster, f.Target) == guest);
 
     /// <summary>Answers a query for the state of a unit or container. Returns null for any other command.</summary>

@@ -21,7 +21,7 @@ internal sealed class GuestShell(VirtualCluster cluster, VirtualGuest guest)
             return (127, "", "no command\n");
         }
 
-        if (GuestServices.Query(cluster, guest, words) is { } state)
+        if ((GuestServices.Query(cluster, guest, words) ?? GuestPackages.Run(cluster, guest, words)) is { } state)
         {
             return state;
         }

@@ -44,6 +44,7 @@ internal sealed class SnapshotService(VirtualCluster cluster)
                 )
                 {
                     State = "prepare",
+                    Packages = guest.Packages,
                 };
                 guest.Snapshots.Add(snapshot);
                 guest.Lock = "snapshot";
@@ -132,6 +133,7 @@ internal sealed class SnapshotService(VirtualCluster cluster)
                     }
 
                     guest.ReplaceConfig(snapshot.Config.Copy());
+                    guest.Packages = snapshot.Packages;
                     guest.SnapshotParent = name;
                     guest.Lock = null;
                     if (!snapshot.WithMemory)

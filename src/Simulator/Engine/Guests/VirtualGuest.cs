@@ -24,6 +24,8 @@ internal sealed record GuestSnapshot(
 {
     /// <summary>prepare or delete while the task runs.</summary>
     public string? State { get; set; }
+
+    public PackageState Packages { get; init; }
 }
 
 /// <summary>A virtual machine or container.</summary>
@@ -86,6 +88,10 @@ internal sealed class VirtualGuest
     public string? SnapshotParent { get; set; }
     public IReadOnlyList<GuestRun> Runs => runs;
     public Dictionary<int, AgentCommand> AgentCommands { get; } = [];
+    public PackageState Packages { get; set; }
+
+    /// <summary>The sub-state of each unit that systemd-run has started.</summary>
+    public Dictionary<string, string> TransientUnits { get; } = new(StringComparer.Ordinal);
 
     public string Name { get; private set; } = "";
     public int Cpus { get; private set; } = 1;

@@ -27,6 +27,12 @@ export const automationTabs: readonly AutomationTab[] = [
     allowScoped: true,
   },
   {
+    id: 'guest-updates',
+    title: 'Guest updates',
+    component: lazy(() => import('./guest-updates/GuestUpdatesTab.tsx')),
+    allowScoped: true,
+  },
+  {
     id: 'rolling-updates',
     title: 'Rolling updates',
     component: lazy(() => import('./rolling/RollingUpdatesTab.tsx')),

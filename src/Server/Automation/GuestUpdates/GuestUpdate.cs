@@ -1,0 +1,119 @@
+using System.Text.Json.Serialization;
+using Jarvis.Server.Events;
+
+namespace Jarvis.Server.Automation.GuestUpdates;
+
+/// <summary>The progress or result of one guest in a <c>safe_update_guest</c> run.</summary>
+public sealed record GuestUpdate
+{
+    internal const string ToolName = "safe_update_guest";
+
+    public required Guid Id { get; init; }
+
+    /// <summary>Identifies the run, which can cover several guests.</summary>
+    public required string AuditId { get; init; }
+    public required string Cluster { get; init; }
+    public required int Vmid { get; init; }
+    public required string Name { get; init; }
+
+    /// <summary>When the run started.</summary>
+    public required DateTimeOffset StartedAt { get; init; }
+    public required GuestUpdateState State { get; init; }
+
+    /// <summary>The last step that started. Null if none has.</summary>
+    public GuestUpdateStep? Step { get; init; }
+    public string? Snapshot { get; init; }
+
+    /// <summary>The number of packages that apt listed for the upgrade.</summary>
+    public int? Packages { get; init; }
+    public bool Rebooted { get; init; }
+    public string? Message { get; init; }
+
+    internal bool IsUnfinished() => State is GuestUpdateState.Pending or GuestUpdateState.Running;
+
+    internal bool NeedsAttention() =>
+        State
+            is GuestUpdateState.Blocked
+                or GuestUpdateState.RolledBack
+                or GuestUpdateState.Failed
+                or GuestUpdateState.Unknown
+                or GuestUpdateState.Interrupted;
+
+    internal GuestUpdate Finish(GuestUpdateState state, string message) =>
+        this with
+        {
+            State = state,
+            Message = message,
+        };
+
+    internal string Describe() => $"{Name} ({Vmid}): {Message}";
+
+    /// <summary>Describes how far an update got before its run ended.</summary>
+    internal GuestUpdate MarkInterrupted()
+    {
+        if (State is GuestUpdateState.Pending)
+        {
+            return Finish(GuestUpdateState.Skipped, "Skipped, because the run was interrupted.");
+        }
+
+        var advice = $"Jarvis did not roll back. Check the guest; snapshot {Snapshot} has its earlier state.";
+        return Finish(
+            GuestUpdateState.Interrupted,
+            Step switch
+            {
+                GuestUpdateStep.Snapshot => $"Interrupted while creating snapshot {Snapshot}. No package was changed.",
+                GuestUpdateStep.Upgrade => $"Interrupted during the upgrade; apt may still be running. {advice}",
+                GuestUpdateStep.Reboot => $"Interrupted during the reboot, so the update is not verified. {advice}",
+                GuestUpdateStep.Verify => $"Interrupted after the upgrade, so the update is not verified. {advice}",
+                GuestUpdateStep.Rollback =>
+                    $"Interrupted during the rollback to snapshot {Snapshot}. Check the guest's task history and lock.",
+                _ => "Interrupted before the upgrade. No package was changed.",
+            }
+        );
+    }
+}
+
+[JsonConverter(typeof(CamelCaseEnumConverter<GuestUpdateState>))]
+public enum GuestUpdateState
+{
+    Pending,
+    Running,
+
+    /// <summary>The packages were upgraded, and the service checks pass.</summary>
+    Updated,
+    UpToDate,
+
+    /// <summary>The packages were upgraded, but the guest has no service check.</summary>
+    NotVerified,
+    Skipped,
+
+    /// <summary>A check, the package lists or the snapshot failed, so no package was changed.</summary>
+    Blocked,
+    RolledBack,
+
+    /// <summary>The update failed, and no rollback was completed.</summary>
+    Failed,
+
+    /// <summary>Jarvis could not determine the result of apt, the checks or the rollback.</summary>
+    Unknown,
+
+    /// <summary>A restart, a cancellation or the kill switch ended the run.</summary>
+    Interrupted,
+}
+
+[JsonConverter(typeof(CamelCaseEnumConverter<GuestUpdateStep>))]
+public enum GuestUpdateStep
+{
+    Check,
+    Snapshot,
+    Upgrade,
+    Reboot,
+    Verify,
+    Rollback,
+}
+
+public sealed record GuestUpdateList(IReadOnlyList<GuestUpdate> Items);
+
+[JsonSourceGenerationOptions(System.Text.Json.JsonSerializerDefaults.Web)]
+[JsonSerializable(typeof(GuestUpdateList))]
+internal sealed partial class GuestUpdatesJson : JsonSerializerContext;

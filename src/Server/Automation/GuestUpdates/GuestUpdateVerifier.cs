@@ -1,0 +1,104 @@
+using System.Data.Common;
+using Jarvis.Server.Monitoring.ServiceChecks;
+
+namespace Jarvis.Server.Automation.GuestUpdates;
+
+/// <summary>The combined result of a guest's service checks. <c>Detail</c> names the checks that do not pass.</summary>
+internal sealed record GuestVerification(ServiceCheckStatus Status, string Detail);
+
+/// <summary>Repeats a guest's service checks until their result is stable.</summary>
+internal sealed class GuestUpdateVerifier(IGuestServiceChecks checks, TimeProvider time)
+{
+    /// <summary>A single result proves little: a crashing service can pass once, and a healthy one can fail once.</summary>
+    private const int RequiredRounds = 3;
+
+    private static readonly TimeSpan Interval = TimeSpan.FromSeconds(10);
+
+    /// <summary>
+    /// Returns Passing as soon as all checks have passed three times in a row. Returns Failing only after the timeout,
+    /// and only if one check failed in each of the last three rounds. Everything else is Unknown.
+    /// </summary>
+    /// <param name="update">The guest.</param>
+    /// <param name="baseline">The checks that passed before the update. Checks added since are ignored.</param>
+    /// <param name="timeout">How long the services may take to start.</param>
+    /// <param name="cancellationToken">Cancels the verification.</param>
+    public async Task<GuestVerification> VerifyAsync(
+        GuestUpdate update,
+        IReadOnlyList<ServiceCheckRun> baseline,
+        TimeSpan timeout,
+        CancellationToken cancellationToken
+    )
+    {
+        if (baseline.Count == 0)
+        {
+            return new(ServiceCheckStatus.Unknown, "The guest has no service check.");
+        }
+
+        var startedAt = time.GetTimestamp();
+        List<List<ServiceCheckRun>> rounds = [];
+        while (true)
+        {
+            var latest = await RunRoundAsync(update, baseline, cancellationToken);
+            rounds = [.. rounds.TakeLast(RequiredRounds - 1), latest];
+            if (rounds.Count == RequiredRounds)
+            {
+                if (rounds.TrueForAll(AllPass))
+                {
+                    return new(ServiceCheckStatus.Passing, "");
+                }
+
+                // A service that came up just before the timeout gets its remaining rounds.
+                if (time.GetElapsedTime(startedAt) >= timeout && !AllPass(latest))
+                {
+                    var failing = latest
+                        .Where((_, i) => rounds.TrueForAll(round => round[i].Status is ServiceCheckStatus.Failing))
+                        .ToList();
+                    return failing.Count > 0
+                        ? new(ServiceCheckStatus.Failing, Describe(failing))
+                        : new(ServiceCheckStatus.Unknown, Describe(latest));
+                }
+            }
+
+            await Task.Delay(Interval, time, cancellationToken);
+        }
+    }
+
+    public static bool AllPass(IReadOnlyList<ServiceCheckRun> results) =>
+        results.All(r => r.Status is ServiceCheckStatus.Passing);
+
+    public static string Describe(IEnumerable<ServiceCheckRun> results) =>
+        string.Join(
+            ' ',
+            results.Where(r => r.Status is not ServiceCheckStatus.Passing).Select(r => $"Check {r.Name}: {r.Message}")
+        );
+
+    /// <summary>Returns one result for each check of the baseline, in its order.</summary>
+    private async Task<List<ServiceCheckRun>> RunRoundAsync(
+        GuestUpdate update,
+        IReadOnlyList<ServiceCheckRun> baseline,
+        CancellationToken cancellationToken
+    )
+    {
+        try
+        {
+            var results = await checks.RunAsync(update.Cluster, update.Vmid, cancellationToken);
+            return
+            [
+                .. baseline.Select(check =>
+                    results.FirstOrDefault(r => r.Id == check.Id) ?? ToUnknown(check, "It was deleted or disabled.")
+                ),
+            ];
+        }
+        catch (DbException)
+        {
+            return [.. baseline.Select(check => ToUnknown(check, "The database is unavailable."))];
+        }
+    }
+
+    private static ServiceCheckRun ToUnknown(ServiceCheckRun check, string message) =>
+        check with
+        {
+            Status = ServiceCheckStatus.Unknown,
+            Message = message,
+        };
+}

@@ -1,0 +1,39 @@
+using Jarvis.Server.Clusters.Queries;
+using Jarvis.Server.Clusters.State;
+using Jarvis.Server.Platform.Callers;
+using Microsoft.AspNetCore.Http.HttpResults;
+
+namespace Jarvis.Server.Automation.GuestUpdates;
+
+/// <summary>The <c>/api/guest-updates</c> endpoint. The <c>safe_update_guest</c> tool starts an update.</summary>
+internal static class GuestUpdatesApi
+{
+    public static void MapGuestUpdates(this IEndpointRouteBuilder app) =>
+        app.MapGet("/api/guest-updates", ListAsync)
+            .WithTags("Automation")
+            .RequireAuthorization("viewer")
+            .AllowScoped()
+            .ProducesProblem(404)
+            .ProducesProblem(503)
+            .WithSummary("Lists the progress and result of safe updates per guest, newest first.");
+
+    private static async Task<Results<Ok<GuestUpdateList>, ProblemHttpResult>> ListAsync(
+        string? cluster,
+        LiveClusters clusters,
+        GuestUpdateTracker tracker,
+        CancellationToken cancellationToken
+    )
+    {
+        if (string.IsNullOrEmpty(cluster))
+        {
+            return TypedResults.Ok(await tracker.ListAsync(clusters.All, cancellationToken));
+        }
+
+        if (ClusterApi.Find(clusters, cluster, out var problem) is not { } match)
+        {
+            return problem!;
+        }
+
+        return TypedResults.Ok(await tracker.ListAsync([match], cancellationToken));
+    }
+}

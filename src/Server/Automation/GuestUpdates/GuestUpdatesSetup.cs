@@ -1,0 +1,21 @@
+using Jarvis.Server.Platform.Callers;
+
+namespace Jarvis.Server.Automation.GuestUpdates;
+
+internal static class GuestUpdatesSetup
+{
+    public static IHostApplicationBuilder AddGuestUpdates(this IHostApplicationBuilder builder)
+    {
+        builder
+            .Services.AddSingleton<GuestUpdateStore>()
+            .AddSingleton<GuestUpdateTracker>()
+            .AddSingleton<GuestUpdateGuard>()
+            .AddSingleton<GuestUpdateVerifier>()
+            .AddSingleton<IRunReconciler, GuestUpdateReconciler>()
+            .AddHostedService<GuestUpdateCleanupWorker>();
+        builder.Services.ConfigureHttpJsonOptions(o =>
+            o.SerializerOptions.TypeInfoResolverChain.Insert(0, GuestUpdatesJson.Default)
+        );
+        return builder;
+    }
+}
