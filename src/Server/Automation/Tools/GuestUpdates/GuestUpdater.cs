@@ -34,9 +34,13 @@ internal sealed class GuestUpdater(
         {
             return await UpdateAsync(job, cancellationToken);
         }
-        catch (Exception e) when (!cancellationToken.IsCancellationRequested)
+        catch (Exception e)
         {
-            var update = job.Update;
+            // A cancelled run is reported by the reconciler, from the last stored step.
+            cancellationToken.ThrowIfCancellationRequested();
+            var update = job.Update.Step is null or GuestUpdateStep.Check or GuestUpdateStep.Snapshot
+                ? job.Update with { Snapshot = null }
+                : job.Update;
             return update.Step switch
             {
                 null or GuestUpdateStep.Check or GuestUpdateStep.Snapshot => update.Finish(

@@ -1,0 +1,189 @@
+using System.Net;
+using System.Text.Json;
+using Jarvis.Server.Automation.GuestUpdates;
+using Jarvis.Server.Automation.Schedules;
+using Jarvis.Server.Tests.Clusters;
+using Jarvis.Server.Tests.Operations;
+using Microsoft.Extensions.DependencyInjection;
+
+namespace Jarvis.Server.Tests.Automation.GuestUpdates;
+
+/// <summary>Updates of the simulated VMs 102 (db) and 104 (ci).</summary>
+public sealed class GuestUpdateTests
+{
+    private const string Tool = "safe_update_guest";
+    private static readonly TimeSpan ClockStep = TimeSpan.FromSeconds(1);
+    private static readonly object BothGuests = new { names = new[] { 102, 104 } };
+
+    [Fact]
+    public async Task The_plan_warns_of_data_loss_and_names_the_guests_that_it_cannot_verify_or_update()
+    {
+        await using var rig = await StartAsync(102);
+
+        var plan = await rig.PlanTextAsync(Tool, new { selector = new { names = new[] { 102, 104, 105 } } });
+
+        Assert.Contains("discards everything written to its disks since the snapshot", plan, StringComparison.Ordinal);
+        Assert.Contains("No service check exists for VM 104", plan, StringComparison.Ordinal);
+        Assert.DoesNotContain("No service check exists for VM 102", plan, StringComparison.Ordinal);
+        Assert.Contains("Skipped spare (105): It is not running.", plan, StringComparison.Ordinal);
+        await rig.AssertRefusedAsync(Tool, new { guest = 105 }, "not running");
+        await rig.AssertRefusedAsync(Tool, new { }, "either guest or selector");
+    }
+
+    [Fact]
+    [CoversTools(Tool)]
+    [Trait(TestLevel.Name, TestLevel.Full)]
+    public async Task A_good_update_is_kept_and_one_that_breaks_the_service_is_rolled_back()
+    {
+        await using var rig = await StartAsync(102, 104);
+        await rig.FaultAsync("guest-bad-upgrade", "104");
+
+        var run = await rig.ApproveAsync(Tool, new { selector = BothGuests, check_timeout_s = 60 });
+        var outcome = await rig.WaitForRunAsync(run, ClockStep);
+
+        Assert.Equal("failed", outcome.GetProperty("outcome").GetString());
+        Assert.StartsWith("ci (104): Rolled back", outcome.GetProperty("why").GetString(), StringComparison.Ordinal);
+        var (good, bad) = (await WaitForEndAsync(rig, 102), await WaitForEndAsync(rig, 104));
+        Assert.Equal((GuestUpdateState.Updated, true), (good.State, good.Rebooted));
+        Assert.Equal(GuestUpdateState.RolledBack, bad.State);
+        Assert.Contains("The service checks pass again.", bad.Message, StringComparison.Ordinal);
+        Assert.Equal((0, 1), (await CountRollbacksAsync(rig, "pve2"), await CountRollbacksAsync(rig, "pve3")));
+        await WaitForEventAsync(rig, "guest-update.rolled-back");
+    }
+
+    [Theory]
+    [Trait(TestLevel.Name, TestLevel.Full)]
+    [InlineData("guest-bad-upgrade", false, true, GuestUpdateState.NotVerified)]
+    [InlineData("guest-bad-upgrade", true, false, GuestUpdateState.Failed)]
+    [InlineData("guest-upgrade-fails", true, true, GuestUpdateState.Failed)]
+    [InlineData("guest-service-down", true, true, GuestUpdateState.Blocked)]
+    public async Task A_rollback_needs_approval_and_a_check_that_the_update_broke(
+        string fault,
+        bool hasCheck,
+        bool rollback,
+        GuestUpdateState expected
+    )
+    {
+        await using var rig = await StartAsync(hasCheck ? [104] : []);
+        await rig.FaultAsync(fault, "104");
+
+        await rig.ApproveAsync(Tool, new { guest = 104, rollback, check_timeout_s = 60 });
+
+        var update = await WaitForEndAsync(rig, 104);
+        Assert.True(update.State == expected, $"{update.State}: {update.Message}");
+        Assert.Equal(expected is GuestUpdateState.Blocked, update.Snapshot is null);
+        Assert.Equal(0, await CountRollbacksAsync(rig, "pve3"));
+    }
+
+    [Fact]
+    [Trait(TestLevel.Name, TestLevel.Full)]
+    public async Task An_unknown_check_result_never_causes_a_rollback()
+    {
+        await using var rig = await StartAsync(104);
+        await StartBadUpdateAsync(rig);
+
+        await rig.FaultAsync("guest-hang", "104");
+
+        Assert.Equal(GuestUpdateState.Unknown, (await WaitForEndAsync(rig, 104)).State);
+        Assert.Equal(0, await CountRollbacksAsync(rig, "pve3"));
+    }
+
+    [Fact]
+    [Trait(TestLevel.Name, TestLevel.Full)]
+    public async Task An_update_that_a_restart_interrupted_is_reported_and_not_rolled_back()
+    {
+        await using var rig = await StartAsync(104);
+        var running = await StartBadUpdateAsync(rig);
+        Assert.True(rig.Cluster.Server.Services.GetRequiredService<GuestSnapshotLock>().IsHeld(running.Cluster, 104));
+
+        await rig.Cluster.RestartAsync();
+
+        await WaitForEventAsync(rig, "guest-update.interrupted");
+        var update = await WaitForEndAsync(rig, 104);
+        Assert.Equal(GuestUpdateState.Interrupted, update.State);
+        Assert.Contains(running.Snapshot!, update.Message, StringComparison.Ordinal);
+        Assert.Equal(0, await CountRollbacksAsync(rig, "pve3"));
+    }
+
+    [Fact]
+    [Trait(TestLevel.Name, TestLevel.Full)]
+    public async Task A_schedule_rolls_back_only_the_guests_that_opted_in()
+    {
+        await using var rig = await StartAsync(102, 104);
+        await rig.FaultAsync("guest-bad-upgrade", "102");
+        await rig.FaultAsync("guest-bad-upgrade", "104");
+        var args = new
+        {
+            selector = BothGuests,
+            scheduled_rollback = new[] { 104 },
+            stop_at_failure = false,
+            check_timeout_s = 60,
+        };
+        var at = $"{rig.Cluster.Server.Time.GetUtcNow().AddMinutes(2):yyyy-MM-ddTHH:mm:ssZ}";
+
+        await rig.WaitForSuccessAsync(
+            await rig.ApproveAsync("create_schedule", new { tool = Tool, args, at, time_zone = "UTC" })
+        );
+
+        Assert.Contains("has not opted in", (await WaitForEndAsync(rig, 102)).Message, StringComparison.Ordinal);
+        Assert.Equal(GuestUpdateState.RolledBack, (await WaitForEndAsync(rig, 104)).State);
+        Assert.Equal((0, 1), (await CountRollbacksAsync(rig, "pve2"), await CountRollbacksAsync(rig, "pve3")));
+    }
+
+    private static async Task<ToolRig> StartAsync(params int[] guestsWithCheck)
+    {
+        var rig = new ToolRig
+        {
+            Cluster = await ClusterRig.StartAsync([1], [("Auth:AccessMinutes", "60")], TestServices.RemoveMonitor),
+        };
+        await rig.SetKeywordAsync();
+        foreach (var vmid in guestsWithCheck)
+        {
+            var check = new { vmid, settings = new { name = "Web", kind = "systemd", target = "nginx" } };
+            var (status, _) = await rig.SendAsync(JsonSerializer.Serialize(check), path: "/api/service-checks");
+            Assert.Equal(HttpStatusCode.Created, status);
+        }
+
+        return rig;
+    }
+
+    /// <summary>Starts an update that breaks 104, and returns when its checks begin.</summary>
+    private static async Task<GuestUpdate> StartBadUpdateAsync(ToolRig rig)
+    {
+        await rig.FaultAsync("guest-bad-upgrade", "104");
+        await rig.ApproveAsync(Tool, new { guest = 104, check_timeout_s = 90 });
+        return await WaitForAsync(rig, u => u.Step is GuestUpdateStep.Verify);
+    }
+
+    private static Task<GuestUpdate> WaitForEndAsync(ToolRig rig, int vmid) =>
+        WaitForAsync(rig, u => u.Vmid == vmid && !u.IsUnfinished());
+
+    private static async Task<GuestUpdate> WaitForAsync(ToolRig rig, Func<GuestUpdate, bool> condition)
+    {
+        GuestUpdate? match = null;
+        await AdvanceUntilAsync(rig, "/api/guest-updates", response =>
+        {
+            match = response.Deserialize(GuestUpdatesJson.Default.GuestUpdateList)!.Items.FirstOrDefault(condition);
+            return match is not null;
+        });
+        return match!;
+    }
+
+    private static Task WaitForEventAsync(ToolRig rig, string type) =>
+        AdvanceUntilAsync(rig, "/api/events", response => response.GetRawText().Contains(type, StringComparison.Ordinal));
+
+    private static async Task AdvanceUntilAsync(ToolRig rig, string path, Func<JsonElement, bool> condition)
+    {
+        var time = rig.Cluster.Server.Time;
+        var deadline = time.GetUtcNow().AddMinutes(20);
+        while (await rig.Cluster.RequestAsync(path) is var response && !condition(response))
+        {
+            Assert.True(time.GetUtcNow() < deadline, response.ToString());
+            await rig.TickAsync();
+            time.Advance(ClockStep);
+        }
+    }
+
+    private static async Task<int> CountRollbacksAsync(ToolRig rig, string node) =>
+        (await rig.GetFromProxmoxAsync($"/nodes/{node}/tasks?source=all&typefilter=qmrollback")).GetArrayLength();
+}

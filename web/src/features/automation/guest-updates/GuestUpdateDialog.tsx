@@ -1,0 +1,94 @@
+import { Link } from '@tanstack/react-router'
+import { Checkbox } from '../../../components/Checkbox.tsx'
+import { TitledDialog } from '../../../components/TitledDialog.tsx'
+import { scopedPath } from '../../../lib/paths.ts'
+import { ActionForm } from '../../actions/form/ActionForm.tsx'
+import { useFormModel } from '../../actions/form/FormModel.ts'
+import { CheckboxInput, NumberInput, TextInput } from '../../actions/form/inputs.tsx'
+import { useClusterStore } from '../../clusters/store.ts'
+
+interface Props {
+  readonly cluster: string
+  readonly name: string
+  readonly onClose: () => void
+}
+
+const selectField = (vmid: number) => `select ${vmid}`
+const optInField = (vmid: number) => `opt in ${vmid}`
+
+export function GuestUpdateDialog({ cluster, name, onClose }: Props) {
+  const form = useFormModel({ filter: '', rollback: true, stop_at_failure: true, check_timeout_s: '180' })
+  const allGuests = useClusterStore(({ clusters }) => clusters[cluster]?.guests)
+  const guests = [...(allGuests?.values() ?? [])]
+    .filter(({ missing, template }) => !missing && !template)
+    .sort((a, b) => a.vmid - b.vmid)
+  const selected = guests.filter(({ vmid }) => form.flag(selectField(vmid)))
+  const filter = form.raw('filter').trim().toLowerCase()
+  const listed = guests.filter(
+    (guest) =>
+      selected.includes(guest) ||
+      (guest.status === 'running' && [guest.name, guest.vmid, ...guest.tags].join(' ').toLowerCase().includes(filter)),
+  )
+  if (selected.length === 0) {
+    form.prompts.push('Select at least one guest.')
+  }
+  const rollback = form.flag('rollback')
+  const vmids = selected.map(({ vmid }) => vmid)
+  const args = {
+    selector: { names: vmids },
+    rollback,
+    stop_at_failure: form.flag('stop_at_failure'),
+    check_timeout_s: form.integer('check_timeout_s', 30, 1800),
+    cluster,
+  }
+  const optedIn = rollback ? vmids.filter((vmid) => form.flag(optInField(vmid))) : []
+  const query = new URLSearchParams({
+    new: 'safe_update_guest',
+    args: JSON.stringify({ ...args, scheduled_rollback: optedIn }),
+  })
+  const scheduleUrl = `${scopedPath(cluster, 'automation')}/schedules?${query}`
+  const title = `Update guests in ${name}`
+  return (
+    <TitledDialog title={title} wide onClose={onClose}>
+      <ActionForm
+        form={form}
+        request={{ title, tool: 'safe_update_guest', args }}
+        submitLabel="Update guests"
+        onClose={onClose}
+      >
+        <TextInput name="filter" label="Filter by name, VMID or tag" />
+        <fieldset className="action-checkboxes">
+          <legend>Guests</legend>
+          {listed.map((guest) => (
+            <Checkbox
+              key={guest.vmid}
+              label={`${guest.name} (${guest.vmid})`}
+              checked={selected.includes(guest)}
+              onChange={(checked) => form.set(selectField(guest.vmid), checked)}
+            />
+          ))}
+          {listed.length === 0 && <p className="dim">No running guests match</p>}
+        </fieldset>
+        <CheckboxInput name="rollback" label="Roll back if a service check fails" />
+        <CheckboxInput name="stop_at_failure" label="Skip the remaining guests after a failure" />
+        <NumberInput name="check_timeout_s" label="Time for the checks to pass (seconds)" />
+        {selected.length > 0 && (
+          <details>
+            <summary>Run on a schedule</summary>
+            {rollback && (
+              <fieldset className="action-checkboxes">
+                <legend>Automatic rollback in scheduled runs</legend>
+                {selected.map((guest) => (
+                  <CheckboxInput key={guest.vmid} name={optInField(guest.vmid)} label={`Roll back ${guest.name}`} />
+                ))}
+              </fieldset>
+            )}
+            <Link className="link" to={scheduleUrl} href={scheduleUrl}>
+              Schedule this update…
+            </Link>
+          </details>
+        )}
+      </ActionForm>
+    </TitledDialog>
+  )
+}

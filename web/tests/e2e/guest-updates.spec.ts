@@ -1,0 +1,40 @@
+import { expect, test } from '@playwright/test'
+import { checkAccessibility, collectPageErrors, signIn } from '../support/pageHelpers.ts'
+import { sendApiRequest } from '../support/send.ts'
+import { admin, Server, Simulator } from '../support/stack.ts'
+
+const passphrase = 'correct horse'
+let lab: Simulator
+let server: Server
+
+test.beforeAll(async () => {
+  lab = await Simulator.start('--scenario', 'three-nodes')
+  server = await Server.start([{ key: 'lab', name: 'Lab', simulator: lab }])
+  await sendApiRequest(server, 'PUT', '/api/keyword', { password: admin.password, keyword: passphrase })
+})
+
+test.afterAll(async () => {
+  await server?.stop()
+  await lab?.stop()
+})
+
+test('updates a guest without a service check and reports it as not verified', async ({ page }) => {
+  test.setTimeout(120_000)
+  const pageErrors = collectPageErrors(page)
+  await signIn(page, server.url, '/c/lab/automation/guest-updates')
+  await expect(page.getByText('No guest updates')).toBeVisible()
+
+  await page.getByRole('button', { name: 'Update guests…' }).click()
+  const dialog = page.getByRole('dialog')
+  await dialog.getByRole('checkbox', { name: 'ci (104)' }).check()
+  await expect(dialog).toContainText('discards everything written to its disks since the snapshot')
+  await expect(dialog).toContainText('No service check exists for VM 104 (ci)')
+  await checkAccessibility(page, 'guest update dialog')
+  await dialog.getByRole('button', { name: 'Update guests' }).click()
+  await dialog.getByLabel('Approval passphrase').fill(passphrase)
+  await dialog.getByRole('button', { name: 'Approve' }).click()
+
+  await expect(page.getByRole('row', { name: /^ci \(104\)/ })).toContainText('Not verified', { timeout: 90_000 })
+  await checkAccessibility(page, 'guest updates')
+  expect(pageErrors).toEqual([])
+})
