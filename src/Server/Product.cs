@@ -5,6 +5,7 @@ using Jarvis.Server.Assistant.Providers;
 using Jarvis.Server.Assistant.Spending;
 using Jarvis.Server.Auth;
 using Jarvis.Server.Auth.Hubs;
+using Jarvis.Server.Automation.GuestUpdates;
 using Jarvis.Server.Automation.RollingUpdates;
 using Jarvis.Server.Automation.Schedules;
 using Jarvis.Server.Backups;
@@ -110,6 +111,7 @@ internal static class Product
         app.MapFileRestore();
         app.MapHostConfig();
         app.MapRollingUpdates();
+        app.MapGuestUpdates();
         app.MapAssistant();
         app.MapMemory();
         app.MapMonitoring();
@@ -149,6 +151,7 @@ internal static class Product
         builder.AddGate();
         builder.AddRestoreDrills();
         builder.AddRollingUpdates();
+        builder.AddGuestUpdates();
         builder.AddSchedules();
         builder.AddAssistant();
         builder.AddMemory();
