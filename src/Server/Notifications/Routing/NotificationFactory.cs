@@ -84,6 +84,7 @@ internal static class NotificationFactory
                 $"event {row.Id}",
                 NotificationKind.Problem,
                 "/backups/drills"
+            ),
             "guest-update" when row.Event.Severity >= Severity.Warning => CreateBasic(
                 row,
                 $"event {row.Id}",
