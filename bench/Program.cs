@@ -54,6 +54,7 @@ IReadOnlyList<Scenario> scenarios =
     .. PollCycleBench.Scenarios,
     .. MonitorEvaluationBench.Scenarios,
     .. ResponsivenessBench.Scenarios,
+    .. HealthAuditBench.Scenarios,
     .. ProcessingTimeBench.Scenarios,
     .. AlertLatencyBench.Scenarios,
     .. CameraEventBench.Scenarios,

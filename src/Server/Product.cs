@@ -21,6 +21,7 @@ using Jarvis.Server.Hosts.Hubs;
 using Jarvis.Server.Hosts.Terminals;
 using Jarvis.Server.Mcp;
 using Jarvis.Server.Monitoring;
+using Jarvis.Server.Monitoring.HealthChecks.Reports;
 using Jarvis.Server.Notifications;
 using Jarvis.Server.Operations;
 using Jarvis.Server.Operations.Pickers;
@@ -99,6 +100,7 @@ internal static class Product
         app.MapMonitoring();
         app.MapBackups();
         app.MapNotifications();
+        app.MapWeeklyReportApi();
         app.MapHome();
         app.MapCameras();
         app.MapSetup();
@@ -131,6 +133,7 @@ internal static class Product
         builder.AddMonitoring();
         builder.AddBackups();
         builder.AddNotifications();
+        builder.AddWeeklyReport();
         builder.AddHome();
         builder.AddCameras();
         builder.AddSetup();

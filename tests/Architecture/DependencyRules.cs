@@ -67,6 +67,7 @@ internal static class DependencyRules
         ["Hosts.Terminals"] = ["Auth", "Clusters", "Events", "Hosts", "Platform.Persistence"],
         ["Mcp"] = ["Clusters", "Events", "Platform.ToolSchemas"],
         ["Monitoring"] = ["Assistant", "Clusters", "Events", "Platform.Persistence"],
+        ["Monitoring.HealthChecks.Reports"] = ["Clusters", "Events", "Monitoring", "Notifications"],
         ["Notifications"] = ["Clusters", "Events", "Platform.Persistence"],
         ["Setup"] = ["Assistant", "Auth", "Clusters", "Events", "Gate", "Monitoring", "Platform.Persistence"],
         ["Voice"] = ["Assistant", "Clusters", "Events", "Notifications", "Platform.Persistence"],

@@ -20,6 +20,7 @@ internal sealed record Notification
 {
     private const int MaxTitleLength = 200;
     private const int MaxTextLength = 1_500;
+    private const int MaxDocumentLength = 200_000;
     private readonly string _title = "";
     private readonly string _text = "";
 
@@ -43,6 +44,14 @@ internal sealed record Notification
     {
         get => _text;
         init => _text = Sanitize(value, MaxTextLength);
+    }
+
+    /// <summary>A long text that replaces <see cref="Text"/>. Only for e-mail, and never combined with other messages.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public string? Document
+    {
+        get;
+        init => field = value is null ? null : Sanitize(value, MaxDocumentLength);
     }
 
     /// <summary>The absolute path of the related dashboard page.</summary>

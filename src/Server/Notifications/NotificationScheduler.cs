@@ -9,13 +9,14 @@ using Jarvis.Server.Platform.Inputs;
 
 namespace Jarvis.Server.Notifications;
 
-/// <summary>Sends scheduled notifications: reminders, the daily digest and the heartbeat.</summary>
+/// <summary>Sends scheduled notifications: reminders, the daily digest, the weekly report and the heartbeat.</summary>
 internal sealed partial class NotificationScheduler(
     NotificationEventConsumer consumer,
     NotificationOutbox outbox,
     ChannelStore store,
     Heartbeat heartbeat,
     ReminderStore reminderStore,
+    WeeklyReportMailer weeklyReport,
     EventLog events,
     EventsOptions eventOptions,
     LiveClusters clusters,
@@ -58,6 +59,8 @@ internal sealed partial class NotificationScheduler(
                         stoppingToken
                     );
                 }
+
+                await weeklyReport.SendIfDueAsync(settings, stoppingToken);
             }
             catch (Exception e) when (!stoppingToken.IsCancellationRequested)
             {

@@ -26,6 +26,9 @@ public sealed record NotificationSettings
     /// <summary>The time of the daily digest. Null disables it.</summary>
     public TimeOnly? DigestAt { get; set; } = new(8, 0);
 
+    /// <summary>Whether every e-mail channel receives the weekly report on Mondays, at the time of the digest.</summary>
+    public bool WeeklyReport { get; init; }
+
     /// <summary>Minutes between heartbeats to the external monitoring service.</summary>
     [Range(1, 1440)]
     public int HeartbeatMinutes { get; set; } = 5;

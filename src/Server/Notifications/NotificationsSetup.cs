@@ -27,6 +27,7 @@ internal static class NotificationsSetup
             .AddSingleton<ChannelSender>()
             .AddSingleton<Heartbeat>()
             .AddSingleton<ReminderStore>()
+            .AddSingleton<WeeklyReportMailer>()
             .AddSingleton<NotificationConfigService>();
         builder
             .Services.AddSingleton<MessagePublisher>()

@@ -19,9 +19,11 @@ internal sealed record OutboundMessage(
     /// <summary>The text below the headline.</summary>
     public string Text =>
         IsPossibleDuplicate
-            ? $"{Notification.Text}\n(The server restarted while sending this message, so it may be a duplicate.)".TrimStart()
-            : Notification.Text;
+            ? $"{Content}\n(The server restarted while sending this message, so it may be a duplicate.)".TrimStart()
+            : Content;
 
     /// <summary>The text, followed by the link.</summary>
     public string Body => $"{Text}\n{Link}".Trim();
+
+    private string Content => Notification.Document ?? Notification.Text;
 }

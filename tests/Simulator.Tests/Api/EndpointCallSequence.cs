@@ -37,6 +37,7 @@ internal static class EndpointCallSequence
             .. """
                 /version /access/domains /access/ticket /access/permissions /access/users /access/users?full=1 /access/users/root@pam
                 /access/users/root@pam/token /access/users/root@pam/token/test /access/roles /access/roles/PVEAuditor /access/acl /access/groups
+                /access/tfa /nodes/pve1/apt/repositories
                 /cluster/status /cluster/resources /cluster/tasks /cluster/log /cluster/nextid /cluster/options /cluster/ha/status/current
                 /cluster/ha/status/manager_status /cluster/ha/resources /cluster/ha/resources/vm:100 /cluster/ha/rules /cluster/backup
                 /cluster/backup/backup-3f6c1a70-41d2 /cluster/backup-info/not-backed-up /cluster/replication /cluster/ceph/status

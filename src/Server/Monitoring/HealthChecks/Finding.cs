@@ -16,7 +16,7 @@ public sealed record Finding : IProjectedEntry<Finding>
     public required string Kind { get; init; }
     public required string Cluster { get; init; }
 
-    /// <summary><c>node/NAME</c> or <c>guest/VMID</c>.</summary>
+    /// <summary><c>cluster</c>, <c>node/NAME</c>, <c>storage/ID</c> or <c>guest/VMID</c>.</summary>
     public required string Target { get; init; }
 
     /// <summary>A one-sentence description for users.</summary>
@@ -24,6 +24,12 @@ public sealed record Finding : IProjectedEntry<Finding>
 
     /// <summary>The evidence for the finding.</summary>
     public IReadOnlyList<Evidence> Why { get; init; } = [];
+
+    /// <summary>Why the finding matters. Null for a kind that this version does not know.</summary>
+    public string? Impact => FindingKind.All.GetValueOrDefault(Kind)?.Impact;
+
+    /// <summary>How to fix the finding. Null for a kind that this version does not know.</summary>
+    public string? Fix => FindingKind.All.GetValueOrDefault(Kind)?.Fix;
 
     /// <summary>The priority, from 1 (highest) to 9 (lowest).</summary>
     public required int Rank { get; init; }

@@ -26,14 +26,11 @@ internal sealed class HealthScan(
 
     private const int MaxGuests = 200;
     private const int MaxAlerts = 1_000;
-    private const int FrequentCrashCount = 3;
     private const int MaxListed = 8;
     private const double Gib = 1L << 30;
-    private const double FullWithinDays = 90;
     private const int MaxAttempts = 3;
     private static readonly TimeSpan Pause = TimeSpan.FromSeconds(5);
     private static readonly TimeSpan RetryDelay = TimeSpan.FromSeconds(30);
-    private static readonly TimeSpan MaxClockDrift = TimeSpan.FromSeconds(10);
     private static readonly TimeSpan HistoryWindow = TimeSpan.FromDays(14);
     private static readonly TimeSpan Week = TimeSpan.FromDays(7);
     private readonly DateTimeOffset _now = time.GetUtcNow();
@@ -82,7 +79,6 @@ internal sealed class HealthScan(
             AddFinding(
                 "no-backup",
                 GetTarget(guest),
-                2,
                 summary,
                 [new("backups", FormatNumber(backupTimes.Count))],
                 new("backup_guest", CreateGuestArguments(guest), $"Back up {GetDisplayName(guest)}")
@@ -127,7 +123,8 @@ internal sealed class HealthScan(
             foreach (var guest in GetGuests())
             {
                 Checked.Add(("crashes", GetTarget(guest)));
-                if (crashes[GetTarget(guest)].ToList() is not { Count: >= FrequentCrashCount } guestCrashes)
+                var guestCrashes = crashes[GetTarget(guest)].ToList();
+                if (!ScanRules.CrashesOften(guestCrashes.Count))
                 {
                     continue;
                 }
@@ -135,13 +132,12 @@ internal sealed class HealthScan(
                 AddFinding(
                     "crashes",
                     GetTarget(guest),
-                    1,
                     $"{GetDisplayName(guest)} crashes every few days.",
                     [
                         new(
                             "crashes in a week",
                             FormatNumber(guestCrashes.Count),
-                            FormatNumber(FrequentCrashCount),
+                            FormatNumber(ScanRules.FrequentCrashCount),
                             guestCrashes.Max(a => a.RaisedAt)
                         ),
                     ]
@@ -167,17 +163,13 @@ internal sealed class HealthScan(
             )
             {
                 Checked.Add(("updates", $"node/{node.Name}"));
-                if (updates.Count > 0)
+                if (ScanRules.DescribeUpdates(updates) is [_, ..] evidence)
                 {
                     AddFinding(
                         "updates",
                         $"node/{node.Name}",
-                        4,
                         $"Updates are available for {node.Name}.",
-                        [
-                            new("packages", FormatNumber(updates.Count)),
-                            .. updates.Take(5).Select(p => new Evidence(p, "update available")),
-                        ]
+                        evidence
                     );
                 }
             }
@@ -192,12 +184,11 @@ internal sealed class HealthScan(
             )
             {
                 Checked.Add(("clock", $"node/{node.Name}"));
-                if (drift.Offset.Duration() > MaxClockDrift)
+                if (ScanRules.IsClockWrong(drift))
                 {
                     AddFinding(
                         "clock",
                         $"node/{node.Name}",
-                        3,
                         $"The clock of {node.Name} differs from that of the Jarvis server.",
                         [
                             new(
@@ -232,13 +223,12 @@ internal sealed class HealthScan(
                 Checked.Add(("fills", target));
                 if (
                     Forecast.FromSamples(series.Times, series.Values[Metric.Disk]) is { } forecast
-                    && forecast.DaysLeft(total - used) <= FullWithinDays
+                    && ScanRules.FillsSoon(forecast, total - used)
                 )
                 {
                     AddFinding(
                         "fills",
                         target,
-                        5,
                         $"Storage {storage.Id} will be full within three months at its current growth rate.",
                         [
                             new(
@@ -282,7 +272,6 @@ internal sealed class HealthScan(
                 AddFinding(
                     "lone-disks",
                     target,
-                    6,
                     $"{string.Join(", ", orphans.OrderByDescending(l => l.Bytes).Take(MaxListed).Select(l => l.Volume))} "
                         + $"{predicate} to no guest of this cluster.",
                     [
@@ -320,12 +309,11 @@ internal sealed class HealthScan(
             )
             {
                 Checked.Add(("old-snapshot", GetTarget(guest)));
-                if (snapshots.Where(s => _now - s.At > OldSnapshotAge).ToList() is [var oldest, ..] old)
+                if (ScanRules.FindOldSnapshots(snapshots, _now) is [var oldest, ..] old)
                 {
                     AddFinding(
                         "old-snapshot",
                         GetTarget(guest),
-                        7,
                         $"{GetDisplayName(guest)} has an old snapshot, {oldest.Name}, from {oldest.At:yyyy-MM-dd}.",
                         [
                             .. old.Take(MaxListed)
@@ -371,14 +359,13 @@ internal sealed class HealthScan(
             Checked.Add(("oversized", GetTarget(guest)));
             Checked.Add(("starved", GetTarget(guest)));
             var (peakMemory, assignedMemory) = (series.Values[Metric.Memory].Max() ?? 0, guest.MaxMemory!.Value);
-            if (peakMemory > 0 && assignedMemory >= 4 * Gib && peakMemory < assignedMemory * 0.3)
+            if (ScanRules.IsOversized(peakMemory, assignedMemory))
             {
                 // Twice the peak usage, rounded up to whole GiB.
                 var recommendedGib = (int)Math.Ceiling(2 * peakMemory / Gib);
                 AddFinding(
                     "oversized",
                     GetTarget(guest),
-                    8,
                     $"{GetDisplayName(guest)} has far more memory than it uses.",
                     [new("peak usage in two weeks", FormatSize(peakMemory), FormatSize(assignedMemory))],
                     new(
@@ -392,13 +379,12 @@ internal sealed class HealthScan(
                 );
             }
 
-            if (series.Values[Metric.Cpu].Average() is > 0.85 and var averageCpu)
+            if (series.Values[Metric.Cpu].Average() is { } averageCpu && ScanRules.IsStarved(averageCpu))
             {
                 var cores = (int)(guest.MaxCpu ?? 0);
                 AddFinding(
                     "starved",
                     GetTarget(guest),
-                    5,
                     $"{GetDisplayName(guest)} needs more CPU.",
                     [
                         new(
@@ -478,7 +464,6 @@ internal sealed class HealthScan(
     private void AddFinding(
         string kind,
         string target,
-        int rank,
         string summary,
         IReadOnlyList<Evidence> evidence,
         ProposedCall? proposal = null
@@ -490,7 +475,7 @@ internal sealed class HealthScan(
                 Kind = kind,
                 Cluster = cluster.Key,
                 Target = target,
-                Rank = rank,
+                Rank = FindingKind.All[kind].Rank,
                 Summary = summary,
                 Why = evidence,
                 Proposal = proposal,

@@ -1,6 +1,7 @@
 using System.Collections.Concurrent;
 using System.Text.Json;
 using Jarvis.Server.Assistant.Prompting;
+using Jarvis.Server.Clusters.Queries.Audit;
 using Jarvis.Server.Clusters.State;
 using Jarvis.Server.Events;
 using Jarvis.Server.Monitoring.Alerts;
@@ -27,6 +28,13 @@ public sealed record HealthScanReport
 
     /// <summary>The cost of the summary, in millionths of a US dollar.</summary>
     public long CostMicros { get; init; }
+
+    /// <summary>The configuration data that could not be read. The checks that need it did not run.</summary>
+    public IReadOnlyList<UnreadAuditData> NotChecked
+    {
+        get;
+        init => field = value ?? field;
+    } = [];
 }
 
 /// <summary>
@@ -59,6 +67,7 @@ internal sealed class HealthScanReporter(
     public async Task WriteAsync(
         LiveCluster cluster,
         IReadOnlyList<Finding> findings,
+        IReadOnlyList<UnreadAuditData> notChecked,
         CancellationToken cancellationToken
     )
     {
@@ -73,7 +82,10 @@ internal sealed class HealthScanReporter(
             At = time.GetUtcNow(),
             Findings = findings.Count,
             Alerts = active.Count,
-            Words = Summarize(findings, active, health.GetHealth(cluster).State),
+            Words =
+                Summarize(findings, active, health.GetHealth(cluster).State)
+                + (notChecked.Count > 0 ? " Some checks could not run." : ""),
+            NotChecked = notChecked,
         };
         string[] facts =
         [

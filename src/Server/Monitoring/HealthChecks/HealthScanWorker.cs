@@ -4,6 +4,7 @@ using Jarvis.Server.Clusters.Queries.Checks;
 using Jarvis.Server.Clusters.State;
 using Jarvis.Server.Events;
 using Jarvis.Server.Monitoring.Alerts;
+using Jarvis.Server.Monitoring.HealthChecks.Audit;
 using Jarvis.Server.Monitoring.Storage;
 using Jarvis.Server.Platform.Persistence;
 using Microsoft.Extensions.Options;
@@ -136,8 +137,11 @@ internal sealed partial class HealthScanWorker(
 
         var scan = new HealthScan(cluster, healthData, history, alerts, time);
         await scan.RunAsync(cancellationToken);
+        var facts = await healthData.GetAuditFactsAsync(cluster, cancellationToken);
+        var audit = AuditEvaluator.Evaluate(facts);
+        List<Finding> found = [.. scan.Findings, .. audit.Findings];
         var existing = Findings.Open.Where(f => f.Cluster == cluster.Key).ToDictionary(f => (f.Kind, f.Target));
-        foreach (var finding in scan.Findings)
+        foreach (var finding in found)
         {
             if (!existing.TryGetValue((finding.Kind, finding.Target), out var previous))
             {
@@ -148,7 +152,7 @@ internal sealed partial class HealthScanWorker(
                 );
             }
             // A dismissed finding keeps the text that the user dismissed.
-            else if (previous.State is not FindingState.Dismissed && previous.Summary != finding.Summary)
+            else if (previous.State is not FindingState.Dismissed && HasChanged(previous, finding))
             {
                 await Findings.ChangeAsync(
                     previous.Id,
@@ -167,14 +171,8 @@ internal sealed partial class HealthScanWorker(
             }
         }
 
-        var currentKeys = scan.Findings.Select(f => (f.Kind, f.Target)).ToHashSet();
-        foreach (
-            var (_, previous) in existing.Where(k =>
-                k.Value.State is not FindingState.Dismissed
-                && scan.Checked.Contains(k.Key)
-                && !currentKeys.Contains(k.Key)
-            )
-        )
+        var currentKeys = found.Select(f => (f.Kind, f.Target)).ToHashSet();
+        foreach (var previous in existing.Values.Where(IsResolved))
         {
             await Findings.ChangeAsync(
                 previous.Id,
@@ -198,10 +196,35 @@ internal sealed partial class HealthScanWorker(
                     .OrderBy(f => f.Rank)
                     .ThenBy(f => f.Id, StringComparer.Ordinal),
             ],
+            facts.Unread,
             cancellationToken
         );
         return true;
+
+        // The evidence of the other checks includes ages and rates, which change with every run.
+        bool HasChanged(Finding previous, Finding finding) =>
+            previous.Summary != finding.Summary
+            || (audit.Checked.Contains((finding.Kind, finding.Target)) && !previous.Why.SequenceEqual(finding.Why));
+
+        bool IsResolved(Finding previous)
+        {
+            var key = (previous.Kind, previous.Target);
+            if (currentKeys.Contains(key))
+            {
+                return false;
+            }
+
+            // Also closes an ignored finding, so that a new guest with the same VMID does not inherit it.
+            return (facts.SeesAllGuests && IsRemovedGuest(cluster.Current, previous.Target))
+                || (
+                    previous.State is not FindingState.Dismissed
+                    && (scan.Checked.Contains(key) || audit.Checked.Contains(key))
+                );
+        }
     }
+
+    private static bool IsRemovedGuest(ClusterSnapshot snapshot, string target) =>
+        target.Split('/') is ["guest", var id] && int.TryParse(id, out var vmid) && snapshot.Guest(vmid) is null;
 
     private static NewEvent CreateEvent(string type, Finding finding, string summary, string? actor) =>
         new()

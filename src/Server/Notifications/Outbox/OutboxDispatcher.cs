@@ -156,7 +156,13 @@ internal sealed partial class OutboxDispatcher(
         var failures = 0;
         // Split into batches that fit in one message, most severe first.
         IReadOnlyList<IReadOnlyList<Delivery>> batches = combine
-            ? [.. due.OrderByDescending(d => d.Notification.Severity).Chunk(MaxBatchSize)]
+            ?
+            [
+                .. due.Where(d => d.Notification.Document is null)
+                    .OrderByDescending(d => d.Notification.Severity)
+                    .Chunk(MaxBatchSize),
+                .. due.Where(d => d.Notification.Document is not null).Chunk(1),
+            ]
             : [.. due.Select(d => new[] { d })];
         foreach (var (index, candidates) in batches.Index())
         {

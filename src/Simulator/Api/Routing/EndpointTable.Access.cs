@@ -26,6 +26,8 @@ internal static partial class EndpointTable
             ),
             Get("/access/domains", "world", "", AccessApi.Domains),
             Get("/access/roles", "all", "", AccessApi.Roles),
+            // Simulated users have no second factors.
+            Get("/access/tfa", "all", "", Jarvis.Simulator.Api.Cluster.ClusterApi.EmptyList),
             Get("/access/acl", "all", "", AccessApi.ListAcl),
             Get("/access/ticket", "world", "", AccessApi.Probe),
             Post("/access/vncticket", "world", "authid path privs vncticket port?:integer", AccessApi.CheckConsole),

@@ -108,6 +108,10 @@ export const pages: readonly PageDefinition[] = [
   appPage('spending', '/spend', () => import('../../features/spending/SpendingPage.tsx'), {
     role: 'operator',
   }),
+  appPage('report', '/report', () => import('../../features/report/WeeklyReportPage.tsx'), {
+    layout: 'bare',
+    role: 'viewer',
+  }),
   appPage('home', '/home', () => import('../../features/home/HomePage.tsx')),
   appPage('cameras', '/cameras/{-$what}', () => import('../../features/cameras/CamerasPage.tsx')),
   appPage('tools', '/tools/{-$tool}', () => import('../../features/tools/ToolsPage.tsx')),

@@ -1,14 +1,17 @@
 import { useMutation } from '@tanstack/react-query'
+import { useState } from 'react'
 import { ErrorMessage } from '../../components/ErrorMessage.tsx'
 import { Panel } from '../../components/Panel.tsx'
 import { QueryBoundary } from '../../components/QueryBoundary.tsx'
-import type { HealthScanReport } from '../../contract/rest.gen.ts'
+import type { Finding, HealthScanReport } from '../../contract/pending-audit.ts'
 import { formatTimestamp, formatUsd } from '../../lib/format.ts'
 import { useLiveQuery } from '../activity/events/useLiveQuery.ts'
 import { useHasRole, useIsScopedUser } from '../auth/store.ts'
 import { getFindings, runHealthCheck } from './api.ts'
-import { FindingRow } from './FindingRow.tsx'
+import { FindingRow, IgnoredFindingRow } from './FindingRow.tsx'
 import { useClusterLabel } from './useClusterLabel.ts'
+
+const INITIAL_ROWS = 20
 
 /** Lists the risks that health checks found. */
 export function FindingList({ cluster }: { readonly cluster: string }) {
@@ -34,7 +37,11 @@ export function FindingList({ cluster }: { readonly cluster: string }) {
     </button>
   )
   return (
-    <Panel title="Health check findings" actions={canManage && runButton}>
+    <Panel
+      title="Health check findings"
+      link={isScoped ? undefined : { label: 'Weekly report', to: '/report' }}
+      actions={canManage && runButton}
+    >
       <ErrorMessage error={check.error} />
       {check.isSuccess && check.variables === reportVersion && (
         <p role="status">The health check is running…</p>
@@ -46,13 +53,7 @@ export function FindingList({ cluster }: { readonly cluster: string }) {
             {reports.map((report) => (
               <Report key={report.cluster} scope={cluster} report={report} />
             ))}
-            <ul>
-              {items
-                .filter(({ state }) => state !== 'dismissed')
-                .map((finding) => (
-                  <FindingRow key={finding.id} scope={cluster} finding={finding} />
-                ))}
-            </ul>
+            <Findings scope={cluster} items={items} />
           </>
         )}
       </QueryBoundary>
@@ -60,8 +61,39 @@ export function FindingList({ cluster }: { readonly cluster: string }) {
   )
 }
 
+function Findings({ scope, items }: { readonly scope: string; readonly items: readonly Finding[] }) {
+  const [showAll, setShowAll] = useState(false)
+  const open = items.filter(({ state }) => state !== 'dismissed')
+  const ignored = items.filter(({ state }) => state === 'dismissed')
+  const shown = showAll ? open : open.slice(0, INITIAL_ROWS)
+  return (
+    <>
+      <ul>
+        {shown.map((finding) => (
+          <FindingRow key={finding.id} scope={scope} finding={finding} />
+        ))}
+      </ul>
+      {shown.length < open.length && (
+        <button type="button" className="btn" onClick={() => setShowAll(true)}>
+          Show all {open.length} findings
+        </button>
+      )}
+      {ignored.length > 0 && (
+        <details>
+          <summary>Ignored findings ({ignored.length})</summary>
+          <ul>
+            {ignored.map((finding) => (
+              <IgnoredFindingRow key={finding.id} scope={scope} finding={finding} />
+            ))}
+          </ul>
+        </details>
+      )}
+    </>
+  )
+}
+
 function Report({ scope, report }: { readonly scope: string; readonly report: HealthScanReport }) {
-  const { at, model, costMicros } = report
+  const { at, model, costMicros, notChecked } = report
   const details = [
     useClusterLabel(scope, report.cluster),
     `Last check: ${formatTimestamp(at)}`,
@@ -72,6 +104,11 @@ function Report({ scope, report }: { readonly scope: string; readonly report: He
     <div>
       <p>{report.words}</p>
       <p className="problem-meta">{details.filter(Boolean).join(' · ')}</p>
+      {notChecked.map(({ what, reason }) => (
+        <p key={what} className="problem-meta">
+          Cannot check {what}: {reason}
+        </p>
+      ))}
     </div>
   )
 }

@@ -4,7 +4,7 @@ import { ErrorMessage } from '../../components/ErrorMessage.tsx'
 import { Field } from '../../components/Field.tsx'
 import { Form } from '../../components/Form.tsx'
 import { TitledDialog } from '../../components/TitledDialog.tsx'
-import type { Finding } from '../../contract/rest.gen.ts'
+import type { Finding } from '../../contract/pending-audit.ts'
 import { formatTimestamp } from '../../lib/format.ts'
 import { useHasRole, useIsScopedUser } from '../auth/store.ts'
 import { decideFinding } from './api.ts'
@@ -41,7 +41,9 @@ export function FindingRow({ scope, finding }: { readonly scope: string; readonl
       meta={
         state === 'accepted' ? `Acknowledged by ${finding.by}` : `Found ${formatTimestamp(finding.foundAt)}`
       }
+      lead={finding.impact}
       evidence={finding.why}
+      advice={finding.fix && <p>How to fix it: {finding.fix}</p>}
     >
       {canManage && (
         <>
@@ -63,6 +65,32 @@ export function FindingRow({ scope, finding }: { readonly scope: string; readonl
           </button>
           <ErrorMessage error={acknowledge.error} />
           {isIgnoring && <IgnoreDialog finding={finding} onClose={() => setIgnoring(false)} />}
+        </>
+      )}
+    </ProblemRow>
+  )
+}
+
+export function IgnoredFindingRow({ scope, finding }: { readonly scope: string; readonly finding: Finding }) {
+  const { id, cluster, summary, target, by, reason } = finding
+  const isScoped = useIsScopedUser()
+  const canManage = useHasRole('operator') && !isScoped
+  const restore = useFindingDecision(id, 'accepted')
+  return (
+    <ProblemRow
+      scope={scope}
+      cluster={cluster}
+      severity="notice"
+      summary={summary}
+      href={targetHref(cluster, target)}
+      meta={`Ignored by ${by}: ${reason}`}
+    >
+      {canManage && (
+        <>
+          <button type="button" className="btn" disabled={restore.isPending} onClick={() => restore.mutate(null)}>
+            Stop ignoring
+          </button>
+          <ErrorMessage error={restore.error} />
         </>
       )}
     </ProblemRow>

@@ -19,6 +19,8 @@ interface Props {
   /** Shown under `meta`. */
   readonly note?: ReactNode
   readonly evidence?: readonly Evidence[]
+  /** Shown under the evidence. */
+  readonly advice?: ReactNode
   /** The row's buttons. */
   readonly children?: ReactNode
 }
@@ -34,6 +36,7 @@ export function ProblemRow({
   lead,
   note,
   evidence = [],
+  advice,
   children,
 }: Props) {
   const clusterLabel = useClusterLabel(scope, cluster)
@@ -52,10 +55,11 @@ export function ProblemRow({
           {meta}
         </p>
         {note && <p className="problem-meta problem-note">{note}</p>}
-        {evidence.length > 0 && (
+        {(evidence.length > 0 || advice) && (
           <details>
             <summary>Details</summary>
-            <EvidenceList items={evidence} />
+            {evidence.length > 0 && <EvidenceList items={evidence} />}
+            {advice}
           </details>
         )}
       </div>

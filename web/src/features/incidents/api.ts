@@ -1,3 +1,4 @@
+import type { FindingPage } from '../../contract/pending-audit.ts'
 import type {
   Alert,
   AlertPage,
@@ -6,7 +7,6 @@ import type {
   AutonomyRules,
   EventPageView,
   Finding,
-  FindingPage,
   Incident,
   IncidentDetails,
   IncidentPage,

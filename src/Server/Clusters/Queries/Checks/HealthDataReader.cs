@@ -3,6 +3,7 @@ using System.Text.RegularExpressions;
 using Jarvis.Proxmox;
 using Jarvis.Proxmox.Wire;
 using Jarvis.Server.Clusters.Privileges;
+using Jarvis.Server.Clusters.Queries.Audit;
 using Jarvis.Server.Clusters.Queries.Backups;
 using Jarvis.Server.Clusters.Registry;
 using Jarvis.Server.Clusters.State;
@@ -534,18 +535,19 @@ internal sealed partial class HealthDataReader(
             client => client.GetStorageContentAsync(node, storage.Name, null, null, CancellationToken.None),
             cancellationToken
         );
-        return volumes is null
-            ? null
-            :
-            [
-                .. volumes
-                    .Where(v =>
-                        v is { Content: "images" or "rootdir", VmId: > 0 }
-                        && cluster.Current.Guest(v.VmId.Value) is null
-                    )
-                    .Select(v => new OrphanedDisk(v.VolId, v.VmId!.Value, v.Size ?? 0)),
-            ];
+        return volumes is null ? null : SelectOrphanedDisks(volumes, cluster.Current);
     }
+
+    internal static List<OrphanedDisk> SelectOrphanedDisks(IEnumerable<StorageVolume> volumes, ClusterSnapshot snapshot) =>
+        [
+            .. volumes
+                .Where(v => v is { Content: "images" or "rootdir", VmId: > 0 } && snapshot.Guest(v.VmId.Value) is null)
+                .Select(v => new OrphanedDisk(v.VolId, v.VmId!.Value, v.Size ?? 0)),
+        ];
+
+    /// <summary>Reads the configuration of the cluster, its nodes and its guests for the audit.</summary>
+    public Task<AuditFacts> GetAuditFactsAsync(LiveCluster cluster, CancellationToken cancellationToken) =>
+        new AuditReader(cluster, lookupService, pacing).ReadAsync(clock.GetUtcNow(), cancellationToken);
 
     /// <summary>Without these privileges, Proxmox omits guests or disks from its lists and reports no error.</summary>
     internal static bool CanFindOrphanedDisks(

@@ -1,8 +1,9 @@
 import { useState } from 'react'
+import { Checkbox } from '../../../components/Checkbox.tsx'
 import { Field } from '../../../components/Field.tsx'
 import { Form } from '../../../components/Form.tsx'
 import { Panel } from '../../../components/Panel.tsx'
-import type { NotificationSettings } from '../../../contract/rest.gen.ts'
+import type { NotificationSettings } from '../../../contract/pending-audit.ts'
 import { toTimeOfDay } from './timeOfDay.ts'
 import { useSaveSettings } from './useSaveSettings.ts'
 
@@ -46,6 +47,12 @@ export function ScheduleForm({ settings }: Props) {
             spellCheck={false}
           />
         </div>
+        <Checkbox
+          label="Send the weekly report by e-mail"
+          checked={draft.weeklyReport ?? false}
+          onChange={(weeklyReport) => updateDraft({ weeklyReport })}
+          hint="Every e-mail channel receives it on Mondays, at the digest time or at 08:00."
+        />
         <div className="field-row">
           <Field
             label="Grouping delay (seconds)"

@@ -1,0 +1,90 @@
+using Jarvis.Server.Clusters.Queries.Audit;
+using Jarvis.Server.Clusters.State;
+using Jarvis.Server.Monitoring.Alerts;
+using Jarvis.Server.Platform.Formatting;
+
+namespace Jarvis.Server.Monitoring.HealthChecks.Audit;
+
+/// <summary>The result of a check for one target. Without evidence, the target passed.</summary>
+/// <param name="Target"><c>cluster</c>, <c>node/NAME</c> or <c>guest/VMID</c>.</param>
+/// <param name="Subject">Names the target in the summary. Null for the cluster as a whole.</param>
+/// <param name="Evidence">The settings that caused the finding.</param>
+internal sealed record AuditResult(string Target, string? Subject, IReadOnlyList<Evidence> Evidence);
+
+/// <summary>A check of the configuration. It returns no result for a target whose data could not be read.</summary>
+internal sealed record AuditCheck(string Kind, Func<AuditFacts, IEnumerable<AuditResult>> Run)
+{
+    private const string ClusterTarget = "cluster";
+
+    public static IReadOnlyList<AuditCheck> All { get; } =
+    [
+        .. BackupChecks.All,
+        .. ClusterChecks.All,
+        .. AccessChecks.All,
+        .. NodeChecks.All,
+        .. StorageChecks.All,
+        .. GuestChecks.All,
+        .. VmChecks.All,
+    ];
+
+    public static AuditCheck ForCluster(string kind, Func<AuditContext, IEnumerable<Evidence>> find) =>
+        new(kind, facts => Evaluate(new(facts), ClusterTarget, null, find));
+
+    public static AuditCheck ForNodes(string kind, Func<AuditContext, IEnumerable<Evidence>> find) =>
+        new(
+            kind,
+            facts => facts.Nodes.SelectMany(node => Evaluate(new(facts, node.Name), $"node/{node.Name}", node.Name, find))
+        );
+
+    /// <summary>Creates a check with one finding per guest. Guests that are not of <paramref name="type"/> pass.</summary>
+    public static AuditCheck ForGuests(
+        string kind,
+        GuestType? type,
+        Func<AuditContext, GuestSettings, IEnumerable<Evidence>> find
+    ) =>
+        new(
+            kind,
+            facts =>
+                facts.Guests.SelectMany(guest =>
+                    Evaluate(
+                        new(facts, guest.Node),
+                        AuditFacts.GetTarget(guest),
+                        AuditContext.Describe(guest),
+                        context => type is null || guest.Type == type ? find(context, context.ReadSettings(guest)) : []
+                    )
+                )
+        );
+
+    /// <summary>Merges the findings of all guests into one, for advice that applies to many guests of a normal cluster.</summary>
+    public AuditCheck Merged() => this with { Run = facts => Merge([.. Run(facts)], facts.Guests.Count()) };
+
+    /// <summary>Returns one piece of evidence if the condition is true.</summary>
+    public static IEnumerable<Evidence> When(bool condition, string what, string seen) =>
+        condition ? [new(what, seen)] : [];
+
+    private static List<AuditResult> Merge(List<AuditResult> results, int guestCount)
+    {
+        List<Evidence> guests =
+        [
+            .. results
+                .Where(result => result.Evidence.Count > 0)
+                .Select(result => new Evidence(
+                    result.Subject!,
+                    string.Join(", ", result.Evidence.Select(item => $"{item.What}: {item.Seen}"))
+                )),
+        ];
+        var isUnknown = guests.Count == 0 && results.Count < guestCount;
+        return isUnknown ? [] : [new(ClusterTarget, Plural.Format(guests.Count, "guest"), guests)];
+    }
+
+    private static List<AuditResult> Evaluate(
+        AuditContext context,
+        string target,
+        string? subject,
+        Func<AuditContext, IEnumerable<Evidence>> find
+    )
+    {
+        List<Evidence> evidence = [.. find(context)];
+        return context.IsIncomplete ? [] : [new(target, subject, evidence)];
+    }
+}

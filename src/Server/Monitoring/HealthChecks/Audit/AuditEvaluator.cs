@@ -1,0 +1,70 @@
+using Jarvis.Safety;
+using Jarvis.Server.Clusters.Queries.Audit;
+using Jarvis.Server.Monitoring.Alerts;
+
+namespace Jarvis.Server.Monitoring.HealthChecks.Audit;
+
+/// <summary>The findings of an audit, and all checks that ran, whether they passed or not.</summary>
+internal sealed record AuditOutcome(IReadOnlyList<Finding> Findings, IReadOnlySet<(string Kind, string Target)> Checked);
+
+/// <summary>Runs every configuration check. Makes no calls.</summary>
+internal static class AuditEvaluator
+{
+    public const int MaxEvidence = 25;
+    private const int MaxTextLength = 200;
+
+    public static AuditOutcome Evaluate(AuditFacts facts)
+    {
+        List<Finding> findings = [];
+        HashSet<(string Kind, string Target)> completed = [];
+        foreach (var check in AuditCheck.All)
+        {
+            foreach (var result in check.Run(facts))
+            {
+                completed.Add((check.Kind, result.Target));
+                if (result.Evidence.Count > 0)
+                {
+                    findings.Add(CreateFinding(facts, FindingKind.All[check.Kind], result));
+                }
+            }
+        }
+
+        return new(findings, completed);
+    }
+
+    private static Finding CreateFinding(AuditFacts facts, FindingKind kind, AuditResult result)
+    {
+        // Sorted, because Proxmox returns many lists in random order and a changed finding is stored again.
+        List<Evidence> evidence =
+        [
+            .. result
+                .Evidence.OrderBy(item => item.What, StringComparer.Ordinal)
+                .ThenBy(item => item.Seen, StringComparer.Ordinal)
+                .Take(MaxEvidence)
+                .Select(item =>
+                    item with
+                    {
+                        What = PlainText.Shown(item.What, MaxTextLength),
+                        Seen = PlainText.Shown(item.Seen, MaxTextLength),
+                    }
+                ),
+        ];
+        if (result.Evidence.Count > MaxEvidence)
+        {
+            evidence.Add(new("not listed", FormattableString.Invariant($"{result.Evidence.Count - MaxEvidence} more")));
+        }
+
+        return new()
+        {
+            Id = Guid.CreateVersion7(facts.Now).ToString("N"),
+            Kind = kind.Kind,
+            Cluster = facts.View.Key,
+            Target = result.Target,
+            Rank = kind.Rank,
+            Summary = result.Subject is null ? $"{kind.Title}." : $"{kind.Title}: {result.Subject}.",
+            Why = evidence,
+            State = FindingState.New,
+            FoundAt = facts.Now,
+        };
+    }
+}

@@ -1,0 +1,37 @@
+using System.Collections.Frozen;
+using System.Globalization;
+
+namespace Jarvis.Server.Monitoring.HealthChecks;
+
+/// <summary>Describes a kind of finding. The rows are in <c>finding-kinds.tsv</c>.</summary>
+/// <param name="Kind">The stored identifier.</param>
+/// <param name="Topic">The area, such as Backups.</param>
+/// <param name="Rank">The priority, from 1 (highest) to 9 (lowest).</param>
+/// <param name="Title">The problem in a few words.</param>
+/// <param name="Impact">Why the problem matters.</param>
+/// <param name="Fix">How to fix it.</param>
+internal sealed record FindingKind(string Kind, string Topic, int Rank, string Title, string Impact, string Fix)
+{
+    public static FrozenDictionary<string, FindingKind> All { get; } = Load();
+
+    private static FrozenDictionary<string, FindingKind> Load()
+    {
+        using var reader = new StreamReader(
+            typeof(FindingKind).Assembly.GetManifestResourceStream("finding-kinds.tsv")!
+        );
+        return reader
+            .ReadToEnd()
+            .Split('\n', StringSplitOptions.RemoveEmptyEntries | StringSplitOptions.TrimEntries)
+            .Skip(1)
+            .Select(line => line.Split('\t'))
+            .Select(row => new FindingKind(
+                row[0],
+                row[1],
+                int.Parse(row[2], CultureInfo.InvariantCulture),
+                row[3],
+                row[4],
+                row[5]
+            ))
+            .ToFrozenDictionary(kind => kind.Kind, StringComparer.Ordinal);
+    }
+}

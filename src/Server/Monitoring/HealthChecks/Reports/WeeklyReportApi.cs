@@ -1,0 +1,47 @@
+using System.Text.Json;
+using System.Text.Json.Serialization;
+using Jarvis.Server.Monitoring.Alerts;
+using Jarvis.Server.Notifications;
+using Jarvis.Server.Platform.Http;
+using Microsoft.AspNetCore.Http.HttpResults;
+
+namespace Jarvis.Server.Monitoring.HealthChecks.Reports;
+
+/// <summary>Endpoints for the weekly report.</summary>
+internal static class WeeklyReportApi
+{
+    public static void MapWeeklyReportApi(this IEndpointRouteBuilder app)
+    {
+        var report = app.MapGroup("/api/findings/report")
+            .WithTags("Monitoring")
+            .AddEndpointFilter(AlertsApi.HandleStoreErrorsAsync)
+            .ProducesProblem(503);
+        report.MapGet("", GetAsync).RequireAuthorization("viewer").WithSummary("Returns the report of the last seven days.");
+        report
+            .MapPost("/send", SendAsync)
+            .RequireAuthorization("admin")
+            .ProducesProblem(409)
+            .WithSummary("Sends the weekly report to every e-mail channel now.");
+    }
+
+    private static async Task<Ok<WeeklyReport>> GetAsync(WeeklyReportBuilder builder, CancellationToken cancellationToken) =>
+        TypedResults.Ok(await builder.CreateAsync(cancellationToken));
+
+    private static async Task<Results<Ok<WeeklyReportRecipients>, ProblemHttpResult>> SendAsync(
+        WeeklyReportMailer mailer,
+        CancellationToken cancellationToken
+    )
+    {
+        var channels = await mailer.SendNowAsync(cancellationToken);
+        return channels.Count > 0
+            ? TypedResults.Ok(new WeeklyReportRecipients(channels))
+            : ApiError
+                .Conflict("REPORT_NO_CHANNEL", "Cannot send the report: add an e-mail channel under Settings → Notifications.")
+                .ToProblem();
+    }
+}
+
+[JsonSourceGenerationOptions(JsonSerializerDefaults.Web)]
+[JsonSerializable(typeof(WeeklyReport))]
+[JsonSerializable(typeof(WeeklyReportRecipients))]
+internal sealed partial class WeeklyReportJson : JsonSerializerContext;

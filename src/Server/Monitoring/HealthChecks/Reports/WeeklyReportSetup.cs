@@ -1,0 +1,16 @@
+using Jarvis.Server.Notifications;
+
+namespace Jarvis.Server.Monitoring.HealthChecks.Reports;
+
+/// <summary>Registers the weekly report.</summary>
+internal static class WeeklyReportSetup
+{
+    public static IHostApplicationBuilder AddWeeklyReport(this IHostApplicationBuilder builder)
+    {
+        builder
+            .Services.AddSingleton<WeeklyReportBuilder>()
+            .AddSingleton<IWeeklyReportSource>(services => services.GetRequiredService<WeeklyReportBuilder>())
+            .ConfigureHttpJsonOptions(o => o.SerializerOptions.TypeInfoResolverChain.Insert(0, WeeklyReportJson.Default));
+        return builder;
+    }
+}

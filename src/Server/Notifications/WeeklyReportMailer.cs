@@ -1,0 +1,84 @@
+using System.Globalization;
+using Jarvis.Server.Events;
+using Jarvis.Server.Notifications.Channels;
+using Jarvis.Server.Notifications.Outbox;
+using Jarvis.Server.Notifications.Routing;
+
+namespace Jarvis.Server.Notifications;
+
+/// <summary>Provides the weekly report as plain text.</summary>
+internal interface IWeeklyReportSource
+{
+    Task<(string Headline, string Text)> CreateTextAsync(CancellationToken cancellationToken);
+}
+
+/// <summary>Queues the weekly report for every e-mail channel. The outbox delivers and retries it.</summary>
+internal sealed class WeeklyReportMailer(
+    IWeeklyReportSource source,
+    ChannelStore store,
+    NotificationEventConsumer consumer,
+    NotificationOutbox outbox,
+    TimeProvider time
+)
+{
+    private static readonly TimeOnly DefaultTime = new(8, 0);
+
+    /// <summary>Returns today's date if the report is due: on Monday, from the time of the digest until midnight.</summary>
+    public static DateOnly? GetDueDate(NotificationSettings settings, DateTimeOffset now)
+    {
+        if (!settings.WeeklyReport)
+        {
+            return null;
+        }
+
+        var local = TimeZoneInfo.ConvertTime(now, NotificationRouter.GetTimeZone(settings)).DateTime;
+        var isDue = local.DayOfWeek is DayOfWeek.Monday && TimeOnly.FromDateTime(local) >= (settings.DigestAt ?? DefaultTime);
+        return isDue ? DateOnly.FromDateTime(local) : null;
+    }
+
+    public async Task SendIfDueAsync(NotificationSettings settings, CancellationToken cancellationToken)
+    {
+        if (GetDueDate(settings, time.GetUtcNow()) is not { } date)
+        {
+            return;
+        }
+
+        // The outbox remembers the thread, so a restart does not send the report again.
+        var thread = string.Create(CultureInfo.InvariantCulture, $"weekly report {date:yyyy-MM-dd}");
+        if (await outbox.ListAsync(null, 1, thread, cancellationToken) is [])
+        {
+            await SendAsync(thread, cancellationToken);
+        }
+    }
+
+    /// <summary>Returns the names of the channels for which the report was queued.</summary>
+    public Task<IReadOnlyList<string>> SendNowAsync(CancellationToken cancellationToken) =>
+        SendAsync($"weekly report {Guid.NewGuid():N}", cancellationToken);
+
+    private async Task<IReadOnlyList<string>> SendAsync(string thread, CancellationToken cancellationToken)
+    {
+        var channels = (await store.ReadAsync(cancellationToken)).Where(channel => channel.Kind is "email").ToList();
+        if (channels.Count == 0)
+        {
+            return [];
+        }
+
+        var (headline, text) = await source.CreateTextAsync(cancellationToken);
+        var notification = new Notification
+        {
+            Thread = thread,
+            Kind = NotificationKind.Digest,
+            Severity = Severity.Info,
+            Title = headline,
+            Document = text,
+            Path = "/report",
+            At = time.GetUtcNow(),
+        };
+        await consumer.EnqueueAsync(
+            aggregator => channels.ForEach(channel => aggregator.Enqueue(notification, channel.Id)),
+            null,
+            cancellationToken
+        );
+        return [.. channels.Select(channel => channel.Name)];
+    }
+}

@@ -1,0 +1,57 @@
+import { useMutation, useQuery } from '@tanstack/react-query'
+import { Link } from '@tanstack/react-router'
+import { ErrorMessage } from '../../components/ErrorMessage.tsx'
+import { Page } from '../../components/Page.tsx'
+import { QueryBoundary } from '../../components/QueryBoundary.tsx'
+import { formatDate } from '../../lib/format.ts'
+import { useHasRole } from '../auth/store.ts'
+import { getWeeklyReport, sendWeeklyReport } from './api.ts'
+import { ClusterReport } from './ClusterReport.tsx'
+import './report.css'
+
+/** The report of the last seven days, without the shell so that it prints well. */
+export default function WeeklyReportPage() {
+  const isAdmin = useHasRole('admin')
+  const report = useQuery({ queryKey: ['weekly-report'], queryFn: getWeeklyReport, staleTime: 0 })
+  const send = useMutation({ mutationFn: sendWeeklyReport })
+  const actions = (
+    <div className="inline report-controls">
+      <Link className="btn" to="/incidents">
+        Back to incidents
+      </Link>
+      {isAdmin && (
+        <button type="button" className="btn" disabled={send.isPending} onClick={() => send.mutate()}>
+          Send by e-mail
+        </button>
+      )}
+      <button type="button" className="btn btn-strong" onClick={() => window.print()}>
+        Print report
+      </button>
+    </div>
+  )
+  return (
+    <main className="report">
+      <Page
+        title="Weekly report"
+        description={report.data && `${formatDate(report.data.from)} to ${formatDate(report.data.to)}`}
+        actions={actions}
+      >
+        <ErrorMessage error={send.error} />
+        {send.data && (
+          <p role="status" className="report-controls">
+            Queued the report for {send.data.channels.join(', ')}.
+          </p>
+        )}
+        <QueryBoundary subject="the weekly report" query={report}>
+          {({ clusters }) =>
+            clusters.length === 0 ? (
+              <p className="dim">No cluster is monitored</p>
+            ) : (
+              clusters.map((cluster) => <ClusterReport key={cluster.cluster} report={cluster} />)
+            )
+          }
+        </QueryBoundary>
+      </Page>
+    </main>
+  )
+}
