@@ -1,0 +1,119 @@
+using Jarvis.Server.Clusters.Queries.Audit;
+using Jarvis.Server.Monitoring.HealthChecks;
+using Jarvis.Server.Monitoring.HealthChecks.Audit;
+
+namespace Jarvis.Server.Tests.Monitoring.HealthChecks;
+
+public sealed class AuditCheckTests
+{
+    /// <summary>The kinds that <see cref="ScanRulesTests"/> covers.</summary>
+    private static readonly string[] UsageKinds =
+    [
+        "no-backup",
+        "crashes",
+        "updates",
+        "clock",
+        "fills",
+        "lone-disks",
+        "old-snapshot",
+        "oversized",
+        "starved",
+    ];
+
+    public static TheoryData<string, string, string> Firing => [.. AuditCases.All.Select(c => (c.Kind, c.Target, c.Fires))];
+
+    public static TheoryData<string, string, string> Passing => [.. AuditCases.All.Select(c => (c.Kind, c.Target, c.Passes))];
+
+    [Theory]
+    [MemberData(nameof(Firing))]
+    public void A_check_fires(string kind, string target, string patch)
+    {
+        var finding = Assert.Single(Evaluate(patch).Findings, f => f.Kind == kind);
+
+        Assert.Equal(target, finding.Target);
+        Assert.NotEmpty(finding.Why);
+        Assert.EndsWith(".", finding.Impact, StringComparison.Ordinal);
+        Assert.False(string.IsNullOrWhiteSpace(finding.Fix));
+    }
+
+    [Theory]
+    [MemberData(nameof(Passing))]
+    public void A_check_runs_and_does_not_fire(string kind, string target, string patch)
+    {
+        var outcome = Evaluate(patch);
+
+        Assert.True(outcome.Checked.Contains((kind, target)));
+        Assert.DoesNotContain(outcome.Findings, f => f.Kind == kind);
+    }
+
+    [Fact]
+    public void Every_kind_has_a_check_a_description_and_test_cases()
+    {
+        var checks = AuditCheck.All.Select(check => check.Kind).ToList();
+
+        Assert.Equal(checks.Order(), AuditCases.All.Select(c => c.Kind).Distinct().Order());
+        Assert.Equal(checks.Concat(UsageKinds).Order(), FindingKind.All.Keys.Order());
+        Assert.InRange(FindingKind.All.Count, 60, int.MaxValue);
+    }
+
+    [Fact]
+    public void A_well_configured_cluster_has_no_findings() => Assert.Empty(Evaluate().Findings);
+
+    [Fact]
+    public void A_stock_install_with_many_default_VMs_has_six_findings()
+    {
+        var facts = AuditFixture.Create(
+            "'/cluster/backup':[],'/access/tfa':[],'/cluster/firewall/options':{'enable':null}",
+            "'guest/100':{'agent':null,'onboot':null,'scsi0':'local-lvm:vm-100-disk-0,iothread=1','net0':'virtio,bridge=vmbr0'}"
+        );
+        var guests = Enumerable.Range(100, 40).Select(vmid => facts.View.Guests[0] with { Vmid = vmid, MaxMemory = 1 << 29 }).ToList();
+        var responses = facts.Responses.ToDictionary();
+        guests.ForEach(guest => responses[AuditFacts.GetTarget(guest)] = facts.Responses[AuditFixture.Vm]);
+
+        var findings = AuditEvaluator
+            .Evaluate(facts with { View = facts.View with { Guests = guests }, Responses = responses })
+            .Findings;
+
+        Assert.Equal(
+            ["backup-no-job", "root-no-tfa", "firewall-disabled", "guest-no-autostart", "vm-no-agent", "vm-no-discard"],
+            findings.Select(f => f.Kind)
+        );
+        var agent = findings.Single(f => f.Kind == "vm-no-agent");
+        Assert.Equal("Guest agent is disabled: 40 guests.", agent.Summary);
+        Assert.Equal("15 more", agent.Why[AuditEvaluator.MaxEvidence].Seen);
+    }
+
+    [Fact]
+    public void Without_data_no_check_fires_and_none_passes_for_the_cluster_or_a_node()
+    {
+        var outcome = AuditEvaluator.Evaluate(AuditFixture.Create() with { Responses = new Dictionary<string, ApiValue>() });
+
+        Assert.Empty(outcome.Findings);
+        Assert.All(outcome.Checked, key => Assert.StartsWith("guest/", key.Target, StringComparison.Ordinal));
+        Assert.False(outcome.Checked.Contains(("container-privileged", AuditFixture.Container)));
+    }
+
+    [Fact]
+    public void A_guest_that_the_token_cannot_see_is_not_reported_as_removed()
+    {
+        var facts = AuditFixture.Create("'/cluster/backup':[{'id':'a','vmid':'999'}]") with { SeesAllGuests = false };
+
+        Assert.DoesNotContain(AuditEvaluator.Evaluate(facts).Checked, key => key.Kind == "backup-job-removed-guest");
+    }
+
+    [Fact]
+    public void A_VM_is_checked_by_its_current_values_and_lists_pending_keys()
+    {
+        var config = AuditReader.ToVmConfig(
+            AuditFixture.Parse(
+                "[{'key':'cores','value':2,'pending':4},{'key':'agent','pending':'1'},{'key':'name','value':'web'},"
+                    + "{'key':'ide2','value':'none','delete':1}]"
+            )
+        );
+
+        Assert.Equal(("2", false), (config["cores"].Text, config["agent"].Exists));
+        Assert.Equal(["agent", "cores", "ide2"], config[AuditFacts.PendingKeys].Words);
+    }
+
+    private static AuditOutcome Evaluate(params string[] patches) => AuditEvaluator.Evaluate(AuditFixture.Create(patches));
+}
