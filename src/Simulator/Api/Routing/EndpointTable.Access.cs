@@ -1,3 +1,4 @@
+using Jarvis.Simulator.Api.Cluster;
 using Jarvis.Simulator.Api.Users;
 
 namespace Jarvis.Simulator.Api.Routing;
@@ -27,7 +28,7 @@ internal static partial class EndpointTable
             Get("/access/domains", "world", "", AccessApi.Domains),
             Get("/access/roles", "all", "", AccessApi.Roles),
             // Simulated users have no second factors.
-            Get("/access/tfa", "all", "", Jarvis.Simulator.Api.Cluster.ClusterApi.EmptyList),
+            Get("/access/tfa", "all", "", ClusterApi.EmptyList),
             Get("/access/acl", "all", "", AccessApi.ListAcl),
             Get("/access/ticket", "world", "", AccessApi.Probe),
             Post("/access/vncticket", "world", "authid path privs vncticket port?:integer", AccessApi.CheckConsole),

@@ -368,7 +368,7 @@ internal static class AuditCases
         (
             "guest-missing-storage",
             "guest/100",
-            "'/storage':[{'storage':'local-lvm','nodes':'pve2,pve3'}]",
+            "'/storage':[{'storage':'local-lvm','nodes':'pve2,pve3'}],'guest/200':{'rootfs':null}",
             "'/storage':[{'storage':'local-lvm','nodes':'pve1,pve2'}]"
         ),
         (

@@ -84,7 +84,10 @@ internal static class BackupChecks
             context.MarkIncomplete();
         }
 
-        var vmids = context.Facts.View.Guests.Select(g => g.Vmid.ToString(CultureInfo.InvariantCulture)).ToHashSet();
+        var vmids = context
+            .Facts.View.Guests.Where(guest => !guest.Missing)
+            .Select(guest => guest.Vmid.ToString(CultureInfo.InvariantCulture))
+            .ToHashSet();
         return from job in GetEnabledJobs(context)
             from vmid in job["vmid"].Words
             where !vmids.Contains(vmid)
