@@ -60,6 +60,7 @@ IReadOnlyList<Scenario> scenarios =
     .. PbsRefreshBench.Scenarios,
     .. MonitorEvaluationBench.Scenarios,
     .. ResponsivenessBench.Scenarios,
+    .. HealthAuditBench.Scenarios,
     .. ProcessingTimeBench.Scenarios,
     .. AlertLatencyBench.Scenarios,
     .. CameraEventBench.Scenarios,

@@ -31,6 +31,7 @@ using Jarvis.Server.Investigation.Agent;
 using Jarvis.Server.Investigation.Diagnosis;
 using Jarvis.Server.Mcp;
 using Jarvis.Server.Monitoring;
+using Jarvis.Server.Monitoring.HealthChecks.Reports;
 using Jarvis.Server.Notifications;
 using Jarvis.Server.Operations;
 using Jarvis.Server.Operations.Backups.Drills;
@@ -119,6 +120,7 @@ internal static class Product
         app.MapBackups();
         app.MapPbs();
         app.MapNotifications();
+        app.MapWeeklyReportApi();
         app.MapHome();
         app.MapCameras();
         app.MapSetup();
@@ -161,6 +163,7 @@ internal static class Product
         builder.AddBackups();
         builder.AddPbs();
         builder.AddNotifications();
+        builder.AddWeeklyReport();
         builder.AddHome();
         builder.AddCameras();
         builder.AddSetup();

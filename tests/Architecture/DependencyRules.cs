@@ -97,6 +97,7 @@ internal static class DependencyRules
         ["Investigation.Diagnosis"] = ["Clusters", "Events", "Investigation.Changes", "Monitoring"],
         ["Mcp"] = ["Clusters", "Events", "Platform.ToolSchemas"],
         ["Monitoring"] = ["Assistant", "Clusters", "Events", "Platform.Persistence"],
+        ["Monitoring.HealthChecks.Reports"] = ["Clusters", "Events", "Monitoring", "Notifications"],
         ["Notifications"] = ["Clusters", "Events", "Platform.Persistence"],
         ["Setup"] = ["Assistant", "Auth", "Clusters", "Events", "Gate", "Monitoring", "Platform.Persistence"],
         ["Voice"] = ["Assistant", "Clusters", "Events", "Notifications", "Platform.Persistence"],
