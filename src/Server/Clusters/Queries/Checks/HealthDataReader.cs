@@ -537,17 +537,7 @@ internal sealed partial class HealthDataReader(
         );
         return volumes is null
             ? null
-            :
-            [
-                .. volumes
-                    .Where(v =>
-                        v is { Content: "images" or "rootdir", VmId: > 0 }
-                        && cluster.Current.Guest(v.VmId.Value) is null
-                        && !cluster.TemporaryGuests.Contains(v.VmId.Value)
-                    )
-                    .Select(v => new OrphanedDisk(v.VolId, v.VmId!.Value, v.Size ?? 0)),
-            ];
-        return volumes is null ? null : SelectOrphanedDisks(volumes, cluster.Current);
+            : SelectOrphanedDisks([.. volumes.Where(v => !cluster.TemporaryGuests.Contains(v.VmId ?? 0))], cluster.Current);
     }
 
     internal static List<OrphanedDisk> SelectOrphanedDisks(IEnumerable<StorageVolume> volumes, ClusterSnapshot snapshot) =>
