@@ -20,6 +20,7 @@ internal static class DependencyRules
             "Events",
             "Home",
             "Hosts",
+            "Investigation.Changes",
             "Investigation.Diagnosis",
             "Monitoring",
             "Notifications",
@@ -67,6 +68,7 @@ internal static class DependencyRules
         ["Home"] = ["Cameras", "Clusters", "Demo", "Events", "Hosts", "Platform.Persistence"],
         ["Hosts"] = ["Events", "Platform.Persistence"],
         ["Hosts.Terminals"] = ["Auth", "Clusters", "Events", "Hosts", "Platform.Persistence"],
+        ["Investigation.Changes"] = ["Clusters", "Events", "Platform.Persistence"],
         ["Investigation.Diagnosis"] = ["Clusters", "Events", "Investigation.Changes", "Monitoring"],
         ["Mcp"] = ["Clusters", "Events", "Platform.ToolSchemas"],
         ["Monitoring"] = ["Assistant", "Clusters", "Events", "Platform.Persistence"],
@@ -126,7 +128,7 @@ internal static class DependencyRules
     /// <summary>External namespace => the modules that may use it.</summary>
     public static readonly Dictionary<string, string[]> LibraryUsers = new()
     {
-        ["Jarvis.Proxmox"] = ["Clusters", "Hosts.Terminals", "Tools"],
+        ["Jarvis.Proxmox"] = ["Clusters", "Hosts.Terminals", "Investigation.Changes", "Tools"],
         ["Jarvis.Safety"] =
         [
             "Assistant",
@@ -138,6 +140,7 @@ internal static class DependencyRules
             "Gate",
             "Home",
             "Hosts",
+            "Investigation.Changes",
             "Investigation.Diagnosis",
             "Mcp",
             "Monitoring",
