@@ -66,7 +66,7 @@ internal sealed partial class ScopeRequests(ScopeFixture fixture)
             "selector" => new JsonObject { ["node"] = vmid is InsideVm ? "pve1" : "pve3" },
             "command" => "uptime",
             "disk" => "scsi0",
-            "size_gib" or "add_gib" or "minutes" => 1,
+            "size_gib" or "add_gib" or "memory_mib" or "minutes" => 1,
             "id" when tool.Name is "silence_alert" => fixture.HiddenIds[2],
             "id" when tool.Name is "acknowledge_incident" => fixture.HiddenIds[3],
             _ => "sample",

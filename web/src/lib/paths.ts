@@ -24,6 +24,7 @@ export type ScopedPage =
   | 'guests'
   | 'nodes'
   | 'storage'
+  | 'capacity'
   | 'backups'
   | 'updates'
   | 'incidents'

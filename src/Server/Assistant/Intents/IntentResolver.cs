@@ -18,6 +18,7 @@ internal sealed class IntentResolver(DateTimeOffset now, HomeEntityNames homeNam
         var intent = ResolveRetraction(message, context)
             ?? ResolveWhy(message, context)
             ?? ResolveFollowUp(message, context, isCorrection: false)
+            ?? NodeLossQuery.Parse(message)
             ?? ResolveRequest(message, context);
         return intent is Intent.ToolCalls { Requests.Count: > MaxCalls }
             ? new Intent.Unrecognized

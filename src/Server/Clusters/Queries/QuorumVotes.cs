@@ -14,14 +14,20 @@ internal sealed record QuorumVotes(int Remaining, int Expected, string? Note)
 {
     public int Needed => (Expected / 2) + 1;
 
-    public static async Task<QuorumVotes> ReadAsync(
+    public static Task<QuorumVotes> ReadAsync(
         LiveStateReader stateReader,
+        LiveCluster cluster,
+        IReadOnlySet<string> goingDown,
+        CancellationToken cancellationToken
+    ) => ReadAsync(stateReader.GetClient(cluster), cluster, goingDown, cancellationToken);
+
+    public static async Task<QuorumVotes> ReadAsync(
+        ProxmoxClient client,
         LiveCluster cluster,
         IReadOnlySet<string> goingDown,
         CancellationToken cancellationToken
     )
     {
-        var client = stateReader.GetClient(cluster);
         var nodes = cluster.Current.View.Nodes.Where(n => !n.Missing).ToList();
         var members = await ReadMembersAsync(client, cancellationToken);
         try

@@ -19,6 +19,17 @@ internal sealed record HaPlacement(string Source, string Nodes, bool IsStrict, b
     public static HaPlacement? FromRules(string sid, IReadOnlyList<HaRule> rules, IReadOnlyList<HaResource> resources)
     {
         var effective = rules.Where(r => r is { Disable: not true, Errors: null }).ToList();
+        var together = GetPositiveSet(sid, rules);
+        var failback = resources.Any(r => together.Contains(r.Sid) && r.Failback is not false);
+        return effective.Find(r => r.Type == "node-affinity" && together.Overlaps(Split(r.Resources))) is { } rule
+            ? new($"the HA rule {rule.Rule}", rule.Nodes ?? "", rule.Strict is true, failback)
+            : null;
+    }
+
+    /// <summary>The resource and all resources that positive affinity rules connect to it.</summary>
+    public static HashSet<string> GetPositiveSet(string sid, IReadOnlyList<HaRule> rules)
+    {
+        var effective = rules.Where(r => r is { Disable: not true, Errors: null }).ToList();
         HashSet<string> together = [sid];
         int count;
         do
@@ -33,11 +44,12 @@ internal sealed record HaPlacement(string Source, string Nodes, bool IsStrict, b
             }
         } while (together.Count > count);
 
-        var failback = resources.Any(r => together.Contains(r.Sid) && r.Failback is not false);
-        return effective.Find(r => r.Type == "node-affinity" && together.Overlaps(Split(r.Resources))) is { } rule
-            ? new($"the HA rule {rule.Rule}", rule.Nodes ?? "", rule.Strict is true, failback)
-            : null;
+        return together;
     }
+
+    /// <summary>The allowed nodes with the highest priority.</summary>
+    public List<string> GetPreferredNodes(IReadOnlyList<string> availableNodes) =>
+        availableNodes.Max(GetPriority) is { } highest ? [.. availableNodes.Where(n => GetPriority(n) == highest)] : [];
 
     /// <summary>Explains why HA would move the running resource off <paramref name="target"/>; null if it would stay.</summary>
     public string? DescribeConflict(string target, IReadOnlyList<string> availableNodes)

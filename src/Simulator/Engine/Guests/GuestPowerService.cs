@@ -241,6 +241,11 @@ internal sealed class GuestPowerService(VirtualCluster cluster)
             }
         }
 
+        if (cluster.Ha.FindManagedResource(guest) is not null)
+        {
+            CheckRecoveryNode(guest);
+        }
+
         CheckMemory(guest);
         var wait =
             guest.Kind == GuestKind.Qemu ? cluster.Random.NextDuration(1, 3.5) : cluster.Random.NextDuration(.8, 1.8);
@@ -338,6 +343,28 @@ internal sealed class GuestPowerService(VirtualCluster cluster)
                 Start(guest, Principal.Root);
             }
         });
+    }
+
+    // HA recovery moves only the configuration, and can choose a node that lacks the guest's volumes or CPUs.
+    private void CheckRecoveryNode(VirtualGuest guest)
+    {
+        foreach (var disk in guest.Config.Disks().Where(d => !d.IsCloudInit))
+        {
+            if (
+                cluster.Storages.TryGetValue(disk.Storage, out var storage)
+                && storage.Find(disk.Volume, guest.Node) is null
+                && storage.Volumes.Any(v => v.VolId == disk.Volume)
+            )
+            {
+                throw PveException.Failed($"volume '{disk.Volume}' does not exist");
+            }
+        }
+
+        var cpus = cluster.GetNode(guest.Node).Cpus;
+        if (guest.Kind == GuestKind.Qemu && guest.Cpus > cpus)
+        {
+            throw PveException.Failed($"MAX {cpus} vcpus allowed per VM on this node");
+        }
     }
 
     private void CheckMemory(VirtualGuest guest)

@@ -12,6 +12,8 @@ internal sealed class HaController(VirtualCluster cluster)
     private static readonly TimeSpan FenceDelay = TimeSpan.FromSeconds(60);
     private static readonly TimeSpan RecoveryDelay = TimeSpan.FromSeconds(110);
 
+    private readonly HaRecoveryService recovery = new(cluster);
+
     /// <summary>
     /// The status in a node's LRM row: "active", "idle", "maintenance mode" or "old timestamp - dead?".
     /// </summary>
@@ -159,6 +161,7 @@ internal sealed class HaController(VirtualCluster cluster)
             || node.Power != NodePower.On
             || resource.State is "error" or "freeze"
             || guest.LockHolder is { Running: true }
+            || recovery.ContinueStart(resource, guest)
         )
         {
             return;
@@ -244,7 +247,7 @@ internal sealed class HaController(VirtualCluster cluster)
     private void HandleNodeLoss(HaResource resource, VirtualGuest guest, VirtualNode node)
     {
         var downtime = cluster.Now - (node.LeftClusterAt ?? cluster.Now);
-        if (resource.RequestedState is not ("started" or "enabled"))
+        if (resource.RequestedState is "disabled" || resource.State is "error")
         {
             return;
         }
@@ -252,41 +255,7 @@ internal sealed class HaController(VirtualCluster cluster)
         if (downtime >= RecoveryDelay && !(guest.Running && node.IsResponding))
         {
             resource.State = "recovery";
-            var recoveryNode = cluster
-                .Nodes.Values.Where(n =>
-                    n.IsResponding
-                    && n.IsMember
-                    && !n.Maintenance
-                    && !cluster.Faults.IsPartitioned(n.Name)
-                    && cluster.HaPlacement.GetPriority(resource, n.Name) is not null
-                    && cluster.HaPlacement.GetBlockers(resource, n.Name).Count == 0
-                    && guest
-                        .Config.Disks()
-                        .All(d =>
-                            !cluster.Storages.TryGetValue(d.Storage, out var s) || (s.Shared && s.IsActiveOn(n.Name))
-                        )
-                )
-                .OrderByDescending(n => cluster.HaPlacement.GetPriority(resource, n.Name))
-                .ThenBy(n => cluster.GuestsOn(n.Name).Count(g => g.Running))
-                .ThenBy(n => n.NodeId)
-                .FirstOrDefault();
-            if (recoveryNode is null)
-            {
-                return;
-            }
-
-            cluster.Status.CatchUp(cluster.Now);
-            cluster.Journal.Write(
-                recoveryNode,
-                "pve-ha-crm",
-                $"recover service '{resource.Sid}' from fenced node '{node.Name}' to node '{recoveryNode.Name}'",
-                5
-            );
-            guest.MarkStopped(cluster.Now);
-            guest.Lock = null;
-            guest.Node = resource.Node = recoveryNode.Name;
-            resource.State = "starting";
-            cluster.Journal.RunAndLogErrors(() => cluster.Power.StartWorker(guest, Principal.Root, false));
+            recovery.Recover(resource, guest);
         }
         else if (downtime >= FenceDelay)
         {

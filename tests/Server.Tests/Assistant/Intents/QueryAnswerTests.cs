@@ -4,6 +4,7 @@ using Jarvis.Server.Assistant.Intents;
 using Jarvis.Server.Assistant.Intents.Calls;
 using Jarvis.Server.Assistant.Intents.Responses;
 using Jarvis.Server.Assistant.Loop;
+using Jarvis.Server.Capacity.Tools;
 
 namespace Jarvis.Server.Tests.Assistant.Intents;
 
@@ -45,27 +46,36 @@ public sealed class QueryAnswerTests
     [Fact]
     public void A_capacity_question_compares_the_size_with_the_free_memory_of_each_node()
     {
-        object[] nodes =
+        var placement = new GuestPlacement([
+            new("lab", "pve1", true) { AvailableMemoryBytes = 32 * GiB },
+            new("lab", "pve2", false) { Problems = ["only 8 GiB of memory available"] },
+            new("lab", "pve3", null),
+        ]);
+
+        Assert.Equal(
+            "A guest with 16 GiB of memory fits on pve1 (32 GiB available). It does not fit on pve2 (only 8 GiB of "
+                + "memory available). No data for pve3. Disk space was not checked.",
+            Answer("can I fit a 16 GB VM anywhere?", placement)
+        );
+    }
+
+    [Fact]
+    public void A_node_loss_question_reports_quorum_and_the_outcome_for_each_guest()
+    {
+        object[] guests =
         [
-            Node("pve1", "online", 32 * GiB, 0.5),
-            Node("pve2", "online", 24 * GiB, 0.75),
-            Node("pve3", "offline", null, null),
+            new { name = "web", outcome = "restarts", target = "pve2" },
+            new { name = "dns", outcome = "down", reason = "not managed by HA" },
         ];
 
         Assert.Equal(
-            "16 GiB of memory fits on pve1 (32 GiB free). It does not fit on pve2 (8 GiB free). "
-                + "No data for pve3. This compares free memory only, not CPU or storage.",
-            Answer("can I fit a 16 GB VM anywhere?", new { items = nodes })
+            "If pve1 fails, the cluster keeps quorum (2 of 2 required votes). HA restarts web on pve2. "
+                + "Down: dns (not managed by HA).",
+            Answer(
+                "what would happen if pve1 died?",
+                new { node = "pve1", quorate = true, remainingVotes = 2, requiredVotes = 2, guests }
+            )
         );
-
-        static object Node(string name, string status, long? memoryBytes, double? memoryFraction) =>
-            new
-            {
-                name,
-                status,
-                memoryBytes,
-                memoryFraction,
-            };
     }
 
     [Fact]

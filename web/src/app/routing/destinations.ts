@@ -18,6 +18,7 @@ export const destinations = {
   guests: { title: 'Guests', target: 'guests', key: 'g', keywords: 'vms virtual machines containers lxc' },
   nodes: { title: 'Nodes', target: 'nodes', key: 'n', keywords: 'hosts servers' },
   storage: { title: 'Storage', target: 'storage', key: 's', keywords: 'disks pools volumes iso templates' },
+  capacity: { title: 'Capacity', target: 'capacity', keywords: 'planning forecast failover rightsizing' },
   backups: { title: 'Backups', target: 'backups', key: 'b', keywords: 'restore vzdump pbs coverage' },
   updates: {
     title: 'Updates',

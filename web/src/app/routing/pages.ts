@@ -67,6 +67,11 @@ export const pages: readonly PageDefinition[] = [
     () => import('../../features/storage/StoragePage.tsx'),
   ),
   clusterPage(
+    'capacity',
+    ['/c/$cluster/capacity', '/capacity'],
+    () => import('../../features/capacity/CapacityPage.tsx'),
+  ),
+  clusterPage(
     'incidents',
     ['/c/$cluster/incidents/{-$id}', '/incidents'],
     () => import('../../features/incidents/IncidentsPage.tsx'),

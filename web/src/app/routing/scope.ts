@@ -13,6 +13,7 @@ const SCOPED_PAGES = new Map<string, ScopedPage>([
   ['nodes', 'nodes'],
   ['node', 'nodes'],
   ['storage', 'storage'],
+  ['capacity', 'capacity'],
   ['backups', 'backups'],
   ['updates', 'updates'],
   ['incidents', 'incidents'],

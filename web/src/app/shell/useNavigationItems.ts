@@ -59,6 +59,7 @@ const SECTIONS: readonly (readonly [SectionId, LucideIcon])[] = [
 
 /** Pages that are highlighted as another section. */
 const PARENT_SECTIONS = new Map([
+  ['capacity', 'nodes'],
   ['tasks', 'activity'],
   ['audit', 'activity'],
   ['tools', 'settings'],

@@ -15,7 +15,7 @@ import {
   UNKNOWN,
 } from '../../lib/format.ts'
 import type { PageProps } from '../../lib/pageProps.ts'
-import { nodePath } from '../../lib/paths.ts'
+import { nodePath, scopedPath } from '../../lib/paths.ts'
 import { useScopedClusters } from '../clusters/useScopedClusters.ts'
 import { AvailabilityNotices } from './AvailabilityNotices.tsx'
 import { buildNodeRows, type NodeRow } from './nodeRows.ts'
@@ -150,7 +150,15 @@ export default function NodesPage({ cluster }: PageProps) {
   const rows = useMemo(() => buildNodeRows(clusters), [clusters])
   const onlineCount = rows.filter(({ live }) => live !== null).length
   return (
-    <Page title="Nodes" className="nodes-page">
+    <Page
+      title="Nodes"
+      className="nodes-page"
+      actions={
+        <Link className="btn" to={scopedPath(cluster, 'capacity')}>
+          Plan capacity
+        </Link>
+      }
+    >
       <AvailabilityNotices clusters={clusters} subject="nodes" />
       {rows.length > 0 && (
         <DataTable

@@ -2,7 +2,11 @@ import { Badge } from '../../components/Badge.tsx'
 import type { StorageOutlook } from '../../contract/rest.gen.ts'
 import { describeForecast } from './storageText.ts'
 
-export function ForecastLabel({ outlook }: { readonly outlook: StorageOutlook | undefined }) {
+interface Props {
+  readonly outlook: Pick<StorageOutlook, 'trend' | 'daysUntilFull'> | undefined
+}
+
+export function ForecastLabel({ outlook }: Props) {
   const { text, tone } = describeForecast(outlook)
   return tone ? <Badge tone={tone}>{text}</Badge> : text
 }

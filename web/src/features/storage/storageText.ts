@@ -24,7 +24,7 @@ interface Forecast {
   readonly tone?: 'warn' | 'bad'
 }
 
-export function describeForecast(outlook: StorageOutlook | undefined): Forecast {
+export function describeForecast(outlook: Pick<StorageOutlook, 'trend' | 'daysUntilFull'> | undefined): Forecast {
   if (!outlook) {
     return { text: UNKNOWN }
   }

@@ -140,9 +140,8 @@ internal sealed class ResponseFormatter(Intent.ToolCalls intent, DateTimeOffset 
                 result,
                 answers.Skip(1).Select(a => a.Result).OfType<JsonElement>().FirstOrDefault()
             ),
-            "get_cluster_resources" when intent.Topic is Topic.Capacity => CapacityQuery.Describe(intent, result)
-                + result.DescribeTruncation()
-                + result.DescribeUnavailable(),
+            "find_guest_placement" => CapacityQuery.Describe(intent, result),
+            "predict_node_loss" => NodeLossQuery.Describe(result),
             "get_cluster_resources" => new ResourceListFormatter(intent).DescribeResources(result),
             "get_vms" or "get_containers" => new ResourceListFormatter(intent).DescribeGuestList(
                 [.. answers.SelectMany(a => a.Result!.Value.ReadRows())],

@@ -1,0 +1,41 @@
+using System.Net;
+using Jarvis.Server.Assistant.Intents.Responses;
+using Jarvis.Server.Tests.Operations;
+
+namespace Jarvis.Server.Tests.Capacity;
+
+public sealed class CapacityToolsTests
+{
+    [Fact]
+    [CoversTools("find_guest_placement", "get_capacity", "get_rightsizing", "predict_node_loss")]
+    public async Task The_tools_calculate_from_the_live_cluster()
+    {
+        await using var rig = await ToolRig.StartAsync();
+
+        var placement = await rig.ReadAsync("find_guest_placement", new { memory_mib = 40 * 1024, disk_gib = 32 });
+        var fit = Assert.Single(placement.ReadRows(), n => n.ReadBoolean("fits") is true);
+        Assert.Equal(("pve1", "nfs"), (fit.ReadString("node"), fit.ReadString("storage")));
+        Assert.NotEqual(HttpStatusCode.OK, (await rig.CallAsync("find_guest_placement", new { memory_mib = 0 })).Status);
+
+        var capacity = await rig.ReadAsync("get_capacity");
+        Assert.Equal(4_608d * (1 << 20), capacity.ReadRows("nodes")[0].ReadNumber("allocatedMemoryBytes"));
+        var nfs = Assert.Single(capacity.ReadRows("storages"), s => s.ReadString("id") == "nfs");
+        Assert.InRange(nfs.ReadNumber("allocatedBytes") ?? 0, 52d * (1 << 30), 53d * (1 << 30));
+
+        Assert.Equal(5, (await rig.ReadAsync("get_rightsizing")).ReadNumber("checked"));
+
+        var prediction = await rig.ReadAsync("predict_node_loss", new { node = "pve1" });
+        Assert.True(prediction.ReadBoolean("quorate"));
+        Assert.Equal(
+            ["dns down ", "web restarts pve2"],
+            prediction
+                .ReadRows("guests")
+                .Select(g => $"{g.ReadString("name")} {g.ReadString("outcome")} {g.ReadString("target")}")
+        );
+        Assert.Contains(
+            "no node pve9",
+            await rig.GetErrorAsync("predict_node_loss", new { node = "pve9" }),
+            StringComparison.Ordinal
+        );
+    }
+}

@@ -1,0 +1,71 @@
+import { useQuery } from '@tanstack/react-query'
+import { Link } from '@tanstack/react-router'
+import { useMemo } from 'react'
+import { type Column, DataTable } from '../../components/DataTable.tsx'
+import { Panel } from '../../components/Panel.tsx'
+import { QueryBoundary } from '../../components/QueryBoundary.tsx'
+import { formatBytes, formatCount, formatPercent } from '../../lib/format.ts'
+import { guestPath } from '../../lib/paths.ts'
+import { type GuestRightsizing, rightsizingQuery } from './api.ts'
+
+const describeSuggestion = ({ idle, suggestedCpus, suggestedMemoryBytes }: GuestRightsizing): string =>
+  [
+    idle && 'Shut down if unused.',
+    suggestedCpus && `Reduce to ${suggestedCpus} vCPUs.`,
+    suggestedMemoryBytes && `Reduce memory to ${formatBytes(suggestedMemoryBytes)}.`,
+  ]
+    .filter(Boolean)
+    .join(' ')
+
+const createColumns = (cluster: string): readonly Column<GuestRightsizing>[] => [
+  {
+    id: 'guest',
+    header: 'Guest',
+    rowHeader: true,
+    value: (row) => row.name,
+    cell: (row) => <Link to={guestPath(cluster, row.vmid)}>{row.name}</Link>,
+  },
+  { id: 'finding', header: 'Finding', value: (row) => (row.idle ? 'Idle' : 'Oversized') },
+  {
+    id: 'cpu',
+    header: 'Peak CPU',
+    hideBelow: 'sm',
+    value: (row) => row.peakCpuFraction,
+    cell: (row) => `${formatPercent(row.peakCpuFraction)} of ${formatCount(row.cpus, 'vCPU')}`,
+  },
+  {
+    id: 'memory',
+    header: 'Peak memory',
+    hideBelow: 'sm',
+    value: (row) => row.peakMemoryBytes,
+    cell: (row) => `${formatBytes(row.peakMemoryBytes)} of ${formatBytes(row.memoryBytes)}`,
+  },
+  { id: 'suggestion', header: 'Suggestion', wrap: true, cell: describeSuggestion },
+]
+
+export function RightsizingPanel({ cluster }: { readonly cluster: string }) {
+  const query = useQuery(rightsizingQuery(cluster))
+  const columns = useMemo(() => createColumns(cluster), [cluster])
+  return (
+    <Panel title="Idle and oversized guests">
+      <QueryBoundary query={query} subject="guest usage">
+        {({ items, notShown, checked, withoutHistory }) => (
+          <div className="stack">
+            <DataTable
+              label="Idle and oversized guests"
+              rows={items}
+              columns={columns}
+              getRowId={(row) => String(row.vmid)}
+              empty={checked === 0 ? 'Not enough data' : 'No idle or oversized guests'}
+            />
+            <p className="dim">
+              Checked {formatCount(checked, 'running guest')}.
+              {withoutHistory > 0 && ` Skipped ${withoutHistory} without three days of history.`}
+              {notShown > 0 && ` ${notShown} more not shown.`}
+            </p>
+          </div>
+        )}
+      </QueryBoundary>
+    </Panel>
+  )
+}
