@@ -1,7 +1,7 @@
 import { useState } from 'react'
 import { Badge } from '../../components/Badge.tsx'
 import { DiffView } from '../../components/DiffView.tsx'
-import type { ChangeEntry, ChangeEntryKind } from '../../contract/pending-changes.ts'
+import type { ChangeEntry, ChangeEntryKind } from '../../contract/rest.gen.ts'
 import { formatTimestamp } from '../../lib/format.ts'
 
 const KIND_LABELS: Readonly<Record<ChangeEntryKind, string>> = {

@@ -1,4 +1,4 @@
-import type { ChangeTimelineResponse } from '../../contract/pending-changes.ts'
+import type { ChangeTimelineResponse } from '../../contract/rest.gen.ts'
 import { request } from '../../lib/request.ts'
 import { buildPath } from '../../lib/urlPath.ts'
 

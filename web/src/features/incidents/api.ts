@@ -1,4 +1,4 @@
-import type { FindingPage } from '../../contract/pending-audit.ts'
+import type { FindingPage } from '../../contract/rest.gen.ts'
 import type {
   Alert,
   AlertPage,

@@ -1,6 +1,6 @@
 import type { ReactNode } from 'react'
 import { Panel } from '../../components/Panel.tsx'
-import type { WeeklyClusterReport, WeeklyFindingGroup } from '../../contract/pending-audit.ts'
+import type { WeeklyClusterReport, WeeklyFindingGroup } from '../../contract/rest.gen.ts'
 import { formatDate, formatPercent, formatShortTime } from '../../lib/format.ts'
 
 export function ClusterReport({ report }: { readonly report: WeeklyClusterReport }) {

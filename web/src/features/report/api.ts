@@ -1,4 +1,4 @@
-import type { WeeklyReport, WeeklyReportRecipients } from '../../contract/pending-audit.ts'
+import type { WeeklyReport, WeeklyReportRecipients } from '../../contract/rest.gen.ts'
 import { request } from '../../lib/request.ts'
 
 export const getWeeklyReport = (): Promise<WeeklyReport> => request('/api/findings/report')

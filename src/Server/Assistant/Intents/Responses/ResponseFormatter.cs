@@ -141,9 +141,6 @@ internal sealed class ResponseFormatter(Intent.ToolCalls intent, DateTimeOffset 
                 answers.Skip(1).Select(a => a.Result).OfType<JsonElement>().FirstOrDefault()
             ),
             "get_schedules" => ScheduleFormatter.DescribeSchedules(result),
-            "get_cluster_resources" when intent.Topic is Topic.Capacity => CapacityQuery.Describe(intent, result)
-                + result.DescribeTruncation()
-                + result.DescribeUnavailable(),
             "find_guest_placement" => CapacityQuery.Describe(intent, result),
             "predict_node_loss" => NodeLossQuery.Describe(result),
             "get_cluster_resources" => new ResourceListFormatter(intent).DescribeResources(result),

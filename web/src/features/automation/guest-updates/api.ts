@@ -1,4 +1,4 @@
-import type { GuestUpdateList } from '../../../contract/pending-safeupdate.ts'
+import type { GuestUpdateList } from '../../../contract/rest.gen.ts'
 import { request } from '../../../lib/request.ts'
 
 /** Lists the updates of one cluster, or of all clusters if the key is empty. */

@@ -1,4 +1,4 @@
-import type { DiagnosisResult } from '../../../contract/pending-investigate.ts'
+import type { DiagnosisResult } from '../../../contract/rest.gen.ts'
 import { capitalize, formatTimestamp } from '../../../lib/format.ts'
 
 /** The result of the fixed rules, which need no model. */

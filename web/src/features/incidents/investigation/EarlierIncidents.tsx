@@ -1,5 +1,5 @@
 import { Link } from '@tanstack/react-router'
-import type { EarlierIncident } from '../../../contract/pending-investigate.ts'
+import type { EarlierIncident } from '../../../contract/rest.gen.ts'
 import { formatTimestamp } from '../../../lib/format.ts'
 import { buildPath } from '../../../lib/urlPath.ts'
 

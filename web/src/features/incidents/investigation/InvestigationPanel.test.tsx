@@ -2,7 +2,7 @@ import { fireEvent, screen, within } from '@testing-library/react'
 import { afterEach, beforeEach, expect, it, vi } from 'vitest'
 import { mockFetch } from '../../../../tests/support/mockFetch.ts'
 import { renderWithProviders } from '../../../../tests/support/render.tsx'
-import type { InvestigationResult } from '../../../contract/pending-investigate.ts'
+import type { InvestigationResult } from '../../../contract/rest.gen.ts'
 import { useSessionStore } from '../../auth/store.ts'
 import { InvestigationPanel } from './InvestigationPanel.tsx'
 

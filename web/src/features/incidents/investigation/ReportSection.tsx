@@ -4,7 +4,7 @@ import type {
   InvestigationClaim,
   InvestigationReport,
   InvestigationStep,
-} from '../../../contract/pending-investigate.ts'
+} from '../../../contract/rest.gen.ts'
 import { useHasRole } from '../../auth/store.ts'
 import { ProposedFixButton } from '../ProposedFixButton.tsx'
 

@@ -1,5 +1,5 @@
 import { Badge, type BadgeTone } from '../../../components/Badge.tsx'
-import type { InvestigationStep, InvestigationStepState } from '../../../contract/pending-investigate.ts'
+import type { InvestigationStep, InvestigationStepState } from '../../../contract/rest.gen.ts'
 import { capitalize } from '../../../lib/format.ts'
 
 const TONES: Readonly<Record<InvestigationStepState, BadgeTone>> = {

@@ -1,4 +1,4 @@
-import type { InvestigationResponse } from '../../../contract/pending-investigate.ts'
+import type { InvestigationResponse } from '../../../contract/rest.gen.ts'
 import { request } from '../../../lib/request.ts'
 import { buildPath } from '../../../lib/urlPath.ts'
 

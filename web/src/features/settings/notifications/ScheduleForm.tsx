@@ -3,7 +3,7 @@ import { Checkbox } from '../../../components/Checkbox.tsx'
 import { Field } from '../../../components/Field.tsx'
 import { Form } from '../../../components/Form.tsx'
 import { Panel } from '../../../components/Panel.tsx'
-import type { NotificationSettings } from '../../../contract/pending-audit.ts'
+import type { NotificationSettings } from '../../../contract/rest.gen.ts'
 import { toTimeOfDay } from './timeOfDay.ts'
 import { useSaveSettings } from './useSaveSettings.ts'
 
