@@ -8,6 +8,7 @@ using GuestKind = Jarvis.Simulator.Engine.Guests.GuestKind;
 using GuestStatus = Jarvis.Server.Clusters.State.GuestStatus;
 using GuestType = Jarvis.Server.Clusters.State.GuestType;
 using NodeStatus = Jarvis.Server.Clusters.State.NodeStatus;
+using StorageStatus = Jarvis.Server.Clusters.State.StorageStatus;
 
 namespace Jarvis.Server.Tests.Capacity;
 

@@ -69,7 +69,8 @@ internal sealed class UsageHistoryReader(
             return null;
         }
 
-        return new(graph.Times, Get("cpu"), Get("memory"), Get("netIn"), Get("netOut"));
+        var times = graph.Times.Select(DateTimeOffset.FromUnixTimeSeconds).ToList();
+        return new(times, Get("cpu"), Get("memory"), Get("netIn"), Get("netOut"));
 
         IReadOnlyList<double?> Get(string name) => graph.Series.GetValueOrDefault(name) ?? [];
     }

@@ -11,7 +11,7 @@ internal static partial class NodeLossQuery
     {
         if (
             message.NamedResources is not [{ Node: { } node, Or.Count: 0 } mention]
-            || !Question().IsMatch(string.Join(' ', message.Masked.Words))
+            || !Question().IsMatch(string.Join(' ', message.Masked.Words.Where(w => w.Length > 0)))
         )
         {
             return null;
@@ -55,8 +55,8 @@ internal static partial class NodeLossQuery
             .Select(group => $"{label}: {DisplayFormat.List(group)} ({group.Key}).");
 
     [GeneratedRegex(
-        @"\Awhat (?:happens |(?:would|will) happen )?if (?:(?:i|we) (?:lose|lost) (?:the )?(?:node )?(?:· ?)+"
-            + @"|(?:the )?(?:node )?(?:· )+(?:(?:goes|went) (?:down|offline)|fails|failed|dies|died|crashes|crashed|is lost))\z"
+        @"\Awhat (?:happens |(?:would|will) happen )?if (?:(?:i|we) (?:lose|lost) (?:the )?(?:node )?·"
+            + @"|(?:the )?(?:node )?· (?:(?:goes|went) (?:down|offline)|fails|failed|dies|died|crashes|crashed|is lost))\z"
     )]
     private static partial Regex Question();
 }
