@@ -44,7 +44,7 @@ internal sealed class ChangeSourceReader(LookupService lookups)
             }
         }
 
-        return GetNode(snapshot, subject) is { } node && snapshot.Node(node)?.Status is not NodeStatus.Online
+        return GetNode(snapshot, subject) is { } node && snapshot.Node(node)?.Status is not Clusters.State.NodeStatus.Online
             ? $"Node {node} is not online."
             : null;
     }
