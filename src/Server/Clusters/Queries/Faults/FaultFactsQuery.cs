@@ -1,7 +1,6 @@
 using System.Collections.Concurrent;
 using System.Globalization;
 using Jarvis.Proxmox;
-using Jarvis.Proxmox.Wire;
 using Jarvis.Server.Clusters.History;
 using Jarvis.Server.Clusters.Queries.Checks;
 using Jarvis.Server.Clusters.Queries.Guests;

@@ -177,9 +177,11 @@ internal static partial class RecentChangeRule
         && change.Node == fault.Node?.Name
         && change.Settings.Any(setting => setting.Key.Contains("-kernel-", StringComparison.Ordinal))
         && fault.Changes.LastOrDefault(other =>
-            other.Kind is ChangeEntryKind.Reboot && other.Node == change.Node && other.At > change.At
+            other is { Kind: ChangeEntryKind.Reboot, Vmid: null } && other.Node == change.Node && other.At > change.At
         )
-            is { User: not null } reboot
+            is { } reboot
+        // If an unexpected reboot is the fault itself, the old kernel was running when it happened.
+        && (fault.Symptom is Symptom.Unreachable || reboot.User is not null || fault.Node?.Online is false)
         && IsWithin(fault, reboot, DelayedEffect);
 
     private static bool IsRestriction(ChangedSetting setting) =>
