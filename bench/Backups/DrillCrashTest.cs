@@ -86,7 +86,11 @@ internal static class DrillCrashTest
                 : null;
         // The call is refused until the server has polled the cluster.
         await WaitUntilAsync(() => TryStartDrillAsync(server, cancellationToken), "the call", cancellationToken);
-        await WaitUntilAsync(() => HasReachedAsync(server, simulator, stage, cancellationToken), stage, cancellationToken);
+        await WaitUntilAsync(
+            () => HasReachedAsync(server, simulator, stage, cancellationToken),
+            stage,
+            cancellationToken
+        );
         await server.KillAsync();
         if (delayFault is not null)
         {
@@ -204,7 +208,11 @@ internal static class DrillCrashTest
         return string.Join("; ", rows.Order(StringComparer.Ordinal));
     }
 
-    private static async Task WaitUntilAsync(Func<Task<bool>> condition, string subject, CancellationToken cancellationToken)
+    private static async Task WaitUntilAsync(
+        Func<Task<bool>> condition,
+        string subject,
+        CancellationToken cancellationToken
+    )
     {
         var startedAt = Stopwatch.GetTimestamp();
         while (!await condition())

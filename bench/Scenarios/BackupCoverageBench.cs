@@ -137,7 +137,10 @@ internal static class BackupCoverageBench
         while (true)
         {
             var report = await server.Http.GetFromJsonAsync<JsonElement>(Coverage, cancellationToken);
-            var copies = report.GetProperty("items").EnumerateArray().Sum(item => item.GetProperty("copies").GetInt32());
+            var copies = report
+                .GetProperty("items")
+                .EnumerateArray()
+                .Sum(item => item.GetProperty("copies").GetInt32());
             if (copies == expected)
             {
                 return;

@@ -18,7 +18,12 @@ internal static class HealthAuditBench
         await using var simulator = await SimulatorProcess.StartFleetAsync(rig, 10, 500, cancellationToken);
         await using var server = await ServerProcess.StartWithClusterAsync(rig, simulator, cancellationToken);
         await server.SignInAsync(cancellationToken);
-        await WaitAsync(server, "/api/monitor/status", s => s["clusters"]?[0]?["lookedAt"] is not null, cancellationToken);
+        await WaitAsync(
+            server,
+            "/api/monitor/status",
+            s => s["clusters"]?[0]?["lookedAt"] is not null,
+            cancellationToken
+        );
 
         var started = Stopwatch.GetTimestamp();
         using var response = await server.Http.PostAsync(

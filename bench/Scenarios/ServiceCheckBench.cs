@@ -78,7 +78,13 @@ internal static class ServiceCheckBench
         ];
         for (var i = 0; i < CheckCount; i++)
         {
-            var request = new CreateServiceCheckRequest(vmids[i % vmids.Count], mix[i % mix.Length] with { Name = $"Check {i}" });
+            var request = new CreateServiceCheckRequest(
+                vmids[i % vmids.Count],
+                mix[i % mix.Length] with
+                {
+                    Name = $"Check {i}",
+                }
+            );
             using var response = await server.Http.PostAsJsonAsync(Route, request, cancellationToken);
             response.EnsureSuccessStatusCode();
         }

@@ -53,7 +53,7 @@ public sealed partial class ProxmoxClient
         var apiPath = ApiPath
             .Create("/nodes/{node}/storage/{storage}/file-restore/download", node, storage)
             .WithQuery(new Form().Add("volume", volume).Add("filepath", path));
-        var context = new RequestContext(HttpMethod.Get, apiPath, endpoints.InFailoverOrder().First(), session.Redact);
+        var context = new RequestContext(HttpMethod.Get, apiPath, endpoints.InFailoverOrder()[0], session.Redact);
         using var request = new HttpRequestMessage(
             HttpMethod.Get,
             new Uri(context.Endpoint.Address, "/api2/json" + apiPath.Value)
@@ -130,7 +130,11 @@ public sealed partial class ProxmoxClient
         }
         catch (IOException lost) when (!cancellationToken.IsCancellationRequested)
         {
-            throw context.CreateException(ProxmoxFailure.Unreachable, $"the connection was lost ({lost.Message})", lost);
+            throw context.CreateException(
+                ProxmoxFailure.Unreachable,
+                $"the connection was lost ({lost.Message})",
+                lost
+            );
         }
         catch (Exception failure)
             when (!cancellationToken.IsCancellationRequested

@@ -157,7 +157,15 @@ internal static class DependencyRules
     /// <summary>External namespace => the modules that may use it.</summary>
     public static readonly Dictionary<string, string[]> LibraryUsers = new()
     {
-        ["Jarvis.Proxmox"] = ["Backups", "Backups.FileRestore", "Clusters", "Hosts.Terminals", "Investigation.Changes", "Tools"],
+        ["Jarvis.Proxmox"] =
+        [
+            "Backups",
+            "Backups.FileRestore",
+            "Clusters",
+            "Hosts.Terminals",
+            "Investigation.Changes",
+            "Tools",
+        ],
         ["Jarvis.Safety"] =
         [
             "Assistant",

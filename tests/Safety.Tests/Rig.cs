@@ -95,7 +95,13 @@ internal sealed class Rig : IDisposable
     public static CancellationToken Cancellation => TestContext.Current.CancellationToken;
 
     public SafetyKernel Open() =>
-        new(ToolCatalogue.Of(_extraTools.Prepend(_tools ?? new RigTools(Cluster))), Cluster.Host, Options, Folder, Time);
+        new(
+            ToolCatalogue.Of(_extraTools.Prepend(_tools ?? new RigTools(Cluster))),
+            Cluster.Host,
+            Options,
+            Folder,
+            Time
+        );
 
     public void Reopen()
     {

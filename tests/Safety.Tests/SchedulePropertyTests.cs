@@ -31,10 +31,20 @@ public sealed class SchedulePropertyTests
     private static readonly Caller[] Programs =
     [
         Rig.Model,
-        Rig.Mcp with { Grants = Grants },
-        Rig.Key with { Grants = Grants },
+        Rig.Mcp with
+        {
+            Grants = Grants,
+        },
+        Rig.Key with
+        {
+            Grants = Grants,
+        },
         Rig.Runbook,
-        Rig.Runbook with { Tool = Create, Standing = [new("s", Rig.Runbook.Name, Create, Kind.Guest, 0)] },
+        Rig.Runbook with
+        {
+            Tool = Create,
+            Standing = [new("s", Rig.Runbook.Name, Create, Kind.Guest, 0)],
+        },
     ];
 
     private static readonly Gen<int> AnyCall = Gen.Int[0, Calls.Length - 1];
@@ -57,7 +67,9 @@ public sealed class SchedulePropertyTests
                         Assert.True(outcome is ToolOutcome.Waiting or ToolOutcome.Refused);
                         if (approves && outcome is ToolOutcome.Waiting waiting)
                         {
-                            Assert.IsType<ToolOutcome.Completed>(await rig.Approve(waiting.Approval, keyword: Rig.Keyword));
+                            Assert.IsType<ToolOutcome.Completed>(
+                                await rig.Approve(waiting.Approval, keyword: Rig.Keyword)
+                            );
                             approved++;
                         }
 
@@ -84,7 +96,12 @@ public sealed class SchedulePropertyTests
                     var runs = 0;
                     foreach (var (call, isTainted) in attempts.Append((own, false)))
                     {
-                        var outcome = await rig.Invoke(Calls[call].Tool, Calls[call].Args, schedule, CreateTurn(isTainted));
+                        var outcome = await rig.Invoke(
+                            Calls[call].Tool,
+                            Calls[call].Args,
+                            schedule,
+                            CreateTurn(isTainted)
+                        );
                         var isCovered = call == own && !isTainted;
                         Assert.IsType(isCovered ? typeof(ToolOutcome.Completed) : typeof(ToolOutcome.Refused), outcome);
                         runs += isCovered ? 1 : 0;

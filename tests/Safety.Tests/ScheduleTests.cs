@@ -107,7 +107,13 @@ public sealed class ScheduleTests : IDisposable
         await _rig.AssertRefused("DENY_ROLE", "stop_vm", """{"guest":102}""", schedule);
         await _rig.AssertRefused("DENY_ROLE", "start_vm", Web, schedule);
         await _rig.AssertRefused("DENY_ROLE", "get_status", "{}", schedule);
-        await AssertRunRefusedAsync("DENY_ROLE", schedule with { Approval = schedule.Approval with { Tier = Tier.Yellow } });
+        await AssertRunRefusedAsync(
+            "DENY_ROLE",
+            schedule with
+            {
+                Approval = schedule.Approval with { Tier = Tier.Yellow },
+            }
+        );
         Assert.Equal(["stop 101"], _rig.Cluster.Effects);
     }
 
@@ -177,5 +183,11 @@ public sealed class ScheduleTests : IDisposable
         _rig.Invoke(schedule.Approval.Tool, schedule.Approval.Arguments, schedule, new("schedule", schedule.Id));
 
     private Task AssertRunRefusedAsync(string code, Caller.Schedule schedule) =>
-        _rig.AssertRefused(code, schedule.Approval.Tool, schedule.Approval.Arguments, schedule, new("schedule", schedule.Id));
+        _rig.AssertRefused(
+            code,
+            schedule.Approval.Tool,
+            schedule.Approval.Arguments,
+            schedule,
+            new("schedule", schedule.Id)
+        );
 }

@@ -24,8 +24,7 @@ internal static class ScheduleRules
         var approval = schedule.Approval;
         return call with
         {
-            ScheduleRefusal =
-                CheckCall(call, approval)
+            ScheduleRefusal = CheckCall(call, approval)
                 ?? CheckGuests(call, approval)
                 ?? await CheckUserAsync(schedule.Owner, schedule.Role, schedule.Access, host, cancellationToken)
                 ?? await CheckUserAsync(approval.ApprovedBy, Role.Operator, schedule.Access, host, cancellationToken),

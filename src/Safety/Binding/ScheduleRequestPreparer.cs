@@ -91,7 +91,11 @@ internal sealed class ScheduleRequestPreparer(
         object?[] values = [.. call.Values];
         foreach (var (index, member) in call.Tool.Parameters.Members.Index())
         {
-            if (member.Type == typeof(ClusterKey) && values[index] is null && ClusterKey.TryParse(call.Cluster, out var key))
+            if (
+                member.Type == typeof(ClusterKey)
+                && values[index] is null
+                && ClusterKey.TryParse(call.Cluster, out var key)
+            )
             {
                 values[index] = key;
             }

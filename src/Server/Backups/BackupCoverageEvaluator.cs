@@ -106,8 +106,7 @@ internal sealed class BackupCoverageEvaluator(
         // A missing backup may be on any storage, unless a job says where it should be.
         var anyStorageMatters =
             backups.Count == 0 || (result.State is BackupCoverageState.Overdue && !jobs.Exists(job => job.WillRun));
-        var doubt =
-            DescribeUnreadableStorage(guest, jobs, backups, anyStorageMatters)
+        var doubt = DescribeUnreadableStorage(guest, jobs, backups, anyStorageMatters)
             ?? (failure is null ? DescribeSharedGroup(guest, backups) : null);
         return doubt is null ? result : (BackupCoverageState.Unknown, doubt);
     }

@@ -7,8 +7,8 @@ using Jarvis.Server.Monitoring.HealthChecks;
 using Jarvis.Server.Monitoring.Incidents;
 using Jarvis.Server.Monitoring.Remediation;
 using Jarvis.Server.Monitoring.Runbooks;
-using Jarvis.Server.Monitoring.ServiceChecks;
 using Jarvis.Server.Monitoring.Runbooks.Custom;
+using Jarvis.Server.Monitoring.ServiceChecks;
 using Jarvis.Server.Platform.Persistence;
 using Jarvis.Server.Platform.Telemetry;
 

@@ -32,7 +32,8 @@ internal sealed class WeeklyReportMailer(
         }
 
         var local = TimeZoneInfo.ConvertTime(now, NotificationRouter.GetTimeZone(settings)).DateTime;
-        var isDue = local.DayOfWeek is DayOfWeek.Monday && TimeOnly.FromDateTime(local) >= (settings.DigestAt ?? DefaultTime);
+        var isDue =
+            local.DayOfWeek is DayOfWeek.Monday && TimeOnly.FromDateTime(local) >= (settings.DigestAt ?? DefaultTime);
         return isDue ? DateOnly.FromDateTime(local) : null;
     }
 

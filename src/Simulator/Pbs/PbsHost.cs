@@ -208,8 +208,11 @@ public sealed class PbsHost : IAsyncDisposable
     private static X509Certificate2 CreateCertificate(DateTimeOffset now)
     {
         using var key = ECDsa.Create(ECCurve.NamedCurves.nistP256);
-        return new CertificateRequest("O=Proxmox Backup Server, CN=pbs.lan", key, HashAlgorithmName.SHA256)
-            .CreateSelfSigned(now.AddDays(-1), now.AddYears(10));
+        return new CertificateRequest(
+            "O=Proxmox Backup Server, CN=pbs.lan",
+            key,
+            HashAlgorithmName.SHA256
+        ).CreateSelfSigned(now.AddDays(-1), now.AddYears(10));
     }
 
     private VirtualDatastore GetDatastore(string name) =>

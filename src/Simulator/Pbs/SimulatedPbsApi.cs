@@ -109,7 +109,11 @@ internal sealed class SimulatedPbsApi(VirtualPbs pbs, Version version, string to
         var route = path.Split('/') is ["", "api2", "json", .. var rest] ? rest : [];
         return (request.Method, route) switch
         {
-            ("GET", ["version"]) => new VersionAnswer(version.ToString(2), version.Build.ToString(CultureInfo.InvariantCulture), "simulated"),
+            ("GET", ["version"]) => new VersionAnswer(
+                version.ToString(2),
+                version.Build.ToString(CultureInfo.InvariantCulture),
+                "simulated"
+            ),
             ("GET", ["access", "permissions"]) => ListPermissions(),
             ("GET", ["status", "datastore-usage"]) => pbs.Datastores.Where(CanSee).Select(GetUsage).ToList(),
             ("GET", ["admin", "datastore", var store, "namespace"]) => ListNamespaces(Open(store)),

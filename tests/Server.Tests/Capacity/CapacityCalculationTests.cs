@@ -55,9 +55,20 @@ public sealed class CapacityCalculationTests
     [InlineData(16, 9, 100, false, "only 8 CPUs")]
     [InlineData(16, 8, 101, false, "no storage with 101 GiB free")]
     [InlineData(16, 8, 1, true, "no storage with 1 GiB free")]
-    public void A_guest_fits_if_memory_CPUs_and_storage_suffice(int memory, int cores, int disk, bool container, string? problem)
+    public void A_guest_fits_if_memory_CPUs_and_storage_suffice(
+        int memory,
+        int cores,
+        int disk,
+        bool container,
+        string? problem
+    )
     {
-        var fit = PlacementCalculator.Check(View, Node, new(17 * GiB, false), new(memory * GiB, cores, disk * GiB, container));
+        var fit = PlacementCalculator.Check(
+            View,
+            Node,
+            new(17 * GiB, false),
+            new(memory * GiB, cores, disk * GiB, container)
+        );
 
         Assert.Equal(problem is null, fit.Fits);
         Assert.Equal(problem, fit.Problems.SingleOrDefault());
@@ -71,7 +82,12 @@ public sealed class CapacityCalculationTests
     [Fact]
     public void Allocation_counts_running_guests_and_forecasts_memory()
     {
-        var allocation = NodeAllocation.Create(View, Node, new(10 * GiB, false), CreateSamples(0.1, day => day * GiB, 0));
+        var allocation = NodeAllocation.Create(
+            View,
+            Node,
+            new(10 * GiB, false),
+            CreateSamples(0.1, day => day * GiB, 0)
+        );
 
         Assert.Equal(24 * GiB, allocation.AllocatedMemoryBytes);
         Assert.Equal(2 * GiB, allocation.StoppedMemoryBytes);

@@ -15,7 +15,10 @@ public sealed class CapacityToolsTests
         var placement = await rig.ReadAsync("find_guest_placement", new { memory_mib = 40 * 1024, disk_gib = 32 });
         var fit = Assert.Single(placement.ReadRows(), n => n.ReadBoolean("fits") is true);
         Assert.Equal(("pve1", "nfs"), (fit.ReadString("node"), fit.ReadString("storage")));
-        Assert.NotEqual(HttpStatusCode.OK, (await rig.CallAsync("find_guest_placement", new { memory_mib = 0 })).Status);
+        Assert.NotEqual(
+            HttpStatusCode.OK,
+            (await rig.CallAsync("find_guest_placement", new { memory_mib = 0 })).Status
+        );
 
         var capacity = await rig.ReadAsync("get_capacity");
         Assert.Equal(4_608d * (1 << 20), capacity.ReadRows("nodes")[0].ReadNumber("allocatedMemoryBytes"));

@@ -20,7 +20,15 @@ public sealed class NodeLossTests
         Assert.Contains(guests, g => g is { Outcome: RecoveryOutcome.Restarts, Reason: null });
         Assert.Contains(guests, g => g is { Outcome: RecoveryOutcome.Stopped, Target: not null });
         Assert.All(
-            ["not managed", "no replica", "last replication", "not available on", "allows no", "negative", "more vCPUs"],
+            [
+                "not managed",
+                "no replica",
+                "last replication",
+                "not available on",
+                "allows no",
+                "negative",
+                "more vCPUs",
+            ],
             (string text) => Assert.Contains(guests, g => g.Reason?.Contains(text, StringComparison.Ordinal) is true)
         );
     }
@@ -75,7 +83,11 @@ public sealed class NodeLossTests
         );
         return prediction;
 
-        string Describe(bool quorate, IEnumerable<string> resets, IEnumerable<(int Vmid, string Node, bool Runs)> rows) =>
+        string Describe(
+            bool quorate,
+            IEnumerable<string> resets,
+            IEnumerable<(int Vmid, string Node, bool Runs)> rows
+        ) =>
             $"seed {seed}, quorate {quorate}, reset [{string.Join(' ', resets)}]\n"
             + string.Join('\n', rows.OrderBy(row => row.Vmid).Select(row => $"{row} (seed {seed})"));
     }

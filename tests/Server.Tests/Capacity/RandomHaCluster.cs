@@ -25,13 +25,16 @@ internal sealed class RandomHaCluster
         [
             .. names
                 .Take(_random.Next(2, 7))
-                .Select((name, i) => new NodeSpec
-                {
-                    Name = name,
-                    Ip = $"10.0.0.{11 + i}",
-                    MemoryGib = 256,
-                    Threads = i == 0 ? MaxThreads : Pick(4, MaxThreads),
-                }),
+                .Select(
+                    (name, i) =>
+                        new NodeSpec
+                        {
+                            Name = name,
+                            Ip = $"10.0.0.{11 + i}",
+                            MemoryGib = 256,
+                            Threads = i == 0 ? MaxThreads : Pick(4, MaxThreads),
+                        }
+                ),
         ];
         LostNode = _nodes[0].Name;
         var offlineNode = _nodes.Count > 2 && _random.Next(4) == 0 ? _nodes[^1].Name : null;
@@ -96,8 +99,15 @@ internal sealed class RandomHaCluster
             [
                 CreateStorage("lvm", "lvmthin"),
                 CreateStorage("zfs", "zfspool"),
-                CreateStorage("nfs", "nfs") with { Shared = true },
-                CreateStorage("san", "nfs") with { Shared = true, Nodes = [LostNode, _nodes[1].Name] },
+                CreateStorage("nfs", "nfs") with
+                {
+                    Shared = true,
+                },
+                CreateStorage("san", "nfs") with
+                {
+                    Shared = true,
+                    Nodes = [LostNode, _nodes[1].Name],
+                },
             ],
             Replication =
             [
@@ -108,7 +118,13 @@ internal sealed class RandomHaCluster
         };
 
     private static StorageSpec CreateStorage(string id, string type) =>
-        new() { Id = id, Type = type, Content = "images,rootdir", TotalGib = 4_000 };
+        new()
+        {
+            Id = id,
+            Type = type,
+            Content = "images,rootdir",
+            TotalGib = 4_000,
+        };
 
     private void AddRules(List<GuestSpec> specs)
     {

@@ -57,7 +57,14 @@ internal static class SimulatedNodeLossInput
                 }),
             ],
             [],
-            [.. cluster.HaPlacement.Groups.Select(g => new HaGroup { Group = g.Id, Nodes = g.Nodes, Restricted = g.Restricted })],
+            [
+                .. cluster.HaPlacement.Groups.Select(g => new HaGroup
+                {
+                    Group = g.Id,
+                    Nodes = g.Nodes,
+                    Restricted = g.Restricted,
+                }),
+            ],
             [
                 .. cluster.HaPlacement.Rules.Select(r => new HaRule
                 {

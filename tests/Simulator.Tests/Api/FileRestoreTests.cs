@@ -11,7 +11,9 @@ public sealed class FileRestoreTests
         var volume = rig.Host.Cluster.Storages["pbs"].Volumes.First(v => v.VmId == 101).VolId;
 
         var listing = await GetAsync(rig, "pbs", "list", volume, "root.pxar.didx/etc");
-        Assert.Empty(new ResponseSchemas().Validate("GET /nodes/{node}/storage/{storage}/file-restore/list", listing.Data));
+        Assert.Empty(
+            new ResponseSchemas().Validate("GET /nodes/{node}/storage/{storage}/file-restore/list", listing.Data)
+        );
         Assert.Equal(7, listing.FindRow("text", "hostname").GetProperty("size").GetInt32());
 
         Assert.Equal("pihole\n", (await GetAsync(rig, "pbs", "download", volume, "root.pxar.didx/etc/hostname")).Text);

@@ -20,7 +20,9 @@ internal static class RecentAuthenticationFilter
         var http = context.HttpContext;
         var now = http.RequestServices.GetRequiredService<TimeProvider>().GetUtcNow();
         var session = CurrentUser.From(http.User) is { } user
-            ? await http.RequestServices.GetRequiredService<SessionService>().FindAsync(user.Session, http.RequestAborted)
+            ? await http
+                .RequestServices.GetRequiredService<SessionService>()
+                .FindAsync(user.Session, http.RequestAborted)
             : null;
         if (session is null || now - session.AuthenticatedAt > TimeSpan.FromMinutes(MaxAgeMinutes))
         {

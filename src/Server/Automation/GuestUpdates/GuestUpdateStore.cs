@@ -15,7 +15,9 @@ internal sealed class GuestUpdateStore(AppDb db)
 
     /// <summary>Returns the updates of a cluster, newest first.</summary>
     public async Task<IReadOnlyList<GuestUpdate>> ListAsync(string cluster, CancellationToken cancellationToken) =>
-        Parse(await db.ReadAsync(context => Query(context, cluster).Select(e => e.Document).ToList(), cancellationToken));
+        Parse(
+            await db.ReadAsync(context => Query(context, cluster).Select(e => e.Document).ToList(), cancellationToken)
+        );
 
     public async Task<IReadOnlyList<GuestUpdate>> ListRunAsync(string auditId, CancellationToken cancellationToken) =>
         Parse(

@@ -66,7 +66,12 @@ internal sealed class RollingUpdateGuard(
             .. kernel.Own,
             .. kernel.Options.Protected,
             .. kernel.Policy.Current.Protected,
-            new() { Kind = Kind.Guest, Tag = ProtectedTag, Why = $"it has the tag {ProtectedTag}" },
+            new()
+            {
+                Kind = Kind.Guest,
+                Tag = ProtectedTag,
+                Why = $"it has the tag {ProtectedTag}",
+            },
         ];
         var label = state.Target.Kind is Kind.Guest ? $"{state.Name} ({state.Target.Id})" : state.Name;
         return Array.Find(rules, rule => rule.Fits(state)) is { } match ? $"{label} is protected: {match.Why}." : null;

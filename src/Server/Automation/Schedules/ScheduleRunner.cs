@@ -137,9 +137,10 @@ internal sealed partial class ScheduleRunner(
     {
         var maxDuration = 2 * (kernel.Invoker.Catalogue.Find(tool)?.Timeout ?? TimeSpan.Zero);
         var startedAt = time.GetTimestamp();
-        var outcome = started is ToolOutcome.Running
-            ? await kernel.Invoker.EndOfAsync(started.AuditId, cancellationToken)
-            : started;
+        var outcome =
+            started is ToolOutcome.Running
+                ? await kernel.Invoker.EndOfAsync(started.AuditId, cancellationToken)
+                : started;
         // The limit applies if the gate could not record the end of the run.
         while (outcome is ToolOutcome.Running && time.GetElapsedTime(startedAt) < maxDuration)
         {

@@ -123,7 +123,9 @@ internal sealed partial class ScheduleWorker(
 
         if (due.RunAt is { } runAt)
         {
-            runs.Add(CreateRun(runAt, _running.ContainsKey(schedule.Id) ? "The previous run was still in progress." : null));
+            runs.Add(
+                CreateRun(runAt, _running.ContainsKey(schedule.Id) ? "The previous run was still in progress." : null)
+            );
         }
 
         return (runs, due.Next);

@@ -68,7 +68,9 @@ internal static class SchedulesApi
     )
     {
         var caller = GetCaller(user, kernel);
-        return new(await schedules.ListRunsAsync(caller, cluster, schedule, limit ?? DefaultRunCount, cancellationToken));
+        return new(
+            await schedules.ListRunsAsync(caller, cluster, schedule, limit ?? DefaultRunCount, cancellationToken)
+        );
     }
 
     private static async Task<Results<NoContent, ProblemHttpResult>> UpdateAsync(

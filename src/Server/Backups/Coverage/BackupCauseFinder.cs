@@ -78,7 +78,9 @@ internal sealed class BackupCauseFinder(ClusterView view, BackupStatus status, B
     private bool HasOnlyLocalCopies(GuestView guest)
     {
         var copies = status.Inventory.GetBackups(guest).Where(backup => !backup.FailedVerification);
-        return copies.Select(backup => _nodesByStorage.GetValueOrDefault(backup.StorageId)).DefaultIfEmpty()
+        return copies
+                .Select(backup => _nodesByStorage.GetValueOrDefault(backup.StorageId))
+                .DefaultIfEmpty()
                 .All(node => node == guest.Node)
             && status.Inventory.GetUnreadableStorages(guest).Count == 0;
     }

@@ -76,7 +76,9 @@ internal sealed class PbsListingMerger
                     ? files.Where(file => file.StorageId == storage.Id).Select(GetGroup).ToHashSet()
                     : null;
                 files.RemoveAll(file => file.StorageId == storage.Id);
-                files.AddRange(ToFiles(storage, snapshots).Where(file => groups?.Contains(GetGroup(file)) is not false));
+                files.AddRange(
+                    ToFiles(storage, snapshots).Where(file => groups?.Contains(GetGroup(file)) is not false)
+                );
                 unreadable.RemoveAll(u => u.Storage == storage.Id);
                 isListed = true;
             }

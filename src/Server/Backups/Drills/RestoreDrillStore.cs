@@ -57,7 +57,11 @@ internal sealed class RestoreDrillStore(AppDb db) : IRestoreTestHistory
                     drills = drills.Where(e => vmids.Contains(e.Vmid));
                 }
 
-                return drills.OrderByDescending(e => e.StartedAt).Take(MaxListed).ToList().ConvertAll(e => e.ToContract());
+                return drills
+                    .OrderByDescending(e => e.StartedAt)
+                    .Take(MaxListed)
+                    .ToList()
+                    .ConvertAll(e => e.ToContract());
             },
             cancellationToken
         );

@@ -117,9 +117,7 @@ internal sealed class FileRestoreService(ClusterClients clients, EventLog events
                 Cluster = access.Cluster.Key,
                 Summary = $"{access.User} requested {action} from backup {access.Volume}: {access.Path}",
                 // The summary has a length limit.
-                Data = JsonSerializer.SerializeToElement(
-                    new { volume = access.Volume, path = access.Path.Encoded }
-                ),
+                Data = JsonSerializer.SerializeToElement(new { volume = access.Volume, path = access.Path.Encoded }),
             };
             return await events.AuditAsync(auditEvent, cancellationToken) ?? await operation(source);
         }
@@ -128,7 +126,9 @@ internal sealed class FileRestoreService(ClusterClients clients, EventLog events
             return ToApiError(failure, source.Connection.Options.TokenId);
         }
         catch (Exception e)
-            when (e is ObjectDisposedException or OperationCanceledException && !cancellationToken.IsCancellationRequested)
+            when (e is ObjectDisposedException or OperationCanceledException
+                && !cancellationToken.IsCancellationRequested
+            )
         {
             return ApiError.Conflict("CLUSTER_CHANGED", "The cluster's connection was changed or removed. Try again.");
         }

@@ -100,7 +100,15 @@ internal static class HostConfigApi
         List<HostConfigFile> before = [];
         if (against is { } baselineId)
         {
-            var baseline = await OpenAsync(baselineId, "host-config.view", "viewed", user, store, events, cancellationToken);
+            var baseline = await OpenAsync(
+                baselineId,
+                "host-config.view",
+                "viewed",
+                user,
+                store,
+                events,
+                cancellationToken
+            );
             if (baseline.Value is null)
             {
                 return baseline.Error!.ToProblem();
@@ -155,7 +163,10 @@ internal static class HostConfigApi
 
         if (stored is null)
         {
-            return ApiError.NotFound("HOST_CONFIG_UNKNOWN", $"Configuration backup {id} does not exist or has expired.");
+            return ApiError.NotFound(
+                "HOST_CONFIG_UNKNOWN",
+                $"Configuration backup {id} does not exist or has expired."
+            );
         }
 
         var version = stored.Version;

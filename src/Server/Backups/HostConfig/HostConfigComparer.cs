@@ -52,7 +52,12 @@ internal static class HostConfigComparer
                 ? $"{FormatPermissions(before)} → {FormatPermissions(after)}"
                 : null;
         var isBinary = IsBinary(pair.Before) || IsBinary(pair.After);
-        return new(pair.Path, kind, permissions, isBinary ? null : TextDiff.Create(GetText(pair.Before), GetText(pair.After)));
+        return new(
+            pair.Path,
+            kind,
+            permissions,
+            isBinary ? null : TextDiff.Create(GetText(pair.Before), GetText(pair.After))
+        );
     }
 
     private static bool IsBinary(HostConfigFile? file) => file is not null && file.Content.Span.Contains((byte)0);

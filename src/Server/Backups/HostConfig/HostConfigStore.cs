@@ -54,7 +54,10 @@ internal sealed class HostConfigStore(AppDb db, SecretProtector protector, TimeP
     {
         var now = time.GetUtcNow();
         var excludedPaths = string.Join('\n', snapshot.ExcludedPaths.Take(MaxExcludedPaths));
-        var latest = await db.ReadAsync(context => NewestFirst(context, cluster, node).FirstOrDefault(), cancellationToken);
+        var latest = await db.ReadAsync(
+            context => NewestFirst(context, cluster, node).FirstOrDefault(),
+            cancellationToken
+        );
         if (latest is not null && HasSameFiles(latest, snapshot))
         {
             latest.CheckedAt = now;
@@ -90,7 +93,10 @@ internal sealed class HostConfigStore(AppDb db, SecretProtector protector, TimeP
                 context.Insert(row);
                 var surplus = NewestFirst(context, cluster, node).Skip(MaxVersionsPerNode).Select(e => e.Id).ToList();
                 var cutoff = now - Retention;
-                context.Set<HostConfigEntity>().Where(e => surplus.Contains(e.Id) || e.CheckedAt < cutoff).ExecuteDelete();
+                context
+                    .Set<HostConfigEntity>()
+                    .Where(e => surplus.Contains(e.Id) || e.CheckedAt < cutoff)
+                    .ExecuteDelete();
             },
             cancellationToken
         );

@@ -40,7 +40,10 @@ internal sealed class BackupJobSettings
             .With("mode", job.Mode)
             .With("node", job.Node)
             .With("comment", job.Comment)
-            .With("prune-backups", job.PruneBackups is { } prune ? JobParameter.GetValues(prune).FirstOrDefault() : null);
+            .With(
+                "prune-backups",
+                job.PruneBackups is { } prune ? JobParameter.GetValues(prune).FirstOrDefault() : null
+            );
         return job switch
         {
             { Pool.Length: > 0 } => settings.WithPool(job.Pool),

@@ -53,7 +53,8 @@ internal sealed class PbsAlertConditions(
         ];
     }
 
-    private string GetJobTarget(PbsJobType type, string id) => $"{ServerTarget}/{type.ToString().ToLowerInvariant()}/{id}";
+    private string GetJobTarget(PbsJobType type, string id) =>
+        $"{ServerTarget}/{type.ToString().ToLowerInvariant()}/{id}";
 
     private List<AlertCondition> KeepAlerts(Func<string, bool> isTarget) =>
         [
@@ -63,7 +64,15 @@ internal sealed class PbsAlertConditions(
         ];
 
     private AlertCondition CreateUnavailable(string target, string summary, string error) =>
-        new(AlertKinds.PbsUnavailable, target, null, server.Name, AlertSeverity.Warning, summary, [new("error", error)]);
+        new(
+            AlertKinds.PbsUnavailable,
+            target,
+            null,
+            server.Name,
+            AlertSeverity.Warning,
+            summary,
+            [new("error", error)]
+        );
 
     private List<AlertCondition> CheckDatastore(PbsDatastoreState store)
     {
@@ -105,7 +114,9 @@ internal sealed class PbsAlertConditions(
         return conditions;
 
         void AddThresholdCondition(string kind, AlertSeverity level, string text) =>
-            conditions.Add(new(kind, target, null, name, level, text, [new("used", usage)]) { HasVolatileSummary = true });
+            conditions.Add(
+                new(kind, target, null, name, level, text, [new("used", usage)]) { HasVolatileSummary = true }
+            );
     }
 
     private AlertSeverity? GetSeverity(Measure measure, string kind, string target, double value)
@@ -137,7 +148,12 @@ internal sealed class PbsAlertConditions(
             PbsJobStatus.Overdue when server.IsRepeated => Create(
                 AlertKinds.PbsJobOverdue,
                 $"The {name} is overdue.",
-                new("due", job.NextRunAt?.ToString("u", CultureInfo.InvariantCulture) ?? "", job.Schedule, job.NextRunAt)
+                new(
+                    "due",
+                    job.NextRunAt?.ToString("u", CultureInfo.InvariantCulture) ?? "",
+                    job.Schedule,
+                    job.NextRunAt
+                )
             ),
             PbsJobStatus.Overdue => KeepAlerts(t => t == target),
             PbsJobStatus.Running => KeepAlerts(t => t == target).FindAll(c => c.Kind == AlertKinds.PbsJobFailed),

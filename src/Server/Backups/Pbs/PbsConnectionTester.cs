@@ -16,7 +16,10 @@ internal sealed class PbsConnectionTester(ClusterConnectionTester clusterTester)
     {
         if (!ApiToken.TryParse(text, out var token, out var error))
         {
-            return ApiError.Unprocessable("TOKEN_FORMAT", error.Replace("=SECRET", ":SECRET", StringComparison.Ordinal));
+            return ApiError.Unprocessable(
+                "TOKEN_FORMAT",
+                error.Replace("=SECRET", ":SECRET", StringComparison.Ordinal)
+            );
         }
 
         return string.Join(':', token.Split('=', 2));
@@ -89,7 +92,9 @@ internal sealed class PbsConnectionTester(ClusterConnectionTester clusterTester)
                 return null;
             }
 
-            var missing = privileges.FindMissing([]).Where(m => m.Privilege.EndsWith(".Audit", StringComparison.Ordinal));
+            var missing = privileges
+                .FindMissing([])
+                .Where(m => m.Privilege.EndsWith(".Audit", StringComparison.Ordinal));
             return new(
                 StatusCodes.Status422UnprocessableEntity,
                 "TOKEN_PRIVILEGES",

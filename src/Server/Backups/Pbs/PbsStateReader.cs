@@ -76,9 +76,10 @@ internal sealed class PbsStateReader(PbsClient client, TimeProvider time)
         state = state with
         {
             LastSeenAt = state.CheckedAt,
-            Version = version.Version.Split('.').Length == 2 && version.Release is { } release
-                ? $"{version.Version}.{release}"
-                : version.Version,
+            Version =
+                version.Version.Split('.').Length == 2 && version.Release is { } release
+                    ? $"{version.Version}.{release}"
+                    : version.Version,
             MissingPrivileges = privileges.FindMissing([.. rows.Select(row => row.Store)]),
         };
         if (rows.Count == 0 && !privileges.Has("/datastore", PbsPrivileges.Audit))
@@ -116,7 +117,12 @@ internal sealed class PbsStateReader(PbsClient client, TimeProvider time)
             datastores.Add(await ReadDatastoreAsync(row, privileges, cancellationToken));
         }
 
-        return state with { Datastores = datastores, Jobs = jobs, JobErrors = jobErrors };
+        return state with
+        {
+            Datastores = datastores,
+            Jobs = jobs,
+            JobErrors = jobErrors,
+        };
     }
 
     private async Task<PbsDatastoreState> ReadDatastoreAsync(
@@ -127,7 +133,11 @@ internal sealed class PbsStateReader(PbsClient client, TimeProvider time)
     {
         if (row.MountStatus is "notmounted")
         {
-            return new(row.Store) { Error = $"The removable datastore {row.Store} is not mounted.", IsUnmounted = true };
+            return new(row.Store)
+            {
+                Error = $"The removable datastore {row.Store} is not mounted.",
+                IsUnmounted = true,
+            };
         }
 
         if (row.Error is not null)
@@ -171,7 +181,10 @@ internal sealed class PbsStateReader(PbsClient client, TimeProvider time)
             );
         }
 
-        return store with { Namespaces = namespaces };
+        return store with
+        {
+            Namespaces = namespaces,
+        };
     }
 
     private async Task<PbsNamespaceState> ReadNamespaceAsync(

@@ -58,8 +58,7 @@ internal sealed class BackupJobRunTools(TargetResolver resolver, ProxmoxTaskRunn
             {
                 errors.Add(e.Message);
             }
-            catch (ProxmoxException e)
-                when (PermissionDenial.FromRequest(e, resolver.GetTokenId(liveCluster)) is null)
+            catch (ProxmoxException e) when (PermissionDenial.FromRequest(e, resolver.GetTokenId(liveCluster)) is null)
             {
                 errors.Add($"{operation}: {e.Message}");
             }

@@ -40,7 +40,8 @@ internal sealed class BackupJobTools(TargetResolver resolver, BackupJobService j
         [Description("such as 21:00 or sun 01:00"), MaxLength(128)] string schedule,
         [MaxLength(MaxGuests)] IReadOnlyList<VmId>? guests = null,
         [MaxLength(128)] string? pool = null,
-        [Description("all guests except these; [] for all"), MaxLength(MaxGuests)] IReadOnlyList<VmId>? allExcept = null,
+        [Description("all guests except these; [] for all"), MaxLength(MaxGuests)]
+            IReadOnlyList<VmId>? allExcept = null,
         [Description("only the guests on this node"), MaxLength(64)] string? node = null,
         BackupMode mode = BackupMode.Snapshot,
         [Description("such as keep-daily=7,keep-weekly=4; default: the storage's"), MaxLength(200)]
@@ -52,7 +53,18 @@ internal sealed class BackupJobTools(TargetResolver resolver, BackupJobService j
     )
     {
         var (liveCluster, client) = resolver.GetCluster(cluster);
-        var edit = new BackupJobEdit(storage, schedule, guests, pool, allExcept, node, mode, retention, comment, enabled);
+        var edit = new BackupJobEdit(
+            storage,
+            schedule,
+            guests,
+            pool,
+            allExcept,
+            node,
+            mode,
+            retention,
+            comment,
+            enabled
+        );
         var settings = edit.ApplyTo(BackupJobSettings.Empty, liveCluster.Current.View)
             .With("compress", "zstd")
             .With("notes-template", "{{guestname}}");
@@ -86,7 +98,18 @@ internal sealed class BackupJobTools(TargetResolver resolver, BackupJobService j
         CancellationToken cancellationToken = default
     )
     {
-        var edit = new BackupJobEdit(storage, schedule, guests, pool, allExcept, node, mode, retention, comment, enabled);
+        var edit = new BackupJobEdit(
+            storage,
+            schedule,
+            guests,
+            pool,
+            allExcept,
+            node,
+            mode,
+            retention,
+            comment,
+            enabled
+        );
         return UpdateAsync(job, cluster, edit.ApplyTo, cancellationToken);
     }
 
@@ -137,7 +160,18 @@ internal sealed class BackupJobTools(TargetResolver resolver, BackupJobService j
     )
     {
         var view = resolver.GetCluster(cluster).Cluster.Current.View;
-        var edit = new BackupJobEdit(storage, schedule, guests, pool, allExcept, node, mode, retention, comment, enabled);
+        var edit = new BackupJobEdit(
+            storage,
+            schedule,
+            guests,
+            pool,
+            allExcept,
+            node,
+            mode,
+            retention,
+            comment,
+            enabled
+        );
         return BackupJobPlans.ForChange(
             $"Create a backup job on {view.Key} that writes to {storage}.",
             BackupJobSettings.Empty,
@@ -165,7 +199,18 @@ internal sealed class BackupJobTools(TargetResolver resolver, BackupJobService j
         var (liveCluster, client) = resolver.GetCluster(cluster);
         var before = await ReadJobAsync(client, job, cancellationToken);
         var view = liveCluster.Current.View;
-        var edit = new BackupJobEdit(storage, schedule, guests, pool, allExcept, node, mode, retention, comment, enabled);
+        var edit = new BackupJobEdit(
+            storage,
+            schedule,
+            guests,
+            pool,
+            allExcept,
+            node,
+            mode,
+            retention,
+            comment,
+            enabled
+        );
         return BackupJobPlans.ForChange(
             $"Change backup job {job} on {view.Key}.",
             before,

@@ -64,7 +64,10 @@ internal sealed class PbsTools(PbsRegistry registry, TimeProvider time)
         }
         catch (ProxmoxException failure) when (failure.Kind is ProxmoxFailure.OutcomeUnknown)
         {
-            throw new OutcomeUnknownException($"{name} did not confirm the start of {job}: {failure.Message}.", failure);
+            throw new OutcomeUnknownException(
+                $"{name} did not confirm the start of {job}: {failure.Message}.",
+                failure
+            );
         }
         catch (ProxmoxException failure)
         {
@@ -161,7 +164,9 @@ internal sealed class PbsTools(PbsRegistry registry, TimeProvider time)
 
         var path = PbsPrivileges.GetPath(job.Datastore, job.Namespace);
         return GetRequiredPrivilege(type) is { } needed && !privileges.Has(path, needed)
-            ? throw new WrongStateException($"Cannot start the {job.GetTitle()}: the API token lacks {needed} on {path}.")
+            ? throw new WrongStateException(
+                $"Cannot start the {job.GetTitle()}: the API token lacks {needed} on {path}."
+            )
             : job;
     }
 
@@ -183,7 +188,10 @@ internal sealed class PbsTools(PbsRegistry registry, TimeProvider time)
         }
         catch (ProxmoxException failure)
         {
-            throw new OutcomeUnknownException($"The job started, but its result is unknown: {failure.Message}.", failure);
+            throw new OutcomeUnknownException(
+                $"The job started, but its result is unknown: {failure.Message}.",
+                failure
+            );
         }
     }
 

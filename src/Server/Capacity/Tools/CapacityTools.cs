@@ -82,7 +82,9 @@ internal sealed class CapacityTools(
         var outlooks = (await storageOutlook.GetAsync(live, cancellationToken)).Items.ToDictionary(o => o.Id);
         var storages = view
             .Storages.Where(s => !s.Missing)
-            .Select(s => StorageAllocation.ReadAsync(lookups, live, s, outlooks.GetValueOrDefault(s.Id), cancellationToken));
+            .Select(s =>
+                StorageAllocation.ReadAsync(lookups, live, s, outlooks.GetValueOrDefault(s.Id), cancellationToken)
+            );
         return new(live.Key, nodes, await Task.WhenAll(storages));
     }
 

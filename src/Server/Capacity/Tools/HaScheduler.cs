@@ -23,7 +23,9 @@ internal sealed class HaScheduler
     {
         _ha = input.Ha;
         var inMaintenance = _ha
-            .Status.Where(r => r.Type == "lrm" && r.Status?.Contains("maintenance mode", StringComparison.Ordinal) is true)
+            .Status.Where(r =>
+                r.Type == "lrm" && r.Status?.Contains("maintenance mode", StringComparison.Ordinal) is true
+            )
             .Select(r => r.Node);
         _nodes =
         [
@@ -69,7 +71,10 @@ internal sealed class HaScheduler
         var preferred = placement?.GetPreferredNodes(_nodes) ?? _nodes;
         if (preferred.Count == 0)
         {
-            return (null, _nodes.Count == 0 ? "no other node is available" : $"{placement?.Source} allows no other available node");
+            return (
+                null,
+                _nodes.Count == 0 ? "no other node is available" : $"{placement?.Source} allows no other available node"
+            );
         }
 
         // HA does not fall back to a lower priority when affinity or failed starts exclude the preferred nodes.

@@ -147,7 +147,8 @@ internal sealed class NodeLossPredictor
         {
             var needed = _input
                 .View.Guests.Where(g =>
-                    _results.GetValueOrDefault(g.Vmid) is { Outcome: RecoveryOutcome.Restarts or RecoveryOutcome.Unknown } result
+                    _results.GetValueOrDefault(g.Vmid)
+                        is { Outcome: RecoveryOutcome.Restarts or RecoveryOutcome.Unknown } result
                     && result.Target == node.Name
                 )
                 .Sum(g => g.MaxMemory ?? 0);

@@ -31,7 +31,12 @@ internal static class HostConfigArchive
         {
             while (reader.GetNextEntry() is { } entry)
             {
-                if (entry.EntryType is TarEntryType.RegularFile or TarEntryType.V7RegularFile or TarEntryType.SymbolicLink)
+                if (
+                    entry.EntryType
+                    is TarEntryType.RegularFile
+                        or TarEntryType.V7RegularFile
+                        or TarEntryType.SymbolicLink
+                )
                 {
                     var file = ToFile(entry);
                     files[file.Path] = file;

@@ -46,9 +46,8 @@ internal sealed class IncidentCausePublisher(IncidentStore incidents)
     {
         var confidence = report.Confidence.ToString().ToLowerInvariant();
         var verified = report.Claims.Count(claim => claim.Status is ClaimStatus.Verified);
-        var evidence = report.Claims.Count == 0
-            ? "no evidence cited"
-            : $"{verified} of {report.Claims.Count} claims verified";
+        var evidence =
+            report.Claims.Count == 0 ? "no evidence cited" : $"{verified} of {report.Claims.Count} claims verified";
         return report.Cause is null ? null : $"{report.Cause} (Confidence: {confidence}; {evidence}.)";
     }
 }

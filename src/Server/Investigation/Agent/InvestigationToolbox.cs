@@ -159,11 +159,7 @@ internal sealed class InvestigationToolbox(SafetyKernel kernel)
     )
     {
         // The gate refuses every other tool for this caller, and every change for a viewer.
-        var caller = run.Caller with
-        {
-            Role = Role.Viewer,
-            Scope = GetReadTools(run.Caller),
-        };
+        var caller = run.Caller with { Role = Role.Viewer, Scope = GetReadTools(run.Caller) };
         if (RawArguments.GetError(call) is { } error)
         {
             return error is RawArguments.UndeclaredToolError

@@ -69,10 +69,7 @@ internal sealed partial class InvestigationWorker(
         if (_active.TryGetValue(incidentId, out var run))
         {
             // A run is finished only when it is stored, and another can be started.
-            return run.Result with
-            {
-                State = InvestigationState.Running,
-            };
+            return run.Result with { State = InvestigationState.Running };
         }
 
         var stored = await store.FindAsync(incidentId, cancellationToken);

@@ -24,8 +24,10 @@ internal sealed partial record ChangeAttribution(DateTimeOffset At, DateTimeOffs
     public static string? GetUpdatedGuest(ClusterLogRow row) =>
         GuestUpdate.Match(row.Msg ?? "") is { Success: true } match ? match.Groups["vmid"].Value : null;
 
-    /// <param name="keys">The changed settings.</param>
-    /// <param name="lastSeenAt">When Proxmox last returned the previous version.</param>
+    /// <summary>
+    /// Finds who changed the settings in <paramref name="keys"/> after <paramref name="lastSeenAt"/>, when Proxmox last
+    /// returned the previous version.
+    /// </summary>
     public static ChangeAttribution Create(
         ConfigSubject subject,
         IReadOnlyList<string> keys,

@@ -16,7 +16,7 @@ internal enum ChangeEntryKind
 }
 
 /// <summary>An entry of the timeline. All of its text comes from the cluster and is untrusted.</summary>
-/// <param name="At">When the change happened or, if <paramref name="NotBefore"/> is set, when it was detected.</param>
+/// <remarks><c>At</c> is when the change happened or, if <c>NotBefore</c> is set, when it was detected.</remarks>
 internal sealed record ChangeEntry(string Id, ChangeEntryKind Kind, DateTimeOffset At, string Summary)
 {
     /// <summary>Set if the exact time is unknown: the change happened between this time and <see cref="At"/>.</summary>
@@ -45,10 +45,10 @@ internal sealed record ChangeEntry(string Id, ChangeEntryKind Kind, DateTimeOffs
     public TextDiff? Diff { get; init; }
 }
 
-/// <param name="Before">Null if the setting was added.</param>
-/// <param name="After">Null if the setting was removed.</param>
+/// <summary><c>Before</c> is null if the setting was added, and <c>After</c> if it was removed.</summary>
 internal sealed record ChangedSetting(string Key, string? Before, string? After);
 
+/// <param name="Entries">The timeline, newest first.</param>
 /// <param name="Truncated">Whether older entries in the period were left out.</param>
 /// <param name="Warnings">The reasons why the list may be incomplete.</param>
 internal sealed record ChangeTimelineResponse(

@@ -44,7 +44,9 @@ internal sealed class ChangeSourceReader(LookupService lookups)
             }
         }
 
-        return GetNode(snapshot, subject) is { } node && snapshot.Node(node)?.Status is not Clusters.State.NodeStatus.Online
+        return
+            GetNode(snapshot, subject) is { } node
+            && snapshot.Node(node)?.Status is not Clusters.State.NodeStatus.Online
             ? $"Node {node} is not online."
             : null;
     }

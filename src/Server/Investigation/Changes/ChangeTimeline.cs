@@ -201,7 +201,13 @@ internal sealed class ChangeTimeline(
         };
         try
         {
-            var migrations = await events.ReadAsync(filter with { Type = TaskEntries.MigratedEvent }, cancellationToken);
+            var migrations = await events.ReadAsync(
+                filter with
+                {
+                    Type = TaskEntries.MigratedEvent,
+                },
+                cancellationToken
+            );
             var restarts = await events.ReadAsync(filter with { Type = TaskEntries.RestartedEvent }, cancellationToken);
             return ([.. migrations.Items, .. restarts.Items], (migrations.Next ?? restarts.Next) is not null);
         }

@@ -41,7 +41,14 @@ internal static class ChangesApi
         }
 
         var now = clock.GetUtcNow();
-        var query = new ChangeQuery(key, now.AddHours(-(hours ?? DefaultHours)), now, vmid, node, limit ?? DefaultLimit);
+        var query = new ChangeQuery(
+            key,
+            now.AddHours(-(hours ?? DefaultHours)),
+            now,
+            vmid,
+            node,
+            limit ?? DefaultLimit
+        );
         return TypedResults.Ok(await timeline.GetAsync(query, cancellationToken));
     }
 

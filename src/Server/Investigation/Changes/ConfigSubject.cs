@@ -15,6 +15,7 @@ internal enum ConfigKind
 }
 
 /// <summary>A configuration whose versions are kept. One Proxmox call reads it.</summary>
+/// <param name="Kind">The kind of configuration.</param>
 /// <param name="Name">A VMID or a node name. Empty for the storage configuration, which is cluster-wide.</param>
 internal readonly record struct ConfigSubject(ConfigKind Kind, string Name)
 {

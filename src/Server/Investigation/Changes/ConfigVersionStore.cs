@@ -32,7 +32,7 @@ internal sealed class ConfigVersionStore(AppDb db)
         );
 
     /// <summary>Lists the changes and boots that overlap the query's period, newest first.</summary>
-    /// <param name="node">The queried node, or the node of the queried guest.</param>
+    /// <remarks><paramref name="node"/> is the queried node, or the node of the queried guest.</remarks>
     public Task<List<ConfigVersionEntity>> ListAsync(
         ChangeQuery query,
         string? node,

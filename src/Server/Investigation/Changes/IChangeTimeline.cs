@@ -10,9 +10,10 @@ internal interface IChangeTimeline
     Task<ChangeTimelineResponse> GetAsync(ChangeQuery query, CancellationToken cancellationToken);
 }
 
-/// <param name="Cluster">The cluster key.</param>
-/// <param name="Vmid">Selects a guest, together with the reboots and package upgrades of its node.</param>
-/// <param name="Node">Selects a node, together with the migrations and configuration changes of its guests.</param>
+/// <summary>
+/// <c>Vmid</c> selects a guest, together with the reboots and package upgrades of its node. <c>Node</c> selects a node,
+/// together with the migrations and configuration changes of its guests.
+/// </summary>
 internal sealed record ChangeQuery(
     string Cluster,
     DateTimeOffset Since,

@@ -52,10 +52,7 @@ internal static class TaskEntries
             else if (observed.Kind is ChangeEntryKind.Migration)
             {
                 // Only the event names the target node.
-                entries[cause.Upid] = entries[cause.Upid] with
-                {
-                    Summary = observed.Summary,
-                };
+                entries[cause.Upid] = entries[cause.Upid] with { Summary = observed.Summary };
             }
         }
 

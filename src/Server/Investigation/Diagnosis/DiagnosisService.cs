@@ -27,8 +27,7 @@ internal sealed class DiagnosisService(
 
     public async Task<DiagnosisResult> DiagnoseAsync(DiagnosisRequest request, CancellationToken cancellationToken)
     {
-        var cluster =
-            clusters.Find(request.Cluster)
+        var cluster = clusters.Find(request.Cluster)
             ?? throw new InvalidOperationException($"There is no cluster '{request.Cluster}'.");
         var snapshot = cluster.Current;
         if (request.Target is not "cluster" && MetricsReader.ValidateTarget(snapshot, request.Target) is { } error)
@@ -43,7 +42,9 @@ internal sealed class DiagnosisService(
             ["storage", var name, _] => (null, name),
             _ => ((GuestView?)null, (string?)null),
         };
-        var target = guest is null ? request.Target : string.Create(CultureInfo.InvariantCulture, $"guest/{guest.Vmid}");
+        var target = guest is null
+            ? request.Target
+            : string.Create(CultureInfo.InvariantCulture, $"guest/{guest.Vmid}");
         var now = time.GetUtcNow();
         var at = request.At ?? await FindFaultTimeAsync(request, snapshot.Node(node ?? ""), cancellationToken) ?? now;
         at = at < now ? at : now;

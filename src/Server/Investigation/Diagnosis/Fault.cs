@@ -71,8 +71,7 @@ internal sealed record Fault(FaultFacts Facts, Symptom Symptom, DateTimeOffset A
 
     /// <summary>Whether a broken storage can produce the symptom, although no error names the storage.</summary>
     public bool IsStorageFaultPossible =>
-        Failure?.IsIoError
-        ?? Symptom is Symptom.Frozen or Symptom.Slow or Symptom.StorageError or Symptom.Unspecified;
+        Failure?.IsIoError ?? Symptom is Symptom.Frozen or Symptom.Slow or Symptom.StorageError or Symptom.Unspecified;
 
     /// <summary>Returns the storage with the longest path that occurs in the text.</summary>
     public StorageFacts? FindStorageByPath(string? text) =>

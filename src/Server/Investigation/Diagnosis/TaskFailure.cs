@@ -65,7 +65,8 @@ internal sealed partial record TaskFailure(TaskFacts Task, int? Vmid, string Err
 
     public string? FindLine(Regex pattern) => Lines.FirstOrDefault(pattern.IsMatch);
 
-    public DiagnosisEvidence Quote(string line) => new($"log of the {Task.Type} task on {Task.Node}", line, Task.EndedAt);
+    public DiagnosisEvidence Quote(string line) =>
+        new($"log of the {Task.Type} task on {Task.Node}", line, Task.EndedAt);
 
     /// <summary>vzdump logs the error output of tar, zstd and the PBS client as INFO.</summary>
     private static bool IsErrorLine(string line) =>

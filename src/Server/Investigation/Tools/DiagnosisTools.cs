@@ -18,7 +18,10 @@ internal sealed class DiagnosisTools(TargetResolver resolver, IDiagnosisService 
         )
     ]
     public Task<DiagnosisResult> DiagnoseAsync(
-        [Length(1, 300), Description("guest/VMID, node/NAME, storage/NAME, storage/NODE/NAME if not shared, or cluster")]
+        [
+            Length(1, 300),
+            Description("guest/VMID, node/NAME, storage/NAME, storage/NODE/NAME if not shared, or cluster")
+        ]
             string target,
         Symptom symptom = Symptom.Unspecified,
         [Description("when the fault happened; default: the latest fault")] Moment? at = null,

@@ -165,12 +165,7 @@ internal sealed class HealthScan(
                 Checked.Add(("updates", $"node/{node.Name}"));
                 if (ScanRules.DescribeUpdates(updates) is [_, ..] evidence)
                 {
-                    AddFinding(
-                        "updates",
-                        $"node/{node.Name}",
-                        $"Updates are available for {node.Name}.",
-                        evidence
-                    );
+                    AddFinding("updates", $"node/{node.Name}", $"Updates are available for {node.Name}.", evidence);
                 }
             }
 

@@ -29,8 +29,10 @@ internal static class ScanRules
 
     public static bool FillsSoon(Forecast forecast, long freeBytes) => forecast.DaysLeft(freeBytes) <= FullWithinDays;
 
-    public static List<ExistingSnapshot> FindOldSnapshots(IEnumerable<ExistingSnapshot> snapshots, DateTimeOffset now) =>
-        [.. snapshots.Where(snapshot => now - snapshot.At > HealthScan.OldSnapshotAge)];
+    public static List<ExistingSnapshot> FindOldSnapshots(
+        IEnumerable<ExistingSnapshot> snapshots,
+        DateTimeOffset now
+    ) => [.. snapshots.Where(snapshot => now - snapshot.At > HealthScan.OldSnapshotAge)];
 
     public static bool IsOversized(double peakMemory, long assignedMemory) =>
         peakMemory > 0 && assignedMemory >= MinOversizedMemory && peakMemory < assignedMemory * 0.3;

@@ -96,7 +96,9 @@ internal static class Guardrails
     private static GuardrailViolation? CheckFlapping(GuardrailContext context)
     {
         var attemptCount = GetAttempts(context).Count(a => IsWithin(context, a, FlappingWindow));
-        return context.Incident.Kind == AlertKinds.GuestFlapping || attemptCount >= MaxAttempts && !context.Runbook.ContinuesRun
+        return
+            context.Incident.Kind == AlertKinds.GuestFlapping
+            || attemptCount >= MaxAttempts && !context.Runbook.ContinuesRun
             ? new(
                 GuardrailKind.Flapping,
                 $"{context.Incident.Name} failed repeatedly within {FlappingWindow.TotalMinutes:0} minutes, so "

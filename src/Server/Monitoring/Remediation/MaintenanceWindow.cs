@@ -30,7 +30,11 @@ public sealed record MaintenanceWindow
     [JsonIgnore]
     public string InWords =>
         $"{(Target == WholeCluster ? $"The cluster {Cluster}" : Target)} is in maintenance "
-        + (Repeat is null ? "" : $"for {Repeat.DurationMinutes} min on the schedule {Repeat.Schedule} ({Repeat.TimeZone}), ")
+        + (
+            Repeat is null
+                ? ""
+                : $"for {Repeat.DurationMinutes} min on the schedule {Repeat.Schedule} ({Repeat.TimeZone}), "
+        )
         + $"{(Until is { } end ? $"until {end:yyyy-MM-dd HH:mm} UTC" : "until further notice")}{(Reason is null ? "" : $": {Reason}")}";
 
     /// <summary>Whether the window is active at the given time and covers the target or its node.</summary>

@@ -124,19 +124,18 @@ internal sealed class RunbookToolInvoker(SafetyKernel kernel)
             Tool = runbook.Tool,
             Incident = incidentId,
             Autonomy = (int)level,
-            Standing =
-                runbook.HasStandingApproval
-                    ?
-                    [
-                        new(
-                            $"runbook/{runbook.Name}",
-                            runbook.Name,
-                            runbook.Tool,
-                            runbook.TargetKind,
-                            (int)runbook.RequiredAutonomy
-                        ),
-                    ]
-                    : [],
+            Standing = runbook.HasStandingApproval
+                ?
+                [
+                    new(
+                        $"runbook/{runbook.Name}",
+                        runbook.Name,
+                        runbook.Tool,
+                        runbook.TargetKind,
+                        (int)runbook.RequiredAutonomy
+                    ),
+                ]
+                : [],
         };
 
     public static ProposedCall CreateCall(Runbook runbook, RemediationPlan.Call plan, string cluster) =>

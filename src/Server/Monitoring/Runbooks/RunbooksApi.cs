@@ -145,7 +145,9 @@ internal static class RunbooksApi
                     Summary = r.Summary,
                     Cures = r.AlertKind,
                     Tool = r.Tool,
-                    Needs = (int)(r is CustomRunbook { HasApprovalStep: true } ? AutonomyLevel.Propose : r.RequiredAutonomy),
+                    Needs = (int)(
+                        r is CustomRunbook { HasApprovalStep: true } ? AutonomyLevel.Propose : r.RequiredAutonomy
+                    ),
                     CoolDownSeconds = r.CoolDown.TotalSeconds,
                     Enabled = !autonomyRules.Disabled.Contains(r.Name),
                     Level = (int)AutonomyResolver.Resolve(autonomyRules, liveCluster.Entry.IsDemo, r.Name, []).Level,

@@ -31,7 +31,12 @@ internal sealed record ServiceCheckState
     /// <param name="now">When the run ended.</param>
     /// <param name="isExpected">The guest is off or booting, so a result that does not pass is not counted.</param>
     /// <param name="inOutage">The guest or its node has an outage alert. Counting starts again when that ends.</param>
-    public ServiceCheckState Apply(ProbeResult result, DateTimeOffset now, bool isExpected = false, bool inOutage = false)
+    public ServiceCheckState Apply(
+        ProbeResult result,
+        DateTimeOffset now,
+        bool isExpected = false,
+        bool inOutage = false
+    )
     {
         if (IsFromOutage && !inOutage)
         {
@@ -52,8 +57,16 @@ internal sealed record ServiceCheckState
         }
 
         return result.Status is ServiceCheckStatus.Failing
-            ? next with { Failures = Failures + 1, FailingSince = FailingSince ?? now, Unknowns = 0 }
-            : next with { Unknowns = Unknowns + 1 };
+            ? next with
+            {
+                Failures = Failures + 1,
+                FailingSince = FailingSince ?? now,
+                Unknowns = 0,
+            }
+            : next with
+            {
+                Unknowns = Unknowns + 1,
+            };
     }
 }
 

@@ -57,7 +57,9 @@ internal sealed class ServiceCheckAlerter(
                 var isSuppressed =
                     _suppressed.Contains((key, guest.Vmid))
                     || context.FindMaintenance(ServiceCheckConditions.GetTarget(guest), guest.Node) is not null;
-                conditions.AddRange(ServiceCheckConditions.Create(guest, [.. group], active, isSuppressed, context.Now));
+                conditions.AddRange(
+                    ServiceCheckConditions.Create(guest, [.. group], active, isSuppressed, context.Now)
+                );
             }
         }
 

@@ -22,7 +22,8 @@ internal static class ServiceCheckConditions
 
     public static bool IsStopped(GuestView guest) => guest.Status is not (GuestStatus.Running or GuestStatus.Unknown);
 
-    public static string GetTarget(GuestView guest) => string.Create(CultureInfo.InvariantCulture, $"guest/{guest.Vmid}");
+    public static string GetTarget(GuestView guest) =>
+        string.Create(CultureInfo.InvariantCulture, $"guest/{guest.Vmid}");
 
     /// <summary>Returns the alert for an outage of the guest or its node, or else for the unreachable cluster.</summary>
     public static Alert? FindOutage(GuestView guest, IReadOnlyList<Alert> clusterAlerts) =>
@@ -94,12 +95,20 @@ internal static class ServiceCheckConditions
         };
     }
 
-    private static Verdict EvaluateFailures(ServiceCheckSettings settings, ServiceCheckState state, DateTimeOffset now) =>
+    private static Verdict EvaluateFailures(
+        ServiceCheckSettings settings,
+        ServiceCheckState state,
+        DateTimeOffset now
+    ) =>
         state.Failures >= settings.FailureThreshold && now - state.FailingSince >= MinFailureTime
             ? new(Problem: state.LastKnown?.Message)
             : new(IsHealthy: state.LastKnown?.Status is ServiceCheckStatus.Passing);
 
-    private static Verdict EvaluateUnknowns(ServiceCheckSettings settings, ServiceCheckState state, DateTimeOffset now) =>
+    private static Verdict EvaluateUnknowns(
+        ServiceCheckSettings settings,
+        ServiceCheckState state,
+        DateTimeOffset now
+    ) =>
         state.Unknowns >= settings.FailureThreshold
             ? new(Problem: state.Last?.Message)
             : new(IsHealthy: state.Last is { Status: not ServiceCheckStatus.Unknown });
@@ -114,7 +123,12 @@ internal static class ServiceCheckConditions
         }
 
         return expiry - now <= TimeSpan.FromDays(settings.CertificateWarningDays)
-            ? new(Problem: string.Create(CultureInfo.InvariantCulture, $"valid until {expiry.UtcDateTime:yyyy-MM-dd HH:mm} UTC"))
+            ? new(
+                Problem: string.Create(
+                    CultureInfo.InvariantCulture,
+                    $"valid until {expiry.UtcDateTime:yyyy-MM-dd HH:mm} UTC"
+                )
+            )
             : new(IsHealthy: true);
     }
 

@@ -22,10 +22,8 @@ internal sealed class ServiceCheckReader(ServiceCheckRegistry registry, LiveClus
             join check in checks.Values on cluster.Key equals check.Definition.Cluster
             where (vmid is null || check.Definition.Vmid == vmid) && cluster.CanSeeGuest(check.Definition.Vmid)
             let item = Describe(check, includeSettings)
-            orderby item.Status is not ServiceCheckStatus.Failing,
-                item.Status is ServiceCheckStatus.Passing,
-                item.Vmid,
-                item.Name
+            orderby item.Status is not ServiceCheckStatus.Failing, item.Status
+                is ServiceCheckStatus.Passing, item.Vmid, item.Name
             select item,
         ];
     }

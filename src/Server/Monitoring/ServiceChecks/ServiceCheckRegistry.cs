@@ -48,7 +48,10 @@ internal sealed class ServiceCheckRegistry(ServiceCheckStore store) : IDisposabl
         );
 
     /// <summary>Deletes the matching checks with their history, and returns them.</summary>
-    public Task<List<ServiceCheck>> DeleteAsync(Func<ServiceCheck, bool> matches, CancellationToken cancellationToken) =>
+    public Task<List<ServiceCheck>> DeleteAsync(
+        Func<ServiceCheck, bool> matches,
+        CancellationToken cancellationToken
+    ) =>
         WithLockAsync(
             async checks =>
             {

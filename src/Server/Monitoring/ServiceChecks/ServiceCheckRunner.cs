@@ -97,7 +97,11 @@ internal sealed class ServiceCheckRunner(
         return (result, isStopped || time.GetUtcNow() - guest.StartedAt < BootTime);
     }
 
-    private async Task<List<TrackedCheck>> GetEnabledAsync(string cluster, int vmid, CancellationToken cancellationToken) =>
+    private async Task<List<TrackedCheck>> GetEnabledAsync(
+        string cluster,
+        int vmid,
+        CancellationToken cancellationToken
+    ) =>
         [
             .. (await registry.GetAllAsync(cancellationToken))
                 .Values.Where(c => c.Definition.Cluster == cluster && c.Definition.Vmid == vmid && c.Settings.Enabled)

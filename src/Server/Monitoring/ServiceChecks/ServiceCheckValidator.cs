@@ -78,7 +78,8 @@ internal static partial class ServiceCheckValidator
             : "The host must be an IP address or an ASCII host name, without a scheme, port or path.";
     }
 
-    private static bool IsDnsName(string? name) => name is { Length: <= MaxHostLength } && DnsNamePattern().IsMatch(name);
+    private static bool IsDnsName(string? name) =>
+        name is { Length: <= MaxHostLength } && DnsNamePattern().IsMatch(name);
 
     private static bool IsLine(string? text, int maxLength) =>
         !string.IsNullOrWhiteSpace(text) && text.Length <= maxLength && !text.Any(char.IsControl);

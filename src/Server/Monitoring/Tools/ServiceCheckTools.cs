@@ -21,7 +21,9 @@ public sealed record ServiceCheckRow(
 internal sealed class ServiceCheckTools(ServiceCheckReader reader, TargetResolver resolver)
 {
     [Tool(Tier.Green, Outside = false)]
-    [Description("Latest results of the service checks of guests (HTTP, TCP, DNS, ping, systemd, Docker), failing first.")]
+    [Description(
+        "Latest results of the service checks of guests (HTTP, TCP, DNS, ping, systemd, Docker), failing first."
+    )]
     public async Task<Rows<ServiceCheckRow>> GetServiceChecksAsync(
         [Target(Kind.Guest, Effect = Effect.Reads)] GuestRef? guest = null,
         ClusterKey? cluster = null,

@@ -41,7 +41,8 @@ internal sealed class ScheduleTools(ScheduleService schedules, ChannelStore chan
         CancellationToken cancellationToken = default
     ) =>
         // The approval is bound to the timing in the plan, in which a relative time is already resolved.
-        run.Plan?.Binds is [var text, var zone, ..]
+        run.Plan?.Binds
+            is [var text, var zone, ..]
             ? await schedules.CreateAsync(
                 ScheduleTiming.Parse(text, TimeZones.Parse(zone), time.GetUtcNow()),
                 run,
@@ -120,8 +121,11 @@ internal sealed class ScheduleTools(ScheduleService schedules, ChannelStore chan
         {
             "create_snapshot" => SnapshotTool,
             "bulk_guests"
-                when JsonElement.Parse(args.Json).TryGetProperty("action", out var action) && $"{action}" is "snapshot" =>
-                throw new WrongStateException($"To schedule snapshots, use {SnapshotTool} with a selector.", "tool"),
+                when JsonElement.Parse(args.Json).TryGetProperty("action", out var action)
+                    && $"{action}" is "snapshot" => throw new WrongStateException(
+                $"To schedule snapshots, use {SnapshotTool} with a selector.",
+                "tool"
+            ),
             _ when InteractiveTools.Contains(tool) => throw new WrongStateException(
                 $"{tool} cannot be scheduled, because it needs a user.",
                 "tool"

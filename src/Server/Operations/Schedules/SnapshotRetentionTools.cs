@@ -90,7 +90,13 @@ internal sealed class SnapshotRetentionTools(
     }
 
     [
-        Tool(Tier.Red, Outside = true, MinRole = Role.Admin, TimeoutSeconds = TwelveHours, Plan = nameof(PlanExpireAsync)),
+        Tool(
+            Tier.Red,
+            Outside = true,
+            MinRole = Role.Admin,
+            TimeoutSeconds = TwelveHours,
+            Plan = nameof(PlanExpireAsync)
+        ),
         ClusterWide,
         Description("Deletes old safety snapshots that Jarvis took before changes. Schedule it to turn on expiry.")
     ]
@@ -140,12 +146,17 @@ internal sealed class SnapshotRetentionTools(
             await RequireSnapshotSupportAsync(handles[0], withMemory, cancellationToken);
         }
 
-        var subject = guest is null ? $"each guest that matches the selector ({handles.Count} now)" : handles[0].DisplayName;
+        var subject = guest is null
+            ? $"each guest that matches the selector ({handles.Count} now)"
+            : handles[0].DisplayName;
         var retention = keep is null ? "" : $" and keep the newest {keep}";
         return new()
         {
             Summary = $"Create a snapshot of {subject}{retention}.",
-            Touches = [.. handles.Select(h => ToTarget(h.Cluster.Key, h.Vmid, keep is null ? Effect.Adds : Effect.Changes))],
+            Touches =
+            [
+                .. handles.Select(h => ToTarget(h.Cluster.Key, h.Vmid, keep is null ? Effect.Adds : Effect.Changes)),
+            ],
             Warnings =
             [
                 keep is null
@@ -163,13 +174,22 @@ internal sealed class SnapshotRetentionTools(
             .Where(r => r.CreatedAt < cutoff)
             .GroupBy(r => r.Vmid)
             .Select(group => (Guest: liveCluster.Current.Guest(group.Key), Names: group.Select(r => r.Name)))
-            .Where(e => e.Guest is { Missing: false } g && !g.Tags.Contains(ProtectedTag, StringComparer.OrdinalIgnoreCase))
+            .Where(e =>
+                e.Guest is { Missing: false } g && !g.Tags.Contains(ProtectedTag, StringComparer.OrdinalIgnoreCase)
+            )
             .Take(MaxGuests)
             .ToList();
         return new()
         {
             Summary = $"Delete the safety snapshots in {liveCluster.Entry.Name} that are older than {olderThanDays} d.",
-            Changes = [.. expired.Select(e => new Change($"{e.Guest!.Name} ({e.Guest.Vmid})", string.Join(", ", e.Names), null))],
+            Changes =
+            [
+                .. expired.Select(e => new Change(
+                    $"{e.Guest!.Name} ({e.Guest.Vmid})",
+                    string.Join(", ", e.Names),
+                    null
+                )),
+            ],
             Touches = [.. expired.Select(e => ToTarget(liveCluster.Key, e.Guest!.Vmid, Effect.Changes))],
             Warnings = ["Only snapshots that Jarvis recorded are deleted. A deleted snapshot cannot be recovered."],
         };
@@ -178,10 +198,15 @@ internal sealed class SnapshotRetentionTools(
     private List<GuestHandle> SelectGuests(GuestSelector selector, ClusterKey? cluster)
     {
         var (liveCluster, selected) = BulkTools.SelectGuests(resolver, selector, BulkOrder.Number, cluster);
-        List<GuestHandle> handles = [.. selected.Where(g => !g.Template).Select(g => resolver.CreateHandle(liveCluster, g))];
+        List<GuestHandle> handles =
+        [
+            .. selected.Where(g => !g.Template).Select(g => resolver.CreateHandle(liveCluster, g)),
+        ];
         return handles.Count is > 0 and <= MaxGuests
             ? handles
-            : throw new WrongStateException($"The selector matches {handles.Count} guests, but must match 1 to {MaxGuests}.");
+            : throw new WrongStateException(
+                $"The selector matches {handles.Count} guests, but must match 1 to {MaxGuests}."
+            );
     }
 
     // This does not change by itself, so it also refuses the schedule's creation.
@@ -229,7 +254,14 @@ internal sealed class SnapshotRetentionTools(
             using var lease = await snapshotLock.AcquireAsync(key, vmid, cancellationToken);
             try
             {
-                steps.Add(new(vmid, state.Name, BulkStep.Done, await action(await GetHandleAsync(state, vmid, cancellationToken))));
+                steps.Add(
+                    new(
+                        vmid,
+                        state.Name,
+                        BulkStep.Done,
+                        await action(await GetHandleAsync(state, vmid, cancellationToken))
+                    )
+                );
             }
             catch (OutcomeUnknownException e)
             {
@@ -271,7 +303,12 @@ internal sealed class SnapshotRetentionTools(
     )
     {
         var recorded = await records.ListAsync(handle.Cluster.Key, scheduleId, cancellationToken);
-        var snapshots = await handle.Client.GetSnapshotsAsync(handle.Guest.Node, handle.Type, handle.Vmid, cancellationToken);
+        var snapshots = await handle.Client.GetSnapshotsAsync(
+            handle.Guest.Node,
+            handle.Type,
+            handle.Vmid,
+            cancellationToken
+        );
         List<ManagedSnapshotEntity> existing = [];
         foreach (var record in recorded.Where(r => r.Vmid == handle.Vmid))
         {
@@ -300,7 +337,14 @@ internal sealed class SnapshotRetentionTools(
             await taskRunner.RunAsync(
                 handle,
                 $"Deleting snapshot {snapshot.Name} of {handle.DisplayName}",
-                token => handle.Client.DeleteSnapshotAsync(handle.Guest.Node, handle.Type, handle.Vmid, snapshot.Name, token),
+                token =>
+                    handle.Client.DeleteSnapshotAsync(
+                        handle.Guest.Node,
+                        handle.Type,
+                        handle.Vmid,
+                        snapshot.Name,
+                        token
+                    ),
                 run,
                 cancellationToken
             );

@@ -11,7 +11,11 @@ internal static class GuestServices
         && !cluster.Faults.OfKind("guest-service-down").Any(f => FaultKind.FindGuest(cluster, f.Target) == guest);
 
     /// <summary>Answers a query for the state of a unit or container. Returns null for any other command.</summary>
-    public static (int Exit, string Out, string Err)? Query(VirtualCluster cluster, VirtualGuest guest, string[] words) =>
+    public static (int Exit, string Out, string Err)? Query(
+        VirtualCluster cluster,
+        VirtualGuest guest,
+        string[] words
+    ) =>
         (words[0].Split('/')[^1], words) switch
         {
             ("systemctl", [_, "is-active", _, ..]) => AreUp(cluster, guest) ? (0, "active\n", "") : (3, "failed\n", ""),

@@ -100,7 +100,8 @@ internal sealed class HaRecoveryService(VirtualCluster cluster)
             .GroupBy(n => cluster.HaPlacement.GetPriority(resource, n.Name), n => n.Name)
             .Where(group => group.Key is not null)
             .MaxBy(group => group.Key)
-            ?.ToList() ?? [];
+            ?.ToList()
+            ?? [];
         nodes.RemoveAll(node =>
             failedNodes.Contains(node) || cluster.HaPlacement.GetBlockers(resource, node).Any(IsActive)
         );
@@ -110,7 +111,8 @@ internal sealed class HaRecoveryService(VirtualCluster cluster)
             .GroupBy(r => r.Node)
             .MaxBy(group => group.Count())
             ?.Key;
-        return partnerNode ?? nodes.OrderBy(CountServices).ThenBy(node => node, StringComparer.Ordinal).FirstOrDefault();
+        return partnerNode
+            ?? nodes.OrderBy(CountServices).ThenBy(node => node, StringComparer.Ordinal).FirstOrDefault();
     }
 
     // Version 9.2 also counts the running guests that HA does not manage.

@@ -32,6 +32,8 @@ internal static class BackupJobSchedule
         var ends = range.Split("..");
         var first = Array.IndexOf(Weekdays, ends[0]);
         var last = Array.IndexOf(Weekdays, ends[^1]);
-        return first < 0 || last < 0 ? [] : Enumerable.Range(first, ((last - first + 7) % 7) + 1).Select(day => day % 7);
+        return first < 0 || last < 0
+            ? []
+            : Enumerable.Range(first, ((last - first + 7) % 7) + 1).Select(day => day % 7);
     }
 }

@@ -32,7 +32,10 @@ public sealed class DiagnosisQueryTests
         var diagnosis = DiagnosisQuery.Continue(logs, "job errors")!;
         var answer = DiagnosisQuery.Describe(diagnosis, [ToAnswer(result)], result.At);
 
-        Assert.Equal("""{"target":"cluster","symptom":"backup_failed"}""", diagnosis.Requests[0].Arguments.ToJsonString());
+        Assert.Equal(
+            """{"target":"cluster","symptom":"backup_failed"}""",
+            diagnosis.Requests[0].Arguments.ToJsonString()
+        );
         Assert.StartsWith(
             "The backup of nextcloud (104) failed. Storage nas ran out of space. Evidence: “zstd: error 70",
             answer,
@@ -48,7 +51,17 @@ public sealed class DiagnosisQueryTests
     {
         var diagnosis = DiagnosisQuery.Continue(Resolve("why is nas slow?"), "nas is running.")!;
         DiagnosisSource[] sources = [new("tasks of pve2"), new("journal of pve2", "The request timed out.")];
-        var result = new DiagnosisResult("lab", "guest/102", Symptom.Slow, Lab.Now, null, "No cause was found.", "", [], sources);
+        var result = new DiagnosisResult(
+            "lab",
+            "guest/102",
+            Symptom.Slow,
+            Lab.Now,
+            null,
+            "No cause was found.",
+            "",
+            [],
+            sources
+        );
 
         Assert.Equal(
             "nas is running. No cause was found. Checked: tasks of pve2. Not checked: journal of pve2 (The request timed out).",
@@ -57,7 +70,9 @@ public sealed class DiagnosisQueryTests
     }
 
     private static Intent.ToolCalls Resolve(string question) =>
-        Assert.IsType<Intent.ToolCalls>(IntentParser.Parse(new(question, Lab.Clusters), DialogueContext.Empty, Lab.Now));
+        Assert.IsType<Intent.ToolCalls>(
+            IntentParser.Parse(new(question, Lab.Clusters), DialogueContext.Empty, Lab.Now)
+        );
 
     private static ToolAnswer ToAnswer(DiagnosisResult result) =>
         new()

@@ -64,8 +64,18 @@ public sealed class QueryAnswerTests
     {
         object[] guests =
         [
-            new { name = "web", outcome = "restarts", target = "pve2" },
-            new { name = "dns", outcome = "down", reason = "not managed by HA" },
+            new
+            {
+                name = "web",
+                outcome = "restarts",
+                target = "pve2",
+            },
+            new
+            {
+                name = "dns",
+                outcome = "down",
+                reason = "not managed by HA",
+            },
         ];
 
         Assert.Equal(
@@ -73,7 +83,14 @@ public sealed class QueryAnswerTests
                 + "Down: dns (not managed by HA).",
             Answer(
                 "what would happen if pve1 died?",
-                new { node = "pve1", quorate = true, remainingVotes = 2, requiredVotes = 2, guests }
+                new
+                {
+                    node = "pve1",
+                    quorate = true,
+                    remainingVotes = 2,
+                    requiredVotes = 2,
+                    guests,
+                }
             )
         );
     }

@@ -67,7 +67,15 @@ public sealed class GuestUpdateTests
         await using var rig = await StartAsync(hasCheck ? [104] : []);
         await rig.FaultAsync(fault, "104");
 
-        await rig.ApproveAsync(Tool, new { guest = 104, rollback, check_timeout_s = 60 });
+        await rig.ApproveAsync(
+            Tool,
+            new
+            {
+                guest = 104,
+                rollback,
+                check_timeout_s = 60,
+            }
+        );
 
         var update = await WaitForEndAsync(rig, 104);
         Assert.True(update.State == expected, $"{update.State}: {update.Message}");
@@ -122,7 +130,16 @@ public sealed class GuestUpdateTests
         var at = $"{rig.Cluster.Server.Time.GetUtcNow().AddMinutes(2):yyyy-MM-ddTHH:mm:ssZ}";
 
         await rig.WaitForSuccessAsync(
-            await rig.ApproveAsync("create_schedule", new { tool = Tool, args, at, time_zone = "UTC" })
+            await rig.ApproveAsync(
+                "create_schedule",
+                new
+                {
+                    tool = Tool,
+                    args,
+                    at,
+                    time_zone = "UTC",
+                }
+            )
         );
 
         Assert.Contains("has not opted in", (await WaitForEndAsync(rig, 102)).Message, StringComparison.Ordinal);
@@ -139,7 +156,16 @@ public sealed class GuestUpdateTests
         await rig.SetKeywordAsync();
         foreach (var vmid in guestsWithCheck)
         {
-            var check = new { vmid, settings = new { name = "Web", kind = "systemd", target = "nginx" } };
+            var check = new
+            {
+                vmid,
+                settings = new
+                {
+                    name = "Web",
+                    kind = "systemd",
+                    target = "nginx",
+                },
+            };
             var (status, _) = await rig.SendAsync(JsonSerializer.Serialize(check), path: "/api/service-checks");
             Assert.Equal(HttpStatusCode.Created, status);
         }
@@ -170,7 +196,9 @@ public sealed class GuestUpdateTests
     }
 
     private static Task WaitForEventAsync(ToolRig rig, string type) =>
-        AdvanceUntilAsync(rig, "/api/events", response => response.GetRawText().Contains(type, StringComparison.Ordinal));
+        AdvanceUntilAsync(rig, "/api/events", response =>
+            response.GetRawText().Contains(type, StringComparison.Ordinal)
+        );
 
     private static async Task AdvanceUntilAsync(ToolRig rig, string path, Func<JsonElement, bool> condition)
     {

@@ -59,7 +59,11 @@ public sealed class GuestUpdateVerifierTests
     {
         private int _round;
 
-        public Task<IReadOnlyList<ServiceCheckRun>> RunAsync(string cluster, int vmid, CancellationToken cancellationToken)
+        public Task<IReadOnlyList<ServiceCheckRun>> RunAsync(
+            string cluster,
+            int vmid,
+            CancellationToken cancellationToken
+        )
         {
             var result = rounds[Math.Min(_round++, rounds.Length - 1)] switch
             {

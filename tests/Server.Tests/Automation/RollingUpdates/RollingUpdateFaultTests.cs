@@ -31,7 +31,12 @@ public sealed class RollingUpdateFaultTests
         var before = await rig.Tools.GetGuestStatesAsync();
         await rig.ApproveAsync();
 
-        var fault = await rig.Tools.FaultAsync("errors", "*", ("path", "/nodes/node002/qemu/101/migrate"), ("status", "403"));
+        var fault = await rig.Tools.FaultAsync(
+            "errors",
+            "*",
+            ("path", "/nodes/node002/qemu/101/migrate"),
+            ("status", "403")
+        );
 
         await AssertFailedAsync(rig, RollingUpdateStep.Drain, "Migrate guests away", wasRebooted: false);
         await rig.ClearFaultAsync(fault);

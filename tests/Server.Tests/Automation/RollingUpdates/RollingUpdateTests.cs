@@ -94,7 +94,9 @@ public sealed class RollingUpdateTests
             await rig.Tools.ReadAsync("get_rolling_updates"),
             await rig.Tools.Cluster.RequestAsync("/api/rolling-updates?cluster=lab1"),
         ];
-        Assert.All(lists, list => Assert.Equal("completed", list.GetProperty("items")[0].GetProperty("state").GetString()));
+        Assert.All(lists, list =>
+            Assert.Equal("completed", list.GetProperty("items")[0].GetProperty("state").GetString())
+        );
         await rig.Tools.AssertRefusedAsync("rolling_update", new { only_if_needed = true }, "has no updates");
     }
 
@@ -173,9 +175,7 @@ public sealed class RollingUpdateTests
         var approval = default(JsonElement);
         await rig.AdvanceUntilAsync(async () =>
         {
-            approval = (await rig.Tools.Cluster.RequestAsync("/api/approvals"))
-                .EnumerateArray()
-                .FirstOrDefault();
+            approval = (await rig.Tools.Cluster.RequestAsync("/api/approvals")).EnumerateArray().FirstOrDefault();
             return approval.ValueKind is JsonValueKind.Object;
         });
         await rig.ClearFaultAsync(fault);
@@ -207,6 +207,8 @@ public sealed class RollingUpdateTests
     private static async Task ProtectAsync(RollingUpdateRig rig, string node, int vmid)
     {
         await rig.Tools.PutToProxmoxAsync($"/nodes/{node}/qemu/{vmid}/config", ("tags", "jarvis-protected"));
-        await rig.AdvanceUntilAsync(() => Task.FromResult(rig.Cluster.Current.Guest(vmid)!.Tags.Contains("jarvis-protected")));
+        await rig.AdvanceUntilAsync(() =>
+            Task.FromResult(rig.Cluster.Current.Guest(vmid)!.Tags.Contains("jarvis-protected"))
+        );
     }
 }

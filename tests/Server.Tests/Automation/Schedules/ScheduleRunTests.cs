@@ -26,7 +26,9 @@ public sealed class ScheduleRunTests
         await using var rig = await ToolRig.StartAsync();
         await rig.RunInProxmoxAsync(SnapshotsPath, ("snapname", "auto-20200101-000000"));
         var id = await CreateAsync(rig, Snapshot, new { guest = 104, keep = 1 }, EveryMinute);
-        var listed = Assert.Single((await rig.Cluster.RequestAsync("/api/schedules")).GetProperty("items").EnumerateArray());
+        var listed = Assert.Single(
+            (await rig.Cluster.RequestAsync("/api/schedules")).GetProperty("items").EnumerateArray()
+        );
         Assert.Equal(
             (id, 104, EveryMinute, "Europe/Berlin"),
             (
@@ -104,7 +106,10 @@ public sealed class ScheduleRunTests
             return Task.CompletedTask;
         });
 
-        Assert.Equal(ScheduleRunStatus.Missed, Assert.Single(await WaitForRunsAsync(rig, runs => runs.Count > 0)).Status);
+        Assert.Equal(
+            ScheduleRunStatus.Missed,
+            Assert.Single(await WaitForRunsAsync(rig, runs => runs.Count > 0)).Status
+        );
         Assert.Equal(before, await GetSnapshotNamesAsync(rig));
         var events = rig.Cluster.Server.Services.GetRequiredService<EventLog>();
         EventRow? missed = null;
@@ -112,7 +117,9 @@ public sealed class ScheduleRunTests
         while (missed is null)
         {
             await rig.TickAsync();
-            missed = (await events.ReadAfterAsync(0, 1000, timeout.Token)).FirstOrDefault(e => e.Event.Type is "schedule.missed");
+            missed = (await events.ReadAfterAsync(0, 1000, timeout.Token)).FirstOrDefault(e =>
+                e.Event.Type is "schedule.missed"
+            );
             Assert.False(timeout.IsCancellationRequested, "No event was posted.");
         }
 
@@ -206,7 +213,11 @@ public sealed class ScheduleRunTests
 
         foreach (var paused in new[] { true, false })
         {
-            using var response = await rig.Cluster.RequestAsync(HttpMethod.Patch, $"/api/schedules/{id}", new { paused });
+            using var response = await rig.Cluster.RequestAsync(
+                HttpMethod.Patch,
+                $"/api/schedules/{id}",
+                new { paused }
+            );
             Assert.Equal(HttpStatusCode.NoContent, response.StatusCode);
             var schedule = (await rig.Cluster.RequestAsync("/api/schedules")).GetProperty("items")[0];
             Assert.Equal(paused, schedule.GetProperty("nextRunAt").ValueKind is JsonValueKind.Null);
@@ -216,18 +227,37 @@ public sealed class ScheduleRunTests
     private static string InFiveMinutes(ToolRig rig) =>
         $"{rig.Cluster.Server.Time.GetUtcNow().AddMinutes(5):yyyy-MM-ddTHH:mm:ssZ}";
 
-    private static async Task<string> CreateAsync(ToolRig rig, string tool, object args, string schedule, string? bearer = null)
+    private static async Task<string> CreateAsync(
+        ToolRig rig,
+        string tool,
+        object args,
+        string schedule,
+        string? bearer = null
+    )
     {
-        var request = new { tool, args, schedule, time_zone = "Europe/Berlin" };
+        var request = new
+        {
+            tool,
+            args,
+            schedule,
+            time_zone = "Europe/Berlin",
+        };
         var answer = await rig.RunAsync("create_schedule", request, confirmed: true, bearer);
         return answer.GetProperty("result").GetProperty("id").GetString()!;
     }
 
     private static async Task<List<string>> GetSnapshotNamesAsync(ToolRig rig) =>
-        [.. (await rig.GetFromProxmoxAsync(SnapshotsPath)).EnumerateArray().Select(s => s.GetProperty("name").GetString()!)];
+        [
+            .. (await rig.GetFromProxmoxAsync(SnapshotsPath))
+                .EnumerateArray()
+                .Select(s => s.GetProperty("name").GetString()!),
+        ];
 
     /// <summary>Advances the clock until the runs, oldest first, meet the condition.</summary>
-    private static async Task<List<ScheduleRunEntity>> WaitForRunsAsync(ToolRig rig, Func<List<ScheduleRunEntity>, bool> condition)
+    private static async Task<List<ScheduleRunEntity>> WaitForRunsAsync(
+        ToolRig rig,
+        Func<List<ScheduleRunEntity>, bool> condition
+    )
     {
         var store = rig.Cluster.Server.Services.GetRequiredService<ScheduleStore>();
         using var timeout = new CancellationTokenSource(TestTimeout.Hang);
@@ -241,7 +271,10 @@ public sealed class ScheduleRunTests
                 return runs;
             }
 
-            Assert.False(timeout.IsCancellationRequested, string.Join('\n', runs.Select(r => $"{r.Status} {r.Message}")));
+            Assert.False(
+                timeout.IsCancellationRequested,
+                string.Join('\n', runs.Select(r => $"{r.Status} {r.Message}"))
+            );
             await rig.TickAsync();
             rig.Cluster.Server.Time.Advance(TimeSpan.FromSeconds(2));
         }

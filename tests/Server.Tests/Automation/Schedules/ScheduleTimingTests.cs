@@ -14,7 +14,12 @@ public sealed class ScheduleTimingTests
     // 02:30 does not exist on 28 March, and exists twice on 31 October.
     [InlineData("2027-03-27 00:00", "2027-03-27 01:30", "2027-03-28 01:00", "2027-03-29 00:30")]
     [InlineData("2027-10-30 00:00", "2027-10-30 00:30", "2027-10-31 00:30", "2027-11-01 01:30")]
-    public void A_daily_schedule_runs_once_on_the_day_of_a_clock_change(string from, string first, string second, string third)
+    public void A_daily_schedule_runs_once_on_the_day_of_a_clock_change(
+        string from,
+        string first,
+        string second,
+        string third
+    )
     {
         var timing = ScheduleTiming.Parse("30 2 * * *", Berlin, Now);
         var next = timing.GetNext(At(from));

@@ -88,17 +88,31 @@ public sealed class PbsCoverageTests
         await ConnectAsync(rig, pbs);
 
         Assert.Equal(("ok", 1), await ReadAsync(rig, "a", CiRunner));
-        Assert.Equal(JsonValueKind.String, (await ReadItemAsync(rig, "a", CiRunner)).GetProperty("lastVerifiedAt").ValueKind);
+        Assert.Equal(
+            JsonValueKind.String,
+            (await ReadItemAsync(rig, "a", CiRunner)).GetProperty("lastVerifiedAt").ValueKind
+        );
         Assert.Equal(("unknown", 0), await ReadAsync(rig, "a", Immich));
     }
 
     private static async Task<ToolRig> StartRigAsync() =>
         new() { Cluster = await ClusterRig.StartAsync([], [("Auth:AccessMinutes", "60")], TestServices.RemoveMonitor) };
 
-    private static async Task<LiveCluster> AddClusterAsync(ToolRig rig, PbsHost pbs, string key, string ns, string? tokenCommands = null)
+    private static async Task<LiveCluster> AddClusterAsync(
+        ToolRig rig,
+        PbsHost pbs,
+        string key,
+        string ns,
+        string? tokenCommands = null
+    )
     {
         var host = await SimulatorHost.StartAsync(
-            new() { Scenario = "homelab", Listen = new(IPAddress.Loopback, 0), PveumCommands = tokenCommands },
+            new()
+            {
+                Scenario = "homelab",
+                Listen = new(IPAddress.Loopback, 0),
+                PveumCommands = tokenCommands,
+            },
             rig.Cluster.Server.Time,
             ToolRig.Cancellation
         );

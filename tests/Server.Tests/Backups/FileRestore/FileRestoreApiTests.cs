@@ -27,7 +27,10 @@ public sealed class FileRestoreApiTests
         var listing = await GetJsonAsync(server, admin, Url("", container, "root.pxar.didx/etc"));
         Assert.Equal(
             ["network directory", "hostname file", "hosts file", "localtime other"],
-            listing.GetProperty("entries").EnumerateArray().Select(e => $"{e.GetProperty("name")} {e.GetProperty("kind")}")
+            listing
+                .GetProperty("entries")
+                .EnumerateArray()
+                .Select(e => $"{e.GetProperty("name")} {e.GetProperty("kind")}")
         );
 
         using var file = await GetAsync(server, admin, Url("/content", container, "root.pxar.didx/etc/hostname"));
@@ -47,7 +50,11 @@ public sealed class FileRestoreApiTests
         [
             (Url("/content", container, "root.pxar.didx/etc/nothing"), HttpStatusCode.NotFound, "FILE_UNKNOWN"),
             (Url("/content", vm, disk), HttpStatusCode.BadRequest, "FILE_NOT_DOWNLOADABLE"),
-            (Url("", "local:backup/vzdump-lxc-101.tar.zst", "/"), HttpStatusCode.BadRequest, "FILE_RESTORE_UNSUPPORTED"),
+            (
+                Url("", "local:backup/vzdump-lxc-101.tar.zst", "/"),
+                HttpStatusCode.BadRequest,
+                "FILE_RESTORE_UNSUPPORTED"
+            ),
             (Url("", "other:backup/ct/101/x", "/"), HttpStatusCode.NotFound, "STORAGE_UNKNOWN"),
             (Url("", "pbs", "/"), HttpStatusCode.BadRequest, "VOLUME_INVALID"),
             (Url("", "pbs:backup/ct/101/2001-01-01T00:00:00Z", "/"), HttpStatusCode.BadGateway, "PROXMOX_FAILED"),

@@ -17,20 +17,37 @@ public sealed class HostConfigComparerTests
     [Fact]
     public void Added_removed_edited_binary_and_chmodded_files_are_described()
     {
-        HostConfigFile[] before = [CreateFile("/b", "old"), CreateFile("/c", "1"), CreateFile("/d", "\01"), CreateFile("/e", "")];
+        HostConfigFile[] before =
+        [
+            CreateFile("/b", "old"),
+            CreateFile("/c", "1"),
+            CreateFile("/d", "\01"),
+            CreateFile("/e", ""),
+        ];
         HostConfigFile[] after =
         [
             CreateFile("/a", "new"),
             CreateFile("/c", "2"),
             CreateFile("/d", "\02"),
-            CreateFile("/e", "") with { Mode = UnixFileMode.UserRead },
+            CreateFile("/e", "") with
+            {
+                Mode = UnixFileMode.UserRead,
+            },
         ];
 
         var changes = HostConfigComparer.Compare(before, new(after, []));
 
         Assert.Equal(
-            ["/a Added +1 -0 ", "/b Removed +0 -1 ", "/c Modified +1 -1 ", "/d Modified + - ", "/e Modified +0 -0 0 0:0 → 400 0:0"],
-            changes.Files.Select(file => $"{file.Path} {file.Kind} +{file.Diff?.Added} -{file.Diff?.Removed} {file.Permissions}")
+            [
+                "/a Added +1 -0 ",
+                "/b Removed +0 -1 ",
+                "/c Modified +1 -1 ",
+                "/d Modified + - ",
+                "/e Modified +0 -0 0 0:0 → 400 0:0",
+            ],
+            changes.Files.Select(file =>
+                $"{file.Path} {file.Kind} +{file.Diff?.Added} -{file.Diff?.Removed} {file.Permissions}"
+            )
         );
     }
 

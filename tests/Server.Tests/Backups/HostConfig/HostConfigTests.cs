@@ -86,7 +86,11 @@ public sealed class HostConfigTests
             StringComparison.Ordinal
         );
 
-        using var withoutSsh = await rig.Server.SendAsync(HttpMethod.Post, "/api/host-config/nodes/lab/pve2", rig.Bearer);
+        using var withoutSsh = await rig.Server.SendAsync(
+            HttpMethod.Post,
+            "/api/host-config/nodes/lab/pve2",
+            rig.Bearer
+        );
         await Problem.AssertAsync(HttpStatusCode.Conflict, "HOST_CONFIG_FAILED", withoutSsh);
 
         var backups = rig.Server.Services.GetRequiredService<HostConfigService>();

@@ -22,7 +22,12 @@ public sealed class PbsAlertConditionsTests
     [InlineData("unknown", 60, PbsJobStatus.Unknown, AlertKinds.PbsJobFailed)]
     [InlineData("no space left", -600, PbsJobStatus.Failed, AlertKinds.PbsJobFailed)]
     [InlineData(null, -600, PbsJobStatus.Running, null)]
-    public void A_job_is_judged_by_its_result_and_schedule(string? result, int dueInMinutes, PbsJobStatus status, string? kind)
+    public void A_job_is_judged_by_its_result_and_schedule(
+        string? result,
+        int dueInMinutes,
+        PbsJobStatus status,
+        string? kind
+    )
     {
         var job = CreateJob(result, dueInMinutes);
 
@@ -66,9 +71,19 @@ public sealed class PbsAlertConditionsTests
         };
         PbsServerState[] undecided =
         [
-            Server with { Error = "unreachable", IsUnreachable = true },
-            Server with { JobErrors = new Dictionary<PbsJobType, string> { [PbsJobType.Verify] = "timeout" } },
-            Server with { Jobs = [CreateJob(null, 60)] },
+            Server with
+            {
+                Error = "unreachable",
+                IsUnreachable = true,
+            },
+            Server with
+            {
+                JobErrors = new Dictionary<PbsJobType, string> { [PbsJobType.Verify] = "timeout" },
+            },
+            Server with
+            {
+                Jobs = [CreateJob(null, 60)],
+            },
         ];
 
         Assert.All(undecided, state => Assert.Contains(AlertKinds.PbsJobFailed, Evaluate(state, active: alert)));

@@ -31,7 +31,11 @@ public sealed class PbsApiTests
         Assert.InRange(pbs.CountSnapshots("main"), 10, 11);
 
         pbs.Corrupt("main", "", "vm", "100");
-        var (_, started) = await rig.CallAsync("run_pbs_job", new { type = "verify", job = "verify-main" }, respondAsync: true);
+        var (_, started) = await rig.CallAsync(
+            "run_pbs_job",
+            new { type = "verify", job = "verify-main" },
+            respondAsync: true
+        );
         var finished = await rig.WaitForRunAsync(started, TimeSpan.FromSeconds(1));
         Assert.Equal("failed", finished.GetProperty("outcome").GetString());
         var server = (await rig.ReadAsync("get_pbs_status")).GetProperty("items")[0];
@@ -65,12 +69,44 @@ public sealed class PbsApiTests
         await using var rig = await ToolRig.StartAsync();
         await using var pbs = await StartPbsAsync(rig);
         var (address, fingerprint, token) = (pbs.Address.Authority, pbs.Fingerprint, pbs.Token);
-        await AssertRefusedAsync("TOKEN_FORMAT", new { address, fingerprint, token = "secret" });
-        await AssertRefusedAsync("FINGERPRINT_DIFFERS", new { address, fingerprint = new string('A', 64), token });
+        await AssertRefusedAsync(
+            "TOKEN_FORMAT",
+            new
+            {
+                address,
+                fingerprint,
+                token = "secret",
+            }
+        );
+        await AssertRefusedAsync(
+            "FINGERPRINT_DIFFERS",
+            new
+            {
+                address,
+                fingerprint = new string('A', 64),
+                token,
+            }
+        );
         Assert.Equal(0, pbs.RequestCount);
-        await AssertRefusedAsync("TOKEN_REFUSED", new { address, fingerprint, token = $"a@pbs!b:{Guid.NewGuid()}" });
+        await AssertRefusedAsync(
+            "TOKEN_REFUSED",
+            new
+            {
+                address,
+                fingerprint,
+                token = $"a@pbs!b:{Guid.NewGuid()}",
+            }
+        );
         pbs.SetPrivileges("/");
-        await AssertRefusedAsync("TOKEN_PRIVILEGES", new { address, fingerprint, token });
+        await AssertRefusedAsync(
+            "TOKEN_PRIVILEGES",
+            new
+            {
+                address,
+                fingerprint,
+                token,
+            }
+        );
 
         pbs.SetPrivileges("/", "Datastore.Audit");
         await AddAsync(rig, pbs);

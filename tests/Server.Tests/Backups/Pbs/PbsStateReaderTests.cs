@@ -27,7 +27,10 @@ public sealed class PbsStateReaderTests
 
         Assert.Equal(["", "site", "site/lab"], state.Datastores[0].Namespaces.Select(ns => ns.Name));
         var lab = state.GetNamespace("main", "site/lab");
-        Assert.Equal([PbsVerification.Failed, PbsVerification.Ok], lab.GetSnapshots("vm", "100").Select(s => s.Verification));
+        Assert.Equal(
+            [PbsVerification.Failed, PbsVerification.Ok],
+            lab.GetSnapshots("vm", "100").Select(s => s.Verification)
+        );
         Assert.Equal(Noon.AddDays(-2), lab.GetSnapshots("vm", "100")[1].VerifiedAt);
         Assert.Equal(PbsVerification.None, Assert.Single(lab.GetSnapshots("ct", "100")).Verification);
         Assert.True(state.GetNamespace("main", "site") is { Error: null, Groups.Count: 0 });
@@ -94,7 +97,11 @@ public sealed class PbsStateReaderTests
     [Trait(TestLevel.Name, TestLevel.Full)]
     public async Task An_old_version_lists_the_jobs_that_it_supports()
     {
-        await using var pbs = await PbsHost.StartAsync(new() { Jobs = true, Version = new(3, 1, 4) }, _clock, Cancellation);
+        await using var pbs = await PbsHost.StartAsync(
+            new() { Jobs = true, Version = new(3, 1, 4) },
+            _clock,
+            Cancellation
+        );
         pbs.StopScheduler();
         _clock.Advance(TimeSpan.FromDays(1));
 
@@ -121,7 +128,10 @@ public sealed class PbsStateReaderTests
         pbs.Corrupt("main", "site/a", type, id);
         var state = await ReadAsync(pbs);
 
-        Assert.Equal(PbsVerification.Failed, state.GetNamespace("main", "site/a").GetSnapshots(type, id)[0].Verification);
+        Assert.Equal(
+            PbsVerification.Failed,
+            state.GetNamespace("main", "site/a").GetSnapshots(type, id)[0].Verification
+        );
         Assert.Equal(PbsVerification.Ok, state.GetNamespace("main", "site/b").GetSnapshots(type, id)[0].Verification);
     }
 

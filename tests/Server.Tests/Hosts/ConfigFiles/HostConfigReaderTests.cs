@@ -65,7 +65,9 @@ public sealed class HostConfigReaderTests
         Assert.All(cases, item =>
             Assert.Contains(
                 item.Cause,
-                Assert.Throws<InvalidDataException>(() => HostConfigReader.Parse(item.Result, PathPolicy.Usual)).Message,
+                Assert
+                    .Throws<InvalidDataException>(() => HostConfigReader.Parse(item.Result, PathPolicy.Usual))
+                    .Message,
                 StringComparison.Ordinal
             )
         );

@@ -11,7 +11,10 @@ public sealed class IncidentInvestigationTests
     [Fact]
     public async Task A_new_incident_is_diagnosed_without_a_model_and_the_result_survives_a_restart()
     {
-        await using var rig = await RemediationRig.StartAsync(level: 1, settings: [("Investigation:Automatic", "true")]);
+        await using var rig = await RemediationRig.StartAsync(
+            level: 1,
+            settings: [("Investigation:Automatic", "true")]
+        );
         await rig.FaultAsync("guest-crash", "102");
 
         var incident = await rig.WaitForIncidentAsync("guest/102", i => i.LikelyCause is not null, step: 0.2);

@@ -33,7 +33,10 @@ public sealed class DiagnosisScenarioTests
     [Fact]
     public void At_least_80_percent_of_all_scenarios_are_right_and_at_most_3_percent_are_wrong()
     {
-        var scores = DiagnosisScenarioReader.Ids.Select(DiagnosisScenarioReader.Read).Select(DiagnosisScorer.Score).ToList();
+        var scores = DiagnosisScenarioReader
+            .Ids.Select(DiagnosisScenarioReader.Read)
+            .Select(DiagnosisScorer.Score)
+            .ToList();
 
         Assert.InRange(scores.Count, 30, int.MaxValue);
         Assert.InRange(scores.Count(s => s.Verdict is DiagnosisVerdict.Right), 0.8 * scores.Count, scores.Count);
@@ -57,7 +60,10 @@ public sealed class DiagnosisScenarioTests
     {
         var result = new DiagnosisResult("lab", "cluster", Symptom.Slow, default, actual, "pve1 is slow.", "", [], []);
 
-        Assert.Equal(verdict, DiagnosisScorer.Judge(new() { Cause = expected, Mentions = [mention] }, result).ToString());
+        Assert.Equal(
+            verdict,
+            DiagnosisScorer.Judge(new() { Cause = expected, Mentions = [mention] }, result).ToString()
+        );
     }
 
     [Theory]
@@ -93,7 +99,9 @@ public sealed class DiagnosisScenarioTests
     {
         var reference = new DateTimeOffset(2027, 1, 1, 0, 5, 0, TimeSpan.FromHours(2));
 
-        var entry = Assert.Single(JournalEntry.Parse("pve1", ["Dec 31 23:59:00 pve1 zed[7]: eid=1", "junk"], reference));
+        var entry = Assert.Single(
+            JournalEntry.Parse("pve1", ["Dec 31 23:59:00 pve1 zed[7]: eid=1", "junk"], reference)
+        );
 
         Assert.Equal(new DateTimeOffset(2026, 12, 31, 21, 59, 0, TimeSpan.Zero), entry.At);
         Assert.Equal(("zed", "eid=1"), (entry.Program, entry.Message));

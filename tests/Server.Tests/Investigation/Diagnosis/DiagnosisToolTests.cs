@@ -12,7 +12,11 @@ public sealed class DiagnosisToolTests
         await using var rig = await ToolRig.StartAsync();
         var healthy = await rig.ReadAsync("diagnose", new { target = "guest/101", symptom = "stopped" });
         Assert.Equal("No cause was found.", healthy.GetProperty("summary").GetString());
-        var sources = healthy.GetProperty("checked").EnumerateArray().Select(s => s.GetProperty("name").GetString()!).ToList();
+        var sources = healthy
+            .GetProperty("checked")
+            .EnumerateArray()
+            .Select(s => s.GetProperty("name").GetString()!)
+            .ToList();
         Assert.Contains("change timeline", sources);
         Assert.Contains(sources, name => name.StartsWith("journal of ", StringComparison.Ordinal));
 
@@ -21,9 +25,21 @@ public sealed class DiagnosisToolTests
         await AddFaultAsync(rig, "smart-fail", "pve1", new() { ["disk"] = "/dev/sdb" });
         await rig.AdvanceOneMinuteAsync();
 
-        AssertCause("process-crash", "(101)", await rig.ReadAsync("diagnose", new { target = "guest/101", symptom = "stopped" }));
-        AssertCause("stale-lock", "'backup'", await rig.ReadAsync("diagnose", new { target = "guest/102", symptom = "locked" }));
-        AssertCause("failing-disk", "/dev/sdb", await rig.ReadAsync("diagnose", new { target = "node/pve1", symptom = "storage_error" }));
+        AssertCause(
+            "process-crash",
+            "(101)",
+            await rig.ReadAsync("diagnose", new { target = "guest/101", symptom = "stopped" })
+        );
+        AssertCause(
+            "stale-lock",
+            "'backup'",
+            await rig.ReadAsync("diagnose", new { target = "guest/102", symptom = "locked" })
+        );
+        AssertCause(
+            "failing-disk",
+            "/dev/sdb",
+            await rig.ReadAsync("diagnose", new { target = "node/pve1", symptom = "storage_error" })
+        );
         Assert.Contains(
             "There is no guest '999'",
             await rig.GetErrorAsync("diagnose", new { target = "guest/999" }),
@@ -38,6 +54,10 @@ public sealed class DiagnosisToolTests
         Assert.NotEmpty(result.GetProperty("evidence").EnumerateArray());
     }
 
-    private static Task<string> AddFaultAsync(ToolRig rig, string kind, string target, Dictionary<string, string> parameters) =>
-        rig.Cluster.Simulators[0].AddFaultAsync(kind, target, parameters, ToolRig.Cancellation);
+    private static Task<string> AddFaultAsync(
+        ToolRig rig,
+        string kind,
+        string target,
+        Dictionary<string, string> parameters
+    ) => rig.Cluster.Simulators[0].AddFaultAsync(kind, target, parameters, ToolRig.Cancellation);
 }

@@ -125,12 +125,7 @@ internal static class AuditCases
             "'/nodes/pve1/status':{'pveversion':'pve-manager/9.0.3/ab'}",
             "'/nodes/pve1/status':{'pveversion':'pve-manager/9.1.4/ab'}"
         ),
-        (
-            "time-zone-mismatch",
-            "cluster",
-            "'/nodes/pve1/time':{'timezone':'UTC'}",
-            "'/nodes/pve1/time':{'time':1}"
-        ),
+        ("time-zone-mismatch", "cluster", "'/nodes/pve1/time':{'timezone':'UTC'}", "'/nodes/pve1/time':{'time':1}"),
         (
             "duplicate-mac",
             "cluster",
@@ -257,12 +252,7 @@ internal static class AuditCases
             "'/nodes/pve1/services':[{'service':'cron','active-state':'active','unit-state':'disabled'}]",
             "'/nodes/pve1/services':[{'service':'pve-ha-lrm','active-state':'inactive','unit-state':'disabled'}]"
         ),
-        (
-            "no-dns",
-            "node/pve1",
-            "'/nodes/pve1/dns':{'dns1':null}",
-            "'/nodes/pve1/dns':{'dns1':'::1'}"
-        ),
+        ("no-dns", "node/pve1", "'/nodes/pve1/dns':{'dns1':null}", "'/nodes/pve1/dns':{'dns1':'::1'}"),
         (
             "certificate-weak-key",
             "node/pve1",
@@ -383,12 +373,7 @@ internal static class AuditCases
             "'guest/100':{'onboot':null}",
             "'/cluster/ha/resources':[{'sid':'vm:100','state':'started'}],'guest/100':{'onboot':null}"
         ),
-        (
-            "container-privileged",
-            "guest/200",
-            "'guest/200':{'unprivileged':null}",
-            "'guest/200':{'unprivileged':true}"
-        ),
+        ("container-privileged", "guest/200", "'guest/200':{'unprivileged':null}", "'guest/200':{'unprivileged':true}"),
         (
             "container-unconfined",
             "guest/200",
@@ -407,12 +392,7 @@ internal static class AuditCases
             "'guest/100':{'sockets':'2','cores':'5'}",
             "'guest/100':{'sockets':'2','cores':'4'}"
         ),
-        (
-            "vm-no-kvm",
-            "guest/100",
-            "'guest/100':{'kvm':'0'}",
-            "'guest/100':{'kvm':'0','arch':'aarch64'}"
-        ),
+        ("vm-no-kvm", "guest/100", "'guest/100':{'kvm':'0'}", "'guest/100':{'kvm':'0','arch':'aarch64'}"),
         (
             "vm-no-efi-disk",
             "guest/100",
@@ -425,18 +405,8 @@ internal static class AuditCases
             "'guest/100':{'ostype':'win11'}",
             "'guest/100':{'ostype':'win11','tpmstate0':'local-lvm:vm-100-disk-1'}"
         ),
-        (
-            "vm-unsupported-os",
-            "guest/100",
-            "'guest/100':{'ostype':'win7'}",
-            "'guest/100':{'ostype':'other'}"
-        ),
-        (
-            "vm-pending-changes",
-            "guest/100",
-            "'guest/100':{'pending':'cores,memory'}",
-            "'guest/100':{'cores':'4'}"
-        ),
+        ("vm-unsupported-os", "guest/100", "'guest/100':{'ostype':'win7'}", "'guest/100':{'ostype':'other'}"),
+        ("vm-pending-changes", "guest/100", "'guest/100':{'pending':'cores,memory'}", "'guest/100':{'cores':'4'}"),
         (
             "vm-iothread-ignored",
             "cluster",
@@ -455,24 +425,14 @@ internal static class AuditCases
             "'guest/100':{'scsi0':'local-lvm:vm-100-disk-0,size=32G'}",
             "'guest/100':{'scsi0':'nas:100/vm-100-disk-0.raw'}"
         ),
-        (
-            "vm-emulated-disk",
-            "cluster",
-            "'guest/100':{'scsihw':null}",
-            "'guest/100':{'scsihw':null,'ostype':'other'}"
-        ),
+        ("vm-emulated-disk", "cluster", "'guest/100':{'scsihw':null}", "'guest/100':{'scsihw':null,'ostype':'other'}"),
         (
             "vm-emulated-network",
             "cluster",
             "'guest/100':{'net0':'e1000=BC:24:11:00:00:01'}",
             "'guest/100':{'net0':'e1000=BC:24:11:00:00:01','ostype':'other'}"
         ),
-        (
-            "vm-legacy-cpu",
-            "cluster",
-            "'guest/100':{'cpu':null}",
-            "'guest/100':{'cpu':'cputype=host,flags=+aes'}"
-        ),
+        ("vm-legacy-cpu", "cluster", "'guest/100':{'cpu':null}", "'guest/100':{'cpu':'cputype=host,flags=+aes'}"),
         (
             "vm-iso-mounted",
             "cluster",

@@ -20,9 +20,11 @@ public sealed class AuditCheckTests
         "starved",
     ];
 
-    public static TheoryData<string, string, string> Firing => [.. AuditCases.All.Select(c => (c.Kind, c.Target, c.Fires))];
+    public static TheoryData<string, string, string> Firing =>
+        [.. AuditCases.All.Select(c => (c.Kind, c.Target, c.Fires))];
 
-    public static TheoryData<string, string, string> Passing => [.. AuditCases.All.Select(c => (c.Kind, c.Target, c.Passes))];
+    public static TheoryData<string, string, string> Passing =>
+        [.. AuditCases.All.Select(c => (c.Kind, c.Target, c.Passes))];
 
     [Theory]
     [MemberData(nameof(Firing))]
@@ -66,7 +68,10 @@ public sealed class AuditCheckTests
             "'/cluster/backup':[],'/access/tfa':[],'/cluster/firewall/options':{'enable':null}",
             "'guest/100':{'agent':null,'onboot':null,'scsi0':'local-lvm:vm-100-disk-0,iothread=1','net0':'virtio,bridge=vmbr0'}"
         );
-        var guests = Enumerable.Range(100, 40).Select(vmid => facts.View.Guests[0] with { Vmid = vmid, MaxMemory = 1 << 29 }).ToList();
+        var guests = Enumerable
+            .Range(100, 40)
+            .Select(vmid => facts.View.Guests[0] with { Vmid = vmid, MaxMemory = 1 << 29 })
+            .ToList();
         var responses = facts.Responses.ToDictionary();
         guests.ForEach(guest => responses[AuditFacts.GetTarget(guest)] = facts.Responses[AuditFixture.Vm]);
 
@@ -86,7 +91,12 @@ public sealed class AuditCheckTests
     [Fact]
     public void Without_data_no_check_fires_and_none_passes_for_the_cluster_or_a_node()
     {
-        var outcome = AuditEvaluator.Evaluate(AuditFixture.Create() with { Responses = new Dictionary<string, ApiValue>() });
+        var outcome = AuditEvaluator.Evaluate(
+            AuditFixture.Create() with
+            {
+                Responses = new Dictionary<string, ApiValue>(),
+            }
+        );
 
         Assert.Empty(outcome.Findings);
         Assert.All(outcome.Checked, key => Assert.StartsWith("guest/", key.Target, StringComparison.Ordinal));
@@ -115,5 +125,6 @@ public sealed class AuditCheckTests
         Assert.Equal(["agent", "cores", "ide2"], config[AuditFacts.PendingKeys].Words);
     }
 
-    private static AuditOutcome Evaluate(params string[] patches) => AuditEvaluator.Evaluate(AuditFixture.Create(patches));
+    private static AuditOutcome Evaluate(params string[] patches) =>
+        AuditEvaluator.Evaluate(AuditFixture.Create(patches));
 }

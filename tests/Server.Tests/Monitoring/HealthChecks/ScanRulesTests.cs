@@ -53,7 +53,10 @@ public sealed class ScanRulesTests
             Content = content,
         };
 
-        Assert.Equal(fires, HealthDataReader.SelectOrphanedDisks([volume], new(1, AuditFixture.Create().View)).Count > 0);
+        Assert.Equal(
+            fires,
+            HealthDataReader.SelectOrphanedDisks([volume], new(1, AuditFixture.Create().View)).Count > 0
+        );
     }
 
     [Theory]

@@ -34,7 +34,9 @@ public sealed class WeeklyReportTests
     [Fact]
     public void The_text_explains_each_kind_once_and_admits_what_was_not_checked()
     {
-        var finding = Assert.Single(AuditEvaluator.Evaluate(AuditFixture.Create("'guest/100':{'bios':'ovmf'}")).Findings);
+        var finding = Assert.Single(
+            AuditEvaluator.Evaluate(AuditFixture.Create("'guest/100':{'bios':'ovmf'}")).Findings
+        );
         Finding[] findings =
         [
             .. Enumerable.Repeat(finding with { FoundAt = From.AddDays(-1) }, 24),
@@ -62,7 +64,10 @@ public sealed class WeeklyReportTests
 
         var lines = WeeklyReportText.Format(report).Split('\n');
 
-        Assert.Equal("Weekly report: 25 open findings, 1 incident, checks incomplete", WeeklyReportText.GetHeadline(report));
+        Assert.Equal(
+            "Weekly report: 25 open findings, 1 incident, checks incomplete",
+            WeeklyReportText.GetHeadline(report)
+        );
         Assert.Contains("- New: UEFI without an EFI disk: web (100). (EFI disk: none)", lines);
         Assert.Contains("- and 5 more", lines);
         Assert.Single(lines, $"How to fix it: {finding.Fix}");
@@ -92,12 +97,18 @@ public sealed class WeeklyReportTests
     public async Task An_audit_of_the_simulator_reads_everything_and_appears_in_the_report()
     {
         await using var rig = await ClusterRig.StartAsync(1);
-        Assert.True(await rig.Server.Services.GetRequiredService<HealthScanWorker>().ScanAsync(requested: true, Cancellation));
+        Assert.True(
+            await rig.Server.Services.GetRequiredService<HealthScanWorker>().ScanAsync(requested: true, Cancellation)
+        );
 
         var report = (await rig.RequestAsync("/api/findings/report")).GetProperty("clusters")[0];
 
         Assert.Equal("[]", report.GetProperty("notChecked").GetRawText());
-        var kinds = report.GetProperty("findings").EnumerateArray().Select(g => g.GetProperty("kind").GetString()).ToList();
+        var kinds = report
+            .GetProperty("findings")
+            .EnumerateArray()
+            .Select(g => g.GetProperty("kind").GetString())
+            .ToList();
         Assert.Contains("root-no-tfa", kinds);
         Assert.Contains("no-backup", kinds);
         using var refused = await rig.RequestAsync(HttpMethod.Post, "/api/findings/report/send");
@@ -119,7 +130,15 @@ public sealed class WeeklyReportTests
 
         Assert.Single(await rig.GetDeliveryStatesAsync());
         await rig.WaitUntilAsync(() => smtp.Received.Count > 0);
-        Assert.StartsWith("[Jarvis] Weekly report", smtp.Received[0].GetProperty("subject").GetString(), StringComparison.Ordinal);
-        Assert.Contains("2026-11-23 to 2026-11-30", smtp.Received[0].GetProperty("text").GetString(), StringComparison.Ordinal);
+        Assert.StartsWith(
+            "[Jarvis] Weekly report",
+            smtp.Received[0].GetProperty("subject").GetString(),
+            StringComparison.Ordinal
+        );
+        Assert.Contains(
+            "2026-11-23 to 2026-11-30",
+            smtp.Received[0].GetProperty("text").GetString(),
+            StringComparison.Ordinal
+        );
     }
 }

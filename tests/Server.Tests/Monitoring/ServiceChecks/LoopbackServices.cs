@@ -126,7 +126,21 @@ internal sealed class LoopbackServices : IAsyncDisposable
 
             var hasAnswer = name is KnownName && query[end + 2] == 1;
             var responseCode = name is KnownName ? 0 : 3;
-            byte[] header = [query[0], query[1], 0x81, (byte)(0x80 | responseCode), 0, 1, 0, (byte)(hasAnswer ? 1 : 0), 0, 0, 0, 0];
+            byte[] header =
+            [
+                query[0],
+                query[1],
+                0x81,
+                (byte)(0x80 | responseCode),
+                0,
+                1,
+                0,
+                (byte)(hasAnswer ? 1 : 0),
+                0,
+                0,
+                0,
+                0,
+            ];
             byte[] answer = hasAnswer ? [0xC0, 12, 0, 1, 0, 1, 0, 0, 0, 60, 0, 4, 127, 0, 0, 7] : [];
             byte[] response = [.. header, .. query[12..(end + 5)], .. answer];
             await _dns.SendAsync(response, datagram.RemoteEndPoint, _stopping.Token);

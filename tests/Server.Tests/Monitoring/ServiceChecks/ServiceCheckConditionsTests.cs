@@ -11,7 +11,9 @@ public sealed class ServiceCheckConditionsTests
     private static readonly ProbeResult Failure = ProbeResult.Fail("HTTP status 503.");
     private static readonly ProbeResult Success = ProbeResult.Pass("HTTP status 200.");
     private static readonly ProbeResult NoResult = ProbeResult.Unknown("No SSH.");
-    private readonly TrackedCheck _check = new(new("id", "lab", 100, new("Web", ServiceCheckKind.Http, "https://localhost/")));
+    private readonly TrackedCheck _check = new(
+        new("id", "lab", 100, new("Web", ServiceCheckKind.Http, "https://localhost/"))
+    );
     private readonly List<Alert> _alerts = [];
     private GuestView _guest = TrackerHarness.CreateGuest(100, "pve1") with { Status = GuestStatus.Running };
     private DateTimeOffset _now = new(2030, 1, 1, 0, 0, 0, TimeSpan.Zero);

@@ -25,7 +25,12 @@ public sealed class ServiceCheckScenarioTests
     {
         await using var services = await LoopbackServices.StartAsync(Expiry, Cancellation);
         await using var rig = await RemediationRig.StartAsync(level: 1);
-        var settings = new { name = "Web", kind = "http", target = $"{services.Http}?token=private" };
+        var settings = new
+        {
+            name = "Web",
+            kind = "http",
+            target = $"{services.Http}?token=private",
+        };
         var id = await AddAsync(rig, 100, settings);
         await rig.SendAsync(HttpMethod.Post, Route, new { vmid = 100, settings }, HttpStatusCode.Conflict);
         await rig.SendAsync(HttpMethod.Post, Route, new { vmid = 999, settings }, HttpStatusCode.NotFound);
@@ -36,12 +41,22 @@ public sealed class ServiceCheckScenarioTests
         Assert.Equal(60, run.GetProperty("settings").GetProperty("intervalSeconds").GetInt32());
 
         await rig.Cluster.Server.AddAccountAsync("olga", Role.Operator, TestServer.Password);
-        var keyRequest = new { name = "robot", role = "operator", ceiling = "green" };
+        var keyRequest = new
+        {
+            name = "robot",
+            role = "operator",
+            ceiling = "green",
+        };
         var key = await rig.SendAsync(HttpMethod.Post, "/api/keys", keyRequest, HttpStatusCode.Created);
         var operatorToken = (await rig.Cluster.Server.SignInAsync("olga")).Access;
         foreach (var bearer in (string[])[operatorToken, key.GetProperty("secret").GetString()!])
         {
-            using var created = await rig.Cluster.RequestAsync(HttpMethod.Post, Route, new { vmid = 102, settings }, bearer);
+            using var created = await rig.Cluster.RequestAsync(
+                HttpMethod.Post,
+                Route,
+                new { vmid = 102, settings },
+                bearer
+            );
             using var changed = await rig.Cluster.RequestAsync(HttpMethod.Put, $"{Route}/{id}", settings, bearer);
             using var deleted = await rig.Cluster.RequestAsync(HttpMethod.Delete, $"{Route}/{id}", null, bearer);
             Assert.All([created, changed, deleted], r => Assert.Equal(HttpStatusCode.Forbidden, r.StatusCode));
@@ -65,7 +80,17 @@ public sealed class ServiceCheckScenarioTests
     {
         await using var services = await LoopbackServices.StartAsync(Expiry, Cancellation);
         await using var rig = await RemediationRig.StartAsync(level: 1);
-        var id = await AddAsync(rig, 102, new { name = "Web", kind = "http", target = services.Http, intervalSeconds = 10 });
+        var id = await AddAsync(
+            rig,
+            102,
+            new
+            {
+                name = "Web",
+                kind = "http",
+                target = services.Http,
+                intervalSeconds = 10,
+            }
+        );
         await rig.SendAsync(HttpMethod.Post, $"{Route}/{id}/run");
 
         services.Status = 503;
@@ -88,11 +113,24 @@ public sealed class ServiceCheckScenarioTests
     [Trait(TestLevel.Name, TestLevel.Full)]
     [InlineData("guest-crash", "102", "guest/102")]
     [InlineData("node-off", "pve2", "node/pve2")]
-    public async Task A_failing_service_joins_the_incident_of_its_outage(string fault, string faultTarget, string target)
+    public async Task A_failing_service_joins_the_incident_of_its_outage(
+        string fault,
+        string faultTarget,
+        string target
+    )
     {
         await using var services = await LoopbackServices.StartAsync(Expiry, Cancellation);
         await using var rig = await RemediationRig.StartAsync(level: 1);
-        await AddAsync(rig, 102, new { name = "Web", kind = "http", target = services.Http });
+        await AddAsync(
+            rig,
+            102,
+            new
+            {
+                name = "Web",
+                kind = "http",
+                target = services.Http,
+            }
+        );
 
         services.Status = 503;
         await rig.FaultAsync(fault, faultTarget);
@@ -108,10 +146,47 @@ public sealed class ServiceCheckScenarioTests
     public async Task Units_and_containers_are_checked_through_the_guest_agent()
     {
         await using var rig = await RemediationRig.StartAsync(level: 1);
-        await AddAsync(rig, 100, new { name = "Unit", kind = "systemd", target = "nginx" });
-        await AddAsync(rig, 100, new { name = "App", kind = "docker", target = "app" });
-        await AddAsync(rig, 100, new { name = "Paused", kind = "docker", target = "old", enabled = false });
-        await AddAsync(rig, 101, new { name = "Unit", kind = "systemd", target = "unbound" });
+        await AddAsync(
+            rig,
+            100,
+            new
+            {
+                name = "Unit",
+                kind = "systemd",
+                target = "nginx",
+            }
+        );
+        await AddAsync(
+            rig,
+            100,
+            new
+            {
+                name = "App",
+                kind = "docker",
+                target = "app",
+            }
+        );
+        await AddAsync(
+            rig,
+            100,
+            new
+            {
+                name = "Paused",
+                kind = "docker",
+                target = "old",
+                enabled = false,
+            }
+        );
+        await AddAsync(
+            rig,
+            101,
+            new
+            {
+                name = "Unit",
+                kind = "systemd",
+                target = "unbound",
+            }
+        );
         var checks = rig.Cluster.Server.Services.GetRequiredService<IGuestServiceChecks>();
 
         Assert.Equal(["App", "Unit"], (await checks.ListAsync(rig.Lab, 100, Cancellation)).Select(c => c.Name));
@@ -132,7 +207,13 @@ public sealed class ServiceCheckScenarioTests
     {
         await using var rig = await RemediationRig.StartAsync(level: 1);
         await rig.Cluster.AddAsync("extra", await rig.Cluster.SimulateAsync(9));
-        var settings = new { name = "Unit", kind = "systemd", target = "nginx", enabled = false };
+        var settings = new
+        {
+            name = "Unit",
+            kind = "systemd",
+            target = "nginx",
+            enabled = false,
+        };
         var id = await AddAsync(rig, 100, settings, "extra");
         var history = rig.Cluster.Server.Services.GetRequiredService<ServiceCheckHistoryStore>();
 
@@ -159,7 +240,17 @@ public sealed class ServiceCheckScenarioTests
     }
 
     private static async Task<string> AddAsync(RemediationRig rig, int vmid, object settings, string? cluster = null) =>
-        (await rig.SendAsync(HttpMethod.Post, Route, new { cluster, vmid, settings }, HttpStatusCode.Created))
-            .GetProperty("id")
-            .GetString()!;
+        (
+            await rig.SendAsync(
+                HttpMethod.Post,
+                Route,
+                new
+                {
+                    cluster,
+                    vmid,
+                    settings,
+                },
+                HttpStatusCode.Created
+            )
+        ).GetProperty("id").GetString()!;
 }

@@ -81,6 +81,8 @@ public sealed class ServiceCheckValidatorTests
             (new("DNS", ServiceCheckKind.Dns, "localhost", DnsName: "a.test", DnsRecordType: "AXFR"), "record type"),
         ];
 
-        Assert.All(cases, c => Assert.Contains(c.Error, ServiceCheckValidator.GetError(c.Settings), StringComparison.Ordinal));
+        Assert.All(cases, c =>
+            Assert.Contains(c.Error, ServiceCheckValidator.GetError(c.Settings), StringComparison.Ordinal)
+        );
     }
 }

@@ -37,7 +37,13 @@ public sealed class ServiceProbeTests
     {
         await using var services = await LoopbackServices.StartAsync(Expiry, Cancellation);
 
-        var result = await RunAsync(Http($"{services.Http}{path}") with { ExpectedStatus = status, ExpectedText = text });
+        var result = await RunAsync(
+            Http($"{services.Http}{path}") with
+            {
+                ExpectedStatus = status,
+                ExpectedText = text,
+            }
+        );
 
         Assert.Equal((ToStatus(passes), message), (result.Status, result.Message));
         Assert.Equal(1, services.HttpRequests);
@@ -70,7 +76,12 @@ public sealed class ServiceProbeTests
         // The port stays bound, so that no other process can take it.
         using var socket = new Socket(AddressFamily.InterNetwork, SocketType.Stream, ProtocolType.Tcp);
         socket.Bind(new IPEndPoint(IPAddress.Loopback, 0));
-        ServiceCheckSettings check = new("Port", ServiceCheckKind.Tcp, "127.0.0.1", ((IPEndPoint)socket.LocalEndPoint!).Port);
+        ServiceCheckSettings check = new(
+            "Port",
+            ServiceCheckKind.Tcp,
+            "127.0.0.1",
+            ((IPEndPoint)socket.LocalEndPoint!).Port
+        );
 
         Assert.Equal(ProbeResult.Fail("The connection was refused."), await RunAsync(check));
         socket.Listen();
@@ -98,7 +109,8 @@ public sealed class ServiceProbeTests
     public async Task A_silent_server_fails_at_the_timeout(ServiceCheckKind kind)
     {
         await using var services = await LoopbackServices.StartAsync(Expiry, Cancellation);
-        var check = kind is ServiceCheckKind.Http ? Http($"{services.Http}hang") : Dns(services, LoopbackServices.IgnoredName);
+        var check =
+            kind is ServiceCheckKind.Http ? Http($"{services.Http}hang") : Dns(services, LoopbackServices.IgnoredName);
 
         var run = RunAsync(check with { TimeoutSeconds = 30 });
         await services.Ignored.Task.WaitAsync(Cancellation);
@@ -169,7 +181,12 @@ public sealed class ServiceProbeTests
     {
         var guests = new FakeGuests(simulated);
         var cluster = new LiveCluster(new("lab", "Lab", false, ClusterOrigin.Added), 10);
-        return new ServiceProber(guests, guests, _time).RunAsync(cluster, TrackerHarness.CreateGuest(100), settings, Cancellation);
+        return new ServiceProber(guests, guests, _time).RunAsync(
+            cluster,
+            TrackerHarness.CreateGuest(100),
+            settings,
+            Cancellation
+        );
     }
 
     private sealed class FakeGuests(bool? simulated) : IGuestProbeShell, ISimulatedServices

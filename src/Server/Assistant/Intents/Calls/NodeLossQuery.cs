@@ -29,14 +29,19 @@ internal static partial class NodeLossQuery
     public static string Describe(JsonElement prediction)
     {
         var node = prediction.ReadString("node");
-        var votes = $"{prediction.ReadString("remainingVotes")} of {prediction.ReadString("requiredVotes")} required votes";
+        var votes =
+            $"{prediction.ReadString("remainingVotes")} of {prediction.ReadString("requiredVotes")} required votes";
         var guests = prediction.ReadRows("guests").ToLookup(g => g.ReadString("outcome"));
         var resets = prediction.ReadRows("resetNodes").Select(n => n.ToString()).ToList();
         List<string?> sentences =
         [
             $"If {node} fails, the cluster {(prediction.ReadBoolean("quorate") is true ? "keeps" : "loses")} quorum ({votes}).",
-            resets.Count > 0 ? $"The HA watchdog resets {DisplayFormat.List(resets)}, which stops their guests too." : null,
-            guests["restarts"].Any() ? $"HA restarts {DisplayFormat.List(guests["restarts"].Select(DescribeRestart))}." : null,
+            resets.Count > 0
+                ? $"The HA watchdog resets {DisplayFormat.List(resets)}, which stops their guests too."
+                : null,
+            guests["restarts"].Any()
+                ? $"HA restarts {DisplayFormat.List(guests["restarts"].Select(DescribeRestart))}."
+                : null,
             .. DescribeByReason("Down", guests["down"]),
             .. DescribeByReason("May not start", guests["unknown"]),
             guests.All(group => group.Key is "stopped") ? $"No guest runs on {node}." : null,

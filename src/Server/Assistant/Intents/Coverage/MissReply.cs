@@ -104,9 +104,8 @@ internal sealed class MissReply
         return Kind switch
         {
             MissKind.HowTo => $"I cannot answer {Quote(_qualifier)}: advice needs a language model. {examples}",
-            MissKind.Time when isAction =>
-                $"I cannot schedule an action for {Quote(_qualifier)}, so nothing was done. "
-                    + $"Give a time such as “at 3” or “every night at 2”. {instead}",
+            MissKind.Time when isAction => $"I cannot schedule an action for {Quote(_qualifier)}, so nothing was done. "
+                + $"Give a time such as “at 3” or “every night at 2”. {instead}",
             MissKind.Condition when isAction =>
                 $"I cannot check or wait for a condition ({Quote(_qualifier)}), so nothing was done. {instead}",
             _ when FindUnknownName() is { } name => $"I found no guest, node or storage named “{name}”. {examples}",

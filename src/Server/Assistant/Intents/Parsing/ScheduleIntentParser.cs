@@ -87,7 +87,11 @@ internal static partial class ScheduleIntentParser
         }
 
         // A template would let "same for paperless" repeat the action without its time.
-        return intent with { Requests = [new(Tool, arguments)], Template = null };
+        return intent with
+        {
+            Requests = [new(Tool, arguments)],
+            Template = null,
+        };
     }
 
     private static ToolCallRequest? ToScheduledCall(ToolCallRequest request, string action, int? keep)
@@ -167,7 +171,7 @@ internal static partial class ScheduleIntentParser
             ({ } hour, "am", _, _) => hour % 12,
             ({ } hour, "pm", _, _) => hour % 12 + 12,
             (12, _, "night", _) => 0,
-            ( >= 6 and < 12 and { } hour, _, "night", _) => hour + 12,
+            (>= 6 and < 12 and { } hour, _, "night", _) => hour + 12,
             (< 12 and { } hour, _, "afternoon" or "evening", _) => hour + 12,
             var (hour, _, _, _) => hour,
         };
@@ -184,7 +188,10 @@ internal static partial class ScheduleIntentParser
     private static partial Regex RequestPattern { get; }
 
     // In "restart the VM that crashed at 3", the time is not the time of the action.
-    [GeneratedRegex(@"\b(?:that|which|because|since|as|but|and)\b", RegexOptions.IgnoreCase | RegexOptions.CultureInvariant)]
+    [GeneratedRegex(
+        @"\b(?:that|which|because|since|as|but|and)\b",
+        RegexOptions.IgnoreCase | RegexOptions.CultureInvariant
+    )]
     private static partial Regex Description { get; }
 
     [GeneratedRegex(

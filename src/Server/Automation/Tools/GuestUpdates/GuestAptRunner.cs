@@ -108,7 +108,11 @@ internal sealed class GuestAptRunner(GuestCommandRunner commands, TimeProvider t
         while (true)
         {
             await Task.Delay(PollInterval, time, cancellationToken);
-            var result = await TryRunAsync(handle, ["systemctl", "show", "--property=SubState", unit], cancellationToken);
+            var result = await TryRunAsync(
+                handle,
+                ["systemctl", "show", "--property=SubState", unit],
+                cancellationToken
+            );
             switch (result?.Output.Trim())
             {
                 case "SubState=exited":

@@ -54,7 +54,8 @@ internal sealed class GuestUpdateSteps(
         taskRunner.RunAsync(
             handle,
             $"Rebooting {handle.ShortName}",
-            token => handle.Client.RebootGuestAsync(handle.Guest.Node, handle.Type, handle.Vmid, ShutdownTimeout, token),
+            token =>
+                handle.Client.RebootGuestAsync(handle.Guest.Node, handle.Type, handle.Vmid, ShutdownTimeout, token),
             run,
             cancellationToken
         );
@@ -63,8 +64,8 @@ internal sealed class GuestUpdateSteps(
     public static async Task CheckRollbackAsync(GuestHandle handle, string name, CancellationToken cancellationToken)
     {
         var all = await handle.Client.GetSnapshotsAsync(handle.Guest.Node, handle.Type, handle.Vmid, cancellationToken);
-        var snapshot =
-            all.FirstOrDefault(s => s.Name == name) ?? throw new WrongStateException($"Snapshot {name} was deleted.");
+        var snapshot = all.FirstOrDefault(s => s.Name == name)
+            ?? throw new WrongStateException($"Snapshot {name} was deleted.");
         await SnapshotRules.CheckRollbackAsync(handle, snapshot, all, cancellationToken);
     }
 
@@ -75,7 +76,14 @@ internal sealed class GuestUpdateSteps(
             handle,
             $"Rolling back {handle.ShortName} to {name}",
             token =>
-                handle.Client.RollBackSnapshotAsync(handle.Guest.Node, handle.Type, handle.Vmid, name, start: true, token),
+                handle.Client.RollBackSnapshotAsync(
+                    handle.Guest.Node,
+                    handle.Type,
+                    handle.Vmid,
+                    name,
+                    start: true,
+                    token
+                ),
             run,
             cancellationToken
         );

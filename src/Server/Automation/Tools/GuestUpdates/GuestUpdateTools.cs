@@ -109,7 +109,10 @@ internal sealed class GuestUpdateTools(
             var failed = results.Find(u => u.NeedsAttention() && u.State is not GuestUpdateState.Blocked);
             var result =
                 stopAtFailure && failed is not null
-                    ? job.Update.Finish(GuestUpdateState.Skipped, $"Skipped, because the update of {failed.Name} failed.")
+                    ? job.Update.Finish(
+                        GuestUpdateState.Skipped,
+                        $"Skipped, because the update of {failed.Name} failed."
+                    )
                     : await updater.RunAsync(job, cancellationToken);
             results.Add(await ReportAsync(result));
         }

@@ -39,7 +39,10 @@ internal sealed class GuestUpdater(
             // A cancelled run is reported by the reconciler, from the last stored step.
             cancellationToken.ThrowIfCancellationRequested();
             var update = job.Update.Step is null or GuestUpdateStep.Check or GuestUpdateStep.Snapshot
-                ? job.Update with { Snapshot = null }
+                ? job.Update with
+                {
+                    Snapshot = null,
+                }
                 : job.Update;
             return update.Step switch
             {
@@ -94,8 +97,7 @@ internal sealed class GuestUpdater(
 
         using var suppression = checks.SuppressAlerts(job.Cluster.Key, handle.Vmid);
         await BeginAsync(job, GuestUpdateStep.Upgrade, "Upgrading packages.", cancellationToken);
-        var error =
-            await apt.UpgradeAsync(handle, $"{snapshot}-update.service", cancellationToken)
+        var error = await apt.UpgradeAsync(handle, $"{snapshot}-update.service", cancellationToken)
             ?? await RebootIfNeededAsync(job, handle, pending, cancellationToken);
 
         await BeginAsync(job, GuestUpdateStep.Verify, "Running the service checks.", cancellationToken);
@@ -106,7 +108,8 @@ internal sealed class GuestUpdater(
         }
 
         var update = job.Update;
-        var done = $"Upgraded {pending.Steps.Count} package{(pending.Steps.Count == 1 ? "" : "s")}"
+        var done =
+            $"Upgraded {pending.Steps.Count} package{(pending.Steps.Count == 1 ? "" : "s")}"
             + (update.Rebooted ? " and rebooted" : "");
         return (error, result.Status, baseline.Count) switch
         {

@@ -9,7 +9,11 @@ using Jarvis.Server.Operations.Nodes;
 namespace Jarvis.Server.Automation.Tools.RollingUpdates;
 
 /// <summary>The checks that a rolling update makes in its plan, and again when it reaches each node.</summary>
-internal sealed class RollingUpdateChecks(LiveStateReader stateReader, CephRebootGuard ceph, EvacuationTools evacuations)
+internal sealed class RollingUpdateChecks(
+    LiveStateReader stateReader,
+    CephRebootGuard ceph,
+    EvacuationTools evacuations
+)
 {
     /// <summary>Returns the warnings about Ceph.</summary>
     /// <exception cref="WrongStateException">Rebooting the node is not safe for quorum or for Ceph.</exception>

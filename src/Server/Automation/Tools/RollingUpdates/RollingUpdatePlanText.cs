@@ -45,7 +45,11 @@ internal static class RollingUpdatePlanText
             Summary =
                 $"{verb} {PlanText.FormatCount(remaining.Count, "node")} of {cluster.Key}, one at a time: "
                 + $"{string.Join(", ", remaining.Select(n => n.Node.Name))}.",
-            Changes = [.. nodes.SelectMany(n => GetChanges(n, update.Choices)), .. PackageUpgrader.GetChanges(packages)],
+            Changes =
+            [
+                .. nodes.SelectMany(n => GetChanges(n, update.Choices)),
+                .. PackageUpgrader.GetChanges(packages),
+            ],
             Touches = [.. GetTargets(cluster, nodes)],
             Warnings = [.. warnings.Distinct(StringComparer.Ordinal)],
             Duration = "minutes to hours for each node, depending on the time to migrate its guests twice",

@@ -87,7 +87,10 @@ internal sealed class RollingUpdatePlanner(
         var isUntouched = node is { MigratedGuests.Count: 0, UpgradeStarted: false, RebootRequestedAt: null };
         return isUntouched
             ? new() { Name = node.Name, State = RollingUpdateNodeState.Pending }
-            : node with { Step = RollingUpdateStep.Check };
+            : node with
+            {
+                Step = RollingUpdateStep.Check,
+            };
     }
 
     private async Task<NodeUpdatePlan> PlanNodeAsync(
@@ -124,7 +127,10 @@ internal sealed class RollingUpdatePlanner(
             plan = plan with { Packages = await upgrader.CheckAsync(host, cancellationToken) };
         }
 
-        if (update.Choices.OnlyIfNeeded && plan is { Packages.Steps.Count: 0, Node.State: RollingUpdateNodeState.Pending })
+        if (
+            update.Choices.OnlyIfNeeded
+            && plan is { Packages.Steps.Count: 0, Node.State: RollingUpdateNodeState.Pending }
+        )
         {
             return new(plan.Node with { State = RollingUpdateNodeState.Skipped, Notes = ["The node has no updates."] });
         }
@@ -132,7 +138,10 @@ internal sealed class RollingUpdatePlanner(
         var cephWarnings = await checks.RequireSafeToRebootAsync(cluster, name, cancellationToken);
         // The warnings would say that noout stays set, but a flag that this update left behind is cleared.
         return await reporter.FindNooutAsync(cluster, update, cancellationToken) is null
-            ? plan with { Warnings = [.. plan.Warnings, .. cephWarnings] }
+            ? plan with
+            {
+                Warnings = [.. plan.Warnings, .. cephWarnings],
+            }
             : plan;
     }
 

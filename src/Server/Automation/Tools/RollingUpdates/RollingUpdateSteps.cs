@@ -21,7 +21,11 @@ internal sealed class RollingUpdateSteps(
     TimeProvider time
 )
 {
-    public async Task RunAsync(RollingUpdateSession session, RollingUpdateStep step, CancellationToken cancellationToken)
+    public async Task RunAsync(
+        RollingUpdateSession session,
+        RollingUpdateStep step,
+        CancellationToken cancellationToken
+    )
     {
         // A guest can be given protection at any time after the approval.
         var (cluster, node) = (session.Cluster.Key, session.Node);
@@ -86,7 +90,12 @@ internal sealed class RollingUpdateSteps(
             return;
         }
 
-        await session.SaveAsync(node with { MigratedGuests = [.. node.MigratedGuests.Union(guests.Select(g => g.Vmid))] });
+        await session.SaveAsync(
+            node with
+            {
+                MigratedGuests = [.. node.MigratedGuests.Union(guests.Select(g => g.Vmid))],
+            }
+        );
         await evacuations.MigrateAllAsync(session.Cluster, Parse(node), migrations, session.Run, cancellationToken);
         var targets = migrations.Select(m => m.Target).Distinct(StringComparer.Ordinal).Order(StringComparer.Ordinal);
         await session.AddNoteAsync(
@@ -123,7 +132,12 @@ internal sealed class RollingUpdateSteps(
         // If the result is lost, the node counts as needing a reboot.
         await session.SaveAsync(node with { UpgradeStarted = true, NeedsReboot = true });
         var report = await upgrader.RunAsync(host, session.Run, cancellationToken);
-        await session.SaveAsync(session.Node with { NeedsReboot = node.NeedsReboot || report.NeedsRestart is not false });
+        await session.SaveAsync(
+            session.Node with
+            {
+                NeedsReboot = node.NeedsReboot || report.NeedsRestart is not false,
+            }
+        );
         var keptBack = report.KeptBack.Count > 0 ? $" Kept back: {string.Join(", ", report.KeptBack)}." : "";
         await session.AddNoteAsync(
             $"Upgraded {PlanText.FormatCount(report.Packages.Count + report.NotShown, "package")}.{keptBack}"
@@ -167,7 +181,13 @@ internal sealed class RollingUpdateSteps(
             return;
         }
 
-        await evacuations.ReturnAndStartGuestsAsync(session.Cluster, Parse(node), guests, session.Run, cancellationToken);
+        await evacuations.ReturnAndStartGuestsAsync(
+            session.Cluster,
+            Parse(node),
+            guests,
+            session.Run,
+            cancellationToken
+        );
         await session.AddNoteAsync($"Brought back {PlanText.FormatCount(guests.Count, "guest")}.");
 
         IEnumerable<GuestView> Find(IReadOnlyList<int> vmids) =>

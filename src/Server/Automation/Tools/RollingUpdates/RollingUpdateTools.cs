@@ -60,9 +60,9 @@ internal sealed class RollingUpdateTools(
         ClusterKey? cluster = null,
         CancellationToken cancellationToken = default
     ) =>
-        new(
-            [.. (await tracker.ListAsync(resolver.GetClusters(cluster), cancellationToken)).Items.Take(MaxListedUpdates)]
-        );
+        new([
+            .. (await tracker.ListAsync(resolver.GetClusters(cluster), cancellationToken)).Items.Take(MaxListedUpdates),
+        ]);
 
     private async Task<Plan> PlanRollingUpdateAsync(
         IReadOnlyList<NodeName>? nodes,
@@ -99,7 +99,9 @@ internal sealed class RollingUpdateTools(
         List<string> warnings = [];
         if (await store.FindLatestAsync(liveCluster.Key, cancellationToken) is { } earlier && IsUnfinished(earlier))
         {
-            warnings.Add($"This replaces an unfinished rolling update, which then cannot be resumed. {earlier.Message}");
+            warnings.Add(
+                $"This replaces an unfinished rolling update, which then cannot be resumed. {earlier.Message}"
+            );
         }
 
         return await planner.PlanAsync(liveCluster, update, warnings, cancellationToken);
@@ -137,7 +139,10 @@ internal sealed class RollingUpdateTools(
 
         var selected = requested?.Select(n => n.Value).Distinct(StringComparer.Ordinal).ToList() ?? all;
         return selected.Except(all, StringComparer.Ordinal).FirstOrDefault() is { } unknown
-            ? throw new WrongStateException($"There is no node {unknown}. Available: {string.Join(", ", all)}.", "nodes")
+            ? throw new WrongStateException(
+                $"There is no node {unknown}. Available: {string.Join(", ", all)}.",
+                "nodes"
+            )
             : selected;
     }
 

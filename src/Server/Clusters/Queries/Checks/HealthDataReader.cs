@@ -537,10 +537,16 @@ internal sealed partial class HealthDataReader(
         );
         return volumes is null
             ? null
-            : SelectOrphanedDisks([.. volumes.Where(v => !cluster.TemporaryGuests.Contains(v.VmId ?? 0))], cluster.Current);
+            : SelectOrphanedDisks(
+                [.. volumes.Where(v => !cluster.TemporaryGuests.Contains(v.VmId ?? 0))],
+                cluster.Current
+            );
     }
 
-    internal static List<OrphanedDisk> SelectOrphanedDisks(IEnumerable<StorageVolume> volumes, ClusterSnapshot snapshot) =>
+    internal static List<OrphanedDisk> SelectOrphanedDisks(
+        IEnumerable<StorageVolume> volumes,
+        ClusterSnapshot snapshot
+    ) =>
         [
             .. volumes
                 .Where(v => v is { Content: "images" or "rootdir", VmId: > 0 } && snapshot.Guest(v.VmId.Value) is null)

@@ -1,7 +1,6 @@
 using System.Collections.Concurrent;
 using System.Globalization;
 using Jarvis.Proxmox;
-using Jarvis.Server.Clusters.History;
 using Jarvis.Server.Clusters.Queries.Checks;
 using Jarvis.Server.Clusters.Queries.Guests;
 using Jarvis.Server.Clusters.State;
@@ -270,14 +269,16 @@ internal sealed class FaultFactsQuery(
             $"{focus.From:O} {focus.Until:O}",
             async client =>
                 [
-                    .. (await client.GetJournalBetweenAsync(node, focus.From, focus.Until, CancellationToken.None))
-                        .TakeLast(MaxJournalLines),
+                    .. (
+                        await client.GetJournalBetweenAsync(node, focus.From, focus.Until, CancellationToken.None)
+                    ).TakeLast(MaxJournalLines),
                 ],
             cancellationToken
         );
         lines ??= await ReadAsync(
             $"latest journal lines of {node}",
-            async token => (await stopAnalyzer.ReadJournalAsync(cluster, node, token), "Neither the API nor SSH returned them."),
+            async token =>
+                (await stopAnalyzer.ReadJournalAsync(cluster, node, token), "Neither the API nor SSH returned them."),
             cancellationToken
         );
         var offsetMinutes = await nodeTime is { LocalTime: { } local } clock ? (local - clock.Time) / 60 : 0;

@@ -25,6 +25,9 @@ internal static class GuestIdentity
         return Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes(identity.ToUpperInvariant())));
 
         string? GetField(string key, string prefix) =>
-            settings.GetValueOrDefault(key)?.Split(',').FirstOrDefault(f => f.StartsWith(prefix, StringComparison.Ordinal));
+            settings
+                .GetValueOrDefault(key)
+                ?.Split(',')
+                .FirstOrDefault(f => f.StartsWith(prefix, StringComparison.Ordinal));
     }
 }

@@ -21,8 +21,12 @@ internal static partial class FailingDiskRule
 
         var poolNames = local.Where(s => s.Type is "zfspool").Select(s => s.Pool?.Split('/')[0] ?? s.Name).ToList();
         var errors = FindErrors(fault, pool => isWholeNode || poolNames.Contains(pool));
-        var pools = node.ZfsPools.Where(p => p.Health is not (null or "ONLINE") && (isWholeNode || poolNames.Contains(p.Name))).ToList();
-        var failed = node.Disks.Where(d => !DiskHealth.IsUnknown(d.Health) && d.Health is not ("PASSED" or "OK")).ToList();
+        var pools = node
+            .ZfsPools.Where(p => p.Health is not (null or "ONLINE") && (isWholeNode || poolNames.Contains(p.Name)))
+            .ToList();
+        var failed = node
+            .Disks.Where(d => !DiskHealth.IsUnknown(d.Health) && d.Health is not ("PASSED" or "OK"))
+            .ToList();
         var warnings = fault.Journal.Where(e => e.Program is "smartd" && SmartWarning().IsMatch(e.Message)).ToList();
         // Old SMART warnings and a degraded mirror are common, and do not explain a guest's fault by themselves.
         var isProven = fault.Symptom switch

@@ -22,12 +22,15 @@ internal static partial class FencingRule
             select (Entry: entry, Node: match.Groups["node"].Value, Vmid: match.Groups["vmid"].Value)
         ).ToList();
         // A recovered guest is no longer on the node that failed.
-        var node =
-            fencing.Find(line => line.Vmid.Length > 0 && line.Vmid == $"{fault.Guest?.Vmid}").Node
+        var node = fencing.Find(line => line.Vmid.Length > 0 && line.Vmid == $"{fault.Guest?.Vmid}").Node
             ?? fault.Node?.Name
             ?? fencing.FirstOrDefault().Node;
         var own = entries.FindAll(entry => entry.Node == node);
-        List<JournalEntry> proof = [.. FindWatchdogReset(own), .. fencing.Where(f => f.Node == node).Select(f => f.Entry)];
+        List<JournalEntry> proof =
+        [
+            .. FindWatchdogReset(own),
+            .. fencing.Where(f => f.Node == node).Select(f => f.Entry),
+        ];
         if (proof.Count == 0)
         {
             return null;
@@ -81,6 +84,8 @@ internal static partial class FencingRule
     [GeneratedRegex(@"has no active links|node lost quorum|non-primary component|NIC Link is Down|Token has not been")]
     private static partial Regex LinkLost();
 
-    [GeneratedRegex(@"System is (?:rebooting|powering down)|Reached target .*(?:Shutdown|Reboot|Power)|Journal stopped")]
+    [GeneratedRegex(
+        @"System is (?:rebooting|powering down)|Reached target .*(?:Shutdown|Reboot|Power)|Journal stopped"
+    )]
     private static partial Regex CleanShutdown();
 }

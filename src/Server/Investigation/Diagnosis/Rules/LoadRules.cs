@@ -90,7 +90,8 @@ internal static class LoadRules
         else if (GetHeavyTasks(fault).FirstOrDefault() is { } task)
         {
             reason = $" during a {(task.Type is "vzdump" ? "backup" : $"{task.Type} task")}";
-            nextStep = "Wait for the task to finish. Set a bandwidth limit for such tasks, or run them at a quieter time.";
+            nextStep =
+                "Wait for the task to finish. Set a bandwidth limit for such tasks, or run them at a quieter time.";
             evidence.Add(new($"tasks of {node.Name}", $"{task.Type} started by {task.User}", task.StartedAt));
         }
 
@@ -102,7 +103,8 @@ internal static class LoadRules
 
     /// <summary>Load slows a guest down, but does not pause it.</summary>
     private static bool IsAffected(Fault fault) =>
-        fault is { Symptom: Symptom.Slow or Symptom.Frozen or Symptom.Unspecified, Guest: null or { Status: "running" } };
+        fault
+            is { Symptom: Symptom.Slow or Symptom.Frozen or Symptom.Unspecified, Guest: null or { Status: "running" } };
 
     private static bool MayShareStorage(GuestFacts neighbor, GuestFacts? guest) =>
         guest is null

@@ -97,7 +97,8 @@ internal static partial class ProcessRules
         if (fault.Symptom is Symptom.BackupFailed)
         {
             // A process that is killed inside a container does not affect the container's backup.
-            return BackupProcess().IsMatch(kill.Message) || fault.Guest is { Type: "vm" } vm && BelongsTo(vm, kill, journal);
+            return BackupProcess().IsMatch(kill.Message)
+                || fault.Guest is { Type: "vm" } vm && BelongsTo(vm, kill, journal);
         }
 
         return fault.Guest is { } guest
@@ -156,10 +157,14 @@ internal static partial class ProcessRules
     [GeneratedRegex(@"CONSTRAINT_MEMCG|Memory cgroup out of memory|as a result of limit")]
     private static partial Regex CgroupLimit();
 
-    [GeneratedRegex(@"(?<!cgroup out of memory: )Killed process \d+ \((?:zstd|vma|vzdump|proxmox-backup|task UPID|pigz|lzop|tar\))")]
+    [GeneratedRegex(
+        @"(?<!cgroup out of memory: )Killed process \d+ \((?:zstd|vma|vzdump|proxmox-backup|task UPID|pigz|lzop|tar\))"
+    )]
     private static partial Regex BackupProcess();
 
-    [GeneratedRegex(@"\((?:kvm|qemu[\w-]*|systemd|init|lxc-start)\)|(?:kvm|KVM|qemu[\w-]*|lxc-start)\[\d+\]| in qemu-system")]
+    [GeneratedRegex(
+        @"\((?:kvm|qemu[\w-]*|systemd|init|lxc-start)\)|(?:kvm|KVM|qemu[\w-]*|lxc-start)\[\d+\]| in qemu-system"
+    )]
     private static partial Regex GuestProcess();
 
     [GeneratedRegex(

@@ -61,11 +61,14 @@ internal static partial class RecentChangeRule
             change.Kind switch
             {
                 ChangeEntryKind.Migration => "Migrate the guest back, and compare the CPUs and networks of both nodes.",
-                ChangeEntryKind.PackageUpgrade => "Read the packages' changelogs, and try the previous version or kernel.",
+                ChangeEntryKind.PackageUpgrade =>
+                    "Read the packages' changelogs, and try the previous version or kernel.",
                 _ => "Review the change on the Changes tab, and correct or undo it.",
             },
             [
-                .. settings.Prepend(change.Summary).Select(text => new DiagnosisEvidence("change timeline", text, change.At)),
+                .. settings
+                    .Prepend(change.Summary)
+                    .Select(text => new DiagnosisEvidence("change timeline", text, change.At)),
                 .. direct?.Evidence ?? [],
             ]
         );
@@ -83,7 +86,8 @@ internal static partial class RecentChangeRule
             Symptom.Slow => GetGuestSettings(fault, change, DelayedEffect).Any(IsRestriction),
             Symptom.Stopped or Symptom.Frozen => IsMigration(fault, change)
                 || GetGuestSettings(fault, change, ImmediateEffect).Any(s => HardwareKey().IsMatch(s.Key)),
-            Symptom.StorageError => IsConnectionChange(change, fault.StorageName) && IsWithin(fault, change, DelayedEffect),
+            Symptom.StorageError => IsConnectionChange(change, fault.StorageName)
+                && IsWithin(fault, change, DelayedEffect),
             _ => false,
         };
 
@@ -118,7 +122,9 @@ internal static partial class RecentChangeRule
                 && settings.Exists(setting => ConnectionKey().IsMatch(setting.Key) || setting.Key is "content"),
             ChangeEntryKind.PackageUpgrade when isOnNode => TaskErrorRule.IsVague(failure)
                 && !MissingResource().IsMatch(errors)
-                && settings.Exists(s => (fault.Guest?.Type is "ct" ? ContainerPackage() : QemuPackage()).IsMatch(s.Key)),
+                && settings.Exists(s =>
+                    (fault.Guest?.Type is "ct" ? ContainerPackage() : QemuPackage()).IsMatch(s.Key)
+                ),
             ChangeEntryKind.Migration when change.Vmid == fault.Guest?.Vmid => fault.Symptom is Symptom.StartFailed
                 && MissingResource().IsMatch(errors),
             _ => false,
@@ -151,7 +157,9 @@ internal static partial class RecentChangeRule
     private static bool IsWithin(Fault fault, ChangeEntry change, TimeSpan period) => fault.At - change.At <= period;
 
     private static IEnumerable<ChangedSetting> GetGuestSettings(Fault fault, ChangeEntry change, TimeSpan period) =>
-        change.Kind is ChangeEntryKind.GuestConfig && change.Vmid == fault.Guest?.Vmid && IsWithin(fault, change, period)
+        change.Kind is ChangeEntryKind.GuestConfig
+        && change.Vmid == fault.Guest?.Vmid
+        && IsWithin(fault, change, period)
             ? change.Settings
             : [];
 
@@ -194,10 +202,13 @@ internal static partial class RecentChangeRule
                 && setting.Before?.Contains(limit.Value, StringComparison.Ordinal) is not true,
         };
 
-    private static double? GetGrowth(ChangedSetting setting) => ParseNumber(setting.After) - ParseNumber(setting.Before);
+    private static double? GetGrowth(ChangedSetting setting) =>
+        ParseNumber(setting.After) - ParseNumber(setting.Before);
 
     private static double? ParseNumber(string? text) =>
-        double.TryParse(text, NumberStyles.AllowDecimalPoint, CultureInfo.InvariantCulture, out var number) ? number : null;
+        double.TryParse(text, NumberStyles.AllowDecimalPoint, CultureInfo.InvariantCulture, out var number)
+            ? number
+            : null;
 
     private static bool IsFunctional(ChangedSetting setting) => !CosmeticKey().IsMatch(setting.Key);
 
@@ -223,7 +234,9 @@ internal static partial class RecentChangeRule
     [GeneratedRegex(@"^(?:mp\d|dev\d|rootfs$|lxc\.|features$|unprivileged$)")]
     private static partial Regex ContainerKey();
 
-    [GeneratedRegex(@"\b(?:server|export|share|path|portal|target|username|datastore|fingerprint|port|options|disable|nodes|namespace|smbversion)$")]
+    [GeneratedRegex(
+        @"\b(?:server|export|share|path|portal|target|username|datastore|fingerprint|port|options|disable|nodes|namespace|smbversion)$"
+    )]
     private static partial Regex ConnectionKey();
 
     [GeneratedRegex(@"\b(?:(?:mbps|iops)\w*|rate)=[\d.]+")]
@@ -232,7 +245,10 @@ internal static partial class RecentChangeRule
     [GeneratedRegex(@"mount|pre-start|cgroup|apparmor", RegexOptions.IgnoreCase)]
     private static partial Regex MountError();
 
-    [GeneratedRegex(@"storage|datastore|fingerprint|permission|authenticat|owner check|namespace", RegexOptions.IgnoreCase)]
+    [GeneratedRegex(
+        @"storage|datastore|fingerprint|permission|authenticat|owner check|namespace",
+        RegexOptions.IgnoreCase
+    )]
     private static partial Regex StorageError();
 
     [GeneratedRegex(@"does not exist|no such|not found|no PCI device|resource busy", RegexOptions.IgnoreCase)]

@@ -18,8 +18,7 @@ internal static partial class ShareRules
         }
 
         var shares = fault.NodeStorages.Where(storage => storage.IsNetworkShare()).ToList();
-        var share =
-            shares.Find(storage => Names(line, storage))
+        var share = shares.Find(storage => Names(line, storage))
             ?? fault.FindStorageByPath(line)
             ?? fault.RelatedStorages.FirstOrDefault(shares.Contains);
         // QEMU's monitor socket and the guest agent refuse connections too.
@@ -40,10 +39,9 @@ internal static partial class ShareRules
         {
             var entries = FindOutage(fault, share);
             // A share that is merely offline, such as a backup server that is switched off, does not slow a node down.
-            var isProven =
-                fault is { Guest: null, Symptom: Symptom.Slow }
-                    ? entries.Exists(entry => entry.Program is "kernel")
-                    : entries.Count > 0 || share.Available is false;
+            var isProven = fault is { Guest: null, Symptom: Symptom.Slow }
+                ? entries.Exists(entry => entry.Program is "kernel")
+                : entries.Count > 0 || share.Available is false;
             if (isProven)
             {
                 return Describe(share, [.. RuleMatch.Quote(entries)]);
@@ -61,7 +59,9 @@ internal static partial class ShareRules
             .Where(entry => Names(entry.Message, share) || share.Type is "iscsi" && IscsiError().IsMatch(entry.Message))
             .ToList();
         var recoveredAt = journal.FindLast(entry => entry.Message.EndsWith(" OK", StringComparison.Ordinal))?.At;
-        var errors = journal.FindAll(entry => Unreachable().IsMatch(entry.Message) || IscsiError().IsMatch(entry.Message));
+        var errors = journal.FindAll(entry =>
+            Unreachable().IsMatch(entry.Message) || IscsiError().IsMatch(entry.Message)
+        );
         var isOver = recoveredAt < fault.At.AddMinutes(-5) && !errors.Exists(entry => entry.At > recoveredAt);
         return isOver || share.Available is true && !errors.Exists(fault.IsJustBefore) ? [] : errors;
     }

@@ -21,7 +21,12 @@ internal static partial class SpaceRules
         {
             var pools = fault.NodeStorages.Where(storage => storage.Type is "lvmthin").ToList();
             var named = pools.Find(s => s.Pool is not null && thinLine.Contains(s.Pool, StringComparison.Ordinal));
-            return Describe(fault, named ?? fault.RelatedStorages.FirstOrDefault(pools.Contains), [failure.Quote(thinLine)], isThin: true);
+            return Describe(
+                fault,
+                named ?? fault.RelatedStorages.FirstOrDefault(pools.Contains),
+                [failure.Quote(thinLine)],
+                isThin: true
+            );
         }
 
         var line = failure.Lines.FirstOrDefault(IsNoSpace);
@@ -36,9 +41,10 @@ internal static partial class SpaceRules
             return DescribeRoot(fault, [failure.Quote(line)]);
         }
 
-        storage ??= line.Contains("zfs", StringComparison.Ordinal) || line.Contains("snapshot", StringComparison.Ordinal)
-            ? fault.RelatedStorages.Where(s => s != fault.BackupStorage).MaxBy(s => s.UsedPercent)
-            : fault.BackupStorage ?? fault.RelatedStorages.MaxBy(s => s.UsedPercent);
+        storage ??=
+            line.Contains("zfs", StringComparison.Ordinal) || line.Contains("snapshot", StringComparison.Ordinal)
+                ? fault.RelatedStorages.Where(s => s != fault.BackupStorage).MaxBy(s => s.UsedPercent)
+                : fault.BackupStorage ?? fault.RelatedStorages.MaxBy(s => s.UsedPercent);
         return Describe(fault, storage, [failure.Quote(line)], storage?.Type is "lvmthin");
     }
 
@@ -166,7 +172,9 @@ internal static partial class SpaceRules
             evidence.Add(RuleMatch.State($"The root file system is {RuleMatch.FormatPercent(used)} full."));
         }
 
-        var local = fault.FindStorageByPath("/var/lib/vz/") is { } storage ? $", which holds storage {storage.Name}," : "";
+        var local = fault.FindStorageByPath("/var/lib/vz/") is { } storage
+            ? $", which holds storage {storage.Name},"
+            : "";
         return new(
             Causes.StorageFull,
             $"The root file system of {fault.Node?.Name}{local} ran out of space.",

@@ -22,7 +22,10 @@ internal static class StaleLockRule
             return null;
         }
 
-        List<DiagnosisEvidence> evidence = [RuleMatch.State($"{guest} has the lock '{guest.Lock}' and no running task.")];
+        List<DiagnosisEvidence> evidence =
+        [
+            RuleMatch.State($"{guest} has the lock '{guest.Lock}' and no running task."),
+        ];
         if (refusal is not null)
         {
             evidence.Add(fault.Failure!.Quote(refusal));

@@ -37,10 +37,16 @@ internal static partial class TaskErrorRule
         }
 
         // The exit status of a start often says only that QEMU or LXC failed, and an earlier line says why.
-        var detail = IsVague(failure) ? failure.Lines.FirstOrDefault(line => Detail().IsMatch(line) && !line.Contains(failure.Error, StringComparison.Ordinal)) : null;
+        var detail = IsVague(failure)
+            ? failure.Lines.FirstOrDefault(line =>
+                Detail().IsMatch(line) && !line.Contains(failure.Error, StringComparison.Ordinal)
+            )
+            : null;
         var error = detail ?? failure.Error;
         var nextStep = NextSteps
-            .FirstOrDefault(entry => $"{detail} {failure.Error}".Contains(entry.Error, StringComparison.OrdinalIgnoreCase))
+            .FirstOrDefault(entry =>
+                $"{detail} {failure.Error}".Contains(entry.Error, StringComparison.OrdinalIgnoreCase)
+            )
             .NextStep;
         return new(
             fault.Symptom is Symptom.BackupFailed ? Causes.BackupError : Causes.StartError,

@@ -31,9 +31,8 @@ internal sealed record AuditCheck(string Kind, Func<AuditFacts, IEnumerable<Audi
         new(kind, facts => Evaluate(new(facts), ClusterTarget, null, find));
 
     public static AuditCheck ForNodes(string kind, Func<AuditContext, IEnumerable<Evidence>> find) =>
-        new(
-            kind,
-            facts => facts.Nodes.SelectMany(node => Evaluate(new(facts, node.Name), $"node/{node.Name}", node.Name, find))
+        new(kind, facts =>
+            facts.Nodes.SelectMany(node => Evaluate(new(facts, node.Name), $"node/{node.Name}", node.Name, find))
         );
 
     /// <summary>Creates a check with one finding per guest. Guests that are not of <paramref name="type"/> pass.</summary>
@@ -42,17 +41,12 @@ internal sealed record AuditCheck(string Kind, Func<AuditFacts, IEnumerable<Audi
         GuestType? type,
         Func<AuditContext, GuestSettings, IEnumerable<Evidence>> find
     ) =>
-        new(
-            kind,
-            facts =>
-                facts.Guests.SelectMany(guest =>
-                    Evaluate(
-                        new(facts, guest.Node),
-                        AuditFacts.GetTarget(guest),
-                        AuditContext.Describe(guest),
-                        context => type is null || guest.Type == type ? find(context, context.ReadSettings(guest)) : []
-                    )
+        new(kind, facts =>
+            facts.Guests.SelectMany(guest =>
+                Evaluate(new(facts, guest.Node), AuditFacts.GetTarget(guest), AuditContext.Describe(guest), context =>
+                    type is null || guest.Type == type ? find(context, context.ReadSettings(guest)) : []
                 )
+            )
         );
 
     /// <summary>Merges the findings of all guests into one, for advice that applies to many guests of a normal cluster.</summary>

@@ -5,7 +5,10 @@ using Jarvis.Server.Monitoring.Alerts;
 namespace Jarvis.Server.Monitoring.HealthChecks.Audit;
 
 /// <summary>The findings of an audit, and all checks that ran, whether they passed or not.</summary>
-internal sealed record AuditOutcome(IReadOnlyList<Finding> Findings, IReadOnlySet<(string Kind, string Target)> Checked);
+internal sealed record AuditOutcome(
+    IReadOnlyList<Finding> Findings,
+    IReadOnlySet<(string Kind, string Target)> Checked
+);
 
 /// <summary>Runs every configuration check. Makes no calls.</summary>
 internal static class AuditEvaluator

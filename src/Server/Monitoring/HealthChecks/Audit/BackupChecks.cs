@@ -11,39 +11,35 @@ internal static class BackupChecks
 {
     public static IReadOnlyList<AuditCheck> All =>
         [
-            ForCluster("backup-no-job", c => When(c.Facts.Guests.Any() && !GetEnabledJobs(c).Any(), "enabled jobs", "0")),
-            ForCluster(
-                "backup-job-disabled",
-                c => c.List(AuditSource.BackupJobs).Where(job => job["enabled"].IsOff).Select(job => Describe(job, "disabled"))
+            ForCluster("backup-no-job", c =>
+                When(c.Facts.Guests.Any() && !GetEnabledJobs(c).Any(), "enabled jobs", "0")
             ),
-            ForCluster(
-                "backup-job-storage",
-                c =>
-                    from job in GetStorageJobs(c)
-                    let storage = GetStorage(c, job)
-                    where storage["disable"].IsOn || !storage["content"].Words.Contains("backup")
-                    select Describe(job, job["storage"].Text)
+            ForCluster("backup-job-disabled", c =>
+                c.List(AuditSource.BackupJobs)
+                    .Where(job => job["enabled"].IsOff)
+                    .Select(job => Describe(job, "disabled"))
+            ),
+            ForCluster("backup-job-storage", c =>
+                from job in GetStorageJobs(c)
+                let storage = GetStorage(c, job)
+                where storage["disable"].IsOn || !storage["content"].Words.Contains("backup")
+                select Describe(job, job["storage"].Text)
             ),
             ForCluster("backup-no-retention", FindJobsWithoutRetention),
-            ForCluster(
-                "backup-uncompressed",
-                c =>
-                    from job in GetStorageJobs(c)
-                    where job["compress"].Text is "0" && GetStorage(c, job)["type"].Text is not "pbs"
-                    select Describe(job, "no compression")
+            ForCluster("backup-uncompressed", c =>
+                from job in GetStorageJobs(c)
+                where job["compress"].Text is "0" && GetStorage(c, job)["type"].Text is not "pbs"
+                select Describe(job, "no compression")
             ),
             ForCluster("backup-root-disk-only", FindRootDiskJobs),
             ForCluster("backup-job-removed-guest", FindRemovedGuests),
-            ForGuests("backup-guest-no-job", null, (c, g) => When(IsInNoJob(c, g.Guest), "backup jobs", "none")).Merged(),
-            ForGuests(
-                "backup-disk-excluded",
-                null,
-                (_, g) => g.Disks.Where(IsExcluded).Select(disk => new Evidence(disk.Key, disk.Volume))
+            ForGuests("backup-guest-no-job", null, (c, g) => When(IsInNoJob(c, g.Guest), "backup jobs", "none"))
+                .Merged(),
+            ForGuests("backup-disk-excluded", null, (_, g) =>
+                g.Disks.Where(IsExcluded).Select(disk => new Evidence(disk.Key, disk.Volume))
             ),
-            ForGuests(
-                    "backup-bind-mount",
-                    GuestType.Container,
-                    (_, g) => g.Disks.Where(disk => disk.IsHostPath).Select(disk => new Evidence(disk.Key, disk.Volume))
+            ForGuests("backup-bind-mount", GuestType.Container, (_, g) =>
+                    g.Disks.Where(disk => disk.IsHostPath).Select(disk => new Evidence(disk.Key, disk.Volume))
                 )
                 .Merged(),
         ];

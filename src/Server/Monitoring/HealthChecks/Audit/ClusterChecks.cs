@@ -10,33 +10,26 @@ internal static partial class ClusterChecks
 {
     public static IReadOnlyList<AuditCheck> All =>
         [
-            ForCluster(
-                "quorum-two-nodes",
-                c => When(c.List(AuditSource.Members).Count == 2 && !HasQDevice(c), "QDevice", "none")
+            ForCluster("quorum-two-nodes", c =>
+                When(c.List(AuditSource.Members).Count == 2 && !HasQDevice(c), "QDevice", "none")
             ),
             ForCluster("quorum-dominant-node", FindDominantNodes),
-            ForCluster(
-                "corosync-single-link",
-                c =>
-                    from member in c.List(AuditSource.Members)
-                    where UsesHa(c) && member.Properties.Count(p => LinkKey().IsMatch(p.Key)) == 1
-                    select new Evidence(member["node"].Text, "1 link")
+            ForCluster("corosync-single-link", c =>
+                from member in c.List(AuditSource.Members)
+                where UsesHa(c) && member.Properties.Count(p => LinkKey().IsMatch(p.Key)) == 1
+                select new Evidence(member["node"].Text, "1 link")
             ),
-            ForCluster(
-                "ha-too-few-nodes",
-                c => When(UsesHa(c) && c.List(AuditSource.Members).Count < 3 && !HasQDevice(c), "voters", "fewer than 3")
+            ForCluster("ha-too-few-nodes", c =>
+                When(UsesHa(c) && c.List(AuditSource.Members).Count < 3 && !HasQDevice(c), "voters", "fewer than 3")
             ),
             ForCluster("migration-insecure", c => When(IsMigrationInsecure(c), "migration type", "insecure")),
-            ForCluster(
-                "replication-disabled",
-                c =>
-                    from job in c.List(AuditSource.Replication)
-                    where job["disable"].IsOn
-                    select new Evidence($"job {job["id"].Text}", "disabled")
+            ForCluster("replication-disabled", c =>
+                from job in c.List(AuditSource.Replication)
+                where job["disable"].IsOn
+                select new Evidence($"job {job["id"].Text}", "disabled")
             ),
-            ForCluster(
-                "version-mismatch",
-                c => FindDifferences(c, AuditSource.Status, status => NodeChecks.GetRelease(status)?.ToString() ?? "")
+            ForCluster("version-mismatch", c =>
+                FindDifferences(c, AuditSource.Status, status => NodeChecks.GetRelease(status)?.ToString() ?? "")
             ),
             ForCluster("time-zone-mismatch", c => FindDifferences(c, AuditSource.Time, time => time["timezone"].Text)),
             ForCluster("duplicate-mac", FindDuplicateMacs),
@@ -60,7 +53,11 @@ internal static partial class ClusterChecks
             select new Evidence(member["node"].Text, $"{member["quorum_votes"].Text} votes");
     }
 
-    private static List<Evidence> FindDifferences(AuditContext context, AuditSource source, Func<ApiValue, string> getValue)
+    private static List<Evidence> FindDifferences(
+        AuditContext context,
+        AuditSource source,
+        Func<ApiValue, string> getValue
+    )
     {
         var values = context
             .Facts.Nodes.Select(node => new Evidence(node.Name, getValue(context.ReadFromNode(source, node))))

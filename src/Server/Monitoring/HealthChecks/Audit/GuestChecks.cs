@@ -10,52 +10,43 @@ internal static class GuestChecks
 {
     public static IReadOnlyList<AuditCheck> All =>
         [
-            ForGuests(
-                "guest-missing-storage",
-                null,
-                (c, g) =>
-                    from drive in g.Drives
-                    where drive.Storage.Length > 0 && !IsUsable(c.FindStorage(drive.Storage), c.Node)
-                    select new Evidence(drive.Key, drive.Volume)
+            ForGuests("guest-missing-storage", null, (c, g) =>
+                from drive in g.Drives
+                where drive.Storage.Length > 0 && !IsUsable(c.FindStorage(drive.Storage), c.Node)
+                select new Evidence(drive.Key, drive.Volume)
             ),
             ForGuests("guest-missing-bridge", null, FindMissingBridges),
-            ForGuests(
-                "guest-unused-disk",
-                null,
-                (_, g) => g.GetNumbered("unused").Select(disk => new Evidence(disk.Key, disk.Value.Text))
+            ForGuests("guest-unused-disk", null, (_, g) =>
+                g.GetNumbered("unused").Select(disk => new Evidence(disk.Key, disk.Value.Text))
             ),
-            ForGuests(
-                    "guest-no-autostart",
-                    null,
-                    (c, g) => When(g.Guest.Status is GuestStatus.Running && !g["onboot"].IsOn && !IsHaManaged(c, g), "start at boot", "off")
+            ForGuests("guest-no-autostart", null, (c, g) =>
+                    When(
+                        g.Guest.Status is GuestStatus.Running && !g["onboot"].IsOn && !IsHaManaged(c, g),
+                        "start at boot",
+                        "off"
+                    )
                 )
                 .Merged(),
-            ForGuests(
-                "ha-local-disk",
-                null,
-                (c, g) =>
-                    from disk in g.Disks
-                    where IsHaManaged(c, g) && IsLocal(c, disk) && !IsReplicated(c, g, disk)
-                    select new Evidence(disk.Key, disk.Volume)
+            ForGuests("ha-local-disk", null, (c, g) =>
+                from disk in g.Disks
+                where IsHaManaged(c, g) && IsLocal(c, disk) && !IsReplicated(c, g, disk)
+                select new Evidence(disk.Key, disk.Volume)
             ),
             ForGuests("ha-passthrough", GuestType.Vm, (c, g) => IsHaManaged(c, g) ? FindHostDevices(g) : []),
-            ForGuests(
-                "container-privileged",
-                GuestType.Container,
-                (_, g) => When(!g["unprivileged"].IsOn, "unprivileged", "no")
+            ForGuests("container-privileged", GuestType.Container, (_, g) =>
+                When(!g["unprivileged"].IsOn, "unprivileged", "no")
             ),
-            ForGuests(
-                "container-unconfined",
-                GuestType.Container,
-                (_, g) =>
-                    from line in g["lxc"].Items
-                    where line.Items is [{ Text: "lxc.apparmor.profile" }, { Text: "unconfined" }]
-                    select new Evidence("lxc.apparmor.profile", "unconfined")
+            ForGuests("container-unconfined", GuestType.Container, (_, g) =>
+                from line in g["lxc"].Items
+                where line.Items is [{ Text: "lxc.apparmor.profile" }, { Text: "unconfined" }]
+                select new Evidence("lxc.apparmor.profile", "unconfined")
             ),
         ];
 
     private static bool IsUsable(ApiValue storage, string node) =>
-        storage.Exists && !storage["disable"].IsOn && (!storage["nodes"].Exists || storage["nodes"].Words.Contains(node));
+        storage.Exists
+        && !storage["disable"].IsOn
+        && (!storage["nodes"].Exists || storage["nodes"].Words.Contains(node));
 
     /// <summary>Checks only names like <c>vmbr0</c>, because the node's list leaves out SDN VNets.</summary>
     private static IEnumerable<Evidence> FindMissingBridges(AuditContext context, GuestSettings guest) =>
@@ -84,7 +75,9 @@ internal static class GuestChecks
     private static bool IsReplicated(AuditContext context, GuestSettings guest, GuestDrive disk) =>
         !disk.IsHostPath
         && !ApiValue.IsFalse(disk.Options.GetOption("replicate"))
-        && context.List(AuditSource.Replication).Any(job => (int?)job["guest"].Number == guest.Guest.Vmid && !job["disable"].IsOn);
+        && context
+            .List(AuditSource.Replication)
+            .Any(job => (int?)job["guest"].Number == guest.Guest.Vmid && !job["disable"].IsOn);
 
     /// <summary>A resource mapping names a device on each node, and SPICE redirection needs none.</summary>
     private static IEnumerable<Evidence> FindHostDevices(GuestSettings guest) =>

@@ -36,7 +36,8 @@ internal sealed partial class GuestSettings(GuestView guest, ApiValue config)
     /// <summary>Returns the settings with a prefix and a number, such as <c>net0</c> and <c>net1</c>.</summary>
     public IEnumerable<(string Key, ApiValue Value)> GetNumbered(string prefix) =>
         config.Properties.Where(p =>
-            p.Key.StartsWith(prefix, StringComparison.Ordinal) && char.IsAsciiDigit(p.Key.ElementAtOrDefault(prefix.Length))
+            p.Key.StartsWith(prefix, StringComparison.Ordinal)
+            && char.IsAsciiDigit(p.Key.ElementAtOrDefault(prefix.Length))
         );
 
     [GeneratedRegex(@"^(rootfs|(scsi|virtio|sata|ide|mp)\d+)$")]

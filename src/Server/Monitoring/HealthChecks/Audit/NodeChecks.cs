@@ -19,70 +19,60 @@ internal static partial class NodeChecks
 
     public static IReadOnlyList<AuditCheck> All =>
         [
-            ForNodes(
-                "repository-needs-subscription",
-                c => When(HasRepository(c, "enterprise") && GetSubscription(c) is "notfound", "subscription", "none")
+            ForNodes("repository-needs-subscription", c =>
+                When(HasRepository(c, "enterprise") && GetSubscription(c) is "notfound", "subscription", "none")
             ),
-            ForNodes("repository-missing", c => When(!HasProxmoxRepository(c), "Proxmox VE repositories", "none enabled")),
+            ForNodes("repository-missing", c =>
+                When(!HasProxmoxRepository(c), "Proxmox VE repositories", "none enabled")
+            ),
             ForNodes("repository-test", c => When(HasRepository(c, "test"), "test repository", "enabled")),
-            ForNodes(
-                "repository-errors",
-                c => c.Read(AuditSource.Repositories)["errors"].Items.Select(e => new Evidence(e["path"].Text, "cannot be parsed"))
+            ForNodes("repository-errors", c =>
+                c.Read(AuditSource.Repositories)["errors"]
+                    .Items.Select(e => new Evidence(e["path"].Text, "cannot be parsed"))
             ),
-            ForNodes(
-                "subscription-invalid",
-                c => When(GetSubscription(c) is "invalid" or "expired" or "suspended", "status", GetSubscription(c))
+            ForNodes("subscription-invalid", c =>
+                When(GetSubscription(c) is "invalid" or "expired" or "suspended", "status", GetSubscription(c))
             ),
             ForNodes("end-of-life", FindEndOfLife),
             ForNodes("kernel-reboot", FindNewerKernel),
             ForNodes("time-sync-stopped", FindStoppedTimeSync),
-            ForNodes(
-                "service-stopped",
-                c =>
-                    from service in GetEssentialServices(c)
-                    where service["active-state"].Text is "inactive"
-                    select new Evidence(service["service"].Text, "stopped")
+            ForNodes("service-stopped", c =>
+                from service in GetEssentialServices(c)
+                where service["active-state"].Text is "inactive"
+                select new Evidence(service["service"].Text, "stopped")
             ),
-            ForNodes(
-                "service-disabled",
-                c =>
-                    from service in GetEssentialServices(c)
-                    where service["unit-state"].Text is "disabled" or "masked"
-                    select new Evidence(service["service"].Text, service["unit-state"].Text)
+            ForNodes("service-disabled", c =>
+                from service in GetEssentialServices(c)
+                where service["unit-state"].Text is "disabled" or "masked"
+                select new Evidence(service["service"].Text, service["unit-state"].Text)
             ),
             ForNodes("no-dns", c => When(!c.Read(AuditSource.Dns)["dns1"].Exists, "DNS servers", "none")),
-            ForNodes(
-                "certificate-weak-key",
-                c =>
-                    from certificate in c.List(AuditSource.Certificates)
-                    let bits = certificate["public-key-bits"]
-                    where certificate["public-key-type"].Text is "rsaEncryption" && bits.Number < MinRsaBits
-                    select new Evidence(certificate["filename"].Text, $"{bits.Text} bits", "2048 bits")
+            ForNodes("certificate-weak-key", c =>
+                from certificate in c.List(AuditSource.Certificates)
+                let bits = certificate["public-key-bits"]
+                where certificate["public-key-type"].Text is "rsaEncryption" && bits.Number < MinRsaBits
+                select new Evidence(certificate["filename"].Text, $"{bits.Text} bits", "2048 bits")
             ),
-            ForNodes(
-                "root-disk-space",
-                c => When(c.Read(AuditSource.Status)["rootfs"]["avail"].Number < MinRootSpace, "free space", "under 5 GiB")
+            ForNodes("root-disk-space", c =>
+                When(c.Read(AuditSource.Status)["rootfs"]["avail"].Number < MinRootSpace, "free space", "under 5 GiB")
             ),
-            ForNodes(
-                "no-hardware-virtualization",
-                c => When(LacksVirtualization(c.Read(AuditSource.Status)), "VT-x or AMD-V", "not available")
+            ForNodes("no-hardware-virtualization", c =>
+                When(LacksVirtualization(c.Read(AuditSource.Status)), "VT-x or AMD-V", "not available")
             ),
             ForNodes("memory-overcommitted", FindMemoryOvercommit),
-            ForNodes("swap-nearly-full", c => When(IsSwapFull(c.Read(AuditSource.Status)["swap"]), "swap usage", "over 80%")),
-            ForNodes(
-                "bond-single-port",
-                c =>
-                    from bond in c.List(AuditSource.Network)
-                    where bond["type"].Text is "bond" && bond["slaves"].Words.Count == 1
-                    select new Evidence(bond["iface"].Text, bond["slaves"].Text)
+            ForNodes("swap-nearly-full", c =>
+                When(IsSwapFull(c.Read(AuditSource.Status)["swap"]), "swap usage", "over 80%")
+            ),
+            ForNodes("bond-single-port", c =>
+                from bond in c.List(AuditSource.Network)
+                where bond["type"].Text is "bond" && bond["slaves"].Words.Count == 1
+                select new Evidence(bond["iface"].Text, bond["slaves"].Text)
             ),
             ForNodes("network-port-down", FindInactivePorts),
-            ForNodes(
-                "bridge-no-autostart",
-                c =>
-                    from bridge in c.List(AuditSource.Network)
-                    where bridge["type"].Text is "bridge" && bridge["active"].IsOn && !bridge["autostart"].IsOn
-                    select new Evidence(bridge["iface"].Text, "autostart off")
+            ForNodes("bridge-no-autostart", c =>
+                from bridge in c.List(AuditSource.Network)
+                where bridge["type"].Text is "bridge" && bridge["active"].IsOn && !bridge["autostart"].IsOn
+                select new Evidence(bridge["iface"].Text, "autostart off")
             ),
         ];
 
@@ -90,10 +80,13 @@ internal static partial class NodeChecks
     public static Version? GetRelease(ApiValue status) =>
         Version.TryParse(Release().Match(status["pveversion"].Text).Value, out var release) ? release : null;
 
-    private static string GetSubscription(AuditContext context) => context.Read(AuditSource.Subscription)["status"].Text;
+    private static string GetSubscription(AuditContext context) =>
+        context.Read(AuditSource.Subscription)["status"].Text;
 
     private static bool HasRepository(AuditContext context, string handle) =>
-        context.Read(AuditSource.Repositories)["standard-repos"].Items.Any(r => r["handle"].Text == handle && r["status"].IsOn);
+        context
+            .Read(AuditSource.Repositories)["standard-repos"]
+            .Items.Any(r => r["handle"].Text == handle && r["status"].IsOn);
 
     /// <summary>Looks at the components, because a mirror does not count as a standard repository.</summary>
     private static bool HasProxmoxRepository(AuditContext context) =>
@@ -145,11 +138,20 @@ internal static partial class NodeChecks
     private static IEnumerable<ApiValue> GetEssentialServices(AuditContext context) =>
         context
             .List(AuditSource.Services)
-            .Where(s => s["service"].Text is "cron" or "pve-cluster" or "pvedaemon" or "pveproxy" or "pvescheduler" or "pvestatd");
+            .Where(s =>
+                s["service"].Text
+                    is "cron"
+                        or "pve-cluster"
+                        or "pvedaemon"
+                        or "pveproxy"
+                        or "pvescheduler"
+                        or "pvestatd"
+            );
 
     /// <summary>Proxmox derives <c>hvm</c> from x86 CPU flags.</summary>
     private static bool LacksVirtualization(ApiValue status) =>
-        status["current-kernel"]["machine"].Text is "x86_64" && status["cpuinfo"]["hvm"] is { Exists: true, IsOn: false };
+        status["current-kernel"]["machine"].Text is "x86_64"
+        && status["cpuinfo"]["hvm"] is { Exists: true, IsOn: false };
 
     private static bool IsSwapFull(ApiValue swap) =>
         swap["total"].Number >= Gib && swap["used"].Number > swap["total"].Number * MaxSwapUsage;

@@ -16,47 +16,36 @@ internal static partial class StorageChecks
 
     public static IReadOnlyList<AuditCheck> All =>
         [
-            ForCluster(
-                "storage-unguarded-mount",
-                c =>
-                    from storage in GetEnabled(c, "dir")
-                    where storage["path"].Text.StartsWith("/mnt/", StringComparison.Ordinal)
-                    where storage["is_mountpoint"] is { Exists: false } or { IsOff: true }
-                    select new Evidence(storage["storage"].Text, storage["path"].Text)
+            ForCluster("storage-unguarded-mount", c =>
+                from storage in GetEnabled(c, "dir")
+                where storage["path"].Text.StartsWith("/mnt/", StringComparison.Ordinal)
+                where storage["is_mountpoint"] is { Exists: false } or { IsOff: true }
+                select new Evidence(storage["storage"].Text, storage["path"].Text)
             ),
-            ForCluster(
-                "storage-glusterfs",
-                c => GetEnabled(c, "glusterfs").Select(storage => new Evidence(storage["storage"].Text, "GlusterFS"))
+            ForCluster("storage-glusterfs", c =>
+                GetEnabled(c, "glusterfs").Select(storage => new Evidence(storage["storage"].Text, "GlusterFS"))
             ),
-            ForCluster(
-                "ceph-min-size",
-                c => GetCephPools(c).Where(pool => pool["min_size"].Number < 2).Select(pool => Describe(pool, "min_size"))
+            ForCluster("ceph-min-size", c =>
+                GetCephPools(c).Where(pool => pool["min_size"].Number < 2).Select(pool => Describe(pool, "min_size"))
             ),
-            ForCluster(
-                "ceph-few-replicas",
-                c => GetCephPools(c).Where(pool => pool["size"].Number < 3).Select(pool => Describe(pool, "size"))
+            ForCluster("ceph-few-replicas", c =>
+                GetCephPools(c).Where(pool => pool["size"].Number < 3).Select(pool => Describe(pool, "size"))
             ),
-            ForNodes(
-                "thin-metadata",
-                c =>
-                    from pool in c.List(AuditSource.ThinPools)
-                    where pool["metadata_used"].Number > pool["metadata_size"].Number * MaxUsage
-                    select new Evidence($"{pool["vg"].Text}/{pool["lv"].Text}", "over 80% of metadata used")
+            ForNodes("thin-metadata", c =>
+                from pool in c.List(AuditSource.ThinPools)
+                where pool["metadata_used"].Number > pool["metadata_size"].Number * MaxUsage
+                select new Evidence($"{pool["vg"].Text}/{pool["lv"].Text}", "over 80% of metadata used")
             ),
-            ForNodes(
-                "zfs-nearly-full",
-                c =>
-                    from pool in c.List(AuditSource.ZfsPools)
-                    where pool["alloc"].Number > pool["size"].Number * MaxUsage
-                    select new Evidence(pool["name"].Text, "over 80% allocated")
+            ForNodes("zfs-nearly-full", c =>
+                from pool in c.List(AuditSource.ZfsPools)
+                where pool["alloc"].Number > pool["size"].Number * MaxUsage
+                select new Evidence(pool["name"].Text, "over 80% allocated")
             ),
-            ForNodes(
-                "zfs-scrub-overdue",
-                c =>
-                    from pool in GetZfsPools(c)
-                    let scrubbedAt = ParseScrubTime(pool["scan"].Text)
-                    where c.Facts.Now - scrubbedAt > MaxScrubAge
-                    select new Evidence(pool["name"].Text, "last scrub", At: scrubbedAt)
+            ForNodes("zfs-scrub-overdue", c =>
+                from pool in GetZfsPools(c)
+                let scrubbedAt = ParseScrubTime(pool["scan"].Text)
+                where c.Facts.Now - scrubbedAt > MaxScrubAge
+                select new Evidence(pool["name"].Text, "last scrub", At: scrubbedAt)
             ),
             ForNodes("zfs-striped", c => GetZfsPools(c).SelectMany(FindStripedDisks)),
         ];
@@ -88,7 +77,9 @@ internal static partial class StorageChecks
     /// <summary>A pool of one disk is a deliberate choice. Log, cache and spare devices are siblings of the data vdevs.</summary>
     private static IEnumerable<Evidence> FindStripedDisks(ApiValue pool)
     {
-        var vdevs = pool["children"].Items.FirstOrDefault(child => child["name"].Text == pool["name"].Text)["children"].Items;
+        var vdevs = pool["children"]
+            .Items.FirstOrDefault(child => child["name"].Text == pool["name"].Text)["children"]
+            .Items;
         return from vdev in vdevs
             where vdevs.Count > 1 && vdev["children"].Items.Count == 0
             select new Evidence(pool["name"].Text, vdev["name"].Text);

@@ -10,68 +10,60 @@ internal static class VmChecks
 {
     public static IReadOnlyList<AuditCheck> All =>
         [
-            ForVms(
-                "vm-unsafe-cache",
-                vm => vm.Disks.Where(d => d.Options.GetOption("cache") is "unsafe").Select(d => new Evidence(d.Key, "cache=unsafe"))
+            ForVms("vm-unsafe-cache", vm =>
+                vm.Disks.Where(d => d.Options.GetOption("cache") is "unsafe")
+                    .Select(d => new Evidence(d.Key, "cache=unsafe"))
             ),
             ForGuests("vm-too-many-cpus", GuestType.Vm, FindExcessCpus),
             ForVms("vm-no-kvm", vm => When(vm["kvm"].IsOff && !vm["arch"].Exists, "KVM", "off")),
-            ForVms("vm-no-efi-disk", vm => When(vm["bios"].Text is "ovmf" && !vm["efidisk0"].Exists, "EFI disk", "none")),
-            ForVms("vm-no-tpm", vm => When(vm["ostype"].Text is "win11" && !vm["tpmstate0"].Exists, "TPM", "none")),
-            ForVms(
-                "vm-unsupported-os",
-                vm =>
-                    When(
-                        vm["ostype"].Text is "wxp" or "w2k" or "w2k3" or "w2k8" or "wvista" or "win7" or "win8" or "l24",
-                        "OS type",
-                        vm["ostype"].Text
-                    )
+            ForVms("vm-no-efi-disk", vm =>
+                When(vm["bios"].Text is "ovmf" && !vm["efidisk0"].Exists, "EFI disk", "none")
             ),
-            ForVms("vm-pending-changes", vm => vm[AuditFacts.PendingKeys].Words.Select(key => new Evidence(key, "pending"))),
-            ForVms(
-                    "vm-iothread-ignored",
-                    vm =>
-                        from disk in vm.Disks
-                        where IsOnBus(disk, "scsi") && ApiValue.IsTrue(disk.Options.GetOption("iothread"))
-                        where vm["scsihw"].Text is not "virtio-scsi-single"
-                        select new Evidence(disk.Key, "iothread=1")
+            ForVms("vm-no-tpm", vm => When(vm["ostype"].Text is "win11" && !vm["tpmstate0"].Exists, "TPM", "none")),
+            ForVms("vm-unsupported-os", vm =>
+                When(
+                    vm["ostype"].Text is "wxp" or "w2k" or "w2k3" or "w2k8" or "wvista" or "win7" or "win8" or "l24",
+                    "OS type",
+                    vm["ostype"].Text
+                )
+            ),
+            ForVms("vm-pending-changes", vm =>
+                vm[AuditFacts.PendingKeys].Words.Select(key => new Evidence(key, "pending"))
+            ),
+            ForVms("vm-iothread-ignored", vm =>
+                    from disk in vm.Disks
+                    where IsOnBus(disk, "scsi") && ApiValue.IsTrue(disk.Options.GetOption("iothread"))
+                    where vm["scsihw"].Text is not "virtio-scsi-single"
+                    select new Evidence(disk.Key, "iothread=1")
                 )
                 .Merged(),
-            ForVms(
-                    "vm-no-agent",
-                    vm => When(!ApiValue.IsTrue(vm["agent"].GetOption("enabled", isDefaultKey: true)), "guest agent", "off")
+            ForVms("vm-no-agent", vm =>
+                    When(!ApiValue.IsTrue(vm["agent"].GetOption("enabled", isDefaultKey: true)), "guest agent", "off")
                 )
                 .Merged(),
-            ForGuests(
-                    "vm-no-discard",
-                    GuestType.Vm,
-                    (c, vm) =>
-                        from disk in vm.Disks
-                        where disk.Options.GetOption("discard") is not "on"
-                        where c.FindStorage(disk.Storage)["type"].Text is "lvmthin" or "zfspool" or "rbd"
-                        select new Evidence(disk.Key, "discard off")
+            ForGuests("vm-no-discard", GuestType.Vm, (c, vm) =>
+                    from disk in vm.Disks
+                    where disk.Options.GetOption("discard") is not "on"
+                    where c.FindStorage(disk.Storage)["type"].Text is "lvmthin" or "zfspool" or "rbd"
+                    select new Evidence(disk.Key, "discard off")
                 )
                 .Merged(),
-            ForVms(
-                    "vm-emulated-disk",
-                    vm => vm.Disks.Where(d => SupportsVirtio(vm) && IsEmulated(vm, d)).Select(d => new Evidence(d.Key, "emulated"))
+            ForVms("vm-emulated-disk", vm =>
+                    vm.Disks.Where(d => SupportsVirtio(vm) && IsEmulated(vm, d))
+                        .Select(d => new Evidence(d.Key, "emulated"))
                 )
                 .Merged(),
-            ForVms(
-                    "vm-emulated-network",
-                    vm =>
-                        from network in vm.Networks
-                        where SupportsVirtio(vm) && !network.Value.Text.Contains("virtio", StringComparison.Ordinal)
-                        select new Evidence(network.Key, "not VirtIO")
+            ForVms("vm-emulated-network", vm =>
+                    from network in vm.Networks
+                    where SupportsVirtio(vm) && !network.Value.Text.Contains("virtio", StringComparison.Ordinal)
+                    select new Evidence(network.Key, "not VirtIO")
                 )
                 .Merged(),
             ForVms("vm-legacy-cpu", FindLegacyCpu).Merged(),
-            ForVms(
-                    "vm-iso-mounted",
-                    vm =>
-                        from drive in vm.Drives
-                        where drive.IsCdRom && drive.Volume.Contains(":iso/", StringComparison.Ordinal)
-                        select new Evidence(drive.Key, drive.Volume)
+            ForVms("vm-iso-mounted", vm =>
+                    from drive in vm.Drives
+                    where drive.IsCdRom && drive.Volume.Contains(":iso/", StringComparison.Ordinal)
+                    select new Evidence(drive.Key, drive.Volume)
                 )
                 .Merged(),
         ];
@@ -100,6 +92,10 @@ internal static class VmChecks
     {
         var assigned = (vm["sockets"].Number ?? 1) * (vm["cores"].Number ?? 1);
         var available = context.Read(AuditSource.Status)["cpuinfo"]["cpus"].Number;
-        return When(assigned > available, "vCPUs", FormattableString.Invariant($"{assigned}, and the node has {available}"));
+        return When(
+            assigned > available,
+            "vCPUs",
+            FormattableString.Invariant($"{assigned}, and the node has {available}")
+        );
     }
 }

@@ -16,7 +16,10 @@ internal static class WeeklyReportApi
             .WithTags("Monitoring")
             .AddEndpointFilter(AlertsApi.HandleStoreErrorsAsync)
             .ProducesProblem(503);
-        report.MapGet("", GetAsync).RequireAuthorization("viewer").WithSummary("Returns the report of the last seven days.");
+        report
+            .MapGet("", GetAsync)
+            .RequireAuthorization("viewer")
+            .WithSummary("Returns the report of the last seven days.");
         report
             .MapPost("/send", SendAsync)
             .RequireAuthorization("admin")
@@ -24,8 +27,10 @@ internal static class WeeklyReportApi
             .WithSummary("Sends the weekly report to every e-mail channel now.");
     }
 
-    private static async Task<Ok<WeeklyReport>> GetAsync(WeeklyReportBuilder builder, CancellationToken cancellationToken) =>
-        TypedResults.Ok(await builder.CreateAsync(cancellationToken));
+    private static async Task<Ok<WeeklyReport>> GetAsync(
+        WeeklyReportBuilder builder,
+        CancellationToken cancellationToken
+    ) => TypedResults.Ok(await builder.CreateAsync(cancellationToken));
 
     private static async Task<Results<Ok<WeeklyReportRecipients>, ProblemHttpResult>> SendAsync(
         WeeklyReportMailer mailer,
@@ -36,7 +41,10 @@ internal static class WeeklyReportApi
         return channels.Count > 0
             ? TypedResults.Ok(new WeeklyReportRecipients(channels))
             : ApiError
-                .Conflict("REPORT_NO_CHANNEL", "Cannot send the report: add an e-mail channel under Settings → Notifications.")
+                .Conflict(
+                    "REPORT_NO_CHANNEL",
+                    "Cannot send the report: add an e-mail channel under Settings → Notifications."
+                )
                 .ToProblem();
     }
 }

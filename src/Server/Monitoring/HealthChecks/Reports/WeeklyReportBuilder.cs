@@ -66,7 +66,11 @@ internal sealed class WeeklyReportBuilder(
                     group.First().Impact ?? "",
                     group.First().Fix ?? "",
                     group.Count(),
-                    [.. group.Take(MaxFindingsPerKind).Select(f => new WeeklyFinding(f.Id, f.Summary, f.FoundAt >= from, f.Why))]
+                    [
+                        .. group
+                            .Take(MaxFindingsPerKind)
+                            .Select(f => new WeeklyFinding(f.Id, f.Summary, f.FoundAt >= from, f.Why)),
+                    ]
                 )),
         ];
 

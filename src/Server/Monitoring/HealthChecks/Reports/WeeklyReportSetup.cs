@@ -10,7 +10,9 @@ internal static class WeeklyReportSetup
         builder
             .Services.AddSingleton<WeeklyReportBuilder>()
             .AddSingleton<IWeeklyReportSource>(services => services.GetRequiredService<WeeklyReportBuilder>())
-            .ConfigureHttpJsonOptions(o => o.SerializerOptions.TypeInfoResolverChain.Insert(0, WeeklyReportJson.Default));
+            .ConfigureHttpJsonOptions(o =>
+                o.SerializerOptions.TypeInfoResolverChain.Insert(0, WeeklyReportJson.Default)
+            );
         return builder;
     }
 }

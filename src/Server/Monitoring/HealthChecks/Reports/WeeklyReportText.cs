@@ -24,7 +24,9 @@ internal static class WeeklyReportText
     public static string Format(WeeklyReport report) =>
         string.Join(
             '\n',
-            report.Clusters.SelectMany(GetLines).Prepend(Invariant($"{report.From:yyyy-MM-dd} to {report.To:yyyy-MM-dd}"))
+            report
+                .Clusters.SelectMany(GetLines)
+                .Prepend(Invariant($"{report.From:yyyy-MM-dd} to {report.To:yyyy-MM-dd}"))
         );
 
     private static IEnumerable<string> GetLines(WeeklyClusterReport cluster) =>
@@ -40,7 +42,10 @@ internal static class WeeklyReportText
             .. GetSection("Fullest storages", cluster.Storages.Select(s => $"{s.Storage}: {FormatUsage(s.Usage)}")),
             .. cluster.Findings.SelectMany(GetLines),
             .. GetSection("Not checked", cluster.NotChecked.Select(item => $"{item.What}: {item.Reason}")),
-            .. GetSection("Ignored", cluster.Ignored.Select(item => $"{item.Summary} Reason ({item.By}): {item.Reason}")),
+            .. GetSection(
+                "Ignored",
+                cluster.Ignored.Select(item => $"{item.Summary} Reason ({item.By}): {item.Reason}")
+            ),
         ];
 
     private static IEnumerable<string> GetLines(WeeklyFindingGroup group)

@@ -28,7 +28,8 @@ internal sealed class CustomRunbookRegistry(
 
     public CustomRunbook? Find(string name) => Runbooks.FirstOrDefault(runbook => runbook.Name == name);
 
-    public bool IsEnabled(string name, string cluster) => _disabled.GetValueOrDefault(cluster)?.Contains(name) is not true;
+    public bool IsEnabled(string name, string cluster) =>
+        _disabled.GetValueOrDefault(cluster)?.Contains(name) is not true;
 
     /// <summary>Returns the first enabled runbook that applies.</summary>
     public CustomRunbook? Match(RunbookContext context) =>

@@ -101,7 +101,10 @@ internal sealed class CustomRunbookService(
         }
 
         return registry.All.Count >= MaxRunbooks
-            ? ApiError.Conflict("RUNBOOK_LIMIT", $"The limit of {MaxRunbooks} runbooks has been reached. Delete one first.")
+            ? ApiError.Conflict(
+                "RUNBOOK_LIMIT",
+                $"The limit of {MaxRunbooks} runbooks has been reached. Delete one first."
+            )
             : null;
     }
 

@@ -10,5 +10,7 @@ internal static class CustomRunbooksSetup
             .AddSingleton<CustomRunbookService>()
             .AddSingleton<RunbookPreviewService>()
             .AddSingleton<RunbookDraftService>()
-            .ConfigureHttpJsonOptions(o => o.SerializerOptions.TypeInfoResolverChain.Insert(0, CustomRunbookJson.Default));
+            .ConfigureHttpJsonOptions(o =>
+                o.SerializerOptions.TypeInfoResolverChain.Insert(0, CustomRunbookJson.Default)
+            );
 }

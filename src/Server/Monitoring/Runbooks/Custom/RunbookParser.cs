@@ -63,7 +63,9 @@ internal sealed class RunbookParser(ToolCatalogue catalog, IReadOnlyList<string>
 
         if (definition.Trigger.Selector is { Guests: not null, Clusters: null })
         {
-            violations.Add(new("trigger.selector.guests", "needs clusters, because a VMID is unique only in its cluster."));
+            violations.Add(
+                new("trigger.selector.guests", "needs clusters, because a VMID is unique only in its cluster.")
+            );
         }
 
         if (definition.Steps.Count > writesPerIncident)
@@ -101,7 +103,13 @@ internal sealed class RunbookParser(ToolCatalogue catalog, IReadOnlyList<string>
         if (Placeholders.Example.FindMissing(step.Args).FirstOrDefault() is { } unknown)
         {
             var expected = string.Join(", ", Placeholders.Names);
-            return [new($"{path}.args", $"has the unknown placeholder '{PlainText.Shown(unknown, 60)}'. Expected: {expected}.")];
+            return
+            [
+                new(
+                    $"{path}.args",
+                    $"has the unknown placeholder '{PlainText.Shown(unknown, 60)}'. Expected: {expected}."
+                ),
+            ];
         }
 
         return SchemaValidator.Validate(
@@ -124,7 +132,10 @@ internal sealed class RunbookParser(ToolCatalogue catalog, IReadOnlyList<string>
             : [];
     }
 
-    private static IEnumerable<SchemaViolation> CheckConditions(string path, IReadOnlyList<RunbookCondition>? conditions)
+    private static IEnumerable<SchemaViolation> CheckConditions(
+        string path,
+        IReadOnlyList<RunbookCondition>? conditions
+    )
     {
         foreach (var (index, condition) in (conditions ?? []).Index())
         {

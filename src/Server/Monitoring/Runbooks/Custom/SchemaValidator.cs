@@ -61,7 +61,13 @@ internal static class SchemaValidator
         {
             var violations = properties[key] is { } property
                 ? Validate(value, property, prefix + key)
-                : [new(prefix + key, $"is not a known key. Expected: {string.Join(", ", properties.Select(p => p.Key))}.")];
+                :
+                [
+                    new(
+                        prefix + key,
+                        $"is not a known key. Expected: {string.Join(", ", properties.Select(p => p.Key))}."
+                    ),
+                ];
             foreach (var violation in violations)
             {
                 yield return violation;

@@ -17,7 +17,9 @@ internal static class GuestProbe
     private static ProbeResult ParseUnit(GuestProbeOutput result) =>
         result.Output.Trim() switch
         {
-            "active" or "reloading" or "refreshing" when result.ExitCode == 0 => ProbeResult.Pass("The unit is active."),
+            "active" or "reloading" or "refreshing" when result.ExitCode == 0 => ProbeResult.Pass(
+                "The unit is active."
+            ),
             "failed" => ProbeResult.Fail("The unit has failed."),
             "inactive" or "unknown" => ProbeResult.Fail("The unit is inactive or does not exist."),
             ("activating" or "deactivating" or "maintenance") and var state => ProbeResult.Fail(
@@ -37,8 +39,10 @@ internal static class GuestProbe
             [("created" or "paused" or "restarting" or "removing" or "exited" or "dead") and var state, ..] =>
                 ProbeResult.Fail($"The container's state is {state}."),
             _ when HasError(result, "no such container") => ProbeResult.Fail("The container does not exist."),
-            _ when HasError(result, "cannot connect to the docker") || HasError(result, "failed to connect to the docker") =>
-                ProbeResult.Fail("The Docker daemon is not running."),
+            _ when HasError(result, "cannot connect to the docker")
+                    || HasError(result, "failed to connect to the docker") => ProbeResult.Fail(
+                "The Docker daemon is not running."
+            ),
             _ => ProbeResult.Unknown("docker reported no state. Check that Docker is installed in the guest."),
         };
 

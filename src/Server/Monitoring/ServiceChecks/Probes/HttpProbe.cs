@@ -79,7 +79,12 @@ internal sealed class HttpProbe(ServiceCheckSettings settings, TimeProvider time
         };
     }
 
-    private bool AcceptCertificate(object sender, X509Certificate? certificate, X509Chain? chain, SslPolicyErrors errors)
+    private bool AcceptCertificate(
+        object sender,
+        X509Certificate? certificate,
+        X509Chain? chain,
+        SslPolicyErrors errors
+    )
     {
         _certificateExpiresAt = (certificate as X509Certificate2)?.NotAfter.ToUniversalTime();
         _certificateErrors = settings.VerifyCertificate ? errors : SslPolicyErrors.None;
@@ -126,7 +131,10 @@ internal sealed class HttpProbe(ServiceCheckSettings settings, TimeProvider time
         var (kept, remaining) = (0, MaxBodyBytes);
         while (remaining > 0)
         {
-            var read = await body.ReadAsync(buffer.AsMemory(kept, Math.Min(BufferBytes - kept, remaining)), cancellationToken);
+            var read = await body.ReadAsync(
+                buffer.AsMemory(kept, Math.Min(BufferBytes - kept, remaining)),
+                cancellationToken
+            );
             if (read == 0)
             {
                 break;

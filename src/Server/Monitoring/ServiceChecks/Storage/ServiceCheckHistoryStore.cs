@@ -47,7 +47,15 @@ internal sealed class ServiceCheckHistoryStore(AppDb db, TimeProvider time)
 
             if (isChange)
             {
-                _changes.Add(new() { CheckId = checkId, At = at, Status = result.Status, Message = result.Message });
+                _changes.Add(
+                    new()
+                    {
+                        CheckId = checkId,
+                        At = at,
+                        Status = result.Status,
+                        Message = result.Message,
+                    }
+                );
             }
         }
     }

@@ -8,7 +8,10 @@ namespace Jarvis.Server.Monitoring.ServiceChecks.Storage;
 internal sealed class ServiceCheckStore(AppDb db)
 {
     public Task<List<ServiceCheck>> ReadAllAsync(CancellationToken cancellationToken) =>
-        db.ReadAsync(context => context.Set<ServiceCheckEntity>().AsEnumerable().Select(ToCheck).ToList(), cancellationToken);
+        db.ReadAsync(
+            context => context.Set<ServiceCheckEntity>().AsEnumerable().Select(ToCheck).ToList(),
+            cancellationToken
+        );
 
     public Task SaveAsync(ServiceCheck check, CancellationToken cancellationToken) =>
         db.WriteAsync(
@@ -19,7 +22,10 @@ internal sealed class ServiceCheckStore(AppDb db)
                         Id = check.Id,
                         Cluster = check.Cluster,
                         Vmid = check.Vmid,
-                        Settings = JsonSerializer.Serialize(check.Settings, ServiceChecksJson.Default.ServiceCheckSettings),
+                        Settings = JsonSerializer.Serialize(
+                            check.Settings,
+                            ServiceChecksJson.Default.ServiceCheckSettings
+                        ),
                     }
                 ),
             cancellationToken

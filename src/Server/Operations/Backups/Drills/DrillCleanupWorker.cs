@@ -155,7 +155,9 @@ internal sealed partial class DrillCleanupWorker(
             }
         }
 
-        foreach (var key in _knownClusters.Select(c => c.Key).Except(current.Select(c => c.Key), StringComparer.Ordinal))
+        foreach (
+            var key in _knownClusters.Select(c => c.Key).Except(current.Select(c => c.Key), StringComparer.Ordinal)
+        )
         {
             _removedClusters.Enqueue(key);
             _wakeUps.Writer.TryWrite(true);

@@ -27,7 +27,10 @@ internal static class DrillOwnership
             return null;
         }
 
-        if (config.Name != GetName(drill) || config.Description?.Contains(drill.Id, StringComparison.Ordinal) is not true)
+        if (
+            config.Name != GetName(drill)
+            || config.Description?.Contains(drill.Id, StringComparison.Ordinal) is not true
+        )
         {
             return "its name or notes are not those of the drill";
         }
@@ -37,7 +40,8 @@ internal static class DrillOwnership
             return "it is a template";
         }
 
-        return drill.Disks is { } restored && GetDisks(config).Except(restored.Split('\n'), StringComparer.Ordinal).Any()
+        return
+            drill.Disks is { } restored && GetDisks(config).Except(restored.Split('\n'), StringComparer.Ordinal).Any()
             ? "it has a disk that the drill did not restore"
             : null;
     }

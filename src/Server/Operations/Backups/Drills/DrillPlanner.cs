@@ -88,10 +88,10 @@ internal sealed class DrillPlanner(BackupVolumeReader backups)
         var candidates = await backups.GetForGuestAsync(source.Cluster, source.Vmid, cancellationToken);
         var onNode = node is null ? "" : $" that {node} can read";
         return candidates.FirstOrDefault(backup =>
-                backup.Type == source.Guest.Type
-                && (volume is null || backup.VolId == volume)
-                && (node is null || (backup.Storage.Node ?? node) == node)
-            )
+            backup.Type == source.Guest.Type
+            && (volume is null || backup.VolId == volume)
+            && (node is null || (backup.Storage.Node ?? node) == node)
+        )
             ?? throw Refuse(
                 source,
                 volume is null

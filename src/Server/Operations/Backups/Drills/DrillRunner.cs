@@ -63,7 +63,9 @@ internal sealed partial class DrillRunner(
         var vmid = RandomNumberGenerator.GetInt32(MinVmid, MaxVmid + 1);
         if (!await source.Client.IsVmidFreeAsync(vmid, cancellationToken))
         {
-            throw new TaskFailedException($"Cannot start a restore drill: the random VMID {vmid} is in use. Try again.");
+            throw new TaskFailedException(
+                $"Cannot start a restore drill: the random VMID {vmid} is in use. Try again."
+            );
         }
 
         var now = time.GetUtcNow();

@@ -80,7 +80,8 @@ internal sealed class RestoreDrillTools(
     private static Raised? RaiseTestRestore(string? command) =>
         command is null
             ? null
-            : ShellTools.RaiseExecuteCommand(command) ?? new(Tier.Orange, "the command runs as root in the restored guest");
+            : ShellTools.RaiseExecuteCommand(command)
+                ?? new(Tier.Orange, "the command runs as root in the restored guest");
 
     private IReadOnlyList<string>? CreateArguments(DrillSpec spec, string? command)
     {
@@ -91,7 +92,12 @@ internal sealed class RestoreDrillTools(
 
         if (spec.Source.Type is GuestType.Lxc)
         {
-            shellService.GetContainerHostShell(spec.Source with { Guest = spec.Source.Guest with { Node = spec.Node } });
+            shellService.GetContainerHostShell(
+                spec.Source with
+                {
+                    Guest = spec.Source.Guest with { Node = spec.Node },
+                }
+            );
         }
         else if (!spec.Config.HasAgent)
         {

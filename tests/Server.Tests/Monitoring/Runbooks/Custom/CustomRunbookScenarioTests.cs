@@ -22,7 +22,9 @@ public sealed class CustomRunbookScenarioTests
         await CreateAsync(rig, Header + Start + Restart);
         await rig.FaultAsync("guest-crash", "102");
 
-        var incident = await rig.WaitForIncidentAsync(Guest, i => i is { State: IncidentState.Proposed, Attempts: [_] });
+        var incident = await rig.WaitForIncidentAsync(Guest, i =>
+            i is { State: IncidentState.Proposed, Attempts: [_] }
+        );
         await rig.WaitUntilAsync(() => rig.Alerts.Active.All(a => a.Target != Guest), "the alert to clear");
         await rig.RestartAsync();
         await rig.AdvanceAsync(TimeSpan.FromSeconds(10));
@@ -41,7 +43,11 @@ public sealed class CustomRunbookScenarioTests
         await using var rig = await RemediationRig.StartAsync(level: 1);
         await rig.FaultAsync("guest-crash", "102");
         await rig.WaitForIncidentAsync(Guest, i => i.Blocked is not null);
-        await rig.Tools.RunAsync("start_vm", new { guest = 102 }, bearer: (await rig.Cluster.Server.SignInAsync()).Access);
+        await rig.Tools.RunAsync(
+            "start_vm",
+            new { guest = 102 },
+            bearer: (await rig.Cluster.Server.SignInAsync()).Access
+        );
         var incident = await rig.WaitForIncidentAsync(Guest, i => i.State is IncidentState.Resolved);
 
         var draft = Assert.Single((await rig.SendAsync(HttpMethod.Get, $"{Route}/drafts")).EnumerateArray());
@@ -74,7 +80,12 @@ public sealed class CustomRunbookScenarioTests
 
         foreach (var yaml in (string[])[Header + "  - [", new('#', 20_000), new('[', 5_000), "a: &a [*a]"])
         {
-            var problem = await rig.SendAsync(HttpMethod.Put, $"{Route}/sample", new { yaml }, HttpStatusCode.BadRequest);
+            var problem = await rig.SendAsync(
+                HttpMethod.Put,
+                $"{Route}/sample",
+                new { yaml },
+                HttpStatusCode.BadRequest
+            );
             Assert.Contains("Line ", problem.GetProperty("detail").GetString(), StringComparison.Ordinal);
         }
 
@@ -93,7 +104,10 @@ public sealed class CustomRunbookScenarioTests
     public async Task Yellow_steps_run_in_order_at_level_3()
     {
         await using var rig = await RemediationRig.StartAsync();
-        await CreateAsync(rig, $"{Header}{Snapshot}{Start}verify: {{conditions: [{{field: guest.status, is: running}}]}}");
+        await CreateAsync(
+            rig,
+            $"{Header}{Snapshot}{Start}verify: {{conditions: [{{field: guest.status, is: running}}]}}"
+        );
         await rig.FaultAsync("guest-crash", "102");
 
         var incident = await rig.WaitForIncidentAsync(Guest, i => i.State is IncidentState.Resolved);

@@ -11,7 +11,20 @@ namespace Jarvis.Server.Tests.Monitoring.Runbooks.Custom;
 /// <summary>Unit tests of triggers, conditions, steps and drafts.</summary>
 public sealed class CustomRunbookTests
 {
-    private static readonly string[] YamlFragments = ["\n", "\r\n", "\"", "'", "\\", "#", "é", "\u2028", "\u0085", "  - tool: stop_vm", "approval: by-level"];
+    private static readonly string[] YamlFragments =
+    [
+        "\n",
+        "\r\n",
+        "\"",
+        "'",
+        "\\",
+        "#",
+        "é",
+        "\u2028",
+        "\u0085",
+        "  - tool: stop_vm",
+        "approval: by-level",
+    ];
 
     private static readonly RemediationAttempt Done = new(Now, "sample", "audit", RemediationAttempt.Completed);
 

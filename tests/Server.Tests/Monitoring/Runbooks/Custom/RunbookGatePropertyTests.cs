@@ -58,7 +58,11 @@ public sealed class RunbookGatePropertyTests
                             "name: sample\ntrigger: {alert: guest-crashed}\n"
                             + $"approval: {(alwaysAsks ? "always" : "by-level")}\n"
                             + $"steps: [{string.Join(", ", steps.Select(step => Steps[step].Yaml))}]";
-                        var runbook = new CustomRunbook(new RunbookParser(catalog, [], 3).Parse(yaml).Definition!, Now, catalog);
+                        var runbook = new CustomRunbook(
+                            new RunbookParser(catalog, [], 3).Parse(yaml).Definition!,
+                            Now,
+                            catalog
+                        );
 
                         await RunAllStepsAsync(kernel, invoker, runbook, (AutonomyLevel)level, CreateContext(text));
 
@@ -78,8 +82,7 @@ public sealed class RunbookGatePropertyTests
 
     /// <summary>Even at the highest level, no runbook that the parser accepts carries a standing approval.</summary>
     [Fact]
-    public void No_tool_gets_a_standing_approval() =>
-        Assert.All(Catalog.Tools.Where(RunbookTools.IsAllowed), tool =>
+    public void No_tool_gets_a_standing_approval() => Assert.All(Catalog.Tools.Where(RunbookTools.IsAllowed), tool =>
         {
             var definition = Load(SnapshotAndStart).Definition with { Steps = [new(tool.Name, null)] };
             var caller = RunbookToolInvoker.CreateCaller(

@@ -82,8 +82,12 @@ public sealed class RunbookParserTests
     [InlineData("name: fix-${time}", "description: x", 6, "steps[0].args.name is missing")]
     [InlineData("fix-${time}", "x1\n      cluster: other", 9, "cluster is not a known key")]
     [InlineData("fix-${time}", "x1\n      confirmed: true", 9, "confirmed is not a known key")]
-    public void An_invalid_value_is_reported_on_its_line(string original, string replacement, int line, string message) =>
-        AssertError(SnapshotAndStart.Replace(original, replacement, StringComparison.Ordinal), line, message);
+    public void An_invalid_value_is_reported_on_its_line(
+        string original,
+        string replacement,
+        int line,
+        string message
+    ) => AssertError(SnapshotAndStart.Replace(original, replacement, StringComparison.Ordinal), line, message);
 
     [Fact]
     public void The_steps_must_fit_in_the_policy() =>

@@ -73,7 +73,15 @@ internal static class RunbookSamples
                 new()
                 {
                     Key = "lab1",
-                    Nodes = [new() { Name = "pve1", Status = NodeStatus.Online, ObservedAt = Now }],
+                    Nodes =
+                    [
+                        new()
+                        {
+                            Name = "pve1",
+                            Status = NodeStatus.Online,
+                            ObservedAt = Now,
+                        },
+                    ],
                     Guests =
                     [
                         new()

@@ -87,7 +87,14 @@ public sealed class DrillRulesTests
         );
 
         Assert.Equal(
-            ["mp1 scratch:8,mp=/db,backup=1", "onboot 0", "protection 0", "rootfs scratch:1", "storage scratch", "unique 1"],
+            [
+                "mp1 scratch:8,mp=/db,backup=1",
+                "onboot 0",
+                "protection 0",
+                "rootfs scratch:1",
+                "storage scratch",
+                "unique 1",
+            ],
             overrides.Select(c => $"{c.Key} {c.Value}").Order(StringComparer.Ordinal)
         );
     }

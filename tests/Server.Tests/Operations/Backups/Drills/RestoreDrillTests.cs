@@ -44,7 +44,11 @@ public sealed class RestoreDrillTests
     [InlineData("restore-unbootable", 101, "the guest stopped while it was booting")]
     [InlineData("restore-fail", 102, "checksum mismatch")]
     [InlineData("restore-fail", 101, "checksum mismatch")]
-    public async Task Backup_that_does_not_restore_or_boot_fails_and_leaves_no_guest(string fault, int vmid, string reason)
+    public async Task Backup_that_does_not_restore_or_boot_fails_and_leaves_no_guest(
+        string fault,
+        int vmid,
+        string reason
+    )
     {
         await using var rig = await StartAsync();
         var before = await rig.GetGuestStatesAsync();
@@ -176,7 +180,9 @@ public sealed class RestoreDrillTests
         Assert.Equal("skipped", GetOutcome(await WaitForCleanupAsync(rig)).Cleanup);
         Assert.Contains(vmid.GetInt32(), withReplacement.Keys);
         Assert.Equal(withReplacement, await rig.GetGuestStatesAsync());
-        await rig.Cluster.WaitForViewAsync(rig.Cluster.Clusters.Only!, v => v.Guests.Any(g => g.Vmid == vmid.GetInt32()));
+        await rig.Cluster.WaitForViewAsync(rig.Cluster.Clusters.Only!, v =>
+            v.Guests.Any(g => g.Vmid == vmid.GetInt32())
+        );
     }
 
     [Fact]
@@ -209,7 +215,10 @@ public sealed class RestoreDrillTests
     }
 
     private static async Task<ToolRig> StartAsync() =>
-        new() { Cluster = await ClusterRig.StartAsync([1], [("Auth:AccessMinutes", "60")], TestServices.RemoveMonitor) };
+        new()
+        {
+            Cluster = await ClusterRig.StartAsync([1], [("Auth:AccessMinutes", "60")], TestServices.RemoveMonitor),
+        };
 
     private static async Task<JsonElement> BeginAsync(ToolRig rig, int guest, int bootTimeoutSeconds = 60)
     {
@@ -222,7 +231,9 @@ public sealed class RestoreDrillTests
     /// <summary>Waits until the temporary guest has been started, and returns its API path.</summary>
     private static async Task<string> WaitForBootAsync(ToolRig rig, string type)
     {
-        var drill = await WaitForDrillAsync(rig, d => d.GetProperty("message").GetString() == "Booting the temporary guest.");
+        var drill = await WaitForDrillAsync(rig, d =>
+            d.GetProperty("message").GetString() == "Booting the temporary guest."
+        );
         rig.Cluster.Server.Time.Advance(TimeSpan.FromSeconds(8));
         return $"/nodes/{drill.GetProperty("node")}/{type}/{drill.GetProperty("temporaryVmid")}";
     }
@@ -252,5 +263,7 @@ public sealed class RestoreDrillTests
         (drill.GetProperty("result").GetString(), drill.GetProperty("cleanup").GetString());
 
     private static Task<IReadOnlyList<RestoreTestResult>> GetHistoryAsync(ToolRig rig) =>
-        rig.Cluster.Server.Services.GetRequiredService<IRestoreTestHistory>().GetResultsAsync("lab1", ToolRig.Cancellation);
+        rig
+            .Cluster.Server.Services.GetRequiredService<IRestoreTestHistory>()
+            .GetResultsAsync("lab1", ToolRig.Cancellation);
 }
