@@ -3,8 +3,9 @@ using System.ComponentModel.DataAnnotations;
 using Jarvis.Safety;
 using Jarvis.Server.Investigation.Diagnosis;
 using Jarvis.Server.Operations;
+using Jarvis.Server.Investigation.Agent;
 
-namespace Jarvis.Server.Investigation.Agent.Tools;
+namespace Jarvis.Server.Investigation.Tools;
 
 /// <summary>The tool that investigates a why-question.</summary>
 internal sealed class InvestigationTools(

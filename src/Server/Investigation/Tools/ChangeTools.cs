@@ -2,8 +2,9 @@ using System.ComponentModel;
 using System.ComponentModel.DataAnnotations;
 using Jarvis.Safety;
 using Jarvis.Server.Operations;
+using Jarvis.Server.Investigation.Changes;
 
-namespace Jarvis.Server.Investigation.Changes.Tools;
+namespace Jarvis.Server.Investigation.Tools;
 
 internal sealed class ChangeTools(IChangeTimeline timeline, TargetResolver resolver, TimeProvider clock)
 {
