@@ -7,7 +7,7 @@ namespace Jarvis.Server.Automation.GuestUpdates;
 internal sealed record GuestVerification(ServiceCheckStatus Status, string Detail);
 
 /// <summary>Repeats a guest's service checks until their result is stable.</summary>
-internal sealed class GuestUpdateVerifier(IGuestServiceChecks checks, TimeProvider time)
+internal sealed class GuestUpdateVerifier(Lazy<IGuestServiceChecks> checks, TimeProvider time)
 {
     /// <summary>A single result proves little: a crashing service can pass once, and a healthy one can fail once.</summary>
     private const int RequiredRounds = 3;
@@ -81,7 +81,7 @@ internal sealed class GuestUpdateVerifier(IGuestServiceChecks checks, TimeProvid
     {
         try
         {
-            var results = await checks.RunAsync(update.Cluster, update.Vmid, cancellationToken);
+            var results = await checks.Value.RunAsync(update.Cluster, update.Vmid, cancellationToken);
             return
             [
                 .. baseline.Select(check =>

@@ -16,6 +16,8 @@ internal static class ServiceChecksSetup
             .AddSingleton<ServiceCheckAlerter>()
             .AddSingleton<ServiceCheckRunner>()
             .AddSingleton<IGuestServiceChecks>(s => s.GetRequiredService<ServiceCheckRunner>())
+            // For tools: the runner needs the safety gate, which needs the tools.
+            .AddSingleton(s => new Lazy<IGuestServiceChecks>(s.GetRequiredService<IGuestServiceChecks>))
             .AddSingleton<ServiceCheckWorker>()
             .AddHostedService(s => s.GetRequiredService<ServiceCheckWorker>());
         builder.Services.ConfigureHttpJsonOptions(o =>

@@ -36,7 +36,7 @@ public sealed class GuestUpdateVerifierTests
             State = GuestUpdateState.Running,
         };
 
-        var result = await new GuestUpdateVerifier(new ScriptedChecks(rounds), time).VerifyAsync(
+        var result = await new GuestUpdateVerifier(new(new ScriptedChecks(rounds)), time).VerifyAsync(
             update,
             [Web],
             TimeSpan.FromSeconds(40),

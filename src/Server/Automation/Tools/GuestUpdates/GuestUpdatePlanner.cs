@@ -9,7 +9,7 @@ using GuestStatus = Jarvis.Server.Clusters.State.GuestStatus;
 namespace Jarvis.Server.Automation.Tools.GuestUpdates;
 
 /// <summary>Finds the guests that can be updated, and describes what a rollback would and would not restore.</summary>
-internal sealed class GuestUpdatePlanner(NodeShellService shellService, GuestAptRunner apt, IGuestServiceChecks checks)
+internal sealed class GuestUpdatePlanner(NodeShellService shellService, GuestAptRunner apt, Lazy<IGuestServiceChecks> checks)
 {
     private const int MaxParallelReads = 4;
     private const int MaxListedMounts = 20;
@@ -158,7 +158,7 @@ internal sealed class GuestUpdatePlanner(NodeShellService shellService, GuestApt
             );
             candidate.SkipReason = FindObstacle(handle, config);
             candidate.ExternalSettings = FindExternalSettings(config.Settings.Keys);
-            candidate.Checks = (await checks.ListAsync(handle.Cluster.Key, handle.Vmid, cancellationToken)).Count;
+            candidate.Checks = (await checks.Value.ListAsync(handle.Cluster.Key, handle.Vmid, cancellationToken)).Count;
             if (candidate.SkipReason is null && handle.Type is GuestType.Lxc)
             {
                 shellService.GetContainerHostShell(handle);

@@ -18,7 +18,7 @@ namespace Jarvis.Server.Automation.Tools.GuestUpdates;
 internal sealed class GuestUpdater(
     GuestUpdateSteps steps,
     GuestAptRunner apt,
-    IGuestServiceChecks checks,
+    Lazy<IGuestServiceChecks> checks,
     GuestUpdateVerifier verifier,
     GuestSnapshotLock snapshotLock,
     GuestUpdateStore store
@@ -80,7 +80,7 @@ internal sealed class GuestUpdater(
             return job.Update.Finish(GuestUpdateState.UpToDate, $"No updates to install.{DescribeKeptBack(pending)}");
         }
 
-        var baseline = await checks.RunAsync(job.Cluster.Key, handle.Vmid, cancellationToken);
+        var baseline = await checks.Value.RunAsync(job.Cluster.Key, handle.Vmid, cancellationToken);
         if (!GuestUpdateVerifier.AllPass(baseline))
         {
             throw new WrongStateException(
@@ -95,7 +95,7 @@ internal sealed class GuestUpdater(
         await BeginAsync(job, GuestUpdateStep.Snapshot, $"Creating snapshot {snapshot}.", cancellationToken);
         await steps.CreateSnapshotAsync(handle, snapshot, cancellationToken);
 
-        using var suppression = checks.SuppressAlerts(job.Cluster.Key, handle.Vmid);
+        using var suppression = checks.Value.SuppressAlerts(job.Cluster.Key, handle.Vmid);
         await BeginAsync(job, GuestUpdateStep.Upgrade, "Upgrading packages.", cancellationToken);
         var error = await apt.UpgradeAsync(handle, $"{snapshot}-update.service", cancellationToken)
             ?? await RebootIfNeededAsync(job, handle, pending, cancellationToken);
