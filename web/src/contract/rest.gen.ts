@@ -656,6 +656,49 @@ export interface components {
             /** @description Confirms that the new address belongs to this cluster, although none of its certificates is known. */
             readonly sameCluster: boolean;
         };
+        /** @description An entry of the timeline. All of its text comes from the cluster and is untrusted. */
+        readonly ChangeEntry: {
+            readonly id: string;
+            readonly kind: components["schemas"]["ChangeEntryKind"];
+            /** Format: date-time */
+            readonly at: string;
+            readonly summary: string;
+            /**
+             * Format: date-time
+             * @description Set if the exact time is unknown: the change happened between this time and DateTimeOffset ChangeEntry.At.
+             */
+            readonly notBefore: null | string;
+            readonly node: null | string;
+            /** Format: int32 */
+            readonly vmid: null | number;
+            readonly storage: null | string;
+            /** @description The Proxmox user or token, if a task or the cluster log names one. */
+            readonly user: null | string;
+            readonly upid: null | string;
+            /** @description The Proxmox task type, such as `qmstart`. */
+            readonly taskType: null | string;
+            /** @description The status of a failed task. */
+            readonly error: null | string;
+            /** @description The changed settings, or the changed packages with their versions. */
+            readonly settings: readonly components["schemas"]["ChangedSetting"][];
+            readonly diff: null | components["schemas"]["TextDiff"];
+        };
+        /** @enum {string} */
+        readonly ChangeEntryKind: "guestConfig" | "networkConfig" | "storageConfig" | "packageUpgrade" | "migration" | "reboot" | "task";
+        readonly ChangeTimelineResponse: {
+            /** @description The timeline, newest first. */
+            readonly entries: readonly components["schemas"]["ChangeEntry"][];
+            /** @description Whether older entries in the period were left out. */
+            readonly truncated: boolean;
+            /** @description The reasons why the list may be incomplete. */
+            readonly warnings: readonly string[];
+        };
+        /** @description `Before` is null if the setting was added, and `After` if it was removed. */
+        readonly ChangedSetting: {
+            readonly key: string;
+            readonly before: null | string;
+            readonly after: null | string;
+        };
         /** @description A field of a channel's settings form. The value of a secret field is never shown again. */
         readonly ChannelField: {
             readonly id: string;
@@ -796,6 +839,8 @@ export interface components {
         };
         /** @enum {string} */
         readonly ChatTruncationReason: "serverStopped" | "length" | "withheld";
+        /** @enum {string} */
+        readonly ClaimStatus: "noSource" | "quoteNotFound" | "verified";
         /** @description How many memories were deleted. */
         readonly ClearMemoriesResponse: {
             /** Format: int32 */
@@ -1031,6 +1076,42 @@ export interface components {
             readonly snapshot: null | string;
             readonly clip: null | string;
         };
+        /** @description A quoted log line or a measurement. `Source` is a label such as "journal of pve1". */
+        readonly DiagnosisEvidence: {
+            readonly source: string;
+            readonly text: string;
+            /** Format: date-time */
+            readonly at: null | string;
+        };
+        /** @description The result of a diagnosis without a model. Its text may quote logs, so it is untrusted. */
+        readonly DiagnosisResult: {
+            /** @description The cluster's key. */
+            readonly cluster: string;
+            /** @description The diagnosed target. */
+            readonly target: string;
+            /** @description The symptom that was given or inferred. */
+            readonly symptom: components["schemas"]["Symptom"];
+            /**
+             * Format: date-time
+             * @description The time of the fault.
+             */
+            readonly at: string;
+            /** @description One of Causes, or null if no cause was found. */
+            readonly cause: null | string;
+            /** @description The cause in one or two sentences, or a statement that none was found. */
+            readonly summary: string;
+            /** @description What the user should do next. */
+            readonly nextStep: string;
+            /** @description The facts that support the cause. */
+            readonly evidence: readonly components["schemas"]["DiagnosisEvidence"][];
+            /** @description The sources that were read or could not be read. */
+            readonly checked: readonly components["schemas"]["DiagnosisSource"][];
+        };
+        /** @description A source of facts. `Error` is the reason why it could not be read, or null if it was read. */
+        readonly DiagnosisSource: {
+            readonly name: string;
+            readonly error: null | string;
+        };
         /** @description Consecutive lines of a diff. */
         readonly DiffHunk: {
             readonly lines: readonly components["schemas"]["DiffLine"][];
@@ -1056,6 +1137,17 @@ export interface components {
         };
         readonly DownloadableTemplates: {
             readonly templates: readonly components["schemas"]["DownloadableTemplate"][];
+        };
+        /** @description An earlier incident of the same target or kind. `Fixes` lists each attempt with its outcome. */
+        readonly EarlierIncident: {
+            readonly id: string;
+            readonly summary: string;
+            /** Format: date-time */
+            readonly openedAt: string;
+            /** Format: date-time */
+            readonly resolvedAt: null | string;
+            readonly cause: null | string;
+            readonly fixes: readonly string[];
         };
         /** @description The new text of a memory. */
         readonly EditMemoryRequest: {
@@ -1145,12 +1237,16 @@ export interface components {
             /** @description The type of finding, such as `no-backup`. */
             readonly kind: string;
             readonly cluster: string;
-            /** @description `node/NAME` or `guest/VMID`. */
+            /** @description `cluster`, `node/NAME`, `storage/ID` or `guest/VMID`. */
             readonly target: string;
             /** @description A one-sentence description for users. */
             readonly summary: string;
             /** @description The evidence for the finding. */
             readonly why: readonly components["schemas"]["Evidence"][];
+            /** @description Why the finding matters. Null for a kind that this version does not know. */
+            readonly impact: null | string;
+            /** @description How to fix the finding. Null for a kind that this version does not know. */
+            readonly fix: null | string;
             /**
              * Format: int32
              * @description The priority, from 1 (highest) to 9 (lowest).
@@ -1316,6 +1412,39 @@ export interface components {
             readonly fileSystemsReason: null | string;
         };
         readonly GuestType: Hubs.GuestType;
+        /** @description The progress or result of one guest in a `safe_update_guest` run. */
+        readonly GuestUpdate: {
+            /** Format: uuid */
+            readonly id: string;
+            /** @description Identifies the run, which can cover several guests. */
+            readonly auditId: string;
+            readonly cluster: string;
+            /** Format: int32 */
+            readonly vmid: number;
+            readonly name: string;
+            /**
+             * Format: date-time
+             * @description When the run started.
+             */
+            readonly startedAt: string;
+            readonly state: components["schemas"]["GuestUpdateState"];
+            readonly step: null | components["schemas"]["GuestUpdateStep"];
+            readonly snapshot: null | string;
+            /**
+             * Format: int32
+             * @description The number of packages that apt listed for the upgrade.
+             */
+            readonly packages: null | number;
+            readonly rebooted: boolean;
+            readonly message: null | string;
+        };
+        readonly GuestUpdateList: {
+            readonly items: readonly components["schemas"]["GuestUpdate"][];
+        };
+        /** @enum {string} */
+        readonly GuestUpdateState: "pending" | "running" | "updated" | "upToDate" | "notVerified" | "skipped" | "blocked" | "rolledBack" | "failed" | "unknown" | "interrupted";
+        /** @enum {string} */
+        readonly GuestUpdateStep: "check" | "snapshot" | "upgrade" | "reboot" | "verify" | "rollback";
         readonly HealthCheckView: {
             readonly name: string;
             readonly status: components["schemas"]["HealthStatus"];
@@ -1372,6 +1501,8 @@ export interface components {
              * @description The cost of the summary, in millionths of a US dollar.
              */
             readonly costMicros: number;
+            /** @description The configuration data that could not be read. The checks that need it did not run. */
+            readonly notChecked: readonly components["schemas"]["UnreadAuditData"][];
         };
         /** @description A cluster's health with total counts. Contains no untrusted text, so it is safe in prompts and trusted tool results. */
         readonly HealthState: {
@@ -1653,7 +1784,9 @@ export interface components {
             readonly quiet: boolean;
             /** @description The facts collected by the monitor, without a language model. */
             readonly evidence: readonly components["schemas"]["Evidence"][];
-            /** @description A language model's two-sentence hypothesis about the cause. It is always labeled as model output. */
+            /** @description The cause that the diagnosis found without a language model. */
+            readonly likelyCause: null | string;
+            /** @description The cause and confidence from a language model's investigation. It is always labeled as model output. */
             readonly guess: null | string;
             readonly runbook: null | string;
             readonly proposal: null | components["schemas"]["ProposedCall"];
@@ -1677,6 +1810,68 @@ export interface components {
         };
         /** @enum {string} */
         readonly IncidentState: "open" | "diagnosing" | "proposed" | "acting" | "verifying" | "resolved" | "escalated";
+        readonly InvestigationClaim: {
+            /** @description The model's statement. */
+            readonly text: string;
+            /** @description Whether the quotation occurs in the cited source. */
+            readonly status: components["schemas"]["ClaimStatus"];
+            /** @description The ID of the cited source, if that source exists. */
+            readonly source: null | string;
+            /** @description The source's own lines if the claim is verified, otherwise the model's text. */
+            readonly quote: null | string;
+        };
+        /** @enum {string} */
+        readonly InvestigationConfidence: "low" | "medium" | "high";
+        /** @description A model's conclusion, after the server has checked its quotations. */
+        readonly InvestigationReport: {
+            /** @description Null if the model found no cause. */
+            readonly cause: null | string;
+            /** @description The model's confidence, lowered if claims could not be verified. */
+            readonly confidence: components["schemas"]["InvestigationConfidence"];
+            /** @description The statements that support the cause. */
+            readonly claims: readonly components["schemas"]["InvestigationClaim"][];
+            /** @description The model's advice. */
+            readonly nextStep: null | string;
+            /** @description Proposed calls, which only a user can run. Their descriptions come from the safety gate. */
+            readonly fixes: readonly components["schemas"]["ProposedCall"][];
+        };
+        /** @description An incident's running or latest investigation, or null if it has none. */
+        readonly InvestigationResponse: {
+            readonly investigation: null | components["schemas"]["InvestigationResult"];
+        };
+        /** @description A running or finished investigation. Its text comes from logs and a model, so it is untrusted. */
+        readonly InvestigationResult: {
+            readonly state: components["schemas"]["InvestigationState"];
+            /** Format: date-time */
+            readonly startedAt: string;
+            /** @description The user who started the investigation, or null if it started automatically. */
+            readonly startedBy: null | string;
+            readonly diagnosis: null | components["schemas"]["DiagnosisResult"];
+            readonly earlierIncidents: readonly components["schemas"]["EarlierIncident"][];
+            readonly steps: readonly components["schemas"]["InvestigationStep"][];
+            readonly report: null | components["schemas"]["InvestigationReport"];
+            /** @description The name of the model provider, or null if no model was used. */
+            readonly provider: null | string;
+            /**
+             * Format: int64
+             * @description The cost in microdollars. Null if no model was used, and for viewers.
+             */
+            readonly costMicros: null | number;
+            /** @description Why there is no report, or which limit ended the investigation early. */
+            readonly note: null | string;
+        };
+        /** @enum {string} */
+        readonly InvestigationState: "running" | "completed" | "failed";
+        /** @description One read. `Source` is the ID by which claims cite its result, such as `S3`. */
+        readonly InvestigationStep: {
+            readonly name: string;
+            readonly arguments: null | string;
+            readonly state: components["schemas"]["InvestigationStepState"];
+            readonly source: null | string;
+            readonly error: null | string;
+        };
+        /** @enum {string} */
+        readonly InvestigationStepState: "running" | "completed" | "failed" | "refused";
         readonly JsonElement: unknown;
         readonly KeywordRequest: {
             /** @description The current user's password. */
@@ -2147,6 +2342,8 @@ export interface components {
              * @description The time of the daily digest. Null disables it.
              */
             readonly digestAt: null | string;
+            /** @description Whether every e-mail channel receives the weekly report on Mondays, at the time of the digest. */
+            readonly weeklyReport: boolean;
             /**
              * Format: int32
              * @description Minutes between heartbeats to the external monitoring service.
@@ -2181,6 +2378,8 @@ export interface components {
              * @description The time of the daily digest. Null disables it.
              */
             readonly digestAt: null | string;
+            /** @description Whether every e-mail channel receives the weekly report on Mondays, at the time of the digest. */
+            readonly weeklyReport: boolean;
             /**
              * Format: int32
              * @description Minutes between heartbeats to the external monitoring service.
@@ -3530,6 +3729,11 @@ export interface components {
         readonly StorageTrend: "unknown" | "stable" | "growing";
         /** Format: binary */
         readonly Stream: string;
+        /**
+         * @description What was observed. A cause is reported only if it can produce the symptom.
+         * @enum {string}
+         */
+        readonly Symptom: "unspecified" | "stopped" | "startFailed" | "frozen" | "slow" | "locked" | "backupFailed" | "nodeDown" | "storageError" | "unreachable";
         /** @description A resource that a call can affect. string Target.Cluster is empty for a resource outside any cluster. */
         readonly Target: {
             readonly cluster: string;
@@ -3876,6 +4080,18 @@ export interface components {
         readonly UncheckedPage: {
             readonly items: readonly components["schemas"]["UncheckedItem"][];
         };
+        /** @description Data that the health check could not read, so the checks that need it did not run. */
+        readonly UnreadAuditData: {
+            /** @description The data, such as `package repositories`. */
+            readonly what: string;
+            /**
+             * Format: int32
+             * @description The number of failed reads.
+             */
+            readonly count: number;
+            /** @description Why the first of them failed. */
+            readonly reason: string;
+        };
         /** @description A list that could not be read completely. */
         readonly UnreadOption: {
             readonly source: string;
@@ -4014,6 +4230,70 @@ export interface components {
             /** Format: date-time */
             readonly expiresAt: null | string;
         };
+        /** @description One cluster in the weekly report. */
+        readonly WeeklyClusterReport: {
+            readonly cluster: string;
+            readonly name: string;
+            /** @description The current health, in a sentence. */
+            readonly health: string;
+            /**
+             * Format: date-time
+             * @description When the last health check finished. Null if none has run, so that the findings are unknown.
+             */
+            readonly checkedAt: null | string;
+            /** Format: int32 */
+            readonly incidentsOpened: number;
+            /** Format: int32 */
+            readonly incidentsResolved: number;
+            /** Format: int32 */
+            readonly findingsFixed: number;
+            readonly storages: readonly components["schemas"]["WeeklyStorageUsage"][];
+            /** @description The open findings by kind, most important first. */
+            readonly findings: readonly components["schemas"]["WeeklyFindingGroup"][];
+            readonly ignored: readonly components["schemas"]["WeeklyIgnoredFinding"][];
+            readonly notChecked: readonly components["schemas"]["UnreadAuditData"][];
+        };
+        /** @description A finding. `IsNew` means that it was found in the report's period. */
+        readonly WeeklyFinding: {
+            readonly id: string;
+            readonly summary: string;
+            readonly isNew: boolean;
+            readonly evidence: readonly components["schemas"]["Evidence"][];
+        };
+        /** @description The findings of one kind. `Count` can exceed the number of listed items. */
+        readonly WeeklyFindingGroup: {
+            readonly kind: string;
+            readonly title: string;
+            readonly impact: string;
+            readonly fix: string;
+            /** Format: int32 */
+            readonly count: number;
+            readonly items: readonly components["schemas"]["WeeklyFinding"][];
+        };
+        readonly WeeklyIgnoredFinding: {
+            readonly id: string;
+            readonly summary: string;
+            readonly by: string;
+            readonly reason: string;
+        };
+        /** @description The state of every cluster, and what happened in the last seven days. */
+        readonly WeeklyReport: {
+            /** Format: date-time */
+            readonly from: string;
+            /** Format: date-time */
+            readonly to: string;
+            readonly clusters: readonly components["schemas"]["WeeklyClusterReport"][];
+        };
+        /** @description The e-mail channels for which the report was queued. */
+        readonly WeeklyReportRecipients: {
+            readonly channels: readonly string[];
+        };
+        /** @description A storage and the fraction of it that is used, which is null if unknown. */
+        readonly WeeklyStorageUsage: {
+            readonly storage: string;
+            /** Format: double */
+            readonly usage: null | number;
+        };
         /** @description A new maintenance window. Without a start it begins now, and without an end it lasts until a user ends it. */
         readonly WindowRequest: {
             readonly cluster: null | string;
@@ -4092,6 +4372,10 @@ export type CapsView = components['schemas']['CapsView'];
 export type Challenge = components['schemas']['Challenge'];
 export type Change = components['schemas']['Change'];
 export type ChangeClusterRequest = components['schemas']['ChangeClusterRequest'];
+export type ChangeEntry = components['schemas']['ChangeEntry'];
+export type ChangeEntryKind = components['schemas']['ChangeEntryKind'];
+export type ChangeTimelineResponse = components['schemas']['ChangeTimelineResponse'];
+export type ChangedSetting = components['schemas']['ChangedSetting'];
 export type ChannelField = components['schemas']['ChannelField'];
 export type ChannelKindView = components['schemas']['ChannelKindView'];
 export type ChannelRequest = components['schemas']['ChannelRequest'];
@@ -4109,6 +4393,7 @@ export type ChatRequest = components['schemas']['ChatRequest'];
 export type ChatSession = components['schemas']['ChatSession'];
 export type ChatToolLine = components['schemas']['ChatToolLine'];
 export type ChatTruncationReason = components['schemas']['ChatTruncationReason'];
+export type ClaimStatus = components['schemas']['ClaimStatus'];
 export type ClearMemoriesResponse = components['schemas']['ClearMemoriesResponse'];
 export type ClusterListing = components['schemas']['ClusterListing'];
 export type ClusterOrigin = components['schemas']['ClusterOrigin'];
@@ -4137,11 +4422,15 @@ export type DeniedAction = components['schemas']['DeniedAction'];
 export type DeniedActions = components['schemas']['DeniedActions'];
 export type DetectionPage = components['schemas']['DetectionPage'];
 export type DetectionView = components['schemas']['DetectionView'];
+export type DiagnosisEvidence = components['schemas']['DiagnosisEvidence'];
+export type DiagnosisResult = components['schemas']['DiagnosisResult'];
+export type DiagnosisSource = components['schemas']['DiagnosisSource'];
 export type DiffHunk = components['schemas']['DiffHunk'];
 export type DiffLine = components['schemas']['DiffLine'];
 export type DiffLineKind = components['schemas']['DiffLineKind'];
 export type DownloadableTemplate = components['schemas']['DownloadableTemplate'];
 export type DownloadableTemplates = components['schemas']['DownloadableTemplates'];
+export type EarlierIncident = components['schemas']['EarlierIncident'];
 export type EditMemoryRequest = components['schemas']['EditMemoryRequest'];
 export type Effect = components['schemas']['Effect'];
 export type EntityPage = components['schemas']['EntityPage'];
@@ -4169,6 +4458,10 @@ export type GuestResponse = components['schemas']['GuestResponse'];
 export type GuestStatus = components['schemas']['GuestStatus'];
 export type GuestSystemInfo = components['schemas']['GuestSystemInfo'];
 export type GuestType = components['schemas']['GuestType'];
+export type GuestUpdate = components['schemas']['GuestUpdate'];
+export type GuestUpdateList = components['schemas']['GuestUpdateList'];
+export type GuestUpdateState = components['schemas']['GuestUpdateState'];
+export type GuestUpdateStep = components['schemas']['GuestUpdateStep'];
 export type HealthCheckView = components['schemas']['HealthCheckView'];
 export type HealthDetails = components['schemas']['HealthDetails'];
 export type HealthLevel = components['schemas']['HealthLevel'];
@@ -4201,6 +4494,14 @@ export type Incident = components['schemas']['Incident'];
 export type IncidentDetails = components['schemas']['IncidentDetails'];
 export type IncidentPage = components['schemas']['IncidentPage'];
 export type IncidentState = components['schemas']['IncidentState'];
+export type InvestigationClaim = components['schemas']['InvestigationClaim'];
+export type InvestigationConfidence = components['schemas']['InvestigationConfidence'];
+export type InvestigationReport = components['schemas']['InvestigationReport'];
+export type InvestigationResponse = components['schemas']['InvestigationResponse'];
+export type InvestigationResult = components['schemas']['InvestigationResult'];
+export type InvestigationState = components['schemas']['InvestigationState'];
+export type InvestigationStep = components['schemas']['InvestigationStep'];
+export type InvestigationStepState = components['schemas']['InvestigationStepState'];
 export type JsonElement = components['schemas']['JsonElement'];
 export type KeywordRequest = components['schemas']['KeywordRequest'];
 export type KeywordView = components['schemas']['KeywordView'];
@@ -4372,6 +4673,7 @@ export type StorageResponse = components['schemas']['StorageResponse'];
 export type StorageStatus = components['schemas']['StorageStatus'];
 export type StorageTrend = components['schemas']['StorageTrend'];
 export type Stream = components['schemas']['Stream'];
+export type Symptom = components['schemas']['Symptom'];
 export type Target = components['schemas']['Target'];
 export type TargetRule = components['schemas']['TargetRule'];
 export type TargetRuleInput = components['schemas']['TargetRuleInput'];
@@ -4410,6 +4712,7 @@ export type TurnEventUsage = components['schemas']['TurnEventUsage'];
 export type UnavailableBackupSource = components['schemas']['UnavailableBackupSource'];
 export type UncheckedItem = components['schemas']['UncheckedItem'];
 export type UncheckedPage = components['schemas']['UncheckedPage'];
+export type UnreadAuditData = components['schemas']['UnreadAuditData'];
 export type UnreadOption = components['schemas']['UnreadOption'];
 export type UnreadableStorage = components['schemas']['UnreadableStorage'];
 export type UpdateUserRequest = components['schemas']['UpdateUserRequest'];
@@ -4424,6 +4727,13 @@ export type VolumePage = components['schemas']['VolumePage'];
 export type VolumeView = components['schemas']['VolumeView'];
 export type WallSignInRequest = components['schemas']['WallSignInRequest'];
 export type WallTokenView = components['schemas']['WallTokenView'];
+export type WeeklyClusterReport = components['schemas']['WeeklyClusterReport'];
+export type WeeklyFinding = components['schemas']['WeeklyFinding'];
+export type WeeklyFindingGroup = components['schemas']['WeeklyFindingGroup'];
+export type WeeklyIgnoredFinding = components['schemas']['WeeklyIgnoredFinding'];
+export type WeeklyReport = components['schemas']['WeeklyReport'];
+export type WeeklyReportRecipients = components['schemas']['WeeklyReportRecipients'];
+export type WeeklyStorageUsage = components['schemas']['WeeklyStorageUsage'];
 export type WindowRequest = components['schemas']['WindowRequest'];
 export type $defs = Record<string, never>;
 export type operations = Record<string, never>;
