@@ -19,7 +19,10 @@ test.afterAll(async () => {
 test('an edit in Proxmox appears in the timeline with its user and diff', async ({ page }) => {
   const pageErrors = collectPageErrors(page)
   await signIn(page, server.url, '/c/lab/guest/105')
-  await page.getByRole('navigation', { name: 'Guest sections' }).getByRole('link', { name: 'Changes' }).click()
+  await page
+    .getByRole('navigation', { name: 'Guest sections' })
+    .getByRole('link', { name: 'Changes' })
+    .click()
   await expect(page.getByText('The history of the configuration of guest 105 starts at')).toBeVisible()
 
   await proxmoxRequest(lab, 'PUT', '/nodes/pve3/qemu/105/config', { cores: '3' })

@@ -34,7 +34,9 @@ test('updates a guest without a service check and reports it as not verified', a
   await dialog.getByLabel('Approval passphrase').fill(passphrase)
   await dialog.getByRole('button', { name: 'Approve' }).click()
 
-  await expect(page.getByRole('row', { name: /^ci \(104\)/ })).toContainText('Not verified', { timeout: 90_000 })
+  await expect(page.getByRole('row', { name: /^ci \(104\)/ })).toContainText('Not verified', {
+    timeout: 90_000,
+  })
   await checkAccessibility(page, 'guest updates')
   expect(pageErrors).toEqual([])
 })

@@ -34,7 +34,9 @@ const forecastColumn = <T extends Forecast>(header: string): Column<T> => ({
   header,
   width: 160,
   value: (row) => row.daysUntilFull,
-  cell: ({ trend, daysUntilFull }) => <ForecastLabel outlook={{ trend, daysUntilFull: daysUntilFull ?? null }} />,
+  cell: ({ trend, daysUntilFull }) => (
+    <ForecastLabel outlook={{ trend, daysUntilFull: daysUntilFull ?? null }} />
+  ),
 })
 
 const nodeColumns: readonly Column<NodeAllocation>[] = [
@@ -73,7 +75,12 @@ export function AllocationPanel({ cluster }: { readonly cluster: string }) {
       <QueryBoundary query={query} subject="capacity">
         {({ nodes, storages }) => (
           <div className="stack">
-            <DataTable label="Node allocation" rows={nodes} columns={nodeColumns} getRowId={(row) => row.node} />
+            <DataTable
+              label="Node allocation"
+              rows={nodes}
+              columns={nodeColumns}
+              getRowId={(row) => row.node}
+            />
             <DataTable
               label="Storage allocation"
               rows={storages}

@@ -33,7 +33,11 @@ function Prediction({ prediction }: { readonly prediction: NodeLossPrediction })
   const { quorate, remainingVotes, requiredVotes, resetNodes, guests, warnings } = prediction
   return (
     <div className="stack">
-      <Notice banner title={`The cluster ${quorate ? 'keeps' : 'loses'} quorum`} tone={quorate ? 'calm' : 'bad'}>
+      <Notice
+        banner
+        title={`The cluster ${quorate ? 'keeps' : 'loses'} quorum`}
+        tone={quorate ? 'calm' : 'bad'}
+      >
         <p>
           {formatCount(remainingVotes, 'vote')} left, {requiredVotes} required.
           {resetNodes.length > 0 &&
@@ -56,7 +60,13 @@ function Prediction({ prediction }: { readonly prediction: NodeLossPrediction })
   )
 }
 
-export function NodeLossPanel({ cluster, nodes }: { readonly cluster: string; readonly nodes: readonly string[] }) {
+export function NodeLossPanel({
+  cluster,
+  nodes,
+}: {
+  readonly cluster: string
+  readonly nodes: readonly string[]
+}) {
   const [node, setNode] = useState('')
   const query = useQuery({ ...nodeLossQuery(cluster, node), enabled: node !== '' })
   return (

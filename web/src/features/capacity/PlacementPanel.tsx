@@ -67,7 +67,12 @@ export function PlacementPanel({ cluster }: { readonly cluster: string }) {
           onSubmit={submit}
         >
           <div className="field-row">
-            <Select label="Type" value={form.type} options={GUEST_TYPES} onChange={(type) => update({ type })} />
+            <Select
+              label="Type"
+              value={form.type}
+              options={GUEST_TYPES}
+              onChange={(type) => update({ type })}
+            />
             <Field
               label="Memory (GiB)"
               type="number"
@@ -93,7 +98,12 @@ export function PlacementPanel({ cluster }: { readonly cluster: string }) {
           </div>
         </Form>
         {check.data && (
-          <DataTable label="Placement" rows={check.data.items} columns={columns} getRowId={(row) => row.node} />
+          <DataTable
+            label="Placement"
+            rows={check.data.items}
+            columns={columns}
+            getRowId={(row) => row.node}
+          />
         )}
       </div>
     </Panel>

@@ -87,7 +87,12 @@ export function IgnoredFindingRow({ scope, finding }: { readonly scope: string; 
     >
       {canManage && (
         <>
-          <button type="button" className="btn" disabled={restore.isPending} onClick={() => restore.mutate(null)}>
+          <button
+            type="button"
+            className="btn"
+            disabled={restore.isPending}
+            onClick={() => restore.mutate(null)}
+          >
             Stop ignoring
           </button>
           <ErrorMessage error={restore.error} />

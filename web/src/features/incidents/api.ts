@@ -1,4 +1,3 @@
-import type { FindingPage } from '../../contract/rest.gen.ts'
 import type {
   Alert,
   AlertPage,
@@ -7,6 +6,7 @@ import type {
   AutonomyRules,
   EventPageView,
   Finding,
+  FindingPage,
   Incident,
   IncidentDetails,
   IncidentPage,

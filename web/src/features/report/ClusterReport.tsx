@@ -46,7 +46,13 @@ export function ClusterReport({ report }: { readonly report: WeeklyClusterReport
   )
 }
 
-function ListSection({ title, children }: { readonly title: string; readonly children: readonly ReactNode[] }) {
+function ListSection({
+  title,
+  children,
+}: {
+  readonly title: string
+  readonly children: readonly ReactNode[]
+}) {
   if (children.length === 0) {
     return null
   }
@@ -67,7 +73,8 @@ function FindingGroup({ group }: { readonly group: WeeklyFindingGroup }) {
         {group.items.map(({ id, summary, isNew, evidence }) => (
           <li key={id}>
             {isNew && <strong>New: </strong>}
-            {summary} <span className="dim">{evidence.map(({ what, seen }) => `${what}: ${seen}`).join('; ')}</span>
+            {summary}{' '}
+            <span className="dim">{evidence.map(({ what, seen }) => `${what}: ${seen}`).join('; ')}</span>
           </li>
         ))}
         {unlistedCount > 0 && <li>and {unlistedCount} more</li>}

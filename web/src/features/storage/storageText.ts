@@ -24,7 +24,9 @@ interface Forecast {
   readonly tone?: 'warn' | 'bad'
 }
 
-export function describeForecast(outlook: Pick<StorageOutlook, 'trend' | 'daysUntilFull'> | undefined): Forecast {
+export function describeForecast(
+  outlook: Pick<StorageOutlook, 'trend' | 'daysUntilFull'> | undefined,
+): Forecast {
   if (!outlook) {
     return { text: UNKNOWN }
   }

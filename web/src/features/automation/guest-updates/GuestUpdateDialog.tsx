@@ -27,7 +27,8 @@ export function GuestUpdateDialog({ cluster, name, onClose }: Props) {
   const listed = guests.filter(
     (guest) =>
       selected.includes(guest) ||
-      (guest.status === 'running' && [guest.name, guest.vmid, ...guest.tags].join(' ').toLowerCase().includes(filter)),
+      (guest.status === 'running' &&
+        [guest.name, guest.vmid, ...guest.tags].join(' ').toLowerCase().includes(filter)),
   )
   if (selected.length === 0) {
     form.prompts.push('Select at least one guest.')
@@ -79,7 +80,11 @@ export function GuestUpdateDialog({ cluster, name, onClose }: Props) {
               <fieldset className="action-checkboxes">
                 <legend>Automatic rollback in scheduled runs</legend>
                 {selected.map((guest) => (
-                  <CheckboxInput key={guest.vmid} name={optInField(guest.vmid)} label={`Roll back ${guest.name}`} />
+                  <CheckboxInput
+                    key={guest.vmid}
+                    name={optInField(guest.vmid)}
+                    label={`Roll back ${guest.name}`}
+                  />
                 ))}
               </fieldset>
             )}

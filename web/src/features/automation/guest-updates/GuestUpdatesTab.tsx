@@ -30,7 +30,13 @@ const states: Readonly<Record<GuestUpdateState, { label: string; tone: BadgeTone
 }
 
 const columns: readonly Column<GuestUpdate>[] = [
-  { id: 'guest', header: 'Guest', value: ({ name, vmid }) => `${name} (${vmid})`, rowHeader: true, width: 180 },
+  {
+    id: 'guest',
+    header: 'Guest',
+    value: ({ name, vmid }) => `${name} (${vmid})`,
+    rowHeader: true,
+    width: 180,
+  },
   {
     id: 'state',
     header: 'Result',
@@ -93,7 +99,9 @@ function ClusterUpdates({ cluster, name, allUpdates }: ClusterUpdatesProps) {
         getRowId={(update) => update.id}
         empty="No guest updates"
       />
-      {isDialogOpen && <GuestUpdateDialog cluster={cluster} name={name} onClose={() => setDialogOpen(false)} />}
+      {isDialogOpen && (
+        <GuestUpdateDialog cluster={cluster} name={name} onClose={() => setDialogOpen(false)} />
+      )}
     </Panel>
   )
 }

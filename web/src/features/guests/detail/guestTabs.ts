@@ -1,6 +1,6 @@
 import { GuestBackupsTab } from '../../backups/GuestBackupsTab.tsx'
-import { GuestChecksTab } from '../../service-checks/GuestChecksTab.tsx'
 import { GuestChangesTab } from '../../changes/ChangesTabs.tsx'
+import { GuestChecksTab } from '../../service-checks/GuestChecksTab.tsx'
 import { HardwareTab } from './HardwareTab.tsx'
 import { SnapshotsTab } from './SnapshotsTab.tsx'
 import { SummaryTab } from './SummaryTab.tsx'

@@ -37,7 +37,9 @@ it('starts an investigation and shows its steps while it runs', async () => {
   renderWithProviders(<InvestigationPanel incident={incident} />)
   await screen.findByText('Not investigated yet')
   fireEvent.click(screen.getByRole('button', { name: 'Investigate' }))
-  expect((await screen.findByRole('list', { name: 'Steps' })).textContent).toBe('Running get_journal (node: pve2)')
+  expect((await screen.findByRole('list', { name: 'Steps' })).textContent).toBe(
+    'Running get_journal (node: pve2)',
+  )
   expect(screen.getByRole<HTMLButtonElement>('button', { name: 'Investigating…' }).disabled).toBe(true)
 })
 
@@ -54,7 +56,9 @@ it('marks unverified claims, shows markup as text and gives viewers no buttons',
     nextStep: null,
     fixes: [{ tool: 'start_vm', arguments: '{"guest":102}', inWords: 'Start db (102)' }],
   }
-  mockFetch({ [`GET ${PATH}`]: { status: 200, body: { investigation: { ...running, state: 'completed', report } } } })
+  mockFetch({
+    [`GET ${PATH}`]: { status: 200, body: { investigation: { ...running, state: 'completed', report } } },
+  })
   renderWithProviders(<InvestigationPanel incident={incident} />)
   const claims = within(await screen.findByRole('list', { name: 'Claims' })).getAllByRole('listitem')
   expect(claims.map((claim) => claim.querySelector('p')?.textContent)).toEqual([

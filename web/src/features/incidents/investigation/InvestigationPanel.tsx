@@ -2,8 +2,7 @@ import { useMutation, useQuery, useQueryClient } from '@tanstack/react-query'
 import { ErrorMessage } from '../../../components/ErrorMessage.tsx'
 import { Panel } from '../../../components/Panel.tsx'
 import { QueryBoundary } from '../../../components/QueryBoundary.tsx'
-import type { InvestigationResult } from '../../../contract/rest.gen.ts'
-import type { Incident } from '../../../contract/rest.gen.ts'
+import type { Incident, InvestigationResult } from '../../../contract/rest.gen.ts'
 import { formatTimestamp, formatUsd } from '../../../lib/format.ts'
 import { useOnEvent } from '../../activity/events/useOnEvent.ts'
 import { useHasRole, useIsScopedUser } from '../../auth/store.ts'
@@ -58,7 +57,11 @@ function UnscopedPanel({ incident }: Props) {
         <ErrorMessage error={start.error} />
         <QueryBoundary subject="the investigation" query={query} lines={2}>
           {({ investigation }) =>
-            investigation ? <Findings incident={incident} result={investigation} /> : <NoFindings incident={incident} />
+            investigation ? (
+              <Findings incident={incident} result={investigation} />
+            ) : (
+              <NoFindings incident={incident} />
+            )
           }
         </QueryBoundary>
       </div>
@@ -103,7 +106,9 @@ function Findings({ incident, result }: Props & { readonly result: Investigation
         />
       )}
       {note !== null && <p className={state === 'failed' ? 'text-bad' : 'dim'}>{note}</p>}
-      {earlierIncidents.length > 0 && <EarlierIncidents cluster={incident.cluster} incidents={earlierIncidents} />}
+      {earlierIncidents.length > 0 && (
+        <EarlierIncidents cluster={incident.cluster} incidents={earlierIncidents} />
+      )}
       {steps.length > 0 && <StepList steps={steps} />}
       <p className="dim" aria-live="polite">
         {describeRun(result)}

@@ -29,7 +29,9 @@ export function ReportSection({ cluster, report, steps, showFixes }: Props) {
     <div className="stack">
       <div className="inline">
         <h3>Report by a language model</h3>
-        {cause !== null && <Badge tone={confidence === 'low' ? 'warn' : 'info'}>Confidence: {confidence}</Badge>}
+        {cause !== null && (
+          <Badge tone={confidence === 'low' ? 'warn' : 'info'}>Confidence: {confidence}</Badge>
+        )}
       </div>
       <p>{cause ?? 'The model found no cause.'}</p>
       {cause !== null && claims.length === 0 && <p className="text-warn">The model cited no evidence.</p>}
