@@ -93,16 +93,18 @@ export function useSortedRows<T extends object>(
   const { entries, missing, ascending } = useMemo(() => readKeys(rows, getValue), [rows, getValue])
   const sorting = sort?.desc ? DESCENDING : ASCENDING
   // TanStack Table builds an object for every row, which rows that are already in order do not need.
-  const inOrder = ascending && sorting === ASCENDING
   const table = useTable({
     features,
     columns: COLUMN_DEFS,
-    data: inOrder ? NO_ENTRIES : entries,
+    data: ascending ? NO_ENTRIES : entries,
     state: { sorting },
   })
   const sorted = table.getRowModel().rows
   return useMemo(() => {
-    const ordered = inOrder ? entries : sorted.map(({ original }) => original)
+    const ordered = ascending ? [...entries] : sorted.map(({ original }) => original)
+    if (ascending && sorting === DESCENDING) {
+      ordered.sort((left, right) => right.key - left.key)
+    }
     return ordered.map(({ row }) => row as T).concat(missing)
-  }, [inOrder, entries, sorted, missing])
+  }, [ascending, sorting, entries, sorted, missing])
 }
