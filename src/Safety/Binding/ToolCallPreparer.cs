@@ -74,7 +74,7 @@ internal sealed class ToolCallPreparer(
         }
 
         var escalation = tool.GetEscalation(values);
-        var tier = escalation is not null && escalation.Tier > tool.Tier ? escalation.Tier : tool.Tier;
+        var tier = escalation is not null && IsStricter(escalation.Tier, tool.Tier) ? escalation.Tier : tool.Tier;
         // Also plan a call that its arguments escalate to BLACK, because a protected target takes precedence in the
         // verdict.
         var needsPlan = tier > Tier.Green && tool.Tier < Tier.Black;
@@ -105,7 +105,7 @@ internal sealed class ToolCallPreparer(
             CanonicalArguments = canonical,
             Digest = PreparedToolCall.Hash($"{tool.Name}\n{catalog.Version}\n{canonical}"),
             Tier = tier,
-            EscalationReason = tier > tool.Tier ? escalation!.Why : null,
+            EscalationReason = tier != tool.Tier ? escalation!.Why : null,
             Targets = targets,
             Consequences = consequences,
             Plan = plan,
@@ -113,6 +113,15 @@ internal sealed class ToolCallPreparer(
             StateErrorArgument = stateError?.Argument,
         };
     }
+
+    // ORANGE precedes RED in the enum, but needs the passphrase in addition to an approval.
+    private static bool IsStricter(Tier requested, Tier declared) =>
+        (requested, declared) switch
+        {
+            (Tier.Orange, Tier.Red) => true,
+            (Tier.Red, Tier.Orange) => false,
+            _ => requested > declared,
+        };
 
     private async Task<object?[]> ResolveAsync(
         Tool tool,
