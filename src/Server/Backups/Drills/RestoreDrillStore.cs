@@ -19,7 +19,7 @@ internal sealed class RestoreDrillStore(AppDb db) : IRestoreTestHistory
             {
                 var drills = context.Set<RestoreDrillEntity>();
                 var cutoff = drill.StartedAt - Retention;
-                drills.Where(e => e.StartedAt < cutoff).ExecuteDelete();
+                drills.Where(e => e.StartedAt < cutoff && e.Cleanup != RestoreDrillCleanup.Pending).ExecuteDelete();
                 var earlier = drills
                     .Where(e => e.Cluster == drill.Cluster && e.Vmid == drill.Vmid)
                     .OrderByDescending(e => e.StartedAt)
@@ -38,6 +38,12 @@ internal sealed class RestoreDrillStore(AppDb db) : IRestoreTestHistory
 
     public Task SaveAsync(RestoreDrillEntity drill, CancellationToken cancellationToken) =>
         db.WriteAsync(context => context.Upsert(drill), cancellationToken);
+
+    public Task<RestoreDrillEntity?> FindByAuditIdAsync(string auditId, CancellationToken cancellationToken) =>
+        db.ReadAsync(
+            context => context.Set<RestoreDrillEntity>().FirstOrDefault(e => e.AuditId == auditId),
+            cancellationToken
+        );
 
     /// <summary>Returns the drills whose temporary guest may still exist.</summary>
     public Task<List<RestoreDrillEntity>> GetPendingAsync(CancellationToken cancellationToken) =>

@@ -1,6 +1,7 @@
 using Jarvis.Safety;
 using Jarvis.Server.Backups.Coverage;
 using Jarvis.Server.Backups.Drills;
+using Jarvis.Server.Platform.Callers;
 
 namespace Jarvis.Server.Operations.Backups.Drills;
 
@@ -16,6 +17,7 @@ internal static class RestoreDrillsSetup
             .AddSingleton<DrillBootChecker>()
             .AddSingleton<DrillCleaner>()
             .AddSingleton<DrillRunner>()
+            .AddSingleton<IRunReconciler, DrillReconciler>()
             // Lazy, because the kernel is built from the tools, which use the cleaner.
             .AddSingleton(services => new Lazy<KillSwitch>(() =>
                 services.GetRequiredService<SafetyKernel>().KillSwitch

@@ -1,5 +1,7 @@
 using System.Net;
 using System.Text.Json;
+using Jarvis.Safety;
+using Jarvis.Server.Automation.Schedules;
 using Jarvis.Server.Backups.Coverage;
 using Jarvis.Server.Tests.Clusters;
 using Microsoft.Extensions.DependencyInjection;
@@ -96,13 +98,15 @@ public sealed class RestoreDrillTests
         Assert.Empty(await ListAsync(rig));
     }
 
-    [Fact]
+    [Theory]
     [Trait(TestLevel.Name, TestLevel.Full)]
-    public async Task Storage_that_fills_during_the_restore_does_not_count_against_the_backup()
+    [InlineData("write error - No space left on device")]
+    [InlineData("error trying to connect: Connection refused (os error 111)")]
+    public async Task Full_target_or_unreachable_backup_server_does_not_count_against_the_backup(string error)
     {
         await using var rig = await StartAsync();
         var before = await rig.GetGuestStatesAsync();
-        await rig.FaultAsync("restore-fail", "102", ("error", "write error - No space left on device"));
+        await rig.FaultAsync("restore-fail", "102", ("error", error));
 
         await rig.WaitForRunAsync(await BeginAsync(rig, 102), Step);
 
@@ -126,28 +130,69 @@ public sealed class RestoreDrillTests
             boot_timeout_s = 30,
         };
         var (_, dryRun) = await rig.CallAsync(Tool, args, dryRun: true);
+        var (confirmedStatus, _) = await rig.CallAsync(Tool, args with { boot_timeout_s = 31 }, confirmed: true);
 
         await rig.ApproveAsync(Tool, args);
 
+        Assert.Equal(HttpStatusCode.Accepted, confirmedStatus);
         Assert.Equal("orange", dryRun.GetProperty("plan").GetProperty("tier").GetString());
         Assert.Equal((result, "removed"), GetOutcome(await WaitForCleanupAsync(rig)));
     }
 
     [Fact]
     [Trait(TestLevel.Name, TestLevel.Full)]
-    public async Task Restart_during_the_boot_removes_the_guest()
+    public async Task Restart_during_the_boot_removes_the_guest_and_records_it_in_the_audit_log()
     {
         await using var rig = await StartAsync();
         var before = await rig.GetGuestStatesAsync();
         await rig.FaultAsync("restore-unbootable", "102");
-        await BeginAsync(rig, 102, bootTimeoutSeconds: 3600);
+        var run = await BeginAsync(rig, 102, bootTimeoutSeconds: 3600);
         await WaitForBootAsync(rig, "qemu");
 
         await rig.Cluster.RestartAsync();
 
-        Assert.Equal("removed", GetOutcome(await WaitForCleanupAsync(rig)).Cleanup);
+        var drill = await WaitForCleanupAsync(rig);
+        Assert.Equal("removed", GetOutcome(drill).Cleanup);
         Assert.Equal(before, await rig.GetGuestStatesAsync());
         Assert.Empty(await GetHistoryAsync(rig));
+        Assert.Contains(
+            $"Temporary guest {drill.GetProperty("temporaryVmid")} was removed.",
+            await WaitForReconciledRowAsync(rig, run),
+            StringComparison.Ordinal
+        );
+    }
+
+    [Fact]
+    [Trait(TestLevel.Name, TestLevel.Full)]
+    public async Task Schedule_tests_the_newest_backup_without_another_approval()
+    {
+        await using var rig = await StartAsync();
+        var request = new
+        {
+            tool = Tool,
+            args = new { guest = 102 },
+            schedule = $"{rig.Cluster.Server.Time.GetUtcNow().AddMinutes(8):yyyy-MM-ddTHH:mm:ssZ}",
+        };
+        await rig.RunAsync("create_schedule", request, confirmed: true);
+        var approvedAt = rig.Cluster.Server.Time.GetUtcNow();
+        await rig.RunAsync("backup_guest", new { guest = 102, storage = "nfs" });
+        var before = await rig.GetGuestStatesAsync();
+        Assert.Empty(await ListAsync(rig));
+
+        var drill = await WaitForCleanupAsync(rig);
+
+        Assert.Equal(("passed", "removed"), GetOutcome(drill));
+        Assert.True(drill.GetProperty("backupAt").GetDateTimeOffset() >= approvedAt.AddSeconds(-1), $"{drill}");
+        Assert.Equal(before, await rig.GetGuestStatesAsync());
+        var store = rig.Cluster.Server.Services.GetRequiredService<ScheduleStore>();
+        ScheduleRunEntity run;
+        do
+        {
+            await rig.TickAsync();
+            run = Assert.Single(await store.ListRunsAsync(null, null, 100, ToolRig.Cancellation));
+        } while (run.FinishedAt is null);
+
+        Assert.Equal(ScheduleRunStatus.Succeeded, run.Status);
     }
 
     [Fact]
@@ -156,7 +201,7 @@ public sealed class RestoreDrillTests
     {
         await using var rig = await StartAsync();
         await rig.FaultAsync("restore-unbootable", "102");
-        await BeginAsync(rig, 102, bootTimeoutSeconds: 3600);
+        var run = await BeginAsync(rig, 102, bootTimeoutSeconds: 3600);
         var path = await WaitForBootAsync(rig, "qemu");
         var drill = Assert.Single(await ListAsync(rig));
         var vmid = drill.GetProperty("temporaryVmid");
@@ -183,6 +228,7 @@ public sealed class RestoreDrillTests
         await rig.Cluster.WaitForViewAsync(rig.Cluster.Clusters.Only!, v =>
             v.Guests.Any(g => g.Vmid == vmid.GetInt32())
         );
+        Assert.Contains("was not deleted", await WaitForReconciledRowAsync(rig, run), StringComparison.Ordinal);
     }
 
     [Fact]
@@ -252,6 +298,22 @@ public sealed class RestoreDrillTests
             }
 
             await rig.Cluster.Server.Time.WaitUntilIdleAsync();
+            rig.Cluster.Server.Time.Advance(Step);
+        }
+    }
+
+    /// <summary>Returns the payload of the audit row that settles an interrupted run.</summary>
+    private static async Task<string?> WaitForReconciledRowAsync(ToolRig rig, JsonElement run)
+    {
+        var audit = rig.Cluster.Server.Services.GetRequiredService<SafetyKernel>().Audit;
+        while (true)
+        {
+            if (audit.Of(run.GetProperty("auditId").GetString()!) is [.., { Part: AuditPart.Reconciled } row])
+            {
+                return row.Text;
+            }
+
+            await rig.TickAsync();
             rig.Cluster.Server.Time.Advance(Step);
         }
     }
