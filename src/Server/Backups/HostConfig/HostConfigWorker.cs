@@ -1,4 +1,3 @@
-using System.Data.Common;
 using Jarvis.Server.Clusters.State;
 
 namespace Jarvis.Server.Backups.HostConfig;
@@ -38,8 +37,9 @@ internal sealed partial class HostConfigWorker(
         {
             await action();
         }
-        catch (Exception e) when (e is DbException or UnauthorizedAccessException)
+        catch (Exception e) when (e is not OperationCanceledException)
         {
+            // An exception that left this worker would stop the server.
             LogFailed(e.Message);
         }
     }

@@ -85,6 +85,13 @@ internal static class NotificationFactory
                 NotificationKind.Problem,
                 "/backups/drills"
             ),
+            // A user who starts a backup sees its error in the web UI.
+            "host-config" when row.Event is { Type: "host-config.failed", Actor: null } => CreateBasic(
+                row,
+                $"event {row.Id}",
+                NotificationKind.Problem,
+                "/backups/hosts"
+            ),
             "guest-update" when row.Event.Severity >= Severity.Warning => CreateBasic(
                 row,
                 $"event {row.Id}",

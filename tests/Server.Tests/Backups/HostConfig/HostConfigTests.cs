@@ -4,6 +4,7 @@ using System.Text;
 using System.Text.Json;
 using Jarvis.Server.Backups.HostConfig;
 using Jarvis.Server.Hosts.ConfigFiles;
+using Jarvis.Server.Notifications.Routing;
 using Jarvis.Server.Platform.Persistence;
 using Jarvis.Server.Tests.Clusters;
 using Jarvis.Server.Tests.Hosts;
@@ -103,6 +104,16 @@ public sealed class HostConfigTests
             [null, "admin", "admin"],
             (await backups.ListAsync("lab", Cancellation))[0].Versions.Select(version => version.CreatedBy)
         );
+    }
+
+    [Theory]
+    [InlineData(null, "/backups/hosts")]
+    [InlineData("admin", null)]
+    public void Only_a_failed_daily_backup_is_notified(string? user, string? path)
+    {
+        var failure = HostConfigEvents.Create("host-config.failed", "lab", "pve1", user, "Cannot back up pve1.");
+
+        Assert.Equal(path, NotificationFactory.FromEvent(new(1, DateTimeOffset.UnixEpoch, failure))?.Path);
     }
 
     [Fact]
