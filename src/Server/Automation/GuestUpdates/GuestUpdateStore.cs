@@ -9,7 +9,7 @@ namespace Jarvis.Server.Automation.GuestUpdates;
 /// Stores the latest guest updates of each cluster. Every method throws <see cref="DbException"/> while the database is
 /// unavailable.
 /// </summary>
-internal sealed class GuestUpdateStore(AppDb db)
+internal sealed class GuestUpdateStore(AppDb db) : IClusterTable
 {
     private const int MaxPerCluster = 500;
 
@@ -51,11 +51,8 @@ internal sealed class GuestUpdateStore(AppDb db)
             CancellationToken.None
         );
 
-    public Task DeleteClusterAsync(string cluster, CancellationToken cancellationToken) =>
-        db.WriteAsync(
-            context => context.Set<GuestUpdateEntity>().Where(e => e.Cluster == cluster).ExecuteDelete(),
-            cancellationToken
-        );
+    public void DeleteCluster(AppDbContext context, string key) =>
+        context.Set<GuestUpdateEntity>().Where(e => e.Cluster == key).ExecuteDelete();
 
     private static List<GuestUpdate> Parse(List<string> documents) =>
         documents.ConvertAll(d => JsonSerializer.Deserialize(d, GuestUpdatesJson.Default.GuestUpdate)!);

@@ -1,4 +1,5 @@
 using Jarvis.Server.Platform.Callers;
+using Jarvis.Server.Platform.Persistence;
 
 namespace Jarvis.Server.Automation.GuestUpdates;
 
@@ -12,7 +13,7 @@ internal static class GuestUpdatesSetup
             .AddSingleton<GuestUpdateGuard>()
             .AddSingleton<GuestUpdateVerifier>()
             .AddSingleton<IRunReconciler, GuestUpdateReconciler>()
-            .AddHostedService<GuestUpdateCleanupWorker>();
+            .AddSingleton<IClusterTable>(services => services.GetRequiredService<GuestUpdateStore>());
         builder.Services.ConfigureHttpJsonOptions(o =>
             o.SerializerOptions.TypeInfoResolverChain.Insert(0, GuestUpdatesJson.Default)
         );

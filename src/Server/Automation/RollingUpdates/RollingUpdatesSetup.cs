@@ -1,5 +1,6 @@
 using Jarvis.Safety;
 using Jarvis.Server.Platform.Callers;
+using Jarvis.Server.Platform.Persistence;
 
 namespace Jarvis.Server.Automation.RollingUpdates;
 
@@ -14,7 +15,7 @@ internal static class RollingUpdatesSetup
             .AddSingleton<RollingUpdateGuard>()
             .AddSingleton<Func<SafetyKernel>>(services => services.GetRequiredService<SafetyKernel>)
             .AddSingleton<IRunReconciler, RollingUpdateReconciler>()
-            .AddHostedService<RollingUpdateCleanupWorker>();
+            .AddSingleton<IClusterTable>(services => services.GetRequiredService<RollingUpdateStore>());
         builder.Services.ConfigureHttpJsonOptions(o =>
             o.SerializerOptions.TypeInfoResolverChain.Insert(0, RollingUpdatesJson.Default)
         );

@@ -8,10 +8,24 @@ using Microsoft.Extensions.DependencyInjection;
 
 namespace Jarvis.Server.Tests.Automation.GuestUpdates;
 
-/// <summary>Updates of the simulated VMs 102 (db) and 104 (ci).</summary>
+/// <summary>Updates of the simulated VMs 102 (db) and 104 (ci), and of the container 101 (dns).</summary>
 public sealed class GuestUpdateTests
 {
     private const string Tool = "safe_update_guest";
+
+    /// <summary>Answers for a container whose upgrade breaks its service. It runs none of the commands.</summary>
+    private const string PctStub = """
+        here=$(dirname "$0")
+        echo "$*" >> "$here/pct.log"
+        case "$*" in
+          *os-release*) printf 'ID=debian\nnas:/zones /mnt/zones nfs4 rw 0 0\n';;
+          *--simulate*) echo "Inst unbound [1.0] (1.1 Debian:13.2/stable [amd64])";;
+          *systemd-run*) touch "$here/broken";;
+          *SubState*) echo SubState=exited;;
+          *is-active*) [ ! -e "$here/broken" ] || { echo failed; exit 3; }; echo active;;
+        esac
+        """;
+
     private static readonly TimeSpan ClockStep = TimeSpan.FromSeconds(1);
     private static readonly object BothGuests = new { names = new[] { 102, 104 } };
 
@@ -127,7 +141,7 @@ public sealed class GuestUpdateTests
             stop_at_failure = false,
             check_timeout_s = 60,
         };
-        var at = $"{rig.Cluster.Server.Time.GetUtcNow().AddMinutes(2):yyyy-MM-ddTHH:mm:ssZ}";
+        var schedule = $"{rig.Cluster.Server.Time.GetUtcNow().AddMinutes(2):yyyy-MM-ddTHH:mm}";
 
         await rig.WaitForSuccessAsync(
             await rig.ApproveAsync(
@@ -136,7 +150,7 @@ public sealed class GuestUpdateTests
                 {
                     tool = Tool,
                     args,
-                    at,
+                    schedule,
                     time_zone = "UTC",
                 }
             )
@@ -145,6 +159,132 @@ public sealed class GuestUpdateTests
         Assert.Contains("has not opted in", (await WaitForEndAsync(rig, 102)).Message, StringComparison.Ordinal);
         Assert.Equal(GuestUpdateState.RolledBack, (await WaitForEndAsync(rig, 104)).State);
         Assert.Equal((0, 1), (await CountRollbacksAsync(rig, "pve2"), await CountRollbacksAsync(rig, "pve3")));
+    }
+
+    [Fact]
+    [Trait(TestLevel.Name, TestLevel.Full)]
+    public async Task A_container_is_updated_through_its_node_and_rolled_back()
+    {
+        await using var host = await HostRig.StartAsync(null, ("Auth:AccessMinutes", "60"));
+        var rig = host.Tools;
+        host.Host.AddStub("pct", PctStub);
+        await AddCheckAsync(rig, 101);
+        var args = new { guest = 101, check_timeout_s = 30 };
+        Assert.Contains("not cover: /mnt/zones (nfs4)", await rig.PlanTextAsync(Tool, args), StringComparison.Ordinal);
+
+        await rig.ApproveAsync(Tool, args);
+        await WaitForAsync(rig, u => u.Step is GuestUpdateStep.Rollback || !u.IsUnfinished());
+        File.Delete(Path.Combine(host.Host.StubFolder, "broken"));
+
+        var update = await WaitForEndAsync(rig, 101);
+        Assert.True(update is { State: GuestUpdateState.RolledBack, Rebooted: true }, update.Message);
+        Assert.Contains("The service checks pass again.", update.Message, StringComparison.Ordinal);
+        Assert.Equal(1, await CountRollbacksAsync(rig, "pve1", "vzrollback"));
+        var status = await rig.GetFromProxmoxAsync("/nodes/pve1/lxc/101/status/current");
+        Assert.Equal("running", status.GetProperty("status").GetString());
+        Assert.All(
+            await File.ReadAllLinesAsync(Path.Combine(host.Host.StubFolder, "pct.log"), ToolRig.Cancellation),
+            line => Assert.StartsWith("exec 101 -- ", line, StringComparison.Ordinal)
+        );
+    }
+
+    [Fact]
+    [Trait(TestLevel.Name, TestLevel.Full)]
+    public async Task The_kill_switch_ends_the_run_without_a_rollback_and_skips_the_remaining_guests()
+    {
+        await using var rig = await StartAsync(102, 104);
+        await rig.FaultAsync("guest-bad-upgrade", "102");
+        await rig.ApproveAsync(Tool, new { selector = BothGuests, check_timeout_s = 90 });
+        var running = await WaitForAsync(rig, u => u.Step is GuestUpdateStep.Verify);
+
+        await rig.SendAsync("""{"active":true}""", path: "/api/monitor/killswitch", method: HttpMethod.Put);
+
+        await WaitForEventAsync(rig, "guest-update.interrupted");
+        Assert.Equal(GuestUpdateState.Interrupted, (await WaitForEndAsync(rig, 102)).State);
+        var next = await WaitForEndAsync(rig, 104);
+        Assert.True(next is { State: GuestUpdateState.Skipped, Snapshot: null }, next.Message);
+        Assert.Equal(0, await CountRollbacksAsync(rig, "pve2"));
+        Assert.False(rig.Cluster.Server.Services.GetRequiredService<GuestSnapshotLock>().IsHeld(running.Cluster, 102));
+    }
+
+    [Fact]
+    [Trait(TestLevel.Name, TestLevel.Full)]
+    public async Task A_newer_ZFS_snapshot_prevents_the_rollback_and_is_kept()
+    {
+        const string snapshots = "/nodes/node002/qemu/101/snapshot";
+        await using var rig = await ActionTestSupport.StartAsync(
+            new()
+            {
+                Scenario = "fleet",
+                Nodes = 2,
+                Guests = 2,
+            }
+        );
+        await rig.SetKeywordAsync();
+        await AddCheckAsync(rig, 101);
+        var running = await StartBadUpdateAsync(rig, 101);
+
+        await rig.RunInProxmoxAsync(snapshots, ("snapname", "manual"));
+
+        var update = await WaitForEndAsync(rig, 101);
+        Assert.True(update.State is GuestUpdateState.Failed, update.Message);
+        Assert.Contains("Delete manual first.", update.Message, StringComparison.Ordinal);
+        Assert.Equal(0, await CountRollbacksAsync(rig, "node002"));
+        Assert.Equal(
+            ["current", running.Snapshot, "manual"],
+            (await rig.GetFromProxmoxAsync(snapshots))
+                .EnumerateArray()
+                .Select(s => s.GetProperty("name").GetString())
+                .Order(StringComparer.Ordinal)
+        );
+    }
+
+    [Fact]
+    [Trait(TestLevel.Name, TestLevel.Full)]
+    public async Task A_refused_reboot_is_reported_and_the_checks_still_decide_on_the_rollback()
+    {
+        await using var rig = await StartAsync(102, 104);
+        await rig.FaultAsync("guest-bad-upgrade", "104");
+        await rig.FaultAsync("errors", "*", ("path", "/nodes/pve2/qemu/102/status/reboot"), ("status", "403"));
+        await rig.FaultAsync("errors", "*", ("path", "/nodes/pve3/qemu/104/status/reboot"), ("status", "403"));
+
+        await rig.ApproveAsync(
+            Tool,
+            new
+            {
+                selector = BothGuests,
+                stop_at_failure = false,
+                check_timeout_s = 30,
+            }
+        );
+
+        var (good, bad) = (await WaitForEndAsync(rig, 102), await WaitForEndAsync(rig, 104));
+        Assert.True(good is { State: GuestUpdateState.Failed, Rebooted: false }, good.Message);
+        Assert.Contains("The service checks pass.", good.Message, StringComparison.Ordinal);
+        Assert.True(bad.State is GuestUpdateState.RolledBack, bad.Message);
+    }
+
+    [Fact]
+    [Trait(TestLevel.Name, TestLevel.Full)]
+    public async Task A_scoped_user_sees_only_the_results_of_guests_in_the_scope()
+    {
+        await using var rig = await StartAsync();
+        var user = new
+        {
+            name = "pat",
+            role = "operator",
+            password = TestServer.Password,
+            scope = new { pools = new[] { "prod" } },
+        };
+        var (status, _) = await rig.SendAsync(JsonSerializer.Serialize(user), path: "/api/users");
+        Assert.Equal(HttpStatusCode.Created, status);
+        await rig.ApproveAsync(Tool, new { selector = BothGuests });
+        await WaitForEndAsync(rig, 104);
+
+        rig.Cluster.Signed = await rig.Cluster.Server.SignInAsync("pat");
+
+        var items = (await rig.Cluster.RequestAsync("/api/guest-updates")).GetProperty("items");
+        Assert.Equal(102, Assert.Single(items.EnumerateArray()).GetProperty("vmid").GetInt32());
     }
 
     private static async Task<ToolRig> StartAsync(params int[] guestsWithCheck)
@@ -156,28 +296,34 @@ public sealed class GuestUpdateTests
         await rig.SetKeywordAsync();
         foreach (var vmid in guestsWithCheck)
         {
-            var check = new
-            {
-                vmid,
-                settings = new
-                {
-                    name = "Web",
-                    kind = "systemd",
-                    target = "nginx",
-                },
-            };
-            var (status, _) = await rig.SendAsync(JsonSerializer.Serialize(check), path: "/api/service-checks");
-            Assert.Equal(HttpStatusCode.Created, status);
+            await AddCheckAsync(rig, vmid);
         }
 
         return rig;
     }
 
-    /// <summary>Starts an update that breaks 104, and returns when its checks begin.</summary>
-    private static async Task<GuestUpdate> StartBadUpdateAsync(ToolRig rig)
+    private static async Task AddCheckAsync(ToolRig rig, int vmid)
     {
-        await rig.FaultAsync("guest-bad-upgrade", "104");
-        await rig.ApproveAsync(Tool, new { guest = 104, check_timeout_s = 90 });
+        var check = new
+        {
+            vmid,
+            settings = new
+            {
+                name = "Web",
+                kind = "systemd",
+                target = "nginx",
+                timeoutSeconds = 30,
+            },
+        };
+        var (status, _) = await rig.SendAsync(JsonSerializer.Serialize(check), path: "/api/service-checks");
+        Assert.Equal(HttpStatusCode.Created, status);
+    }
+
+    /// <summary>Starts an update that breaks the guest, and returns when its checks begin.</summary>
+    private static async Task<GuestUpdate> StartBadUpdateAsync(ToolRig rig, int vmid = 104)
+    {
+        await rig.FaultAsync("guest-bad-upgrade", $"{vmid}");
+        await rig.ApproveAsync(Tool, new { guest = vmid, check_timeout_s = 90 });
         return await WaitForAsync(rig, u => u.Step is GuestUpdateStep.Verify);
     }
 
@@ -212,6 +358,6 @@ public sealed class GuestUpdateTests
         }
     }
 
-    private static async Task<int> CountRollbacksAsync(ToolRig rig, string node) =>
-        (await rig.GetFromProxmoxAsync($"/nodes/{node}/tasks?source=all&typefilter=qmrollback")).GetArrayLength();
+    private static async Task<int> CountRollbacksAsync(ToolRig rig, string node, string type = "qmrollback") =>
+        (await rig.GetFromProxmoxAsync($"/nodes/{node}/tasks?source=all&typefilter={type}")).GetArrayLength();
 }

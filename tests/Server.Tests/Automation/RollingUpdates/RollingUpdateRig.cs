@@ -11,8 +11,8 @@ using Microsoft.Extensions.DependencyInjection;
 namespace Jarvis.Server.Tests.Automation.RollingUpdates;
 
 /// <summary>
-/// The server on five simulated Ceph nodes. node001 to node005 run the guests 105, 101, 102, 103 and 104. With SSH,
-/// each node has a stub for apt that offers one upgrade.
+/// The server on five simulated Ceph nodes. node001 to node005 run the guests 105, 101, 102, 103 and 104. Container
+/// 100 on node001 is stopped and does not start at boot. With SSH, each node has a stub for apt that offers one upgrade.
 /// </summary>
 internal sealed class RollingUpdateRig(ToolRig tools, Sshd? host) : IAsyncDisposable
 {
@@ -89,6 +89,7 @@ internal sealed class RollingUpdateRig(ToolRig tools, Sshd? host) : IAsyncDispos
 
         var rig = new RollingUpdateRig(new() { Cluster = cluster }, host);
         await rig.Tools.SetKeywordAsync();
+        await rig.Tools.PutToProxmoxAsync("/nodes/node001/lxc/100/config", ("onboot", "0"));
         rig.CephFault = await rig.Tools.FaultAsync("ceph", "cluster");
         var live = rig.Cluster;
         rig._subscription = live.Subscribe(_ => rig._views.Enqueue(live.Current.View));

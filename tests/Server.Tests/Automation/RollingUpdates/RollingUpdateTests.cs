@@ -11,6 +11,7 @@ public sealed class RollingUpdateTests
     public async Task The_plan_skips_protected_nodes_and_lists_the_manual_steps()
     {
         await using var rig = await RollingUpdateRig.StartAsync();
+        await rig.Tools.PutToProxmoxAsync("/nodes/node001/lxc/100/config", ("onboot", "1"));
         await ProtectAsync(rig, "node003", 102);
 
         var plan = await rig.Tools.PlanTextAsync("rolling_update", new { });
@@ -22,6 +23,7 @@ public sealed class RollingUpdateTests
         );
         Assert.Matches(@"node003 will be skipped\. \S+ \(102\) is protected", plan);
         Assert.Matches("To update node003 by hand: .*apt dist-upgrade", plan);
+        Assert.Matches(@"\(100\) is stopped, .* Proxmox will start it when node001 reboots\.", plan);
         Assert.DoesNotContain("lose quorum", plan, StringComparison.Ordinal);
         await rig.Tools.AssertRefusedAsync("rolling_update", new { nodes = new[] { "node003" } }, "no node to update");
         await rig.Tools.AssertRefusedAsync("rolling_update", new { nodes = new[] { "pve9" } }, "There is no node pve9");
@@ -30,6 +32,7 @@ public sealed class RollingUpdateTests
     }
 
     [Fact]
+    [Trait(TestLevel.Name, TestLevel.Full)]
     public async Task An_update_that_would_lose_quorum_is_refused()
     {
         await using var rig = await ActionTestSupport.StartAsync(
@@ -158,6 +161,35 @@ public sealed class RollingUpdateTests
         Assert.Equal(RollingUpdateState.Failed, update.State);
         Assert.Contains("(102) is protected", update.Message, StringComparison.Ordinal);
         Assert.Equal(["node002"], await rig.GetRebootedNodesAsync());
+    }
+
+    [Fact]
+    [Trait(TestLevel.Name, TestLevel.Full)]
+    public async Task The_update_stops_when_the_requester_loses_the_role()
+    {
+        await using var rig = await RollingUpdateRig.StartAsync();
+        var cluster = rig.Tools.Cluster;
+        var user = new
+        {
+            name = "sam",
+            role = "admin",
+            password = TestServer.Password,
+        };
+        using var created = await cluster.RequestAsync(HttpMethod.Post, "/api/users", user);
+        Assert.Equal(HttpStatusCode.Created, created.StatusCode);
+        var admin = cluster.Signed;
+        cluster.Signed = await cluster.Server.SignInAsync("sam");
+        var run = await rig.Tools.ApproveAsync("rolling_update", new { nodes = new[] { "node002" } });
+        cluster.Signed = admin;
+        await rig.WaitForStartAsync(run);
+        await rig.WaitForStepAsync("node002", RollingUpdateStep.Drain);
+
+        using var changed = await cluster.RequestAsync(HttpMethod.Patch, "/api/users/sam", new { role = "viewer" });
+        Assert.True(changed.IsSuccessStatusCode, changed.ReasonPhrase);
+        var update = await rig.WaitForEndAsync();
+
+        Assert.Contains("sam, who requested the update, may no longer", update.Message, StringComparison.Ordinal);
+        Assert.Empty(await rig.GetRebootedNodesAsync());
     }
 
     [Fact]

@@ -1,5 +1,6 @@
 using System.Data.Common;
 using System.Security.Cryptography;
+using Jarvis.Proxmox;
 using Jarvis.Safety;
 using Jarvis.Server.Automation.GuestUpdates;
 using Jarvis.Server.Automation.Schedules;
@@ -7,7 +8,6 @@ using Jarvis.Server.Hosts.Tools;
 using Jarvis.Server.Monitoring.ServiceChecks;
 using Jarvis.Server.Operations;
 using Jarvis.Server.Operations.Packages;
-using GuestType = Jarvis.Proxmox.GuestType;
 
 namespace Jarvis.Server.Automation.Tools.GuestUpdates;
 
@@ -163,6 +163,11 @@ internal sealed class GuestUpdater(
         {
             job.RebootFailed = true;
             return e.Message;
+        }
+        catch (ProxmoxException e) when (e.Kind is ProxmoxFailure.Forbidden)
+        {
+            // The guest is untouched, so its checks can still decide whether the upgrade broke it.
+            return $"Could not reboot the guest: {e.Message}";
         }
     }
 

@@ -1,3 +1,4 @@
+using System.Collections.Concurrent;
 using Jarvis.Safety;
 using Jarvis.Server.Clusters.Queries;
 using Jarvis.Server.Clusters.Queries.Guests;
@@ -15,6 +16,8 @@ internal sealed class RollingUpdateChecks(
     EvacuationTools evacuations
 )
 {
+    private const int MaxParallelReads = 4;
+
     /// <summary>Returns the warnings about Ceph.</summary>
     /// <exception cref="WrongStateException">Rebooting the node is not safe for quorum or for Ceph.</exception>
     public async Task<IReadOnlyList<string>> RequireSafeToRebootAsync(
@@ -74,6 +77,59 @@ internal sealed class RollingUpdateChecks(
             ? "No other node is online."
             : $"The only other online node, {nextNode}, is updated next.";
         return ([], [.. guests.Select(g => (g, reason))]);
+    }
+
+    /// <summary>Warns of stopped guests with "Start at boot", which Proxmox starts when their node reboots.</summary>
+    public async Task<IReadOnlyList<string>> DescribeStartAtBootAsync(
+        LiveCluster cluster,
+        IReadOnlyList<string> nodes,
+        CancellationToken cancellationToken
+    )
+    {
+        // HA keeps its own guests in their requested state.
+        var stopped = cluster.Current.View.Guests.Where(g =>
+            g is { Missing: false, Template: false, Status: GuestStatus.Stopped, HaState: null or "ignored" }
+            && nodes.Contains(g.Node)
+        );
+        var client = stateReader.GetClient(cluster);
+        ConcurrentBag<GuestView> starting = [];
+        var (_, error) = await OptionalPlanRead.TryAsync(
+            async token =>
+            {
+                await Parallel.ForEachAsync(
+                    stopped,
+                    new ParallelOptions { MaxDegreeOfParallelism = MaxParallelReads, CancellationToken = token },
+                    ReadAsync
+                );
+                return true;
+            },
+            OptionalPlanRead.Timeout,
+            cancellationToken
+        );
+        List<string> warnings =
+        [
+            .. starting
+                .OrderBy(g => g.Vmid)
+                .Select(g =>
+                    $"{g.Name} ({g.Vmid}) is stopped, but has \"Start at boot\" on. "
+                    + $"Proxmox will start it when {g.Node} reboots."
+                ),
+        ];
+        if (error is not null)
+        {
+            warnings.Add($"Could not check every stopped guest ({error}). A reboot starts those that start at boot.");
+        }
+
+        return warnings;
+
+        async ValueTask ReadAsync(GuestView guest, CancellationToken token)
+        {
+            var type = LookupService.GetApiGuestType(guest);
+            if ((await client.GetGuestConfigNowAsync(guest.Node, type, guest.Vmid, token)).OnBoot)
+            {
+                starting.Add(guest);
+            }
+        }
     }
 
     /// <summary>Returns the guests that a reboot of the node would interrupt, largest first.</summary>

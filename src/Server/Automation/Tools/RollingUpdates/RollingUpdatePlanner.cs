@@ -50,10 +50,15 @@ internal sealed class RollingUpdatePlanner(
 
         var clearsNoout = await reporter.FindNooutAsync(cluster, update, cancellationToken) is not null;
         var plan = RollingUpdatePlanText.Create(cluster, update, nodes, clearsNoout);
+        var startAtBoot = await checks.DescribeStartAtBootAsync(
+            cluster,
+            [.. nodes.Where(n => n.IsDue).Select(n => n.Node.Name)],
+            cancellationToken
+        );
         plan = await qdevice.AddToPlanAsync(
             plan with
             {
-                Warnings = [.. warnings, .. plan.Warnings],
+                Warnings = [.. warnings, .. startAtBoot, .. plan.Warnings],
             },
             cluster,
             cancellationToken

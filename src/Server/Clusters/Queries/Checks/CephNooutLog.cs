@@ -68,10 +68,12 @@ internal sealed class CephNooutLog(EventLog events)
             return null;
         }
 
+        // A rolling update sets and clears the flag once per node, so only a later release counts.
         var released = await events.ReadAsync(
             query with
             {
                 Type = ReleasedEvent,
+                After = set.Id,
                 Correlation = runId,
             },
             cancellationToken
