@@ -138,6 +138,16 @@ public sealed class ChaosTests
         }
     }
 
+    /// <summary>Only HA recovery separates a guest from a local volume, and the guest cannot run without it.</summary>
+    private static void AssertLeftBehindByHa(VirtualCluster cluster, VirtualGuest guest, StorageVolume volume)
+    {
+        Assert.False(guest.Running, $"{guest.VmId} runs without {volume.VolId}");
+        var recovery = $"recover service '{guest.Sid}' from fenced node '{volume.Node}'";
+        Assert.Contains(cluster.Nodes.Values.SelectMany(n => n.Journal.Lines), line =>
+            line.Text.StartsWith(recovery, StringComparison.Ordinal)
+        );
+    }
+
     private static void AssertInvariants(VirtualCluster cluster)
     {
         using var scope = cluster.Enter();
@@ -163,7 +173,11 @@ public sealed class ChaosTests
                     .Where(d => d.Volume.Contains(':', StringComparison.Ordinal) && !d.IsCdrom)
             )
             {
-                Assert.NotNull(cluster.Storages[disk.Storage].Find(disk.Volume, guest.Node));
+                var storage = cluster.Storages[disk.Storage];
+                if (storage.Find(disk.Volume, guest.Node) is null)
+                {
+                    AssertLeftBehindByHa(cluster, guest, Assert.Single(storage.Volumes, v => v.VolId == disk.Volume));
+                }
             }
         }
 

@@ -32,6 +32,43 @@ public sealed class HaTests
     }
 
     [Fact]
+    public void Recovery_spreads_services_by_count_and_then_by_node_name()
+    {
+        lab.Cluster.Ha.Add("ct:101", state: "stopped");
+        lab.AdvanceSeconds(60);
+        lab.Cluster.Faults.Add("node-off", "pve1");
+        lab.AdvanceSeconds(200);
+
+        // ct:101 sorts first, and counts on pve2 until its stop request has been handled.
+        Assert.Equal(("pve2", false), (lab.Guest(101).Node, lab.Guest(101).Running));
+        Assert.Equal(("pve3", true), (lab.Guest(100).Node, lab.Guest(100).Running));
+    }
+
+    [Fact]
+    public void A_service_recovered_without_its_local_disk_is_in_error_until_disabled_and_cannot_be_used()
+    {
+        var guest = lab.Guest(102);
+        lab.Cluster.Ha.Add("vm:102");
+        var service = lab.Cluster.Ha.Resources["vm:102"];
+        lab.AdvanceSeconds(20);
+        lab.Cluster.Faults.Add("node-off", "pve2");
+        Assert.True(lab.AdvanceUntil(() => service.State == "error", 300));
+        Assert.Equal(("pve3", false), (guest.Node, guest.Running));
+
+        lab.Cluster.Ha.Update("vm:102", state: "disabled");
+        lab.AdvanceSeconds(20);
+        Assert.Equal("disabled", service.State);
+
+        lab.Cluster.Ha.Remove("vm:102");
+        AssertVolumeIsMissing(lab.Cluster.Read(c => c.Power.Start(guest, Lab.Root)));
+        AssertVolumeIsMissing(lab.Cluster.Read(c => c.Migration.Migrate(guest, "pve1", Lab.Root, new())));
+        AssertVolumeIsMissing(lab.Cluster.Read(c => c.Snapshots.Rollback(guest, "before-upgrade", Lab.Root)));
+
+        void AssertVolumeIsMissing(string upid) =>
+            Assert.Contains("does not exist", lab.WaitForTask(upid), StringComparison.Ordinal);
+    }
+
+    [Fact]
     public void A_managed_guest_is_only_requested_to_start_or_stop()
     {
         var guest = lab.Guest(100);

@@ -234,6 +234,7 @@ internal sealed class GuestLifecycleService(VirtualCluster cluster)
             .Disks()
             .Where(d => !d.IsCdrom && !d.Slot.StartsWith("unused", StringComparison.Ordinal))
             .ToArray();
+        cluster.Volumes.RequireOnGuestNode(guest);
         if (Array.Find(disks, d => d.IsHostPath) is { } path)
         {
             throw PveException.Failed(

@@ -241,9 +241,10 @@ internal sealed class GuestPowerService(VirtualCluster cluster)
             }
         }
 
+        cluster.Volumes.RequireOnGuestNode(guest);
         if (cluster.Ha.FindManagedResource(guest) is not null)
         {
-            CheckRecoveryNode(guest);
+            CheckCpus(guest);
         }
 
         CheckMemory(guest);
@@ -345,21 +346,9 @@ internal sealed class GuestPowerService(VirtualCluster cluster)
         });
     }
 
-    // HA recovery moves only the configuration, and can choose a node that lacks the guest's volumes or CPUs.
-    private void CheckRecoveryNode(VirtualGuest guest)
+    // HA recovery can choose a node that has fewer CPUs than the VM.
+    private void CheckCpus(VirtualGuest guest)
     {
-        foreach (var disk in guest.Config.Disks().Where(d => !d.IsCloudInit))
-        {
-            if (
-                cluster.Storages.TryGetValue(disk.Storage, out var storage)
-                && storage.Find(disk.Volume, guest.Node) is null
-                && storage.Volumes.Any(v => v.VolId == disk.Volume)
-            )
-            {
-                throw PveException.Failed($"volume '{disk.Volume}' does not exist");
-            }
-        }
-
         var cpus = cluster.GetNode(guest.Node).Cpus;
         if (guest.Kind == GuestKind.Qemu && guest.Cpus > cpus)
         {

@@ -192,6 +192,7 @@ internal sealed class MigrationService(VirtualCluster cluster)
                     }
                 }
 
+                cluster.Volumes.RequireOnGuestNode(guest);
                 if (live && local.Length > 0 && !options.WithLocalDisks)
                 {
                     throw PveException.Failed(

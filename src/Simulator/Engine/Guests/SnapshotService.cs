@@ -112,6 +112,7 @@ internal sealed class SnapshotService(VirtualCluster cluster)
         guest.CheckLock(false);
         return cluster.Tasks.LaunchForGuest(guest, "rollback", user, run => run.WithLock(guest, () =>
             {
+                cluster.Volumes.RequireOnGuestNode(guest);
                 var zfsDisk = guest
                     .Config.Disks()
                     .FirstOrDefault(d => cluster.Storages.TryGetValue(d.Storage, out var s) && s.Type == "zfspool");

@@ -150,6 +150,12 @@ internal sealed class HaController(VirtualCluster cluster)
     {
         var node = cluster.Nodes[guest.Node];
         resource.Node = guest.Node;
+        // Disabling a resource is the only way out of the error state, and also ends a recovery that finds no node.
+        if (resource is { RequestedState: "disabled", State: "error" or "recovery" })
+        {
+            resource.State = "disabled";
+        }
+
         if (!node.IsMember && resource.State != "freeze")
         {
             HandleNodeLoss(resource, guest, node);

@@ -146,7 +146,7 @@ internal sealed class HaRecoveryService(VirtualCluster cluster)
 
         foreach (var storage in cluster.Storages.Values.Where(s => s.Type == "zfspool" && s.IsConfiguredOn(guest.Node)))
         {
-            foreach (var volume in storage.Volumes.Where(v => v.VmId == guest.VmId).ToArray())
+            foreach (var volume in storage.Volumes.Where(v => v.VmId == guest.VmId && IsReplicated(v.VolId)).ToArray())
             {
                 job.Target = volume.Node ?? job.Target;
                 storage.Remove(volume);
@@ -154,6 +154,9 @@ internal sealed class HaRecoveryService(VirtualCluster cluster)
                 storage.Add(volume);
             }
         }
+
+        bool IsReplicated(string volume) =>
+            !guest.Config.Disks().Any(disk => disk.Volume == volume && disk.HasOption("replicate=0"));
     }
 
     private sealed class PendingStart

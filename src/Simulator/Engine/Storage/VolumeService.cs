@@ -11,6 +11,23 @@ internal sealed class VolumeService(VirtualCluster cluster)
     /// <summary>The virtual size of a small cloud image, which is larger than its file.</summary>
     private const long MinImageSize = 3 * ByteSizes.GiB;
 
+    /// <summary>Fails if HA recovery, which moves only the configuration, left a local volume on another node.</summary>
+    public void RequireOnGuestNode(VirtualGuest guest)
+    {
+        foreach (var disk in guest.Config.Disks().Where(d => !d.IsCloudInit))
+        {
+            if (
+                cluster.Storages.TryGetValue(disk.Storage, out var storage)
+                && !disk.Slot.StartsWith("unused", StringComparison.Ordinal)
+                && storage.Find(disk.Volume, guest.Node) is null
+                && storage.Volumes.Any(v => v.VolId == disk.Volume)
+            )
+            {
+                throw PveException.Failed($"volume '{disk.Volume}' does not exist");
+            }
+        }
+    }
+
     // "storage:8" allocates a new 8 GiB volume. Any other value names a volume that must exist.
     public string Resolve(VirtualGuest guest, string slot, string value)
     {
