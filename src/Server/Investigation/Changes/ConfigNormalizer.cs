@@ -1,14 +1,10 @@
 using System.Collections.Frozen;
-using System.Globalization;
 using System.Text.Json;
-using System.Text.RegularExpressions;
-using Jarvis.Safety;
-using Jarvis.Server.Platform.Callers;
 
 namespace Jarvis.Server.Investigation.Changes;
 
 /// <summary>Converts a Proxmox response to settings that are stable between reads and contain no secrets.</summary>
-internal static partial class ConfigNormalizer
+internal static class ConfigNormalizer
 {
     public const int MaxValueLength = 2_000;
 
@@ -37,21 +33,6 @@ internal static partial class ConfigNormalizer
         "prune-backups"
     );
 
-    /// <summary>Secrets whose names <see cref="SecretRedactor"/> does not recognize.</summary>
-    private static readonly FrozenSet<string> SecretKeys = FrozenSet.Create(
-        StringComparer.Ordinal,
-        "encryption-key",
-        "env",
-        "keyring",
-        "lxc.environment",
-        "lxc.environment.hooks",
-        "lxc.environment.runtime"
-    );
-
-    /// <summary>The QEMU options in <c>args</c> that take a secret.</summary>
-    [GeneratedRegex(@"(?<=\b(?:data|osk)=)(?:""[^""]*""|'[^']*'|[^\s,]+)")]
-    private static partial Regex QemuSecret { get; }
-
     /// <summary>Returns null if the response does not have the expected shape.</summary>
     public static ConfigSettings? Normalize(ConfigKind kind, JsonElement data) =>
         (kind, data.ValueKind) switch
@@ -77,7 +58,7 @@ internal static partial class ConfigNormalizer
         let name = GetText(row, "Package")
         let version = GetText(row, "OldVersion")
         where name is not null && version is not null
-        select KeyValuePair.Create(name, Clean("version", version));
+        select KeyValuePair.Create(name, Truncate(version));
 
     private static IEnumerable<KeyValuePair<string, string>> ReadSettings(JsonElement row, string prefix) =>
         row.EnumerateObject()
@@ -89,6 +70,13 @@ internal static partial class ConfigNormalizer
     // A container's raw LXC options are a list of [key, value] pairs, in which keys can repeat.
     private static IEnumerable<(string Key, string Value)> ReadProperty(JsonProperty property)
     {
+        // A storage's content-dirs is returned as an object.
+        if (property.Value.ValueKind is JsonValueKind.Object)
+        {
+            var pairs = property.Value.EnumerateObject().Select(pair => $"{pair.Name}={pair.Value}");
+            return [(property.Name, string.Join(',', pairs))];
+        }
+
         if (property.Value.ValueKind is not JsonValueKind.Array)
         {
             return [(property.Name, property.Value.ToString())];
@@ -105,20 +93,10 @@ internal static partial class ConfigNormalizer
 
     private static string Clean(string key, string value)
     {
-        if (SecretRedactor.IsSecretName(key) || SecretKeys.Contains(key))
-        {
-            return SecretRedactor.Blank;
-        }
-
-        var text = key switch
-        {
-            // Notes often hold passwords in a form that no pattern finds.
-            "description" => string.Create(CultureInfo.InvariantCulture, $"[notes, length {value.Length}]"),
-            "args" => QemuSecret.Replace(value, SecretRedactor.Blank),
-            _ when UnorderedKeys.Contains(key) => string.Join(',', value.Split(',').Order(StringComparer.Ordinal)),
-            _ => value,
-        };
-        return ViewerRedactor.Redact(text).ReplaceLineEndings(" ").Trim();
+        var text = UnorderedKeys.Contains(key)
+            ? string.Join(',', value.Split(',').Order(StringComparer.Ordinal))
+            : value;
+        return ConfigRedactor.Redact(key, text).ReplaceLineEndings(" ").Trim();
     }
 
     private static string Truncate(string text)

@@ -2,6 +2,7 @@ using System.Net;
 using System.Text.Json;
 using Jarvis.Server.Clusters.Registry;
 using Jarvis.Server.Investigation.Changes;
+using Jarvis.Server.Tests.Monitoring;
 using Jarvis.Server.Tests.Operations;
 using Microsoft.Extensions.DependencyInjection;
 
@@ -28,6 +29,10 @@ public sealed class ChangeTimelineTests
         var result = (await rig.ReadAsync("get_change_timeline", new { guest = "spare" })).GetProperty("clusters")[0];
         Assert.Contains(GetEntries(result, "task"), entry => entry.GetProperty("taskType").GetString() == "qmstart");
         Assert.DoesNotContain("hunter2", result.GetRawText(), StringComparison.Ordinal);
+
+        var store = rig.Cluster.Server.Services.GetRequiredService<ConfigVersionStore>();
+        var stored = await store.GetLatestAsync("lab1", ConfigSubject.ForGuest(105), ToolRig.Cancellation);
+        Assert.DoesNotContain("hunter2", stored!.Settings, StringComparison.Ordinal);
 
         var change = Assert.Single(GetEntries(await rig.Cluster.RequestAsync($"{Api}?vmid=105"), "guestConfig"));
         Assert.Contains("@", change.GetProperty("user").GetString(), StringComparison.Ordinal);
@@ -90,6 +95,38 @@ public sealed class ChangeTimelineTests
         Assert.NotNull(await store.GetLatestAsync("lab1", subject, ToolRig.Cancellation));
         await store.MaintainAsync([], deadline.AddDays(1) + ConfigVersionStore.Retention, ToolRig.Cancellation);
         Assert.Null(await store.GetLatestAsync("lab1", subject, ToolRig.Cancellation));
+    }
+
+    [Fact]
+    [Trait(TestLevel.Name, TestLevel.Full)]
+    public async Task A_node_reboot_is_listed_once_and_versions_are_deleted_with_their_cluster()
+    {
+        const string path = "/api/clusters/extra/changes?node=pve2&hours=1";
+        await using var rig = await RemediationRig.StartAsync(level: 1);
+        var simulator = await rig.Cluster.SimulateAsync(9);
+        var cluster = await rig.Cluster.AddAsync("extra", simulator);
+        await rig.WaitUntilAsync(() => cluster.Current.Node("pve2")?.StartedAt is not null, "the first poll");
+        Assert.Empty(GetEntries(await rig.Cluster.RequestAsync(path), "reboot"));
+
+        var rebootedAt = rig.Now;
+        var parameters = new Dictionary<string, string> { ["seconds"] = "30" };
+        await simulator.AddFaultAsync("node-reboot", "pve2", parameters, ToolRig.Cancellation);
+        await rig.WaitUntilAsync(() => cluster.Current.Node("pve2")?.StartedAt > rebootedAt, "the reboot", 5);
+        await rig.Cluster.RequestAsync(path);
+        await rig.AdvanceAsync(TimeSpan.FromSeconds(30), 5);
+
+        Assert.Single(GetEntries(await rig.Cluster.RequestAsync(path), "reboot"), entry =>
+            entry.GetProperty("summary").GetString() == "Node pve2 booted"
+        );
+
+        await rig.SendAsync(HttpMethod.Delete, "/api/clusters/extra", null, HttpStatusCode.NoContent);
+        var store = rig.Cluster.Server.Services.GetRequiredService<ConfigVersionStore>();
+        var deadline = rig.Now.AddMinutes(30);
+        while (await store.GetLatestAsync("extra", ConfigSubject.Storage, ToolRig.Cancellation) is not null)
+        {
+            Assert.True(rig.Now < deadline, "The versions were not deleted.");
+            await rig.AdvanceAsync(TimeSpan.FromSeconds(30), 10);
+        }
     }
 
     private static List<JsonElement> GetEntries(JsonElement timeline, string kind) =>

@@ -12,12 +12,61 @@ public sealed class ConfigNormalizerTests
     [InlineData("""{"args":"-spice port=1,password=hunter2"}""")]
     [InlineData("""{"env":"DB_PASS=hunter2"}""")]
     [InlineData("""{"lxc":[["lxc.environment","DB_PASS=hunter2"]]}""")]
+    [InlineData("""{"args":"-fw_cfg name=opt/login,string=hunter2"}""")]
+    [InlineData("""{"smbios1":"serial=ds=nocloud;s=http://localhost/hunter2/"}""")]
+    [InlineData("""{"entrypoint":"redis-server --requirepass hunter2"}""")]
+    [InlineData("""{"lxc":[["lxc.init.cmd","app -p hunter2"]]}""")]
+    [InlineData("""{"lxc":[["lxc.hook.pre-start","unlock hunter2"]]}""")]
+    [InlineData("""{"lxc":[["lxc.mount.entry","//nas/media mnt cifs user=bob,pass=hunter2 0 0"]]}""")]
+    [InlineData("""{"a-future-option":"hunter2"}""")]
     public void Secrets_are_removed(string json)
     {
         var settings = Normalize(ConfigKind.Guest, json);
 
         Assert.DoesNotContain("hunter2", Assert.Single(settings.Values).Value, StringComparison.Ordinal);
     }
+
+    [Theory]
+    [InlineData("storage", "password", "\"hunter2\"")]
+    [InlineData("storage", "encryption-key", """{"data":"hunter2"}""")]
+    [InlineData("storage", "keyring", "\"key = hunter2\"")]
+    [InlineData("storage", "options", "\"vers=3.0,pass=hunter2\"")]
+    [InlineData("storage", "options", "\"password=a,,hunter2\"")]
+    [InlineData("storage", "options", "\"user=bob%hunter2\"")]
+    [InlineData("storage", "plugin_chap_pw", "\"hunter2\"")]
+    [InlineData("storage", "server", "\"https://bob:hunter2@localhost\"")]
+    [InlineData("iface", "options", """["wpa-ssid home","wpa-psk hunter2"]""")]
+    [InlineData("iface", "options6", """["post-up curl -u bob:hunter2 localhost"]""")]
+    [InlineData("iface", "comments", "\"switch login hunter2\"")]
+    [InlineData("iface", "ovs_options", "\"options:psk=hunter2\"")]
+    public void Secrets_of_storages_and_interfaces_are_removed(string section, string option, string json)
+    {
+        var kind = section is "storage" ? ConfigKind.Storage : ConfigKind.Network;
+
+        var settings = Normalize(kind, $$"""[{"{{section}}":"a","{{option}}":{{json}} }]""");
+
+        Assert.StartsWith("a/", Assert.Single(settings.Values).Key, StringComparison.Ordinal);
+        Assert.DoesNotContain("hunter2", settings.ToJson(), StringComparison.Ordinal);
+    }
+
+    [Theory]
+    [InlineData("net0", "virtio=BC:24:11:00:00:01,bridge=vmbr0,tag=20")]
+    [InlineData("scsi12", "local-lvm:vm-100-disk-0,size=32G")]
+    [InlineData("lxc.cgroup2.devices.allow", "c 226:0 rwm")]
+    [InlineData("lxc.mount.entry", "/dev/dri dev/dri none bind,optional,create=dir 0 0")]
+    [InlineData("bridge_ports", "eno1")]
+    [InlineData("gateway6", "fd00::1")]
+    [InlineData("options", "vers=4.2,soft")]
+    [InlineData("a-future-flag", "1")]
+    public void Values_with_a_fixed_format_are_kept(string key, string value) =>
+        Assert.Equal(value, ConfigRedactor.Redact(key, value));
+
+    [Fact]
+    public void An_edit_of_free_text_is_a_change() =>
+        Assert.Equal(
+            new ChangedSetting("args", "[redacted, length 2]", "[redacted, length 5]"),
+            Assert.Single(Compare(ConfigKind.Guest, """{"args":"-a"}""", """{"args":"-a -b"}"""))
+        );
 
     [Fact]
     public void Runtime_state_and_the_order_of_sets_are_not_changes()
@@ -28,8 +77,8 @@ public sealed class ConfigNormalizerTests
         Assert.Empty(
             Compare(
                 ConfigKind.Storage,
-                """[{"storage":"local","content":"iso,backup"}]""",
-                """[{"storage":"local","content":"backup,iso"}]"""
+                """[{"storage":"local","content":"iso,backup","content-dirs":{"iso":"a","backup":"b"}}]""",
+                """[{"storage":"local","content":"backup,iso","content-dirs":{"backup":"b","iso":"a"}}]"""
             )
         );
     }
