@@ -1,5 +1,6 @@
 using Jarvis.Proxmox;
 using Jarvis.Safety;
+using Jarvis.Server.Clusters.Privileges;
 using Jarvis.Server.Clusters.State;
 using Jarvis.Server.Monitoring.ServiceChecks.Probes;
 using Jarvis.Server.Operations;
@@ -7,7 +8,8 @@ using Jarvis.Server.Operations;
 namespace Jarvis.Server.Hosts.Tools;
 
 /// <summary>Runs the read-only commands of service checks inside guests.</summary>
-internal sealed class GuestProbeShell(TargetResolver resolver, GuestCommandRunner commands) : IGuestProbeShell
+internal sealed class GuestProbeShell(TargetResolver resolver, GuestCommandRunner commands, WriteAccess access)
+    : IGuestProbeShell
 {
     public async Task<GuestProbeOutput> RunAsync(
         LiveCluster cluster,
@@ -17,6 +19,8 @@ internal sealed class GuestProbeShell(TargetResolver resolver, GuestCommandRunne
         CancellationToken cancellationToken
     )
     {
+        // A few checks would otherwise use up the calls that health checks and the change timeline wait for.
+        access.ExemptFromPollingBudget(cluster);
         try
         {
             var result = await commands.RunAsync(
@@ -27,24 +31,24 @@ internal sealed class GuestProbeShell(TargetResolver resolver, GuestCommandRunne
             );
             return new(result.ExitCode, result.Output, result.Errors);
         }
-        catch (Exception e) when (DescribeError(e, command[0], guest) is { } reason)
+        catch (Exception e) when (DescribeError(e, guest) is { } reason)
         {
             throw new ProbeUnavailableException(reason);
         }
     }
 
     // The messages of agent and shell errors can quote the guest, so they are not passed on.
-    private static string? DescribeError(Exception error, string program, GuestView guest) =>
+    private static string? DescribeError(Exception error, GuestView guest) =>
         error switch
         {
             ProxmoxException { Kind: ProxmoxFailure.Forbidden } =>
                 "The API token lacks VM.GuestAgent.Unrestricted (VM.Monitor before Proxmox VE 9). See docs/privileges.md.",
             ProxmoxException { Kind: ProxmoxFailure.ServerError } =>
-                $"The guest agent could not run {program}. Check that the agent is running and {program} is installed.",
+                "The guest agent could not run the command. Check that the agent is running and the program is installed.",
             ProxmoxException or InvalidOperationException => "The Proxmox API is unavailable.",
             WrongStateException => $"SSH is not set up for node {guest.Node}. See docs/ssh.md.",
             ShellFailedException => $"The command could not run over SSH on node {guest.Node}.",
-            OutcomeUnknownException => $"{program} did not finish inside the guest.",
+            OutcomeUnknownException => "The command did not finish inside the guest.",
             _ => null,
         };
 }

@@ -19,7 +19,7 @@ internal static class GuestServices
         (words[0].Split('/')[^1], words) switch
         {
             ("systemctl", [_, "is-active", _, ..]) => AreUp(cluster, guest) ? (0, "active\n", "") : (3, "failed\n", ""),
-            ("docker", [_, "container", "inspect", "--format", _, _]) => (
+            ("timeout", [_, _, "docker", "container", "inspect", "--format", _, _]) => (
                 0,
                 AreUp(cluster, guest) ? "running healthy\n" : "exited unhealthy\n",
                 ""

@@ -1,6 +1,7 @@
 using System.Net;
 using System.Text.Json;
 using Jarvis.Server.Auth.Accounts;
+using Jarvis.Server.Clusters.Registry;
 using Jarvis.Server.Monitoring.Alerts;
 using Jarvis.Server.Monitoring.Incidents;
 using Jarvis.Server.Monitoring.ServiceChecks;
@@ -199,6 +200,54 @@ public sealed class ServiceCheckScenarioTests
 
         async Task<IEnumerable<ServiceCheckStatus>> RunAsync(int vmid) =>
             (await rig.Tools.WithClockAsync(checks.RunAsync(rig.Lab, vmid, Cancellation))).Select(r => r.Status);
+    }
+
+    [Fact]
+    [Trait(TestLevel.Name, TestLevel.Full)]
+    public async Task Checks_in_a_VM_leave_the_polling_budget_to_health_checks()
+    {
+        const int maxCallsPerMinute = 30;
+        await using var rig = await ToolRig.StartAsync();
+        var services = rig.Cluster.Server.Services;
+        var registry = services.GetRequiredService<ServiceCheckRegistry>();
+        for (var i = 0; i < ServiceCheckRegistry.MaxPerGuest; i++)
+        {
+            await registry.AddAsync("lab1", 100, new($"Unit {i}", ServiceCheckKind.Systemd, "nginx"), Cancellation);
+        }
+
+        var checks = services.GetRequiredService<IGuestServiceChecks>();
+        var runs = await rig.WithClockAsync(checks.RunAsync("lab1", 100, Cancellation));
+
+        Assert.Equal(ServiceCheckRegistry.MaxPerGuest, runs.Count);
+        var budget = services.GetRequiredService<ClusterClients>().Find(rig.Cluster.Clusters.Only!)!.Budget;
+        Assert.InRange(budget.CallsInLastMinute, 0, maxCallsPerMinute);
+    }
+
+    [Fact]
+    [Trait(TestLevel.Name, TestLevel.Full)]
+    public async Task A_container_is_checked_over_SSH_to_its_node()
+    {
+        await using var rig = await HostRig.StartAsync();
+        var services = rig.Tools.Cluster.Server.Services;
+        var log = Path.Combine(rig.Host.StubFolder, "arguments");
+        var registry = services.GetRequiredService<ServiceCheckRegistry>();
+        await registry.AddAsync("lab1", 101, new("App", ServiceCheckKind.Docker, "app"), Cancellation);
+
+        Assert.Equal(ServiceCheckStatus.Passing, await RunAsync("echo 'running healthy'"));
+        Assert.Equal(
+            "exec|101|--|timeout|10|docker|container|inspect|--format|"
+                + "{{.State.Status}} {{if .State.Health}}{{.State.Health.Status}}{{end}}|app|",
+            await File.ReadAllTextAsync(log, Cancellation)
+        );
+        Assert.Equal(ServiceCheckStatus.Failing, await RunAsync("echo 'Error: No such container: app' >&2; exit 1"));
+        Assert.Equal(ServiceCheckStatus.Unknown, await RunAsync("echo \"container '101' not running!\" >&2; exit 255"));
+
+        async Task<ServiceCheckStatus> RunAsync(string script)
+        {
+            rig.Host.AddStub("pct", $"printf '%s|' \"$@\" > {log}; {script}");
+            var checks = services.GetRequiredService<IGuestServiceChecks>();
+            return Assert.Single(await checks.RunAsync("lab1", 101, Cancellation)).Status;
+        }
     }
 
     [Fact]

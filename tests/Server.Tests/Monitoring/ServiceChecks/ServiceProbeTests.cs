@@ -88,6 +88,22 @@ public sealed class ServiceProbeTests
         Assert.Equal(ServiceCheckStatus.Passing, (await RunAsync(check)).Status);
     }
 
+    [Fact]
+    public async Task Tcp_tries_the_next_address_of_a_host()
+    {
+        using var open = new Socket(AddressFamily.InterNetwork, SocketType.Stream, ProtocolType.Tcp);
+        open.Bind(new IPEndPoint(IPAddress.Loopback, 0));
+        open.Listen();
+        var port = ((IPEndPoint)open.LocalEndPoint!).Port;
+        var closedAddress = IPAddress.Parse("127.0.0.2");
+        using var closed = new Socket(AddressFamily.InterNetwork, SocketType.Stream, ProtocolType.Tcp);
+        closed.Bind(new IPEndPoint(closedAddress, port));
+
+        using var socket = await TcpProbe.ConnectAsync([closedAddress, IPAddress.Loopback], port, Cancellation);
+
+        Assert.True(socket.Connected);
+    }
+
     [Theory]
     [InlineData(LoopbackServices.KnownName, null, null, true, "The answer has 1 A record.")]
     [InlineData(LoopbackServices.KnownName, "A", "127.0.0.7", true, "The answer has 1 A record.")]
@@ -150,6 +166,9 @@ public sealed class ServiceProbeTests
     [InlineData(ServiceCheckKind.Systemd, 0, "guest text", "guest text", ServiceCheckStatus.Unknown)]
     [InlineData(ServiceCheckKind.Docker, 0, "running \n", "", ServiceCheckStatus.Passing)]
     [InlineData(ServiceCheckKind.Docker, 0, "running healthy\n", "", ServiceCheckStatus.Passing)]
+    [InlineData(ServiceCheckKind.Docker, 0, "running none\n", "", ServiceCheckStatus.Passing)]
+    [InlineData(ServiceCheckKind.Docker, 1, "\n", "failed to connect to the docker API at", ServiceCheckStatus.Failing)]
+    [InlineData(ServiceCheckKind.Docker, 124, "", "", ServiceCheckStatus.Unknown)]
     [InlineData(ServiceCheckKind.Docker, 0, "running unhealthy\n", "", ServiceCheckStatus.Failing)]
     [InlineData(ServiceCheckKind.Docker, 0, "exited guest text\n", "", ServiceCheckStatus.Failing)]
     [InlineData(ServiceCheckKind.Docker, 1, "\n", "Error: No such container: guest text", ServiceCheckStatus.Failing)]

@@ -1,3 +1,5 @@
+using System.Globalization;
+
 namespace Jarvis.Server.Monitoring.ServiceChecks.Probes;
 
 /// <summary>Builds the read-only commands of systemd and Docker checks, and interprets their output.</summary>
@@ -5,10 +7,17 @@ internal static class GuestProbe
 {
     private const string DockerFormat = "{{.State.Status}} {{if .State.Health}}{{.State.Health.Status}}{{end}}";
 
-    public static string[] GetCommand(ServiceCheckSettings settings) =>
-        settings.Kind is ServiceCheckKind.Systemd
+    /// <summary>
+    /// docker waits forever for a hung daemon, and the guest agent cannot terminate it, so each run would leave a
+    /// process behind without <c>timeout</c>. systemctl has its own timeout.
+    /// </summary>
+    public static string[] GetCommand(ServiceCheckSettings settings)
+    {
+        var seconds = settings.TimeoutSeconds.ToString(CultureInfo.InvariantCulture);
+        return settings.Kind is ServiceCheckKind.Systemd
             ? ["systemctl", "is-active", settings.Target]
-            : ["docker", "container", "inspect", "--format", DockerFormat, settings.Target];
+            : ["timeout", seconds, "docker", "container", "inspect", "--format", DockerFormat, settings.Target];
+    }
 
     /// <summary>Only known states reach the message, because the guest controls the output.</summary>
     public static ProbeResult Parse(ServiceCheckKind kind, GuestProbeOutput result) =>
@@ -31,7 +40,7 @@ internal static class GuestProbe
     private static ProbeResult ParseContainer(GuestProbeOutput result) =>
         result.Output.Trim().Split(' ') switch
         {
-            ["running"] or ["running", "healthy"] when result.ExitCode == 0 => ProbeResult.Pass(
+            ["running"] or ["running", "healthy" or "none"] when result.ExitCode == 0 => ProbeResult.Pass(
                 "The container is running."
             ),
             ["running", "unhealthy"] => ProbeResult.Fail("The container is unhealthy."),
