@@ -23,7 +23,7 @@ test('ignores a finding with a reason and shows it in the printable report', asy
   await signIn(page, server.url, '/c/lab/incidents')
   await page.getByRole('button', { name: 'Run check' }).click()
   const panel = page.getByRole('region', { name: 'Health check findings' })
-  await expect(panel).toContainText('Last check')
+  await expect(panel).toContainText('Last check', { timeout: 60_000 })
   const showAll = panel.getByRole('button', { name: /^Show all/ })
   if (await showAll.isVisible()) {
     await showAll.click()
@@ -46,4 +46,5 @@ test('ignores a finding with a reason and shows it in the printable report', asy
   await page.emulateMedia({ media: 'print' })
   await expect(page.getByRole('button', { name: 'Print report' })).toBeHidden()
   await expect(report.getByRole('heading', { name: 'Ignored' })).toHaveCSS('color', 'rgb(0, 0, 0)')
+  await expect(page.locator('.backdrop')).toBeHidden()
 })

@@ -182,6 +182,8 @@ internal sealed class HealthScanReporter(
         }
 
         IReadOnlyList<string> summaries = [.. active.Select(a => a.Summary), .. findings.Select(f => f.Summary)];
-        return $"{string.Join(' ', summaries.Take(MaxSummarized))}{(summaries.Count > MaxSummarized ? $" And {summaries.Count - MaxSummarized} more." : "")}";
+        // An alert that ends with an error message from Proxmox has no period.
+        var text = string.Join(' ', summaries.Take(MaxSummarized).Select(s => s.EndsWith('.') ? s : $"{s}."));
+        return summaries.Count > MaxSummarized ? $"{text} And {summaries.Count - MaxSummarized} more." : text;
     }
 }

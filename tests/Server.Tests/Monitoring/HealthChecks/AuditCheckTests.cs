@@ -62,10 +62,12 @@ public sealed class AuditCheckTests
     public void A_well_configured_cluster_has_no_findings() => Assert.Empty(Evaluate().Findings);
 
     [Fact]
-    public void A_stock_install_with_many_default_VMs_has_six_findings()
+    public void A_stock_install_with_many_default_VMs_has_six_findings_and_one_per_node()
     {
+        const string Enterprise = "{'standard-repos':[{'handle':'enterprise','status':1}]}";
         var facts = AuditFixture.Create(
             "'/cluster/backup':[],'/access/tfa':[],'/cluster/firewall/options':{'enable':null}",
+            string.Join(',', Enumerable.Range(1, 3).Select(node => $"'/nodes/pve{node}/apt/repositories':{Enterprise}")),
             "'guest/100':{'agent':null,'onboot':null,'scsi0':'local-lvm:vm-100-disk-0,iothread=1','net0':'virtio,bridge=vmbr0'}"
         );
         var guests = Enumerable
@@ -80,7 +82,15 @@ public sealed class AuditCheckTests
             .Findings;
 
         Assert.Equal(
-            ["backup-no-job", "root-no-tfa", "firewall-disabled", "guest-no-autostart", "vm-no-agent", "vm-no-discard"],
+            [
+                "backup-no-job",
+                "root-no-tfa",
+                "firewall-disabled",
+                .. Enumerable.Repeat("repository-needs-subscription", 3),
+                "guest-no-autostart",
+                "vm-no-agent",
+                "vm-no-discard",
+            ],
             findings.Select(f => f.Kind)
         );
         var agent = findings.Single(f => f.Kind == "vm-no-agent");

@@ -42,6 +42,19 @@ it('labels a fix with its action and links to the cluster of the finding', async
   expect(screen.getByRole('link', { name: summary }).getAttribute('href')).toBe('/c/lab/guest/104')
 })
 
+it('does not let one kind of finding hide the others', async () => {
+  const items = [
+    ...Array.from({ length: 30 }, (_, i) => ({ ...finding, id: `b${i}`, kind: 'no-backup', state: 'new' })),
+    { ...finding, kind: 'no-dns', state: 'new', summary: 'No DNS server: pve1.' },
+  ]
+  mockFetch({ 'GET /api/findings?cluster=lab': { status: 200, body: { reports: [], items } } })
+  renderWithProviders(<FindingList cluster="lab" />)
+  expect(await screen.findByText('No DNS server: pve1.')).toBeTruthy()
+  expect(screen.getAllByText(summary)).toHaveLength(3)
+  fireEvent.click(screen.getByText('Show all 31 findings'))
+  expect(screen.getAllByText(summary)).toHaveLength(30)
+})
+
 it('shows the text of the latest digest', async () => {
   const items = [{ summary: 'One incident.', at: '2026-06-01T07:00:00Z', data: { text: summary } }]
   mockFetch({ 'GET /api/events?type=digest.ready&limit=1': { status: 200, body: { items } } })

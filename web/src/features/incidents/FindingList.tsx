@@ -12,6 +12,19 @@ import { FindingRow, IgnoredFindingRow } from './FindingRow.tsx'
 import { useClusterLabel } from './useClusterLabel.ts'
 
 const INITIAL_ROWS = 20
+const INITIAL_ROWS_PER_KIND = 3
+
+/** Limits each kind, so that one problem on many guests does not hide the other problems. */
+function selectInitial(findings: readonly Finding[]): Finding[] {
+  const counts = new Map<string, number>()
+  return findings
+    .filter(({ kind }) => {
+      const count = (counts.get(kind) ?? 0) + 1
+      counts.set(kind, count)
+      return count <= INITIAL_ROWS_PER_KIND
+    })
+    .slice(0, INITIAL_ROWS)
+}
 
 /** Lists the risks that health checks found. */
 export function FindingList({ cluster }: { readonly cluster: string }) {
@@ -65,7 +78,7 @@ function Findings({ scope, items }: { readonly scope: string; readonly items: re
   const [showAll, setShowAll] = useState(false)
   const open = items.filter(({ state }) => state !== 'dismissed')
   const ignored = items.filter(({ state }) => state === 'dismissed')
-  const shown = showAll ? open : open.slice(0, INITIAL_ROWS)
+  const shown = showAll ? open : selectInitial(open)
   return (
     <>
       <ul>

@@ -12,7 +12,8 @@ internal sealed record AuditSource(string Template, string Name)
     public static AuditSource UncoveredGuests { get; } = new("/cluster/backup-info/not-backed-up", "backup coverage");
     public static AuditSource Members { get; } = new("/cluster/config/nodes", "Corosync nodes");
     public static AuditSource QDevice { get; } = new("/cluster/config/qdevice", "QDevice");
-    public static AuditSource Datacenter { get; } = new("/cluster/options", "datacenter options");
+    public static AuditSource Datacenter { get; } =
+        new("/cluster/options", "datacenter options") { FilteredWithout = ("/", "Sys.Audit") };
     public static AuditSource Firewall { get; } = new("/cluster/firewall/options", "firewall options");
     public static AuditSource HaResources { get; } = new("/cluster/ha/resources", "HA resources");
     public static AuditSource Replication { get; } =

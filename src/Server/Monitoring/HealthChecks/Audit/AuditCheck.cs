@@ -64,7 +64,7 @@ internal sealed record AuditCheck(string Kind, Func<AuditFacts, IEnumerable<Audi
                 .Where(result => result.Evidence.Count > 0)
                 .Select(result => new Evidence(
                     result.Subject!,
-                    string.Join(", ", result.Evidence.Select(item => $"{item.What}: {item.Seen}"))
+                    string.Join(", ", result.Evidence.Select(item => $"{item.What} {item.Seen}"))
                 )),
         ];
         var isUnknown = guests.Count == 0 && results.Count < guestCount;

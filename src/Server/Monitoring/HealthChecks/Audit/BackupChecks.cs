@@ -33,7 +33,7 @@ internal static class BackupChecks
             ),
             ForCluster("backup-root-disk-only", FindRootDiskJobs),
             ForCluster("backup-job-removed-guest", FindRemovedGuests),
-            ForGuests("backup-guest-no-job", null, (c, g) => When(IsInNoJob(c, g.Guest), "backup jobs", "none"))
+            ForGuests("backup-guest-no-job", null, (c, g) => When(IsInNoJob(c, g.Guest), "backup job", "missing"))
                 .Merged(),
             ForGuests("backup-disk-excluded", null, (_, g) =>
                 g.Disks.Where(IsExcluded).Select(disk => new Evidence(disk.Key, disk.Volume))
