@@ -19,7 +19,7 @@ const guestColumn: CheckColumn = {
       {row.guestName ?? 'Guest'} ({row.vmid})
     </Link>
   ),
-  width: 170,
+  width: 150,
 }
 
 const clusterColumn: CheckColumn = {
@@ -38,7 +38,7 @@ const resultColumns: readonly CheckColumn[] = [
     cell: (row) => (row.enabled ? <CheckStatusBadge status={row.status} /> : <Badge>Paused</Badge>),
     width: 100,
   },
-  { id: 'message', header: 'Result', cell: (row) => row.message, wrap: true, width: 260 },
+  { id: 'message', header: 'Result', cell: (row) => row.message, wrap: true },
   { id: 'kind', header: 'Type', value: (row) => CHECK_KINDS[row.kind].title, width: 140, hideBelow: 'md' },
   {
     id: 'duration',
@@ -62,7 +62,7 @@ const resultColumns: readonly CheckColumn[] = [
     header: 'Last run',
     value: (row) => row.checkedAt,
     cell: (row) => (row.checkedAt ? formatTimestamp(row.checkedAt) : UNKNOWN),
-    width: 150,
+    width: 120,
     hideBelow: 'sm',
   },
 ]
@@ -73,7 +73,7 @@ export function buildCheckColumns(
   getMenu: (check: ServiceCheckItem) => MenuEntry[],
 ): readonly CheckColumn[] {
   return [
-    { id: 'name', header: 'Name', value: (row) => row.name, rowHeader: true },
+    { id: 'name', header: 'Name', value: (row) => row.name, rowHeader: true, width: 160 },
     ...(vmid === null ? [guestColumn] : []),
     ...(cluster === '' ? [clusterColumn] : []),
     ...resultColumns,
