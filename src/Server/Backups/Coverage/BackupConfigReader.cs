@@ -1,3 +1,4 @@
+using System.Runtime.CompilerServices;
 using Jarvis.Proxmox;
 using Jarvis.Server.Clusters.Queries;
 using Jarvis.Server.Clusters.Queries.Backups;
@@ -25,8 +26,12 @@ internal sealed class BackupConfigReader(LookupService lookupService)
     private const int MaxJobs = 50;
     private const long MaxUtcOffsetMinutes = 14 * 60;
     private static readonly TimeSpan CacheDuration = TimeSpan.FromMinutes(5);
+    private readonly ConditionalWeakTable<LiveCluster, Dictionary<string, BackupLocation>> _lastLocations = [];
 
-    /// <summary>Returns the locations of the cluster's PBS storages by storage name; none if they cannot be read.</summary>
+    /// <summary>
+    /// Returns the locations of the cluster's PBS storages by storage name. While they cannot be read, returns the last
+    /// known ones, because an outage does not stop a cluster from sharing a namespace with another.
+    /// </summary>
     public async Task<IReadOnlyDictionary<string, BackupLocation>> GetLocationsAsync(
         LiveCluster cluster,
         CancellationToken cancellationToken
@@ -34,20 +39,28 @@ internal sealed class BackupConfigReader(LookupService lookupService)
     {
         using var unscoped = AmbientScope.Enter(null);
         var view = cluster.Current.View;
-        if (view.Header.BlindSince is not null || !view.Storages.Any(storage => storage.Type == "pbs"))
+        if (!view.Storages.Any(storage => storage.Type == "pbs"))
         {
             return new Dictionary<string, BackupLocation>();
         }
 
-        var result = await lookupService.QueryAsync(
-            cluster,
-            "backup locations",
-            CacheDuration,
-            1,
-            ReadLocationsAsync,
-            cancellationToken
-        );
-        return result.Value ?? new Dictionary<string, BackupLocation>();
+        if (view.Header.BlindSince is null)
+        {
+            var result = await lookupService.QueryAsync(
+                cluster,
+                "backup locations",
+                CacheDuration,
+                1,
+                ReadLocationsAsync,
+                cancellationToken
+            );
+            if (result.Value is { } locations)
+            {
+                _lastLocations.AddOrUpdate(cluster, locations);
+            }
+        }
+
+        return _lastLocations.GetOrCreateValue(cluster);
     }
 
     public async Task<BackupConfig> GetAsync(

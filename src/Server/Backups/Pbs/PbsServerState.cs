@@ -105,15 +105,14 @@ internal sealed record PbsServerState(string Key, string Name, Uri Address, stri
     public IReadOnlyList<PbsMissingPrivilege> MissingPrivileges { get; init; } = [];
 
     /// <summary>
-    /// Whether a Proxmox VE storage with these settings points at this server. The fingerprint also matches a server
-    /// that Proxmox VE reaches at another address.
+    /// Whether a Proxmox VE storage with these settings points at this server. Pinned certificates decide, because one
+    /// server can have several addresses, and sites reuse addresses.
     /// </summary>
     public bool Matches(string? server, int? port, string? fingerprint) =>
-        (Fingerprint is not null && string.Equals(Fingerprint, fingerprint, StringComparison.OrdinalIgnoreCase))
-        || (
-            string.Equals(Address.IdnHost, server?.Trim('[', ']'), StringComparison.OrdinalIgnoreCase)
-            && Address.Port == (port ?? DefaultPort)
-        );
+        Fingerprint is not null && fingerprint is not null
+            ? Fingerprint.Equals(fingerprint, StringComparison.OrdinalIgnoreCase)
+            : string.Equals(Address.IdnHost, server?.Trim('[', ']'), StringComparison.OrdinalIgnoreCase)
+                && Address.Port == (port ?? DefaultPort);
 
     /// <summary>Never returns null: a namespace that is unreachable or not listed has an error.</summary>
     public PbsNamespaceState GetNamespace(string datastore, string? name)

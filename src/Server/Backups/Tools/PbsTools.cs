@@ -115,7 +115,11 @@ internal sealed class PbsTools(PbsRegistry registry, TimeProvider time)
                 Summary = $"Start the {view.GetTitle()} on {connection.Settings.Name}.",
                 Warnings = type switch
                 {
-                    PbsJobType.Prune => [$"Deletes the snapshots in {location} that exceed {view.Details}."],
+                    PbsJobType.Prune =>
+                    [
+                        $"Deletes the snapshots in {location} that exceed {view.Details}.",
+                        "Child namespaces are pruned too, unless the job's max-depth excludes them.",
+                    ],
                     PbsJobType.Sync => [$"Syncs {location}: {view.Details}."],
                     PbsJobType.Verify => [$"Reads the snapshots in {location}, which loads the server's disks."],
                     _ => ["Frees the chunks that no snapshot uses."],

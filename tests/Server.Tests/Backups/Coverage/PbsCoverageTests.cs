@@ -66,11 +66,18 @@ public sealed class PbsCoverageTests
         await AddClusterAsync(rig, pbs, "a", "site");
         Assert.Equal("ok", (await ReadAsync(rig, "a", Nextcloud)).State);
 
-        await AddClusterAsync(rig, pbs, "b", "site");
+        var b = await AddClusterAsync(rig, pbs, "b", "site");
 
         Assert.Equal("unknown", (await ReadAsync(rig, "a", Nextcloud)).State);
         Assert.Contains("own namespace", GetReason(await ReadItemAsync(rig, "b", Nextcloud)), StringComparison.Ordinal);
         Assert.Equal("ok", (await ReadAsync(rig, "a", Immich)).State);
+
+        // The other cluster's outage does not make its backups this cluster's.
+        var hostOfB = rig.Cluster.Simulators[^1];
+        rig.Cluster.Simulators.Remove(hostOfB);
+        await hostOfB.DisposeAsync();
+        await rig.Cluster.WaitForViewAsync(b, view => view.Header.BlindSince is not null);
+        Assert.Contains("own namespace", GetReason(await ReadItemAsync(rig, "a", Nextcloud)), StringComparison.Ordinal);
     }
 
     [Fact]
