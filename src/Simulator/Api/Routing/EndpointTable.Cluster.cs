@@ -70,11 +70,11 @@ internal static partial class EndpointTable
             ),
             Delete("/cluster/ha/rules/{rule}", "/ Sys.Console", "", HaRulesApi.RemoveRule),
             Get("/cluster/backup", Audit, "", BackupJobsApi.List),
-            Post("/cluster/backup", "/ Sys.Modify", VzdumpParameters + BackupJobParameters + " id?", BackupJobsApi.Add),
+            Post("/cluster/backup", "/ Sys.Modify", $"{VzdumpParameters} {BackupJobParameters} id?", BackupJobsApi.Add),
             Put(
                 "/cluster/backup/{id}",
                 "/ Sys.Modify",
-                VzdumpParameters + BackupJobParameters + " delete?",
+                $"{VzdumpParameters} {BackupJobParameters} delete?",
                 BackupJobsApi.Update
             ),
             Delete("/cluster/backup/{id}", "/ Sys.Modify", "", BackupJobsApi.Remove),

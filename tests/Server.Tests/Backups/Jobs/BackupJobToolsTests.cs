@@ -22,6 +22,7 @@ public sealed class BackupJobToolsTests
                 schedule = "sun 01:00",
                 guests = first,
                 retention = "keep-last=1",
+                comment = "weekly",
                 enabled = false,
             },
             confirmed: true
@@ -40,7 +41,7 @@ public sealed class BackupJobToolsTests
             (await rig.ReadAsync("get_backup_jobs")).GetProperty("items").EnumerateArray(),
             item => GetText(item, "id") == job
         );
-        Assert.Equal("keep-last=1", GetText(listed, "retention"));
+        Assert.Equal(("keep-last=1", "weekly"), (GetText(listed, "retention"), GetText(listed, "comment")));
         Assert.Equal(DayOfWeek.Sunday, listed.GetProperty("nextRunAt").GetDateTimeOffset().DayOfWeek);
 
         // The guests are on different nodes, and the first node's failure must not stop the second.
