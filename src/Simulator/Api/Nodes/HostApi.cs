@@ -44,12 +44,9 @@ internal static class HostApi
     {
         var node = call.LiveNode;
         var now = call.Cluster.Hosts.GetNodeTime(node);
-        var zone = TimeZoneInfo.TryFindSystemTimeZoneById(node.TimeZone, out var timeZone)
-            ? timeZone
-            : TimeZoneInfo.Utc;
         json.WriteStartObject();
         json.WriteNumber("time"u8, now.ToUnixTimeSeconds());
-        json.WriteNumber("localtime"u8, now.ToUnixTimeSeconds() + (long)zone.GetUtcOffset(now).TotalSeconds);
+        json.WriteNumber("localtime"u8, now.ToUnixTimeSeconds() + (long)node.GetUtcOffset(now).TotalSeconds);
         json.WriteString("timezone"u8, node.TimeZone);
         json.WriteEndObject();
     }
@@ -155,7 +152,7 @@ internal static class HostApi
         json.WriteStringValue(Cursor(lines.Count > 0 ? lines[0].At : call.Cluster.Now));
         foreach (var line in lines)
         {
-            json.WriteStringValue(NodeJournal.Format(line, node.Name));
+            json.WriteStringValue(NodeJournal.Format(line, node));
         }
 
         json.WriteStringValue(Cursor(lines.Count > 0 ? lines[^1].At : call.Cluster.Now));
@@ -179,7 +176,7 @@ internal static class HostApi
             row =>
             {
                 json.WriteNumber("n"u8, row.Number);
-                json.WriteString("t"u8, NodeJournal.Format(row.Line, node.Name));
+                json.WriteString("t"u8, NodeJournal.Format(row.Line, node));
             }
         );
     }

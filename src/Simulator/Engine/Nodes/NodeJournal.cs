@@ -19,7 +19,10 @@ internal sealed class NodeJournal
         }
     }
 
-    /// <summary>Formats a line as syslog prints it.</summary>
-    public static string Format(JournalLine line, string host) =>
-        string.Create(null, $"{line.At.UtcDateTime:MMM dd HH:mm:ss} {host} {line.Unit}[{line.Pid}]: {line.Text}");
+    /// <summary>Formats a line as syslog prints it, in the node's time zone.</summary>
+    public static string Format(JournalLine line, VirtualNode node)
+    {
+        var localTime = line.At.ToOffset(node.GetUtcOffset(line.At));
+        return string.Create(null, $"{localTime:MMM dd HH:mm:ss} {node.Name} {line.Unit}[{line.Pid}]: {line.Text}");
+    }
 }

@@ -138,5 +138,8 @@ internal sealed class VirtualNode
     public List<(DateTimeOffset From, DateTimeOffset To)> Outages { get; } = [];
     internal int NextPid { get; set; } = 1800;
 
+    public TimeSpan GetUtcOffset(DateTimeOffset at) =>
+        TimeZoneInfo.TryFindSystemTimeZoneById(TimeZone, out var zone) ? zone.GetUtcOffset(at) : TimeSpan.Zero;
+
     public bool WasOffline(DateTimeOffset at) => at > LostAt || Outages.Exists(o => at >= o.From && at < o.To);
 }
