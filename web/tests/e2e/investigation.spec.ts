@@ -23,10 +23,10 @@ test.afterEach(async () => {
   await lab?.stop()
 })
 
-test('shows the diagnosis of a crash without a model, and investigates again', async ({ page }) => {
+test('shows the diagnosis of an out-of-memory kill without a model, and investigates again', async ({ page }) => {
   const pageErrors = collectPageErrors(page)
   await sendApiRequest(server, 'PUT', '/api/monitor/autonomy', { level: 1 })
-  await lab.injectFault('guest-crash', '102')
+  await lab.injectFault('guest-oom-loop', '102', { seconds: '5' })
   await signIn(page, server.url, '/c/lab/incidents')
   await page
     .getByRole('region', { name: 'Open incidents' })
@@ -35,7 +35,8 @@ test('shows the diagnosis of a crash without a model, and investigates again', a
 
   const panel = page.getByRole('region', { name: 'Investigation' })
   await expect(panel).toContainText('Completed · Started automatically')
-  await expect(panel).toContainText('segfault')
+  await expect(panel).toContainText('ran out of memory, and the kernel killed the process kvm of db (102).')
+  await expect(panel).toContainText('Out of memory: Killed process')
   await expect(panel).toContainText('Next step:')
   await expect(panel).toContainText('No language model is available')
   await checkAccessibility(page, 'investigation')

@@ -19,6 +19,7 @@ internal sealed class IntentResolver(DateTimeOffset now, HomeEntityNames homeNam
             ?? ResolveWhy(message, context)
             ?? ResolveFollowUp(message, context, isCorrection: false)
             ?? NodeLossQuery.Parse(message)
+            ?? DiagnosisQuery.ParseGuestQuestion(message)
             ?? ResolveRequest(message, context);
         return intent is Intent.ToolCalls { Requests.Count: > MaxCalls }
             ? new Intent.Unrecognized

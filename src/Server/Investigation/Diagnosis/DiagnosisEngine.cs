@@ -100,11 +100,19 @@ internal static class DiagnosisEngine
             { Symptom: Symptom.BackupFailed, Failure: { } job, Guest: { } guest } =>
                 $"The backup job on {job.Task.Node}, the node of {guest}, failed.",
             { Symptom: Symptom.BackupFailed, Failure: { } job } => $"The backup job on {job.Task.Node} failed.",
+            { Symptom: Symptom.BackupFailed } when HasUnreadTasks(fault) =>
+                "No failed backup was found, but some tasks or their logs could not be read.",
             { Symptom: Symptom.BackupFailed } => "No failed backup was found in the last 7 days.",
             { Symptom: Symptom.StartFailed, Failure: not null } => $"{fault.Guest} failed to start.",
             { Guest: not null, Node.Online: false } => $"{fault.Node.Name}, the node of {fault.Guest}, is offline.",
             _ => "",
         };
+
+    private static bool HasUnreadTasks(Fault fault) =>
+        !fault.Facts.HasAllTasks
+        || fault.Facts.Tasks.Any(task =>
+            task is { Type: "vzdump", Vmid: null, HasFailed: true, Log.Count: 0 } && task.Node == fault.Node?.Name
+        );
 
     private static string DescribeOtherFailures(Fault fault, string target)
     {

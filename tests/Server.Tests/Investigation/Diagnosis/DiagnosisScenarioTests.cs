@@ -1,3 +1,4 @@
+using Jarvis.Proxmox.Wire;
 using Jarvis.Server.Clusters.Queries.Faults;
 using Jarvis.Server.Investigation.Diagnosis;
 using Jarvis.Server.Investigation.Diagnosis.Scoring;
@@ -92,6 +93,43 @@ public sealed class DiagnosisScenarioTests
 
         Assert.Null(result.Cause);
         Assert.Equal(new DiagnosisSource("tasks of pve1", "Timed out."), Assert.Single(result.Checked));
+    }
+
+    [Fact]
+    public void Backups_are_not_called_successful_if_the_tasks_or_their_logs_could_not_be_read()
+    {
+        var scenario = DiagnosisScenarioReader.Parse("group/name", Minimal);
+        var fault = scenario.Fault with { Symptom = Symptom.BackupFailed };
+        var job = new TaskFacts("vzdump", "pve1", null, "root@pam", fault.At)
+        {
+            EndedAt = fault.At,
+            Status = "job errors",
+        };
+
+        Assert.StartsWith("No failed backup was found in the last", Summarize(fault.Facts), StringComparison.Ordinal);
+        Assert.All(
+            [fault.Facts with { HasAllTasks = false }, fault.Facts with { Tasks = [job] }],
+            facts => Assert.Contains("could not be read", Summarize(facts), StringComparison.Ordinal)
+        );
+
+        string Summarize(FaultFacts facts) =>
+            DiagnosisEngine.Diagnose("lab", scenario.Target, fault with { Facts = facts }, []).Summary;
+    }
+
+    [Theory]
+    [InlineData("Europe/Berlin", 2)]
+    [InlineData("Unknown/Zone", 1)]
+    public void A_journal_from_before_the_end_of_daylight_saving_time_has_the_earlier_offset(string zone, int hours)
+    {
+        var now = new DateTimeOffset(2026, 10, 26, 12, 0, 0, TimeSpan.Zero);
+        var clock = new NodeTime
+        {
+            Time = now.ToUnixTimeSeconds(),
+            LocalTime = now.ToUnixTimeSeconds() + 3600,
+            TimeZone = zone,
+        };
+
+        Assert.Equal(TimeSpan.FromHours(hours), FaultFactsQuery.GetUtcOffset(clock, now.AddDays(-2)));
     }
 
     [Fact]

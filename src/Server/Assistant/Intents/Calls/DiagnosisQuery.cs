@@ -1,6 +1,7 @@
 using System.Globalization;
 using System.Text.Json;
 using System.Text.Json.Nodes;
+using System.Text.RegularExpressions;
 using Jarvis.Safety;
 using Jarvis.Server.Assistant.Intents.Parsing;
 using Jarvis.Server.Assistant.Intents.Responses;
@@ -10,12 +11,27 @@ using Jarvis.Server.Clusters.State;
 namespace Jarvis.Server.Assistant.Intents.Calls;
 
 /// <summary>Follows the lookups of a why-question with the <c>diagnose</c> tool, and words its result.</summary>
-internal static class DiagnosisQuery
+internal static partial class DiagnosisQuery
 {
     private const string BackupFailed = "backup_failed";
     private const int MaxQuotes = 2;
     private const int MaxQuoteLength = 220;
     private static readonly string[] OutageWords = WordLists.Get("outage-words");
+
+    /// <summary>Parses "why won't jellyfin start?" and "why is nas frozen?", which the other parsers reject.</summary>
+    public static Intent.ToolCalls? ParseGuestQuestion(Utterance message)
+    {
+        if (
+            message.NamedResources is not [{ Guest: not null, Or.Count: 0 } mention]
+            || !GuestQuestion().IsMatch(string.Join(' ', message.Masked.Words.Where(w => w.Length > 0)))
+        )
+        {
+            return null;
+        }
+
+        var arguments = ActionCallBuilder.CreateGuestArguments(mention, message.Clusters);
+        return new([new("get_guest_status", arguments)], Topic.Status, true) { Target = mention };
+    }
 
     /// <summary>Marks a lookup that answers a why-question with the symptom to diagnose.</summary>
     public static Intent Mark(Intent intent, Utterance message)
@@ -33,10 +49,11 @@ internal static class DiagnosisQuery
         var symptom = read switch
         {
             { Topic: Topic.FailedTasks } when read.Focus.Details.Contains("backup") => BackupFailed,
+            { Topic: Topic.Slow, Target.Guest: not null } when ParseBlockedState(message.Masked) is { } state => state,
             // A bare "why?" and a question about memory usage have the same topic, but are not about slowness.
             { Topic: Topic.Slow } when input.Words.Count > 2 && !input.HasAny("memory", "ram") => "slow",
             { Topic: not (Topic.Events or Topic.PastProblems or Topic.Status or Topic.FailedTasks) } => null,
-            { Target: { } target } => ParseSymptom(input, target),
+            { Target: { } target } => ParseSymptom(message, target),
             _ => null,
         };
         return read with { Symptom = symptom };
@@ -110,8 +127,9 @@ internal static class DiagnosisQuery
         return intent.Symptom is BackupFailed ? text : $"{text} {intent.Preamble}";
     }
 
-    private static string? ParseSymptom(TokenizedText input, Mention target)
+    private static string? ParseSymptom(Utterance message, Mention target)
     {
+        var input = message.Corrected;
         var isDown = input.HasAny(OutageWords);
         if (target.Guest is not { } guest)
         {
@@ -128,17 +146,17 @@ internal static class DiagnosisQuery
             return guest.Status is GuestStatus.Running ? "unreachable" : "unspecified";
         }
 
+        return ParseBlockedState(message.Masked) ?? (isDown || input.HasPhrase("not running") ? "stopped" : null);
+    }
+
+    private static string? ParseBlockedState(TokenizedText input)
+    {
         if (input.HasAny("locked"))
         {
             return "locked";
         }
 
-        if (input.HasAny("paused", "frozen", "hanging", "stuck"))
-        {
-            return "frozen";
-        }
-
-        return isDown || input.HasPhrase("not running") ? "stopped" : null;
+        return input.HasAny("paused", "frozen", "hanging", "stuck") ? "frozen" : null;
     }
 
     private static string DescribeChecks(JsonElement result)
@@ -150,4 +168,12 @@ internal static class DiagnosisQuery
             .ToList();
         return unread.Count == 0 ? $"Checked: {read}." : $"Checked: {read}. Not checked: {string.Join("; ", unread)}.";
     }
+
+    [GeneratedRegex(
+        @"\Awhy (?:(?:will|would|does|did|can|is) (?:not (?:the )?(?:vm |ct |container )?·"
+            + @"|(?:the )?(?:vm |ct |container )?· (?:not|fail to|failing to)) (?:start|boot)(?:ing)?(?: up)?"
+            + @"|is (?:the )?(?:vm |ct |container )?· (?:locked|frozen|paused)"
+            + @"|can (?:not i|i not) (?:start|boot) (?:the )?(?:vm |ct |container )?·)\z"
+    )]
+    private static partial Regex GuestQuestion();
 }

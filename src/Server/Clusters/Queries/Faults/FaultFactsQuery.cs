@@ -7,6 +7,7 @@ using Jarvis.Server.Clusters.Queries.Guests;
 using Jarvis.Server.Clusters.State;
 using GuestType = Jarvis.Server.Clusters.State.GuestType;
 using NodeStatus = Jarvis.Server.Clusters.State.NodeStatus;
+using NodeTime = Jarvis.Proxmox.Wire.NodeTime;
 using StorageStatus = Jarvis.Server.Clusters.State.StorageStatus;
 
 namespace Jarvis.Server.Clusters.Queries.Faults;
@@ -97,6 +98,18 @@ internal sealed class FaultFactsQuery(
             Storages = await storages,
             Sources = [.. _sources.Distinct().OrderBy(source => source.Name, StringComparer.Ordinal)],
         };
+    }
+
+    /// <summary>Returns a node's UTC offset at the time of a fault, which daylight saving time may since have changed.</summary>
+    internal static TimeSpan GetUtcOffset(NodeTime? clock, DateTimeOffset at)
+    {
+        if (clock?.TimeZone is { } name && TimeZoneInfo.TryFindSystemTimeZoneById(name, out var zone))
+        {
+            return zone.GetUtcOffset(at);
+        }
+
+        var minutes = clock is { LocalTime: { } local } ? (local - clock.Time) / 60 : 0;
+        return TimeSpan.FromMinutes(Math.Clamp(minutes, -14 * 60, 14 * 60));
     }
 
     private static bool NeedsLog(TaskFacts task, string? node, int? vmid)
@@ -282,8 +295,7 @@ internal sealed class FaultFactsQuery(
                 (await stopAnalyzer.ReadJournalAsync(cluster, node, token), "Neither the API nor SSH returned them."),
             cancellationToken
         );
-        var offsetMinutes = await nodeTime is { LocalTime: { } local } clock ? (local - clock.Time) / 60 : 0;
-        var offset = TimeSpan.FromMinutes(Math.Clamp(offsetMinutes, -14 * 60, 14 * 60));
+        var offset = GetUtcOffset(await nodeTime, focus.At);
         return JournalEntry.Parse(node, lines ?? [], focus.At.ToOffset(offset));
     }
 

@@ -42,11 +42,13 @@ internal static partial class ProcessRules
         var process = report.Select(kill => KilledProcess().Match(kill.Message)).LastOrDefault(match => match.Success);
         var victim = process is null ? "a process" : $"the process {process.Groups["name"].Value}";
         var isLimit = fault.Guest?.Type is "ct" && report.Exists(kill => CgroupLimit().IsMatch(kill.Message));
+        // A killed backup process is not one of the guest's processes.
+        var owner = fault is { Guest: { } guest, Symptom: not Symptom.BackupFailed } ? $" of {guest}" : "";
         return new(
             Causes.OutOfMemory,
             isLimit
                 ? $"{fault.Guest} reached its memory limit, and the kernel killed {victim}."
-                : $"{last.Node} ran out of memory, and the kernel killed {victim}.",
+                : $"{last.Node} ran out of memory, and the kernel killed {victim}{owner}.",
             isLimit ? $"Increase the memory of {fault.Guest}, or find out why its usage grows." : FreeHostMemory,
             [.. RuleMatch.Quote(report)]
         );
