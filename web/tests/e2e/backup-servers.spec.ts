@@ -21,7 +21,9 @@ test.afterAll(async () => {
   await lab?.stop()
 })
 
-test('adds a backup server, lists its snapshots, runs a job and removes it', async ({ page }) => {
+test('adds a backup server, lists its snapshots, runs a job, shows its outage and removes it', async ({
+  page,
+}) => {
   const { pbs } = lab.ready as unknown as { readonly pbs: BackupServer }
   const errors = collectPageErrors(page)
   const dialog = page.getByRole('dialog')
@@ -50,6 +52,16 @@ test('adds a backup server, lists its snapshots, runs a job and removes it', asy
   await expect(dialog.getByText(/Deletes the snapshots in main/)).toBeVisible()
   await dialog.getByRole('button', { name: 'Run job' }).click()
   await expect(page.getByText('Started prune job prune-main').first()).toBeVisible({ timeout: 30_000 })
+
+  // The second failed refresh raises the alert.
+  await lab.stop()
+  await server.api('/api/pbs/vault/refresh', {})
+  await server.api('/api/pbs/vault/refresh', {})
+  await page.goto(`${server.url}/c/demo/incidents`)
+  const alert = page.getByRole('link', { name: 'Backup server vault cannot be monitored.' })
+  await expect(alert).toBeVisible()
+  await alert.click()
+  await expect(page.getByText('Status unknown')).toBeVisible()
 
   await page.getByRole('button', { name: 'Actions for vault' }).click()
   await page.getByRole('menuitem', { name: 'Remove server' }).click()

@@ -7,7 +7,7 @@ import { useLiveQuery } from '../activity/events/useLiveQuery.ts'
 import { AlertControls } from './AlertControls.tsx'
 import { getAlerts } from './api.ts'
 import { ElapsedTime } from './ElapsedTime.tsx'
-import { targetHref } from './incidentDisplay.ts'
+import { BACKUP_SERVER_CLUSTER, targetHref } from './incidentDisplay.ts'
 import { ProblemRow } from './ProblemRow.tsx'
 import { TruncationNote } from './TruncationNote.tsx'
 
@@ -17,13 +17,16 @@ interface Props {
   readonly hiddenIds: ReadonlySet<string>
 }
 
-export function AlertList({ cluster, hiddenIds }: Props) {
-  const alerts = useLiveQuery({
+const useActiveAlerts = (cluster: string) =>
+  useLiveQuery({
     queryKey: ['alerts', cluster],
     queryFn: () => getAlerts(cluster),
     cluster,
     refreshOn: ['alert.'],
   })
+
+export function AlertList({ cluster, hiddenIds }: Props) {
+  const alerts = useActiveAlerts(cluster)
   return (
     <Panel title="Alerts">
       <QueryBoundary subject="alerts" query={alerts} lines={2}>
@@ -38,6 +41,21 @@ export function AlertList({ cluster, hiddenIds }: Props) {
             <RootAlerts scope={cluster} alerts={page.items.filter(({ id }) => !hiddenIds.has(id))} />
           </>
         )}
+      </QueryBoundary>
+    </Panel>
+  )
+}
+
+/** The alerts of backup servers, which belong to no cluster. Renders nothing if there are none. */
+export function BackupServerAlerts() {
+  const alerts = useActiveAlerts(BACKUP_SERVER_CLUSTER)
+  if (!alerts.isError && !alerts.data?.items.length) {
+    return null
+  }
+  return (
+    <Panel title="Backup server alerts">
+      <QueryBoundary subject="backup server alerts" query={alerts} lines={2}>
+        {({ items }) => <RootAlerts scope={BACKUP_SERVER_CLUSTER} alerts={items} />}
       </QueryBoundary>
     </Panel>
   )

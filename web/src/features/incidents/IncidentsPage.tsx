@@ -6,8 +6,9 @@ import type { Incident } from '../../contract/rest.gen.ts'
 import { useQueryParams } from '../../hooks/useQueryParams.ts'
 import type { PageProps } from '../../lib/pageProps.ts'
 import { scopedPath } from '../../lib/paths.ts'
+import { useIsScopedUser } from '../auth/store.ts'
 import { AlertControls } from './AlertControls.tsx'
-import { AlertList } from './AlertList.tsx'
+import { AlertList, BackupServerAlerts } from './AlertList.tsx'
 import { AutonomyStatus } from './AutonomyStatus.tsx'
 import { DailyDigest } from './DailyDigest.tsx'
 import { ElapsedTime } from './ElapsedTime.tsx'
@@ -31,6 +32,7 @@ export default function IncidentsPage({ cluster, params: { id } }: PageProps) {
 
 function IncidentLists({ cluster }: { readonly cluster: string }) {
   const open = useOpenIncidents(cluster)
+  const isScopedUser = useIsScopedUser()
   // The first notification is sent before the incident exists, so it links to the alert.
   const [{ alert }] = useQueryParams()
   const linked = open.data?.items.find(({ alerts }) => alert !== undefined && alerts.includes(alert))
@@ -57,6 +59,7 @@ function IncidentLists({ cluster }: { readonly cluster: string }) {
           )}
         </QueryBoundary>
       </Panel>
+      {cluster !== '' && !isScopedUser && <BackupServerAlerts />}
       <AlertList cluster={cluster} hiddenIds={new Set(open.data?.items.flatMap(({ alerts }) => alerts))} />
       <FindingList cluster={cluster} />
       <UncheckedList cluster={cluster} />

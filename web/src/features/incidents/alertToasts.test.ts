@@ -32,6 +32,11 @@ it('shows errors, but not warnings or information', () => {
   expect(shown).toMatchObject([{ text: 'task.failed', severity: 'error', subject: 'A · pve1', count: 1 }])
 })
 
+it('links an incident of a backup server to its tab, because it has no cluster', () => {
+  const { shown } = derive([event('incident.opened', 'warning', { cluster: '_pbs', correlation: 'i1' })])
+  expect(shown).toMatchObject([{ subject: '', href: '/backups/servers' }])
+})
+
 it('merges problems of one kind and counts them', () => {
   const active: ActiveAlerts = new Map()
   const offline = (n: number) => event('node.offline', 'critical', { target: `node/pve${n}` })

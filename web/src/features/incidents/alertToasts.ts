@@ -1,5 +1,6 @@
 import type { EventView } from '../../contract/hubs.gen.ts'
 import { buildPath } from '../../lib/urlPath.ts'
+import { BACKUP_SERVER_CLUSTER, targetHref } from './incidentDisplay.ts'
 
 export interface AlertToast {
   /** Shared by problems of one kind in one cluster, so that their toasts replace each other. */
@@ -68,6 +69,9 @@ const getToastId = (type: string, cluster: string | null) => `${type} ${cluster 
 function getHref({ type, cluster, node, target, correlation }: EventView): string | null {
   if (cluster === null) {
     return null
+  }
+  if (cluster === BACKUP_SERVER_CLUSTER) {
+    return targetHref(cluster, target ?? '')
   }
   if (type.startsWith('incident.') && correlation !== null) {
     return buildPath('c', cluster, 'incidents', correlation)
@@ -154,7 +158,8 @@ export function deriveAlertToasts(
     const id = getToastId(type, cluster)
     const problems = active.get(id) ?? new Map<string, AlertToast>()
     const key = getProblemKey(type, event)
-    const subject = [cluster === null ? null : getClusterName(cluster), node].filter(Boolean).join(' · ')
+    const hasCluster = cluster !== null && cluster !== BACKUP_SERVER_CLUSTER
+    const subject = [hasCluster && getClusterName(cluster), node].filter(Boolean).join(' · ')
     problems.delete(key)
     const toast = { id, severity, text, subject, count: problems.size + 1, href: getHref(event) }
     active.set(id, problems.set(key, toast))

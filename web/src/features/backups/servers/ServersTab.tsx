@@ -3,14 +3,12 @@ import { useState } from 'react'
 import { EmptyState } from '../../../components/EmptyState.tsx'
 import { QueryBoundary } from '../../../components/QueryBoundary.tsx'
 import { useHasRole, useIsScopedUser } from '../../auth/store.ts'
-import { AlertList } from '../../incidents/AlertList.tsx'
-import { BACKUP_SERVER_CLUSTER } from '../../incidents/incidentDisplay.ts'
+import { BackupServerAlerts } from '../../incidents/AlertList.tsx'
 import { getServers, PBS_QUERY_KEY } from './api.ts'
 import { AddServerDialog } from './ServerDialogs.tsx'
 import { ServerPanel } from './ServerPanel.tsx'
 
 const REFETCH_INTERVAL_MS = 30_000
-const noIds: ReadonlySet<string> = new Set()
 
 export default function ServersTab() {
   return useIsScopedUser() ? (
@@ -44,10 +42,10 @@ function ServerList() {
           ) : (
             <>
               {addButton && <div className="inline">{addButton}</div>}
+              <BackupServerAlerts />
               {items.map((server) => (
                 <ServerPanel key={server.key} server={server} />
               ))}
-              <AlertList cluster={BACKUP_SERVER_CLUSTER} hiddenIds={noIds} />
             </>
           )
         }
