@@ -1,10 +1,11 @@
 import { expect, type Page, test } from '@playwright/test'
 import { FastClock } from '../support/clock.ts'
 import { checkAccessibility, signIn } from '../support/pageHelpers.ts'
-import { proxmoxRequest } from '../support/proxmox.ts'
-import { Server, Simulator } from '../support/stack.ts'
+import { getClusterResources, proxmoxRequest } from '../support/proxmox.ts'
+import { Server, Simulator, withoutEncoder } from '../support/stack.ts'
 
 const JOB = '/cluster/backup/backup-3f6c1a70-41d2'
+const LARGEST_GUEST = '/nodes/pve3/qemu/104'
 const TASK = { timeout: 180_000 }
 
 let lab: Simulator
@@ -13,13 +14,20 @@ let server: Server
 test.beforeAll(async () => {
   const clock = new FastClock()
   lab = await Simulator.start('--scenario', 'three-nodes', ...clock.flags)
-  // The scenario has four guests without a backup. Back one up, and keep the job's runs short.
-  await proxmoxRequest(lab, 'POST', '/nodes/pve3/vzdump', { vmid: '104', storage: 'nfs' })
+  // The scenario has four guests without a backup. Delete the largest, and keep the job's runs short.
+  await proxmoxRequest(lab, 'POST', `${LARGEST_GUEST}/status/stop`)
   await expect
-    .poll(() => proxmoxRequest(lab, 'GET', '/nodes/pve3/storage/nfs/content?content=backup&vmid=104'), TASK)
-    .toHaveLength(1)
+    .poll(() => proxmoxRequest(lab, 'GET', `${LARGEST_GUEST}/status/current`))
+    .toMatchObject({ status: 'stopped' })
+  await proxmoxRequest(lab, 'DELETE', LARGEST_GUEST)
+  await expect
+    .poll(async () => (await getClusterResources(lab)).map(({ vmid }) => vmid), TASK)
+    .not.toContain(104)
   await proxmoxRequest(lab, 'PUT', JOB, { vmid: '101' })
-  server = await Server.start([{ key: 'lab', name: 'Lab', simulator: lab }], clock.settings)
+  server = await Server.start([{ key: 'lab', name: 'Lab', simulator: lab }], {
+    ...clock.settings,
+    ...withoutEncoder,
+  })
 })
 
 test.afterAll(async () => {
@@ -56,9 +64,17 @@ test('an operator goes from three guests without a backup to all covered', async
   await expect(page.locator('[data-sonner-toast]').filter({ hasText: 'Ran backup job' })).toBeVisible(TASK)
 
   await openTab(page, 'Coverage')
-  await expect(coverage.locator('tbody td:first-child')).toHaveText(Array(7).fill('Backed up'), TASK)
+  await expect(coverage.locator('tbody td:first-child')).toHaveText(Array(6).fill('Backed up'), TASK)
   await expect(page.getByText(/guests? ha(s|ve) no backup/)).toHaveCount(0)
   await expect(cache.getByRole('img', { name: /^Last 30 days/ })).toHaveAccessibleName(/Backed up: 1/)
+})
+
+test('the chat answers whether a guest can be restored, with the dates', async ({ page }) => {
+  await signIn(page, server.url, '/chat')
+  await page.getByLabel('Message').fill('can I restore db?')
+  await page.getByLabel('Message').press('Enter')
+  await expect(page.getByRole('log')).toContainText(/Last backup: \d{4}-\d\d-\d\d .* on nfs/)
+  await expect(page.getByRole('log')).toContainText('Last passed restore test: none.')
 })
 
 test('a job is created and edited', async ({ page }) => {
@@ -68,18 +84,18 @@ test('a job is created and edited', async ({ page }) => {
     )
   await signIn(page, server.url, '/c/lab/backups/jobs')
   await page.getByRole('button', { name: 'Create job' }).click()
-  await dialog(page).getByLabel('ci (104)').check()
+  await dialog(page).getByLabel('db (102)').check()
   await dialog(page).getByLabel('Comment', { exact: true }).fill('weekly')
   await dialog(page).getByLabel('Schedule', { exact: true }).fill('someday')
   await expect(dialog(page)).toContainText('must be a Proxmox calendar event')
   await dialog(page).getByLabel('Schedule', { exact: true }).fill('sun 01:00')
   await submit(page, 'Create job')
-  await expect.poll(findJob).toMatchObject({ vmid: '104', schedule: 'sun 01:00', storage: 'nfs', enabled: 1 })
+  await expect.poll(findJob).toMatchObject({ vmid: '102', schedule: 'sun 01:00', storage: 'nfs', enabled: 1 })
 
   const row = page.getByRole('row').filter({ hasText: 'weekly' })
   await row.getByRole('button', { name: 'Edit' }).click()
   await dialog(page).getByLabel('Enabled').uncheck()
   await submit(page, 'Save job')
   await expect(row).toContainText('Disabled')
-  expect(await findJob()).toMatchObject({ vmid: '104', enabled: 0 })
+  expect(await findJob()).toMatchObject({ vmid: '102', enabled: 0 })
 })

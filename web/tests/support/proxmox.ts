@@ -18,7 +18,7 @@ export interface Resource {
 /** Calls the simulator directly, without the Jarvis client. */
 export function proxmoxRequest<T>(
   simulator: Simulator,
-  method: 'GET' | 'POST' | 'PUT',
+  method: 'GET' | 'POST' | 'PUT' | 'DELETE',
   path: string,
   form: Record<string, string> = {},
 ): Promise<T> {

@@ -29,7 +29,7 @@ export function MissingBackupsNotice({ items, showCluster, onAddToJob }: Props) 
     <Notice title={`${formatCount(missing.length, 'guest has', 'guests have')} no backup`} tone="bad" banner>
       {targets.length === 0 && <p>Wait for the next scheduled run, or run the job now on the Jobs tab.</p>}
       {isOperator && (
-        <div className="inline">
+        <div className="inline backup-fixes">
           {targets.map((target) => (
             <button key={target.cluster} type="button" className="btn" onClick={() => onAddToJob(target)}>
               Add {formatCount(target.guests.length, 'guest')}
