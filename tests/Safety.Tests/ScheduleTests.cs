@@ -52,6 +52,7 @@ public sealed class ScheduleTests : IDisposable
     [InlineData("DENY_ROLE", "administer", "{}")]
     [InlineData("DENY_ARGS", "get_status", "{}")]
     [InlineData("DENY_ARGS", "vm_nuke", "{}")]
+    [InlineData("DENY_ARGS", "tidy", "{}")]
     [InlineData("DENY_ARGS", "stop_vm", """{"guest":101,"guest":102}""")]
     [InlineData("DENY_ARGS", "stop_vm", """{"guest":101,"confirmed":true}""")]
     [InlineData("DENY_ARGS", "notify", """{"text":"password=hunter2hunter2"}""")]
@@ -60,6 +61,15 @@ public sealed class ScheduleTests : IDisposable
     {
         await _rig.AssertRefused(code, Create, Request(tool, args), Confirming);
         Assert.Empty(_tools.Created);
+    }
+
+    [Fact]
+    public async Task A_command_that_its_plan_would_truncate_cannot_be_scheduled()
+    {
+        await _rig.SetKeyword();
+        var args = $$"""{"node":"pve2","command":"uptime{{new string(' ', 2000)}}; reboot"}""";
+
+        await _rig.AssertRefused("DENY_ARGS", Create, Request("execute_command", args), Confirming);
     }
 
     [Fact]
@@ -120,7 +130,8 @@ public sealed class ScheduleTests : IDisposable
     [Fact]
     public async Task A_replaced_guest_is_not_touched()
     {
-        var (single, selection) = (
+        var (reading, single, selection) = (
+            await CreateAsync("inspect", Web),
             await CreateAsync("stop_vm", Web),
             await CreateAsync("stop_many", """{"selector":{"tag":"prod"}}""")
         );
@@ -129,6 +140,7 @@ public sealed class ScheduleTests : IDisposable
 
         _rig.Cluster.Guests[101] = _rig.Cluster.Guests[101] with { Identity = "another guest" };
 
+        await AssertRunRefusedAsync("DENY_STATE", reading);
         await AssertRunRefusedAsync("DENY_STATE", single);
         await AssertRunRefusedAsync("DENY_STATE", selection);
     }

@@ -29,6 +29,13 @@ internal sealed class SchedulingTools
     [Tool(Tier.Red, Outside = false, MinRole = Role.Admin), ClusterWide, Description("Needs an administrator.")]
     public string Administer() => $"{Created.Count} schedules";
 
+    [Tool(Tier.Yellow, Outside = false), Description("Looks inside a guest.")]
+    public string Inspect([Target(Kind.Guest, Effect = Effect.Reads)] GuestRef guest) =>
+        $"{guest.Id}: {Created.Count} schedules";
+
+    [Tool(Tier.Yellow, Outside = false), ClusterWide, Description("Acts on a cluster without naming a target.")]
+    public string Tidy(ClusterKey? cluster = null) => $"{cluster}: {Created.Count} schedules";
+
     private static Plan PlanCreate(string tool, ToolArguments args) =>
         new() { Summary = "Run every day:", Schedules = new(tool, args.Json) };
 }

@@ -7,7 +7,7 @@ namespace Jarvis.Safety;
 /// </summary>
 internal sealed class PlanRenderer(OutputPolicy output)
 {
-    private const int MaxTextLength = 2000;
+    public const int MaxTextLength = 2000;
     private const string SnapshotNotice =
         "A safety snapshot (jarvis-…) is taken first, if the guest's storage supports snapshots. "
         + "It stays and uses space until you delete it.";

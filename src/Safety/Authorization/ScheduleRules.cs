@@ -22,6 +22,7 @@ internal static class ScheduleRules
         }
 
         var approval = schedule.Approval;
+        call = await WithIdentitiesAsync(call, approval, host, cancellationToken);
         return call with
         {
             ScheduleRefusal = CheckCall(call, approval)
@@ -53,8 +54,7 @@ internal static class ScheduleRules
     private static Verdict? CheckGuests(PreparedToolCall call, ScheduleApproval approval)
     {
         var replaced = call.Targets.FirstOrDefault(t =>
-            t.Effect > Effect.Reads
-            && approval.Guests.Any(g => g.Target == t.State.Target && g.Identity != t.State.Identity)
+            approval.Guests.Any(g => g.Target == t.State.Target && g.Identity != t.State.Identity)
         );
         return replaced is null
             ? null
@@ -62,6 +62,32 @@ internal static class ScheduleRules
                 VerdictCode.DenyState,
                 $"The {replaced.State.Target} was replaced after the schedule was approved. Create the schedule again."
             );
+    }
+
+    // The host reads a guest's identity only for a change, but a pinned guest must not be inspected or copied either.
+    private static async Task<PreparedToolCall> WithIdentitiesAsync(
+        PreparedToolCall call,
+        ScheduleApproval approval,
+        HostDelegates host,
+        CancellationToken cancellationToken
+    )
+    {
+        Touched[] targets = [.. call.Targets];
+        foreach (var (index, touched) in call.Targets.Index())
+        {
+            var target = touched.State.Target;
+            if (touched.Effect is Effect.Reads && approval.Guests.Any(g => g.Target == target))
+            {
+                var query = new TargetQuery(Kind.Guest, target.Id, target.Cluster) { Effect = Effect.Changes };
+                var identity = await host.Find(query, cancellationToken) is [var guest] ? guest.Identity : null;
+                targets[index] = touched with { State = touched.State with { Identity = identity } };
+            }
+        }
+
+        return call with
+        {
+            Targets = targets,
+        };
     }
 
     private static async Task<Verdict?> CheckUserAsync(

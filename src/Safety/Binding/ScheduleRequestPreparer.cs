@@ -32,6 +32,8 @@ internal sealed class ScheduleRequestPreparer(
             Tier = call.Tier,
             Guests = await PinGuestsAsync(call, cancellationToken),
         };
+        var plan = MergePlans(request.Plan!, call, approval);
+        RequireCompleteSummary(call, plan);
         var tier = call.Tier is Tier.Yellow ? Tier.Red : call.Tier;
         return request with
         {
@@ -40,7 +42,7 @@ internal sealed class ScheduleRequestPreparer(
             EscalationReason =
                 tier is Tier.Red ? null : call.EscalationReason ?? $"the scheduled tool {tool.Name} has this tier",
             Targets = [.. request.Targets, .. call.Targets],
-            Plan = MergePlans(request.Plan!, call, approval),
+            Plan = plan,
         };
     }
 
@@ -85,19 +87,37 @@ internal sealed class ScheduleRequestPreparer(
         }
     }
 
+    // The summary shows a command or a file's content, and the approver must see all of it.
+    private static void RequireCompleteSummary(PreparedToolCall call, Plan plan)
+    {
+        const int MaxLength = PlanRenderer.MaxTextLength;
+        if (call.Tier is Tier.Orange && PlainText.Shown(plan.Summary, MaxLength).Length > MaxLength)
+        {
+            throw new InvalidArgumentsException(
+                $"The call is too long to review: its plan can show {MaxLength} characters. Shorten the arguments."
+            )
+            {
+                Argument = "args",
+            };
+        }
+    }
+
     // A selector without a cluster must not apply to a cluster that is added later.
     private static string WithCluster(PreparedToolCall call)
     {
         object?[] values = [.. call.Values];
         foreach (var (index, member) in call.Tool.Parameters.Members.Index())
         {
-            if (
-                member.Type == typeof(ClusterKey)
-                && values[index] is null
-                && ClusterKey.TryParse(call.Cluster, out var key)
-            )
+            if (member.Type == typeof(ClusterKey) && values[index] is null)
             {
-                values[index] = key;
+                values[index] = ClusterKey.TryParse(call.Cluster, out var key)
+                    ? key
+                    : throw new InvalidArgumentsException(
+                        $"Specify {member.Name} in the arguments, because the call has no target right now."
+                    )
+                    {
+                        Argument = "args",
+                    };
             }
         }
 
