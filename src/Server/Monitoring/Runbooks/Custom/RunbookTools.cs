@@ -11,10 +11,10 @@ internal static class RunbookTools
 
     /// <summary>
     /// Allows the tools that change a cluster, and two that reach out to people and devices. Tools that act for a user,
-    /// need a browser or call another tool later are excluded.
+    /// need a browser or a schedule, or call another tool later are excluded.
     /// </summary>
     public static bool IsAllowed(Tool tool) =>
-        tool is { Tier: > Tier.Green and < Tier.Black, MinRole: <= Role.Operator }
+        tool is { Tier: > Tier.Green and < Tier.Black, MinRole: <= Role.Operator, Name: not "create_scheduled_snapshot" }
         && (HasParameter(tool, "cluster") || tool.Name is "notify" or "call_home_service")
         && !HasParameter(tool, "tool")
         && !HasParameter(tool, "upload");
