@@ -2,6 +2,7 @@ using System.Text.Json;
 using Jarvis.Server.Assistant.Intents;
 using Jarvis.Server.Assistant.Intents.Calls;
 using Jarvis.Server.Assistant.Intents.Coverage;
+using Jarvis.Server.Assistant.Intents.Parsing;
 
 namespace Jarvis.Server.Tests.Assistant.Intents;
 
@@ -119,7 +120,16 @@ public sealed class WordCoverageTests
         var help = ExamplePhrases.GetHelp(DemoLab.Clusters).Split('“').Skip(1).Select(part => part.Split('”')[0]);
         var examples = ExamplePhrases.All.Select(e => ExamplePhrases.Fill(e.Phrase, DemoLab.Clusters, [])!);
 
-        Assert.All(examples.Concat(help), phrase => Assert.IsType<Intent.ToolCalls>(DemoLab.Resolve(phrase)));
+        Assert.All(examples.Concat(help), phrase => Assert.IsType<Intent.ToolCalls>(Resolve(phrase)));
+
+        // The chat tries the schedule parser in addition to the intent parser.
+        static Intent Resolve(string phrase) =>
+            ScheduleIntentParser.Parse(
+                new(phrase, DemoLab.Clusters),
+                action => IntentParser.Parse(action, DialogueContext.Empty, Lab.Now),
+                Lab.Now,
+                null
+            ) ?? DemoLab.Resolve(phrase);
     }
 
     [Fact]

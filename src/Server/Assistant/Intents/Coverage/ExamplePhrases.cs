@@ -70,11 +70,12 @@ internal static class ExamplePhrases
                     "start, shut down, restart, snapshot, back up, migrate, clone and change guests",
                     "snapshot {guest}"
                 ),
+                FormatHelpLine("schedule an action", "snapshot {guest} every night at 2"),
                 FormatHelpLine("restart, upgrade or drain a node", "upgrade {node}"),
                 FormatHelpLine("use smart home devices and cameras", "who is at the door?"),
                 FormatHelpLine("save notes and reminders", "remind me in 2 hours to check the backups"),
                 "",
-                "Risky actions wait for your approval. Add a time, such as “every night at 2”, to schedule one. I cannot give how-to advice."
+                "Risky actions wait for your approval. I cannot give how-to advice."
             )
             .Replace("{guest}", FindName(clusters, "{guest}") ?? "NAME", StringComparison.Ordinal)
             .Replace("{node}", FindName(clusters, "{node}") ?? "NODE", StringComparison.Ordinal)
