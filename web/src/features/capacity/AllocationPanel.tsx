@@ -45,7 +45,7 @@ const nodeColumns: readonly Column<NodeAllocation>[] = [
   shareColumn<NodeAllocation>('Allocated memory', (row) => [row.allocatedMemoryBytes, row.memoryBytes]),
   {
     id: 'stopped',
-    header: 'Stopped guests',
+    header: 'Memory of stopped guests',
     align: 'right',
     hideBelow: 'md',
     value: (row) => row.stoppedMemoryBytes,

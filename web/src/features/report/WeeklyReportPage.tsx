@@ -36,7 +36,11 @@ export default function WeeklyReportPage() {
         description={report.data && `${formatDate(report.data.from)} to ${formatDate(report.data.to)}`}
         actions={actions}
       >
-        <ErrorMessage error={send.error} />
+        {send.isError && (
+          <div className="report-controls">
+            <ErrorMessage error={send.error} />
+          </div>
+        )}
         {send.data && (
           <p role="status" className="report-controls">
             Queued the report for {send.data.channels.join(', ')}.
