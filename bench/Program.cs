@@ -19,6 +19,10 @@ if (args is ["drill", "kill"])
 {
     return await DrillCrashTest.RunAsync(CancellationToken.None);
 }
+if (args is ["schedule", "kill"])
+{
+    return await ScheduleCrashTest.RunAsync(CancellationToken.None);
+}
 if (args is ["gate", .. var gateArgs])
 {
     return await GateBench.RunAsync(gateArgs, CancellationToken.None);

@@ -163,6 +163,39 @@ public sealed class ScheduleRunTests
     }
 
     [Fact]
+    [Trait(TestLevel.Name, TestLevel.Long)]
+    public async Task A_server_that_is_killed_before_or_during_a_run_never_runs_it_twice()
+    {
+        var result = await Bench.RunAsync("schedule", "kill");
+
+        Assert.Equal(3, result.GetProperty("stages").GetInt32());
+        Assert.True(result.GetProperty("wrong").GetArrayLength() == 0, result.GetRawText());
+    }
+
+    [Theory]
+    [InlineData(false, "Succeeded")]
+    [InlineData(true, "Refused")]
+    [Trait(TestLevel.Name, TestLevel.Full)]
+    public async Task A_restore_drill_runs_on_a_schedule_unless_its_guest_was_replaced(bool isReplaced, string status)
+    {
+        await using var rig = await ToolRig.StartAsync();
+        await CreateAsync(rig, "test_restore", new { guest = 102 }, InFiveMinutes(rig));
+        if (isReplaced)
+        {
+            await rig.PutToProxmoxAsync(
+                "/nodes/pve2/qemu/102/config",
+                ("smbios1", "uuid=00000000-0000-4000-8000-000000000001")
+            );
+        }
+
+        var run = Assert.Single(await WaitForRunsAsync(rig, runs => runs is [{ FinishedAt: not null }]));
+
+        Assert.True(status == $"{run.Status}", $"{run.Status}: {run.Message}");
+        var drills = (await rig.Cluster.RequestAsync("/api/backups/drills")).GetProperty("items");
+        Assert.Equal(isReplaced ? 0 : 1, drills.GetArrayLength());
+    }
+
+    [Fact]
     [Trait(TestLevel.Name, TestLevel.Full)]
     public async Task The_kill_switch_refuses_a_run_but_not_a_revocation()
     {
