@@ -14,7 +14,7 @@ namespace Jarvis.Server.Operations.Schedules;
 internal sealed class ScheduleTools(ScheduleService schedules, ChannelStore channels, TimeProvider time)
 {
     private const string SnapshotTool = "create_scheduled_snapshot";
-    private const int PreviewedRuns = 3;
+    private static readonly string[] RunLabels = ["first run", "second run", "third run"];
 
     /// <summary>Tools that need a user's browser or conversation, or that would manage schedules.</summary>
     private static readonly FrozenSet<string> InteractiveTools = FrozenSet.Create(
@@ -81,7 +81,7 @@ internal sealed class ScheduleTools(ScheduleService schedules, ChannelStore chan
             ? NotificationRouter.GetTimeZone(await channels.ReadSettingsAsync(cancellationToken))
             : ParseArgument("time_zone", () => TimeZones.Parse(timeZone));
         var timing = ParseArgument("schedule", () => ScheduleTiming.Parse(schedule, zone, now));
-        var runs = timing.GetRunsAfter(now).Take(PreviewedRuns).Select(timing.FormatLocal).ToList();
+        var runs = timing.GetRunsAfter(now).Take(RunLabels.Length).Select(timing.FormatLocal).ToList();
         if (runs.Count == 0)
         {
             throw new WrongStateException(
@@ -93,7 +93,7 @@ internal sealed class ScheduleTools(ScheduleService schedules, ChannelStore chan
         return new()
         {
             Summary = $"Run {timing.Describe()} ({zone.Id}):",
-            Changes = timing.IsRecurring ? [new("next runs", null, string.Join(", ", runs))] : [],
+            Changes = timing.IsRecurring ? [.. RunLabels.Zip(runs, (label, at) => new Change(label, null, at))] : [],
             Warnings =
             [
                 timing.IsRecurring

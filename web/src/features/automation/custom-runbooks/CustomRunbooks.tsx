@@ -25,7 +25,7 @@ export function CustomRunbooks() {
     refreshOn: ['monitor.runbook'],
   })
   const createButton = (
-    <button type="button" className="btn" onClick={() => setCreating(true)}>
+    <button type="button" className="btn btn-small" onClick={() => setCreating(true)}>
       Create runbook…
     </button>
   )

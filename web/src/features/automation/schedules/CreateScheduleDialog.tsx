@@ -48,11 +48,18 @@ const isSchedulable = ({ name, tier }: ToolView) =>
   tier !== 'green' && tier !== 'black' && !HIDDEN_TOOLS.has(name)
 
 /** The cluster has its own field, and a schedule cannot store a password. */
-function getVisibleSchema(schema: JsonSchema, hidden: readonly string[]): JsonSchema {
+function getVisibleSchema(schema: JsonSchema): JsonSchema {
   const properties = Object.entries(schema.properties ?? {}).filter(
-    ([name]) => !['cluster', 'password', ...hidden].includes(name),
+    ([name]) => !['cluster', 'password'].includes(name),
   )
   return { ...schema, properties: Object.fromEntries(properties) }
+}
+
+/** Of the alternatives `guest` and `selector`, requires the chosen one and removes the other. */
+function withOneTarget(schema: JsonSchema, usesSelector: boolean): JsonSchema {
+  const [used, unused] = usesSelector ? (['selector', 'guest'] as const) : (['guest', 'selector'] as const)
+  const { [unused]: _, ...properties } = schema.properties ?? {}
+  return { ...schema, properties, required: [...(schema.required ?? []), used] }
 }
 
 /** Throws a refusal, so that the form can show it. Otherwise opens the plan for confirmation. */
@@ -89,8 +96,7 @@ function ScheduleForm({ cluster, draft, tools, onClose }: Props & { readonly too
   const fullSchema = getSchema(tool)
   const has = (name: string) => fullSchema.properties?.[name] !== undefined
   const hasTargetChoice = has('guest') && has('selector')
-  const unusedTarget = usesSelector ? 'guest' : 'selector'
-  const schema = getVisibleSchema(fullSchema, hasTargetChoice ? [unusedTarget] : [])
+  const schema = getVisibleSchema(hasTargetChoice ? withOneTarget(fullSchema, usesSelector) : fullSchema)
   const clusterKey = chosenCluster || (clusterKeys[0] ?? '')
 
   const submit = () => {

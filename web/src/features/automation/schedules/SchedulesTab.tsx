@@ -12,8 +12,10 @@ import { capitalize, formatTimestamp } from '../../../lib/format.ts'
 import { navigate } from '../../../lib/navigation.ts'
 import type { PageProps } from '../../../lib/pageProps.ts'
 import { useOnToolRunFinished } from '../../actions/useOnToolRunFinished.ts'
+import { useTools } from '../../actions/useTools.ts'
 import { useHasRole } from '../../auth/store.ts'
 import { formatToolArguments } from '../../tools/formatTool.ts'
+import { asSchema } from '../../tools/schema.ts'
 import { deleteSchedule, setSchedulePaused, useSchedules } from './api.ts'
 import { CreateScheduleDialog, type ScheduleDraft } from './CreateScheduleDialog.tsx'
 import { EXPIRY_TOOL, formatCall, RunStatusBadge, SNAPSHOT_TOOL } from './scheduleDisplay.tsx'
@@ -29,7 +31,7 @@ const COLUMNS: readonly Column<ScheduleView>[] = [
     cell: (row) => (
       <>
         {formatCall(row)}
-        <div className="dim">{formatToolArguments(row.args)}</div>
+        <ScheduleArguments schedule={row} />
       </>
     ),
     rowHeader: true,
@@ -54,6 +56,16 @@ const COLUMNS: readonly Column<ScheduleView>[] = [
   { id: 'creator', header: 'Created by', value: (row) => row.createdBy, width: 110, hideBelow: 'md' },
   { id: 'approver', header: 'Approved by', value: (row) => row.approvedBy, width: 110, hideBelow: 'lg' },
 ]
+
+/** Lists the arguments that differ from the tool's defaults. */
+function ScheduleArguments({ schedule }: { readonly schedule: ScheduleView }) {
+  const tool = useTools().data?.find(({ name }) => name === schedule.tool)
+  const { properties } = asSchema(tool?.schema)
+  const args = Object.entries(schedule.args ?? {}).filter(
+    ([name, value]) => value !== properties?.[name]?.default,
+  )
+  return <div className="dim">{formatToolArguments(Object.fromEntries(args))}</div>
+}
 
 function renderNextRun({ nextRunAt, paused }: ScheduleView) {
   if (nextRunAt !== null) {
@@ -126,7 +138,7 @@ export default function SchedulesTab({ cluster }: PageProps) {
         </button>
       )}
       <button type="button" className="btn btn-small btn-strong" onClick={() => setDraft(SNAPSHOT_DRAFT)}>
-        Create schedule
+        Create schedule…
       </button>
     </>
   )
