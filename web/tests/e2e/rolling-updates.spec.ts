@@ -34,7 +34,8 @@ test('starts a rolling update of the selected nodes with the passphrase, and pau
   await dialog.getByLabel('Approval passphrase').fill(passphrase)
   await dialog.getByRole('button', { name: 'Approve' }).click()
 
-  await expect(page.getByRole('row', { name: /node002/ })).toContainText('At step:')
+  await expect(dialog).toBeHidden()
+  await expect(page.getByRole('row', { name: /^node002/ })).toContainText('At step:')
   await expect(page.getByRole('row', { name: /^node005/ })).toContainText('Pending')
   await page.getByRole('button', { name: 'Pause update' }).click()
   await expect(page.getByRole('status').filter({ hasText: /^Paus(ing|ed) Started/ })).toBeVisible()

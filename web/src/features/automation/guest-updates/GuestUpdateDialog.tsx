@@ -57,6 +57,9 @@ export function GuestUpdateDialog({ cluster, name, onClose }: Props) {
         submitLabel="Update guests"
         onClose={onClose}
       >
+        <CheckboxInput name="rollback" label="Roll back if a service check fails" />
+        <CheckboxInput name="stop_at_failure" label="Skip the remaining guests after a failure" />
+        <NumberInput name="check_timeout_s" label="Time for the checks to pass (seconds)" />
         <TextInput name="filter" label="Filter by name, VMID or tag" />
         <fieldset className="action-checkboxes">
           <legend>Guests</legend>
@@ -70,9 +73,6 @@ export function GuestUpdateDialog({ cluster, name, onClose }: Props) {
           ))}
           {listed.length === 0 && <p className="dim">No running guests match</p>}
         </fieldset>
-        <CheckboxInput name="rollback" label="Roll back if a service check fails" />
-        <CheckboxInput name="stop_at_failure" label="Skip the remaining guests after a failure" />
-        <NumberInput name="check_timeout_s" label="Time for the checks to pass (seconds)" />
         {selected.length > 0 && (
           <details>
             <summary>Run on a schedule</summary>
