@@ -433,6 +433,20 @@ public sealed class ApprovalTests : IDisposable
         Assert.Equal(approval.Plan.Summary, _rig.Kernel.Approvals.Find(approval.Id)!.Plan.Summary);
     }
 
+    [Theory]
+    [InlineData(' ', 9_000, true)]
+    [InlineData('\u200b', 3_000, false)]
+    public async Task C26_approver_sees_the_end_of_a_long_command_or_a_warning(char padding, int count, bool isComplete)
+    {
+        await _rig.SetKeyword();
+        var args = $$"""{"node":"pve2","command":"uptime{{new string(padding, count)}}; reboot"}""";
+
+        var plan = (await _rig.RequestApproval("execute_command", args, Rig.Model)).Plan;
+
+        Assert.Equal(isComplete, plan.Summary.EndsWith("; reboot", StringComparison.Ordinal));
+        Assert.Equal(!isComplete, plan.Warnings.Any(w => w.Contains("end is not shown", StringComparison.Ordinal)));
+    }
+
     [Fact]
     public async Task C28_denied_call_cannot_be_requested_again_for_15_minutes()
     {

@@ -85,11 +85,13 @@ internal sealed class RigTools(FakeCluster fakeCluster)
             _ => null,
         };
 
-    [Tool(Tier.Orange, Outside = true), Description("Runs a command.")]
+    [Tool(Tier.Orange, Outside = true, Plan = nameof(PlanCommand)), Description("Runs a command.")]
     public string ExecuteCommand(
         [Target(Kind.Node, Effect = Effect.Changes)] NodeName node,
-        [MaxLength(2000)] string command
+        [MaxLength(10_000)] string command
     ) => fakeCluster.RecordEffect($"run {command} on {node}");
+
+    public static Plan PlanCommand(NodeName node, string command) => new() { Summary = $"Run on {node}: {command}" };
 
     [Tool(Tier.Orange, Outside = false), Description("Restarts a node.")]
     public string RebootNode([Target(Kind.Node, Effect = Effect.Interrupts)] NodeName node) =>

@@ -67,7 +67,7 @@ public sealed class ScheduleTests : IDisposable
     public async Task A_command_that_its_plan_would_truncate_cannot_be_scheduled()
     {
         await _rig.SetKeyword();
-        var args = $$"""{"node":"pve2","command":"uptime{{new string(' ', 2000)}}; reboot"}""";
+        var args = $$"""{"node":"pve2","command":"uptime{{new string('\u200b', 3000)}}; reboot"}""";
 
         await _rig.AssertRefused("DENY_ARGS", Create, Request("execute_command", args), Confirming);
     }

@@ -7,7 +7,12 @@ namespace Jarvis.Safety;
 /// </summary>
 internal sealed class PlanRenderer(OutputPolicy output)
 {
-    public const int MaxTextLength = 2000;
+    /// <summary>The summary of an ORANGE call contains its command or file content, which the approver must read.</summary>
+    public const int MaxOrangeSummaryLength = 24_000;
+
+    private const int MaxTextLength = 2000;
+    private const string TruncationNotice =
+        "The summary is too long and its end is not shown. Approve only if you know the complete content.";
     private const string SnapshotNotice =
         "A safety snapshot (jarvis-…) is taken first, if the guest's storage supports snapshots. "
         + "It stays and uses space until you delete it.";
@@ -19,7 +24,7 @@ internal sealed class PlanRenderer(OutputPolicy output)
             Arguments = Sanitize(output.RedactArguments(call.CanonicalArguments), 20_000),
             Tier = call.Tier,
             RaisedBecause = Sanitize(call.EscalationReason),
-            Summary = Sanitize(call.Plan?.Summary ?? $"{call.Tool.Name}: {call.Tool.Description}")!,
+            Summary = Sanitize(GetSummary(call), call.Tier is Tier.Orange ? MaxOrangeSummaryLength : MaxTextLength),
             Changes =
             [
                 .. (call.Plan?.Changes ?? []).Select(c => new Change(
@@ -38,6 +43,9 @@ internal sealed class PlanRenderer(OutputPolicy output)
             ],
             Warnings =
             [
+                .. call.Tier is Tier.Orange && IsTooLong(output.Redact(GetSummary(call)))
+                    ? (string[])[TruncationNotice]
+                    : [],
                 .. call.Consequences.Select(c => Sanitize(c.Text)!),
                 .. (call.Plan?.Warnings ?? []).Select(w => Sanitize(w)!),
                 .. TakesSnapshot(call) ? (string[])[SnapshotNotice] : [],
@@ -51,6 +59,13 @@ internal sealed class PlanRenderer(OutputPolicy output)
     /// <summary>Computes the digest that identifies the plan a user has reviewed.</summary>
     public static string ComputeDigest(ShownPlan plan) =>
         PreparedToolCall.Hash(JsonSerializer.Serialize(plan, SafetyJson.Default.ShownPlan))[..32];
+
+    /// <summary>Returns whether the plan of an ORANGE call cannot show all of this summary.</summary>
+    public static bool IsTooLong(string summary) =>
+        PlainText.Shown(summary, MaxOrangeSummaryLength).Length > MaxOrangeSummaryLength;
+
+    private static string GetSummary(PreparedToolCall call) =>
+        call.Plan?.Summary ?? $"{call.Tool.Name}: {call.Tool.Description}";
 
     private static bool TakesSnapshot(PreparedToolCall call) =>
         call.Tool.SnapshotFirst && call.Tier > Tier.Green && call.Plan is not { WithoutSnapshot: true };

@@ -90,11 +90,11 @@ internal sealed class ScheduleRequestPreparer(
     // The summary shows a command or a file's content, and the approver must see all of it.
     private static void RequireCompleteSummary(PreparedToolCall call, Plan plan)
     {
-        const int MaxLength = PlanRenderer.MaxTextLength;
-        if (call.Tier is Tier.Orange && PlainText.Shown(plan.Summary, MaxLength).Length > MaxLength)
+        if (call.Tier is Tier.Orange && PlanRenderer.IsTooLong(plan.Summary))
         {
             throw new InvalidArgumentsException(
-                $"The call is too long to review: its plan can show {MaxLength} characters. Shorten the arguments."
+                $"The call is too long to review: its plan can show {PlanRenderer.MaxOrangeSummaryLength} characters. "
+                    + "Shorten the arguments."
             )
             {
                 Argument = "args",

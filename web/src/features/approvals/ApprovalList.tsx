@@ -50,7 +50,7 @@ function ApprovalRow({ approval }: { readonly approval: ApprovalView }) {
   return (
     <li className="approval-row">
       <div>
-        <p>{approval.plan.summary}</p>
+        <p className="approval-summary">{approval.plan.summary}</p>
         <p className="dim">
           {formatRequester(approval)} · {formatDuration(secondsLeft)} left
         </p>
