@@ -37,4 +37,9 @@ test('a restore drill passes and leaves no guest behind', async ({ page }) => {
 
   await expect(page.getByRole('row').filter({ hasText: 'dns (101)' })).toContainText('Passed', TASK)
   await expect.poll(listVmids, TASK).toEqual(before)
+
+  await page.getByRole('link', { name: 'Schedule drill…' }).click()
+  await expect(page.getByRole('dialog', { name: 'Create schedule' }).getByLabel('Action')).toHaveValue(
+    'test_restore',
+  )
 })

@@ -1,4 +1,5 @@
 import { useQuery } from '@tanstack/react-query'
+import { Link } from '@tanstack/react-router'
 import { useMemo } from 'react'
 import { Badge, type BadgeTone } from '../../../components/Badge.tsx'
 import { type Column, DataTable, type Sort } from '../../../components/DataTable.tsx'
@@ -8,7 +9,9 @@ import type { RestoreDrill, RestoreDrillList, RestoreDrillResult } from '../../.
 import { formatDuration } from '../../../lib/format.ts'
 import type { PageProps } from '../../../lib/pageProps.ts'
 import { request } from '../../../lib/request.ts'
+import { buildPath } from '../../../lib/urlPath.ts'
 import { ActionButton } from '../../actions/ActionButton.tsx'
+import { useHasRole, useHasWholeClusters } from '../../auth/store.ts'
 import { useClusterStore } from '../../clusters/store.ts'
 import { formatBackupTime } from '../formatBackupTime.ts'
 
@@ -36,6 +39,15 @@ function Details({ drill }: { readonly drill: RestoreDrill }) {
       )}
       {cleanupMessage && <span className="text-warn">{cleanupMessage}</span>}
     </>
+  )
+}
+
+function ScheduleLink({ cluster }: { readonly cluster: string }) {
+  const url = `${buildPath('c', cluster, 'automation', 'schedules')}?new=test_restore`
+  return (
+    <Link className="btn" to={url} href={url}>
+      Schedule drill…
+    </Link>
   )
 }
 
@@ -110,6 +122,8 @@ export default function DrillsTab({ cluster }: PageProps) {
     const keys = Object.keys(clusters)
     return keys.length === 1 ? keys[0] : undefined
   })
+  const isOperator = useHasRole('operator')
+  const canSchedule = useHasWholeClusters() && isOperator
   const target = cluster || onlyCluster
   return (
     <QueryBoundary query={drills} subject="restore drills">
@@ -127,9 +141,12 @@ export default function DrillsTab({ cluster }: PageProps) {
           }
           toolbarEnd={
             target ? (
-              <ActionButton cluster={target} dialog={{ kind: 'drill', cluster: target }}>
-                Test restore…
-              </ActionButton>
+              <>
+                {canSchedule && <ScheduleLink cluster={target} />}
+                <ActionButton cluster={target} dialog={{ kind: 'drill', cluster: target }}>
+                  Test restore…
+                </ActionButton>
+              </>
             ) : (
               <span className="dim">Select a cluster to start a drill.</span>
             )
