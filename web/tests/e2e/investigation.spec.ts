@@ -23,7 +23,9 @@ test.afterEach(async () => {
   await lab?.stop()
 })
 
-test('shows the diagnosis of an out-of-memory kill without a model, and investigates again', async ({ page }) => {
+test('shows the diagnosis of an out-of-memory kill without a model, and investigates again', async ({
+  page,
+}) => {
   const pageErrors = collectPageErrors(page)
   await sendApiRequest(server, 'PUT', '/api/monitor/autonomy', { level: 1 })
   await lab.injectFault('guest-oom-loop', '102', { seconds: '5' })

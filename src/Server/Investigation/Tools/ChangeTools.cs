@@ -1,8 +1,8 @@
 using System.ComponentModel;
 using System.ComponentModel.DataAnnotations;
 using Jarvis.Safety;
-using Jarvis.Server.Operations;
 using Jarvis.Server.Investigation.Changes;
+using Jarvis.Server.Operations;
 
 namespace Jarvis.Server.Investigation.Tools;
 

@@ -1,9 +1,9 @@
 using System.ComponentModel;
 using System.ComponentModel.DataAnnotations;
 using Jarvis.Safety;
+using Jarvis.Server.Investigation.Agent;
 using Jarvis.Server.Investigation.Diagnosis;
 using Jarvis.Server.Operations;
-using Jarvis.Server.Investigation.Agent;
 
 namespace Jarvis.Server.Investigation.Tools;
 

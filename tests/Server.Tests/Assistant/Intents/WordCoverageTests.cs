@@ -18,7 +18,7 @@ public sealed class WordCoverageTests
             where actual != row[1]
             select $"{row[0]}: expected {row[1]}, got {actual}";
 
-        Assert.Equal("", string.Join('\n', mismatches));
+        Assert.False(mismatches.Any(), string.Join('\n', mismatches));
     }
 
     [Theory]

@@ -225,7 +225,7 @@ public sealed partial class ModelRequestTests
             new LlmReply(new LlmBlock.Output("Notes: heliotrope, VM 104.")),
             new LlmReply(new LlmBlock.Output("Well."))
         );
-        await rig.AskAsync($"tell me another tale {new string('z', 7_000)}", answer, provider: "Qwen");
+        await rig.AskAsync($"tell me another tale {new string('z', 6_000)}", answer, provider: "Qwen");
         rig.Llm.Add(new LlmReply(new LlmBlock.Output("Fine.")));
 
         var last = await rig.AskAsync("tell me a third tale", answer, provider: "Qwen");
@@ -244,7 +244,7 @@ public sealed partial class ModelRequestTests
         await using var rig = await LlmRig.StartAsync();
         rig.Llm.Add(
             new LlmReply(new LlmBlock.Output("The code word is heliotrope. " + new string('x', 7_000))),
-            new LlmReply(new LlmBlock.Output(new string('y', 7_500))),
+            new LlmReply(new LlmBlock.Output(new string('y', 6_000))),
             new LlmReply(new LlmBlock.Output("Notes: heliotrope."))
         );
         var answer = await rig.AskAsync("tell me a tale", provider: "Qwen");

@@ -107,9 +107,8 @@ public sealed class DiagnosisScenarioTests
         };
 
         Assert.StartsWith("No failed backup was found in the last", Summarize(fault.Facts), StringComparison.Ordinal);
-        Assert.All(
-            [fault.Facts with { HasAllTasks = false }, fault.Facts with { Tasks = [job] }],
-            facts => Assert.Contains("could not be read", Summarize(facts), StringComparison.Ordinal)
+        Assert.All([fault.Facts with { HasAllTasks = false }, fault.Facts with { Tasks = [job] }], facts =>
+            Assert.Contains("could not be read", Summarize(facts), StringComparison.Ordinal)
         );
 
         string Summarize(FaultFacts facts) =>

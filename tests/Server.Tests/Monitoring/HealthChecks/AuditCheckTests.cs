@@ -67,7 +67,10 @@ public sealed class AuditCheckTests
         const string Enterprise = "{'standard-repos':[{'handle':'enterprise','status':1}]}";
         var facts = AuditFixture.Create(
             "'/cluster/backup':[],'/access/tfa':[],'/cluster/firewall/options':{'enable':null}",
-            string.Join(',', Enumerable.Range(1, 3).Select(node => $"'/nodes/pve{node}/apt/repositories':{Enterprise}")),
+            string.Join(
+                ',',
+                Enumerable.Range(1, 3).Select(node => $"'/nodes/pve{node}/apt/repositories':{Enterprise}")
+            ),
             "'guest/100':{'agent':null,'onboot':null,'scsi0':'local-lvm:vm-100-disk-0,iothread=1','net0':'virtio,bridge=vmbr0'}"
         );
         var guests = Enumerable

@@ -9,7 +9,11 @@ using GuestStatus = Jarvis.Server.Clusters.State.GuestStatus;
 namespace Jarvis.Server.Automation.Tools.GuestUpdates;
 
 /// <summary>Finds the guests that can be updated, and describes what a rollback would and would not restore.</summary>
-internal sealed class GuestUpdatePlanner(NodeShellService shellService, GuestAptRunner apt, Lazy<IGuestServiceChecks> checks)
+internal sealed class GuestUpdatePlanner(
+    NodeShellService shellService,
+    GuestAptRunner apt,
+    Lazy<IGuestServiceChecks> checks
+)
 {
     private const int MaxParallelReads = 4;
     private const int MaxListedMounts = 20;

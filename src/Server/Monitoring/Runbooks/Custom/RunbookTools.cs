@@ -14,7 +14,8 @@ internal static class RunbookTools
     /// need a browser or a schedule, or call another tool later are excluded.
     /// </summary>
     public static bool IsAllowed(Tool tool) =>
-        tool is { Tier: > Tier.Green and < Tier.Black, MinRole: <= Role.Operator, Name: not "create_scheduled_snapshot" }
+        tool
+            is { Tier: > Tier.Green and < Tier.Black, MinRole: <= Role.Operator, Name: not "create_scheduled_snapshot" }
         && (HasParameter(tool, "cluster") || tool.Name is "notify" or "call_home_service")
         && !HasParameter(tool, "tool")
         && !HasParameter(tool, "upload");

@@ -124,9 +124,8 @@ public sealed class RunbookParserTests
 
         var tools = schema["properties"]!["steps"]!["items"]!["properties"]!["tool"]!["enum"]!.AsArray();
         Assert.Contains("start_vm", tools.GetValues<string>());
-        Assert.DoesNotContain(
-            tools.GetValues<string>(),
-            tool => tool is "destroy_vm" or "create_schedule" or "create_scheduled_snapshot"
+        Assert.DoesNotContain(tools.GetValues<string>(), tool =>
+            tool is "destroy_vm" or "create_schedule" or "create_scheduled_snapshot"
         );
         Assert.DoesNotContain("\"password\"", schema.ToJsonString(), StringComparison.Ordinal);
         Assert.Empty(SchemaValidator.Validate(RunbookYaml.Parse(SnapshotAndStart).Root, schema, ""));
