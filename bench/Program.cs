@@ -1,5 +1,6 @@
 using System.Runtime.InteropServices;
 using Jarvis.Bench;
+using Jarvis.Bench.Backups;
 using Jarvis.Bench.Chat;
 using Jarvis.Bench.EventStore;
 using Jarvis.Bench.Files;
@@ -13,6 +14,14 @@ using Jarvis.Bench.Voice;
 if (args is ["event-store", .. var eventStoreArgs])
 {
     return await EventStoreBench.RunAsync(eventStoreArgs, CancellationToken.None);
+}
+if (args is ["drill", "kill"])
+{
+    return await DrillCrashTest.RunAsync(CancellationToken.None);
+}
+if (args is ["schedule", "kill"])
+{
+    return await ScheduleCrashTest.RunAsync(CancellationToken.None);
 }
 if (args is ["gate", .. var gateArgs])
 {
@@ -52,14 +61,18 @@ IReadOnlyList<Scenario> scenarios =
     .. StartupBench.Scenarios,
     .. ClusterStateBench.Scenarios,
     .. PollCycleBench.Scenarios,
+    .. PbsRefreshBench.Scenarios,
     .. MonitorEvaluationBench.Scenarios,
     .. ResponsivenessBench.Scenarios,
+    .. HealthAuditBench.Scenarios,
     .. ProcessingTimeBench.Scenarios,
     .. AlertLatencyBench.Scenarios,
     .. CameraEventBench.Scenarios,
+    .. ServiceCheckBench.Scenarios,
     .. ExternalBench.Scenarios,
     .. GateBench.Scenarios,
     .. ChatBench.Scenarios,
+    .. BackupCoverageBench.Scenarios,
     .. FilesBench.Scenarios,
     .. SshBench.Scenarios,
     .. VoiceBench.Scenarios,

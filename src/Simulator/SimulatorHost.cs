@@ -1,6 +1,9 @@
+using System.Net;
 using Jarvis.Simulator.Access;
 using Jarvis.Simulator.Engine;
+using Jarvis.Simulator.Engine.Guests;
 using Jarvis.Simulator.Hosting;
+using Jarvis.Simulator.Pbs;
 
 namespace Jarvis.Simulator;
 
@@ -36,6 +39,9 @@ public sealed class SimulatorHost : IAsyncDisposable
     /// <summary>The cluster's simulated clock.</summary>
     public TimeProvider Clock => server.Cluster.Clock;
 
+    /// <summary>The server behind the scenario's <c>pbs</c> storage, with <see cref="SimulatorOptions.PbsPort"/>.</summary>
+    public PbsHost? BackupServer { get; private set; }
+
     internal VirtualCluster Cluster => server.Cluster;
 
     internal TimeSpan KeepAliveTimeout => server.KeepAliveTimeout;
@@ -51,7 +57,18 @@ public sealed class SimulatorHost : IAsyncDisposable
         try
         {
             await server.StartAsync(cancellationToken);
-            return new SimulatorHost(server);
+            var host = new SimulatorHost(server);
+            if (options.PbsPort is { } port)
+            {
+                var pbsOptions = new PbsHostOptions { Listen = new(IPAddress.Loopback, port), Jobs = true };
+                host.BackupServer = await PbsHost.StartAsync(pbsOptions, host.Clock, cancellationToken);
+                if (host.Cluster.Read(c => c.Storages.Values.FirstOrDefault(s => s.Type == "pbs")) is { } storage)
+                {
+                    host.BackupServer.Attach(host, storage.Id);
+                }
+            }
+
+            return host;
         }
         catch
         {
@@ -81,6 +98,10 @@ public sealed class SimulatorHost : IAsyncDisposable
         return removed;
     }
 
+    /// <summary>Whether the services inside a guest would answer. False if there is no such guest.</summary>
+    public bool AreServicesUp(int vmid) =>
+        Cluster.Read(cluster => cluster.FindGuest(vmid) is { } guest && GuestServices.AreUp(cluster, guest));
+
     /// <summary>Repairs the damage that faults have left on a node.</summary>
     /// <exception cref="ArgumentException">There is no such node. The message lists the valid names.</exception>
     public void RepairNode(string node) => server.Cluster.Faults.RepairNode(node);
@@ -90,5 +111,13 @@ public sealed class SimulatorHost : IAsyncDisposable
     /// <exception cref="ArgumentException">A command is not supported, or Proxmox would refuse it.</exception>
     public string? RunPveum(string commands) => Pveum.Run(server.Context.Access, commands);
 
-    public ValueTask DisposeAsync() => server.DisposeAsync();
+    public async ValueTask DisposeAsync()
+    {
+        if (BackupServer is not null)
+        {
+            await BackupServer.DisposeAsync();
+        }
+
+        await server.DisposeAsync();
+    }
 }

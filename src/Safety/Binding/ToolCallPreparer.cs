@@ -7,7 +7,13 @@ namespace Jarvis.Safety;
 /// Binds arguments, resolves targets, escalates the tier, builds the plan and predicts side effects. Changes nothing.
 /// Tools and targets outside the <see cref="AmbientScope"/> are refused before a plan can describe them.
 /// </summary>
-internal sealed class ToolCallPreparer(ToolCatalogue catalog, HostDelegates host, TimeSpan timeout, TimeProvider time)
+internal sealed class ToolCallPreparer(
+    ToolCatalogue catalog,
+    HostDelegates host,
+    ScheduleRequestPreparer schedules,
+    TimeSpan timeout,
+    TimeProvider time
+)
 {
     private const int MaxTargets = 500;
 
@@ -25,7 +31,10 @@ internal sealed class ToolCallPreparer(ToolCatalogue catalog, HostDelegates host
     {
         try
         {
-            return await PrepareCoreAsync(tool, json, cancellationToken);
+            var call = await PrepareCoreAsync(tool, json, cancellationToken);
+            return call.Plan?.Schedules is { } scheduled
+                ? await schedules.PrepareAsync(call, scheduled, PrepareCoreAsync, cancellationToken)
+                : call;
         }
         catch (Exception e) when (Verdict.FromException(e) is { } code)
         {
@@ -65,7 +74,7 @@ internal sealed class ToolCallPreparer(ToolCatalogue catalog, HostDelegates host
         }
 
         var escalation = tool.GetEscalation(values);
-        var tier = escalation is not null && escalation.Tier > tool.Tier ? escalation.Tier : tool.Tier;
+        var tier = escalation is not null && IsStricter(escalation.Tier, tool.Tier) ? escalation.Tier : tool.Tier;
         // Also plan a call that its arguments escalate to BLACK, because a protected target takes precedence in the
         // verdict.
         var needsPlan = tier > Tier.Green && tool.Tier < Tier.Black;
@@ -96,7 +105,7 @@ internal sealed class ToolCallPreparer(ToolCatalogue catalog, HostDelegates host
             CanonicalArguments = canonical,
             Digest = PreparedToolCall.Hash($"{tool.Name}\n{catalog.Version}\n{canonical}"),
             Tier = tier,
-            EscalationReason = tier > tool.Tier ? escalation!.Why : null,
+            EscalationReason = tier != tool.Tier ? escalation!.Why : null,
             Targets = targets,
             Consequences = consequences,
             Plan = plan,
@@ -104,6 +113,15 @@ internal sealed class ToolCallPreparer(ToolCatalogue catalog, HostDelegates host
             StateErrorArgument = stateError?.Argument,
         };
     }
+
+    // ORANGE precedes RED in the enum, but needs the passphrase in addition to an approval.
+    private static bool IsStricter(Tier requested, Tier declared) =>
+        (requested, declared) switch
+        {
+            (Tier.Orange, Tier.Red) => true,
+            (Tier.Red, Tier.Orange) => false,
+            _ => requested > declared,
+        };
 
     private async Task<object?[]> ResolveAsync(
         Tool tool,

@@ -37,8 +37,10 @@ internal static class EndpointCallSequence
             .. """
                 /version /access/domains /access/ticket /access/permissions /access/users /access/users?full=1 /access/users/root@pam
                 /access/users/root@pam/token /access/users/root@pam/token/test /access/roles /access/roles/PVEAuditor /access/acl /access/groups
+                /access/tfa /nodes/pve1/apt/repositories
                 /cluster/status /cluster/resources /cluster/tasks /cluster/log /cluster/nextid /cluster/options /cluster/ha/status/current
                 /cluster/ha/status/manager_status /cluster/ha/resources /cluster/ha/resources/vm:100 /cluster/ha/rules /cluster/backup
+                /cluster/backup/backup-3f6c1a70-41d2/included_volumes
                 /cluster/backup/backup-3f6c1a70-41d2 /cluster/backup-info/not-backed-up /cluster/replication /cluster/ceph/status
                 /cluster/metrics/export /cluster/config/join /cluster/config/nodes /cluster/config/qdevice /cluster/sdn/zones
                 /cluster/firewall/options /pools /pools?poolid=prod /pools/prod /storage /storage/nfs /nodes
@@ -62,6 +64,15 @@ internal static class EndpointCallSequence
             Get("/nodes/pve1/ceph/cmd-safety?service=osd&id=0&action=stop"),
             Get("/nodes/pve1/vzdump/defaults?storage=nfs"),
             Get("/nodes/pve1/vzdump/extractconfig?volume=<backup>"),
+            // This scenario has no backup server. FileRestoreTests checks the successful responses.
+            Get("/nodes/pve1/storage/pbs/file-restore/list?volume=x&filepath=Lw==") with
+            {
+                ExpectedError = "storage 'pbs' does not exist",
+            },
+            Get("/nodes/pve1/storage/pbs/file-restore/download?volume=x&filepath=Lw==") with
+            {
+                ExpectedError = "storage 'pbs' does not exist",
+            },
             Put("/storage/local", ("prune-backups", "keep-last=9")),
             Get("/cluster/ha/groups") with
             {

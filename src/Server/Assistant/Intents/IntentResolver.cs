@@ -18,6 +18,8 @@ internal sealed class IntentResolver(DateTimeOffset now, HomeEntityNames homeNam
         var intent = ResolveRetraction(message, context)
             ?? ResolveWhy(message, context)
             ?? ResolveFollowUp(message, context, isCorrection: false)
+            ?? NodeLossQuery.Parse(message)
+            ?? DiagnosisQuery.ParseGuestQuestion(message)
             ?? ResolveRequest(message, context);
         return intent is Intent.ToolCalls { Requests.Count: > MaxCalls }
             ? new Intent.Unrecognized
@@ -25,7 +27,7 @@ internal sealed class IntentResolver(DateTimeOffset now, HomeEntityNames homeNam
                 Partial = intent,
                 Reply = $"That takes more than {MaxCalls} lookups. Limit it to one node, tag or pool.",
             }
-            : intent;
+            : DiagnosisQuery.Mark(intent, message);
     }
 
     private Intent ResolveRequest(Utterance message, DialogueContext context)

@@ -18,6 +18,7 @@ internal enum Topic
     Snapshots,
     Backups,
     NoBackup,
+    Restorability,
     Tasks,
     FailedTasks,
     TaskLog,
@@ -53,4 +54,5 @@ internal enum Topic
     Capacity,
     GuestQuery,
     FailureCause,
+    Diagnosis,
 }

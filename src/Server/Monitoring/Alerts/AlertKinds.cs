@@ -42,6 +42,13 @@ public static class AlertKinds
     public const string StuckTask = "stuck-task";
     public const string HighAvailability = "ha";
     public const string ServiceFailed = "service-failed";
+
+    /// <summary>A service check of a guest is failing.</summary>
+    public const string ServiceDown = "service-down";
+
+    /// <summary>A service check of a guest cannot run.</summary>
+    public const string ServiceUnknown = "service-unknown";
+    public const string ServiceCertificate = "service-certificate";
     public const string Replication = "replication";
     public const string DiskHealth = "disk-health";
     public const string PoolHealth = "pool-health";
@@ -51,6 +58,13 @@ public static class AlertKinds
     public const string BackupFailed = "backup-failed";
     public const string BackupOverdue = "backup-old";
     public const string BackupVerification = "backup-verification";
+
+    /// <summary>A Proxmox Backup Server or one of its datastores cannot be queried.</summary>
+    public const string PbsUnavailable = "pbs-unavailable";
+    public const string PbsJobFailed = "pbs-job-failed";
+    public const string PbsJobOverdue = "pbs-job-overdue";
+    public const string PbsDatastoreFull = "pbs-datastore-full";
+    public const string PbsDatastoreForecast = "pbs-datastore-forecast";
 
     /// <summary>A check has failed repeatedly, so a problem could go unnoticed.</summary>
     public const string CheckFailed = "check-failed";

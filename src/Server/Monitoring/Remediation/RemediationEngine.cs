@@ -6,6 +6,7 @@ using Jarvis.Server.Monitoring.Alerts;
 using Jarvis.Server.Monitoring.Detection;
 using Jarvis.Server.Monitoring.Incidents;
 using Jarvis.Server.Monitoring.Runbooks;
+using Jarvis.Server.Monitoring.Runbooks.Custom;
 using Jarvis.Server.Monitoring.Storage;
 using Jarvis.Server.Platform.Formatting;
 
@@ -20,7 +21,7 @@ internal sealed class RemediationEngine(
     RunbookResolver runbookResolver,
     RunbookToolInvoker invoker,
     EvidenceCollector evidenceCollector,
-    RootCauseWorker rootCauseWorker,
+    IIncidentInvestigator investigator,
     MonitorStateRegistry monitorStates,
     ProposalPreviewCache previews,
     TimeProvider time
@@ -82,6 +83,41 @@ internal sealed class RemediationEngine(
         _nextCheckAt[incident.Id] =
             time.GetUtcNow() + (incident.State is IncidentState.Proposed ? ProposalRecheckInterval : RecheckInterval);
         return await EvaluateRemediationAsync(incident, context, cancellationToken);
+    }
+
+    /// <summary>
+    /// Whether a custom runbook has steps left or has stopped early. Its incident must stay open even if the alert has
+    /// cleared: a step that stops a guest can clear the alert before the step that starts it again.
+    /// </summary>
+    public bool HasUnfinishedRun(Incident incident) =>
+        incident.State is not (IncidentState.Acting or IncidentState.Escalated)
+        && runbookResolver.FindStartedRunbook(incident.Attempts) is { } runbook
+        && (runbook.ContinuesRun || runbook.GetStopReason(incident, time.GetUtcNow()) is not null)
+        && runbookResolver.CreateContext(incident, []) is not null;
+
+    /// <summary>Advances an incident for which <see cref="HasUnfinishedRun"/> is true.</summary>
+    public Task<Incident?> ContinueRunAsync(Incident incident, Alert alert, CancellationToken cancellationToken)
+    {
+        var runbook = runbookResolver.FindStartedRunbook(incident.Attempts);
+        if (runbook?.GetStopReason(incident, time.GetUtcNow()) is { } reason)
+        {
+            return EscalateAsync(incident, reason, cancellationToken);
+        }
+
+        if (incident.State is not IncidentState.Verifying)
+        {
+            return StepAsync(incident, alert, cancellationToken);
+        }
+
+        ClearState(incident.Id);
+        return incidents.ChangeAsync(
+            incident.Id,
+            "incident.changed",
+            $"{incident.Name}: {incident.Runbook} continues with its next step.",
+            i => i.State is IncidentState.Verifying ? i with { State = IncidentState.Diagnosing } : null,
+            null,
+            cancellationToken
+        );
     }
 
     /// <summary>
@@ -164,7 +200,11 @@ internal sealed class RemediationEngine(
             null,
             cancellationToken
         );
-        rootCauseWorker.Enqueue(incident.Id);
+        if (updated is not null)
+        {
+            investigator.Enqueue(updated);
+        }
+
         return updated;
     }
 
@@ -226,10 +266,14 @@ internal sealed class RemediationEngine(
         var plan = await runbook.PlanAsync(context, cancellationToken);
         if (plan is RemediationPlan.Blocked(var reason))
         {
-            // Planning may have made API calls, which should not be repeated right away.
-            _nextCheckAt[incident.Id] =
-                time.GetUtcNow()
-                + (runbook.CoolDown < ProposalRecheckInterval ? runbook.CoolDown : ProposalRecheckInterval);
+            // A built-in runbook may have made API calls while planning, which should not be repeated right away.
+            if (runbook is not CustomRunbook)
+            {
+                _nextCheckAt[incident.Id] =
+                    time.GetUtcNow()
+                    + (runbook.CoolDown < ProposalRecheckInterval ? runbook.CoolDown : ProposalRecheckInterval);
+            }
+
             return await BlockAsync(incident, reason, plan, cancellationToken);
         }
 
@@ -292,7 +336,7 @@ internal sealed class RemediationEngine(
             i =>
                 i.State is IncidentState.Acting or IncidentState.Verifying or IncidentState.Escalated
                 || i is { State: IncidentState.Proposed }
-                    && i.Proposal?.Arguments == call.Arguments
+                    && (i.Runbook, i.Proposal?.Tool, i.Proposal?.Arguments) == (runbook.Name, call.Tool, call.Arguments)
                     && i.Blocked == plan.ApprovalReason
                     ? null
                     : EndAutomaticSilence(i) with
@@ -388,7 +432,11 @@ internal sealed class RemediationEngine(
         var retryOutcome = runbookResolver.Runbooks.FirstOrDefault(r => r.Name == attempt.Runbook) is { } runbook
             ? await invoker.StartAsync(
                 incident.Proposal!,
-                RunbookToolInvoker.CreateCaller(runbook, incident.Id, AutonomyLevel.Act),
+                RunbookToolInvoker.CreateCaller(
+                    runbookResolver.FindStartedRunbook(incident.Attempts) ?? runbook,
+                    incident.Id,
+                    AutonomyLevel.Act
+                ),
                 incident.Id,
                 attempt.Key!,
                 cancellationToken
@@ -548,11 +596,13 @@ internal sealed class RemediationEngine(
     )
     {
         var attempt = incident.Attempts[^1];
+        if (runbookResolver.Runbooks.FirstOrDefault(r => r.Name == attempt.Runbook) is not { } runbook)
+        {
+            return await EscalateAsync(incident, $"The runbook {attempt.Runbook} no longer exists.", cancellationToken);
+        }
+
         // The problem is fixed, and the alert will clear shortly.
-        if (
-            runbookResolver.Runbooks.FirstOrDefault(r => r.Name == attempt.Runbook) is not { } runbook
-            || await runbook.IsFixedAsync(context, cancellationToken)
-        )
+        if (!runbook.IsVerifiedByAlert && await runbook.IsFixedAsync(context, cancellationToken))
         {
             return null;
         }

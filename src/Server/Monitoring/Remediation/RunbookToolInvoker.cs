@@ -19,6 +19,8 @@ internal sealed class RunbookToolInvoker(SafetyKernel kernel)
     public string? SafetyStoreError =>
         kernel.KillSwitch.IsUnreadable ? kernel.Audit.Trouble ?? "the state of the kill switch cannot be read" : null;
 
+    public int WritesPerIncident => kernel.Policy.Current.WritesPerIncident;
+
     public async Task<ToolReadResult> ReadAsync(
         string tool,
         JsonObject arguments,
@@ -122,23 +124,26 @@ internal sealed class RunbookToolInvoker(SafetyKernel kernel)
             Tool = runbook.Tool,
             Incident = incidentId,
             Autonomy = (int)level,
-            Standing =
-                runbook.RequiredAutonomy >= AutonomyLevel.Act
-                    ?
-                    [
-                        new(
-                            $"runbook/{runbook.Name}",
-                            runbook.Name,
-                            runbook.Tool,
-                            runbook.TargetKind,
-                            (int)runbook.RequiredAutonomy
-                        ),
-                    ]
-                    : [],
+            Standing = runbook.HasStandingApproval
+                ?
+                [
+                    new(
+                        $"runbook/{runbook.Name}",
+                        runbook.Name,
+                        runbook.Tool,
+                        runbook.TargetKind,
+                        (int)runbook.RequiredAutonomy
+                    ),
+                ]
+                : [],
         };
 
     public static ProposedCall CreateCall(Runbook runbook, RemediationPlan.Call plan, string cluster) =>
-        new(runbook.Tool, WithCluster(plan.Arguments, cluster).ToJsonString(), plan.Description);
+        new(
+            runbook.Tool,
+            (runbook.ToolTakesCluster ? WithCluster(plan.Arguments, cluster) : plan.Arguments).ToJsonString(),
+            plan.Description
+        );
 
     // Names and IDs are unique only within a cluster.
     private static JsonObject WithCluster(JsonObject arguments, string cluster)

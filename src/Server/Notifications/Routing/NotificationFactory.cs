@@ -39,6 +39,12 @@ internal static class NotificationFactory
                 Text = GetString(row.Event.Data, "text"),
             },
             "reminder" => CreateBasic(row, $"event {row.Id}", NotificationKind.Message, "/"),
+            "schedule" when row.Event.Severity >= Severity.Warning => CreateBasic(
+                row,
+                $"event {row.Id}",
+                NotificationKind.Problem,
+                "/automation/runs"
+            ),
             "camera" when row.Event.Type is "camera.offline" or "camera.online" => CreateBasic(
                 row,
                 $"{row.Event.Target ?? "cameras"}",
@@ -73,6 +79,31 @@ internal static class NotificationFactory
             {
                 Over = row.Event.Type is "home.online",
             },
+            "drill" when row.Event.Severity >= Severity.Warning => CreateBasic(
+                row,
+                $"event {row.Id}",
+                NotificationKind.Problem,
+                "/backups/drills"
+            ),
+            // A user who starts a backup sees its error in the web UI.
+            "host-config" when row.Event is { Type: "host-config.failed", Actor: null } => CreateBasic(
+                row,
+                $"event {row.Id}",
+                NotificationKind.Problem,
+                "/backups/hosts"
+            ),
+            "guest-update" when row.Event.Severity >= Severity.Warning => CreateBasic(
+                row,
+                $"event {row.Id}",
+                NotificationKind.Problem,
+                "/automation/guest-updates"
+            ),
+            "rolling-update" when row.Event.Severity >= Severity.Warning => CreateBasic(
+                row,
+                $"event {row.Id}",
+                NotificationKind.Problem,
+                "/automation/rolling-updates"
+            ),
             "ssh" when row.Event.Severity >= Severity.Critical => CreateBasic(
                 row,
                 $"event {row.Id}",
@@ -135,7 +166,8 @@ internal static class NotificationFactory
                     is "incident.proposed"
                     ? ""
                     : DescribeProposal(incident),
-                row.Event.Summary == incident.Summary ? "" : row.Event.Summary,
+                DescribeStep(row.Event, incident),
+                incident.LikelyCause is { } cause ? $"Likely cause: {cause}" : "",
                 incident.Guess is { } hypothesis ? $"Possible cause (suggested by a model): {hypothesis}" : "",
                 .. FormatEvidence(incident.Evidence),
             ]),
@@ -146,6 +178,17 @@ internal static class NotificationFactory
             Known = incident.AcknowledgedBy is not null,
             SilencedUntil = incident.SilencedUntil,
         };
+
+    private static string DescribeStep(NewEvent step, IncidentEventData incident)
+    {
+        // The cause has its own line, and the updated message must still say why no fix is running.
+        if (step.Type is "incident.investigated")
+        {
+            return incident.IsProposed ? "" : incident.Blocked ?? "";
+        }
+
+        return step.Summary == incident.Summary ? "" : step.Summary;
+    }
 
     private static string DescribeProposal(IncidentEventData incident) =>
         incident is { IsProposed: true, Proposal: { } proposal }
@@ -194,6 +237,7 @@ internal sealed record IncidentEventData
     public string? AcknowledgedBy { get; init; }
     public DateTimeOffset? SilencedUntil { get; init; }
     public IReadOnlyList<EvidenceEventData>? Evidence { get; init; }
+    public string? LikelyCause { get; init; }
     public string? Guess { get; init; }
     public ProposalEventData? Proposal { get; init; }
 

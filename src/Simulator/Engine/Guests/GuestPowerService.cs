@@ -241,6 +241,12 @@ internal sealed class GuestPowerService(VirtualCluster cluster)
             }
         }
 
+        cluster.Volumes.RequireOnGuestNode(guest);
+        if (cluster.Ha.FindManagedResource(guest) is not null)
+        {
+            CheckCpus(guest);
+        }
+
         CheckMemory(guest);
         var wait =
             guest.Kind == GuestKind.Qemu ? cluster.Random.NextDuration(1, 3.5) : cluster.Random.NextDuration(.8, 1.8);
@@ -338,6 +344,16 @@ internal sealed class GuestPowerService(VirtualCluster cluster)
                 Start(guest, Principal.Root);
             }
         });
+    }
+
+    // HA recovery can choose a node that has fewer CPUs than the VM.
+    private void CheckCpus(VirtualGuest guest)
+    {
+        var cpus = cluster.GetNode(guest.Node).Cpus;
+        if (guest.Kind == GuestKind.Qemu && guest.Cpus > cpus)
+        {
+            throw PveException.Failed($"MAX {cpus} vcpus allowed per VM on this node");
+        }
     }
 
     private void CheckMemory(VirtualGuest guest)

@@ -44,6 +44,7 @@ internal sealed class SnapshotService(VirtualCluster cluster)
                 )
                 {
                     State = "prepare",
+                    Packages = guest.Packages,
                 };
                 guest.Snapshots.Add(snapshot);
                 guest.Lock = "snapshot";
@@ -111,6 +112,7 @@ internal sealed class SnapshotService(VirtualCluster cluster)
         guest.CheckLock(false);
         return cluster.Tasks.LaunchForGuest(guest, "rollback", user, run => run.WithLock(guest, () =>
             {
+                cluster.Volumes.RequireOnGuestNode(guest);
                 var zfsDisk = guest
                     .Config.Disks()
                     .FirstOrDefault(d => cluster.Storages.TryGetValue(d.Storage, out var s) && s.Type == "zfspool");
@@ -132,6 +134,7 @@ internal sealed class SnapshotService(VirtualCluster cluster)
                     }
 
                     guest.ReplaceConfig(snapshot.Config.Copy());
+                    guest.Packages = snapshot.Packages;
                     guest.SnapshotParent = name;
                     guest.Lock = null;
                     if (!snapshot.WithMemory)

@@ -24,6 +24,8 @@ internal sealed record GuestSnapshot(
 {
     /// <summary>prepare or delete while the task runs.</summary>
     public string? State { get; set; }
+
+    public PackageState Packages { get; init; }
 }
 
 /// <summary>A virtual machine or container.</summary>
@@ -70,6 +72,9 @@ internal sealed class VirtualGuest
     /// <summary>Since when the guest OS has been unresponsive, to both the guest agent and ACPI.</summary>
     public DateTimeOffset? HungSince { get; set; }
 
+    /// <summary>Whether the operating system fails to boot: a VM hangs, and a container stops.</summary>
+    public bool Unbootable { get; set; }
+
     public LoadOverride? LoadOverride { get; set; }
 
     /// <summary>Since when memory use has been growing. It grows until the host kills the guest.</summary>
@@ -86,6 +91,10 @@ internal sealed class VirtualGuest
     public string? SnapshotParent { get; set; }
     public IReadOnlyList<GuestRun> Runs => runs;
     public Dictionary<int, AgentCommand> AgentCommands { get; } = [];
+    public PackageState Packages { get; set; }
+
+    /// <summary>The sub-state of each unit that systemd-run has started.</summary>
+    public Dictionary<string, string> TransientUnits { get; } = new(StringComparer.Ordinal);
 
     public string Name { get; private set; } = "";
     public int Cpus { get; private set; } = 1;

@@ -2,6 +2,7 @@ using System.Text.Json;
 using Jarvis.Server.Assistant.Intents;
 using Jarvis.Server.Assistant.Intents.Calls;
 using Jarvis.Server.Assistant.Intents.Coverage;
+using Jarvis.Server.Assistant.Intents.Parsing;
 
 namespace Jarvis.Server.Tests.Assistant.Intents;
 
@@ -17,13 +18,13 @@ public sealed class WordCoverageTests
             where actual != row[1]
             select $"{row[0]}: expected {row[1]}, got {actual}";
 
-        Assert.Equal("", string.Join('\n', mismatches));
+        Assert.False(mismatches.Any(), string.Join('\n', mismatches));
     }
 
     [Theory]
     [InlineData(
-        "start windows-11 in 2 hours",
-        "I cannot schedule, repeat or time an action (“in 2 hours”), so nothing was done. To run it now, say “start windows-11”."
+        "start windows-11 next week",
+        "I cannot schedule an action for “next week”, so nothing was done. Give a time such as “at 3” or “every night at 2”. To run it now, say “start windows-11”."
     )]
     [InlineData(
         "start windows-11 only if atlas has 80 gb free",
@@ -31,7 +32,7 @@ public sealed class WordCoverageTests
     )]
     [InlineData(
         "can I restart gitea? >> yes but tomorrow",
-        "I cannot schedule, repeat or time an action (“tomorrow”), so nothing was done. Ask again when it should run."
+        "I cannot schedule an action for “tomorrow”, so nothing was done. Give a time such as “at 3” or “every night at 2”. Ask again when it should run."
     )]
     [InlineData(
         "how do i pass a gpu through to jellyfin",
@@ -119,7 +120,16 @@ public sealed class WordCoverageTests
         var help = ExamplePhrases.GetHelp(DemoLab.Clusters).Split('“').Skip(1).Select(part => part.Split('”')[0]);
         var examples = ExamplePhrases.All.Select(e => ExamplePhrases.Fill(e.Phrase, DemoLab.Clusters, [])!);
 
-        Assert.All(examples.Concat(help), phrase => Assert.IsType<Intent.ToolCalls>(DemoLab.Resolve(phrase)));
+        Assert.All(examples.Concat(help), phrase => Assert.IsType<Intent.ToolCalls>(Resolve(phrase)));
+
+        // The chat tries the schedule parser in addition to the intent parser.
+        static Intent Resolve(string phrase) =>
+            ScheduleIntentParser.Parse(
+                new(phrase, DemoLab.Clusters),
+                action => IntentParser.Parse(action, DialogueContext.Empty, Lab.Now),
+                Lab.Now,
+                null
+            ) ?? DemoLab.Resolve(phrase);
     }
 
     [Fact]

@@ -53,7 +53,7 @@ export const pages: readonly PageDefinition[] = [
   clusterPage('node', ['/c/$cluster/node/$node/{-$tab}'], () => import('../../features/nodes/NodePage.tsx')),
   clusterPage(
     'backups',
-    ['/c/$cluster/backups', '/backups'],
+    ['/c/$cluster/backups/{-$tab}', '/backups/{-$tab}'],
     () => import('../../features/backups/BackupsPage.tsx'),
   ),
   clusterPage(
@@ -65,6 +65,11 @@ export const pages: readonly PageDefinition[] = [
     'storage',
     ['/c/$cluster/storage/$node/$id'],
     () => import('../../features/storage/StoragePage.tsx'),
+  ),
+  clusterPage(
+    'capacity',
+    ['/c/$cluster/capacity', '/capacity'],
+    () => import('../../features/capacity/CapacityPage.tsx'),
   ),
   clusterPage(
     'incidents',
@@ -88,7 +93,7 @@ export const pages: readonly PageDefinition[] = [
   ),
   clusterPage(
     'automation',
-    ['/c/$cluster/automation', '/automation', '/c/$cluster/runbooks'],
+    ['/c/$cluster/automation/{-$tab}', '/automation/{-$tab}', '/c/$cluster/runbooks'],
     () => import('../../features/automation/AutomationPage.tsx'),
   ),
   clusterPage(
@@ -107,6 +112,10 @@ export const pages: readonly PageDefinition[] = [
   }),
   appPage('spending', '/spend', () => import('../../features/spending/SpendingPage.tsx'), {
     role: 'operator',
+  }),
+  appPage('report', '/report', () => import('../../features/report/WeeklyReportPage.tsx'), {
+    layout: 'bare',
+    role: 'viewer',
   }),
   appPage('home', '/home', () => import('../../features/home/HomePage.tsx')),
   appPage('cameras', '/cameras/{-$what}', () => import('../../features/cameras/CamerasPage.tsx')),

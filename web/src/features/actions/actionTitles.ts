@@ -18,10 +18,12 @@ const verbs: readonly (readonly [string, string, string])[] = [
   ['Restore', 'Restoring', 'Restored'],
   ['Resume', 'Resuming', 'Resumed'],
   ['Roll back', 'Rolling back', 'Rolled back'],
+  ['Run backup', 'Running backup', 'Ran backup'],
   ['Shut down', 'Shutting down', 'Shut down'],
   ['Start', 'Starting', 'Started'],
   ['Stop', 'Stopping', 'Stopped'],
   ['Take snapshot', 'Taking snapshot', 'Took snapshot'],
+  ['Test', 'Testing', 'Tested'],
   ['Unlock', 'Unlocking', 'Unlocked'],
   ['Upgrade', 'Upgrading', 'Upgraded'],
 ]

@@ -14,6 +14,9 @@ export const toCoverageCsvRows = (items: readonly GuestBackupCoverage[]): CsvVal
     'Copies',
     'Result',
     'Details',
+    'Last verified',
+    'Last restore test',
+    'Causes',
   ],
   ...items.map((item) => [
     item.cluster,
@@ -27,6 +30,9 @@ export const toCoverageCsvRows = (items: readonly GuestBackupCoverage[]): CsvVal
     item.copies,
     item.lastResult,
     item.reason,
+    item.lastVerifiedAt,
+    item.lastRestoreTestAt,
+    item.causes.map(({ message }) => message).join(' '),
   ]),
 ]
 

@@ -10,11 +10,16 @@ import { Elapsed } from '../guests/Elapsed.tsx'
 import { formatGuestId } from '../guests/guestFacts.ts'
 import { BackUpButton } from './BackUpButton.tsx'
 import { BACKUP_STATES, getBackupTime } from './backupStates.ts'
+import { CalendarStrip } from './CalendarStrip.tsx'
+import { FixButton } from './FixButton.tsx'
 import { formatBackupTime } from './formatBackupTime.ts'
+import type { AddToJobTarget } from './jobs/AddToJobDialog.tsx'
 
 interface CellProps {
   readonly item: GuestBackupCoverage
 }
+
+type AddToJob = (target: AddToJobTarget) => void
 
 const RESULT_LABELS: Readonly<Record<BackupResult, string>> = {
   ok: 'Succeeded',
@@ -38,17 +43,40 @@ function ResultCell({ item }: CellProps) {
   )
 }
 
-function ActionCell({ item }: CellProps) {
+/** The reason for the state, followed by the causes that it does not mention. */
+function Details({ item: { state, reason, causes } }: CellProps) {
+  const summary = state === 'none' ? null : reason
+  const messages = causes.map(({ message }) => message).filter((message) => !summary?.includes(message))
+  return (
+    <ul className="backup-causes">
+      {(summary === null ? messages : [summary, ...messages]).map((message) => (
+        <li key={message}>{message}</li>
+      ))}
+    </ul>
+  )
+}
+
+const formatOptionalTime = (at: string | null) => (at ? formatBackupTime(at) : UNKNOWN)
+
+function ActionCell({ item, onAddToJob }: CellProps & { readonly onAddToJob: AddToJob }) {
   const runningAction = useRunningAction(item.cluster, item.vmid)
-  return runningAction ?? <BackUpButton cluster={item.cluster} vmid={item.vmid} />
+  return (
+    runningAction ?? (
+      <div className="inline backup-actions">
+        <FixButton item={item} onAddToJob={onAddToJob} />
+        <BackUpButton cluster={item.cluster} vmid={item.vmid} />
+      </div>
+    )
+  )
 }
 
 const ClusterCell = ({ item }: CellProps) =>
   useClusterStore(({ clusters }) => clusters[item.cluster]?.header.name ?? item.cluster)
 
+/** Without `onAddToJob`, the table has no actions. */
 export function getCoverageColumns(
   showCluster: boolean,
-  showActions: boolean,
+  onAddToJob: AddToJob | null,
 ): readonly Column<GuestBackupCoverage>[] {
   const columns: readonly (Column<GuestBackupCoverage> | false)[] = [
     {
@@ -68,8 +96,9 @@ export function getCoverageColumns(
       value: ({ name }) => name,
       cell: ({ cluster, vmid, name }) => <Link to={`${guestPath(cluster, vmid)}/backups`}>{name}</Link>,
       rowHeader: true,
+      alwaysVisible: true,
     },
-    { id: 'id', header: 'ID', value: ({ vmid }) => vmid, cell: formatGuestId, width: 76, hideBelow: 'sm' },
+    { id: 'id', header: 'ID', value: ({ vmid }) => vmid, cell: formatGuestId, width: 76, hideBelow: 'lg' },
     showCluster && {
       id: 'cluster',
       header: 'Cluster',
@@ -82,8 +111,15 @@ export function getCoverageColumns(
       id: 'lastBackup',
       header: 'Last backup',
       value: getBackupTime,
-      cell: ({ lastBackupAt }) => (lastBackupAt ? formatBackupTime(lastBackupAt) : UNKNOWN),
+      cell: ({ lastBackupAt }) => formatOptionalTime(lastBackupAt),
       width: 108,
+      defaultHidden: true,
+    },
+    {
+      id: 'calendar',
+      header: 'Last 30 days',
+      cell: ({ calendar }) => <CalendarStrip calendar={calendar} />,
+      width: 204,
       hideBelow: 'md',
     },
     {
@@ -107,17 +143,32 @@ export function getCoverageColumns(
       width: 80,
       align: 'right',
       descFirst: true,
-      hideBelow: 'md',
+      defaultHidden: true,
     },
-    { id: 'target', header: 'Target', value: ({ storage }) => storage, width: 88, hideBelow: 'md' },
+    { id: 'target', header: 'Target', value: ({ storage }) => storage, width: 88, defaultHidden: true },
+    {
+      id: 'verified',
+      header: 'Verified',
+      value: ({ lastVerifiedAt }) => lastVerifiedAt,
+      cell: ({ lastVerifiedAt }) => formatOptionalTime(lastVerifiedAt),
+      width: 108,
+      defaultHidden: true,
+    },
+    {
+      id: 'restoreTest',
+      header: 'Restore test',
+      value: ({ lastRestoreTestAt }) => lastRestoreTestAt,
+      cell: ({ lastRestoreTestAt }) => formatOptionalTime(lastRestoreTestAt),
+      width: 108,
+      hideBelow: 'lg',
+    },
     {
       id: 'copies',
       header: 'Copies',
       value: ({ state, copies }) => (state === 'unknown' && copies === 0 ? null : copies),
       width: 72,
       align: 'right',
-      hideBelow: 'lg',
-      defaultHidden: showCluster,
+      defaultHidden: true,
     },
     {
       id: 'result',
@@ -125,20 +176,20 @@ export function getCoverageColumns(
       value: ({ lastResult }) => lastResult,
       cell: (item) => <ResultCell item={item} />,
       width: 108,
-      hideBelow: 'sm',
+      hideBelow: 'md',
     },
     {
       id: 'details',
       header: 'Details',
-      cell: ({ state, reason }) => (state === 'none' ? null : reason),
-      width: 250,
+      cell: (item) => <Details item={item} />,
+      width: 200,
       wrap: true,
-      hideBelow: 'lg',
+      hideBelow: 'sm',
     },
-    showActions && {
+    onAddToJob !== null && {
       id: 'actions',
       header: 'Actions',
-      cell: (item) => <ActionCell item={item} />,
+      cell: (item) => <ActionCell item={item} onAddToJob={onAddToJob} />,
       width: 136,
       wrap: true,
       align: 'right',

@@ -13,10 +13,12 @@ import { buildPath } from '../../lib/urlPath.ts'
 import { startsNewDay } from '../activity/events/startsNewDay.ts'
 import { useLiveQuery } from '../activity/events/useLiveQuery.ts'
 import { useHasRole } from '../auth/store.ts'
+import { RunbookDrafts } from '../automation/custom-runbooks/RunbookDrafts.tsx'
 import { AlertControls } from './AlertControls.tsx'
 import { getIncident } from './api.ts'
 import { EvidenceList } from './EvidenceList.tsx'
 import { INCIDENT_STATE_LABELS, targetHref } from './incidentDisplay.ts'
+import { InvestigationPanel } from './investigation/InvestigationPanel.tsx'
 import { ProposedFixButton } from './ProposedFixButton.tsx'
 import { ReviewFixButton } from './ReviewFixButton.tsx'
 
@@ -35,6 +37,7 @@ export function IncidentDetail({ cluster, id }: { readonly cluster: string; read
     cluster,
     refreshOn: ['incident.', 'approval.'],
   })
+  const isAdmin = useHasRole('admin')
   const breadcrumb = [{ label: 'Incidents', to: scopedPath(cluster, 'incidents') }]
   if (describeError(details.error).status === 404) {
     return (
@@ -62,6 +65,10 @@ export function IncidentDetail({ cluster, id }: { readonly cluster: string; read
         {(loaded) => (
           <>
             {loaded.incident.resolvedAt === null && <Fixes incident={loaded.incident} />}
+            {loaded.incident.resolvedAt !== null && isAdmin && (
+              <RunbookDrafts cluster={cluster} incident={id} />
+            )}
+            <InvestigationPanel incident={loaded.incident} />
             <IncidentEvidence incident={loaded.incident} />
             <Timeline {...loaded} />
           </>
@@ -117,20 +124,13 @@ function Fixes({ incident: { id, cluster, proposal, blocked, offers } }: { reado
   )
 }
 
-function IncidentEvidence({ incident: { evidence, guess } }: { readonly incident: Incident }) {
-  if (evidence.length === 0 && guess === null) {
+function IncidentEvidence({ incident: { evidence } }: { readonly incident: Incident }) {
+  if (evidence.length === 0) {
     return null
   }
   return (
     <Panel title="Evidence">
-      <div className="stack">
-        <EvidenceList items={evidence} />
-        {guess !== null && (
-          <p>
-            <b>Possible cause (suggested by a language model):</b> {guess}
-          </p>
-        )}
-      </div>
+      <EvidenceList items={evidence} />
     </Panel>
   )
 }

@@ -140,9 +140,9 @@ internal sealed class ResponseFormatter(Intent.ToolCalls intent, DateTimeOffset 
                 result,
                 answers.Skip(1).Select(a => a.Result).OfType<JsonElement>().FirstOrDefault()
             ),
-            "get_cluster_resources" when intent.Topic is Topic.Capacity => CapacityQuery.Describe(intent, result)
-                + result.DescribeTruncation()
-                + result.DescribeUnavailable(),
+            "get_schedules" => ScheduleFormatter.DescribeSchedules(result),
+            "find_guest_placement" => CapacityQuery.Describe(intent, result),
+            "predict_node_loss" => NodeLossQuery.Describe(result),
             "get_cluster_resources" => new ResourceListFormatter(intent).DescribeResources(result),
             "get_vms" or "get_containers" => new ResourceListFormatter(intent).DescribeGuestList(
                 [.. answers.SelectMany(a => a.Result!.Value.ReadRows())],
@@ -155,6 +155,7 @@ internal sealed class ResponseFormatter(Intent.ToolCalls intent, DateTimeOffset 
             "get_guest_config" => new GuestConfigFormatter(intent).DescribeConfig(result),
             "get_snapshots" => new BackupFormatter(intent, now).DescribeSnapshots(result),
             "get_backups" => new BackupFormatter(intent, now).DescribeBackups(result),
+            "get_backup_coverage" => RestorabilityFormatter.Describe(result, now),
             "get_recent_tasks" when TaskQuery.IsFiltered(intent.Focus) => TaskQuery.Describe(intent, result, now)
                 + result.DescribeUnavailable(),
             "get_recent_tasks" => new ActivityFormatter(intent, now).DescribeTasks(result),

@@ -1,0 +1,67 @@
+import { Plus } from 'lucide-react'
+import { useMemo, useState } from 'react'
+import { DataTable } from '../../../components/DataTable.tsx'
+import { QueryBoundary } from '../../../components/QueryBoundary.tsx'
+import { TitledDialog } from '../../../components/TitledDialog.tsx'
+import type { BackupJobView } from '../../../contract/rest.gen.ts'
+import type { PageProps } from '../../../lib/pageProps.ts'
+import { useHasRole } from '../../auth/store.ts'
+import { useClusterStore } from '../../clusters/store.ts'
+import { UnavailableSources } from '../UnavailableSources.tsx'
+import { JobForm } from './JobForm.tsx'
+import { getJobColumns } from './jobColumns.tsx'
+import { useBackupJobs } from './useBackupJobs.ts'
+
+interface Editing {
+  readonly cluster: string
+  readonly job?: BackupJobView
+}
+
+const getRowId = ({ cluster, id }: BackupJobView) => `${cluster}/${id}`
+
+export default function JobsTab({ cluster }: PageProps) {
+  const jobs = useBackupJobs(cluster)
+  const isOperator = useHasRole('operator')
+  const clusters = useClusterStore((state) => state.clusters)
+  const keys = cluster === '' ? Object.keys(clusters) : [cluster]
+  const showCluster = keys.length > 1
+  const [editing, setEditing] = useState<Editing | null>(null)
+  const columns = useMemo(
+    () => getJobColumns(showCluster, isOperator ? (job) => setEditing({ cluster: job.cluster, job }) : null),
+    [showCluster, isOperator],
+  )
+  const createButtons = keys.map((key) => (
+    <button key={key} type="button" className="btn" onClick={() => setEditing({ cluster: key })}>
+      <Plus size={14} /> Create job{showCluster && ` in ${clusters[key]?.header.name ?? key}`}…
+    </button>
+  ))
+  const close = () => setEditing(null)
+  return (
+    <>
+      <QueryBoundary query={jobs} subject="backup jobs">
+        {({ items, unavailable }) => (
+          <>
+            <UnavailableSources title="Cannot read the backup jobs" sources={unavailable} />
+            <DataTable
+              label="Backup jobs"
+              rows={items}
+              columns={columns}
+              getRowId={getRowId}
+              empty={unavailable.length > 0 ? 'Backup jobs unknown' : 'No backup jobs'}
+              toolbarEnd={isOperator && createButtons}
+            />
+          </>
+        )}
+      </QueryBoundary>
+      {editing && (
+        <TitledDialog
+          title={editing.job ? `Edit backup job ${editing.job.id}` : 'Create backup job'}
+          wide
+          onClose={close}
+        >
+          <JobForm cluster={editing.cluster} job={editing.job} onClose={close} />
+        </TitledDialog>
+      )}
+    </>
+  )
+}
