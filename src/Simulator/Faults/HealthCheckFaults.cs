@@ -83,11 +83,12 @@ internal sealed class HealthCheckFaults(VirtualCluster cluster)
             Created = template.Created,
         };
         var ages = fault.Parameters.GetValueOrDefault("ages", "").Split(',', StringSplitOptions.RemoveEmptyEntries);
+        var size = (long)FaultKind.GetNumber(fault, "bytes", ByteSizes.GiB);
         foreach (var age in ages)
         {
             var createdAt = cluster.Now - TimeSpan.FromDays(double.Parse(age, CultureInfo.InvariantCulture));
             var name = BackupService.GetBackupVolumeId(storage, owner, createdAt, "zstd");
-            var backup = BackupService.CreateBackupVolume(storage, owner, createdAt, name, ByteSizes.GiB, null);
+            var backup = BackupService.CreateBackupVolume(storage, owner, createdAt, name, size, null);
             backup.Verification = fault.Parameters.TryGetValue("verification", out var state)
                 ? state
                 : backup.Verification;

@@ -102,6 +102,25 @@ public sealed class PbsCoverageTests
         Assert.Equal(("unknown", 0), await ReadAsync(rig, "a", Immich));
     }
 
+    [Fact]
+    public async Task An_unfinished_snapshot_is_neither_counted_nor_chosen_for_a_drill()
+    {
+        await using var rig = await StartRigAsync();
+        var host = await SimulatorHost.StartAsync(
+            new() { Scenario = "homelab", Listen = new(IPAddress.Loopback, 0) },
+            rig.Cluster.Server.Time,
+            ToolRig.Cancellation
+        );
+        rig.Cluster.Simulators.Add(host);
+        await rig.FaultAsync("backups-stored", "pbs", ("vmid", "120"), ("ages", "0.01"), ("bytes", "4096"));
+        await rig.FaultAsync("backups-stored", "pbs", ("vmid", "124"), ("ages", "0.01"), ("bytes", "1"));
+        await rig.Cluster.AddAsync("a", host);
+
+        Assert.Equal(("ok", 1), await ReadAsync(rig, "a", Nextcloud));
+        Assert.Equal(("none", 0), await ReadAsync(rig, "a", CiRunner));
+        await rig.AssertRefusedAsync("test_restore", new { guest = CiRunner }, "no backup was found");
+    }
+
     private static async Task<ToolRig> StartRigAsync() =>
         new() { Cluster = await ClusterRig.StartAsync([], [("Auth:AccessMinutes", "60")], TestServices.RemoveMonitor) };
 

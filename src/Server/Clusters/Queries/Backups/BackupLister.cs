@@ -148,10 +148,8 @@ internal sealed class BackupLister(LookupService lookupService)
             var rows = bypassCache
                 ? await client.GetStorageContentNowAsync(node, name, "backup", CancellationToken.None)
                 : await client.GetStorageContentAsync(node, name, "backup", vmid, CancellationToken.None);
-            return (
-                [.. rows.Select(v => new BackupFile(backupStorage.Name, v) { StorageId = backupStorage.Id })],
-                null
-            );
+            var finished = rows.Where(v => !UnfinishedBackup.Matches(v));
+            return ([.. finished.Select(v => new BackupFile(name, v) { StorageId = backupStorage.Id })], null);
         }
         catch (ProxmoxException failure) when (failure.Kind is not ProxmoxFailure.Forbidden)
         {

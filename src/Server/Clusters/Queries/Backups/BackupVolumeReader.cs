@@ -15,7 +15,8 @@ internal sealed record BackupVolume(
     int? Vmid,
     DateTimeOffset? At,
     long? Bytes,
-    bool Protected
+    bool Protected,
+    bool IsUnfinished
 );
 
 /// <summary>Reads backup volumes directly from the storages, without caching.</summary>
@@ -63,7 +64,7 @@ internal sealed class BackupVolumeReader(LiveStateReader guestReader, LookupServ
         }
     }
 
-    /// <summary>Returns a guest's backups on all readable storages, newest first.</summary>
+    /// <summary>Returns a guest's finished backups on all readable storages, newest first.</summary>
     public async Task<IReadOnlyList<BackupVolume>> GetForGuestAsync(
         LiveCluster cluster,
         int vmid,
@@ -85,7 +86,8 @@ internal sealed class BackupVolumeReader(LiveStateReader guestReader, LookupServ
                     }
                 })
         );
-        return [.. listings.SelectMany(b => b).Where(b => b.Vmid == vmid).OrderByDescending(b => b.At)];
+        var finished = listings.SelectMany(b => b).Where(b => b.Vmid == vmid && !b.IsUnfinished);
+        return [.. finished.OrderByDescending(b => b.At)];
     }
 
     /// <summary>Returns the backup storages that are available on a node.</summary>
@@ -124,7 +126,8 @@ internal sealed class BackupVolumeReader(LiveStateReader guestReader, LookupServ
                     ? DateTimeOffset.FromUnixTimeSeconds(r.CTime.Value)
                     : null,
                 r.Size,
-                r.Protected is true
+                r.Protected is true,
+                UnfinishedBackup.Matches(r)
             )),
         ];
     }
