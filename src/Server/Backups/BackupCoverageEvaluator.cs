@@ -45,6 +45,16 @@ internal sealed class BackupCoverageEvaluator(
         var tests = RestoreTests?[guest.Vmid].ToList() ?? [];
         var causes = CauseFinder.Find(guest, tests.FirstOrDefault()).ToList();
         if (
+            state is BackupCoverageState.Ok
+            && tests is [{ BackupAt: { } testedBackupAt }, ..]
+            && testedBackupAt == last?.CreatedAt
+            && causes.Find(c => c.Kind is BackupCauseKind.RestoreTestFailed) is { } failedTest
+        )
+        {
+            (state, reason) = (BackupCoverageState.Damaged, failedTest.Message);
+        }
+
+        if (
             state is BackupCoverageState.None or BackupCoverageState.Overdue
             && causes.Find(c => c.Kind is BackupCauseKind.NoJob or BackupCauseKind.JobDisabled) is { } cause
         )

@@ -198,6 +198,29 @@ public sealed class BackupCoverageEvaluatorTests
         Assert.Equal(BackupCauseKind.RestoreTestFailed, Assert.Single(item.Causes).Kind);
     }
 
+    [Theory]
+    [InlineData(1, "The guest did not boot.", BackupCoverageState.Damaged)]
+    [InlineData(2, "The guest did not boot.", BackupCoverageState.Ok)]
+    [InlineData(1, null, BackupCoverageState.Ok)]
+    public void A_guest_is_damaged_if_its_newest_backup_failed_the_restore_test(
+        int testedAgeDays,
+        string? error,
+        BackupCoverageState expected
+    )
+    {
+        var status = CreateStatus(CreateBackup(1), CreateBackup(2));
+        RestoreTestResult[] tests = [new(100, Start, error, Start.AddDays(-testedAgeDays))];
+        var evaluator = new BackupCoverageEvaluator(View, status, new(View, status, []), new(), [], Start)
+        {
+            RestoreTests = tests.ToLookup(test => test.Vmid),
+        };
+
+        var item = evaluator.Evaluate(View.Guests[0]);
+
+        Assert.Equal(expected, item.State);
+        Assert.Equal(expected is BackupCoverageState.Ok, item.Reason is null);
+    }
+
     [Fact]
     public void The_calendar_marks_the_last_thirty_days()
     {

@@ -1,7 +1,12 @@
 namespace Jarvis.Server.Backups.Coverage;
 
-/// <summary>A finished restore test. <c>Error</c> is null if the restored guest came up.</summary>
-internal sealed record RestoreTestResult(int Vmid, DateTimeOffset FinishedAt, string? Error);
+/// <summary>A finished test of the backup from <c>BackupAt</c>. <c>Error</c> is null if the restored guest came up.</summary>
+internal sealed record RestoreTestResult(
+    int Vmid,
+    DateTimeOffset FinishedAt,
+    string? Error,
+    DateTimeOffset? BackupAt = null
+);
 
 /// <summary>Supplies the results of restore tests to the coverage report.</summary>
 internal interface IRestoreTestHistory

@@ -86,7 +86,8 @@ internal sealed class RestoreDrillStore(AppDb db) : IRestoreTestHistory
                     .Select(e => new RestoreTestResult(
                         e.Vmid,
                         e.FinishedAt!.Value,
-                        e.Result == RestoreDrillResult.Passed ? null : e.Message
+                        e.Result == RestoreDrillResult.Passed ? null : e.Message,
+                        e.BackupAt
                     ))
                     .ToList();
             },

@@ -256,7 +256,7 @@ internal sealed partial class DrillRunner(
         "no space left|out of space|free space|quota exceeded|cannot allocate memory|permission check failed|"
             + "is not online|no quorum|interrupted by signal|received interrupt|vcpus allowed|only root can|"
             + "can't lock file|can't connect|error trying to connect|connection (refused|reset|timed out)|"
-            + "no route to host|bridge '[^']*' does not exist",
+            + "no route to host|(bridge '|volume '[^':]*:iso/)[^']*' does not exist",
         RegexOptions.IgnoreCase | RegexOptions.CultureInvariant
     )]
     private static partial Regex UnrelatedCause();

@@ -63,6 +63,11 @@ public sealed class RestoreDrillTests
         Assert.Equal(("failed", "removed"), GetOutcome(await WaitForCleanupAsync(rig)));
         Assert.Equal(before, await rig.GetGuestStatesAsync());
         Assert.Contains(reason, Assert.Single(await GetHistoryAsync(rig)).Error, StringComparison.Ordinal);
+        var coverage = (await rig.Cluster.RequestAsync("/api/backups/coverage?cluster=lab1"))
+            .GetProperty("items")
+            .EnumerateArray()
+            .Single(item => item.GetProperty("vmid").GetInt32() == vmid);
+        Assert.Equal("damaged", coverage.GetProperty("state").GetString());
     }
 
     [Fact]
@@ -102,7 +107,8 @@ public sealed class RestoreDrillTests
     [Trait(TestLevel.Name, TestLevel.Full)]
     [InlineData("write error - No space left on device")]
     [InlineData("error trying to connect: Connection refused (os error 111)")]
-    public async Task Full_target_or_unreachable_backup_server_does_not_count_against_the_backup(string error)
+    [InlineData("volume 'local:iso/debian.iso' does not exist")]
+    public async Task Full_target_unreachable_server_or_missing_ISO_does_not_count_against_the_backup(string error)
     {
         await using var rig = await StartAsync();
         var before = await rig.GetGuestStatesAsync();
