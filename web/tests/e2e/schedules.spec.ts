@@ -23,7 +23,7 @@ test('creates, pauses and deletes a nightly snapshot schedule', async ({ page })
   await expect(page.getByText('No schedules')).toBeVisible()
 
   await page.getByRole('button', { name: 'Create schedule' }).click()
-  await page.getByLabel('Guest', { exact: true }).fill('104')
+  await page.getByLabel('Guest', { exact: true }).selectOption('104')
   await page.getByRole('button', { name: 'Review schedule' }).click()
   const plan = page.getByRole('dialog', { name: 'Create schedule: Create snapshot?' })
   await expect(plan).toContainText('every day at 02:00 (Europe/Berlin)')

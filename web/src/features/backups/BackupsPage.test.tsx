@@ -1,6 +1,6 @@
 // @vitest-environment happy-dom
 import { act, screen, waitFor } from '@testing-library/react'
-import { afterEach, expect, it, vi } from 'vitest'
+import { afterEach, beforeEach, expect, it, vi } from 'vitest'
 import { buildClusterView, buildDelta } from '../../../tests/support/clusterFixtures.ts'
 import { mockFetch } from '../../../tests/support/mockFetch.ts'
 import { renderWithProviders } from '../../../tests/support/render.tsx'
@@ -39,6 +39,9 @@ const renderPage = () =>
 const getStatuses = () =>
   [...document.querySelectorAll('tbody td:first-child')].map((cell) => cell.textContent)
 
+beforeEach(() => {
+  vi.stubGlobal('innerWidth', 1440)
+})
 afterEach(() => vi.unstubAllGlobals())
 
 it('lists guests without a backup first and links a failed backup to its log', async () => {

@@ -13,8 +13,8 @@ import { formatDenial } from '../../actions/denialMessages.ts'
 import { setActionDialog, type ToolRequest } from '../../actions/store.ts'
 import { useTools } from '../../actions/useTools.ts'
 import { useClusterStore } from '../../clusters/store.ts'
-import { SchemaFields } from '../../tools/SchemaFields.tsx'
 import { asSchema, type JsonSchema, toFormValues, toToolArguments } from '../../tools/schema.ts'
+import { ArgumentFields } from './ArgumentFields.tsx'
 import { formatAction, SNAPSHOT_TOOL } from './scheduleDisplay.tsx'
 import { TimingFields } from './TimingFields.tsx'
 import { DEFAULT_TIMING, toSchedule } from './timing.ts'
@@ -133,7 +133,10 @@ function ScheduleForm({ cluster, draft, tools, onClose }: Props & { readonly too
           label="Cluster"
           value={clusterKey}
           options={clusterKeys.map((key) => ({ value: key, label: key }))}
-          onChange={setChosenCluster}
+          onChange={(key) => {
+            setChosenCluster(key)
+            setValues({ ...values, guest: undefined })
+          }}
         />
       )}
       {hasTargetChoice && (
@@ -147,7 +150,7 @@ function ScheduleForm({ cluster, draft, tools, onClose }: Props & { readonly too
           onChange={(value) => setUsesSelector(value === 'selector')}
         />
       )}
-      <SchemaFields schema={schema} values={values} onChange={setValues} />
+      <ArgumentFields cluster={clusterKey} schema={schema} values={values} onChange={setValues} />
       <TimingFields timing={timing} onChange={setTiming} />
       <Field
         label="Time zone"
