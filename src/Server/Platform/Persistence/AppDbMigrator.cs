@@ -1,4 +1,3 @@
-using System.Reflection;
 using Microsoft.Data.Sqlite;
 using Microsoft.EntityFrameworkCore.Infrastructure;
 using Microsoft.EntityFrameworkCore.Migrations;
@@ -8,7 +7,8 @@ namespace Jarvis.Server.Platform.Persistence;
 /// <summary>Creates <c>jarvis.db</c>, adopts a database from before EF Core, and applies the EF Core migrations.</summary>
 /// <remarks>
 /// <c>Database.Migrate()</c> is not used: it builds two models even if nothing is pending, commits a table rebuild in
-/// several transactions, and leaves a lock row after a crash that blocks every later start.
+/// several transactions, and leaves a lock row after a crash that blocks every later start. The SQL of each migration
+/// is generated in advance and embedded, so that a start builds no model for it.
 /// </remarks>
 internal static class AppDbMigrator
 {
@@ -18,13 +18,15 @@ internal static class AppDbMigrator
     public const string VersionName = "migrations";
 
     private const string StepMarker = "\n-- step: ";
-    private static readonly Lazy<IReadOnlyList<AppDbMigration>> AllMigrations = new(FindMigrations);
+    private const string BaselineId = "20261226171514_Baseline";
+    private const string BaselineResource = "Baseline.sql";
+    private const string ScriptPrefix = "migration/";
 
     /// <summary>The first migration, as the steps of the schemas that were versioned separately before EF Core.</summary>
     public static IReadOnlyList<Schema> Baseline { get; } = ReadBaseline();
 
     /// <summary>All migrations, oldest first.</summary>
-    public static IReadOnlyList<AppDbMigration> Migrations => AllMigrations.Value;
+    public static IReadOnlyList<AppDbMigration> Migrations { get; } = ReadMigrations();
 
     /// <summary>The schemas whose versions an up-to-date database reports. Only the number of steps matters.</summary>
     public static IReadOnlyList<Schema> Versions => [.. Baseline, new(VersionName, [.. Migrations.Select(m => m.Id)])];
@@ -51,7 +53,7 @@ internal static class AppDbMigrator
                 }
                 else
                 {
-                    connection.Run(migration.Script.Value);
+                    connection.Run(migration.Script);
                 }
             }
 
@@ -104,44 +106,33 @@ internal static class AppDbMigrator
         );
     }
 
-    private static List<Schema> ReadBaseline()
-    {
-        using var reader = new StreamReader(typeof(AppDbMigrator).Assembly.GetManifestResourceStream("Baseline.sql")!);
-        return
+    private static List<Schema> ReadBaseline() =>
         [
-            .. reader
-                .ReadToEnd()
+            .. ReadResource(BaselineResource)
                 .Split(StepMarker)
                 .Skip(1)
                 .Select(step => step.Split('\n', 2))
                 .GroupBy(step => step[0].Trim(), step => step[1])
                 .Select(steps => new Schema(steps.Key, [.. steps])),
         ];
-    }
 
-    private static List<AppDbMigration> FindMigrations()
-    {
-        var ids = typeof(AppDbContext)
-            .Assembly.GetExportedTypes()
-            .Where(type => type.IsSubclassOf(typeof(Migration)))
-            .Select(type => type.GetCustomAttribute<MigrationAttribute>()!.Id)
-            .Order(StringComparer.Ordinal)
-            .ToList();
-        return
+    private static List<AppDbMigration> ReadMigrations() =>
         [
-            .. ids.Zip(ids.Prepend(Migration.InitialDatabase), (id, previous) =>
-                new AppDbMigration(id, new(() => GenerateScript(previous, id)))
-            ),
+            new(BaselineId, ReadResource(BaselineResource)),
+            .. typeof(AppDbMigrator)
+                .Assembly.GetManifestResourceNames()
+                .Where(name => name.StartsWith(ScriptPrefix, StringComparison.Ordinal))
+                .Order(StringComparer.Ordinal)
+                .Select(name => new AppDbMigration(name[ScriptPrefix.Length..], ReadResource(name))),
         ];
-    }
 
-    private static string GenerateScript(string from, string to)
+    private static string ReadResource(string name)
     {
-        using var context = AppDbContext.CreateInMemory();
-        return context.GetService<IMigrator>().GenerateScript(from, to, MigrationsSqlGenerationOptions.NoTransactions);
+        using var reader = new StreamReader(typeof(AppDbMigrator).Assembly.GetManifestResourceStream(name)!);
+        return reader.ReadToEnd();
     }
 }
 
 /// <param name="Id">The ID in the migration history.</param>
-/// <param name="Script">The SQL that applies and records the migration. It is generated once per process.</param>
-internal sealed record AppDbMigration(string Id, Lazy<string> Script);
+/// <param name="Script">The SQL that applies the migration and, except for the baseline, records it.</param>
+internal sealed record AppDbMigration(string Id, string Script);

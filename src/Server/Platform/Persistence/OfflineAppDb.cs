@@ -45,7 +45,7 @@ internal static partial class OfflineAppDb
     private static bool ChangesTables(AppDbMigration migration, IEnumerable<string> steps) =>
         steps
             .SelectMany(step => CreatedTable().Matches(step))
-            .Any(table => migration.Script.Value.Contains($"\"{table.Groups[1].Value}\"", StringComparison.Ordinal));
+            .Any(table => migration.Script.Contains($"\"{table.Groups[1].Value}\"", StringComparison.Ordinal));
 
     [GeneratedRegex(@"CREATE TABLE (?:IF NOT EXISTS )?(\w+)")]
     private static partial Regex CreatedTable();

@@ -1,9 +1,11 @@
+using Jarvis.Architecture;
 using Jarvis.Server.Platform.Persistence;
 using Jarvis.Server.Tests.Compatibility.Data;
 using Microsoft.Data.Sqlite;
 using Microsoft.EntityFrameworkCore;
 using Microsoft.EntityFrameworkCore.Infrastructure;
 using Microsoft.EntityFrameworkCore.Metadata;
+using Microsoft.EntityFrameworkCore.Migrations;
 using Microsoft.Extensions.Logging.Abstractions;
 using Microsoft.Extensions.Time.Testing;
 
@@ -68,14 +70,25 @@ public sealed class AppDbMigrationTests : IDisposable
     }
 
     [Fact]
+    public void The_embedded_scripts_are_those_that_EF_Core_generates()
+    {
+        using var context = AppDbContext.CreateInMemory();
+        var ids = context.Database.GetMigrations().ToList();
+
+        foreach (var (previous, id) in ids.Zip(ids.Skip(1)))
+        {
+            Golden.Matches($"../../../../src/Server/Migrations/{id}.sql", GenerateScript(previous, id));
+        }
+
+        Assert.Equal(ids, AppDbMigrator.Migrations.Select(m => m.Id));
+    }
+
+    [Fact]
     public void The_scripts_of_EF_Core_create_the_same_tables_and_history()
     {
         Migrate(_connection);
         using var fromScripts = OpenInMemory();
-        foreach (var migration in AppDbMigrator.Migrations)
-        {
-            fromScripts.Run(migration.Script.Value);
-        }
+        fromScripts.Run(GenerateScript(null, null));
 
         Assert.Equal(Query(_connection, Structure), Query(fromScripts, Structure));
         Assert.Equal(AppDbMigrator.ReadApplied(_connection), AppDbMigrator.ReadApplied(fromScripts));
@@ -157,6 +170,12 @@ public sealed class AppDbMigrationTests : IDisposable
         Assert.Contains(AppDbMigrator.Versions, schema => versions[schema.Owner] > schema.Steps.Count);
     }
 
+    private static string GenerateScript(string? from, string? to)
+    {
+        using var context = AppDbContext.CreateInMemory();
+        return context.GetService<IMigrator>().GenerateScript(from, to, MigrationsSqlGenerationOptions.NoTransactions);
+    }
+
     private static SqliteConnection OpenInMemory()
     {
         var connection = new SqliteConnection("Data Source=:memory:");
@@ -167,7 +186,7 @@ public sealed class AppDbMigrationTests : IDisposable
     private static void Migrate(SqliteConnection connection, params string[] laterScripts) =>
         AppDbMigrator.Migrate(
             connection,
-            [.. AppDbMigrator.Migrations, .. laterScripts.Select(sql => new AppDbMigration("Later", new(() => sql)))],
+            [.. AppDbMigrator.Migrations, .. laterScripts.Select(sql => new AppDbMigration("Later", sql))],
             TimeProvider.System
         );
 
