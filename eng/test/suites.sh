@@ -3,8 +3,11 @@
 : "${results:?}" "${level:?}" "${pattern?}"
 
 # Only there to end a suite that hangs.
-suite_timeout=2400
-if [[ $level == long ]]; then suite_timeout=5400; fi
+case $level in
+  default) suite_timeout=2400 ;;
+  full) suite_timeout=5400 ;;
+  *) suite_timeout=10800 ;;
+esac
 
 matches_pattern() {
   [[ ${1,,} == *"${pattern,,}"* ]]
