@@ -19,7 +19,7 @@ internal sealed record Options
     public double Minutes { get; private init; } = 10;
 
     /// <summary>Returns the options, or an error message.</summary>
-    public static (Options? Options, string? Trouble) Parse(IReadOnlyList<string> arguments)
+    public static (Options? Options, string? Error) Parse(IReadOnlyList<string> arguments)
     {
         var options = new Options();
         for (var i = 0; i < arguments.Count; i++)

@@ -35,6 +35,10 @@ internal sealed class Report(IReadOnlyList<Bound> bounds, IReadOnlyList<Figure> 
         "recall-first-p99",
         "terminal-echo-p50",
         "voice.first",
+        "coverage.answer",
+        "pbs.calls.2000",
+        "service-checks-cpu",
+        "audit-500",
     ];
 
     /// <summary>
