@@ -25,7 +25,8 @@ internal sealed class VncRelay(WebSocket browser, TimeProvider time) : IDisposab
     );
 
     // Cancelling an operation aborts the WebSocket, so this is the last resort against a browser that does not respond.
-    private readonly CancellationTokenSource _abort = new(Timeout.InfiniteTimeSpan, time);
+    // Like other network timeouts, it runs in real time.
+    private readonly CancellationTokenSource _abort = new();
     private readonly CancellationTokenSource _idle = new(Timeout.InfiniteTimeSpan, time);
     private Task _input = Task.CompletedTask;
     private Task _output = Task.CompletedTask;

@@ -49,6 +49,8 @@ public sealed class GraphicalConsoleTests
         await using var terminal = await TestTerminal.OpenAsync(rig, "console/104");
         Assert.Equal("TOO_MANY_TERMINALS", terminal.EndReason);
 
+        // A browser reads continuously, so it answers the close in time.
+        var end = console.WaitForEndAsync();
         await rig
             .Server.Services.GetRequiredService<LiveStateReader>()
             .GetClient(rig.Clusters.Only!)
@@ -56,7 +58,7 @@ public sealed class GraphicalConsoleTests
         await rig.WaitForViewAsync(rig.Clusters.Only!, v =>
             v.Guests.First(g => g.Vmid == 103).Status is Jarvis.Server.Clusters.State.GuestStatus.Stopped
         );
-        Assert.Equal("NOT_RUNNING: cache has stopped, so its console closed.", await console.WaitForEndAsync());
+        Assert.Equal("NOT_RUNNING: cache has stopped, so its console closed.", await end);
         using var next = await TestVncClient.ConnectAsync(rig, "lab1/100");
         Assert.Null(next.RefusalCode);
     }
