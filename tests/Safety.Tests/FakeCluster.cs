@@ -107,7 +107,9 @@ internal sealed class FakeCluster
             {
                 Kind.Guest => Guests
                     .Values.Where(g => g.Target.Id == query.Text || g.Name == query.Text)
-                    .OrderBy(g => g.Target.Id),
+                    .OrderBy(g => g.Target.Id)
+                    // Like the server, which reads a guest's identity only for a change.
+                    .Select(g => query.Effect is Effect.Reads ? g with { Identity = null } : g),
                 Kind.Node => new[] { "pve1", "pve2" }.Where(n => n == query.Text).Select(Node),
                 Kind.Service => [State(Kind.Service, $"{query.Node}/{query.Text}", query.Text)],
                 Kind.Storage => query.Text == "local-zfs"

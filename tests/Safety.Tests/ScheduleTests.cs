@@ -84,7 +84,9 @@ public sealed class ScheduleTests : IDisposable
         await _rig.RequestApproval(Create, request, Rig.Key with { Grants = grants });
         await _rig.RequestApproval(Create, request, Rig.Mcp with { Grants = grants });
         await _rig.AssertRefused("DENY_ROLE", Create, request, Rig.Runbook with { Tool = Create });
+        var refusal = await _rig.Invoke(Create, request, Rig.Runbook with { Tool = Create });
 
+        Assert.Equal("A runbook cannot create schedules.", refusal.Verdict.Why);
         Assert.Empty(_tools.Created);
     }
 
@@ -136,6 +138,7 @@ public sealed class ScheduleTests : IDisposable
             await CreateAsync("stop_many", """{"selector":{"tag":"prod"}}""")
         );
         _rig.Cluster.SetFingerprint(101, "more memory");
+        Assert.IsType<ToolOutcome.Completed>(await RunAsync(reading));
         Assert.IsType<ToolOutcome.Completed>(await RunAsync(single));
 
         _rig.Cluster.Guests[101] = _rig.Cluster.Guests[101] with { Identity = "another guest" };
