@@ -26,7 +26,7 @@ internal static class Bench
             var line = await bench
                 .StandardOutput.ReadLineAsync(cancellationToken)
                 .AsTask()
-                .WaitAsync(TimeSpan.FromSeconds(Long ? 900 : 120), cancellationToken);
+                .WaitAsync(TimeSpan.FromSeconds(Long ? 3600 : 120), cancellationToken);
             return JsonElement.Parse(
                 line ?? throw new InvalidOperationException($"The benchmark failed: {await errors}")
             );

@@ -195,22 +195,10 @@ internal sealed class NotificationRig : IAsyncDisposable
             target: "node/pve1"
         );
 
-    /// <summary>Waits, with the clock stopped, until the notification of the last alert event is in the outbox.</summary>
-    public async Task WaitUntilAlertsQueuedAsync()
-    {
-        var events = await Server.Services.GetRequiredService<EventLog>().ReadAsync(new(), Cancellation);
-        var last = events.Items.Where(e => e.Event.Type.StartsWith("alert.", StringComparison.Ordinal)).Max(e => e.Id);
-        var outbox = Server.Services.GetRequiredService<NotificationOutbox>();
-        using var timeout = new CancellationTokenSource(WaitTimeout, TimeProvider.System);
-        while ((await outbox.GetCursorAsync(Cancellation) ?? 0) < last)
-        {
-            await Task.Delay(PollDelay, TimeProvider.System, timeout.Token);
-        }
-    }
-
     /// <summary>Advances the clock, one second per poll by default, until the condition holds.</summary>
     public async Task WaitUntilAsync(Func<bool> condition, TimeSpan? step = null)
     {
+        await WaitUntilEventsQueuedAsync();
         var startedAt = TimeProvider.System.GetTimestamp();
         while (!condition())
         {
@@ -226,6 +214,7 @@ internal sealed class NotificationRig : IAsyncDisposable
     /// <summary>Advances the clock in steps, so that due messages are sent.</summary>
     public async Task AdvanceAsync(TimeSpan time)
     {
+        await WaitUntilEventsQueuedAsync();
         for (var step = time / 40; time > TimeSpan.Zero; time -= step)
         {
             Server.Time.Advance(step);
@@ -234,6 +223,18 @@ internal sealed class NotificationRig : IAsyncDisposable
     }
 
     public ValueTask DisposeAsync() => Server.DisposeAsync();
+
+    /// <summary>Waits, with the clock stopped, until the notifications of all stored events are in the outbox.</summary>
+    private async Task WaitUntilEventsQueuedAsync()
+    {
+        var events = await Server.Services.GetRequiredService<EventLog>().ReadAsync(new() { Limit = 1 }, Cancellation);
+        var consumer = Server.Services.GetRequiredService<NotificationEventConsumer>();
+        using var timeout = new CancellationTokenSource(WaitTimeout, TimeProvider.System);
+        while (consumer.LastProcessedId < events.Newest)
+        {
+            await Task.Delay(PollDelay, TimeProvider.System, timeout.Token);
+        }
+    }
 
     private static bool IsMonitoring(ServiceDescriptor service) =>
         service.ServiceType == typeof(IHostedService)

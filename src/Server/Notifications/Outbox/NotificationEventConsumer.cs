@@ -29,6 +29,9 @@ internal sealed partial class NotificationEventConsumer(
     /// <summary>Raised for a new notification that voice clients should speak. Handlers must not block.</summary>
     public event Action<Notification>? SpeechRequested;
 
+    /// <summary>The ID of the last event that was processed. Its notification, if any, is in the outbox.</summary>
+    public long LastProcessedId => Interlocked.Read(ref _lastReadId);
+
     /// <summary>Queues notifications and saves the cursor in one transaction.</summary>
     public async Task EnqueueAsync(
         Action<NotificationAggregator> addNotifications,

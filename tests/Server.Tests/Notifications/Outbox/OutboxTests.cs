@@ -358,7 +358,6 @@ public sealed class OutboxTests
             await rig.PostAlertEventAsync("raised", $"n{i}", $"node {i} is hot");
         }
 
-        await rig.WaitUntilAlertsQueuedAsync();
         await rig.PostAlertEventAsync("raised", "g", "web crashed", cause: "n1");
         await rig.PostAlertEventAsync(
             "raised",
