@@ -112,6 +112,8 @@ internal static class BackupCoverageBench
             PveumCommands = ReadOnlyToken,
         };
         var simulator = await SimulatorHost.StartAsync(options, TimeProvider.System, cancellationToken);
+        // The prune job would remove the older snapshots.
+        simulator.BackupServer!.StopScheduler();
         var now = simulator.Clock.GetUtcNow();
         for (var i = 0; i < guests; i++)
         {
@@ -120,7 +122,7 @@ internal static class BackupCoverageBench
             var id = (100 + i).ToString(CultureInfo.InvariantCulture);
             for (var day = 0; day < SnapshotsPerGuest; day++)
             {
-                simulator.BackupServer!.AddSnapshot("main", "", type, id, now.AddDays(-day).AddHours(-1), "ok");
+                simulator.BackupServer.AddSnapshot("main", "", type, id, now.AddDays(-day).AddHours(-1), "ok");
             }
         }
 
