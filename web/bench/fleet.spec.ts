@@ -10,6 +10,8 @@ const UPDATE_WINDOW_MS = 11_000
 const PASSES = 5
 /** With 20 samples, the 95th percentile is the second slowest. */
 const SAMPLES = 20
+/** Sorting and filtering are quick, so they need more samples to span a live update. */
+const TABLE_SAMPLES = 200
 
 let fleet: Simulator
 let server: Server
@@ -142,7 +144,7 @@ test('sorting 5,000 guests takes under 100 ms', async ({ page }) => {
   await openGuests(page)
   for (const label of ['Name', 'CPU', 'Memory']) {
     const durations: number[] = []
-    for (let sample = 0; sample < SAMPLES; sample++) {
+    for (let sample = 0; sample < TABLE_SAMPLES; sample++) {
       durations.push(
         await timeInteraction(page, { selector: `${TABLE} thead button`, label, changes: GUEST_LINK }),
       )
@@ -155,7 +157,7 @@ test('filtering 5,000 guests takes under 100 ms', async ({ page }) => {
   await openGuests(page)
   const searches = ['4', '41', '412', '']
   const durations: number[] = []
-  for (let sample = 0; sample < SAMPLES; sample++) {
+  for (let sample = 0; sample < TABLE_SAMPLES; sample++) {
     const type = searches[sample % searches.length] ?? ''
     durations.push(await timeInteraction(page, { selector: '.guest-search', type, changes: '.guest-count' }))
   }

@@ -112,7 +112,13 @@ function Table<T extends object>(props: TableProps<T>) {
   )
   const { selectRow, selectRows } = useRowSelection(ids, selection, props.onSelectionChange)
   const selectedCount = selection?.size ? ids.filter((id) => selection.has(id)).length : 0
-  const virtual = rows.length > MAX_UNVIRTUALIZED_ROWS
+  const isLong = rows.length > MAX_UNVIRTUALIZED_ROWS
+  // A table that reuses its rows stays virtual when a filter shortens it, because switching creates every row again.
+  const [staysVirtual, setStaysVirtual] = useState(false)
+  if (isLong && props.recycleRows && !staysVirtual) {
+    setStaysVirtual(true)
+  }
+  const virtual = isLong || staysVirtual
   const columnCount = visibleColumns.length + (selection ? 1 : 0)
 
   const getLineId = (position: number) => {

@@ -27,6 +27,8 @@ const COLUMN_DEFS: ColumnDef<typeof features, Entry>[] = [
     sortFn: (left, right) => left.original.key - right.original.key,
   },
 ]
+/** TanStack Table builds an object for every row after each live update, which is too slow for a longer table. */
+const MAX_ROW_MODEL_ROWS = 1_000
 const NO_ENTRIES: Entry[] = []
 const ASCENDING = [{ id: 'key', desc: false }]
 const DESCENDING = [{ id: 'key', desc: true }]
@@ -79,8 +81,7 @@ function readKeys<T extends object>(rows: readonly T[], getValue: Column<T>['val
   const entries = present.map(
     ({ row, value }): Entry => ({ row, key: ranks?.get(String(value)) ?? Number(value) }),
   )
-  const ascending = entries.every(({ key }, index) => (entries[index - 1]?.key ?? key) <= key)
-  return { entries, missing, ascending }
+  return { entries, missing }
 }
 
 /** Sorts rows by one column. Ties keep their order, and missing values are last in both directions. */
@@ -90,21 +91,21 @@ export function useSortedRows<T extends object>(
   sort: Sort | null,
 ): readonly T[] {
   const getValue = columns.find(({ id }) => id === sort?.id)?.value
-  const { entries, missing, ascending } = useMemo(() => readKeys(rows, getValue), [rows, getValue])
+  const { entries, missing } = useMemo(() => readKeys(rows, getValue), [rows, getValue])
   const sorting = sort?.desc ? DESCENDING : ASCENDING
-  // TanStack Table builds an object for every row, which rows that are already in order do not need.
+  const isLong = entries.length > MAX_ROW_MODEL_ROWS
   const table = useTable({
     features,
     columns: COLUMN_DEFS,
-    data: ascending ? NO_ENTRIES : entries,
+    data: isLong ? NO_ENTRIES : entries,
     state: { sorting },
   })
   const sorted = table.getRowModel().rows
   return useMemo(() => {
-    const ordered = ascending ? [...entries] : sorted.map(({ original }) => original)
-    if (ascending && sorting === DESCENDING) {
-      ordered.sort((left, right) => right.key - left.key)
-    }
+    const direction = sorting === DESCENDING ? -1 : 1
+    const ordered = isLong
+      ? [...entries].sort((left, right) => direction * (left.key - right.key))
+      : sorted.map(({ original }) => original)
     return ordered.map(({ row }) => row as T).concat(missing)
-  }, [ascending, sorting, entries, sorted, missing])
+  }, [isLong, sorting, entries, sorted, missing])
 }
