@@ -8,6 +8,7 @@ import { AlertControls } from './AlertControls.tsx'
 import { getAlerts } from './api.ts'
 import { ElapsedTime } from './ElapsedTime.tsx'
 import { BACKUP_SERVER_CLUSTER, targetHref } from './incidentDisplay.ts'
+import { ProblemList } from './ProblemList.tsx'
 import { ProblemRow } from './ProblemRow.tsx'
 import { TruncationNote } from './TruncationNote.tsx'
 
@@ -68,8 +69,10 @@ function RootAlerts({ scope, alerts }: { readonly scope: string; readonly alerts
     return <p className="dim">No other alerts</p>
   }
   return (
-    <ul>
-      {roots.map((alert) => {
+    <ProblemList
+      items={roots}
+      noun="alerts"
+      renderRow={(alert) => {
         const relatedCount = alerts.filter(({ cause }) => cause === alert.id).length
         return (
           <ProblemRow
@@ -90,7 +93,7 @@ function RootAlerts({ scope, alerts }: { readonly scope: string; readonly alerts
             <AlertControls collection="alerts" item={alert} />
           </ProblemRow>
         )
-      })}
-    </ul>
+      }}
+    />
   )
 }

@@ -15,6 +15,7 @@ import { ElapsedTime } from './ElapsedTime.tsx'
 import { FindingList } from './FindingList.tsx'
 import { IncidentDetail } from './IncidentDetail.tsx'
 import { INCIDENT_STATE_LABELS, incidentPath } from './incidentDisplay.ts'
+import { ProblemList } from './ProblemList.tsx'
 import { ProblemRow } from './ProblemRow.tsx'
 import { ResolvedIncidents } from './ResolvedIncidents.tsx'
 import { ReviewFixButton } from './ReviewFixButton.tsx'
@@ -49,11 +50,13 @@ function IncidentLists({ cluster }: { readonly cluster: string }) {
               {page.items.length === 0 ? (
                 <p className="dim">No open incidents</p>
               ) : (
-                <ul>
-                  {page.items.map((incident) => (
+                <ProblemList
+                  items={page.items}
+                  noun="incidents"
+                  renderRow={(incident) => (
                     <OpenIncident key={incident.id} scope={cluster} incident={incident} />
-                  ))}
-                </ul>
+                  )}
+                />
               )}
             </>
           )}

@@ -1,4 +1,4 @@
-import { screen } from '@testing-library/react'
+import { fireEvent, screen } from '@testing-library/react'
 import { afterEach, expect, it, vi } from 'vitest'
 import { mockFetch } from '../../../tests/support/mockFetch.ts'
 import { renderWithProviders } from '../../../tests/support/render.tsx'
@@ -50,4 +50,16 @@ it('groups targets by check and cause, and offers the commands once for copying'
   expect(screen.getByText('The token lacks VM.Monitor on /vms. Run this:')).toBeTruthy()
   expect(screen.getAllByRole('button', { name: 'Copy' })).toHaveLength(1)
   expect(container.querySelector('pre')?.textContent).toBe(commands.join('\n'))
+})
+
+it('shows the first ten targets of a large group until the user asks for all', async () => {
+  const items = Array.from({ length: 25 }, (_, index) => ({
+    ...item('a', 'file systems', false),
+    target: `guest/${100 + index}`,
+  }))
+  mockFetch({ 'GET /api/monitor/unchecked': { status: 200, body: { items } } })
+  renderWithProviders(<UncheckedList cluster="a" />)
+  expect(await screen.findAllByRole('link')).toHaveLength(10)
+  fireEvent.click(screen.getByRole('button', { name: 'Show 15 more' }))
+  expect(screen.getAllByRole('link')).toHaveLength(25)
 })

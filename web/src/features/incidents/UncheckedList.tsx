@@ -1,6 +1,6 @@
 import { useQuery } from '@tanstack/react-query'
 import { Link } from '@tanstack/react-router'
-import { Fragment, useEffect, useRef } from 'react'
+import { Fragment, useEffect, useRef, useState } from 'react'
 import { useShallow } from 'zustand/react/shallow'
 import { CommandSnippet } from '../../components/CommandSnippet.tsx'
 import { Panel } from '../../components/Panel.tsx'
@@ -13,6 +13,8 @@ import { getUncheckedItems } from './api.ts'
 import { groupUnchecked, type UncheckedGroup } from './groupUnchecked.ts'
 import { targetHref } from './incidentDisplay.ts'
 import { useClusterLabel } from './useClusterLabel.ts'
+
+const INITIAL_TARGETS = 10
 
 /** Lists what monitoring could not check, grouped by check and cause. */
 export function UncheckedList({ cluster }: { readonly cluster: string }) {
@@ -61,6 +63,8 @@ export function UncheckedList({ cluster }: { readonly cluster: string }) {
 function GroupRow({ scope, group }: { readonly scope: string; readonly group: UncheckedGroup }) {
   const { cluster, targets, check, reason, commands, since, isError } = group
   const clusterLabel = useClusterLabel(scope, cluster)
+  const [showAll, setShowAll] = useState(false)
+  const shown = showAll ? targets : targets.slice(0, INITIAL_TARGETS)
   return (
     <li className="problem">
       <div className="problem-text">
@@ -73,14 +77,19 @@ function GroupRow({ scope, group }: { readonly scope: string; readonly group: Un
         </p>
         <p className="problem-meta">
           {clusterLabel && `${clusterLabel} · `}Since {formatTimestamp(since)} ·{' '}
-          {targets.map((target, index) => (
+          {shown.map((target, index) => (
             <Fragment key={target}>
               {index > 0 && ', '}
               <Link className="link" to={targetHref(cluster, target)}>
                 {target.replace('/', ' ')}
               </Link>
             </Fragment>
-          ))}
+          ))}{' '}
+          {shown.length < targets.length && (
+            <button type="button" className="btn btn-small" onClick={() => setShowAll(true)}>
+              Show {targets.length - shown.length} more
+            </button>
+          )}
         </p>
         <p>{reason}</p>
         <CommandSnippet commands={commands} />

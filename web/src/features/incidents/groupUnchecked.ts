@@ -18,12 +18,14 @@ const TARGET_PATH = / on (\/(?:vms|nodes|storage))\/[\w.-]*\w/g
 
 /** Groups items by cluster, check and cause, errors first. */
 export function groupUnchecked(items: readonly UncheckedItem[]): UncheckedGroup[] {
-  const groups = new Map<string, UncheckedGroup>()
+  const groups = new Map<string, UncheckedGroup & { readonly targets: string[] }>()
   for (const { cluster, target, check, reason, since, isError } of items) {
     const { text, commands } = splitCommands(reason)
     const cause = commands.length > 0 ? text.replace(TARGET_PATH, ' on $1') : text
     const key = JSON.stringify([cluster, check, isError, cause, commands])
     const group = groups.get(key)
+    const targets = group?.targets ?? []
+    targets.push(target)
     groups.set(key, {
       key,
       cluster,
@@ -31,7 +33,7 @@ export function groupUnchecked(items: readonly UncheckedItem[]): UncheckedGroup[
       isError,
       commands,
       reason: group ? cause : text,
-      targets: [...(group?.targets ?? []), target],
+      targets,
       since: group && Date.parse(group.since) < Date.parse(since) ? group.since : since,
     })
   }
