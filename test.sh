@@ -76,8 +76,9 @@ mkdir -p "$results"
 source eng/test/report.sh
 source eng/test/install.sh
 source eng/test/suites.sh
+source eng/test/temp.sh
 
-# Two lanes run side by side throughout, so that neither core waits for a single-threaded step.
+# Several lanes run side by side throughout, so that no core waits for a single-threaded step.
 build_dotnet() {
   step "dotnet restore" dotnet restore Jarvis.slnx --locked-mode -v quiet &&
     step "dotnet build" dotnet build Jarvis.slnx --no-restore -v quiet -clp:ErrorsOnly -warnaserror
@@ -109,23 +110,30 @@ step "Debian packages" install_debian_packages || true
 if [[ $level != default ]]; then step "third-party tools" install_test_tools || true; fi
 
 build_dotnet &
-lanes+=($!)
-web_built=yes
-if build_web; then check_without_dotnet_build; else web_built=; fi
-if ! wait_for_lanes || [[ -z $web_built ]]; then
+dotnet_build=$!
+lanes+=("$dotnet_build")
+built=yes
+if build_web; then
+  check_without_dotnet_build &
+  lanes+=($!)
+else
+  built=
+fi
+if ! wait "$dotnet_build" || [[ -z $built ]]; then
+  wait_for_lanes || true
   [[ -s $results/errors ]] || record_error "the build was interrupted"
   finish
 fi
 
+# The kill loops and the soak test of --long need a real disk.
+if [[ $level != long ]]; then use_memory_temp_folder; fi
+
 run_dotnet_tests Server.Tests &
 lanes+=($!)
-run_other_suites
-run_playwright journeys
-if [[ $level != default ]]; then
-  run_playwright newcomer
-  run_playwright e2e
-fi
-wait_for_lanes || record_error "Server.Tests was interrupted"
+run_other_suites &
+lanes+=($!)
+if [[ $level == default ]]; then run_playwright journeys; else run_playwright newcomer journeys e2e; fi
+wait_for_lanes || record_error "a test suite was interrupted"
 
 if [[ $level == long ]]; then
   if matches_pattern patches; then run_gate_patches; fi

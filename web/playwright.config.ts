@@ -15,10 +15,11 @@ export default defineConfig({
   reporter: 'list',
   use: { viewport: { width: 1440, height: 900 }, launchOptions: chromium },
   projects: [
+    // First, because it takes the longest.
+    { name: 'newcomer', testDir: 'tests/newcomer', workers: 1 },
     // The main features. A journey needs no program other than Chromium and does not depend on another test.
     { ...e2e, name: 'journeys', grep: journey },
     { ...e2e, name: 'e2e', grepInvert: journey },
-    { name: 'newcomer', testDir: 'tests/newcomer', workers: 1 },
     { name: 'shots', testDir: 'tests/pictures', workers: 1, use: { launchOptions: fullChromium } },
   ],
 })

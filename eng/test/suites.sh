@@ -37,7 +37,7 @@ run_dotnet_tests() {
   if [[ -n $pattern ]]; then filters+=(-method "*${pattern// /_}*"); fi
 
   # More tests than cores run at once, because integration tests spend much of their time waiting.
-  run_logged "$name" "artifacts/bin/$name/debug/Jarvis.$name" -noColor -noLogo -maxThreads "$((2 * $(nproc) + 1))" \
+  run_logged "$name" "artifacts/bin/$name/debug/Jarvis.$name" -noColor -noLogo -maxThreads "$((4 * $(nproc)))" \
     -longRunning 120 -result-trx "$results/$name.trx" "${filters[@]}" || code=$?
 
   read -r total errors failed skipped not_run < <(
@@ -60,15 +60,15 @@ run_vitest() {
   record_suite vitest "$started" "$code" "$passed" "$failed" "$skipped"
 }
 
-# run_playwright PROJECT: a project of web/playwright.config.ts
+# run_playwright PROJECT...: projects of web/playwright.config.ts, which share the workers
 run_playwright() {
-  local project=$1 started=$SECONDS code=0 filters=() passed failed skipped
-  if [[ -n $pattern ]]; then filters=(--grep "${pattern//./\\.}" --pass-with-no-tests); fi
-  (cd web && PLAYWRIGHT_JSON_OUTPUT_NAME="$results/$project.json" run_logged "$project" npx --no-install playwright test \
-    --project="$project" --reporter=list,json --output="test-results/$project" "${filters[@]}") || code=$?
-  if ((code != 0)); then tail -120 "$results/$project.log"; fi
-  read -r passed failed skipped < <(read_counts "$results/$project.json" stats.expected stats.unexpected+stats.flaky stats.skipped)
-  record_suite "$project" "$started" "$code" "$passed" "$failed" "$skipped"
+  local started=$SECONDS code=0 filters=("${@/#/--project=}") passed failed skipped
+  if [[ -n $pattern ]]; then filters+=(--grep "${pattern//./\\.}" --pass-with-no-tests); fi
+  (cd web && PLAYWRIGHT_JSON_OUTPUT_NAME="$results/browser.json" run_logged browser npx --no-install playwright test \
+    --reporter=list,json --output=test-results/browser "${filters[@]}") || code=$?
+  if ((code != 0)); then tail -120 "$results/browser.log"; fi
+  read -r passed failed skipped < <(read_counts "$results/browser.json" stats.expected stats.unexpected+stats.flaky stats.skipped)
+  record_suite browser "$started" "$code" "$passed" "$failed" "$skipped"
 }
 
 # Removes one check from the safety gate at a time, and expects the gate's tests to fail.

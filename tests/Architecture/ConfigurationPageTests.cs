@@ -24,7 +24,7 @@ public sealed class ConfigurationPageTests
                 .GetSettings(settings.Type)
                 .Select(p => $"P:{settings.Type.FullName}.{p.Name}")
                 .Append($"T:{settings.Type.FullName}")
-            where ConfigurationPage.GetSummary(settings.Type.Assembly, name).Length == 0
+            where ConfigurationPage.GetSummary(name).Length == 0
             select name
         );
 }
@@ -88,6 +88,11 @@ internal static partial class ConfigurationPage
 
         """;
 
+    private static readonly ILookup<string?, XElement> Documentation = XDocument
+        .Load(Path.ChangeExtension(typeof(AuthOptions).Assembly.Location, ".xml"))
+        .Descendants("member")
+        .ToLookup(member => member.Attribute("name")?.Value);
+
     public static string Render(IEnumerable<SettingsClass> classes)
     {
         var page = new StringBuilder(Introduction);
@@ -95,17 +100,14 @@ internal static partial class ConfigurationPage
         {
             page.Append(
                 CultureInfo.InvariantCulture,
-                $"\n## {settings.Section}\n\n{GetSummary(settings.Type.Assembly, $"T:{settings.Type.FullName}")}\n\n"
+                $"\n## {settings.Section}\n\n{GetSummary($"T:{settings.Type.FullName}")}\n\n"
             );
             page.Append("| Key | Default | Allowed values | Description |\n|---|---|---|---|\n");
             var defaults = Activator.CreateInstance(settings.Type)!;
             foreach (var property in SettingsClass.GetSettings(settings.Type))
             {
                 var key = $"{settings.Section}{(settings.Many ? ":0" : "")}:{property.Name}";
-                var description = GetSummary(
-                    settings.Type.Assembly,
-                    $"P:{property.DeclaringType!.FullName}.{property.Name}"
-                );
+                var description = GetSummary($"P:{property.DeclaringType!.FullName}.{property.Name}");
                 page.Append(
                     CultureInfo.InvariantCulture,
                     $"| `{key}` | {FormatDefault(property, defaults)} | {EscapeCell(SettingTypes.DescribeAllowedValues(property))} | {EscapeCell(description)} |\n"
@@ -116,17 +118,14 @@ internal static partial class ConfigurationPage
         return page.ToString();
     }
 
-    public static string GetSummary(Assembly assembly, string member)
+    public static string GetSummary(string member)
     {
-        var file = XDocument.Load(Path.ChangeExtension(assembly.Location, ".xml"));
-        var summary = file.Descendants("member")
-            .FirstOrDefault(m => m.Attribute("name")?.Value == member)
-            ?.Element("summary");
-        if (summary is null)
+        if (Documentation[member].FirstOrDefault()?.Element("summary") is not { } original)
         {
             return "";
         }
 
+        var summary = new XElement(original);
         foreach (var code in summary.Descendants("c").ToList())
         {
             code.ReplaceWith($"`{code.Value}`");

@@ -3,6 +3,7 @@ using Jarvis.Server.Monitoring.Incidents;
 using Jarvis.Server.Monitoring.Remediation;
 using Jarvis.Server.Monitoring.Runbooks;
 using Jarvis.Server.Monitoring.Runbooks.Custom;
+using Jarvis.Server.Platform.Hosting;
 
 namespace Jarvis.Server.Monitoring;
 
@@ -11,11 +12,7 @@ internal static class RemediationSetup
 {
     public static IHostApplicationBuilder AddRemediation(this IHostApplicationBuilder builder)
     {
-        foreach (
-            var runbook in typeof(Runbook)
-                .Assembly.GetTypes()
-                .Where(t => !t.IsAbstract && t.IsSubclassOf(typeof(Runbook)) && t != typeof(CustomRunbook))
-        )
+        foreach (var runbook in ServerTypes.GetSubclasses<Runbook>().Where(type => type != typeof(CustomRunbook)))
         {
             builder.Services.AddSingleton(typeof(Runbook), runbook);
         }

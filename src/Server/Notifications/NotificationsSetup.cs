@@ -1,5 +1,6 @@
 using Jarvis.Server.Notifications.Channels;
 using Jarvis.Server.Notifications.Outbox;
+using Jarvis.Server.Platform.Hosting;
 
 namespace Jarvis.Server.Notifications;
 
@@ -8,11 +9,7 @@ internal static class NotificationsSetup
 {
     public static IHostApplicationBuilder AddNotifications(this IHostApplicationBuilder builder)
     {
-        foreach (
-            var channel in typeof(NotificationChannel)
-                .Assembly.GetTypes()
-                .Where(t => !t.IsAbstract && t.IsAssignableTo(typeof(NotificationChannel)))
-        )
+        foreach (var channel in ServerTypes.GetSubclasses<NotificationChannel>())
         {
             builder.Services.AddSingleton(typeof(NotificationChannel), channel);
         }

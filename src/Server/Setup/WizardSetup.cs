@@ -1,3 +1,5 @@
+using Jarvis.Server.Platform.Hosting;
+
 namespace Jarvis.Server.Setup;
 
 public static class WizardSetup
@@ -8,11 +10,7 @@ public static class WizardSetup
         services.AddOptions<SetupOptions>().BindConfiguration("Setup");
         services.AddSingleton<SetupStore>().AddSingleton<SetupWizard>();
         services.AddSingleton<SetupLink>().AddHostedService(s => s.GetRequiredService<SetupLink>());
-        foreach (
-            var step in typeof(SetupStep)
-                .Assembly.GetTypes()
-                .Where(t => !t.IsAbstract && t.IsAssignableTo(typeof(SetupStep)))
-        )
+        foreach (var step in ServerTypes.GetSubclasses<SetupStep>())
         {
             services.AddSingleton(typeof(SetupStep), step);
         }

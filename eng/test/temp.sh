@@ -1,0 +1,18 @@
+# shellcheck shell=bash
+# Sourced by test.sh: chooses the temporary folder of the tests.
+
+# Each test server creates and syncs four databases, which is much cheaper in memory. Keeps the default folder if
+# TMPDIR is set, or if /dev/shm has less than 4 GB free or does not allow programs, as in most containers.
+use_memory_temp_folder() {
+  local free_kb options
+  [[ -z ${TMPDIR:-} && -w /dev/shm ]] || return 0
+  free_kb=$(df --output=avail -k /dev/shm | tail -1)
+  options=$(findmnt --noheadings --output OPTIONS /dev/shm) || return 0
+  if ((free_kb < 4000000)) || [[ $options == *noexec* ]]; then return 0; fi
+
+  TMPDIR=$(mktemp -d /dev/shm/jarvis.XXXXXX)
+  # Some tests run programs as another user.
+  chmod 1777 "$TMPDIR"
+  export TMPDIR
+  trap 'rm -rf "$TMPDIR"' EXIT
+}
