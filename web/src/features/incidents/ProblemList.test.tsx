@@ -1,5 +1,5 @@
-import { fireEvent, render, screen } from '@testing-library/react'
-import { expect, it } from 'vitest'
+import { cleanup, fireEvent, render, screen } from '@testing-library/react'
+import { afterEach, expect, it } from 'vitest'
 import { ProblemList } from './ProblemList.tsx'
 
 function renderList(count: number) {
@@ -11,6 +11,8 @@ function renderList(count: number) {
 }
 
 const getRows = () => screen.getAllByRole('listitem').map((row) => row.textContent)
+
+afterEach(cleanup)
 
 it('lists critical problems first and keeps the order of the others', () => {
   renderList(4)
