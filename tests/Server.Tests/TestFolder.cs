@@ -6,7 +6,22 @@ namespace Jarvis.Server.Tests;
 /// <summary>A temporary folder for one test, deleted on dispose.</summary>
 internal sealed class TestFolder : IDisposable
 {
-    public string Path { get; } = Directory.CreateTempSubdirectory("jarvis-test-").FullName;
+    public TestFolder() => Path = Directory.CreateTempSubdirectory("jarvis-test-").FullName;
+
+    private TestFolder(string path) => Path = path;
+
+    public string Path { get; }
+
+    /// <summary>Creates a folder for a node's files. <c>TMPDIR</c> may be below /dev, which the safety gate refuses.</summary>
+    public static TestFolder CreateForNode() =>
+        new(
+            Directory
+                .CreateDirectory(
+                    $"/tmp/jarvis-node-{System.IO.Path.GetRandomFileName()}",
+                    UnixFileMode.UserRead | UnixFileMode.UserWrite | UnixFileMode.UserExecute
+                )
+                .FullName
+        );
 
     public string File(string name) => System.IO.Path.Combine(Path, name);
 

@@ -11,7 +11,7 @@ internal sealed class Sshd : IAsyncDisposable
 {
     private const string Passphrase = "a word for the key";
     private static readonly TimeSpan StartTimeout = TestTimeout.Hang;
-    private readonly TestFolder _folder = new();
+    private readonly TestFolder _folder = TestFolder.CreateForNode();
     private Process? _process;
 
     private Sshd() { }

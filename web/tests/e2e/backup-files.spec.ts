@@ -1,8 +1,8 @@
-import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
-import { tmpdir } from 'node:os'
+import { mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { gunzipSync } from 'node:zlib'
 import { expect, type Locator, type Page, test } from '@playwright/test'
+import { createNodeFolder } from '../support/nodeFolder.ts'
 import { checkAccessibility, collectPageErrors, signIn } from '../support/pageHelpers.ts'
 import { Sshd } from '../support/sshd.ts'
 import { admin, Server, Simulator } from '../support/stack.ts'
@@ -13,7 +13,7 @@ let server: Server
 let nodeRoot: string
 
 test.beforeAll(async () => {
-  nodeRoot = mkdtempSync(join(tmpdir(), 'host-config-'))
+  nodeRoot = createNodeFolder('host-config-')
   mkdirSync(join(nodeRoot, 'bin'))
   mkdirSync(join(nodeRoot, 'etc/pve/priv'), { recursive: true })
   writeFileSync(join(nodeRoot, 'etc/pve/priv/token.cfg'), 'must stay on the node\n')

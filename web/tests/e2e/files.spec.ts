@@ -1,8 +1,8 @@
 import { randomBytes } from 'node:crypto'
-import { mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
-import { tmpdir } from 'node:os'
+import { mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect, type Page, test } from '@playwright/test'
+import { createNodeFolder } from '../support/nodeFolder.ts'
 import { checkAccessibility, collectPageErrors, signIn, waitForPageLoad } from '../support/pageHelpers.ts'
 import { sendApiRequest } from '../support/send.ts'
 import { Sshd } from '../support/sshd.ts'
@@ -29,7 +29,7 @@ test.afterAll(async () => {
 })
 
 test.beforeEach(() => {
-  folder = mkdtempSync(join(tmpdir(), 'files-'))
+  folder = createNodeFolder('files-')
 })
 
 test.afterEach(() => rmSync(folder, { recursive: true, force: true }))

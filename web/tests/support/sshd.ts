@@ -1,8 +1,9 @@
 import { type ChildProcess, execFileSync, spawn } from 'node:child_process'
-import { copyFileSync, mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs'
-import { tmpdir, userInfo } from 'node:os'
+import { copyFileSync, mkdirSync, rmSync, writeFileSync } from 'node:fs'
+import { userInfo } from 'node:os'
 import { join } from 'node:path'
 import { createInterface } from 'node:readline'
+import { createNodeFolder } from './nodeFolder.ts'
 import { freePort, type Server } from './stack.ts'
 
 /** An OpenSSH server on loopback that accepts the user who runs the tests. */
@@ -18,7 +19,7 @@ export class Sshd {
   }
 
   static async start(): Promise<Sshd> {
-    const folder = mkdtempSync(join(tmpdir(), 'jarvis-sshd-'))
+    const folder = createNodeFolder('jarvis-sshd-')
     const port = await freePort()
     for (const name of ['host', 'user']) {
       execFileSync('ssh-keygen', ['-q', '-t', 'ed25519', '-N', '', '-f', join(folder, name)])

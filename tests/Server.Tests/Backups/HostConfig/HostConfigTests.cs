@@ -43,7 +43,7 @@ public sealed class HostConfigTests
     [Trait(TestLevel.Name, TestLevel.Full)]
     public async Task A_node_is_backed_up_compared_downloaded_and_checked_daily()
     {
-        using var root = new TestFolder();
+        using var root = TestFolder.CreateForNode();
         await using var rig = await SshRig.StartAcceptedAsync();
         // The node's tar archives the test folder instead of this machine's files.
         rig.Host.AddStub(

@@ -134,7 +134,7 @@ public sealed class FileTransferTests
     [Fact]
     public async Task E05_hard_links_and_bind_mounts_of_a_secret_file_are_not_read()
     {
-        using var folder = new TestFolder();
+        using var folder = TestFolder.CreateForNode();
         foreach (var name in new[] { "secret", "mounted", "plain" })
         {
             await File.WriteAllTextAsync(folder.File(name), name, Stop);

@@ -31,7 +31,7 @@ public sealed class SshAccountTests
         );
         Assert.SkipUnless(File.Exists("/usr/bin/sudo"), "apt-get install sudo");
         var keys = await Sshd.StartAsync();
-        using var shared = new TestFolder();
+        using var shared = TestFolder.CreateForNode();
         File.SetUnixFileMode(shared.Path, (UnixFileMode)0b111_101_101);
         var port = Sshd.FreePort();
         await using var rig = new HostRig
