@@ -36,6 +36,7 @@ public sealed partial class EventLog(
     private readonly TaskCompletionSource _firstRetentionRun = new(TaskCreationOptions.RunContinuationsAsynchronously);
     private readonly ReaderWriterLockSlim _readLock = new();
     private bool _stopped;
+    private bool _waitsForSpace;
     private EventStore? _store;
     private readonly DateTimeOffset _startedAt = time.GetUtcNow();
     private readonly long _startTimestamp = time.GetTimestamp();
@@ -165,7 +166,8 @@ public sealed partial class EventLog(
         {
             while (!stoppingToken.IsCancellationRequested)
             {
-                var open = _store is not null || TryOpen();
+                var open = _store is not null || !_waitsForSpace && TryOpen();
+                _waitsForSpace = false;
                 _firstOpenAttempt.TrySetResult();
                 if (!open)
                 {
@@ -247,6 +249,8 @@ public sealed partial class EventLog(
             }
 
             Close();
+            // A full disk still opens, so reopening at once would report a recovery and fail again, in a busy loop.
+            _waitsForSpace = StorageFailure.IsDatabaseFull(e);
         }
 
         return true;

@@ -17,7 +17,7 @@ internal static class StorageFailure
             SqliteException { SqliteErrorCode: 8 } => ReadOnly,
             SqliteException { SqliteErrorCode: 10 } =>
                 "The disk reported an I/O error. Check its free space and its health.",
-            SqliteException { SqliteErrorCode: 13 } => Full,
+            SqliteException full when IsDatabaseFull(full) => Full,
             SqliteException { SqliteErrorCode: 14 } => "The database cannot be opened. Run 'jarvis doctor'.",
             SqliteException damaged when IsDamage(damaged) => "The database is damaged. Run 'jarvis doctor'.",
             IOException io when IsDiskFull(io) => Full,
@@ -30,6 +30,9 @@ internal static class StorageFailure
 
     /// <summary>ENOSPC or EDQUOT. On Linux, .NET reports errno as the HResult.</summary>
     public static bool IsDiskFull(Exception exception) => exception is IOException { HResult: 28 or 122 };
+
+    /// <summary>SQLITE_FULL.</summary>
+    public static bool IsDatabaseFull(Exception exception) => exception is SqliteException { SqliteErrorCode: 13 };
 
     /// <summary>EROFS.</summary>
     public static bool IsReadOnlyMount(Exception exception) => exception is IOException { HResult: 30 };
