@@ -91,7 +91,7 @@ fi
 ((${#phone[@]} == 0)) || { echo "bench/run.sh: --phone requires --lighthouse" >&2; exit 2; }
 
 run_browser_benchmarks() {
-  (cd web && JARVIS_CONFIGURATION=release_linux-x64 npx --no-install playwright test --config=bench)
+  (cd web && JARVIS_CONFIGURATION=published npx --no-install playwright test --config=bench)
 }
 
 if [[ $only == browser ]]; then

@@ -1,4 +1,4 @@
-// What the screen costs at 5 000 guests, as its own journey measures it.
+// Runs the browser benchmark with 5,000 guests and collects its figures.
 import { spawnSync } from 'node:child_process'
 import { join } from 'node:path'
 import { root } from './stack.mjs'
@@ -10,7 +10,7 @@ export function measureFleet() {
     cwd: join(root, 'web'),
     encoding: 'utf8',
     maxBuffer: 64 * 2 ** 20,
-    env: { ...process.env, JARVIS_CONFIGURATION: 'release_linux-x64' },
+    env: { ...process.env, JARVIS_CONFIGURATION: 'published' },
   })
   const rows = JSON.parse(stdout)
     .suites.flatMap(everyTest)

@@ -8,6 +8,7 @@ import { createInterface } from 'node:readline'
 
 const root = resolve(import.meta.dirname, '../../..')
 const START_TIMEOUT_MS = 120_000
+/** A build configuration, or `published` for the programs that `bench/run.sh` publishes. */
 const configuration = process.env.JARVIS_CONFIGURATION ?? 'debug'
 
 /**
@@ -38,9 +39,11 @@ export const admin = { user: 'admin', password: 'correct horse battery staple' }
 export const withoutEncoder = { Jarvis__Memory__ModelFolder: '' }
 
 function getAssemblyPath(project: string): string {
-  const file = join(root, 'artifacts/bin', project, configuration, `Jarvis.${project}.dll`)
+  const isPublished = configuration === 'published'
+  const folder = isPublished ? join('bench', project.toLowerCase()) : join('bin', project, configuration)
+  const file = join(root, 'artifacts', folder, `Jarvis.${project}.dll`)
   if (!existsSync(file)) {
-    throw new Error(`${file} is missing: dotnet build src/${project}`)
+    throw new Error(`${file} is missing: ${isPublished ? 'bench/run.sh' : `dotnet build src/${project}`}`)
   }
   return file
 }
