@@ -57,7 +57,7 @@ it('sorts names in natural order and stores the order in the URL', async () => {
   renderTable(guests)
   fireEvent.click(screen.getByText('Name'))
   await waitFor(() => expect(getNames()).toEqual(['base', 'db', 'web-9', 'web-10']))
-  expect(window.location.search).toBe('?sort=name')
+  await waitFor(() => expect(window.location.search).toBe('?sort=name'))
 })
 
 it('sorts an unknown CPU usage after zero', () => {
@@ -69,7 +69,7 @@ it('stores the search in the URL and clears it', async () => {
   renderTable(guests)
   fireEvent.change(screen.getByLabelText('Search guests'), { target: { value: 'web' } })
   await waitFor(() => expect(getNames()).toEqual(['web-10', 'web-9']))
-  expect(window.location.search).toBe('?q=web')
+  await waitFor(() => expect(window.location.search).toBe('?q=web'))
   fireEvent.click(screen.getByText('Clear filters'))
   await waitFor(() => expect(getNames()).toHaveLength(4))
 })

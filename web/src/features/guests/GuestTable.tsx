@@ -3,7 +3,7 @@ import { useDeferredValue, useMemo, useState } from 'react'
 import { DataTable } from '../../components/DataTable.tsx'
 import { EmptyState } from '../../components/EmptyState.tsx'
 import { QueryBoundary } from '../../components/QueryBoundary.tsx'
-import { useQueryParams } from '../../hooks/useQueryParams.ts'
+import { useBufferedQueryParams } from '../../hooks/useBufferedQueryParams.ts'
 import { downloadCsv } from '../../lib/csv.ts'
 import { formatDate } from '../../lib/format.ts'
 import { useHasRole } from '../auth/store.ts'
@@ -12,7 +12,14 @@ import { useBackupCoverage } from '../backups/useBackupCoverage.ts'
 import { useScopedClusters } from '../clusters/useScopedClusters.ts'
 import { GuestsUnavailable, hasGuestList } from './GuestsUnavailable.tsx'
 import { formatGuestCounts } from './guestFacts.ts'
-import { filterGuests, formatSort, NO_FILTER, parseSort, readFilter } from './table/filterGuests.ts'
+import {
+  filterGuests,
+  formatSort,
+  type GuestFilter,
+  NO_FILTER,
+  parseSort,
+  readFilter,
+} from './table/filterGuests.ts'
 import { GuestFilters } from './table/GuestFilters.tsx'
 import { getGuestColumns } from './table/guestColumns.tsx'
 import { toGuestCsvRows } from './table/guestCsv.ts'
@@ -41,7 +48,7 @@ export function GuestTable({ cluster, node }: Props) {
   const backups = useDeferredValue(coverage.data)
   const addresses = useDeferredValue(useGuestAddresses(clusters))
   const isOperator = useHasRole('operator')
-  const [params, setParams] = useQueryParams()
+  const [params, setParams] = useBufferedQueryParams()
   const [selection, setSelection] = useState<ReadonlySet<string>>(new Set())
   const showCluster = clusters.length > 1
   const showNode = node === undefined
@@ -50,7 +57,9 @@ export function GuestTable({ cluster, node }: Props) {
     () => buildGuestRows(clusters, backups?.items ?? [], addresses, node),
     [clusters, backups, addresses, node],
   )
-  const filter = useMemo(() => readFilter(params), [params])
+  // Compared as text, so that a new sort order does not filter the rows and read their sort keys again.
+  const filterJson = JSON.stringify(readFilter(params))
+  const filter = useMemo(() => JSON.parse(filterJson) as GuestFilter, [filterJson])
   const rows = useMemo(() => filterGuests(allRows, filter), [allRows, filter])
   const allCounts = useMemo(() => countRows(allRows), [allRows])
   const shownCounts = useMemo(() => countRows(rows), [rows])
