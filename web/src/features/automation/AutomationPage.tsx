@@ -1,5 +1,6 @@
 import { Suspense } from 'react'
 import { EmptyState } from '../../components/EmptyState.tsx'
+import { Loading } from '../../components/Notice.tsx'
 import { Page } from '../../components/Page.tsx'
 import { PageTabs } from '../../components/PageTabs.tsx'
 import { usePathname } from '../../lib/navigation.ts'
@@ -25,7 +26,7 @@ export default function AutomationPage({ cluster, params }: PageProps) {
           current: tab === current,
         }))}
       />
-      <Suspense>
+      <Suspense fallback={<Loading subject="the tab" />}>
         {current ? <current.component cluster={cluster} params={params} /> : <EmptyState title="No access" />}
       </Suspense>
     </Page>

@@ -1,5 +1,6 @@
 import { Suspense } from 'react'
 import { EmptyState } from '../../components/EmptyState.tsx'
+import { Loading } from '../../components/Notice.tsx'
 import { Page } from '../../components/Page.tsx'
 import { PageTabs } from '../../components/PageTabs.tsx'
 import type { PageProps } from '../../lib/pageProps.ts'
@@ -25,7 +26,7 @@ export default function BackupsPage({ cluster, params }: PageProps) {
           current: id === current?.id,
         }))}
       />
-      <Suspense>
+      <Suspense fallback={<Loading subject="the tab" />}>
         {current ? (
           <current.component cluster={cluster} params={params} />
         ) : (
