@@ -331,7 +331,8 @@ internal sealed class EvacuationTools(
             ],
             Warnings =
             [
-                .. unmovable.Select(s => $"{s.Guest.Name} ({s.Guest.Vmid}) will stay on {node}. {s.Reason}"),
+                .. EvacuationWarnings.DescribeDowntime(migrations.Where(p => p.Interrupts).Select(p => p.Handle.Guest)),
+                .. EvacuationWarnings.DescribeRemaining(node.Value, unmovable),
                 .. migrations.SelectMany(p => p.Warnings),
                 "If one migration fails, the remaining guests will be skipped.",
             ],
@@ -511,13 +512,7 @@ internal sealed class EvacuationTools(
             [
                 .. guests
                     .Where(g => !migrations.ContainsKey(g))
-                    .Select(g =>
-                        (
-                            g,
-                            refusals[g].Values.LastOrDefault()
-                                ?? $"No node has enough free memory for {g.Name} ({g.Vmid})."
-                        )
-                    ),
+                    .Select(g => (g, refusals[g].Values.LastOrDefault() ?? EvacuationWarnings.DescribeNoMemory(g))),
             ]
         );
 

@@ -1,0 +1,29 @@
+using Jarvis.Server.Clusters.State;
+
+namespace Jarvis.Server.Operations.Migration;
+
+/// <summary>The warnings that summarize a plan to migrate all guests off a node.</summary>
+internal static class EvacuationWarnings
+{
+    public static string DescribeNoMemory(GuestView guest) => $"No node has enough free memory for {Format(guest)}.";
+
+    public static IEnumerable<string> DescribeDowntime(IEnumerable<GuestView> interrupted)
+    {
+        var names = string.Join(", ", interrupted.Select(Format));
+        return names.Length == 0 ? [] : [$"Expect downtime for {names}."];
+    }
+
+    /// <summary>Lists the guests that cannot move. Those that only lack memory share one warning.</summary>
+    public static IEnumerable<string> DescribeRemaining(
+        string node,
+        IEnumerable<(GuestView Guest, string Reason)> unmovable
+    ) =>
+        unmovable
+            .GroupBy(
+                item => item.Reason == DescribeNoMemory(item.Guest) ? "No node has enough free memory." : item.Reason,
+                item => Format(item.Guest)
+            )
+            .Select(guests => $"{string.Join(", ", guests)} will stay on {node}. {guests.Key}");
+
+    private static string Format(GuestView guest) => $"{guest.Name} ({guest.Vmid})";
+}
