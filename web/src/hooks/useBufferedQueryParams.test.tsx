@@ -1,6 +1,7 @@
 import { act, fireEvent, waitFor } from '@testing-library/react'
 import { afterEach, expect, it, vi } from 'vitest'
 import { renderWithProviders } from '../../tests/support/render.tsx'
+import { navigate } from '../lib/navigation.ts'
 import { useBufferedQueryParams } from './useBufferedQueryParams.ts'
 
 let hook: ReturnType<typeof useBufferedQueryParams>
@@ -48,4 +49,12 @@ it('does not change the URL of the next page', async () => {
   renderWithChanges().unmount()
   await act(() => vi.advanceTimersByTimeAsync(1_000))
   expect(window.location.search).toBe('?tag=prod&node=pve1')
+})
+
+it('discards its changes when another history entry opens', async () => {
+  renderWithChanges()
+  act(() => navigate('/guests?backup=none'))
+  await act(() => vi.advanceTimersByTimeAsync(1_000))
+  expect(window.location.search).toBe('?backup=none')
+  expect(hook[0]).toEqual({ backup: 'none' })
 })

@@ -1,4 +1,5 @@
 import { useCallback, useEffect, useMemo, useState } from 'react'
+import { browserHistory } from '../lib/navigation.ts'
 import { type QueryParams, useQueryParams } from './useQueryParams.ts'
 
 const WRITE_DELAY_MS = 250
@@ -19,6 +20,7 @@ export function useBufferedQueryParams(): readonly [QueryParams, (changes: Query
     const cancel = () => {
       clearTimeout(timer)
       listeners.abort()
+      unsubscribe()
     }
     const write = async () => {
       cancel()
@@ -26,6 +28,12 @@ export function useBufferedQueryParams(): readonly [QueryParams, (changes: Query
       setPending((current) => (current === pending ? null : current))
     }
     const timer = setTimeout(write, WRITE_DELAY_MS)
+    // The changes belong to the history entry in which they were made.
+    const unsubscribe = browserHistory.subscribe(({ action }) => {
+      if (action.type !== 'REPLACE') {
+        setPending(null)
+      }
+    })
     // These events can open a link, and Back must then return to the current parameters.
     const options = { capture: true, signal: listeners.signal }
     document.addEventListener('pointerdown', write, options)
