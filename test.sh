@@ -110,8 +110,7 @@ step "Debian packages" install_debian_packages || true
 if [[ $level != default ]]; then step "third-party tools" install_test_tools || true; fi
 
 build_dotnet &
-dotnet_build=$!
-lanes+=("$dotnet_build")
+lanes+=($!)
 built=yes
 if build_web; then
   check_without_dotnet_build &
@@ -119,7 +118,9 @@ if build_web; then
 else
   built=
 fi
-if ! wait "$dotnet_build" || [[ -z $built ]]; then
+wait "${lanes[0]}" || built=
+lanes=("${lanes[@]:1}")
+if [[ -z $built ]]; then
   wait_for_lanes || true
   [[ -s $results/errors ]] || record_error "the build was interrupted"
   finish
