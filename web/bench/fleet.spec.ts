@@ -1,4 +1,5 @@
 import { expect, type Page, test } from '@playwright/test'
+import type { HealthPage } from '../src/contract/rest.gen.ts'
 import { liveIndicator, signIn } from '../tests/support/pageHelpers.ts'
 import { Server, Simulator } from '../tests/support/stack.ts'
 import { type MainThreadStats, traceMainThread } from '../tests/support/trace.ts'
@@ -27,6 +28,10 @@ test.beforeAll(async () => {
     '--single-endpoint',
   )
   server = await Server.start([{ key: 'fleet', name: 'Fleet', simulator: fleet }])
+  // The server shares two cores with the browser, so its one-time checks at startup would distort the first figure.
+  const isReady = async () =>
+    (await server.api<HealthPage>('/api/monitor/health')).items[0]?.state.firstChecksFinished
+  await expect.poll(isReady, { timeout: 100_000 }).toBe(true)
 })
 
 test.afterAll(async () => {
