@@ -56,6 +56,15 @@ function Details({ item: { state, reason, causes } }: CellProps) {
   )
 }
 
+function TargetCell({ item: { storage, sizeBytes } }: CellProps) {
+  return (
+    <>
+      <div>{storage ?? UNKNOWN}</div>
+      {sizeBytes !== null && <div className="dim">{formatBytes(sizeBytes)}</div>}
+    </>
+  )
+}
+
 const formatOptionalTime = (at: string | null) => (at ? formatBackupTime(at) : UNKNOWN)
 
 function ActionCell({ item, onAddToJob }: CellProps & { readonly onAddToJob: AddToJob }) {
@@ -98,7 +107,14 @@ export function getCoverageColumns(
       rowHeader: true,
       alwaysVisible: true,
     },
-    { id: 'id', header: 'ID', value: ({ vmid }) => vmid, cell: formatGuestId, width: 76, hideBelow: 'lg' },
+    {
+      id: 'id',
+      header: 'ID',
+      value: ({ vmid }) => vmid,
+      cell: formatGuestId,
+      width: 76,
+      defaultHidden: true,
+    },
     showCluster && {
       id: 'cluster',
       header: 'Cluster',
@@ -145,7 +161,14 @@ export function getCoverageColumns(
       descFirst: true,
       defaultHidden: true,
     },
-    { id: 'target', header: 'Target', value: ({ storage }) => storage, width: 88, defaultHidden: true },
+    {
+      id: 'target',
+      header: 'Target, size',
+      value: ({ storage }) => storage,
+      cell: (item) => <TargetCell item={item} />,
+      width: 96,
+      hideBelow: 'lg',
+    },
     {
       id: 'verified',
       header: 'Verified',

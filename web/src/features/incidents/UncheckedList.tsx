@@ -73,7 +73,7 @@ function GroupRow({ scope, group }: { readonly scope: string; readonly group: Un
             {...statusAppearance(isError ? 'warning' : 'info')}
             label={isError ? 'failed' : 'skipped'}
           />
-          <b>{check}</b>
+          <b className="unchecked-name">{check}</b>
         </p>
         <p className="problem-meta">
           {clusterLabel && `${clusterLabel} · `}Since {formatTimestamp(since)} ·{' '}

@@ -134,7 +134,7 @@ export default function SchedulesTab({ cluster }: PageProps) {
     <>
       {isAdmin && (
         <button type="button" className="btn btn-small" onClick={() => setDraft(EXPIRY_DRAFT)}>
-          Expire safety snapshots…
+          Schedule snapshot cleanup…
         </button>
       )}
       <button type="button" className="btn btn-small btn-strong" onClick={() => setDraft(SNAPSHOT_DRAFT)}>
