@@ -8,7 +8,7 @@ import { AlertControls } from './AlertControls.tsx'
 import { getAlerts } from './api.ts'
 import { ElapsedTime } from './ElapsedTime.tsx'
 import { BACKUP_SERVER_CLUSTER, targetHref } from './incidentDisplay.ts'
-import { ProblemList } from './ProblemList.tsx'
+import { ListBySeverity } from './ListBySeverity.tsx'
 import { ProblemRow } from './ProblemRow.tsx'
 import { TruncationNote } from './TruncationNote.tsx'
 
@@ -69,7 +69,7 @@ function RootAlerts({ scope, alerts }: { readonly scope: string; readonly alerts
     return <p className="dim">No other alerts</p>
   }
   return (
-    <ProblemList
+    <ListBySeverity
       items={roots}
       noun="alerts"
       renderRow={(alert) => {

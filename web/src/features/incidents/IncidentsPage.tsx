@@ -15,7 +15,7 @@ import { ElapsedTime } from './ElapsedTime.tsx'
 import { FindingList } from './FindingList.tsx'
 import { IncidentDetail } from './IncidentDetail.tsx'
 import { INCIDENT_STATE_LABELS, incidentPath } from './incidentDisplay.ts'
-import { ProblemList } from './ProblemList.tsx'
+import { ListBySeverity } from './ListBySeverity.tsx'
 import { ProblemRow } from './ProblemRow.tsx'
 import { ResolvedIncidents } from './ResolvedIncidents.tsx'
 import { ReviewFixButton } from './ReviewFixButton.tsx'
@@ -50,7 +50,7 @@ function IncidentLists({ cluster }: { readonly cluster: string }) {
               {page.items.length === 0 ? (
                 <p className="dim">No open incidents</p>
               ) : (
-                <ProblemList
+                <ListBySeverity
                   items={page.items}
                   noun="incidents"
                   renderRow={(incident) => (

@@ -1,13 +1,13 @@
 import { cleanup, fireEvent, render, screen } from '@testing-library/react'
 import { afterEach, expect, it } from 'vitest'
-import { ProblemList } from './ProblemList.tsx'
+import { ListBySeverity } from './ListBySeverity.tsx'
 
 function renderList(count: number) {
   const items = Array.from({ length: count }, (_, id) => ({
     id,
     severity: id === count - 1 ? ('critical' as const) : ('warning' as const),
   }))
-  render(<ProblemList items={items} noun="alerts" renderRow={({ id }) => <li key={id}>{id}</li>} />)
+  render(<ListBySeverity items={items} noun="alerts" renderRow={({ id }) => <li key={id}>{id}</li>} />)
 }
 
 const getRows = () => screen.getAllByRole('listitem').map((row) => row.textContent)

@@ -13,7 +13,7 @@ interface Props<T> {
 const isCritical = ({ severity }: Pick<Alert, 'severity'>) => severity === 'critical'
 
 /** Lists alerts or incidents, critical ones first. A long list starts collapsed. */
-export function ProblemList<T extends Pick<Alert, 'severity'>>({ items, noun, renderRow }: Props<T>) {
+export function ListBySeverity<T extends Pick<Alert, 'severity'>>({ items, noun, renderRow }: Props<T>) {
   const [showAll, setShowAll] = useState(false)
   const sorted = [...items.filter(isCritical), ...items.filter((item) => !isCritical(item))]
   const shown = showAll ? sorted : sorted.slice(0, INITIAL_ROWS)
