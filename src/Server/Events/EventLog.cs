@@ -36,7 +36,8 @@ public sealed partial class EventLog(
     private readonly TaskCompletionSource _firstRetentionRun = new(TaskCreationOptions.RunContinuationsAsynchronously);
     private readonly ReaderWriterLockSlim _readLock = new();
     private bool _stopped;
-    private bool _waitsForSpace;
+    private bool _delayReopening;
+    private long? _lastWriteFailureTimestamp;
     private EventStore? _store;
     private readonly DateTimeOffset _startedAt = time.GetUtcNow();
     private readonly long _startTimestamp = time.GetTimestamp();
@@ -71,6 +72,7 @@ public sealed partial class EventLog(
         var pending = new PendingEvent(newEvent, awaited: true);
         if (_unavailable)
         {
+            Interlocked.Increment(ref _lostCount);
             throw Unavailable();
         }
 
@@ -166,8 +168,8 @@ public sealed partial class EventLog(
         {
             while (!stoppingToken.IsCancellationRequested)
             {
-                var open = _store is not null || !_waitsForSpace && TryOpen();
-                _waitsForSpace = false;
+                var open = _store is not null || !_delayReopening && TryOpen();
+                _delayReopening = false;
                 _firstOpenAttempt.TrySetResult();
                 if (!open)
                 {
@@ -226,17 +228,7 @@ public sealed partial class EventLog(
                 return ApplyRetention();
             }
 
-            var startedAt = Stopwatch.GetTimestamp();
-            var rows = _store!.Append(_batch);
-            meters.RecordAppend(Stopwatch.GetElapsedTime(startedAt));
-            Interlocked.Exchange(ref _lastId, _store.LastId);
-            Interlocked.Exchange(ref _bytesWrittenToday, _store.BytesWrittenToday);
-            _subscriptions.Publish(rows);
-            for (var i = 0; i < rows.Count; i++)
-            {
-                _batch[i].Stored?.TrySetResult(rows[i].Id);
-            }
-
+            Write(_batch);
             _batch.Clear();
             ApplyRetention();
         }
@@ -249,11 +241,27 @@ public sealed partial class EventLog(
             }
 
             Close();
-            // A full disk still opens, so reopening at once would report a recovery and fail again, in a busy loop.
-            _waitsForSpace = StorageFailure.IsDatabaseFull(e);
+            // Reopening at once helps after a single error. After a lasting one, it would fail again in a busy loop.
+            var repeated = _lastWriteFailureTimestamp is { } last && time.GetElapsedTime(last) < RetryInterval;
+            _delayReopening = repeated || StorageFailure.IsDatabaseFull(e);
+            _lastWriteFailureTimestamp = time.GetTimestamp();
         }
 
         return true;
+    }
+
+    private void Write(List<PendingEvent> events)
+    {
+        var startedAt = Stopwatch.GetTimestamp();
+        var rows = _store!.Append(events);
+        meters.RecordAppend(Stopwatch.GetElapsedTime(startedAt));
+        Interlocked.Exchange(ref _lastId, _store.LastId);
+        Interlocked.Exchange(ref _bytesWrittenToday, _store.BytesWrittenToday);
+        _subscriptions.Publish(rows);
+        for (var i = 0; i < rows.Count; i++)
+        {
+            events[i].Stored?.TrySetResult(rows[i].Id);
+        }
     }
 
     private bool ApplyRetention()
@@ -296,6 +304,19 @@ public sealed partial class EventLog(
         {
             _store = new EventStore(_file, KeyPath, time);
             guard?.AfterOpen(DataFiles.Events);
+            Interlocked.Exchange(ref _lastId, _store.LastId);
+            Interlocked.Exchange(ref _bytesWrittenToday, _store.BytesWrittenToday);
+            _subscriptions.OnStoreOpened(_store.LastId);
+            if (_store.Damage is { } damage)
+            {
+                LogDamaged(damage);
+                WriteSystemEvent("events.damaged", Severity.Critical, damage);
+            }
+
+            if (_unavailable)
+            {
+                RecordRecovery();
+            }
         }
         catch (Exception e)
             when (e
@@ -307,47 +328,38 @@ public sealed partial class EventLog(
             )
         {
             MarkUnavailable(e);
+            Close();
             return false;
         }
 
-        Interlocked.Exchange(ref _lastId, _store.LastId);
-        Interlocked.Exchange(ref _bytesWrittenToday, _store.BytesWrittenToday);
-        _subscriptions.OnStoreOpened(_store.LastId);
-        if (_store.Damage is { } damage)
-        {
-            LogDamaged(damage);
-            PostSystemEvent("events.damaged", Severity.Critical, damage);
-        }
-
-        if (_unavailable)
-        {
-            LogRecovered(folder.Path);
-            PostSystemEvent(
-                "events.recovered",
-                Severity.Warning,
-                $"The event log has recovered. {Interlocked.Read(ref _lostCount) - _reportedLostCount} events were lost "
-                    + $"while it was unavailable."
-            );
-            _reportedLostCount = Interlocked.Read(ref _lostCount);
-        }
-
-        (_unavailable, _error) = (false, _store.Damage);
+        (_error, _unavailable) = (_store.Damage, false);
         return true;
     }
 
-    private void PostSystemEvent(string type, Severity severity, string summary) =>
-        _queue.Writer.TryWrite(
-            new PendingEvent(
-                new NewEvent
-                {
-                    Type = type,
-                    Severity = severity,
-                    Source = Source.System,
-                    Summary = summary,
-                },
-                awaited: false
-            )
+    // A file can open and still reject events, so the log has recovered only once this event is stored.
+    private void RecordRecovery()
+    {
+        var lostCount = Interlocked.Read(ref _lostCount);
+        WriteSystemEvent(
+            "events.recovered",
+            Severity.Warning,
+            $"The event log has recovered. Events lost while it was unavailable: {lostCount - _reportedLostCount}."
         );
+        _reportedLostCount = lostCount;
+        LogRecovered(folder.Path);
+    }
+
+    private void WriteSystemEvent(string type, Severity severity, string summary)
+    {
+        var systemEvent = new NewEvent
+        {
+            Type = type,
+            Severity = severity,
+            Source = Source.System,
+            Summary = summary,
+        };
+        Write([new PendingEvent(systemEvent, awaited: false)]);
+    }
 
     private void MarkUnavailable(Exception e)
     {

@@ -141,6 +141,38 @@ public sealed class EventLogFailureTests
     }
 
     [Fact]
+    public async Task A_file_that_opens_but_rejects_events_recovers_once_and_reports_every_lost_event()
+    {
+        await using var fixture = await EventLogFixture.OpenAsync();
+        await fixture.AppendAsync(1);
+
+        for (var retry = 1; retry <= 3; retry++)
+        {
+            var error = $"write error {retry}";
+            fixture.ExecuteScalar(
+                $"""
+                BEGIN IMMEDIATE;
+                DROP TRIGGER IF EXISTS reject;
+                CREATE TRIGGER reject BEFORE INSERT ON events BEGIN SELECT RAISE(ABORT, '{error}'); END;
+                COMMIT
+                """
+            );
+            await AssertUnavailableAsync(fixture);
+            await AdvanceUntilAsync(fixture, health => health.Error!.Contains(error, StringComparison.Ordinal));
+        }
+
+        fixture.ExecuteScalar("DROP TRIGGER reject");
+        await WaitForRecoveryAsync(fixture);
+
+        var recovered = await fixture.Log.ReadAsync(new EventQuery { Type = "events.recovered" }, Cancellation);
+        Assert.Equal(
+            "The event log has recovered. Events lost while it was unavailable: 6.",
+            Assert.Single(recovered.Items).Event.Summary
+        );
+        Assert.True((await fixture.Log.VerifyAsync(Cancellation)).Ok);
+    }
+
+    [Fact]
     public async Task After_stopping_appends_are_rejected()
     {
         await using var fixture = await EventLogFixture.OpenAsync();
@@ -182,15 +214,20 @@ public sealed class EventLogFailureTests
 
     private static async Task WaitForRecoveryAsync(EventLogFixture fixture)
     {
+        await AdvanceUntilAsync(fixture, health => health.Available);
+        await fixture.AppendAsync(1);
+        Assert.Null(fixture.Log.Health.Error);
+    }
+
+    private static async Task AdvanceUntilAsync(EventLogFixture fixture, Func<EventLogHealth, bool> condition)
+    {
         var start = Stopwatch.GetTimestamp();
-        while (!fixture.Log.Health.Available && Stopwatch.GetElapsedTime(start) < WaitTimeout)
+        while (!condition(fixture.Log.Health))
         {
+            Assert.True(Stopwatch.GetElapsedTime(start) < WaitTimeout, $"Unexpected state: {fixture.Log.Health}");
             fixture.Time.Advance(TimeSpan.FromSeconds(5));
             await Task.Yield();
         }
-
-        await fixture.AppendAsync(1);
-        Assert.Null(fixture.Log.Health.Error);
     }
 }
 
