@@ -49,6 +49,8 @@ internal static class MatrixProduct
     }
 
     // Keeps twelve accumulators in registers, and loads each matrix element once for three input rows.
+    // Code with Vector<T> is not compiled ahead of time, and would run unoptimized for the first searches.
+    [MethodImpl(MethodImplOptions.AggressiveOptimization)]
     private static void AddThreeRows(
         ReadOnlySpan<float> a,
         ReadOnlySpan<float> b,
