@@ -36,6 +36,14 @@ internal sealed class FileTransferService(
     /// <summary>Space that is left free on every file system, because a full root file system breaks a host.</summary>
     private const long ReservedBytes = 128L << 20;
     private const int MaxNameSuffix = 20;
+
+    /// <summary>
+    /// Prints one line per file that starts with its SHA-256. OpenSSL is preferred, because Debian 12's sha256sum does
+    /// not use the CPU's SHA instructions and takes as long as the upload.
+    /// </summary>
+    internal const string HashScript =
+        "for file; do if command -v openssl >/dev/null; then openssl dgst -sha256 -r; else sha256sum; fi "
+        + "<\"$file\" || exit; done";
     private static readonly TimeSpan CommandTimeout = TimeSpan.FromHours(1);
     private static readonly TimeSpan ProgressInterval = TimeSpan.FromSeconds(1);
     private static readonly TimeSpan MaxRetryDelay = TimeSpan.FromSeconds(16);
@@ -499,12 +507,11 @@ internal sealed class FileTransferService(
             );
     }
 
-    // sha256sum starts the line with a backslash if the file name contains one.
     private async Task<string[]> GetHashesAsync(SshHost host, string[] paths, CancellationToken cancellationToken) =>
         [
-            .. (await RunCheckedAsync(host, ["sha256sum", "--", .. paths], cancellationToken))
+            .. (await RunCheckedAsync(host, ["sh", "-c", HashScript, "sh", .. paths], cancellationToken))
                 .Output.Split('\n', StringSplitOptions.RemoveEmptyEntries)
-                .Select(line => line.TrimStart('\\').Split(' ')[0]),
+                .Select(line => line.Split(' ')[0]),
         ];
 
     /// <summary>Renames the temporary file. The host atomically refuses if the destination exists.</summary>
