@@ -28,14 +28,14 @@ afterEach(() => {
   vi.unstubAllGlobals()
 })
 
-it('finishes automatically when all checks pass, once per tab', async () => {
+it('finishes as soon as all checks pass, once per tab', async () => {
   mockFetch(report(check('accounts', 'healthy')))
   const booting = runBootChecks(controller.signal)
   await vi.waitFor(() => expect(stateOf('Accounts')).toBe('good'))
   expect(stateOf('Live connection')).toBe('running')
   useConnectionStore.setState({ status: 'connected' })
   setCluster(clusterFromView(buildClusterView('lab', []), 1))
-  await vi.advanceTimersByTimeAsync(1_000)
+  await vi.advanceTimersByTimeAsync(0)
   await booting
   expect(stateOf('Lab')).toBe('good')
   expect(useBootStore.getState().finished).toBe(true)

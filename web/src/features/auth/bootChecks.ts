@@ -11,8 +11,6 @@ import { isScopedUser } from './store.ts'
 
 /** A slower connection is reported as failed, although it can still succeed. */
 const CONNECTION_TIMEOUT_MS = 4_000
-/** How long successful results stay visible. */
-const RESULT_DISPLAY_MS = 300
 const STORAGE_KEY = 'jarvis-boot'
 
 const CHECK_STATES: Readonly<Record<HealthStatus, BootCheck['state']>> = {
@@ -121,8 +119,5 @@ export async function runBootChecks(signal: AbortSignal): Promise<void> {
   if (useBootStore.getState().checks.some(({ state }) => state === 'bad')) {
     return
   }
-  await sleep(RESULT_DISPLAY_MS, signal)
-  if (!signal.aborted) {
-    finishBoot()
-  }
+  finishBoot()
 }
