@@ -1,4 +1,4 @@
-// The browser of the benchmarks, and who signs in with it.
+// Launches Chromium and signs in, for the benchmark scripts.
 import { createRequire } from 'node:module'
 import { resolve } from 'node:path'
 

@@ -1,11 +1,12 @@
-// Takes the output of a terminal in Chromium, by the client that the page has and without drawing it; prints one line of JSON: megabytes a second.
+// Receives terminal output in Chromium with the dashboard's SignalR client, without rendering it. Prints one line of
+// JSON with the rates in megabytes per second.
 import { readFile } from 'node:fs/promises'
 import { resolve } from 'node:path'
 import { launch, password, url, user } from './browser.mjs'
 
 const browser = await launch()
-// A page of Playwright's has the browser copy each message of a websocket to Playwright, which takes longer than all else here: so this
-// page is one that Playwright does not know.
+// The browser copies every WebSocket message of a Playwright page to Playwright, which would dominate the result.
+// This page is therefore opened through DevTools directly.
 const devtools = await browser.newBrowserCDPSession()
 const { targetId } = await devtools.send('Target.createTarget', { url: 'about:blank' })
 const { sessionId } = await devtools.send('Target.attachToTarget', { targetId })
@@ -29,9 +30,9 @@ await call('Page.navigate', { url })
 for (const name of ['signalr', 'signalr-protocol-msgpack'])
   await run(await readFile(resolve(import.meta.dirname, `../web/node_modules/@microsoft/${name}/dist/browser/${name}.js`), 'utf8'))
 await run(
-  async (who) => {
-    const answer = await fetch('/api/auth/login', { method: 'POST', headers: { 'content-type': 'application/json' }, body: JSON.stringify(who) })
-    if (!answer.ok) throw new Error(`${answer.status}: ${await answer.text()}`)
+  async (credentials) => {
+    const response = await fetch('/api/auth/login', { method: 'POST', headers: { 'content-type': 'application/json' }, body: JSON.stringify(credentials) })
+    if (!response.ok) throw new Error(`${response.status}: ${await response.text()}`)
   },
   { user, password },
 )
@@ -44,7 +45,7 @@ const rates = await run(
         .withUrl('/hubs/terminal', { skipNegotiation: true, transport: signalR.HttpTransportType.WebSockets })
         .withHubProtocol(new signalR.protocols.msgpack.MessagePackHubProtocol())
         .build()
-      let [taken, told, text] = [0, 0, '']
+      let [received, acknowledged, text] = [0, 0, '']
       const type = (keys) => hub.send('Input', encoder.encode(keys))
       const ended = new Promise((done, failed) => {
         hub.on('Exited', done)
@@ -52,11 +53,11 @@ const rates = await run(
       })
       const ready = new Promise((done) => {
         hub.on('Output', (bytes, cursor) => {
-          taken += bytes.length
-          if (taken < 10_000) text += new TextDecoder().decode(bytes)
+          received += bytes.length
+          if (received < 10_000) text += new TextDecoder().decode(bytes)
           if (text.includes('ready\r\n')) done()
-          if (cursor - told < 64 * 1_024) return
-          told = cursor
+          if (cursor - acknowledged < 64 * 1_024) return
+          acknowledged = cursor
           hub.send('Drawn', cursor)
         })
       })
@@ -64,10 +65,10 @@ const rates = await run(
       await hub.invoke('Start', cluster, `node/${node}`, 80, 24)
       await type(`stty -echo; echo rea''dy; read -r; head -c ${megabytes}000000 /dev/zero | tr '\\0' a; exit\r`)
       await ready
-      const [before, began] = [taken, performance.now()]
+      const [before, startedAt] = [received, performance.now()]
       await type('\r')
       await ended
-      rates.push((taken - before) / 1_000 / (performance.now() - began))
+      rates.push((received - before) / 1_000 / (performance.now() - startedAt))
       await hub.stop()
     }
     return rates

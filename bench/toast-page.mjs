@@ -1,5 +1,5 @@
-// Looks at the page in Chromium, says "ready" when it is live, then prints one line of JSON whenever a toast has been drawn:
-// when, in milliseconds since 1970, and what it says.
+// Opens the dashboard in Chromium and prints "ready" when it is live. Then prints one line of JSON for each rendered
+// toast, with the Unix time in milliseconds and the text.
 import { launch, signIn, url } from './browser.mjs'
 
 const browser = await launch()
@@ -8,22 +8,22 @@ page.on('console', (message) => {
   if (message.text().startsWith('{"drawnAt"')) console.log(message.text())
 })
 await page.addInitScript(() => {
-  const told = new WeakMap()
+  const reported = new WeakMap()
   // A frame is on the screen once the task after it runs.
-  const drawn = (then) => requestAnimationFrame(() => {
+  const afterPaint = (callback) => requestAnimationFrame(() => {
     const { port1, port2 } = new MessageChannel()
-    port1.onmessage = then
+    port1.onmessage = callback
     port2.postMessage(null)
   })
-  const look = () => {
+  const reportToasts = () => {
     for (const toast of document.querySelectorAll('[data-sonner-toast]')) {
       const text = toast.textContent
-      if (told.get(toast) === text) continue
-      told.set(toast, text)
-      drawn(() => console.log(JSON.stringify({ drawnAt: performance.timeOrigin + performance.now(), text })))
+      if (reported.get(toast) === text) continue
+      reported.set(toast, text)
+      afterPaint(() => console.log(JSON.stringify({ drawnAt: performance.timeOrigin + performance.now(), text })))
     }
   }
-  new MutationObserver(look).observe(document, { subtree: true, childList: true, characterData: true })
+  new MutationObserver(reportToasts).observe(document, { subtree: true, childList: true, characterData: true })
 })
 await page.goto(url)
 await signIn(page)

@@ -1,7 +1,7 @@
-// Measures in Chromium how soon speech that arrives can be heard, and prints one line of JSON.
+// Measures in Chromium the time from the arrival of speech to its playback, and prints one line of JSON.
 import { launch, signIn, url } from './browser.mjs'
 
-const times = 20
+const repetitions = 20
 
 const browser = await launch()
 try {
@@ -11,10 +11,10 @@ try {
     window.arrived = null
     const Socket = window.WebSocket
     window.WebSocket = class extends Socket {
-      constructor(...how) {
-        super(...how)
+      constructor(...args) {
+        super(...args)
         this.addEventListener('message', ({ data }) => {
-          // Its name stands in the message.
+          // The message contains the name of the hub method.
           if (window.arrived === null && data instanceof ArrayBuffer && new TextDecoder('latin1').decode(data).includes('Speech')) window.arrived = performance.now()
         })
       }
@@ -30,15 +30,15 @@ try {
   })
   await page.goto(`${url}/settings/voice`)
   await signIn(page)
-  const say = page.getByRole('button', { name: 'Say something' })
-  for (let i = 1; i <= times; i++) {
-    await say.waitFor()
-    // The hub takes two requests a second.
+  const testVoice = page.getByRole('button', { name: 'Test voice' })
+  for (let i = 1; i <= repetitions; i++) {
+    await testVoice.waitFor()
+    // The hub accepts two requests a second.
     await page.waitForTimeout(600)
     await page.evaluate(() => { window.arrived = null })
-    await say.click()
+    await testVoice.click()
     await page.waitForFunction((count) => window.waits.length === count, i)
-    await page.getByRole('button', { name: 'Be quiet' }).click()
+    await page.getByRole('main').getByRole('button', { name: 'Stop speaking' }).click()
   }
   console.log(JSON.stringify({ milliseconds: await page.evaluate(() => window.waits) }))
 } finally {

@@ -143,9 +143,13 @@ internal sealed class DashboardClient : IAsyncDisposable
                 Dispatch(message, timestamp);
             }
 
-            var remainder = rest.ToArray();
-            received.ResetWrittenCount();
-            received.Write(remainder);
+            // Copying an incomplete message after every read would take seconds for one of several megabytes.
+            if (rest.Length < received.WrittenCount)
+            {
+                var remainder = rest.ToArray();
+                received.ResetWrittenCount();
+                received.Write(remainder);
+            }
         }
     }
 

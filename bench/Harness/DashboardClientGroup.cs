@@ -8,6 +8,9 @@ internal sealed class DashboardClientGroup : IAsyncDisposable
 {
     private readonly List<DashboardClient> _clients = [];
     private readonly ConcurrentBag<ReceivedMessage> _messages = [];
+    private readonly ServerProcess _server;
+
+    private DashboardClientGroup(ServerProcess server) => _server = server;
 
     public static async Task<DashboardClientGroup> OpenAsync(
         ServerProcess server,
@@ -15,7 +18,7 @@ internal sealed class DashboardClientGroup : IAsyncDisposable
         CancellationToken cancellationToken
     )
     {
-        var clients = new DashboardClientGroup();
+        var clients = new DashboardClientGroup(server);
         for (var i = 0; i < count; i++)
         {
             clients._clients.Add(
@@ -52,7 +55,11 @@ internal sealed class DashboardClientGroup : IAsyncDisposable
     {
         if (_clients.Find(s => s.Completion.IsFaulted) is { } lost)
         {
-            throw new InvalidOperationException("A dashboard client lost its connection.", lost.Completion.Exception);
+            var log = string.Join('\n', _server.Log.TakeLast(20).Select(line => line.Text));
+            throw new InvalidOperationException(
+                $"A dashboard client lost its connection. The server's log ends with:\n{log}",
+                lost.Completion.Exception
+            );
         }
     }
 

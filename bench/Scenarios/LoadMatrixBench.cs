@@ -10,6 +10,9 @@ internal static class LoadMatrixBench
     private static readonly (int Nodes, int Guests)[] Sizes = [(3, 30), (10, 500), (40, 2_000), (100, 5_000)];
     private static readonly int[] ClientCounts = [0, 1, 25];
 
+    /// <summary>Starts one process at a time. Starting all cells at once exceeds the start timeout on two cores.</summary>
+    private static readonly SemaphoreSlim StartQueue = new(1, 1);
+
     public static IEnumerable<Scenario> Scenarios =>
         [
             .. from size in Sizes from clients in ClientCounts select Cell("matrix", size.Nodes, size.Guests, clients),
@@ -40,10 +43,23 @@ internal static class LoadMatrixBench
         CancellationToken cancellationToken
     )
     {
-        await using var simulator = await SimulatorProcess.StartFleetAsync(rig, nodes, guests, cancellationToken);
-        await using var server = await ServerProcess.StartWithClusterAsync(rig, simulator, cancellationToken);
-        await server.SignInAsync(cancellationToken);
-        await using var clients = await DashboardClientGroup.OpenAsync(server, count, cancellationToken);
+        await using var simulator = await StartInOrderAsync(
+            () => SimulatorProcess.StartFleetAsync(rig, nodes, guests, cancellationToken),
+            cancellationToken
+        );
+        await using var server = await StartInOrderAsync(
+            () => ServerProcess.StartWithClusterAsync(rig, simulator, cancellationToken),
+            cancellationToken
+        );
+        // Queued behind the other cells' servers, so that no cell is measured while one of them is starting.
+        await using var clients = await StartInOrderAsync(
+            async () =>
+            {
+                await server.SignInAsync(cancellationToken);
+                return await DashboardClientGroup.OpenAsync(server, count, cancellationToken);
+            },
+            cancellationToken
+        );
         await clients.WaitForSnapshotsAsync(cancellationToken);
         await Rig.PauseAsync(rig.WarmUp, cancellationToken);
 
@@ -88,5 +104,18 @@ internal static class LoadMatrixBench
         }
 
         return figures;
+    }
+
+    private static async Task<T> StartInOrderAsync<T>(Func<Task<T>> start, CancellationToken cancellationToken)
+    {
+        await StartQueue.WaitAsync(cancellationToken);
+        try
+        {
+            return await start();
+        }
+        finally
+        {
+            StartQueue.Release();
+        }
     }
 }
