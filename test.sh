@@ -137,8 +137,13 @@ if [[ $level == default ]]; then run_playwright journeys; else run_playwright ne
 wait_for_lanes || record_error "a test suite was interrupted"
 
 if [[ $level == long ]]; then
+  # The soak test takes a fixed time and little CPU.
+  if matches_pattern soak; then
+    run_soak &
+    lanes+=($!)
+  fi
   if matches_pattern patches; then run_gate_patches; fi
-  if matches_pattern soak; then run_soak; fi
+  wait_for_lanes || record_error "the soak test was interrupted"
 fi
 
 finish

@@ -74,7 +74,8 @@ run_playwright() {
 # Removes one check from the safety gate at a time, and expects the gate's tests to fail.
 run_gate_patches() {
   local started=$SECONDS code=0 caught missed
-  run_logged patches tests/patches.sh || code=$?
+  # At a low priority, because the soak test runs at the same time on an accelerated clock.
+  run_logged patches nice tests/patches.sh || code=$?
   if ((code != 0)); then grep -v '^caught ' "$results/patches.log" | tail -60; fi
   read -r caught missed < <(
     sed -n 's/^\([0-9]*\) caught, \([0-9]*\) not caught$/\1 \2/p' "$results/patches.log"
