@@ -1,3 +1,5 @@
+using Microsoft.Extensions.Time.Testing;
+
 namespace Jarvis.Proxmox.Tests;
 
 /// <summary>Listings that wait for storages or disks have their own timeout.</summary>
@@ -18,20 +20,24 @@ public sealed class SlowReadTests
     [Fact]
     public async Task A_storage_listing_times_out_after_three_times_the_normal_timeout_by_default()
     {
-        await using var server = new ScriptedServer((_, connection) => connection.HangAsync());
-        using var client = new ProxmoxClient(
-            Clients.Options(server) with
+        var clock = new FakeTimeProvider();
+        var timeout = TimeSpan.FromSeconds(10);
+        await using var server = new ScriptedServer(
+            (_, connection) =>
             {
-                Timeout = TimeSpan.FromSeconds(0.1),
-            },
-            TimeProvider.System
+                clock.Advance(3 * timeout);
+                return connection.HangAsync();
+            }
         );
+        using var client = Clients.WithTimeoutClock(clock, timeout, server);
 
         var failure = await Assert.ThrowsAsync<ProxmoxException>(() =>
-            client.GetStorageContentAsync("pve1", "pbs", "backup", null, Cancellation)
+            client
+                .GetStorageContentAsync("pve1", "pbs", "backup", null, Cancellation)
+                .WaitAsync(TestTimeout.Hang, Cancellation)
         );
 
         Assert.Equal(ProxmoxFailure.Timeout, failure.Kind);
-        Assert.Contains("within 0.3 s", failure.Message, StringComparison.Ordinal);
+        Assert.Contains("within 30 s", failure.Message, StringComparison.Ordinal);
     }
 }
