@@ -88,6 +88,7 @@ internal sealed class Report(IReadOnlyList<Bound> bounds, IReadOnlyList<Figure> 
 
             - Machine: {Machine.CpuModel}, {Environment.ProcessorCount} cores, {Machine.MemoryGigabytes:0.#} GB, {RuntimeInformation.OSDescription}, {RuntimeInformation.FrameworkDescription}.
             - The server (published with ReadyToRun), the simulator and the benchmark are separate processes that share the cores.
+            - On shared virtual CPUs, the same build can take twice as long in one run as in the next.
             - Each cluster size is observed for two minutes after a 30 s warm-up. The sizes up to
               5,000 guests run concurrently; all other scenarios run one at a time.
             - Start times and page loads are medians of five runs.
@@ -95,6 +96,7 @@ internal sealed class Report(IReadOnlyList<Bound> bounds, IReadOnlyList<Figure> 
               The first answer of each conversation is a warm-up and is not counted.
             - An acknowledged event survives a killed process. Power loss is not measured: the log is synced to disk at
               checkpoints, not at every commit.
+            - The memory bounds allow for EF Core, ONNX Runtime and the model vendors' SDKs.
             - The last column shows Pulse 6.3.0, another Proxmox monitor, measured separately on a comparable machine and cluster.
 
             ## Results
