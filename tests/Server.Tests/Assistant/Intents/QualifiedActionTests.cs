@@ -109,6 +109,8 @@ public sealed class QualifiedActionTests(ITestOutputHelper output)
     [InlineData("please start the container that died last night", true)]
     [InlineData("please restart the vm that is not responding", true)]
     [InlineData("please install htop on pve1 when you have a moment", true)]
+    [InlineData("install htop on pve1 if you please", true)]
+    [InlineData("install htop on pve1 if you find it missing", false)]
     [InlineData("restart the VM that crashed at 3 am in 2 hours", false)]
     [InlineData("please restart the vm that crashed every night", false)]
     [InlineData("db crashed, please repair it at 3 am", false)]
@@ -122,6 +124,15 @@ public sealed class QualifiedActionTests(ITestOutputHelper output)
     [InlineData("don't shut it, I mean shut nas down", false)]
     public void A_description_or_courtesy_is_not_a_qualifier(string message, bool expected) =>
         Assert.Equal(expected, ModelMayAct(message));
+
+    [Fact]
+    public void A_model_may_act_on_every_polite_request() =>
+        Assert.Empty(
+            PhraseFile
+                .Read("wishes.tsv")
+                .Where(row => row[1] is "request" && !ModelMayAct(row[0]))
+                .Select(row => row[0])
+        );
 
     [Fact]
     public void A_question_about_the_past_is_still_answered() =>
