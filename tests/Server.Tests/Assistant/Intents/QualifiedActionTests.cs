@@ -109,6 +109,8 @@ public sealed class QualifiedActionTests(ITestOutputHelper output)
     [InlineData("please start the container that died last night", true)]
     [InlineData("please restart the vm that is not responding", true)]
     [InlineData("please install htop on pve1 when you have a moment", true)]
+    [InlineData("db was slow all day, please repair it", true)]
+    [InlineData("db was slow, please keep repairing it all day", false)]
     [InlineData("install htop on pve1 if you please", true)]
     [InlineData("install htop on pve1 if you find it missing", false)]
     [InlineData("restart the VM that crashed at 3 am in 2 hours", false)]
@@ -125,14 +127,20 @@ public sealed class QualifiedActionTests(ITestOutputHelper output)
     public void A_description_or_courtesy_is_not_a_qualifier(string message, bool expected) =>
         Assert.Equal(expected, ModelMayAct(message));
 
-    [Fact]
-    public void A_model_may_act_on_every_polite_request() =>
-        Assert.Empty(
-            PhraseFile
-                .Read("wishes.tsv")
-                .Where(row => row[1] is "request" && !ModelMayAct(row[0]))
-                .Select(row => row[0])
-        );
+    [Theory]
+    [InlineData(true)]
+    [InlineData(false)]
+    public void A_model_may_act_on_every_polite_request(bool guestsExist)
+    {
+        var clusters = guestsExist ? Lab.Clusters : [Lab.Clusters[0] with { Guests = [] }];
+        var refused = PhraseFile
+            .Read("wishes.tsv")
+            .Where(row => row[1] is "request" && !ModelMayAct(new Utterance(row[0], clusters)))
+            .Select(row => row[0])
+            .ToList();
+
+        Assert.True(refused.Count == 0, string.Join('\n', refused));
+    }
 
     [Fact]
     public void A_question_about_the_past_is_still_answered() =>
@@ -166,8 +174,13 @@ public sealed class QualifiedActionTests(ITestOutputHelper output)
         return Acts(intent) || ModelActionGuard.AllowsAction(message, intent);
     }
 
-    private static bool ModelMayAct(string text) =>
-        ModelActionGuard.AllowsAction(new(text, Lab.Clusters), Resolve(text));
+    private static bool ModelMayAct(string text) => ModelMayAct(new Utterance(text, Lab.Clusters));
+
+    private static bool ModelMayAct(Utterance message) =>
+        ModelActionGuard.AllowsAction(
+            message,
+            IntentParser.Parse(message, DialogueContext.Empty, Lab.Now, Lab.HomeNames)
+        );
 
     private static bool Acts(Intent intent) =>
         intent
