@@ -11,8 +11,10 @@ import {
 import { createPathResolver, pageRoutes } from '../support/pageRoutes.ts'
 import { admin, Server, Simulator } from '../support/stack.ts'
 
-// One test runs axe on about 40 pages, which takes five minutes on a busy machine.
-test.describe.configure({ timeout: 600_000 })
+const isLongRun = Boolean(process.env.JARVIS_LONG)
+
+// One test runs axe on half of the pages, or on all in the long run. Each half takes five minutes on a busy machine.
+test.describe.configure({ timeout: isLongRun ? 1_200_000 : 600_000 })
 
 let lab: Simulator
 let server: Server
@@ -61,8 +63,6 @@ const extraVariants = [
   ['dark', 390, 844],
   ['light', 1440, 900],
 ] as const
-
-const isLongRun = Boolean(process.env.JARVIS_LONG)
 
 for (const [variantIndex, [scheme, width, height]] of (isLongRun
   ? [...variants, ...extraVariants]
