@@ -1,5 +1,5 @@
 import { expect, type Page, test } from '@playwright/test'
-import { collectPageErrors, liveIndicator, signIn } from '../support/pageHelpers.ts'
+import { collectPageErrors, liveIndicator, passStartupChecks, signIn } from '../support/pageHelpers.ts'
 import { admin, Server, Simulator } from '../support/stack.ts'
 
 let lab: Simulator
@@ -45,11 +45,7 @@ async function submitPassword(page: Page, address: string): Promise<void> {
 }
 
 async function expectDashboard(page: Page): Promise<void> {
-  const continueButton = page.getByRole('button', { name: 'Continue anyway' })
-  await expect(liveIndicator(page).or(continueButton)).toBeVisible()
-  if (await continueButton.isVisible()) {
-    await continueButton.click()
-  }
+  await passStartupChecks(page)
   await expect(liveIndicator(page)).toHaveText('Live')
 }
 

@@ -26,6 +26,24 @@ test('rejects a wrong password and allows a retry', { tag: '@journey' }, async (
   await expect(liveIndicator(page)).toHaveText('Live')
 })
 
+test('opens the dashboard once a slow connection is established', async ({ page }) => {
+  let release = () => {}
+  const released = new Promise<void>((resolve) => {
+    release = resolve
+  })
+  await page.routeWebSocket(/\/hubs\//, async (socket) => {
+    await released
+    socket.connectToServer()
+  })
+  await page.goto(server.url)
+  await page.getByLabel('User', { exact: true }).fill(admin.user)
+  await page.getByLabel('Password').fill(admin.password)
+  await page.getByRole('button', { name: 'Sign in' }).click()
+  await expect(page.getByRole('button', { name: 'Continue anyway' })).toBeVisible()
+  release()
+  await expect(liveIndicator(page)).toHaveText('Live')
+})
+
 test('keeps the session on reload and stores no token where scripts can read it', {
   tag: '@journey',
 }, async ({ page }) => {

@@ -7,12 +7,16 @@ export async function signIn(page: Page, url: string, path = '/', account = admi
   await page.getByLabel('User', { exact: true }).fill(account.user)
   await page.getByLabel('Password').fill(account.password)
   await page.getByRole('button', { name: 'Sign in' }).click()
-  const dashboard = page.getByTestId('live')
+  await passStartupChecks(page)
+}
+
+/** Waits for the dashboard, and continues past a failed startup check. */
+export async function passStartupChecks(page: Page): Promise<void> {
+  const dashboard = liveIndicator(page)
   const continueButton = page.getByRole('button', { name: 'Continue anyway' })
   await expect(dashboard.or(continueButton)).toBeVisible()
-  if (await continueButton.isVisible()) {
-    await continueButton.click()
-  }
+  // Find and click in one step, because the button disappears as soon as the check passes.
+  await continueButton.evaluateAll((buttons: HTMLButtonElement[]) => buttons[0]?.click())
   await expect(dashboard).toBeVisible()
 }
 

@@ -13,7 +13,7 @@ const STATE_ICONS: Readonly<Record<BootCheck['state'], readonly [StatusShape, St
   bad: ['cross', 'bad', 'Failed'],
 }
 
-/** Shows the startup checks once per tab. Continues automatically if all of them pass. */
+/** Shows the startup checks once per tab. Continues automatically once all of them pass. */
 export function BootScreen({ children }: { readonly children: ReactNode }) {
   const [shouldRun] = useState(shouldRunBootChecks)
   // Deferred, so that the checks stay visible while the shell renders.
@@ -31,7 +31,7 @@ function BootCheckList() {
     return () => controller.abort()
   }, [])
   useEffect(() => {
-    // After a failed check, only the button continues, so that the user reads the result.
+    // While a check fails, only the button skips it, so that the user reads the result.
     if (hasProblem) {
       return
     }

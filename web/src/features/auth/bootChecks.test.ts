@@ -42,21 +42,57 @@ it('finishes as soon as all checks pass, once per tab', async () => {
   expect(shouldRunBootChecks()).toBe(false)
 })
 
-it('stays open after a failed check', async () => {
+it('stays open while a health check fails', async () => {
   useConnectionStore.setState({ status: 'connected' })
   mockFetch(report(check('accounts', 'healthy'), check('events', 'unhealthy')))
   const booting = runBootChecks(controller.signal)
-  await vi.advanceTimersByTimeAsync(10_000)
-  await booting
+  await vi.advanceTimersByTimeAsync(60_000)
   expect(stateOf('Events')).toBe('bad')
   expect(useBootStore.getState().finished).toBe(false)
+
+  mockFetch(report(check('accounts', 'healthy'), check('events', 'healthy')))
+  await vi.advanceTimersByTimeAsync(5_000)
+  await booting
+  expect(stateOf('Events')).toBe('good')
+  expect(useBootStore.getState().finished).toBe(true)
 })
 
-it('reports a connection that times out', async () => {
+it('reports a slow connection, and finishes when it is established', async () => {
   mockFetch(report())
   const booting = runBootChecks(controller.signal)
   await vi.advanceTimersByTimeAsync(10_000)
-  await booting
   expect(stateOf('Live connection')).toBe('bad')
+  expect(useBootStore.getState().finished).toBe(false)
+
+  useConnectionStore.setState({ status: 'connected' })
+  await booting
+  expect(stateOf('Live connection')).toBe('good')
+  expect(useBootStore.getState().finished).toBe(true)
+})
+
+it('stays open while a cluster is unreachable', async () => {
+  mockFetch(report())
+  useConnectionStore.setState({ status: 'connected' })
+  const cluster = clusterFromView(buildClusterView('lab', []), 1)
+  setCluster({ ...cluster, header: { ...cluster.header, blindSince: '2026-01-31T12:00:00Z' } })
+  const booting = runBootChecks(controller.signal)
+  await vi.advanceTimersByTimeAsync(10_000)
+  expect(stateOf('Lab')).toBe('bad')
+  expect(useBootStore.getState().finished).toBe(false)
+
+  setCluster(cluster)
+  await booting
+  expect(useBootStore.getState().finished).toBe(true)
+})
+
+it('stops checking when it is canceled', async () => {
+  const requests = mockFetch(report(check('events', 'unhealthy')))
+  const booting = runBootChecks(controller.signal)
+  await vi.advanceTimersByTimeAsync(1_000)
+  controller.abort()
+  await booting
+  await vi.advanceTimersByTimeAsync(60_000)
+  expect(requests).toHaveLength(1)
+  expect(stateOf('Live connection')).toBe('running')
   expect(useBootStore.getState().finished).toBe(false)
 })

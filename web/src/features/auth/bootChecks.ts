@@ -1,16 +1,17 @@
 import type { HealthStatus } from '../../contract/rest.gen.ts'
-import { anySignal } from '../../lib/anySignal.ts'
 import { useConnectionStore } from '../../lib/connectionStore.ts'
 import { capitalize } from '../../lib/format.ts'
 import { sleep } from '../../lib/sleep.ts'
+import { waitForState } from '../../lib/waitForState.ts'
 import { getServerHealth } from '../activity/events/api.ts'
 import { formatResourceCounts } from '../clusters/formatResourceCounts.ts'
 import { useClusterStore } from '../clusters/store.ts'
 import { type BootCheck, setBootCheck, useBootStore } from './bootStore.ts'
 import { isScopedUser } from './store.ts'
 
-/** A slower connection is reported as failed, although it can still succeed. */
+/** A slower connection is reported as failed until it succeeds. */
 const CONNECTION_TIMEOUT_MS = 4_000
+const SERVER_RETRY_DELAY_MS = 5_000
 const STORAGE_KEY = 'jarvis-boot'
 
 const CHECK_STATES: Readonly<Record<HealthStatus, BootCheck['state']>> = {
@@ -27,8 +28,8 @@ export function finishBoot(): void {
   useBootStore.setState({ finished: true })
 }
 
-async function checkServer(startedAt: number): Promise<boolean> {
-  setBootCheck({ id: 'server', name: 'Server', state: 'running', message: 'Checking…', durationMs: null })
+async function checkServer(): Promise<boolean> {
+  const startedAt = Date.now()
   try {
     // The health report covers the whole server, so a user with a scope cannot read it.
     const report = isScopedUser() ? { checks: [] } : await getServerHealth()
@@ -56,35 +57,27 @@ async function checkServer(startedAt: number): Promise<boolean> {
   }
 }
 
-/** Waits for the live connection, and reports a failure after the timeout. */
-async function checkConnection(startedAt: number, signal: AbortSignal): Promise<boolean> {
-  const name = 'Live connection'
-  const isConnected = () => useConnectionStore.getState().status === 'connected'
-  setBootCheck({ id: 'link', name, state: 'running', message: 'Connecting…', durationMs: null })
-  const connected = new AbortController()
-  const unsubscribe = useConnectionStore.subscribe(() => isConnected() && connected.abort())
-  if (!isConnected()) {
-    await sleep(CONNECTION_TIMEOUT_MS, anySignal(signal, connected.signal))
+/** Repeats the server check until it passes. */
+async function waitForHealthyServer(signal: AbortSignal): Promise<void> {
+  setBootCheck({ id: 'server', name: 'Server', state: 'running', message: 'Checking…', durationMs: null })
+  while (!signal.aborted && !(await checkServer())) {
+    await sleep(SERVER_RETRY_DELAY_MS, signal)
   }
-  connected.abort()
-  unsubscribe()
-  if (signal.aborted) {
-    return false
+}
+
+/** Waits for the live connection. After the timeout, reports a failure and keeps waiting. */
+async function waitForConnection(startedAt: number, signal: AbortSignal): Promise<void> {
+  const check = { id: 'link', name: 'Live connection' }
+  setBootCheck({ ...check, state: 'running', message: 'Connecting…', durationMs: null })
+  const timer = setTimeout(() => {
+    const message = useConnectionStore.getState().error ?? 'Not connected yet; retrying…'
+    setBootCheck({ ...check, state: 'bad', message, durationMs: Date.now() - startedAt })
+  }, CONNECTION_TIMEOUT_MS)
+  const isConnected = await waitForState(useConnectionStore, ({ status }) => status === 'connected', signal)
+  clearTimeout(timer)
+  if (isConnected) {
+    setBootCheck({ ...check, state: 'good', message: 'Connected', durationMs: Date.now() - startedAt })
   }
-  const { error } = useConnectionStore.getState()
-  const durationMs = Date.now() - startedAt
-  if (isConnected()) {
-    setBootCheck({ id: 'link', name, state: 'good', message: 'Connected', durationMs })
-  } else {
-    setBootCheck({
-      id: 'link',
-      name,
-      state: 'bad',
-      message: error ?? 'Not connected yet; retrying…',
-      durationMs,
-    })
-  }
-  return isConnected()
 }
 
 function reportClusters(startedAt: number): void {
@@ -105,19 +98,17 @@ function reportClusters(startedAt: number): void {
   }
 }
 
-/** Runs all checks and reports each result as it arrives. Finishes the startup if all of them pass. */
+/** Runs all checks and reports each result as it arrives. Finishes the startup once all of them pass. */
 export async function runBootChecks(signal: AbortSignal): Promise<void> {
   const startedAt = Date.now()
   useBootStore.setState({ checks: [], finished: false })
   reportClusters(startedAt)
   const unsubscribe = useClusterStore.subscribe(() => reportClusters(startedAt))
   signal.addEventListener('abort', unsubscribe)
-  const results = await Promise.all([checkServer(startedAt), checkConnection(startedAt, signal)])
-  if (signal.aborted || !results.every(Boolean)) {
-    return
+  await Promise.all([waitForHealthyServer(signal), waitForConnection(startedAt, signal)])
+  if (
+    await waitForState(useBootStore, ({ checks }) => checks.every(({ state }) => state !== 'bad'), signal)
+  ) {
+    finishBoot()
   }
-  if (useBootStore.getState().checks.some(({ state }) => state === 'bad')) {
-    return
-  }
-  finishBoot()
 }
