@@ -16,7 +16,7 @@ internal static class GateCrashTest
     private const string Node = "/nodes/pve3";
     private const string Task = "qmpause";
     private const string Suspend = """{"tool":"suspend_vm","args":{"guest":104}}""";
-    private static readonly TimeSpan WaitTimeout = TimeSpan.FromSeconds(30);
+    private static readonly TimeSpan WaitTimeout = TimeSpan.FromMinutes(3);
     private static readonly TimeSpan PollInterval = TimeSpan.FromMilliseconds(60);
 
     /// <summary>

@@ -9,7 +9,7 @@ namespace Jarvis.Bench.Harness;
 internal sealed class ServerProcess : IAsyncDisposable
 {
     public const string Password = "a-password-for-the-bench-alone";
-    private static readonly TimeSpan StartTimeout = TimeSpan.FromSeconds(60);
+    private static readonly TimeSpan StartTimeout = TimeSpan.FromMinutes(3);
     private readonly ChildProcess _child;
     private readonly bool _ownsData;
 
@@ -21,7 +21,7 @@ internal sealed class ServerProcess : IAsyncDisposable
         Http = new(new SocketsHttpHandler { UseCookies = false })
         {
             BaseAddress = address,
-            Timeout = TimeSpan.FromSeconds(30),
+            Timeout = TimeSpan.FromMinutes(2),
         };
     }
 

@@ -13,6 +13,8 @@ internal sealed class SimulatorProcess : IAsyncDisposable
 
     /// <summary>Creating 50,000 guests can take more than a minute on a busy machine.</summary>
     private static readonly TimeSpan StartTimeout = TimeSpan.FromMinutes(3);
+    private static readonly TimeSpan RequestTimeout = TimeSpan.FromMinutes(2);
+    private static readonly TimeSpan OfflineNodeTimeout = TimeSpan.FromSeconds(5);
     private readonly ChildProcess _child;
     private readonly HttpClient _admin;
     private readonly HttpClient _api;
@@ -26,7 +28,7 @@ internal sealed class SimulatorProcess : IAsyncDisposable
         _admin = new()
         {
             BaseAddress = new(ready["admin"]!.GetValue<string>().TrimEnd('/') + "/"),
-            Timeout = TimeSpan.FromSeconds(30),
+            Timeout = RequestTimeout,
         };
         _api = new(
             new SocketsHttpHandler
@@ -38,7 +40,7 @@ internal sealed class SimulatorProcess : IAsyncDisposable
             }
         )
         {
-            Timeout = TimeSpan.FromSeconds(5),
+            Timeout = RequestTimeout,
         };
         _api.DefaultRequestHeaders.TryAddWithoutValidation("Authorization", "PVEAPIToken=" + Token);
         TokenFile = Path.Combine(_folder.FullName, "token");
@@ -199,11 +201,13 @@ internal sealed class SimulatorProcess : IAsyncDisposable
     {
         foreach (var endpoint in Endpoints)
         {
+            using var timeout = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken);
+            timeout.CancelAfter(OfflineNodeTimeout);
             try
             {
                 var response = await _api.GetFromJsonAsync<JsonObject>(
                     endpoint + "/api2/json/cluster/resources?type=storage",
-                    cancellationToken
+                    timeout.Token
                 );
                 // A shared storage has one row per node. It is available if any node reaches it.
                 return from row in response!["data"]!.AsArray()
@@ -213,7 +217,9 @@ internal sealed class SimulatorProcess : IAsyncDisposable
                     select $"storage {rows.Key} {(rows.Contains("available") ? "available" : rows.First())}";
             }
             catch (Exception e)
-                when (e is HttpRequestException or TaskCanceledException && !cancellationToken.IsCancellationRequested)
+                when (e is HttpRequestException or OperationCanceledException
+                    && !cancellationToken.IsCancellationRequested
+                )
             {
                 // This node is down; try the next.
             }
