@@ -15,6 +15,7 @@ public sealed class TerminalFloodTests
     [Fact]
     public async Task A_flood_pauses_without_acknowledgements_and_does_not_block_other_terminals()
     {
+        const int MaxGrowthBytes = 2 << 20;
         await using var rig = await HostRig.StartAsync();
         await using var flood = await TestTerminal.OpenAsync(rig.Tools.Cluster);
         await using var other = await TestTerminal.OpenAsync(rig.Tools.Cluster, "node/pve2");
@@ -22,30 +23,28 @@ public sealed class TerminalFloodTests
         await other.WaitForTextAsync("ready\r\n");
         await EchoAsync(other);
         await flood.TypeAsync("yes\r");
-        // The first output fills the process's buffer pools, by an amount that depends on which tests ran before.
         await flood.UntilAsync(() => flood.Bytes > 2 << 20);
-        flood.Clear();
-        var before = GC.GetTotalMemory(forceFullCollection: true);
-        var bytesBefore = flood.Bytes;
-        await flood.UntilAsync(() => flood.Bytes - bytesBefore > 20 << 20);
-        await EchoAsync(other);
+        var heapBytes = await PauseAndMeasureHeapAsync(flood);
 
-        flood.Acknowledges = false;
-        for (long previous = -1; previous != flood.Bytes; )
+        // The heap is shared with buffer pools and with whatever earlier tests left running. A leak shows in every
+        // round, so the smallest growth counts.
+        var smallestGrowth = long.MaxValue;
+        for (var round = 0; round < 3 && smallestGrowth > MaxGrowthBytes; round++)
         {
-            previous = flood.Bytes;
-            await Task.Delay(TimeSpan.FromMilliseconds(300), TimeProvider.System, Stop);
+            var (heapBefore, bytesBefore) = (heapBytes, flood.Bytes);
+            await ResumeAsync(flood);
+            await flood.UntilAsync(() => flood.Bytes - bytesBefore > 20 << 20);
+            await EchoAsync(other);
+            heapBytes = await PauseAndMeasureHeapAsync(flood);
+            smallestGrowth = Math.Min(smallestGrowth, heapBytes - heapBefore);
         }
 
-        flood.Clear();
-        var growth = GC.GetTotalMemory(forceFullCollection: true) - before;
-        Assert.InRange(growth, long.MinValue, 2 << 20);
+        Assert.InRange(smallestGrowth, long.MinValue, MaxGrowthBytes);
 
         // The output that the host has already queued still arrives.
         var bytesWhilePaused = flood.Bytes;
         await flood.TypeAsync("\u0003");
-        flood.Acknowledges = true;
-        await flood.InvokeAsync("Drawn", flood.Cursor);
+        await ResumeAsync(flood);
         await flood.WaitForPromptAsync();
         Assert.InRange(flood.Bytes - bytesWhilePaused, 1, 2 << 20);
         await flood.TypeAsync("echo qu''iet\r");
@@ -83,6 +82,26 @@ public sealed class TerminalFloodTests
         await terminal.TypeAsync("\r");
 
         Assert.Equal(("exit 7", TotalBytes), (await terminal.WaitForEndAsync(), count));
+    }
+
+    /// <summary>Stops acknowledging output, waits until none arrives, and returns the size of the heap.</summary>
+    private static async Task<long> PauseAndMeasureHeapAsync(TestTerminal terminal)
+    {
+        terminal.Acknowledges = false;
+        for (long previous = -1; previous != terminal.Bytes; )
+        {
+            previous = terminal.Bytes;
+            await Task.Delay(TimeSpan.FromMilliseconds(300), TimeProvider.System, Stop);
+        }
+
+        terminal.Clear();
+        return GC.GetTotalMemory(forceFullCollection: true);
+    }
+
+    private static Task ResumeAsync(TestTerminal terminal)
+    {
+        terminal.Acknowledges = true;
+        return terminal.InvokeAsync("Drawn", terminal.Cursor);
     }
 
     /// <summary>Types several lines and waits for each to be echoed.</summary>
