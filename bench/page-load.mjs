@@ -2,6 +2,8 @@
 import { launch, password, signIn, url, user } from './browser.mjs'
 
 const timeout = 60_000
+// Chromium uses half a second of CPU time to build a new window, which is not part of loading the page.
+const windowStartupMs = 2_000
 
 const json = async (path, init) => {
   const response = await fetch(url + path, init)
@@ -50,6 +52,7 @@ try {
     }
     requestAnimationFrame(checkFrame)
   }, nodes[0].name)
+  await page.waitForTimeout(windowStartupMs)
   await page.goto(url, { timeout, waitUntil: 'commit' })
   await page.waitForFunction(() => window.firstNodeAt > 0, null, { timeout })
   const paintMilliseconds = await page.evaluate(() => window.firstNodeAt)

@@ -91,7 +91,8 @@ internal sealed class Report(IReadOnlyList<Bound> bounds, IReadOnlyList<Figure> 
             - On shared virtual CPUs, the same build can take twice as long in one run as in the next.
             - Each cluster size is observed for two minutes after a 30 s warm-up. The sizes up to
               5,000 guests run concurrently; all other scenarios run one at a time.
-            - Start times and page loads are medians of five runs.
+            - Start times and page loads are medians of five runs. A page load starts 2 s after the browser window opens, so that
+              Chromium's own startup is not counted.
             - First-token latency is the time through the server minus the time of the same scripted model called directly.
               The first answer of each conversation is a warm-up and is not counted.
             - An acknowledged event survives a killed process. Power loss is not measured: the log is synced to disk at
