@@ -42,7 +42,8 @@ public sealed partial class ProxmoxClient
     /// <summary>Sets or clears a cluster-wide OSD flag, such as <c>noout</c>. Needs Sys.Modify on <c>/</c>.</summary>
     public async Task SetCephFlagAsync(string flag, bool value, CancellationToken cancellationToken)
     {
-        var (path, form) = (ApiPath.Create("/cluster/ceph/flags/{flag}", flag), new Form().Add("value", value));
+        var path = ApiPath.Create("/cluster/ceph/flags/{flag}", flag);
+        var form = new Form().Add("value", value);
         try
         {
             await WriteAsync(HttpMethod.Put, path, form, cancellationToken);

@@ -19,8 +19,12 @@ public sealed class ProxmoxTerminal : IDisposable
     private ReadOnlyMemory<byte> initialOutput;
     private volatile bool isDisposed;
 
-    internal ProxmoxTerminal(WebSocket socket, RequestContext requestContext, ReadOnlyMemory<byte> initialOutput) =>
-        (this.socket, this.call, this.initialOutput) = (socket, requestContext, initialOutput);
+    internal ProxmoxTerminal(WebSocket socket, RequestContext requestContext, ReadOnlyMemory<byte> initialOutput)
+    {
+        this.socket = socket;
+        this.call = requestContext;
+        this.initialOutput = initialOutput;
+    }
 
     /// <summary>
     /// Reads the next terminal output. Returns 0 once Proxmox has closed the terminal, for which it gives no reason.

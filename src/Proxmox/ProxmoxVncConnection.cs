@@ -18,8 +18,11 @@ public sealed class ProxmoxVncConnection : IDisposable
     private readonly ProxmoxTerminal channel;
     private readonly RequestContext call;
 
-    private ProxmoxVncConnection(WebSocket socket, RequestContext requestContext) =>
-        (channel, call) = (new(socket, requestContext, default), requestContext);
+    private ProxmoxVncConnection(WebSocket socket, RequestContext requestContext)
+    {
+        channel = new(socket, requestContext, default);
+        call = requestContext;
+    }
 
     /// <summary>Reads the next bytes. Returns 0 once Proxmox has closed the console.</summary>
     /// <exception cref="ProxmoxException">The connection was lost.</exception>

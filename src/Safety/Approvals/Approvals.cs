@@ -21,12 +21,19 @@ public sealed class Approvals
         CallAuthorizer authorizer,
         ApprovalValidator validator,
         ApprovalExecutor approvalExecutor
-    ) => (_context, _authorizer, _validator, _approvalExecutor) = (context, authorizer, validator, approvalExecutor);
+    )
+    {
+        _context = context;
+        _authorizer = authorizer;
+        _validator = validator;
+        _approvalExecutor = approvalExecutor;
+    }
 
     /// <summary>Lists the open requests, or all requests, in the <see cref="AmbientScope"/>, newest first.</summary>
     public IReadOnlyList<Approval> List(bool openOnly = true, int limit = 100)
     {
-        var (scope, count) = (AmbientScope.Current, Math.Clamp(limit, 1, MaxListed));
+        var scope = AmbientScope.Current;
+        var count = Math.Clamp(limit, 1, MaxListed);
         var approvals = _context.Store.Write(transaction =>
         {
             transaction.Approvals.Expire(_context.Clock.Now);

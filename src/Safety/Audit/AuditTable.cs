@@ -18,7 +18,9 @@ internal sealed class AuditTable
 
     public AuditTable(StatementCache sql, AuditKey key, TimeProvider time)
     {
-        (_sql, _key, _time) = (sql, key, time);
+        _sql = sql;
+        _key = key;
+        _time = time;
         var last = sql.QueryFirst("SELECT seq, hash FROM audit ORDER BY seq DESC LIMIT 1", r =>
             Tuple.Create(r.GetInt64(0), (byte[])r[1])
         );
@@ -28,7 +30,8 @@ internal sealed class AuditTable
         var checkpoint = sql.QueryFirst("SELECT seq, at FROM checkpoints ORDER BY seq DESC LIMIT 1", r =>
             Tuple.Create(r.GetInt64(0), r.GetInt64(1))
         );
-        var (seq, hash) = (stored?.Item1 ?? 0, stored?.Item2 ?? AuditChain.InitialHash.ToArray());
+        var seq = stored?.Item1 ?? 0;
+        var hash = stored?.Item2 ?? AuditChain.InitialHash.ToArray();
         if (stored is null ? last is not null : !key.Verify('h', seq, hash, stored.Item3))
         {
             // New rows must not hide the damage, so the chain continues from a random hash that no row has.
@@ -37,7 +40,8 @@ internal sealed class AuditTable
                 "SELECT MAX((SELECT COALESCE(MAX(seq), 0) FROM audit), (SELECT COALESCE(MAX(seq), 0) FROM "
                     + "payloads), (SELECT COALESCE(MAX(seq), 0) FROM checkpoints))"
             );
-            (seq, hash) = (Math.Max(seq, highestSeq), RandomNumberGenerator.GetBytes(AuditChain.HashBytes));
+            seq = Math.Max(seq, highestSeq);
+            hash = RandomNumberGenerator.GetBytes(AuditChain.HashBytes);
         }
         else if ((last?.Item1 ?? 0) != seq || last is not null && !last.Item2.AsSpan().SequenceEqual(hash))
         {
@@ -57,7 +61,8 @@ internal sealed class AuditTable
 
     public void Append(AuditEntry entry)
     {
-        var (seq, at) = (_head.Seq + 1, (entry.At == default ? _time.GetUtcNow() : entry.At).ToUnixTimeMilliseconds());
+        var seq = _head.Seq + 1;
+        var at = (entry.At == default ? _time.GetUtcNow() : entry.At).ToUnixTimeMilliseconds();
         var salt = RandomNumberGenerator.GetBytes(AuditChain.SaltBytes);
         var payload = AuditChain.PayloadDigest(salt, entry.Payload);
         var hash = AuditChain.ComputeHash(_head.Hash, seq, at, entry, payload);

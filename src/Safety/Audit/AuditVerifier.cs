@@ -25,7 +25,9 @@ internal static class AuditVerifier
         command.CommandText =
             "SELECT audit.*, payloads.salt, payloads.text FROM audit LEFT JOIN payloads USING (seq) ORDER BY audit.seq";
         using var row = command.ExecuteReader();
-        var (rows, removed, hash) = (0L, 0L, AuditChain.InitialHash.ToArray());
+        var rows = 0L;
+        var removed = 0L;
+        var hash = AuditChain.InitialHash.ToArray();
         while (row.Read())
         {
             cancellationToken.ThrowIfCancellationRequested();

@@ -78,7 +78,8 @@ internal sealed class ToolCallPreparer(
         // Also plan a call that its arguments escalate to BLACK, because a protected target takes precedence in the
         // verdict.
         var needsPlan = tier > Tier.Green && tool.Tier < Tier.Black;
-        var (plan, stateError) = ((Plan?)null, (WrongStateException?)null);
+        Plan? plan = null;
+        WrongStateException? stateError = null;
         try
         {
             plan = needsPlan ? await tool.PlanAsync(values, linkedSource.Token) : null;

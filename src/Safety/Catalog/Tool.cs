@@ -22,17 +22,20 @@ public sealed class Tool
         ToolMethod? escalate
     )
     {
-        (Name, Description, ClusterWide, Parameters) = (name, description, clusterWide, parameters);
-        (Tier, Outside, Sends, Unrecorded, SnapshotFirst) = (
-            attribute.Tier,
-            attribute.Outside,
-            attribute.Sends,
-            attribute.Unrecorded,
-            attribute.SnapshotFirst
-        );
+        Name = name;
+        Description = description;
+        ClusterWide = clusterWide;
+        Parameters = parameters;
+        Tier = attribute.Tier;
+        Outside = attribute.Outside;
+        Sends = attribute.Sends;
+        Unrecorded = attribute.Unrecorded;
+        SnapshotFirst = attribute.SnapshotFirst;
         MinRole = attribute.MinRole;
         Timeout = TimeSpan.FromSeconds(attribute.TimeoutSeconds);
-        (_body, _plan, _escalate) = (body, plan, escalate);
+        _body = body;
+        _plan = plan;
+        _escalate = escalate;
         Schema = JsonSerializer.SerializeToElement(parameters.Schema(), SafetyJson.Default.JsonObject);
         _resultSchema = new(() => OutputPolicy.GetResultSchema(resultType));
     }

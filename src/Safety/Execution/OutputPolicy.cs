@@ -74,7 +74,8 @@ internal sealed class OutputPolicy(int maxBytes, SecretRedactor redactor, ToolOu
 
     internal static string Truncate(string text, int maxBytes)
     {
-        var (bytes, length) = (0, 0);
+        var bytes = 0;
+        var length = 0;
         foreach (var rune in text.EnumerateRunes())
         {
             if (bytes + rune.Utf8SequenceLength > maxBytes)

@@ -128,7 +128,8 @@ internal sealed class ToolExecutor(KernelContext context)
     )
     {
         var startedAt = context.Time.GetTimestamp();
-        var (upid, invoked) = ((string?)null, false);
+        string? upid = null;
+        var invoked = false;
         var run = new ToolRun(
             activeRun.Id,
             caller,

@@ -11,8 +11,12 @@ public sealed class ToolInvoker
     private readonly CallAuthorizer _authorizer;
     private readonly ApprovalExecutor _approvalExecutor;
 
-    internal ToolInvoker(KernelContext context, CallAuthorizer authorizer, ApprovalExecutor approvalExecutor) =>
-        (_context, _authorizer, _approvalExecutor) = (context, authorizer, approvalExecutor);
+    internal ToolInvoker(KernelContext context, CallAuthorizer authorizer, ApprovalExecutor approvalExecutor)
+    {
+        _context = context;
+        _authorizer = authorizer;
+        _approvalExecutor = approvalExecutor;
+    }
 
     public ToolCatalogue Catalogue => _context.Catalogue;
 

@@ -20,8 +20,13 @@ public sealed class ToolRun
         Func<bool> cancelled
     )
     {
-        (AuditId, Caller, Turn, Targets) = (auditId, caller, turn, targets);
-        (_onTaskStarted, _onProgress, _isCancelled) = (upid, progress, cancelled);
+        AuditId = auditId;
+        Caller = caller;
+        Turn = turn;
+        Targets = targets;
+        _onTaskStarted = upid;
+        _onProgress = progress;
+        _isCancelled = cancelled;
     }
 
     /// <summary>

@@ -102,7 +102,8 @@ public static partial class CommandPolicy
         Span<char> body = stackalloc char[MaxFunctionBodyLength];
         foreach (var head in FunctionDefinition().EnumerateMatches(text))
         {
-            var (end, length) = (head.Index, 0);
+            var end = head.Index;
+            var length = 0;
             while (text[end] != '(' && !char.IsWhiteSpace(text[end]))
             {
                 end++;

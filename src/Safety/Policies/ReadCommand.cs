@@ -7,8 +7,13 @@ public sealed class ReadCommand
 {
     private const string ShellMetacharacters = "|&;<>()$`\\*?[]{}~#!\n\r";
 
-    private ReadCommand(string text, IReadOnlyList<string> arguments, IReadOnlyList<string> paths, bool asRoot) =>
-        (Text, Arguments, Paths, AsRoot) = (text, arguments, paths, asRoot);
+    private ReadCommand(string text, IReadOnlyList<string> arguments, IReadOnlyList<string> paths, bool asRoot)
+    {
+        Text = text;
+        Arguments = arguments;
+        Paths = paths;
+        AsRoot = asRoot;
+    }
 
     public static string Legal =>
         "one read-only command, e.g. df -h, journalctl -u UNIT -n 50 or qm config 101; no pipes, variables or globs";
@@ -60,7 +65,9 @@ public sealed class ReadCommand
 
     private static List<string> Tokenize(string text, string parameter)
     {
-        var (words, word, quote) = (new List<string>(), (StringBuilder?)null, '\0');
+        var words = new List<string>();
+        StringBuilder? word = null;
+        var quote = '\0';
         foreach (var character in text)
         {
             var forbidden = quote switch
@@ -82,7 +89,8 @@ public sealed class ReadCommand
             }
             else if (quote == '\0' && character is ('\'' or '"'))
             {
-                (quote, word) = (character, word ?? new());
+                quote = character;
+                word ??= new();
             }
             else if (quote != '\0' || character is not (' ' or '\t'))
             {

@@ -98,7 +98,8 @@ internal sealed partial class CommandPattern
                     paths[operandIndexes[next]] = pathPolicy.ToRead(words[operandIndexes[next]]);
                 }
 
-                (matched, next) = (matched + 1, next + 1);
+                matched++;
+                next++;
             }
 
             if (matched < min)

@@ -23,7 +23,11 @@ internal sealed class ShellParser
     private bool _isRedirectTarget;
     private int _position;
 
-    private ShellParser(string text, int depth) => (_text, _depth) = (text, depth);
+    private ShellParser(string text, int depth)
+    {
+        _text = text;
+        _depth = depth;
+    }
 
     public static IReadOnlyList<ShellCommand> Parse(string text) => Parse(text, 0);
 
@@ -141,7 +145,8 @@ internal sealed class ShellParser
 
     private string ReadUntilClosingParenthesis()
     {
-        var (start, open) = (_position, 1);
+        var start = _position;
+        var open = 1;
         while (_position < _text.Length && open > 0)
         {
             open += _text[_position++] switch
@@ -167,7 +172,8 @@ internal sealed class ShellParser
         }
 
         (_isRedirectTarget ? _outputFiles : _words).Add(_word.ToString());
-        (_word, _isRedirectTarget) = (null, false);
+        _word = null;
+        _isRedirectTarget = false;
     }
 
     private void EndCommand()
@@ -178,6 +184,8 @@ internal sealed class ShellParser
             _commands.Add(new(_words, _outputFiles));
         }
 
-        (_words, _outputFiles, _isRedirectTarget) = ([], [], false);
+        _words = [];
+        _outputFiles = [];
+        _isRedirectTarget = false;
     }
 }

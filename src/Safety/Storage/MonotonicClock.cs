@@ -18,7 +18,8 @@ internal sealed class MonotonicClock(TimeProvider time)
                 var timestamp = time.GetTimestamp();
                 var monotonic = _last + time.GetElapsedTime(_lastTimestamp, timestamp);
                 var wall = time.GetUtcNow();
-                (_last, _lastTimestamp) = (wall > monotonic ? wall : monotonic, timestamp);
+                _last = wall > monotonic ? wall : monotonic;
+                _lastTimestamp = timestamp;
                 return _last;
             }
         }

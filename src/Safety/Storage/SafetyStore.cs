@@ -265,7 +265,8 @@ internal sealed class SafetyStore(string folder, TimeProvider time, MonotonicClo
             throw new IOException(_error ?? "the database connection was lost a moment ago");
         }
 
-        (_openAttempted, _lastOpenAttempt) = (true, time.GetTimestamp());
+        _openAttempted = true;
+        _lastOpenAttempt = time.GetTimestamp();
         try
         {
             var transaction = Connect();
@@ -456,7 +457,8 @@ internal sealed class SafetyStore(string folder, TimeProvider time, MonotonicClo
     {
         _transaction?.Sql.Dispose();
         _connection?.Dispose();
-        (_transaction, _connection) = (null, null);
+        _transaction = null;
+        _connection = null;
     }
 
     private const int SqliteBusy = 5;

@@ -273,7 +273,8 @@ internal static class AuthApi
         CancellationToken cancellationToken
     )
     {
-        var (user, token) = (CurrentUser.From(context.User), context.Request.Cookies[cookies.RefreshName]);
+        var user = CurrentUser.From(context.User);
+        var token = context.Request.Cookies[cookies.RefreshName];
         // Another user may have signed in from another tab without this tab noticing. The cookie then belongs to that
         // user.
         var cookieBelongsToOtherSession =

@@ -16,7 +16,11 @@ public sealed class SigningKey
     private const int MaxFileLength = 1024;
     private readonly byte[] _key;
 
-    private SigningKey(byte[] key, string? storageError = null) => (_key, StorageError) = (key, storageError);
+    private SigningKey(byte[] key, string? storageError = null)
+    {
+        _key = key;
+        StorageError = storageError;
+    }
 
     /// <summary>The reason why the key exists only in memory, or null if it was saved.</summary>
     public string? StorageError { get; }

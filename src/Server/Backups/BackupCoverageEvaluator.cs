@@ -51,7 +51,8 @@ internal sealed class BackupCoverageEvaluator(
             && causes.Find(c => c.Kind is BackupCauseKind.RestoreTestFailed) is { } failedTest
         )
         {
-            (state, reason) = (BackupCoverageState.Damaged, failedTest.Message);
+            state = BackupCoverageState.Damaged;
+            reason = failedTest.Message;
         }
 
         if (

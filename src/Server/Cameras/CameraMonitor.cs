@@ -99,7 +99,8 @@ internal sealed partial class CameraMonitor(
         using var watching = CancellationTokenSource.CreateLinkedTokenSource(stoppingToken, connection.Closed);
         var cancellationToken = watching.Token;
         _status = new() { IsConfigured = true, IsSimulated = connection.Simulated };
-        (_isMqttActive, _hasBaseline) = (false, false);
+        _isMqttActive = false;
+        _hasBaseline = false;
         _failureCounts.Clear();
         _offline.Clear();
         Task[] loops =
@@ -256,16 +257,14 @@ internal sealed partial class CameraMonitor(
                         continue;
                     }
 
-                    var (detection, isPersonEvent) = (
-                        new FrigateDetection
-                        {
-                            Id = id,
-                            Camera = target["camera/".Length..],
-                            Label = "person",
-                            Start = at,
-                        },
-                        storedEvent.Type is "camera.person"
-                    );
+                    var detection = new FrigateDetection
+                    {
+                        Id = id,
+                        Camera = target["camera/".Length..],
+                        Label = "person",
+                        Start = at,
+                    };
+                    var isPersonEvent = storedEvent.Type is "camera.person";
                     debouncer.Restore(
                         new(detection, JsonFields.GetString(data, isPersonEvent ? "who" : "name")),
                         isPersonEvent
@@ -304,7 +303,8 @@ internal sealed partial class CameraMonitor(
                 && await PollDetectionsAsync(connection, cancellationToken)
             )
             {
-                (closedGaps, polledGaps) = (polledGaps == gaps ? gaps : closedGaps, gaps);
+                closedGaps = polledGaps == gaps ? gaps : closedGaps;
+                polledGaps = gaps;
             }
 
             await Task.Delay(PollInterval, time, cancellationToken);
@@ -452,7 +452,8 @@ internal sealed partial class CameraMonitor(
     /// <summary>Reports visitors whose faces were not recognized in time.</summary>
     private async Task FaceTimeoutLoopAsync(NvrConnection connection, CancellationToken cancellationToken)
     {
-        var (shortInterval, longInterval) = (TimeSpan.FromMilliseconds(250), TimeSpan.FromSeconds(1));
+        var shortInterval = TimeSpan.FromMilliseconds(250);
+        var longInterval = TimeSpan.FromSeconds(1);
         while (true)
         {
             await Task.Delay(debouncer.NextDue is null ? longInterval : shortInterval, time, cancellationToken);

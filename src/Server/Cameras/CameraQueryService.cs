@@ -133,10 +133,8 @@ internal sealed class CameraQueryService(
     )
     {
         var rules = await store.GetRulesAsync(cancellationToken);
-        var (known, people) = (
-            await GetKnownFacesAsync(cancellationToken),
-            await GetDetectionsAsync(new() { Label = "person", Limit = MaxLabels }, cancellationToken)
-        );
+        var known = await GetKnownFacesAsync(cancellationToken);
+        var people = await GetDetectionsAsync(new() { Label = "person", Limit = MaxLabels }, cancellationToken);
         return new(
             rules.Faces,
             [

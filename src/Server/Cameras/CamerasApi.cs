@@ -127,11 +127,9 @@ internal static class CamerasApi
     ) =>
         await QueryAsync(async () =>
         {
-            var (connection, rules, status) = (
-                await store.GetConnectionAsync(cancellationToken),
-                await store.GetRulesAsync(cancellationToken),
-                queryService.Status
-            );
+            var connection = await store.GetConnectionAsync(cancellationToken);
+            var rules = await store.GetRulesAsync(cancellationToken);
+            var status = queryService.Status;
             var broker = connection?.Broker is { } brokerSettings
                 ? new BrokerView(
                     brokerSettings.Address.OriginalString,

@@ -68,7 +68,8 @@ internal sealed class DemoSimulator(TimeProvider clock) : IAsyncDisposable
         CreatePrivateDirectory(dataFolder);
         CreatePrivateDirectory(folder);
         var (simulator, address) = await StartSimulatorAsync(demo, folder, cancellationToken);
-        (_simulator, Admin) = (simulator, address.Admin);
+        _simulator = simulator;
+        Admin = address.Admin;
         (_homeAssistant, Home) = await StartHomeAssistantAsync(cancellationToken);
         Changed?.Invoke();
         return address;
@@ -76,7 +77,8 @@ internal sealed class DemoSimulator(TimeProvider clock) : IAsyncDisposable
 
     public async Task StopAsync()
     {
-        (Admin, Home) = (null, null);
+        Admin = null;
+        Home = null;
         if (Interlocked.Exchange(ref _backupServer, null) is { } backupServer)
         {
             await backupServer.DisposeAsync();

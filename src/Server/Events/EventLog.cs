@@ -332,7 +332,8 @@ public sealed partial class EventLog(
             return false;
         }
 
-        (_error, _unavailable) = (_store.Damage, false);
+        _error = _store.Damage;
+        _unavailable = false;
         return true;
     }
 
@@ -368,7 +369,8 @@ public sealed partial class EventLog(
             LogWriteFailed(_file.Path, e.Message);
         }
 
-        (_unavailable, _error) = (true, e.Message);
+        _unavailable = true;
+        _error = e.Message;
     }
 
     private void Reject(EventLogUnavailableException error)

@@ -197,7 +197,8 @@ internal sealed class EventStore : IDisposable
 
     private Head Insert(PendingEvent pending, Head head, long at)
     {
-        var (id, newEvent) = (head.Id + 1, pending.Event);
+        var id = head.Id + 1;
+        var newEvent = pending.Event;
         var digest = _chain.ComputeTextDigest(pending.Salt, newEvent.Summary, pending.DataText);
         var hash = _chain.ComputeHash(
             head.Hash,
@@ -324,7 +325,8 @@ internal sealed class EventStore : IDisposable
             using var command = CreateCommand("PRAGMA wal_checkpoint(PASSIVE)", []);
             using var reader = command.ExecuteReader();
             reader.Read();
-            var (log, copied) = (reader.GetInt64(1), reader.GetInt64(2));
+            var log = reader.GetInt64(1);
+            var copied = reader.GetInt64(2);
             var pages = Math.Max(0, copied - _copiedPages);
             (_walPages, _copiedPages) = copied >= log ? (0, 0) : (_walPages, copied);
             return pages;

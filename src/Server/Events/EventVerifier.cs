@@ -26,7 +26,8 @@ internal sealed class EventVerifier(SqliteConnection connection)
         {
             if (reader.Read())
             {
-                (verifier._lastId, verifier._hash) = (reader.GetInt64(0), (byte[])reader[1]);
+                verifier._lastId = reader.GetInt64(0);
+                verifier._hash = (byte[])reader[1];
             }
             else
             {
@@ -162,7 +163,8 @@ internal sealed class EventVerifier(SqliteConnection connection)
                 return (row.Id, Invariant($"The text of row {row.Id} has been modified."));
             }
 
-            (_lastId, _hash) = (row.Id, hash);
+            _lastId = row.Id;
+            _hash = hash;
             _rows++;
         }
 
@@ -183,7 +185,8 @@ internal sealed class EventVerifier(SqliteConnection connection)
         var checkpoint = (reader.GetInt64(0), (byte[])reader[1], (byte[])reader[2]);
         if (checkpoint.Item1 > _lastId)
         {
-            (_lastId, _hash) = (checkpoint.Item1, checkpoint.Item2);
+            _lastId = checkpoint.Item1;
+            _hash = checkpoint.Item2;
         }
 
         return checkpoint;

@@ -34,10 +34,8 @@ internal static class GateSetup
         );
         builder.Services.AddSingleton(services =>
         {
-            var (callers, targets) = (
-                services.GetRequiredService<CallerFactory>(),
-                services.GetRequiredService<TargetStateProvider>()
-            );
+            var callers = services.GetRequiredService<CallerFactory>();
+            var targets = services.GetRequiredService<TargetStateProvider>();
             var folder = services.GetRequiredService<DataFolder>();
             var guard = services.GetRequiredService<StorageGuard>();
             TryCreateFolder(folder);

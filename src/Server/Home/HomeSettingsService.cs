@@ -39,7 +39,8 @@ internal sealed partial class HomeSettingsService(
         RunExclusiveAsync(
             async () =>
             {
-                var (text, token) = (request.Address.Trim(), request.Token.Trim());
+                var text = request.Address.Trim();
+                var token = request.Token.Trim();
                 if (ExternalAddress.GetError(text, sendsSecret: true) is { } error)
                 {
                     return ApiError.BadRequest("HOME_ADDRESS", error);

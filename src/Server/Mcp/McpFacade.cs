@@ -175,10 +175,8 @@ internal static class McpFacade
                 return CreateError("The arguments must be an object.");
             }
 
-            var (names, allowed) = (
-                root.EnumerateObject().Select(p => p.Name).ToList(),
-                ProtocolTool.InputSchema.GetProperty("properties")
-            );
+            var names = root.EnumerateObject().Select(p => p.Name).ToList();
+            var allowed = ProtocolTool.InputSchema.GetProperty("properties");
             if (names.Distinct().Count() != names.Count || names.Exists(n => !allowed.TryGetProperty(n, out _)))
             {
                 return CreateError($"{name} accepts only these arguments, each once: {allowed}.");

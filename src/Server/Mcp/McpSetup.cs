@@ -85,10 +85,8 @@ public static partial class McpSetup
                             && logger.IsEnabled(LogLevel.Information)
                         )
                         {
-                            var (actor, tool) = (
-                                context.User?.Identity?.Name ?? "",
-                                PlainText.Shown(request.Params?["name"]?.ToString() ?? "", 60)
-                            );
+                            var actor = context.User?.Identity?.Name ?? "";
+                            var tool = PlainText.Shown(request.Params?["name"]?.ToString() ?? "", 60);
                             LogToolCall(logger, actor, tool);
                         }
 
@@ -102,10 +100,8 @@ public static partial class McpSetup
                         async (request, cancellationToken) =>
                         {
                             var listed = await next(request, cancellationToken);
-                            var (handler, client) = (
-                                request.Services!.GetRequiredService<McpToolCallHandler>(),
-                                request.Services!.GetRequiredService<McpRequestContext>().Client
-                            );
+                            var handler = request.Services!.GetRequiredService<McpToolCallHandler>();
+                            var client = request.Services!.GetRequiredService<McpRequestContext>().Client;
                             if (client is not null)
                             {
                                 listed.Tools =
@@ -244,7 +240,8 @@ public static partial class McpSetup
     private static T WithCacheDuration<T>(T result, TimeSpan duration)
         where T : ICacheableResult
     {
-        (result.TimeToLive, result.CacheScope) = (duration, CacheScope.Private);
+        result.TimeToLive = duration;
+        result.CacheScope = CacheScope.Private;
         return result;
     }
 

@@ -94,11 +94,9 @@ internal sealed partial class NotificationScheduler(
             return;
         }
 
-        var (opened, resolved, escalated) = (
-            await ReadLastDayAsync("incident.opened"),
-            await ReadLastDayAsync("incident.resolved"),
-            await ReadLastDayAsync("incident.escalated")
-        );
+        var opened = await ReadLastDayAsync("incident.opened");
+        var resolved = await ReadLastDayAsync("incident.resolved");
+        var escalated = await ReadLastDayAsync("incident.escalated");
         var open = await outbox.ListOpenThreadsAsync(MaxListed, cancellationToken);
         var findings = await events.ReadAsync(
             new()
@@ -227,7 +225,8 @@ internal sealed class Heartbeat(ChannelHttpClient http, ChannelSecrets secrets, 
             secrets.Write(SecretName, address);
         }
 
-        (_lastSentAt, LastAttempt) = (default, null);
+        _lastSentAt = default;
+        LastAttempt = null;
     }
 
     public async Task SendIfDueAsync(TimeSpan interval, CancellationToken cancellationToken)

@@ -43,7 +43,8 @@ internal static class BulkPreflight
             new ParallelOptions { MaxDegreeOfParallelism = MaxParallelChecks, CancellationToken = cancellationToken },
             async (i, token) =>
             {
-                var (handle, check) = (guests[i], checks[i]);
+                var handle = guests[i];
+                var check = checks[i];
                 try
                 {
                     await CheckGuestAsync(action, handle, check, limit.Token, token);

@@ -109,7 +109,8 @@ internal sealed class EffectivePermissions(
 
     private Grants Resolve(string path, AclKind kind, string subject, IReadOnlyCollection<string> groups)
     {
-        var (own, propagated) = (Privileges.None, Privileges.None);
+        var own = Privileges.None;
+        var propagated = Privileges.None;
         foreach (var (prefix, isFullPath) in GetPathPrefixes(path))
         {
             var entries = FindEntries(prefix, isFullPath, kind, subject);
@@ -123,7 +124,8 @@ internal sealed class EffectivePermissions(
                 continue;
             }
 
-            (own, propagated) = (Privileges.None, Privileges.None);
+            own = Privileges.None;
+            propagated = Privileges.None;
             if (entries.Any(a => a.Role == Role.NoAccess))
             {
                 continue;

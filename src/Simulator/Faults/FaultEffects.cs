@@ -131,7 +131,8 @@ internal sealed class FaultEffects(VirtualCluster cluster)
                 var service = node.Services.Find(s =>
                     s.Name == fault.Parameters.GetValueOrDefault("service", "postfix")
                 )!;
-                (service.State, service.ActiveState) = ("failed", "failed");
+                service.State = "failed";
+                service.ActiveState = "failed";
                 cluster.Journal.Write(
                     node,
                     "systemd",

@@ -100,7 +100,10 @@ internal sealed class FaultInjector(VirtualCluster cluster)
         );
         foreach (var disk in node.Disks.Where(d => d.IsMissing || d.Health == "FAILED!" || d.PendingSectors > 0))
         {
-            (disk.IsMissing, disk.Health, disk.ReallocatedSectors, disk.PendingSectors) = (false, "PASSED", 0, 0);
+            disk.IsMissing = false;
+            disk.Health = "PASSED";
+            disk.ReallocatedSectors = 0;
+            disk.PendingSectors = 0;
         }
 
         foreach (
@@ -115,7 +118,8 @@ internal sealed class FaultInjector(VirtualCluster cluster)
 
         foreach (var pool in node.Zpools)
         {
-            (pool.Health, pool.FaultedDevice) = ("ONLINE", null);
+            pool.Health = "ONLINE";
+            pool.FaultedDevice = null;
             pool.ChecksumErrors = 0;
             pool.DataErrors = 0;
         }
@@ -127,7 +131,8 @@ internal sealed class FaultInjector(VirtualCluster cluster)
 
         foreach (var service in node.Services.Where(s => s.ActiveState == "failed"))
         {
-            (service.State, service.ActiveState) = ("running", "active");
+            service.State = "running";
+            service.ActiveState = "active";
         }
     }
 

@@ -143,10 +143,8 @@ internal sealed class Canvas(int width, int height, Viewport viewport) : JpegBlo
 
     private void FillRows(double top, double bottom, Func<double, (double Left, double Right, YCbCrColor Ink)> getSpan)
     {
-        var (first, last) = (
-            (top - viewport.Top) / viewport.Height * height,
-            (bottom - viewport.Top) / viewport.Height * height
-        );
+        var first = (top - viewport.Top) / viewport.Height * height;
+        var last = (bottom - viewport.Top) / viewport.Height * height;
         for (var y = (int)Math.Clamp(Math.Round(first), 0, height); y < Math.Clamp(Math.Round(last), 0, height); y++)
         {
             var (left, right, color) = getSpan((y + 0.5 - first) / (last - first));

@@ -18,14 +18,14 @@ public sealed class FrigateHost : IAsyncDisposable
         ConcurrentDictionary<string, int> streamCounts,
         ConcurrentDictionary<string, int> requestCounts,
         SimulatedGo2RtcApi videos
-    ) =>
-        (this.app, this.frigate, this.streamCounts, this.requestCounts, this.videos) = (
-            app,
-            frigate,
-            streamCounts,
-            requestCounts,
-            videos
-        );
+    )
+    {
+        this.app = app;
+        this.frigate = frigate;
+        this.streamCounts = streamCounts;
+        this.requestCounts = requestCounts;
+        this.videos = videos;
+    }
 
     public Uri Address => new(app.Urls.Single());
 
@@ -67,10 +67,8 @@ public sealed class FrigateHost : IAsyncDisposable
             });
         var app = builder.Build();
         var frigate = new VirtualFrigate(options, clock);
-        var (streamCounts, requestCounts) = (
-            new ConcurrentDictionary<string, int>(),
-            new ConcurrentDictionary<string, int>()
-        );
+        var streamCounts = new ConcurrentDictionary<string, int>();
+        var requestCounts = new ConcurrentDictionary<string, int>();
         var videos = new SimulatedGo2RtcApi(frigate, clock);
         var api = new SimulatedFrigateApi(frigate, options, clock, streamCounts, requestCounts, videos);
         app.UseWebSockets();

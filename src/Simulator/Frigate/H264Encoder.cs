@@ -28,7 +28,8 @@ internal sealed class H264Encoder(int width, int height)
     {
         get
         {
-            var (sps, pps) = (CreateSps(), CreatePps());
+            var sps = CreateSps();
+            var pps = CreatePps();
             return [1, .. sps.AsSpan(1, 3), 0xFF, 0xE1, 0, (byte)sps.Length, .. sps, 1, 0, (byte)pps.Length, .. pps];
         }
     }
@@ -38,7 +39,8 @@ internal sealed class H264Encoder(int width, int height)
     /// <param name="isKeyframe">Whether the frame is independent of earlier ones, as the first must be.</param>
     public byte[] Encode(IReadOnlyList<byte[]> planes, bool isKeyframe)
     {
-        var (unitWriter, skipRun) = (new NalUnitWriter(), 0u);
+        var unitWriter = new NalUnitWriter();
+        var skipRun = 0u;
         frameNumber = isKeyframe ? 0 : (frameNumber + 1) % 256;
         unitWriter.Add(8, isKeyframe ? 0x65u : 0x61);
         unitWriter.AddExpGolomb(0);
@@ -169,7 +171,8 @@ internal sealed class H264Encoder(int width, int height)
                 if (++pendingCount == 8)
                 {
                     bytes.Add((byte)pendingBits);
-                    (pendingBits, pendingCount) = (0, 0);
+                    pendingBits = 0;
+                    pendingCount = 0;
                 }
             }
         }
@@ -196,7 +199,8 @@ internal sealed class H264Encoder(int width, int height)
         {
             Add(1, 1);
             Add((8 - pendingCount) % 8, 0);
-            var (unit, zeros) = (new List<byte>(bytes.Count + 16), 0);
+            var unit = new List<byte>(bytes.Count + 16);
+            var zeros = 0;
             foreach (var value in bytes)
             {
                 if (zeros == 2 && value <= 3)

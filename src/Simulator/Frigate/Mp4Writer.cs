@@ -33,7 +33,8 @@ internal static class Mp4Writer
 
         byte[] CreateMoov(uint offset)
         {
-            var (count, frameDuration) = ((uint)frames.Count, (uint)(Timescale / frameRate));
+            var count = (uint)frames.Count;
+            var frameDuration = (uint)(Timescale / frameRate);
             byte[] sampleTables =
             [
                 .. Box("stts", UInt32Fields(0, 1, count, frameDuration)),
@@ -66,7 +67,8 @@ internal static class Mp4Writer
     /// <summary>Creates a fragment with one frame. Frame numbers start at zero.</summary>
     public static byte[] CreateFragment(byte[] frame, bool isKeyframe, uint number, int frameRate)
     {
-        var (size, frameDuration) = ((uint)frame.Length, (uint)(Timescale / frameRate));
+        var size = (uint)frame.Length;
+        var frameDuration = (uint)(Timescale / frameRate);
         byte[] track =
         [
             .. Box("tfhd", UInt32Fields(0x20038, 1, frameDuration, size, isKeyframe ? 0x2000000u : 0x1010000)),
@@ -93,7 +95,8 @@ internal static class Mp4Writer
 
     private static byte[] CreateMovieBox(H264Encoder encoder, uint duration, byte[] sampleTables, byte[] extraBoxes)
     {
-        var (width, height) = ((uint)encoder.Width, (uint)encoder.Height);
+        var width = (uint)encoder.Width;
+        var height = (uint)encoder.Height;
         byte[] entry =
         [
             .. UInt32Fields(0, 1, 0, 0, 0, 0, (width << 16) | height, 0x480000, 0x480000, 0),

@@ -44,7 +44,8 @@ internal static class SceneRenderer
         const int frameWidth = 512;
         const int frameHeight = 288;
         const int frameRate = 5;
-        var (encoder, frames) = (new H264Encoder(frameWidth, frameHeight), new List<byte[]>());
+        var encoder = new H264Encoder(frameWidth, frameHeight);
+        var frames = new List<byte[]>();
         for (var at = trackedObject.Start; at < trackedObject.End; at += TimeSpan.FromSeconds(1.0 / frameRate))
         {
             frames.Add(

@@ -131,11 +131,9 @@ internal sealed class SimulatedFrigateApi(
 
         return SendJsonAsync(http, () =>
         {
-            var (cameras, labels, faces) = (
-                GetFilter("cameras", "camera"),
-                GetFilter("labels", "label"),
-                GetFilter("sub_labels", "sub_label")
-            );
+            var cameras = GetFilter("cameras", "camera");
+            var labels = GetFilter("labels", "label");
+            var faces = GetFilter("sub_labels", "sub_label");
             var matches = frigate
                 .GetTrackedObjects()
                 .Where(v =>

@@ -31,7 +31,9 @@ internal sealed class VirtualHome : IDisposable
 
     public VirtualHome(TimeProvider clock, int seed, int sensors)
     {
-        (this.clock, key, lastUpdate) = (clock, Noise.Key(seed, "house"), clock.GetUtcNow());
+        this.clock = clock;
+        key = Noise.Key(seed, "house");
+        lastUpdate = clock.GetUtcNow();
         foreach (var (id, state, attributes) in InitialEntities.Create(sensors))
         {
             entities[id] = new(id, state, attributes, lastUpdate, lastUpdate, NewContext());
@@ -276,10 +278,8 @@ internal sealed class VirtualHome : IDisposable
 
         foreach (var room in entities.Values.Where(e => e.Domain == "climate").ToList())
         {
-            var (current, target) = (
-                temperatures.GetValueOrDefault(room.Id, room.GetNumber("current_temperature")),
-                room.GetNumber("temperature")
-            );
+            var current = temperatures.GetValueOrDefault(room.Id, room.GetNumber("current_temperature"));
+            var target = room.GetNumber("temperature");
             temperatures[room.Id] =
                 room.GetString("hvac_action") == "heating"
                     ? Math.Min(target, current + (HeatingDegreesPerHour * hours))
@@ -311,14 +311,10 @@ internal sealed class VirtualHome : IDisposable
     /// <summary>On working days people are away from some time in the morning to some time in the afternoon.</summary>
     private bool IsHome(string person, DateTimeOffset now)
     {
-        var (personKey, day) = (
-            Noise.Hash(key ^ Noise.Key(0, person)),
-            now.UtcDateTime.Date.Ticks / TimeSpan.TicksPerDay
-        );
-        var (leaves, returns) = (
-            7.5 + (2 * Noise.Unit(personKey, day)),
-            15.5 + (3 * Noise.Unit(personKey, day + 100_000))
-        );
+        var personKey = Noise.Hash(key ^ Noise.Key(0, person));
+        var day = now.UtcDateTime.Date.Ticks / TimeSpan.TicksPerDay;
+        var leaves = 7.5 + (2 * Noise.Unit(personKey, day));
+        var returns = 15.5 + (3 * Noise.Unit(personKey, day + 100_000));
         return now.DayOfWeek is DayOfWeek.Saturday or DayOfWeek.Sunday
             || now.TimeOfDay.TotalHours < leaves
             || now.TimeOfDay.TotalHours >= returns;

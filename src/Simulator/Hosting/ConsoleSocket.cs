@@ -18,7 +18,8 @@ internal sealed partial class ConsoleSocket(ILogger<ConsoleSocket> log)
 
     public async Task ServeAsync(HttpContext http, ApiCall call)
     {
-        var (path, ticket) = (ConsolePath(call), call.GetRequired("vncticket"));
+        var path = ConsolePath(call);
+        var ticket = call.GetRequired("vncticket");
         var error = !call.Context.Tickets.VerifyConsole(ticket, call.User, path)
             ? new PveException(401, "permission denied - invalid PVEVNC ticket")
             : null;

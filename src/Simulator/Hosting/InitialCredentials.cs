@@ -39,7 +39,8 @@ internal sealed class InitialCredentials(SimulatorOptions options)
 
     private static void AddToken(AccessControl access, string text)
     {
-        var (separator, equals) = (text.IndexOf('!', StringComparison.Ordinal), text.LastIndexOf('='));
+        var separator = text.IndexOf('!', StringComparison.Ordinal);
+        var equals = text.LastIndexOf('=');
         if (separator < 1 || equals < separator + 2 || !Guid.TryParse(text[(equals + 1)..], out _))
         {
             throw new ArgumentException("token must look like user@realm!name=UUID", nameof(text));

@@ -82,7 +82,8 @@ internal sealed class NodeCertificates : IDisposable
 
     private X509Certificate2? Load(string name)
     {
-        var (pem, key) = (Path.Combine(folder, name + ".pem"), Path.Combine(folder, name + ".key"));
+        var pem = Path.Combine(folder, name + ".pem");
+        var key = Path.Combine(folder, name + ".key");
         return persistent && File.Exists(pem) && File.Exists(key) ? X509Certificate2.CreateFromPemFile(pem, key) : null;
     }
 

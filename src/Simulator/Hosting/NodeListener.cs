@@ -24,7 +24,8 @@ internal sealed class NodeListener(
     {
         while (!closed)
         {
-            var (listener, resumedTask) = (current, resumed.Task);
+            var listener = current;
+            var resumedTask = resumed.Task;
             if (listener is null)
             {
                 await resumedTask.WaitAsync(cancellationToken);

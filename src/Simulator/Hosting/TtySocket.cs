@@ -54,7 +54,8 @@ internal sealed class TtySocket(WebSocket socket, VirtualCluster cluster, int vm
             var frame = buffer.AsMemory(0, received.Count);
             if (ParseResize(frame.Span) is var (columns, rows))
             {
-                (tty.Columns, tty.Rows) = (columns, rows);
+                tty.Columns = columns;
+                tty.Rows = rows;
             }
             else if (
                 ConsoleSocket.ParseInput(frame) is { Length: > 0 } input

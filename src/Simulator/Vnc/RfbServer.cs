@@ -36,7 +36,8 @@ internal sealed class RfbServer(Stream stream, VirtualCluster cluster, GuestTty 
         // ClientInit has only the shared flag, and every connection has its own screen.
         await ReadAsync(1, cancellationToken);
         await stream.WriteAsync(CreateServerInit(), cancellationToken);
-        (tty.Columns, tty.Rows) = (TextScreen.Columns, TextScreen.Rows);
+        tty.Columns = TextScreen.Columns;
+        tty.Rows = TextScreen.Rows;
         screen.Write(cluster.Read(_ => tty.GetBanner()));
         while (await HandleMessageAsync(cancellationToken))
         {

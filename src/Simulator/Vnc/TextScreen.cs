@@ -62,7 +62,8 @@ internal sealed class TextScreen
             if (character == 'J')
             {
                 Array.Clear(cells);
-                (cursorRow, cursorColumn) = (0, 0);
+                cursorRow = 0;
+                cursorColumn = 0;
                 Invalidate();
             }
 

@@ -13,7 +13,11 @@ public readonly partial record struct GuestRef
 {
     private readonly VmId? _id;
 
-    private GuestRef(VmId? id, string? name) => (_id, Name) = (id, name);
+    private GuestRef(VmId? id, string? name)
+    {
+        _id = id;
+        Name = name;
+    }
 
     public static string Legal =>
         $"a VMID ({VmId.Legal}) or an exact guest name (letters, digits, dots and dashes, not only digits)";

@@ -3,7 +3,11 @@ namespace Jarvis.Safety;
 /// <summary>A syntactically valid web URL. Whether its host is public is known only after DNS resolution.</summary>
 public sealed record PublicUrl
 {
-    private PublicUrl(string text, Uri value) => (Text, Value) = (text, value);
+    private PublicUrl(string text, Uri value)
+    {
+        Text = text;
+        Value = value;
+    }
 
     public static string Legal => "an https:// or http:// URL without a username or password";
 

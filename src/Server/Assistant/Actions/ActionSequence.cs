@@ -67,7 +67,8 @@ internal sealed partial class ActionSequence(
         {
             // The model has seen the finished calls, so it may retry or work around a failure.
             _steps.RemoveAll(s => !BlocksLaterSteps(s));
-            (_round, _roundStartedAt) = (round, time.GetTimestamp());
+            _round = round;
+            _roundStartedAt = time.GetTimestamp();
         }
 
         var step = new ActionStep(call, invoke);

@@ -131,7 +131,8 @@ internal sealed class AnswerBuilder(ChatRun? run, TimeProvider time)
         switch (turnEvent)
         {
             case TurnEvent.Routed routed:
-                (Provider, _model) = (routed.Provider, routed.Model);
+                Provider = routed.Provider;
+                _model = routed.Model;
                 _reasons.AddRange(routed.Reasons);
                 break;
             case TurnEvent.ToolStarted started:

@@ -81,7 +81,8 @@ internal sealed class ChatOrchestrator(
 
     private async IAsyncEnumerable<TurnEvent> AnswerAsync(ChatTurnRequest request, string id, ChatRun run)
     {
-        var (caller, cancellationToken) = (request.Caller, run.CancellationToken);
+        var caller = request.Caller;
+        var cancellationToken = run.CancellationToken;
         // Another message may have been answered between the validation of this edit and the start of its run.
         if (
             request.From is not null

@@ -112,7 +112,8 @@ internal sealed class ChatRun(string id, string session, string userName, TimePr
     {
         lock (_lock)
         {
-            (HasEnded, EndedAt) = (true, Environment.TickCount64);
+            HasEnded = true;
+            EndedAt = Environment.TickCount64;
             SignalReaders();
         }
     }
@@ -123,7 +124,9 @@ internal sealed class ChatRun(string id, string session, string userName, TimePr
         [EnumeratorCancellation] CancellationToken cancellationToken
     )
     {
-        var (next, lastTextAt, batch) = (Math.Max(0, cursor), 0L, new List<RunEvent>());
+        var next = Math.Max(0, cursor);
+        var lastTextAt = 0L;
+        var batch = new List<RunEvent>();
         var signal = Channel.CreateBounded<bool>(
             new BoundedChannelOptions(1) { FullMode = BoundedChannelFullMode.DropWrite, SingleReader = true }
         );
@@ -211,7 +214,8 @@ internal sealed class ChatRun(string id, string session, string userName, TimePr
             for (var i = FindPartIndex(next); i < _parts.Count; i++)
             {
                 var (at, textOffset, turnEvent) = _parts[i];
-                var (from, end) = ((int)Math.Max(0, next - at), i + 1 < _parts.Count ? _parts[i + 1].At : _endCursor);
+                var from = (int)Math.Max(0, next - at);
+                var end = i + 1 < _parts.Count ? _parts[i + 1].At : _endCursor;
                 batch.Add(
                     new(
                         id,

@@ -20,7 +20,8 @@ internal sealed class ChatRunStreamResult(ChatRun run, long cursor) : IResult, I
 
     public async Task ExecuteAsync(HttpContext httpContext)
     {
-        var (response, cancellationToken) = (httpContext.Response, httpContext.RequestAborted);
+        var response = httpContext.Response;
+        var cancellationToken = httpContext.RequestAborted;
         response.ContentType = ContentType;
         response.Headers.CacheControl = "no-cache,no-store";
         response.Headers.ContentEncoding = "identity";

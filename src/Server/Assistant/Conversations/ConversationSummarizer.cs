@@ -120,7 +120,8 @@ internal sealed partial class ConversationSummarizer(
         }
 
         // Find the last line that the summary covers completely.
-        var (line, count) = (0, 0);
+        var line = 0;
+        var count = 0;
         foreach (var historyLine in stored.Lines)
         {
             if ((count += historyLine.Messages.Count) > summary.MessageCount)

@@ -56,7 +56,8 @@ internal static class SummaryBuilder
             return previous;
         }
 
-        var (to, sum) = (history.Count, 0);
+        var to = history.Count;
+        var sum = 0;
         for (var index = history.Count - 1; index > from && sum <= budget * RetainedShare; index--)
         {
             sum += ContextBudget.EstimateTokens(history[index]);
@@ -168,7 +169,8 @@ internal static class SummaryBuilder
         }
 
         // Keep the newest lines.
-        var (newest, length) = (new LinkedList<string>(), 0);
+        var newest = new LinkedList<string>();
+        var length = 0;
         foreach (var line in Enumerable.Reverse(lines))
         {
             if ((length += line.Length + 1) > maxLength)

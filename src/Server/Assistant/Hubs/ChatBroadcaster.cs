@@ -22,7 +22,9 @@ internal sealed class ChatBroadcaster : IDisposable
 
     public ChatBroadcaster(IHubContext<ChatHub, IChatClient> hub, ChatRunRegistry runs, IOptions<HubsOptions> limits)
     {
-        (_hub, _runs, _limiter) = (hub, runs, new(limits.Value));
+        _hub = hub;
+        _runs = runs;
+        _limiter = new(limits.Value);
         _runs.Changed += OnChanged;
     }
 

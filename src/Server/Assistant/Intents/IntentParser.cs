@@ -33,7 +33,8 @@ internal static class IntentParser
         HomeEntityNames homeNames
     )
     {
-        var (original, clusters) = (message.Tokenized, message.Clusters);
+        var original = message.Tokenized;
+        var clusters = message.Clusters;
         if (ReminderIntentParser.Parse(original, now) is { } reminder)
         {
             return reminder;

@@ -27,7 +27,9 @@ internal sealed class AgentLoop(SafetyKernel kernel, ICallerResolver callerResol
         [EnumeratorCancellation] CancellationToken cancellationToken
     )
     {
-        var (calls, providerIndex, hasActed) = (0, 0, false);
+        var calls = 0;
+        var providerIndex = 0;
+        var hasActed = false;
         yield return new TurnEvent.Routed(turn.Candidates[0].Name, turn.Candidates[0].Card?.Id, turn.Reasons);
         for (var round = 1; round <= MaxRounds; round++)
         {
@@ -237,7 +239,8 @@ internal sealed class AgentLoop(SafetyKernel kernel, ICallerResolver callerResol
         CancellationToken cancellationToken
     )
     {
-        var (name, tier) = (request.Call.Name, kernel.Invoker.Catalogue.Find(request.Call.Name)?.Tier);
+        var name = request.Call.Name;
+        var tier = kernel.Invoker.Catalogue.Find(request.Call.Name)?.Tier;
         var validationError = request switch
         {
             { ExceedsLimit: true } => $"At most {MaxCalls} tool calls are allowed per turn.",

@@ -42,7 +42,9 @@ internal static partial class ClaimDetector
                 continue;
             }
 
-            var (isFirstPerson, hasOtherActor, isFirstClause) = (false, false, true);
+            var isFirstPerson = false;
+            var hasOtherActor = false;
+            var isFirstClause = true;
             foreach (
                 var clause in ClauseSeparator()
                     .Replace(plain, "\n")
@@ -70,7 +72,8 @@ internal static partial class ClaimDetector
                 isFirstPerson =
                     !NegationOrCondition().IsMatch(clause)
                     && (FirstPerson().IsMatch(clause) || isFirstPerson && match is not null);
-                (hasOtherActor, isFirstClause) = (hasOtherActor || OtherActor().IsMatch(clause), false);
+                hasOtherActor = hasOtherActor || OtherActor().IsMatch(clause);
+                isFirstClause = false;
             }
         }
     }

@@ -103,14 +103,13 @@ internal static class MessageTopicClassifier
         bool previousTurnUsedTools
     )
     {
-        var (text, mentions, corrected, clusters) = (
-            message.Tokenized,
-            message.NamedResources,
-            message.Corrected,
-            message.Clusters
-        );
+        var text = message.Tokenized;
+        var mentions = message.NamedResources;
+        var corrected = message.Corrected;
+        var clusters = message.Clusters;
         var words = corrected.Words;
-        var (score, reasons) = (0, new List<string>());
+        var score = 0;
+        var reasons = new List<string>();
         Add(mentions.Count > 0 ? 3 : 0, $"it names {string.Join(" and ", mentions.Select(m => m.Called).Distinct())}");
         var device = (
             HomeEntityNames.FindIn(text, homeNames.Cameras, clusters)
@@ -138,10 +137,8 @@ internal static class MessageTopicClassifier
             || text.HasPhrase(SmallTalkPhrases)
             || IsPleasantry(text.Text)
             || mentions.Count == 0 && IsDefinition(text);
-        var (isCovered, hasUnknownWords) = (
-            IntentParser.HasOnlyKnownWords(message),
-            Vocabulary.FindUnknownWords(corrected).Count > 0
-        );
+        var isCovered = IntentParser.HasOnlyKnownWords(message);
+        var hasUnknownWords = Vocabulary.FindUnknownWords(corrected).Count > 0;
         Add(
             !isSmallTalk
             && (mentions.Count > 0 || isCovered)

@@ -122,13 +122,12 @@ internal sealed class ModelReply(AgentTurn turn, ProviderCandidate provider, boo
         }
 
         // Replace an id that is already in the history, or two calls would be indistinguishable.
-        var (usedIds, idsInReply) = (
-            turn.History.SelectMany(m => m.Contents)
-                .OfType<FunctionCallContent>()
-                .Select(c => c.CallId)
-                .ToHashSet(StringComparer.Ordinal),
-            new HashSet<string>(StringComparer.Ordinal)
-        );
+        var usedIds = turn
+            .History.SelectMany(m => m.Contents)
+            .OfType<FunctionCallContent>()
+            .Select(c => c.CallId)
+            .ToHashSet(StringComparer.Ordinal);
+        var idsInReply = new HashSet<string>(StringComparer.Ordinal);
         var replyCalls = new List<ModelReplyCall>();
         foreach (var message in response.Messages)
         {

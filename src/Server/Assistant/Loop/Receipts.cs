@@ -109,7 +109,8 @@ internal sealed record Receipt(IReadOnlyList<string> Names, IReadOnlySet<string>
 
     public static Receipt FromCall(string tool, JsonElement args)
     {
-        var (names, values) = (new List<string> { tool }, new HashSet<string>(StringComparer.OrdinalIgnoreCase));
+        var names = new List<string> { tool };
+        var values = new HashSet<string>(StringComparer.OrdinalIgnoreCase);
         Add(args);
         return new(names, values);
 

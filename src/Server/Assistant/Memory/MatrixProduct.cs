@@ -21,7 +21,9 @@ internal static class MatrixProduct
     /// <param name="sums">The accumulators in row-major order.</param>
     public static void Add(ReadOnlySpan<float> x, int stride, ReadOnlySpan<float> matrix, int columns, Span<float> sums)
     {
-        var (depth, rowCount, rowIndex) = (matrix.Length / columns, sums.Length / columns, 0);
+        var depth = matrix.Length / columns;
+        var rowCount = sums.Length / columns;
+        var rowIndex = 0;
         for (; rowIndex + 3 <= rowCount; rowIndex += 3)
         {
             AddThreeRows(

@@ -131,7 +131,8 @@ internal sealed class MemorySearch(MemoryStore memoryStore, EmbeddingService emb
         }
 
         var wordMatches = await wordSearch;
-        var (now, scores) = (time.GetUtcNow(), new Dictionary<long, double>(rows.Count));
+        var now = time.GetUtcNow();
+        var scores = new Dictionary<long, double>(rows.Count);
         foreach (var (memory, embedding) in rows)
         {
             var similarity =

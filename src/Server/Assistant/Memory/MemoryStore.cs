@@ -37,10 +37,8 @@ public sealed class MemoryStore(AppDb db, IOptions<MemoryOptions> options, TimeP
     /// </summary>
     public static string Sanitize(string text, MemoryTier tier)
     {
-        var (clean, maxLength) = (
-            MemorySecretFilter.Redact(PlainText.Stripped(text).ReplaceLineEndings(" ").Trim()),
-            GetMaxLength(tier)
-        );
+        var clean = MemorySecretFilter.Redact(PlainText.Stripped(text).ReplaceLineEndings(" ").Trim());
+        var maxLength = GetMaxLength(tier);
         return clean.Length <= maxLength ? clean : $"{clean[..(maxLength - 1)]}…";
     }
 

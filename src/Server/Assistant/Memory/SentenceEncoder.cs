@@ -127,10 +127,8 @@ internal sealed class SentenceEncoder(EncoderWeights weights, SentencePieceToken
     /// <summary>Applies multi-head self-attention with a residual connection.</summary>
     private Span<float> ApplyAttentionLayer(ScratchBuffers scratch, int layerIndex, Span<float> x, int size)
     {
-        var (layer, kernels) = (
-            GetLayerPrefix(layerIndex),
-            $"{ModelPrefix}KonaTransformer/Encode/Layer_{layerIndex}/TransformerLayer/MultiheadAttention/"
-        );
+        var layer = GetLayerPrefix(layerIndex);
+        var kernels = $"{ModelPrefix}KonaTransformer/Encode/Layer_{layerIndex}/TransformerLayer/MultiheadAttention/";
         var attention = ComputeAttention(
             scratch,
             ApplyDense(
@@ -223,7 +221,8 @@ internal sealed class SentenceEncoder(EncoderWeights weights, SentencePieceToken
     /// <param name="size">The length of each of the three vectors.</param>
     private static Span<float> ComputeAttention(ScratchBuffers scratch, Span<float> queryKeyValue, int size)
     {
-        var (headSize, count) = (size / AttentionHeads, queryKeyValue.Length / (3 * size));
+        var headSize = size / AttentionHeads;
+        var count = queryKeyValue.Length / (3 * size);
         var attention = scratch.Rent(count * size);
         var attentionWeights = scratch.Rent(count);
         attention.Clear();
@@ -293,7 +292,8 @@ internal sealed class SentenceEncoder(EncoderWeights weights, SentencePieceToken
         int outputSize
     )
     {
-        var (count, rows) = (x.Length / inputSize, WeightBlockSize / outputSize);
+        var count = x.Length / inputSize;
+        var rows = WeightBlockSize / outputSize;
         var output = scratch.Rent(count * outputSize);
         weights.Read(bias, 0, GetRow(output, 0, outputSize));
         for (var index = 1; index < count; index++)

@@ -425,10 +425,8 @@ internal sealed partial class ModelConfigService(
 
     private async Task<ModelsView> BuildViewAsync(CancellationToken cancellationToken)
     {
-        var (stored, state) = (
-            await store.ReadAsync(cancellationToken),
-            await spendLedger.GetStateAsync(cancellationToken)
-        );
+        var stored = await store.ReadAsync(cancellationToken);
+        var state = await spendLedger.GetStateAsync(cancellationToken);
         var providers = (await providerList.GetAllAsync(cancellationToken)).ToDictionary(
             p => p.Name,
             StringComparer.OrdinalIgnoreCase

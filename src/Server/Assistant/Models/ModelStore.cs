@@ -114,7 +114,8 @@ internal sealed class ModelStore(AppDb db, TimeProvider time)
         {
             lock (_lock)
             {
-                (_version, _cache) = (_version + 1, null);
+                _version++;
+                _cache = null;
             }
         }
     }

@@ -105,8 +105,10 @@ internal static class ContextBudget
     /// <summary>Returns the messages to send.</summary>
     public static IReadOnlyList<ChatMessage> Fit(IReadOnlyList<ChatMessage> history, ModelCard card, int budget)
     {
-        var (turnStart, truncated) = (FindTurnStart(history), TruncateResults(history, card, budget));
-        var (from, sum) = (truncated.Count, 0);
+        var turnStart = FindTurnStart(history);
+        var truncated = TruncateResults(history, card, budget);
+        var from = truncated.Count;
+        var sum = 0;
         for (var index = truncated.Count - 1; index >= 0; index--)
         {
             sum += EstimateTokens(truncated[index]);
@@ -169,10 +171,8 @@ internal static class ContextBudget
         var closingTagIndex = text.StartsWith("<outside ", StringComparison.Ordinal)
             ? text.LastIndexOf("\n</outside ", StringComparison.Ordinal)
             : -1;
-        var (closingTag, length) = (
-            closingTagIndex < 0 ? "" : text[closingTagIndex..],
-            Math.Min(maxLength, closingTagIndex < 0 ? text.Length : closingTagIndex)
-        );
+        var closingTag = closingTagIndex < 0 ? "" : text[closingTagIndex..];
+        var length = Math.Min(maxLength, closingTagIndex < 0 ? text.Length : closingTagIndex);
         return string.Create(
             CultureInfo.InvariantCulture,
             $"{text[..length]}{closingTag}\n(truncated from {text.Length} characters; "

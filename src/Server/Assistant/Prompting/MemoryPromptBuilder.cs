@@ -38,11 +38,9 @@ internal sealed class MemoryPromptBuilder(MemoryStore memoryStore, MemorySearch 
             .NamedResources.Select(m => m.Guest?.Name ?? m.Node?.Name ?? m.Storage?.Name)
             .OfType<string>()
             .ToHashSet(StringComparer.OrdinalIgnoreCase);
-        var (lines, untrustedLines, remainingTokens) = (
-            new List<string>(),
-            new List<string>(),
-            MaxTokens - UntrustedTagTokens
-        );
+        var lines = new List<string>();
+        var untrustedLines = new List<string>();
+        var remainingTokens = MaxTokens - UntrustedTagTokens;
         var ranked = await memorySearch.RankAsync(
             userName,
             rows,

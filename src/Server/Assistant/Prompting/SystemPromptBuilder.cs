@@ -129,7 +129,8 @@ internal sealed class SystemPromptBuilder(LiveClusters clusters, IHealthSource h
 
     private static string DescribeCluster(ClusterView view)
     {
-        var (header, text) = (view.Header, new StringBuilder());
+        var header = view.Header;
+        var text = new StringBuilder();
         text.Append(CultureInfo.InvariantCulture, $"\n\n## Cluster {header.Name} (key {view.Key})\n");
         if (header.ObservedAt is not { } observedAt)
         {

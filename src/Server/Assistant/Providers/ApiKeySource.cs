@@ -37,7 +37,8 @@ internal sealed partial class ApiKeySource(
 
     public bool TryRead(out string key, out string error)
     {
-        (key, error) = ("", $"there is no key in {Location}");
+        key = "";
+        error = $"there is no key in {Location}";
         try
         {
             var text = "";
@@ -68,7 +69,8 @@ internal sealed partial class ApiKeySource(
             return true;
         }
 
-        (key, error) = ("", $"{Location} must contain only the key, on one line: {problem}");
+        key = "";
+        error = $"{Location} must contain only the key, on one line: {problem}";
         return false;
     }
 

@@ -29,7 +29,8 @@ internal sealed class ProviderList(
     {
         try
         {
-            var (previous, stored) = (_added, await store.ReadAsync(cancellationToken));
+            var previous = _added;
+            var stored = await store.ReadAsync(cancellationToken);
             // A changed model gets a new provider instance. The old one finishes its current answer, and its idle
             // connections time out.
             if (!stored.SequenceEqual(previous.Select(a => a.Model)))

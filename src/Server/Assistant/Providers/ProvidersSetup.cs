@@ -61,11 +61,9 @@ internal static class ProvidersSetup
     private static IReadOnlyList<ModelProvider> CreateConfiguredProviders(IServiceProvider services)
     {
         var httpHandlers = services.GetRequiredService<IHttpMessageHandlerFactory>();
-        var (limits, prices, time) = (
-            services.GetRequiredService<IOptions<AgentOptions>>().Value,
-            services.GetRequiredService<PriceTable>(),
-            services.GetRequiredService<TimeProvider>()
-        );
+        var limits = services.GetRequiredService<IOptions<AgentOptions>>().Value;
+        var prices = services.GetRequiredService<PriceTable>();
+        var time = services.GetRequiredService<TimeProvider>();
         // Use the options as validated at startup. If the key file has been deleted since, that is reported when the
         // key is needed.
         var claude = services.GetRequiredService<IOptionsMonitor<ClaudeOptions>>().CurrentValue;

@@ -47,7 +47,8 @@ internal sealed partial class SpendingClient(
         }
 
         TokenCounts? used = null;
-        var (streamedBytes, wasRejected) = (0L, false);
+        var streamedBytes = 0L;
+        var wasRejected = false;
         try
         {
             await using var updates = base.GetStreamingResponseAsync(sent, options, cancellationToken)

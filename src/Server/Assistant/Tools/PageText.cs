@@ -53,7 +53,8 @@ internal sealed record PageText(string Title, string Text, IReadOnlyList<PageLin
     /// <summary>Parses HTML as a browser would, however malformed. Runs no scripts and loads no resources.</summary>
     public static PageText Parse(Stream html, Uri baseUri, int maxLength)
     {
-        var (elements, startedAt) = (0, Stopwatch.GetTimestamp());
+        var elements = 0;
+        var startedAt = Stopwatch.GetTimestamp();
         var parser = new HtmlParser(
             new HtmlParserOptions
             {

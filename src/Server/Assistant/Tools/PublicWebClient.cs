@@ -241,7 +241,8 @@ internal sealed class PublicWebClient : IDisposable
         using var request = new HttpRequestMessage(HttpMethod.Get, url);
         if (resume is var (from, validator))
         {
-            (request.Headers.Range, request.Headers.IfRange) = (new(from, null), validator);
+            request.Headers.Range = new(from, null);
+            request.Headers.IfRange = validator;
         }
 
         if (key is not null)
@@ -276,7 +277,8 @@ internal sealed class PublicWebClient : IDisposable
         CancellationToken cancellationToken
     )
     {
-        var (host, port) = (context.DnsEndPoint.Host, context.DnsEndPoint.Port);
+        var host = context.DnsEndPoint.Host;
+        var port = context.DnsEndPoint.Port;
         var addresses = await hostResolver.Resolve(host, cancellationToken);
         policy.Judge(host, port, addresses);
         if (

@@ -72,7 +72,8 @@ internal sealed class WebExfiltrationGuard
         }
 
         var userWords = SplitWords(run.Turn.Said ?? "");
-        var (chosen, position) = (new List<string>(), 0);
+        var chosen = new List<string>();
+        var position = 0;
         foreach (var word in SplitWords(query))
         {
             position =

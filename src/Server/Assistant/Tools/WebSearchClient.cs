@@ -18,7 +18,9 @@ internal sealed class WebSearchClient(PublicWebClient web, IOptions<EgressOption
         CancellationToken cancellationToken
     )
     {
-        var (searXng, brave, query) = (options.Value.SearXng, options.Value.Brave, Uri.EscapeDataString(searchText));
+        var searXng = options.Value.SearXng;
+        var brave = options.Value.Brave;
+        var query = Uri.EscapeDataString(searchText);
         if (searXng.Length > 0)
         {
             return await ReadAsync(

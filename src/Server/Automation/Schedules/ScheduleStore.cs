@@ -80,7 +80,8 @@ internal sealed class ScheduleStore(AppDb db) : IClusterTable
         db.WriteAsync(
             context =>
             {
-                var (id, due) = (schedule.Id, schedule.NextRunAt);
+                var id = schedule.Id;
+                var due = schedule.NextRunAt;
                 var claimed = context
                     .Set<ScheduleEntity>()
                     .Where(e => e.Id == id && e.NextRunAt == due)

@@ -14,13 +14,18 @@ internal sealed partial class ScheduleTiming
     private readonly Recurrence? _recurrence;
     private readonly DateTimeOffset _at;
 
-    private ScheduleTiming(string cron, TimeZoneInfo zone) =>
-        (Text, Zone, _recurrence) = (cron, zone, Recurrence.Parse(cron, zone));
+    private ScheduleTiming(string cron, TimeZoneInfo zone)
+    {
+        Text = cron;
+        Zone = zone;
+        _recurrence = Recurrence.Parse(cron, zone);
+    }
 
     private ScheduleTiming(DateTimeOffset at, TimeZoneInfo zone)
     {
         _at = DateTimeOffset.FromUnixTimeSeconds(at.ToUnixTimeSeconds());
-        (Text, Zone) = (_at.ToString(InstantFormat, CultureInfo.InvariantCulture), zone);
+        Text = _at.ToString(InstantFormat, CultureInfo.InvariantCulture);
+        Zone = zone;
     }
 
     /// <summary>The cron expression, or the time of the single run in UTC.</summary>

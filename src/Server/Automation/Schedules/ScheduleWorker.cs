@@ -43,7 +43,8 @@ internal sealed partial class ScheduleWorker(
 
     private async Task TickAsync(CancellationToken cancellationToken)
     {
-        var (version, now) = (store.Version, time.GetUtcNow());
+        var version = store.Version;
+        var now = time.GetUtcNow();
         if (version == _version && !(_nextDue <= now))
         {
             return;

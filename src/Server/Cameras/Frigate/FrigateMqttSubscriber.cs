@@ -39,7 +39,8 @@ internal sealed class FrigateMqttSubscriber : IAsyncDisposable
         CancellationToken cancellationToken
     )
     {
-        var (host, encrypted) = (settings.Address.Authority, settings.Address.Scheme is "mqtts");
+        var host = settings.Address.Authority;
+        var encrypted = settings.Address.Scheme is "mqtts";
         var certificate = new PinnedCertificate(settings.Fingerprint);
         var defaultPort = encrypted ? 8883 : 1883;
         var options = new MqttClientOptionsBuilder()

@@ -7,7 +7,10 @@ internal sealed class NvrConnection : IDisposable
 
     public NvrConnection(NvrSettings settings, string? password, string? brokerPassword, bool simulated)
     {
-        (Settings, BrokerPassword, Simulated, Closed) = (settings, brokerPassword, simulated, _closed.Token);
+        Settings = settings;
+        BrokerPassword = brokerPassword;
+        Simulated = simulated;
+        Closed = _closed.Token;
         Client = new(settings, password);
     }
 

@@ -300,12 +300,11 @@ internal sealed class CameraMediaEndpoints(
                 range,
                 http.RequestAborted
             );
-            var (response, content) = (http.Response, clip.Content.Headers);
-            (response.StatusCode, response.ContentType, response.ContentLength) = (
-                (int)clip.StatusCode,
-                "video/mp4",
-                content.ContentLength
-            );
+            var response = http.Response;
+            var content = clip.Content.Headers;
+            response.StatusCode = (int)clip.StatusCode;
+            response.ContentType = "video/mp4";
+            response.ContentLength = content.ContentLength;
             if (content.ContentRange is { } part)
             {
                 response.Headers.ContentRange = part.ToString();

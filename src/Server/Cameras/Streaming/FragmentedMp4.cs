@@ -22,7 +22,8 @@ internal static class FragmentedMp4
     public static IReadOnlyList<VideoSegment> Split(ReadOnlyMemory<byte> video)
     {
         List<VideoSegment> segments = [];
-        var (start, isKeyframe) = (0, false);
+        var start = 0;
+        var isKeyframe = false;
         for (var offset = 0; offset < video.Length; )
         {
             var rest = video.Span[offset..];
@@ -41,7 +42,8 @@ internal static class FragmentedMp4
             }
 
             segments.Add(new(video[start..offset], isInit, isKeyframe && !isInit));
-            (start, isKeyframe) = (offset, false);
+            start = offset;
+            isKeyframe = false;
         }
 
         return start == video.Length

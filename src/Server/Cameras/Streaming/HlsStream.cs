@@ -74,7 +74,9 @@ internal sealed class HlsStream(TimeProvider time) : IDisposable
     /// <exception cref="InvalidDataException">The video has no timestamps or no keyframes.</exception>
     public async Task ReadAsync(IAsyncEnumerable<(string ContentType, VideoSegment Part)> video)
     {
-        var (segment, timescale, start) = (new MemoryStream(), 0u, 0L);
+        var segment = new MemoryStream();
+        var timescale = 0u;
+        var start = 0L;
         await foreach (var (_, part) in video)
         {
             if (part.IsInit)
@@ -129,7 +131,8 @@ internal sealed class HlsStream(TimeProvider time) : IDisposable
     /// </summary>
     public string BuildPlaylist(string initUrl, Func<long, string> getSegmentUrl)
     {
-        var (segments, from) = (_segments, _listedFrom);
+        var segments = _segments;
+        var from = _listedFrom;
         var listed = segments.FindAll(s => s.Number >= from);
         var text = new StringBuilder("#EXTM3U\n#EXT-X-VERSION:7\n#EXT-X-INDEPENDENT-SEGMENTS\n");
         text.Append(

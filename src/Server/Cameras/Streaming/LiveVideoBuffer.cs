@@ -64,7 +64,8 @@ internal sealed class LiveVideoBuffer : SharedStream
     {
         while (true)
         {
-            var (changed, hasEnded) = (_changed, _hasEnded);
+            var changed = _changed;
+            var hasEnded = _hasEnded;
             lock (_gate)
             {
                 var index = last + 1 - _firstNumber ?? -1;

@@ -17,7 +17,9 @@ internal sealed class MjpegFrameReader(Stream stream)
     /// <exception cref="InvalidDataException">A frame exceeds the size limit.</exception>
     public async ValueTask<byte[]?> NextAsync(CancellationToken cancellationToken)
     {
-        var (start, offset, inScan) = (-1, 0, false);
+        var start = -1;
+        var offset = 0;
+        var inScan = false;
         while (true)
         {
             if (
@@ -41,7 +43,8 @@ internal sealed class MjpegFrameReader(Stream stream)
             Discard(skipped);
             if (start >= 0)
             {
-                (start, offset) = (0, offset - skipped);
+                start = 0;
+                offset -= skipped;
             }
 
             if (_length == _buffer.Length)

@@ -59,11 +59,9 @@ internal sealed partial class MjpegStreamRegistry(
 
     private async Task PumpAsync(string camera, MjpegStream mjpeg)
     {
-        var (minDelay, maxDelay, timeout) = (
-            TimeSpan.FromSeconds(1),
-            TimeSpan.FromSeconds(10),
-            TimeSpan.FromSeconds(20)
-        );
+        var minDelay = TimeSpan.FromSeconds(1);
+        var maxDelay = TimeSpan.FromSeconds(10);
+        var timeout = TimeSpan.FromSeconds(20);
         for (
             var delay = minDelay;
             !mjpeg.Closed.IsCancellationRequested;

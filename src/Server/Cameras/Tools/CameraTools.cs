@@ -135,7 +135,8 @@ internal sealed class CameraTools(
     {
         var cameraInfo = await QueryNvrAsync(() => Task.FromResult(queryService.Find(camera)));
         var picture = await QueryNvrAsync(() => media.GetLatestImageAsync(cameraInfo.Name, cancellationToken));
-        var (at, rules) = (clock.GetUtcNow(), await store.GetRulesAsync(cancellationToken));
+        var at = clock.GetUtcNow();
+        var rules = await store.GetRulesAsync(cancellationToken);
         try
         {
             var analysis = await reader.AnalyzeAsync(

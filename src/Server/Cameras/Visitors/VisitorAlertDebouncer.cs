@@ -75,7 +75,8 @@ internal sealed class VisitorAlertDebouncer(TimeProvider time)
 
                 if (detection.Start < since)
                 {
-                    (visit.IsHandled, visit.Face) = (true, visit.Face ?? detection.Name);
+                    visit.IsHandled = true;
+                    visit.Face ??= detection.Name;
                 }
                 else
                 {
@@ -103,7 +104,8 @@ internal sealed class VisitorAlertDebouncer(TimeProvider time)
             var visit = GetOrAddVisit(detection);
             var name = rules.Faces ? detection.Name : null;
             var face = name is not null && visit.Face != name ? new VisitorDetection(detection, name) : null;
-            (visit.Detection, visit.Face) = (detection, name ?? visit.Face);
+            visit.Detection = detection;
+            visit.Face = name ?? visit.Face;
             if (visit.IsHandled)
             {
                 return (null, face);

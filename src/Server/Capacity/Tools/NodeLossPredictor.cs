@@ -13,7 +13,11 @@ internal sealed class NodeLossPredictor
     private readonly Dictionary<int, GuestRecovery> _results = [];
     private readonly List<string> _warnings = [];
 
-    private NodeLossPredictor(NodeLossInput input) => (_input, _scheduler) = (input, new(input));
+    private NodeLossPredictor(NodeLossInput input)
+    {
+        _input = input;
+        _scheduler = new(input);
+    }
 
     private bool IsQuorate => _input.Votes.Remaining >= _input.Votes.Needed;
 

@@ -111,7 +111,8 @@ internal sealed class HistoryStore : IDisposable
 
         for (var i = 1; i < HistoryLevel.All.Count; i++)
         {
-            var (from, to) = (HistoryLevel.All[i - 1], HistoryLevel.All[i]);
+            var from = HistoryLevel.All[i - 1];
+            var to = HistoryLevel.All[i];
             var through = GetRolledUpThrough(cluster, to);
             if (
                 ExecuteScalar(
@@ -297,7 +298,8 @@ internal sealed class HistoryStore : IDisposable
             var metric = (Metric)(series % TargetGroup.MetricCount);
             for (var point = 0; point < from.Points / ratio; point++)
             {
-                var (sum, count) = (0.0, 0);
+                var sum = 0.0;
+                var count = 0;
                 foreach (var code in fine.Slice(series * from.Points + point * ratio, ratio))
                 {
                     if (MetricEncoding.Decode(code, metric) is not { } value)

@@ -121,10 +121,8 @@ public sealed partial class MetricHistory(
 
         var now = time.GetUtcNow().ToUnixTimeSeconds();
         var last = HistoryLevel.All[^1];
-        var (first, end) = (
-            Math.Max(from.ToUnixTimeSeconds(), now - last.Retention),
-            Math.Min(to.ToUnixTimeSeconds(), now + last.Step)
-        );
+        var first = Math.Max(from.ToUnixTimeSeconds(), now - last.Retention);
+        var end = Math.Min(to.ToUnixTimeSeconds(), now + last.Step);
         var level = HistoryLevel.All.FirstOrDefault(l => first >= now - l.Retention - l.Step) ?? last;
         var stride = (int)
             Math.Max(1, (Math.Max(0, end - first) + (long)level.Step * maxPoints - 1) / ((long)level.Step * maxPoints));

@@ -87,7 +87,8 @@ internal sealed class ClusterHistoryBuffer(string cluster)
     public MinuteBuffer? Add(HistorySample sample)
     {
         var second = AlignToStep(sample.At.ToUnixTimeMilliseconds() / 1000.0);
-        var (start, finished) = (HistoryLevel.All[0].Floor(second), (MinuteBuffer?)null);
+        var start = HistoryLevel.All[0].Floor(second);
+        MinuteBuffer? finished = null;
         if (Current?.Start != start)
         {
             finished = Current;

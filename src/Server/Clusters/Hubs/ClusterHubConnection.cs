@@ -158,7 +158,8 @@ internal sealed class ClusterHubConnection(
     /// <summary>Sends the cluster list, and a snapshot of each new cluster.</summary>
     private async Task SendClusterListAsync(SubscriptionScope scope)
     {
-        var (previous, current) = (_announcedClusters, clusters.All);
+        var previous = _announcedClusters;
+        var current = clusters.All;
         await client.Clusters([.. current.Select(c => c.Entry)]);
         _announcedClusters = current;
         foreach (var removed in previous.Except(current))

@@ -16,7 +16,8 @@ internal static class ChangeEventFactory
 
     public static IEnumerable<NewEvent> Create(ClusterChange change)
     {
-        var (before, after) = (change.Before.View, change.After.View);
+        var before = change.Before.View;
+        var after = change.After.View;
         var events =
             before.Header.ObservedAt is null && after.Header.ObservedAt is not null
                 ? InitialEvents(after)

@@ -58,7 +58,9 @@ internal sealed partial class ClusterPoller(
         );
         using var cancellation = CancellationTokenSource.CreateLinkedTokenSource(stoppingToken);
         _detailScheduler.Reset();
-        var (readingMetadata, readingLogs, tickCount) = (false, false, 0);
+        var readingMetadata = false;
+        var readingLogs = false;
+        var tickCount = 0;
         _isPolling = false;
         List<TaskCompletionSource> pendingRefreshes = [],
             activeRefreshes = [];
@@ -172,7 +174,8 @@ internal sealed partial class ClusterPoller(
 
         void StartFullPoll()
         {
-            (activeRefreshes, pendingRefreshes) = (pendingRefreshes, []);
+            activeRefreshes = pendingRefreshes;
+            pendingRefreshes = [];
             StartPoll(PollAsync);
         }
 

@@ -27,7 +27,8 @@ public sealed record ClusterResponse(
 {
     public static ClusterResponse From(ClusterSnapshot snapshot)
     {
-        var (view, header) = (snapshot.View, snapshot.View.Header);
+        var view = snapshot.View;
+        var header = snapshot.View.Header;
         var observedAt = header.ObservedAt;
         return new(
             view.Key,

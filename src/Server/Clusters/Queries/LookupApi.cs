@@ -201,7 +201,8 @@ internal static class LookupApi
             return problem!;
         }
 
-        var (from, maxLines) = (start ?? 0, limit ?? 500);
+        var from = start ?? 0;
+        var maxLines = limit ?? 500;
         if (from < 0 || maxLines is < 1 or > MaxLogLines)
         {
             return ApiError

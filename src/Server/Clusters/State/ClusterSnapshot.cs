@@ -12,7 +12,8 @@ public sealed record ClusterSnapshot(long Sequence, ClusterView View)
     internal static T? Find<T>(IReadOnlyList<T> rows, Func<T, int> compare)
         where T : class
     {
-        var (low, high) = (0, rows.Count - 1);
+        var low = 0;
+        var high = rows.Count - 1;
         while (low <= high)
         {
             var middle = (low + high) >>> 1;

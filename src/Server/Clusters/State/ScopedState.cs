@@ -33,7 +33,8 @@ internal static class ScopedState
             return change;
         }
 
-        var (before, after) = (Filter(change.Before, scope), Filter(change.After, scope));
+        var before = Filter(change.Before, scope);
+        var after = Filter(change.After, scope);
         var delta = SnapshotDiff.Between(before.View, after.View) ?? new() { ObservedAt = change.Delta.ObservedAt };
         return new(change.Cluster, before, after, delta);
     }

@@ -121,7 +121,8 @@ internal static class SnapshotDiff
     {
         List<TRow>? changed = null;
         List<TKey>? removed = null;
-        var (i, j) = (0, 0);
+        var i = 0;
+        var j = 0;
         while (i < before.Count || j < after.Count)
         {
             var comparison = (i == before.Count, j == after.Count) switch

@@ -164,7 +164,8 @@ internal sealed class ClusterServiceTools(FanOutQuery fanOut, TargetResolver res
 
         var pools = await client.GetCephPoolsAsync(cephNode ?? target.Node, CancellationToken.None);
         var tree = await client.GetCephOsdsAsync(cephNode ?? target.Node, CancellationToken.None);
-        var (map, groups) = (status.OsdMap?.Nested ?? status.OsdMap, status.PgMap);
+        var map = status.OsdMap?.Nested ?? status.OsdMap;
+        var groups = status.PgMap;
         return new(
             target.Key,
             true,

@@ -187,12 +187,11 @@ public sealed record MetricSummary(
     /// <summary>Least-squares linear fit. Returns the slope per second and R².</summary>
     private static (double Slope, double Fit) FitLine(IReadOnlyList<(long At, double Value)> points)
     {
-        var (x, y) = (points.Average(p => (double)p.At), points.Average(p => p.Value));
-        var (xx, xy, yy) = (
-            points.Sum(p => (p.At - x) * (p.At - x)),
-            points.Sum(p => (p.At - x) * (p.Value - y)),
-            points.Sum(p => (p.Value - y) * (p.Value - y))
-        );
+        var x = points.Average(p => (double)p.At);
+        var y = points.Average(p => p.Value);
+        var xx = points.Sum(p => (p.At - x) * (p.At - x));
+        var xy = points.Sum(p => (p.At - x) * (p.Value - y));
+        var yy = points.Sum(p => (p.Value - y) * (p.Value - y));
         return xx == 0 || yy == 0 ? (0, 1) : (xy / xx, xy * xy / (xx * yy));
     }
 

@@ -285,10 +285,8 @@ internal sealed class ResourceTools(TargetResolver resolver)
             );
         }
 
-        var (hits, unresponsive) = (
-            new System.Collections.Concurrent.ConcurrentBag<ResourceMatch>(),
-            new System.Collections.Concurrent.ConcurrentBag<string>()
-        );
+        var hits = new System.Collections.Concurrent.ConcurrentBag<ResourceMatch>();
+        var unresponsive = new System.Collections.Concurrent.ConcurrentBag<string>();
         await Parallel.ForEachAsync(
             running.Take(MaxGuestsQueried),
             new ParallelOptions { MaxDegreeOfParallelism = MaxParallelReads, CancellationToken = cancellationToken },

@@ -26,11 +26,9 @@ internal sealed class StorageTools(TargetResolver resolver, BackupLister backupL
         CancellationToken cancellationToken = default
     )
     {
-        var (newest, withoutBackup, unread) = (
-            new List<NewestBackup>(),
-            new List<GuestWithoutBackup>(),
-            new List<UnreadSource>()
-        );
+        var newest = new List<NewestBackup>();
+        var withoutBackup = new List<GuestWithoutBackup>();
+        var unread = new List<UnreadSource>();
         var clusters = resolver.GetClusters(cluster);
         foreach (var liveCluster in clusters)
         {

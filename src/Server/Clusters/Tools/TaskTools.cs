@@ -119,7 +119,8 @@ public sealed record TaskRow(
 {
     internal static TaskRow Create(FanOutTarget target, ClusterTask task)
     {
-        var (startedAt, endedAt) = (UnixTime.FromSeconds(task.StartTime), UnixTime.FromSeconds(task.EndTime));
+        var startedAt = UnixTime.FromSeconds(task.StartTime);
+        var endedAt = UnixTime.FromSeconds(task.EndTime);
         var running = task.IsRunning;
         return new(
             target.Key,

@@ -22,7 +22,8 @@ internal sealed class HomeAssistantSocket : IDisposable
 
     private HomeAssistantSocket()
     {
-        (_socket.Options.KeepAliveInterval, _socket.Options.KeepAliveTimeout) = (PingInterval, PingInterval);
+        _socket.Options.KeepAliveInterval = PingInterval;
+        _socket.Options.KeepAliveTimeout = PingInterval;
         _socket.Options.Proxy = null;
     }
 

@@ -107,7 +107,8 @@ internal sealed partial class HomeAssistantStateWorker(
                 await store.LoadAsync(session.Token);
                 if (_current.Address != store.Address)
                 {
-                    (_offlineSince, _offlineReported) = (null, false);
+                    _offlineSince = null;
+                    _offlineReported = false;
                     Publish(CreateInitialSnapshot());
                 }
 
@@ -342,7 +343,8 @@ internal sealed partial class HomeAssistantStateWorker(
             );
         }
 
-        (_offlineSince, _offlineReported) = (null, false);
+        _offlineSince = null;
+        _offlineReported = false;
     }
 
     [LoggerMessage(Level = LogLevel.Warning, Message = "Not connected to Home Assistant: {Reason}")]

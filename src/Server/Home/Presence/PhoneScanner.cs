@@ -69,7 +69,8 @@ internal sealed class PhoneScanner(SshHostResolver hosts, SshCommandRunner comma
         _lastScanAt = now;
         if (phones.Count == 0 || settings is not { Cluster: { } cluster, Node: { } node })
         {
-            (_scanningSince, Error) = (null, phones.Count == 0 ? null : "No node is selected to check for phones.");
+            _scanningSince = null;
+            Error = phones.Count == 0 ? null : "No node is selected to check for phones.";
             return;
         }
 
@@ -117,7 +118,8 @@ internal sealed class PhoneScanner(SshHostResolver hosts, SshCommandRunner comma
         catch (Exception e)
             when (e is SshFailedException or JsonException || e is IOException or UnauthorizedAccessException)
         {
-            (_scanningSince, Error) = (null, e.Message);
+            _scanningSince = null;
+            Error = e.Message;
         }
     }
 }

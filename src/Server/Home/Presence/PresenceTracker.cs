@@ -68,7 +68,8 @@ internal sealed partial class PresenceTracker(
                 await history.ClearAsync(cancellationToken);
             }
 
-            (_people, _statuses) = ([], []);
+            _people = [];
+            _statuses = [];
             _faceSeenAt.Clear();
             _homeByFaceSince.Clear();
             _reportedStates.Clear();

@@ -50,7 +50,8 @@ internal sealed class DetachedCommandRunner(SshCommandRunner commands, TimeProvi
         CancellationToken cancellationToken
     )
     {
-        var (file, startedAt) = ($".jarvis-{name}.log", time.GetTimestamp());
+        var file = $".jarvis-{name}.log";
+        var startedAt = time.GetTimestamp();
         string[] program =
         [
             .. command.AsRoot && !host.IsRoot ? ["sudo", "-n", "--"] : Array.Empty<string>(),

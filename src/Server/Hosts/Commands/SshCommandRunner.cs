@@ -20,7 +20,8 @@ internal sealed class SshCommandRunner(SshConnectionPool pool)
     {
         using var channel = await pool.AcquireAsync(host, command.Purpose, cancellationToken);
         using var running = channel.Client.CreateCommand(command.ToShellLine(host));
-        var (output, errors) = (new CommandOutput(command.MaxOutputBytes), new HeadTailBuffer(command.MaxOutputBytes));
+        var output = new CommandOutput(command.MaxOutputBytes);
+        var errors = new HeadTailBuffer(command.MaxOutputBytes);
         using var timeout = new CancellationTokenSource(command.Timeout, TimeoutClock);
         using var cancellation = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken, timeout.Token);
         var execution = SshClientFactory.RunOnDedicatedThread(() => Execute(running, output, errors));

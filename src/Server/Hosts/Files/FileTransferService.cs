@@ -168,7 +168,8 @@ internal sealed class FileTransferService(
         CancellationToken cancellationToken
     )
     {
-        var (stem, extension) = (path[..^Path.GetExtension(path).Length], Path.GetExtension(path));
+        var stem = path[..^Path.GetExtension(path).Length];
+        var extension = Path.GetExtension(path);
         for (var number = 0; number <= MaxNameSuffix; number++)
         {
             var destination = await ResolveDestinationAsync(
@@ -268,10 +269,8 @@ internal sealed class FileTransferService(
         CancellationToken cancellationToken
     )
     {
-        var (destination, bytes) = (
-            await ResolveDestinationAsync(host, path, allowExisting: true, cancellationToken),
-            Encoding.UTF8.GetBytes(text)
-        );
+        var destination = await ResolveDestinationAsync(host, path, allowExisting: true, cancellationToken);
+        var bytes = Encoding.UTF8.GetBytes(text);
         EnsureReplaceable(host, destination);
         using var channel = await pool.AcquireAsync(host, SshPurpose.Files, cancellationToken);
         await EnsureFreeSpaceAsync(host, channel.Sftp, destination, bytes.Length, cancellationToken);
@@ -496,10 +495,8 @@ internal sealed class FileTransferService(
             );
             return true;
         });
-        var (sent, received) = (
-            Convert.ToHexStringLower(sha.Hash!),
-            (await GetHashesAsync(host, [tempPath], cancellationToken))[0]
-        );
+        var sent = Convert.ToHexStringLower(sha.Hash!);
+        var received = (await GetHashesAsync(host, [tempPath], cancellationToken))[0];
         return sent == received
             ? sent
             : throw new WrongStateException(

@@ -218,7 +218,8 @@ internal sealed class RemoteFileReader(SshConnectionPool pool, SshCommandRunner 
             }
 
             var target = openTarget(file);
-            var (buffer, reportedPercent) = (new byte[256 * 1024], 0L);
+            var buffer = new byte[256 * 1024];
+            var reportedPercent = 0L;
             for (long sent = 0; sent < file.Size; )
             {
                 var read = await content.ReadAsync(

@@ -157,7 +157,9 @@ internal sealed class SshConnection(SshHost host, SshPurpose purpose, SshClientF
         try
         {
             var client = await clients.ConnectAsync(host, purpose);
-            (_failures, _usedAt, LastError) = (0, time.GetUtcNow(), null);
+            _failures = 0;
+            _usedAt = time.GetUtcNow();
+            LastError = null;
             return client;
         }
         catch (SshFailedException e)

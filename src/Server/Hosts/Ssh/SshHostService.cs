@@ -137,11 +137,9 @@ internal sealed class SshHostService(
             };
         }
 
-        var (pinned, offered, connection) = (
-            await FindPinnedKeyAsync(host, cancellationToken),
-            keys.GetOfferedKey(host),
-            pool.Find(host, SshPurpose.Commands)
-        );
+        var pinned = await FindPinnedKeyAsync(host, cancellationToken);
+        var offered = keys.GetOfferedKey(host);
+        var connection = pool.Find(host, SshPurpose.Commands);
         var state = (offered, pinned, connection) switch
         {
             ({ }, null, _) => SshState.KeyUnknown,

@@ -153,7 +153,8 @@ internal sealed class RemoteShell : IDisposable
         Write(System.Text.Encoding.UTF8.GetBytes(program.ToTerminalInput(host)));
         using var timeout = new CancellationTokenSource(StartTimeout);
         using var registration = timeout.Token.Register(_stream.Dispose);
-        var (output, nextByte) = (new HeadTailBuffer(2_000), new byte[1]);
+        var output = new HeadTailBuffer(2_000);
+        var nextByte = new byte[1];
         while (Read(nextByte) == 1)
         {
             if (nextByte[0] == 1)

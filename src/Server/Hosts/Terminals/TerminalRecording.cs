@@ -20,8 +20,13 @@ internal sealed class TerminalRecording : IDisposable
     private readonly Lock _lock = new();
     private string? _error;
 
-    private TerminalRecording(FileStream file, TimeProvider time, long maxBytes) =>
-        (_file, _time, _startedAt, _maxBytes) = (file, time, time.GetTimestamp(), maxBytes);
+    private TerminalRecording(FileStream file, TimeProvider time, long maxBytes)
+    {
+        _file = file;
+        _time = time;
+        _startedAt = time.GetTimestamp();
+        _maxBytes = maxBytes;
+    }
 
     public string Name => Path.GetFileName(_file.Name);
 

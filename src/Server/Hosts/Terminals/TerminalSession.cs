@@ -231,7 +231,8 @@ internal sealed class TerminalSession(
             {
                 if (_client == client)
                 {
-                    (_client, _detachedAt) = (null, time.GetTimestamp());
+                    _client = null;
+                    _detachedAt = time.GetTimestamp();
                 }
             }
         }

@@ -75,7 +75,9 @@ internal sealed class ClusterMonitorState(
 
     private async Task ProbeAsync(GuestProbeRequest request, CancellationToken cancellationToken)
     {
-        var (vmid, stopInfo, isIntentional) = (request.Guest.Vmid, GuestStopAnalysis.Unknown, false);
+        var vmid = request.Guest.Vmid;
+        var stopInfo = GuestStopAnalysis.Unknown;
+        var isIntentional = false;
         try
         {
             await _probeSlots.WaitAsync(cancellationToken);

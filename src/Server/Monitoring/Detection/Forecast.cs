@@ -29,12 +29,11 @@ public sealed record Forecast(double PerDay, double RSquared, double Days)
             .Where(p => p.Second is not null)
             .Select(p => (X: (p.First - times[0]).TotalDays, Y: p.Second!.Value))
             .ToList();
-        var (x, y) = (points.Average(p => p.X), points.Average(p => p.Y));
-        var (xx, xy, yy) = (
-            points.Sum(p => (p.X - x) * (p.X - x)),
-            points.Sum(p => (p.X - x) * (p.Y - y)),
-            points.Sum(p => (p.Y - y) * (p.Y - y))
-        );
+        var x = points.Average(p => p.X);
+        var y = points.Average(p => p.Y);
+        var xx = points.Sum(p => (p.X - x) * (p.X - x));
+        var xy = points.Sum(p => (p.X - x) * (p.Y - y));
+        var yy = points.Sum(p => (p.Y - y) * (p.Y - y));
         if (xy <= 0 || yy <= 0)
         {
             return null;

@@ -73,7 +73,10 @@ internal sealed class GuestCrashDetector
         DateTimeOffset now
     )
     {
-        (State, StopInfo, ChangedAt, ChangedAtUtc) = (state, stopInfo, at, now);
+        State = state;
+        StopInfo = stopInfo;
+        ChangedAt = at;
+        ChangedAtUtc = now;
         Crashes.AddRange(Enumerable.Repeat(at, crashes));
         // A user may have started the guest and shut it down in the meantime.
         IsRestored = state is TrackedGuestState.Crashed;
@@ -114,7 +117,8 @@ internal sealed class GuestCrashDetector
             Halt = halt;
         }
 
-        var (previous, reason) = (State, DetermineReason(guest, explanation, at));
+        var previous = State;
+        var reason = DetermineReason(guest, explanation, at);
         State = GuestTransitions.Next(previous, observed, reason);
         if (State == previous)
         {
@@ -130,13 +134,17 @@ internal sealed class GuestCrashDetector
             || State is TrackedGuestState.Running or TrackedGuestState.Unreachable
         )
         {
-            (ChangedAt, ChangedAtUtc) = (at, now);
+            ChangedAt = at;
+            ChangedAtUtc = now;
         }
 
         switch (State)
         {
             case TrackedGuestState.Running:
-                (StopInfo, Halt, InterruptedBy, IsAfterNodeBoot) = (null, null, null, false);
+                StopInfo = null;
+                Halt = null;
+                InterruptedBy = null;
+                IsAfterNodeBoot = false;
                 break;
             case TrackedGuestState.Interrupted:
                 // A node can reboot between two polls without being seen offline.
@@ -154,7 +162,8 @@ internal sealed class GuestCrashDetector
                 Crashes.Add(at);
                 break;
             case TrackedGuestState.Investigating or TrackedGuestState.Halted:
-                (StopInfo, _pauseIsIntentional) = (null, false);
+                StopInfo = null;
+                _pauseIsIntentional = false;
                 _investigatingSince = at;
                 _graceUntil = at + ProbeTimeout;
                 return State is TrackedGuestState.Investigating || !HaltReasons.IsFault(Halt);
@@ -181,8 +190,11 @@ internal sealed class GuestCrashDetector
         IsRestored = false;
     }
 
-    public void CompleteProbe(bool isIntentional) =>
-        (_pauseIsIntentional, _graceUntil) = (isIntentional, TimeSpan.MinValue);
+    public void CompleteProbe(bool isIntentional)
+    {
+        _pauseIsIntentional = isIntentional;
+        _graceUntil = TimeSpan.MinValue;
+    }
 
     private TimeSpan GetGracePeriod(DowntimeReason reason)
     {

@@ -18,7 +18,10 @@ internal sealed class NodeTracker(bool wasDown)
     {
         if (node is { Status: NodeStatus.Online, Missing: false })
         {
-            (_wasUp, _isExpectedDown, _missedPolls, _since) = (true, false, 0, null);
+            _wasUp = true;
+            _isExpectedDown = false;
+            _missedPolls = 0;
+            _since = null;
             return null;
         }
 

@@ -61,7 +61,8 @@ internal sealed class RecentTaskTracker
     public DowntimeExplanation ExplainStop(GuestView guest, string? previousLock, TimeSpan at)
     {
         var vmidText = guest.Vmid.ToString(CultureInfo.InvariantCulture);
-        var (newest, reason) = ((TaskView?)null, DowntimeReason.None);
+        TaskView? newest = null;
+        var reason = DowntimeReason.None;
         TaskView? reboot = null;
         foreach (var (task, ended) in _tasks.Values)
         {
@@ -88,14 +89,16 @@ internal sealed class RecentTaskTracker
             // The newest task wins: a later start cancels an earlier stop request.
             if (candidate is { } taskReason && (newest is null || task.StartedAt >= newest.StartedAt))
             {
-                (newest, reason) = (task, taskReason);
+                newest = task;
+                reason = taskReason;
             }
         }
 
         // Proxmox reboots a VM with two tasks: qmreboot shuts it down, then a separate qmstart starts it.
         if (reboot is not null && newest is { Type: "qmstart", State: not TaskState.Failed })
         {
-            (newest, reason) = (reboot, DowntimeReason.Temporary);
+            newest = reboot;
+            reason = DowntimeReason.Temporary;
         }
 
         if (newest is null)

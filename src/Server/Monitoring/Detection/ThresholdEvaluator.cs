@@ -169,7 +169,8 @@ internal sealed class ThresholdEvaluator(
         // for a while.
         void CheckDelayedThreshold(Measure measure, double? value, string label, Func<string, string> formatSummary)
         {
-            var (key, count) = ((measure.Kind, resource.Id), conditions.Count);
+            var key = (measure.Kind, resource.Id);
+            var count = conditions.Count;
             var wasBreached = _delayedConditions.Remove(key, out var previous);
             var since = previous.Since ?? context.Elapsed;
             if (value is { } currentValue)

@@ -353,7 +353,8 @@ internal sealed class HealthScan(
 
             Checked.Add(("oversized", GetTarget(guest)));
             Checked.Add(("starved", GetTarget(guest)));
-            var (peakMemory, assignedMemory) = (series.Values[Metric.Memory].Max() ?? 0, guest.MaxMemory!.Value);
+            var peakMemory = series.Values[Metric.Memory].Max() ?? 0;
+            var assignedMemory = guest.MaxMemory!.Value;
             if (ScanRules.IsOversized(peakMemory, assignedMemory))
             {
                 // Twice the peak usage, rounded up to whole GiB.

@@ -173,10 +173,8 @@ internal static class IncidentsApi
         CancellationToken cancellationToken
     )
     {
-        var (userName, until) = (
-            callerResolver.ResolveOperator(user)!.User,
-            request.Minutes is { } minutes ? time.GetUtcNow().AddMinutes(minutes) : (DateTimeOffset?)null
-        );
+        var userName = callerResolver.ResolveOperator(user)!.User;
+        var until = request.Minutes is { } minutes ? time.GetUtcNow().AddMinutes(minutes) : (DateTimeOffset?)null;
         return await IncidentActions.SilenceAsync(id, until, userName, incidentStore, cancellationToken) is { } updated
             ? TypedResults.Ok(updated)
             : IncidentNotFound();

@@ -230,7 +230,8 @@ internal static partial class MonitorApi
             return lookup.Error!.ToProblem();
         }
 
-        var (now, target) = (time.GetUtcNow(), request.Target ?? MaintenanceWindow.WholeCluster);
+        var now = time.GetUtcNow();
+        var target = request.Target ?? MaintenanceWindow.WholeCluster;
         var from = request.From ?? now;
         if (
             target != MaintenanceWindow.WholeCluster

@@ -38,7 +38,8 @@ internal sealed class ServiceCheckAlerter(
         CancellationToken cancellationToken
     )
     {
-        var (key, snapshot) = (state.Cluster.Key, state.Cluster.Current);
+        var key = state.Cluster.Key;
+        var snapshot = state.Cluster.Current;
         var active = alerts.Active.Where(a => a.Cluster == key).ToList();
         if (
             snapshot.View.Header.ObservedAt is null

@@ -55,7 +55,8 @@ internal sealed class ServiceCheckRunner(
         try
         {
             var (result, isExpected) = await GetResultAsync(check.Definition, probeIfStopped, cancellationToken);
-            var (previous, now) = (check.State, time.GetUtcNow());
+            var previous = check.State;
+            var now = time.GetUtcNow();
             var inOutage =
                 clusters.Find(check.Definition.Cluster)?.Current.Guest(check.Definition.Vmid) is { } guest
                 && alerter.FindOutage(check.Definition.Cluster, guest) is not null;

@@ -111,7 +111,8 @@ internal sealed class ServiceCheckWorker(
 
     private void StartDueChecks(List<TrackedCheck> checks, CancellationToken cancellationToken)
     {
-        var (now, firstRuns) = (time.GetTimestamp(), 0);
+        var now = time.GetTimestamp();
+        var firstRuns = 0;
         foreach (var check in checks.Where(c => c.ScheduledRun.IsCompleted))
         {
             // Half a tick of tolerance, so that timer jitter does not postpone a run by a whole tick.

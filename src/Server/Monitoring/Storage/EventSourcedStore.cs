@@ -268,7 +268,8 @@ internal sealed class EventSourcedStore<T>(Projection<T> projection, AppDb db, E
         try
         {
             await ApplyNewEventsAsync(cancellationToken);
-            (_needsCatchUp, _loadError) = (false, null);
+            _needsCatchUp = false;
+            _loadError = null;
             return true;
         }
         catch (Exception e) when (e is DbException or EventLogUnavailableException)

@@ -42,7 +42,8 @@ internal sealed class WebhookChannel(ChannelHttpClient http, TimeProvider time) 
     )
     {
         var body = CreatePayload(message);
-        var (id, timestamp) = (message.Id, time.GetUtcNow().ToUnixTimeSeconds().ToString(CultureInfo.InvariantCulture));
+        var id = message.Id;
+        var timestamp = time.GetUtcNow().ToUnixTimeSeconds().ToString(CultureInfo.InvariantCulture);
         List<KeyValuePair<string, string>> headers = [new("webhook-id", id), new("webhook-timestamp", timestamp)];
         if (ParseKey(values["key"]) is { Length: > 0 } key)
         {

@@ -10,10 +10,8 @@ internal static class QuietHours
         for (var day = today.AddDays(-1); day <= today; day = day.AddDays(1))
         {
             // When daylight saving time repeats an hour, both occurrences are quiet.
-            var (start, end) = (
-                ToInstant(day, from, zone, useLaterOccurrence: false),
-                ToInstant(from < to ? day : day.AddDays(1), to, zone, useLaterOccurrence: true)
-            );
+            var start = ToInstant(day, from, zone, useLaterOccurrence: false);
+            var end = ToInstant(from < to ? day : day.AddDays(1), to, zone, useLaterOccurrence: true);
             if (start <= now && now < end)
             {
                 return end;

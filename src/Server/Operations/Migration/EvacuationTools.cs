@@ -126,7 +126,8 @@ internal sealed class EvacuationTools(
     )
     {
         List<EvacuationStep> steps = [];
-        var (remaining, startedAt) = (guests, time.GetTimestamp());
+        var remaining = guests;
+        var startedAt = time.GetTimestamp();
         while (true)
         {
             var isLastAttempt = time.GetElapsedTime(startedAt) > RetryTimeout;
@@ -492,7 +493,8 @@ internal sealed class EvacuationTools(
             var arriving = guests
                 .Where(g => IsActive(g) && migrations.GetValueOrDefault(g)?.Target == node.Name)
                 .ToList();
-            var (used, free) = (arriving.Sum(g => g.Memory ?? 0), node.MaxMemory - node.Memory);
+            var used = arriving.Sum(g => g.Memory ?? 0);
+            var free = node.MaxMemory - node.Memory;
             if (arriving is [.., var last] && used > free)
             {
                 migrations[last] = migrations[last] with

@@ -211,7 +211,8 @@ internal sealed class GuestMigrator(ProxmoxTaskRunner taskRunner, TimeProvider t
     )
     {
         var handle = migration.Handle;
-        var (hasStarted, requestedAt) = (false, time.GetTimestamp());
+        var hasStarted = false;
+        var requestedAt = time.GetTimestamp();
         run.Progress($"Waiting for HA to migrate {handle.Guest.Name}.");
         while (true)
         {

@@ -25,11 +25,9 @@ internal static class MagicPacket
         IReadOnlyList<IPAddress> sourceAddresses = destination.Address.Equals(IPAddress.Broadcast)
             ? GetLocalAddresses()
             : [IPAddress.Any];
-        var (packet, sent, lastError) = (
-            Create(macAddress),
-            0,
-            new SocketException((int)SocketError.NetworkUnreachable)
-        );
+        var packet = Create(macAddress);
+        var sent = 0;
+        var lastError = new SocketException((int)SocketError.NetworkUnreachable);
         foreach (var address in sourceAddresses)
         {
             try

@@ -107,7 +107,8 @@ internal sealed class WakeTools(
     )
     {
         var options = configured.FirstOrDefault(o => o.Matches(liveCluster.Key, node)) ?? new();
-        var (mac, reason) = (options.Mac, "");
+        var mac = options.Mac;
+        var reason = "";
         List<string> senders = [];
         try
         {

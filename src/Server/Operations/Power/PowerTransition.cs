@@ -88,10 +88,8 @@ internal sealed record PowerTransition(string Verb, string From, string To, stri
         }
 
         var state = GetState(status);
-        var (hibernated, paused) = (
-            state == Stopped && status.Lock == HibernationLock,
-            state == Paused && From == Running && AllowsPaused
-        );
+        var hibernated = state == Stopped && status.Lock == HibernationLock;
+        var paused = state == Paused && From == Running && AllowsPaused;
         if (hibernated && From != Stopped)
         {
             throw new WrongStateException($"{handle.DisplayName} is hibernated. Start it to resume it.");

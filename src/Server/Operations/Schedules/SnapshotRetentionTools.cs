@@ -59,7 +59,8 @@ internal sealed class SnapshotRetentionTools(
 
         async Task<string> CreateAndPruneAsync(GuestHandle handle)
         {
-            var (view, key) = (handle.Guest, handle.Cluster.Key);
+            var view = handle.Guest;
+            var key = handle.Cluster.Key;
             var timestamp = time.GetUtcNow().ToString("yyyyMMdd-HHmmss", CultureInfo.InvariantCulture);
             var snapshot = $"{name?.Value ?? "auto"}-{timestamp}";
             await taskRunner.RunAsync(

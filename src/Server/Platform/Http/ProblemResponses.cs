@@ -118,7 +118,8 @@ internal static class ProblemResponses
 
         public async ValueTask WriteAsync(ProblemDetailsContext context)
         {
-            var (http, problem) = (context.HttpContext, context.ProblemDetails);
+            var http = context.HttpContext;
+            var problem = context.ProblemDetails;
             var status = problem.Status ??= http.Response.StatusCode;
             problem.Title ??= Microsoft.AspNetCore.WebUtilities.ReasonPhrases.GetReasonPhrase(status)
                 is { Length: > 0 } reason

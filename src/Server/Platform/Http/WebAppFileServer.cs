@@ -91,7 +91,8 @@ internal sealed partial class WebAppFileServer : IDisposable
                 continue;
             }
 
-            (file, encoding) = (compressed, token);
+            file = compressed;
+            encoding = token;
             headers.ContentEncoding = token;
             break;
         }

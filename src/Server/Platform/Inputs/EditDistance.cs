@@ -26,7 +26,9 @@ internal static class EditDistance
         var width = b.Length + 1;
         Span<int> rows = width <= MaxStackLength ? stackalloc int[3 * width] : new int[3 * width];
         // Offsets of the current row and the two rows before it.
-        var (twoRowsBack, previousRow, currentRow) = (0, width, 2 * width);
+        var twoRowsBack = 0;
+        var previousRow = width;
+        var currentRow = 2 * width;
         for (var j = 0; j < width; j++)
         {
             rows[previousRow + j] = j;

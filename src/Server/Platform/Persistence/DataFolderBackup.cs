@@ -235,7 +235,8 @@ public sealed class DataFolderBackup(DataFolder folder, TimeProvider time)
         SortedDictionary<string, IReadOnlyDictionary<string, long>> tables
     )
     {
-        var (file, copy) = (folder.File(path), Path.Combine(stagingFolder, path));
+        var file = folder.File(path);
+        var copy = Path.Combine(stagingFolder, path);
         CreatePrivateFolder(Path.GetDirectoryName(copy)!);
         if (!DatabaseInspector.IsDatabase(file))
         {

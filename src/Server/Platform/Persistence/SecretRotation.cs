@@ -78,7 +78,8 @@ internal static class SecretRotation
         var count = 0;
         foreach (var names in columns)
         {
-            var (table, column) = (names[0], names[1]);
+            var table = names[0];
+            var column = names[1];
             var select = $"SELECT DISTINCT {column} FROM {table} WHERE {column} GLOB $1";
             foreach (var old in Run(connection, select, $"{SecretKey.Prefix}*").Select(row => row[0]))
             {

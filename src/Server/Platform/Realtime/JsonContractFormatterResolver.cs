@@ -129,7 +129,8 @@ internal sealed class JsonContractFormatterResolver(JsonSerializerOptions json) 
 
         private void Write(ref MessagePackWriter writer, T value, MessagePackSerializerOptions options)
         {
-            var (fields, discriminator) = (_fields, (string?)null);
+            var fields = _fields;
+            string? discriminator = null;
             if (
                 _polymorphism?.DerivedTypes.FirstOrDefault(d => d.DerivedType == value!.GetType()) is
                 { DerivedType: not null } derived

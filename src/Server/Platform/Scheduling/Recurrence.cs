@@ -11,7 +11,11 @@ internal sealed class Recurrence
     private readonly CronExpression _expression;
     private readonly TimeZoneInfo _zone;
 
-    private Recurrence(CronExpression expression, TimeZoneInfo zone) => (_expression, _zone) = (expression, zone);
+    private Recurrence(CronExpression expression, TimeZoneInfo zone)
+    {
+        _expression = expression;
+        _zone = zone;
+    }
 
     /// <exception cref="FormatException">The expression is invalid.</exception>
     public static Recurrence Parse(string expression, TimeZoneInfo zone)

@@ -33,7 +33,8 @@ internal sealed partial class ServerCertificate : BackgroundService
         ILogger<ServerCertificate> log
     )
     {
-        (_tls, _log) = (tls, log);
+        _tls = tls;
+        _log = log;
         // Uses the system clock instead of the demo clock, because clients validate certificates against real time.
         if (!tls.HasCertificateFile)
         {

@@ -26,7 +26,8 @@ internal sealed record PcmAudio(short[] Samples, int Rate)
             throw new InvalidDataException("The data is not a WAV file.");
         }
 
-        var (rate, channels) = (0, 0);
+        var rate = 0;
+        var channels = 0;
         for (var remaining = wav[12..]; remaining.Length >= 8; )
         {
             var body = remaining[8..];

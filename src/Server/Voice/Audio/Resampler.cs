@@ -24,7 +24,8 @@ internal sealed class Resampler
     public Resampler(int from, int to)
     {
         var divisor = (int)BigInteger.GreatestCommonDivisor(to, from);
-        (_up, _down) = (to / divisor, from / divisor);
+        _up = to / divisor;
+        _down = from / divisor;
         var cutoff = 0.95 * Math.Min(1, (double)to / from);
         _halfWidth = (int)(ZeroCrossings / cutoff);
         _kernels = [.. Enumerable.Range(0, _up).Select(phase => CreateKernel(_halfWidth, cutoff, (double)phase / _up))];
@@ -71,7 +72,8 @@ internal sealed class Resampler
 
         _outputCount = outputEnd;
         var historyStart = Math.Min(_outputCount * _down / _up, _historyStart + input.Length);
-        (_history, _historyStart) = (input[(int)(historyStart - _historyStart)..], historyStart);
+        _history = input[(int)(historyStart - _historyStart)..];
+        _historyStart = historyStart;
         return output;
     }
 

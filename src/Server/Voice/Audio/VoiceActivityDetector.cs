@@ -75,5 +75,9 @@ internal sealed class VoiceActivityDetector(SileroModel model)
         }
     }
 
-    public void Reset() => (HasSpeech, _nonSpeechSamples) = (false, 0);
+    public void Reset()
+    {
+        HasSpeech = false;
+        _nonSpeechSamples = 0;
+    }
 }

@@ -49,8 +49,13 @@ internal sealed class EmbeddedSpeechRecognizer : IDisposable
     /// <summary>The speaker's estimated cepstral mean, and the number of 10 ms frames it is based on.</summary>
     private (float[] Mean, int Frames) _adaptation;
 
-    private EmbeddedSpeechRecognizer(SpeechVocabulary vocabulary, PocketSphinx words, PocketSphinx phones) =>
-        (Vocabulary, _wordDecoder, _phoneDecoder, _defaultMean) = (vocabulary, words, phones, words.CepstralMean);
+    private EmbeddedSpeechRecognizer(SpeechVocabulary vocabulary, PocketSphinx words, PocketSphinx phones)
+    {
+        Vocabulary = vocabulary;
+        _wordDecoder = words;
+        _phoneDecoder = phones;
+        _defaultMean = words.CepstralMean;
+    }
 
     public SpeechVocabulary Vocabulary { get; }
 

@@ -126,12 +126,14 @@ internal sealed class PocketSphinx : SafeHandleZeroOrMinusOneIsInvalid
     {
         // libsphinxbase weights the initial mean as 500 frames, and rescales the total weight to 500 whenever it
         // exceeds 800.
-        var (weight, totalWeight) = (500.0, 500.0);
+        var weight = 500.0;
+        var totalWeight = 500.0;
         for (var i = 0; i < FrameCount; i++)
         {
             if (++totalWeight > 800)
             {
-                (weight, totalWeight) = (weight * 500 / totalWeight, 500);
+                weight = weight * 500 / totalWeight;
+                totalWeight = 500;
             }
         }
 

@@ -252,7 +252,8 @@ internal static partial class PronunciationDictionary
             yield break;
         }
 
-        var (number, rest) = (int.Parse(digits, CultureInfo.InvariantCulture), (List<string>)[]);
+        var number = int.Parse(digits, CultureInfo.InvariantCulture);
+        var rest = (List<string>)[];
         if (number % 100 is > 0 and < 20 and var belowTwenty)
         {
             rest = [Units[belowTwenty]];

@@ -25,7 +25,8 @@ internal sealed class SpeechRecognizerPool : IDisposable
 
     public SpeechRecognizerPool(Func<IEnumerable<ClusterView>> clusters, Func<HomeEntityNames> homeNames)
     {
-        (_clusters, _homeNames) = (clusters, homeNames);
+        _clusters = clusters;
+        _homeNames = homeNames;
         for (var i = 0; i < PoolSize; i++)
         {
             _available.Writer.TryWrite(null);

@@ -56,17 +56,15 @@ internal sealed partial class VoiceService : IDisposable
         ILogger<VoiceService> log
     )
     {
-        (_recognizers, _chat, _callers, Challenges, Notifications, Outcomes, _cache, Time, _log) = (
-            recognizers,
-            chat,
-            callers,
-            challengeService,
-            notifications,
-            outcomes,
-            cache,
-            time,
-            log
-        );
+        _recognizers = recognizers;
+        _chat = chat;
+        _callers = callers;
+        Challenges = challengeService;
+        Notifications = notifications;
+        Outcomes = outcomes;
+        _cache = cache;
+        Time = time;
+        _log = log;
         _transcriber = options.Value.TranscriptionUrl is null
             ? null
             : new(httpClients, options.Value, spendLedger, log);

@@ -248,13 +248,12 @@ internal sealed class VoiceSession : IAsyncDisposable
 
     private Task FinishCaptureAsync()
     {
-        var (previousTurn, capture, hasSpeech, captureNumber) = (
-            _turn,
-            _capture!,
-            _activity?.HasSpeech is not false,
-            _captureCount
-        );
-        (_capture, _isMicrophoneOpen) = (null, _mode is VoiceMode.Wake);
+        var previousTurn = _turn;
+        var capture = _capture!;
+        var hasSpeech = _activity?.HasSpeech is not false;
+        var captureNumber = _captureCount;
+        _capture = null;
+        _isMicrophoneOpen = _mode is VoiceMode.Wake;
         _activity?.Reset();
         StartTurn(speechToken => RunTurnAsync(previousTurn, capture, hasSpeech, captureNumber, speechToken));
         return Task.CompletedTask;
@@ -389,7 +388,8 @@ internal sealed class VoiceSession : IAsyncDisposable
 
     private void QueueSpeech(Func<CancellationToken, Task> speak)
     {
-        var (previousTurn, captureNumber) = (_turn, _captureCount);
+        var previousTurn = _turn;
+        var captureNumber = _captureCount;
         StartTurn(async speechToken =>
         {
             await previousTurn;

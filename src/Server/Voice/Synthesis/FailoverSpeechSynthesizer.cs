@@ -152,7 +152,8 @@ internal sealed class FailoverSpeechSynthesizer(
         {
             _cancellation = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken);
             _chunks = engine.SynthesizeAsync(text, speed, _cancellation.Token).GetAsyncEnumerator(_cancellation.Token);
-            (EngineIndex, FirstChunk) = (engineIndex, _next = _chunks.MoveNextAsync().AsTask());
+            EngineIndex = engineIndex;
+            FirstChunk = _next = _chunks.MoveNextAsync().AsTask();
         }
 
         public int EngineIndex { get; }

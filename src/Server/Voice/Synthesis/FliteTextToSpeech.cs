@@ -48,7 +48,9 @@ internal sealed class FliteTextToSpeech(string voice) : ITextToSpeech, IDisposab
             await input.WriteAsync(Encoding.UTF8.GetBytes(text), cancellationToken);
         }
 
-        var (output, buffer, totalBytes) = (flite.Process.StandardOutput.BaseStream, new byte[16 * 1024], 0);
+        var output = flite.Process.StandardOutput.BaseStream;
+        var buffer = new byte[16 * 1024];
+        var totalBytes = 0;
         while (
             await output.ReadAtLeastAsync(buffer, MinChunkBytes, throwOnEndOfStream: false, cancellationToken)
                 is > 0

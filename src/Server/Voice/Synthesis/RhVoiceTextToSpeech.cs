@@ -51,7 +51,8 @@ internal sealed class RhVoiceTextToSpeech(string voice) : ITextToSpeech
                 );
             }
 
-            var (utf8, state) = (Encoding.UTF8.GetBytes(text), new SynthesisState(cancellationToken));
+            var utf8 = Encoding.UTF8.GetBytes(text);
+            var state = new SynthesisState(cancellationToken);
             var stateHandle = GCHandle.Alloc(state);
             var message = RHVoice_new_message(
                 Engine.Value,

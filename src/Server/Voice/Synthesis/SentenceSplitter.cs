@@ -65,7 +65,8 @@ internal sealed partial class SentenceSplitter(bool lowLatency = false)
 
     private List<string> TakeSentences(bool flush)
     {
-        var (text, result) = (_pending.ToString(), new List<string>());
+        var text = _pending.ToString();
+        var result = new List<string>();
         var start = 0;
         for (var index = 0; index < text.Length; index++)
         {

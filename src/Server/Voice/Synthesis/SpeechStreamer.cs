@@ -55,7 +55,10 @@ internal sealed class SpeechStreamer(
 
     private async Task SendAsync(IAsyncEnumerable<PcmAudio> chunks, int sentence, OpusEncoder? opusEncoder)
     {
-        var (packet, pending, rate, resampler) = (0, (short[])[], 0, (Resampler?)null);
+        var packet = 0;
+        var pending = (short[])[];
+        var rate = 0;
+        Resampler? resampler = null;
         await foreach (var chunk in chunks)
         {
             // The sample rate can change if another engine takes over.
@@ -66,7 +69,8 @@ internal sealed class SpeechStreamer(
                     await SendFramesAsync(resampler.Process([], isLast: true));
                 }
 
-                (rate, resampler) = (chunk.Rate, new(chunk.Rate, PcmAudio.OutputRate));
+                rate = chunk.Rate;
+                resampler = new(chunk.Rate, PcmAudio.OutputRate);
             }
 
             await SendFramesAsync(resampler.Process(chunk.Samples, isLast: false));

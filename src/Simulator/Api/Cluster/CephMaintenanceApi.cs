@@ -41,7 +41,8 @@ internal static class CephMaintenanceApi
     public static void CheckSafety(ApiCall call, Utf8JsonWriter json)
     {
         CephApi.RequireInstalled(call);
-        var (nodes, id) = (call.Cluster.Nodes.Values.ToList(), call.GetRequired("id"));
+        var nodes = call.Cluster.Nodes.Values.ToList();
+        var id = call.GetRequired("id");
         var isMonitor = call.GetRequired("service") == "mon";
         var others = nodes.FindAll(n =>
             id != (isMonitor ? n.Name : (n.NodeId - 1).ToString(CultureInfo.InvariantCulture))

@@ -34,7 +34,8 @@ internal static class HaRulesApi
 
     public static void ListRules(ApiCall call, Utf8JsonWriter json)
     {
-        var (type, resource) = (call.GetOptional("type"), call.GetOptional("resource"));
+        var type = call.GetOptional("type");
+        var resource = call.GetOptional("resource");
         var rules = call.Cluster.HaPlacement.Rules.Where(r =>
             (type is null || r.Type == type) && (resource is null || r.Resources.Contains(resource))
         );

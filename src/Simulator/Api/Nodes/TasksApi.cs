@@ -44,7 +44,8 @@ internal static class TasksApi
         var types = call.GetOptional("typefilter");
         var user = call.GetOptional("userfilter");
         var statuses = call.GetList("statusfilter");
-        var (since, until) = (call.GetInt("since") ?? 0, call.GetInt("until") ?? int.MaxValue);
+        var since = call.GetInt("since") ?? 0;
+        var until = call.GetInt("until") ?? int.MaxValue;
         var matches = call
             .Cluster.Tasks.OnNode(node)
             .Reverse()
@@ -93,7 +94,8 @@ internal static class TasksApi
     {
         var log = Find(call, "Sys.Audit").Log;
         IReadOnlyList<string> lines = log.Count == 0 ? ["no content"] : log;
-        var (start, limit) = (call.GetInt("start") ?? 0, call.GetInt("limit") ?? 50);
+        var start = call.GetInt("start") ?? 0;
+        var limit = call.GetInt("limit") ?? 50;
         call.Total = lines.Count;
         var page = lines.Select((text, i) => (Number: i + 1, Text: text)).Skip(start);
         json.WriteObjectArray(limit == 0 ? page : page.Take(limit), line =>

@@ -21,7 +21,8 @@ internal static class TokensApi
     {
         call.Cluster.Quorum.Require(call.LocalNode);
         RequireTicketForOthers(call);
-        var (owner, id) = (GetOwner(call), call.Path["tokenid"]);
+        var owner = GetOwner(call);
+        var id = call.Path["tokenid"];
         if (ParameterFormats.Check("tokenid", id) is { } error)
         {
             throw PveException.InvalidParameter("tokenid", error);

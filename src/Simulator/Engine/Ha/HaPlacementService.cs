@@ -105,14 +105,16 @@ internal sealed class HaPlacementService(VirtualCluster cluster)
         bool strict;
         if (groups.TryGetValue(resource.Group ?? "", out var group))
         {
-            (members, strict) = (group.Nodes, group.Restricted);
+            members = group.Nodes;
+            strict = group.Restricted;
         }
         else
         {
             // Resources with positive affinity share their node affinity rule.
             var sids = GetDependents(resource).Append(resource).Select(r => r.Sid).ToList();
             var rule = rules.Find(r => r is { Disabled: false, Nodes: not null } && r.Resources.Any(sids.Contains));
-            (members, strict) = (rule?.Nodes, rule?.Strict ?? false);
+            members = rule?.Nodes;
+            strict = rule?.Strict ?? false;
         }
 
         if (ParsePriorities(members ?? "").TryGetValue(node, out var priority))

@@ -340,7 +340,8 @@ internal sealed class VolumeService(VirtualCluster cluster)
     /// <summary>Creates a VM's cloud-init volume and returns the value for its drive.</summary>
     public string AddCloudInitDrive(VirtualGuest guest, VirtualStorage storage)
     {
-        var (id, size) = (VirtualGuest.FormatVmId(guest.VmId), 4 * ByteSizes.MiB);
+        var id = VirtualGuest.FormatVmId(guest.VmId);
+        var size = 4 * ByteSizes.MiB;
         var volume = storage.IsFile ? $"{storage.Id}:{id}/vm-{id}-cloudinit.qcow2" : $"{storage.Id}:vm-{id}-cloudinit";
         if (storage.Find(volume, guest.Node) is null)
         {

@@ -446,7 +446,8 @@ internal sealed partial class ActionCallBuilder(
 
     private Intent BuildConfigChange(Mention guest, bool isExact)
     {
-        var (arguments, guestView) = (ArgumentsForGuest(guest), guest.Guest!);
+        var arguments = ArgumentsForGuest(guest);
+        var guestView = guest.Guest!;
         var initialCount = arguments.Count;
         // "2 GB more" is relative to the current value. If that is unknown, the user must give the total.
         var isIncrease =

@@ -66,7 +66,9 @@ internal static class Facets
             return [];
         }
 
-        var (topic, focus, first) = (Format(read.Topic), read.Focus, read.Requests[0]);
+        var topic = Format(read.Topic);
+        var focus = read.Focus;
+        var first = read.Requests[0];
         List<string> facets = [$"{first.Tool}.{topic}", .. focus.Details.Select(d => $"{first.Tool}+{d}")];
         facets.AddRange(read.Topic is Topic.Slow ? [] : read.Requests.SelectMany(FromCall));
         if (first.Tool is "get_cluster_resources")

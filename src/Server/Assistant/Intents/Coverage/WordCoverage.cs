@@ -7,8 +7,13 @@ namespace Jarvis.Server.Assistant.Intents.Coverage;
 /// under a facet of the interpretation, if it is a name that the calls use, or if it only explains the request.</summary>
 internal sealed partial class WordCoverage
 {
-    private WordCoverage(IReadOnlyList<Token> tokens, IReadOnlyList<int> unaccounted, bool hasKeyWord, bool isAction) =>
-        (Tokens, Unaccounted, HasKeyWord, IsAction) = (tokens, unaccounted, hasKeyWord, isAction);
+    private WordCoverage(IReadOnlyList<Token> tokens, IReadOnlyList<int> unaccounted, bool hasKeyWord, bool isAction)
+    {
+        Tokens = tokens;
+        Unaccounted = unaccounted;
+        HasKeyWord = hasKeyWord;
+        IsAction = isAction;
+    }
 
     public IReadOnlyList<Token> Tokens { get; }
 

@@ -64,11 +64,9 @@ internal static class ActionRequestParser
         var actions = new List<Intent.ToolCalls>();
         for (var i = 0; i < parts.Count; i++)
         {
-            var (action, start, end) = (
-                parts[i].Action,
-                i == 0 ? 0 : parts[i].At,
-                i + 1 < parts.Count ? parts[i + 1].At : input.Words.Count
-            );
+            var action = parts[i].Action;
+            var start = i == 0 ? 0 : parts[i].At;
+            var end = i + 1 < parts.Count ? parts[i + 1].At : input.Words.Count;
             var targets = included.Where(m => m.At >= start && m.At < end).ToList();
             // "Stop and delete jellyfin", "snapshot db and restart it".
             if (targets.All(m => m.Guest is null && m.Node is null))

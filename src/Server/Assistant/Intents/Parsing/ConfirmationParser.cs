@@ -18,7 +18,8 @@ internal static class ConfirmationParser
             return false;
         }
 
-        var (rest, agrees) = (input, false);
+        var rest = input;
+        var agrees = false;
         while (YesPhrases.Concat(CourtesyPhrases).FirstOrDefault(p => rest.StartsWithAny(p)) is { } phrase)
         {
             agrees |= YesPhrases.Contains(phrase);

@@ -51,7 +51,8 @@ internal static class FollowUpParser
             return null;
         }
 
-        var (lexicon, tokens) = (message.Lexicon, Token.Split(message, mentions));
+        var lexicon = message.Lexicon;
+        var tokens = Token.Split(message, mentions);
         var words = lexicon.Mark(tokens, "follow-up", "follow-up.explicit");
         var names = tokens.Where(t => t.Name is not null).Select(t => t.Text).ToList();
         if (words.Count + names.Count < tokens.Count || names.Count == 0 && message.Tokenized.IndexOf("the other") < 0)

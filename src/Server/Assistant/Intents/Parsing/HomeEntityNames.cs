@@ -32,10 +32,8 @@ internal sealed record HomeEntityNames(IReadOnlyList<HomeEntityName> Cameras, IR
             return null;
         }
 
-        var (words, entitiesByName) = (
-            input.Words.Select(FuzzyMatcher.Normalize).ToList(),
-            new Dictionary<string, HomeEntityName>(StringComparer.Ordinal)
-        );
+        var words = input.Words.Select(FuzzyMatcher.Normalize).ToList();
+        var entitiesByName = new Dictionary<string, HomeEntityName>(StringComparer.Ordinal);
         foreach (var entity in entities)
         {
             _ =

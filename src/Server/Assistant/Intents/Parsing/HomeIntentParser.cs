@@ -123,7 +123,8 @@ internal static partial class HomeIntentParser
 
     private static Intent? ParseThermostat(TokenizedText input)
     {
-        var (degrees, off) = (ParseTemperature(input), input.HasAny("off"));
+        var degrees = ParseTemperature(input);
+        var off = input.HasAny("off");
         var sentenceType =
             degrees is null
             && !off

@@ -80,7 +80,8 @@ internal static class MentionFinder
             return null;
         }
 
-        var (bestScore, bestMatches) = (0, new List<Mention>());
+        var bestScore = 0;
+        var bestMatches = new List<Mention>();
         foreach (var (score, mention) in clusters.SelectMany(c => ClusterNameIndex.FindSimilar(word, c)))
         {
             if (score > bestScore)

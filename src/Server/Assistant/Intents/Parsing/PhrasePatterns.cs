@@ -63,7 +63,9 @@ internal static class PhrasePatterns
     public static bool IsQuestion(TokenizedText clause, bool isPolite)
     {
         var words = clause.Words;
-        var (first, second, third) = (words[0], words.ElementAtOrDefault(1) ?? "", words.ElementAtOrDefault(2) ?? "");
+        var first = words[0];
+        var second = words.ElementAtOrDefault(1) ?? "";
+        var third = words.ElementAtOrDefault(2) ?? "";
         if (clause.StartsWithAny(PermissionPhrases))
         {
             return false;
@@ -156,7 +158,8 @@ internal static class PhrasePatterns
     /// </summary>
     public static (List<string> Remaining, List<string> Courtesies) StripCourtesies(IReadOnlyList<string> words)
     {
-        var (remaining, courtesies) = (words.ToList(), new List<string>());
+        var remaining = words.ToList();
+        var courtesies = new List<string>();
         for (var removedAny = true; removedAny; )
         {
             while (

@@ -209,10 +209,8 @@ internal static partial class QuantityParser
             return null;
         }
 
-        var (hour, minute) = (
-            int.Parse(clock.Groups[1].Value, CultureInfo.InvariantCulture),
-            clock.Groups[2].Success ? int.Parse(clock.Groups[2].Value, CultureInfo.InvariantCulture) : 0
-        );
+        var hour = int.Parse(clock.Groups[1].Value, CultureInfo.InvariantCulture);
+        var minute = clock.Groups[2].Success ? int.Parse(clock.Groups[2].Value, CultureInfo.InvariantCulture) : 0;
         if (clock.Groups[3].Value == "pm" && hour < 12)
         {
             hour += 12;

@@ -10,7 +10,8 @@ internal static class ReferenceResolver
     /// <summary>Returns null if the message refers to an earlier subject that does not exist.</summary>
     public static IReadOnlyList<Mention>? Resolve(Utterance message, DialogueContext context)
     {
-        var (input, named) = (message.Tokenized, message.NamedResources);
+        var input = message.Tokenized;
+        var named = message.NamedResources;
         if (
             named.Count == 0
             && input.IndexOf("the other") is >= 0 and var other
@@ -96,7 +97,8 @@ internal static class ReferenceResolver
     {
         for (var i = 0; i < input.Words.Count; i++)
         {
-            var (before, after) = (i > 0 ? input.Words[i - 1] : "", input.Words.ElementAtOrDefault(i + 1) ?? "");
+            var before = i > 0 ? input.Words[i - 1] : "";
+            var after = input.Words.ElementAtOrDefault(i + 1) ?? "";
             var isPronoun = input.Words[i] switch
             {
                 "it" => after is not "going",

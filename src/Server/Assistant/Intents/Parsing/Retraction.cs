@@ -24,7 +24,8 @@ internal sealed record Retraction
 
     public static Retraction? Find(Utterance message)
     {
-        var (lexicon, tokens) = (message.Lexicon, Token.Split(message, message.NamedResources));
+        var lexicon = message.Lexicon;
+        var tokens = Token.Split(message, message.NamedResources);
         var isQualified = lexicon.Matches("time", tokens) || lexicon.Matches("condition", tokens);
         if (isQualified && lexicon.Find("postponement", tokens).Exists(m => m.Start == 0))
         {

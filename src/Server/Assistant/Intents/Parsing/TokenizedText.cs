@@ -123,15 +123,15 @@ internal sealed partial class TokenizedText
         bool hasQuestionMark,
         bool isPolite,
         bool isFollowUp
-    ) =>
-        (Text, _words, Breaks, HasQuestionMark, IsPolite, IsFollowUp) = (
-            text,
-            words,
-            breaks,
-            hasQuestionMark,
-            isPolite,
-            isFollowUp
-        );
+    )
+    {
+        Text = text;
+        _words = words;
+        Breaks = breaks;
+        HasQuestionMark = hasQuestionMark;
+        IsPolite = isPolite;
+        IsFollowUp = isFollowUp;
+    }
 
     /// <summary>The original text.</summary>
     public string Text { get; }

@@ -437,7 +437,8 @@ internal static class Vocabulary
     // information.
     private static bool IsNoun(IReadOnlyList<string> words, int index)
     {
-        var (before, after) = (index > 0 ? words[index - 1] : "", index + 1 < words.Count ? words[index + 1] : "");
+        var before = index > 0 ? words[index - 1] : "";
+        var after = index + 1 < words.Count ? words[index + 1] : "";
         return words[index] switch
         {
             "give" => after is "me" or "us"

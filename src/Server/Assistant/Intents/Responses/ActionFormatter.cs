@@ -99,7 +99,8 @@ internal sealed class ActionFormatter(Intent.ToolCalls intent, IReadOnlyList<Clu
 
     private static GuestView? FindGuest(ToolCallRequest call, IEnumerable<(string Cluster, GuestView Guest)> candidates)
     {
-        var (nameOrId, cluster) = (call.Arguments["guest"]?.ToString(), call.Arguments["cluster"]?.ToString());
+        var nameOrId = call.Arguments["guest"]?.ToString();
+        var cluster = call.Arguments["cluster"]?.ToString();
         var isId = int.TryParse(nameOrId, NumberStyles.None, CultureInfo.InvariantCulture, out var vmid);
         var matches = candidates
             .Where(c =>

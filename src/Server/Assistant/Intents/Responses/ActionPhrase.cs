@@ -34,7 +34,8 @@ internal sealed record ActionPhrase(string Verb, string Rest)
     public static ActionPhrase? Create(ToolCallRequest call, GuestView? target = null, bool showCurrentValues = false)
     {
         var guest = target is null ? GetArgument("guest") : $"{target.Name} ({target.Vmid})";
-        var (name, node) = (GetArgument("name"), GetArgument("node"));
+        var name = GetArgument("name");
+        var node = GetArgument("node");
         return call.Tool switch
         {
             "create_snapshot" => new("create", name is "" ? $"a snapshot of {guest}" : $"snapshot {name} of {guest}"),

@@ -39,7 +39,8 @@ internal sealed class ActivityFormatter(Intent.ToolCalls intent, DateTimeOffset 
 
     public string DescribeEvents(JsonElement result)
     {
-        var (rows, arguments) = (result.ReadRows(), intent.Requests[0].Arguments);
+        var rows = result.ReadRows();
+        var arguments = intent.Requests[0].Arguments;
         var noun = intent.Topic is Topic.PastProblems ? "warning" : "event";
         var scope =
             (intent.Target is { } target && arguments.ContainsKey("target") ? $" for {target.Called}" : "")

@@ -23,7 +23,8 @@ internal sealed class BackupFormatter(Intent.ToolCalls intent, DateTimeOffset no
 
     public string DescribeBackups(JsonElement result)
     {
-        var (newest, without) = (result.ReadRows("newest"), result.ReadRows("withoutBackup"));
+        var newest = result.ReadRows("newest");
+        var without = result.ReadRows("withoutBackup");
         var noun = "guest";
         // A truncated report cannot be filtered, so it stays a report on all guests.
         if (
@@ -36,7 +37,8 @@ internal sealed class BackupFormatter(Intent.ToolCalls intent, DateTimeOffset no
             without = [.. without.Where(r => ids.Contains($"{r.ReadString("cluster")}/{r.ReadString("vmid")}"))];
         }
 
-        var (singular, plural) = ($"{noun} has", $"{noun}s have");
+        var singular = $"{noun} has";
+        var plural = $"{noun}s have";
         var withoutBackupCount = without.Count + (int)(result.ReadNumber("withoutNotShown") ?? 0);
         if (intent.Target?.Guest is { } guest)
         {
@@ -81,7 +83,8 @@ internal sealed class BackupFormatter(Intent.ToolCalls intent, DateTimeOffset no
             return isIncomplete ? $"{guest.Name} has no backup that I can see." : $"{guest.Name} has no backup.";
         }
 
-        var (age, storage) = (DisplayFormat.Ago(backup.ReadTimestamp("at"), now), backup.ReadString("storage"));
+        var age = DisplayFormat.Ago(backup.ReadTimestamp("at"), now);
+        var storage = backup.ReadString("storage");
         if (backup.ReadString("verified") is "failed")
         {
             return $"The newest backup of {guest.Name}, from {age}, failed verification on {storage} and may not be restorable.";

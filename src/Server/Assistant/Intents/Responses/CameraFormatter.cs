@@ -32,7 +32,8 @@ internal sealed class CameraFormatter(Intent.ToolCalls intent, DateTimeOffset no
 
         string FormatFace(JsonElement row)
         {
-            var (name, location) = (row.ReadString("name") ?? "", FormatLocation(row.ReadString("lastCamera") ?? ""));
+            var name = row.ReadString("name") ?? "";
+            var location = FormatLocation(row.ReadString("lastCamera") ?? "");
             return row.ReadTimestamp("lastAt") is { } last
                 ? $"{name} (last seen {DisplayFormat.Ago(last, now)}{location})"
                 : name;

@@ -8,7 +8,9 @@ internal sealed class GuestConfigFormatter(Intent.ToolCalls intent)
 {
     public string DescribeConfig(JsonElement result)
     {
-        var (name, settings, disks) = (result.ReadString("name"), GetSettings(result), GetDisks(result));
+        var name = result.ReadString("name");
+        var settings = GetSettings(result);
+        var disks = GetDisks(result);
         if (intent.Topic is Topic.Disk)
         {
             return disks.Count == 0

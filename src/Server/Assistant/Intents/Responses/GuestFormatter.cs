@@ -8,13 +8,12 @@ internal sealed class GuestFormatter(Intent.ToolCalls intent)
 {
     public string DescribeGuest(JsonElement result, JsonElement node)
     {
-        var (name, status) = (result.ReadString("name") ?? "It", GetGuestStatus(result));
+        var name = result.ReadString("name") ?? "It";
+        var status = GetGuestStatus(result);
         var running = status is "running";
-        var (cpu, memory, maxMemory) = (
-            result.ReadNumber("cpuFraction"),
-            result.ReadNumber("memoryBytes"),
-            result.ReadNumber("maxMemoryBytes")
-        );
+        var cpu = result.ReadNumber("cpuFraction");
+        var memory = result.ReadNumber("memoryBytes");
+        var maxMemory = result.ReadNumber("maxMemoryBytes");
         var uptime = result.ReadNumber("uptimeSeconds") is > 0 and var seconds
             ? $" for {DisplayFormat.Duration(TimeSpan.FromSeconds(seconds))}"
             : "";
@@ -81,7 +80,8 @@ internal sealed class GuestFormatter(Intent.ToolCalls intent)
 
     private static string FormatFileSystem(JsonElement fileSystem)
     {
-        var (used, total) = (fileSystem.ReadNumber("usedBytes"), fileSystem.ReadNumber("totalBytes"));
+        var used = fileSystem.ReadNumber("usedBytes");
+        var total = fileSystem.ReadNumber("totalBytes");
         return $"{fileSystem.ReadString("mountPoint")} is {DisplayFormat.Percent(used / total)} full "
             + $"({DisplayFormat.Size(total - used)} free)";
     }

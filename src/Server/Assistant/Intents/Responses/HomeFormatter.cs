@@ -10,10 +10,8 @@ internal sealed class HomeFormatter(DateTimeOffset now)
     public string DescribePresence(JsonElement result)
     {
         var people = result.ReadRows();
-        var (home, away) = (
-            people.Where(p => p.ReadString("state") is "home" or "justArrived").ToList(),
-            people.Where(p => p.ReadString("state") is "justLeft" or "away" or "extendedAway").ToList()
-        );
+        var home = people.Where(p => p.ReadString("state") is "home" or "justArrived").ToList();
+        var away = people.Where(p => p.ReadString("state") is "justLeft" or "away" or "extendedAway").ToList();
         var verb = home.Count == 1 ? "is" : "are";
         var text =
             home.Count == 0 ? "Nobody is at home." : $"{DisplayFormat.List(home.Select(FormatAtHome))} {verb} at home.";
@@ -89,7 +87,8 @@ internal sealed class HomeFormatter(DateTimeOffset now)
 
         static string FormatEntity(JsonElement row)
         {
-            var (name, state) = (row.ReadString("name"), row.ReadString("state"));
+            var name = row.ReadString("name");
+            var state = row.ReadString("state");
             if (row.ReadElement("attributes")?.ReadString("unit_of_measurement") is { } unit)
             {
                 return $"{name}: {state} {unit}.";

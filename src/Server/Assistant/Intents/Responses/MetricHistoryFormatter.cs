@@ -7,11 +7,9 @@ internal sealed class MetricHistoryFormatter(Intent.ToolCalls intent)
 {
     public string DescribeMetricHistory(JsonElement result)
     {
-        var (name, range, metric) = (
-            intent.Target?.Called ?? result.ReadString("target"),
-            result.ReadString("range"),
-            intent.Requests[0].Arguments["metric"]?.ToString()
-        );
+        var name = intent.Target?.Called ?? result.ReadString("target");
+        var range = result.ReadString("range");
+        var metric = intent.Requests[0].Arguments["metric"]?.ToString();
         var metricName = metric switch
         {
             "cpu" => "CPU usage",

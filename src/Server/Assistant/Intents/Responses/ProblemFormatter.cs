@@ -9,7 +9,8 @@ internal sealed class ProblemFormatter(Intent.ToolCalls intent)
     /// <summary>Describes active alerts, open incidents and, if it was requested, the cluster status.</summary>
     public string DescribeProblems(IReadOnlyList<ToolAnswer> answers)
     {
-        var (alerts, incidents) = (FindResult("get_alerts"), FindResult("get_incidents"));
+        var alerts = FindResult("get_alerts");
+        var incidents = FindResult("get_incidents");
         var clusterSummary = FindResult("get_cluster_status") is { } status
             ? new ClusterFormatter(intent).DescribeClusters(status, default)
             : "";

@@ -77,7 +77,8 @@ internal sealed class ResponseFormatter(Intent.ToolCalls intent, DateTimeOffset 
 
     private string DescribeParts(IReadOnlyList<ToolAnswer> answers)
     {
-        var (texts, offset) = (new List<string>(), 0);
+        var texts = new List<string>();
+        var offset = 0;
         foreach (var part in intent.Parts)
         {
             texts.Add(new ResponseFormatter(part, now).Format([.. answers.Skip(offset).Take(part.Requests.Count)]));

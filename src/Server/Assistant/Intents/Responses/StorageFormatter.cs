@@ -72,7 +72,8 @@ internal sealed class StorageFormatter(Intent.ToolCalls intent)
 
     private static string DescribeStorage(JsonElement row)
     {
-        var (used, total) = (row.ReadNumber("usedBytes"), row.ReadNumber("totalBytes"));
+        var used = row.ReadNumber("usedBytes");
+        var total = row.ReadNumber("totalBytes");
         return row.ReadString("status") is "available"
             ? $"{FormatStorageName(row)} is {DisplayFormat.Percent(used / total)} full: "
                 + $"{DisplayFormat.Size(used)} of {DisplayFormat.Size(total)}, {DisplayFormat.Size(total - used)} free."
@@ -90,7 +91,8 @@ internal sealed class StorageFormatter(Intent.ToolCalls intent)
 
         static string FormatUsage(JsonElement row)
         {
-            var (used, total) = (row.ReadNumber("usedBytes"), row.ReadNumber("totalBytes"));
+            var used = row.ReadNumber("usedBytes");
+            var total = row.ReadNumber("totalBytes");
             return row.ReadString("status") is "available"
                 ? $"{DisplayFormat.Percent(used / total)} ({DisplayFormat.Size(total - used)} free of {DisplayFormat.Size(total)})"
                 : "(not available)";

@@ -24,7 +24,9 @@ internal sealed partial class LoggingClient(
     )
     {
         var startedAt = time.GetTimestamp();
-        var (usage, finish, calls) = ((UsageDetails?)null, (ChatFinishReason?)null, 0);
+        UsageDetails? usage = null;
+        ChatFinishReason? finish = null;
+        var calls = 0;
         string? errorType = "abandoned";
         try
         {

@@ -21,10 +21,10 @@ internal sealed class TimeoutClient(IChatClient inner, string provider, AgentOpt
     {
         var isLoading = options?.AdditionalProperties?.ContainsKey(ModelIsLoading) is true;
         var firstSetting = isLoading ? "Agent:FirstTokenSeconds and Agent:ModelLoadSeconds" : "Agent:FirstTokenSeconds";
-        var (firstTokenTimeout, betweenTokensTimeout) = (
-            TimeSpan.FromSeconds(limits.FirstTokenSeconds + (isLoading ? limits.ModelLoadSeconds : 0)),
-            TimeSpan.FromSeconds(limits.BetweenTokensSeconds)
+        var firstTokenTimeout = TimeSpan.FromSeconds(
+            limits.FirstTokenSeconds + (isLoading ? limits.ModelLoadSeconds : 0)
         );
+        var betweenTokensTimeout = TimeSpan.FromSeconds(limits.BetweenTokensSeconds);
         using var timeout = new CancellationTokenSource(Timeout.InfiniteTimeSpan, time);
         using var linked = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken, timeout.Token);
         await using var updates = base.GetStreamingResponseAsync(messages, options, linked.Token)

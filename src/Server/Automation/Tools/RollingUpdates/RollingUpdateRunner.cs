@@ -86,7 +86,8 @@ internal sealed class RollingUpdateRunner(
     /// <summary>Completes the Ceph part of a reboot that an earlier run did not see to its end.</summary>
     private async Task RecoverCephAsync(RollingUpdateSession session, CancellationToken cancellationToken)
     {
-        var (cluster, run) = (session.Cluster, session.Run);
+        var cluster = session.Cluster;
+        var run = session.Run;
         var record = run.Plan!.Binds.Contains(RollingUpdatePlanText.ClearNooutBinding)
             ? await reporter.FindNooutAsync(cluster, session.Update, cancellationToken)
             : null;

@@ -28,7 +28,8 @@ internal sealed class RollingUpdateSteps(
     )
     {
         // A guest can be given protection at any time after the approval.
-        var (cluster, node) = (session.Cluster.Key, session.Node);
+        var cluster = session.Cluster.Key;
+        var node = session.Node;
         var protection =
             step is RollingUpdateStep.Return
                 ? guard.FindGuestProtection(cluster, node.MigratedGuests)

@@ -144,7 +144,8 @@ internal sealed class BackupLister(LookupService lookupService)
     {
         try
         {
-            var (node, name) = (backupStorage.QueryNode!, backupStorage.Name);
+            var node = backupStorage.QueryNode!;
+            var name = backupStorage.Name;
             var rows = bypassCache
                 ? await client.GetStorageContentNowAsync(node, name, "backup", CancellationToken.None)
                 : await client.GetStorageContentAsync(node, name, "backup", vmid, CancellationToken.None);

@@ -59,7 +59,8 @@ internal sealed class GuestAgentTracker(
     /// <summary>Pings some of the agents that have not been pinged for a day, within the polling budget.</summary>
     public async Task RefreshAsync(LiveCluster cluster, CancellationToken cancellationToken)
     {
-        var (now, view) = (time.GetUtcNow(), cluster.Current.View);
+        var now = time.GetUtcNow();
+        var view = cluster.Current.View;
         if (view.Header is { BlindSince: not null } or { ObservedAt: null })
         {
             return;

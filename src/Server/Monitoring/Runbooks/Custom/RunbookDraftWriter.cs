@@ -39,7 +39,8 @@ internal static class RunbookDraftWriter
     public static string Write(Incident incident, IReadOnlyList<RecordedCall> calls)
     {
         var parts = incident.Target.Split('/');
-        var (kind, id) = (parts[0], parts[^1]);
+        var kind = parts[0];
+        var id = parts[^1];
         var suffix = string.Concat(id.ToLowerInvariant().Select(c => char.IsAsciiLetterOrDigit(c) ? c : '-').Take(30));
         List<string> lines =
         [

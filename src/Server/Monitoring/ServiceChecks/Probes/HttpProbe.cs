@@ -128,7 +128,8 @@ internal sealed class HttpProbe(ServiceCheckSettings settings, TimeProvider time
     private static async Task<bool> ContainsAsync(Stream body, byte[] text, CancellationToken cancellationToken)
     {
         var buffer = new byte[BufferBytes];
-        var (kept, remaining) = (0, MaxBodyBytes);
+        var kept = 0;
+        var remaining = MaxBodyBytes;
         while (remaining > 0)
         {
             var read = await body.ReadAsync(

@@ -68,7 +68,8 @@ internal sealed class DrillCleaner(
             return "The cluster is unreachable or has no quorum.";
         }
 
-        var (client, vmid) = (resolver.GetClient(cluster), drill.TemporaryVmid);
+        var client = resolver.GetClient(cluster);
+        var vmid = drill.TemporaryVmid;
         if (await client.IsVmidFreeAsync(vmid, cancellationToken))
         {
             return ConfirmAbsence(drill, cluster);
@@ -118,7 +119,8 @@ internal sealed class DrillCleaner(
         CancellationToken cancellationToken
     )
     {
-        var (client, vmid) = (resolver.GetClient(cluster), drill.TemporaryVmid);
+        var client = resolver.GetClient(cluster);
+        var vmid = drill.TemporaryVmid;
         var status = await client.GetGuestStatusNowAsync(node, type, vmid, cancellationToken);
         // Proxmox cannot make a deletion conditional, so the proof is the last read before it.
         var config = await client.GetGuestConfigNowAsync(node, type, vmid, cancellationToken);
@@ -161,7 +163,8 @@ internal sealed class DrillCleaner(
             return "Proxmox did not answer the restore request, and may still create the guest.";
         }
 
-        (drill.Cleanup, drill.CleanupMessage) = (RestoreDrillCleanup.Removed, null);
+        drill.Cleanup = RestoreDrillCleanup.Removed;
+        drill.CleanupMessage = null;
         cluster.TemporaryGuests.Release(drill.TemporaryVmid, now + MaxListLag);
         recorder.Post(
             drill,

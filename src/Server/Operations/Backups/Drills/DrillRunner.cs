@@ -150,7 +150,8 @@ internal sealed partial class DrillRunner(
         CancellationToken cancellationToken
     )
     {
-        var (client, type) = (spec.Source.Client, spec.Source.Type);
+        var client = spec.Source.Client;
+        var type = spec.Source.Type;
         // The marks are part of the request, so the guest never has data without them. Without "force", Proxmox refuses
         // to overwrite a guest.
         var settings = DrillIsolation.CreateOverrides(spec.Config, type, drill.Storage);

@@ -12,13 +12,15 @@ internal sealed class QueryRepeater(QueryContext context)
     /// </summary>
     public Intent.ToolCalls? RepeatWithChanges(Intent.ToolCalls previous)
     {
-        var (changed, mention) = (false, context.Mentions.FirstOrDefault(m => m.Length > 0));
+        var changed = false;
+        var mention = context.Mentions.FirstOrDefault(m => m.Length > 0);
         var calls = previous
             .Requests.Select(c => new ToolCallRequest(c.Tool, (JsonObject)c.Arguments.DeepClone()))
             .ToList();
         for (var i = 0; i < calls.Count; i++)
         {
-            var (tool, arguments) = (calls[i].Tool, calls[i].Arguments);
+            var tool = calls[i].Tool;
+            var arguments = calls[i].Arguments;
             if (mention?.Guest is { } guest)
             {
                 if (arguments.ContainsKey("guest"))

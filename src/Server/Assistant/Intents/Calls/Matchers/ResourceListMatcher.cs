@@ -59,11 +59,10 @@ internal sealed class ResourceListMatcher(QueryContext context)
             return null;
         }
 
-        var (vms, containers) = (
+        var vms =
             context.Input.HasAny("vm", "vms")
-                || context.Input.HasPhrase("virtual machine", "virtual machines", "machines"),
-            context.Input.HasAny("container", "containers", "lxc", "lxcs", "ct", "cts")
-        );
+            || context.Input.HasPhrase("virtual machine", "virtual machines", "machines");
+        var containers = context.Input.HasAny("container", "containers", "lxc", "lxcs", "ct", "cts");
         var guests =
             context.Input.HasAny("guest", "guests", "workloads")
             || context.Mentions.Any(m => (m.Tag ?? m.Pool) is not null)
