@@ -210,20 +210,22 @@ internal sealed partial class ActionCallBuilder(
 
     private ToolCallRequest CreateGuestCall(Mention mention, ActionKind actionKind)
     {
-        var kind = mention.Guest!.Type is GuestType.Vm ? "vm" : "container";
+        var isVm = mention.Guest!.Type is GuestType.Vm;
         return actionKind switch
         {
-            ActionKind.Start when mention.Guest.Status is GuestStatus.Paused or GuestStatus.Suspended && kind == "vm" =>
-                new("resume_vm", ArgumentsForGuest(mention)),
-            ActionKind.Start => new($"start_{kind}", ArgumentsForGuest(mention)),
-            ActionKind.Shutdown when IsForced() => new($"stop_{kind}", ArgumentsForGuest(mention)),
-            ActionKind.Shutdown => new($"shutdown_{kind}", ArgumentsForGuest(mention)),
-            ActionKind.Stop => new($"stop_{kind}", ArgumentsForGuest(mention)),
-            ActionKind.Restart => new($"restart_{kind}", ArgumentsForGuest(mention)),
+            ActionKind.Start when mention.Guest.Status is GuestStatus.Paused or GuestStatus.Suspended && isVm => new(
+                "resume_vm",
+                ArgumentsForGuest(mention)
+            ),
+            ActionKind.Start => new(isVm ? "start_vm" : "start_container", ArgumentsForGuest(mention)),
+            ActionKind.Shutdown when IsForced() => new(isVm ? "stop_vm" : "stop_container", ArgumentsForGuest(mention)),
+            ActionKind.Shutdown => new(isVm ? "shutdown_vm" : "shutdown_container", ArgumentsForGuest(mention)),
+            ActionKind.Stop => new(isVm ? "stop_vm" : "stop_container", ArgumentsForGuest(mention)),
+            ActionKind.Restart => new(isVm ? "restart_vm" : "restart_container", ArgumentsForGuest(mention)),
             ActionKind.Suspend => new("suspend_vm", ArgumentsForGuest(mention)),
             ActionKind.Resume => new("resume_vm", ArgumentsForGuest(mention)),
             ActionKind.Unlock => new("unlock_guest", ArgumentsForGuest(mention)),
-            ActionKind.Destroy => new($"destroy_{kind}", ArgumentsForGuest(mention)),
+            ActionKind.Destroy => new(isVm ? "destroy_vm" : "destroy_container", ArgumentsForGuest(mention)),
             ActionKind.Snapshot => new("create_snapshot", CreateSnapshotArguments(mention)),
             _ => new("backup_guest", CreateBackupArguments(mention)),
         };

@@ -94,7 +94,7 @@ internal static partial class HomeIntentParser
         }
 
         return CreateAction(
-            $"{verb}_door",
+            verb is "unlock" ? "unlock_door" : "lock_door",
             new() { ["door"] = name },
             verb is "unlock" ? ActionKind.Unlock : ActionKind.Change,
             sentenceType

@@ -91,7 +91,7 @@ internal static class UndoIntentParser
 
     private static (ToolCallRequest Call, ActionKind Action)? GetInverse(PastAction action)
     {
-        var kind = action.Tool.EndsWith("_vm", StringComparison.Ordinal) ? "vm" : "container";
+        var isVm = action.Tool.EndsWith("_vm", StringComparison.Ordinal);
         return action.Tool switch
         {
             "remember" when action.MemoryId is { } id => (new("forget", new() { ["id"] = id }), ActionKind.Forget),
@@ -102,11 +102,11 @@ internal static class UndoIntentParser
             "forget" => (new("forget", new() { ["id"] = GetArgument("id"), ["undo"] = true }), ActionKind.Remember),
             _ when GetArgument("guest") is null => null,
             "start_vm" or "start_container" => (
-                new($"shutdown_{kind}", CopyArguments("guest", "cluster")),
+                new(isVm ? "shutdown_vm" : "shutdown_container", CopyArguments("guest", "cluster")),
                 ActionKind.Shutdown
             ),
             "shutdown_vm" or "shutdown_container" or "stop_vm" or "stop_container" => (
-                new($"start_{kind}", CopyArguments("guest", "cluster")),
+                new(isVm ? "start_vm" : "start_container", CopyArguments("guest", "cluster")),
                 ActionKind.Start
             ),
             "suspend_vm" => (new("resume_vm", CopyArguments("guest", "cluster")), ActionKind.Resume),
