@@ -95,10 +95,9 @@ internal static class HomeApi
         }
         catch (DbException e)
         {
-            return TypedResults.Problem(
-                $"Cannot read the presence history: {e.Message}",
-                statusCode: StatusCodes.Status503ServiceUnavailable
-            );
+            return ApiError
+                .Unavailable("DATABASE_UNAVAILABLE", $"Cannot read the presence history: {e.Message}")
+                .ToProblem();
         }
     }
 

@@ -112,10 +112,9 @@ internal static class NotificationsApi
         }
         catch (DbException e)
         {
-            return TypedResults.Problem(
-                $"Cannot read the delivery history: {e.Message}",
-                statusCode: StatusCodes.Status503ServiceUnavailable
-            );
+            return ApiError
+                .Unavailable("DATABASE_UNAVAILABLE", $"Cannot read the delivery history: {e.Message}")
+                .ToProblem();
         }
     }
 

@@ -1,6 +1,7 @@
 using System.Text.Json;
 using System.Text.Json.Serialization;
 using Jarvis.Server.Assistant.Providers;
+using Jarvis.Server.Platform.Http;
 using Microsoft.AspNetCore.Http.HttpResults;
 
 namespace Jarvis.Server.Assistant.Spending;
@@ -48,11 +49,10 @@ internal static class SpendApi
         var first = from ?? (last.DayNumber > DefaultDays ? last.AddDays(1 - DefaultDays) : DateOnly.MinValue);
         if (first > last || last.DayNumber - first.DayNumber > MaxDays)
         {
-            return TypedResults.Problem(
+            var message =
                 $"from must not be after to, and they must be at most {MaxDays} days apart. Example: "
-                    + $"from=2026-11-01&to=2026-11-30.",
-                statusCode: 400
-            );
+                + "from=2026-11-01&to=2026-11-30.";
+            return ApiError.BadRequest("SPEND_RANGE", message).ToProblem();
         }
 
         var state = await ledger.GetStateAsync(cancellationToken);

@@ -58,13 +58,15 @@ internal static class FileExportApi
         if (!http.Response.HasStarted)
         {
             http.Response.Clear();
-            return outcome is ToolOutcome.Refused
-                ? VerdictResults.Problem(outcome.Verdict, outcome.AuditId)
-                : TypedResults.Problem(
-                    (outcome as ToolOutcome.Failed)?.Why ?? "The export did not complete.",
-                    statusCode: StatusCodes.Status409Conflict,
-                    extensions: [new("code", "EXPORT_FAILED"), new("auditId", outcome.AuditId)]
-                );
+            if (outcome is ToolOutcome.Refused)
+            {
+                return VerdictResults.Problem(outcome.Verdict, outcome.AuditId);
+            }
+
+            var reason = (outcome as ToolOutcome.Failed)?.Why ?? "The export did not complete.";
+            var problem = ApiError.Conflict("EXPORT_FAILED", reason).ToProblem();
+            problem.ProblemDetails.Extensions["auditId"] = outcome.AuditId;
+            return problem;
         }
 
         // Abort the connection, so that the browser does not save a partial file as complete.

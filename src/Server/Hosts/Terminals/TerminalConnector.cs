@@ -6,7 +6,7 @@ using AmbientScope = Jarvis.Safety.AmbientScope;
 
 namespace Jarvis.Server.Hosts.Terminals;
 
-/// <summary>Why a terminal cannot be opened: an error code and a message for the user.</summary>
+/// <summary>Why a terminal cannot be opened. Part of a hub message, so it has no HTTP status.</summary>
 public sealed record TerminalRefusal(string Code, string Message);
 
 /// <summary>Resolves terminal targets and opens their connections.</summary>
