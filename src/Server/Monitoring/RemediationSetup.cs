@@ -1,4 +1,3 @@
-using Jarvis.Server.Clusters.State;
 using Jarvis.Server.Monitoring.Incidents;
 using Jarvis.Server.Monitoring.Remediation;
 using Jarvis.Server.Monitoring.Runbooks;
@@ -25,25 +24,8 @@ internal static class RemediationSetup
             .AddSingleton<EvidenceCollector>()
             .AddSingleton<RemediationEngine>()
             .AddSingleton<ProposalPreviewCache>()
-            .AddSingleton<FixProposalService>();
-        builder.Services.AddSingleton(s => new AutonomySetupStatus(async cancellationToken =>
-        {
-            var clusters = s.GetRequiredService<LiveClusters>().All;
-            foreach (var cluster in clusters.Where(c => !c.Entry.IsDemo))
-            {
-                if (
-                    (
-                        await s.GetRequiredService<RemediationRuleStore>().GetRulesAsync(cluster.Key, cancellationToken)
-                    ).Level
-                    is null
-                )
-                {
-                    return false;
-                }
-            }
-
-            return clusters.Count > 0;
-        }));
+            .AddSingleton<FixProposalService>()
+            .AddSingleton<IAutonomySetupStatus, AutonomySetupStatus>();
         builder
             .Services.AddSingleton<IncidentReconciler>()
             .AddHostedService(s => s.GetRequiredService<IncidentReconciler>());

@@ -34,9 +34,6 @@ public sealed record AutonomyRules
     public IReadOnlyList<string> Disabled { get; init; } = [];
 }
 
-/// <summary>Lets the setup wizard check whether an autonomy level has been chosen for every real cluster.</summary>
-public sealed record AutonomySetupStatus(Func<CancellationToken, Task<bool>> IsChosenAsync);
-
 /// <summary>An autonomy level and a description of the setting that it comes from.</summary>
 internal sealed record EffectiveAutonomy(AutonomyLevel Level, string Source);
 

@@ -3,7 +3,7 @@ using Jarvis.Server.Monitoring.Remediation;
 namespace Jarvis.Server.Setup.Steps;
 
 /// <summary>Chooses the autonomy level: which fixes may run without a user's approval.</summary>
-public sealed class AutonomyStep(AutonomySetupStatus autonomy) : SetupStep
+public sealed class AutonomyStep(IAutonomySetupStatus autonomy) : SetupStep
 {
     public override string Id => "autonomy";
 
