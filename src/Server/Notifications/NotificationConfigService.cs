@@ -224,7 +224,7 @@ internal sealed partial class NotificationConfigService(
         var name = request.Name.Trim();
         if (name.Length == 0 || name.Any(char.IsControl))
         {
-            return ApiError.BadRequest("CHANNEL_NAME", "The channel needs a name of one line.");
+            return ApiError.BadRequest("CHANNEL_NAME", "Enter a channel name without line breaks.");
         }
 
         if (channels.Any(c => c.Id != existing?.Id && c.Name.Equals(name, StringComparison.OrdinalIgnoreCase)))
@@ -393,7 +393,7 @@ internal sealed partial class NotificationConfigService(
                 || route.QuietFrom is not null && route.QuietFrom == route.QuietTo
             )
             {
-                return $"The quiet hours of {PlainText.Shown(route.Name, 60)} need a start and a different end time, or neither.";
+                return $"Set a start and a different end time for the quiet hours of {PlainText.Shown(route.Name, 60)}, or leave both empty.";
             }
 
             if (route.Channels.FirstOrDefault(id => channels.All(c => c.Id != id)) is var missing and not 0)

@@ -365,7 +365,7 @@ public sealed class CamerasTests
             StringComparison.Ordinal
         );
         Assert.Contains(
-            "64 digits",
+            "64 hexadecimal digits",
             await GetErrorAsync(new { address = "https://frigate", fingerprint = "AB:CD" }),
             StringComparison.Ordinal
         );

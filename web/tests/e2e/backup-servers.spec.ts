@@ -49,7 +49,7 @@ test('adds a backup server, lists its snapshots, runs a job, shows its outage an
 
   const pruneJob = page.getByRole('row', { name: /Prune job prune-main/ })
   await pruneJob.getByRole('button', { name: 'Run now' }).click()
-  await expect(dialog.getByText(/Deletes the snapshots in main/)).toBeVisible()
+  await expect(dialog.getByText(/The job will delete the snapshots in main/)).toBeVisible()
   await dialog.getByRole('button', { name: 'Run job' }).click()
   await expect(page.getByText('Started prune job prune-main').first()).toBeVisible({ timeout: 30_000 })
 

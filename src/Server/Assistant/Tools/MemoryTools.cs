@@ -64,7 +64,7 @@ internal sealed class MemoryTools(
         Tool(Tier.Green, Outside = true),
         Description(
             "Searches what is remembered about the user: facts, preferences, past actions and "
-                + "conversations. Best match first, with date and ID. The query everything returns the newest."
+                + "conversations. Best match first, with date and ID. Search for 'everything' to list the newest."
         )
     ]
     public async Task<Rows<MemoryRow>> RecallAsync(

@@ -117,12 +117,15 @@ internal sealed class PbsTools(PbsRegistry registry, TimeProvider time)
                 {
                     PbsJobType.Prune =>
                     [
-                        $"Deletes the snapshots in {location} that exceed {view.Details}.",
-                        "Child namespaces are pruned too, unless the job's max-depth excludes them.",
+                        $"The job will delete the snapshots in {location} that exceed {view.Details}.",
+                        "Child namespaces will be pruned too, unless the job's max-depth excludes them.",
                     ],
-                    PbsJobType.Sync => [$"Syncs {location}: {view.Details}."],
-                    PbsJobType.Verify => [$"Reads the snapshots in {location}, which loads the server's disks."],
-                    _ => ["Frees the chunks that no snapshot uses."],
+                    PbsJobType.Sync => [$"The job will sync {location}: {view.Details}."],
+                    PbsJobType.Verify =>
+                    [
+                        $"The job will read the snapshots in {location}, which loads the server's disks.",
+                    ],
+                    _ => ["The job will free the chunks that no snapshot uses."],
                 },
                 Binds = [connection.Settings.Address.AbsoluteUri, location, view.Details ?? ""],
             };

@@ -25,7 +25,7 @@ internal sealed class CameraTools(
     [
         Tool(Tier.Green, Outside = false),
         Description(
-            "Shows the user a current snapshot from a camera. You may not see the image yourself: "
+            "Shows the user a current snapshot from a camera. If you do not receive the image, "
                 + "analyze_camera_snapshot describes it."
         )
     ]

@@ -112,7 +112,12 @@ internal static class ReportCollector
             );
         }
 
-        return new(responses, errors, omissions, plan.HasResources ? null : firstError ?? "The response is invalid.");
+        return new(
+            responses,
+            errors,
+            omissions,
+            plan.HasResources ? null : firstError ?? "The response to /cluster/resources is invalid."
+        );
     }
 
     private static ProxmoxClient Connect(ClusterOptions options, TimeProvider clock) =>

@@ -15,7 +15,7 @@ internal sealed class StorageTools(TargetResolver resolver, BackupLister backupL
         Tool(Tier.Green, Outside = false),
         Description(
             "The newest backup of each guest, and the guests with no backup or only outdated ones. "
-                + "A guest listed without a backup may have one on a storage listed under unread."
+                + "A guest listed without a backup may have one on an unreadable storage (field 'unread')."
         )
     ]
     public async Task<BackupReport> GetBackupsAsync(

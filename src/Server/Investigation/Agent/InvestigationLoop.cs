@@ -67,7 +67,7 @@ internal sealed class InvestigationLoop
         {
             if (FindReachedLimit() is { } limit)
             {
-                SetNote($"Reading stopped at the {limit}.");
+                SetNote($"The investigation stopped collecting evidence because it reached the {limit}.");
                 break;
             }
 

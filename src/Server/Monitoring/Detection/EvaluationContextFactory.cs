@@ -12,7 +12,7 @@ internal sealed class EvaluationContextFactory(RemediationRuleStore rules, TimeP
         var windows = await rules.GetWindowsOrCachedAsync(cancellationToken);
         var now = time.GetUtcNow();
         return new(time.GetElapsedTime(_startedAt), now, (target, node) =>
-            windows.FirstOrDefault(w => w.Covers(state.Cluster.Key, target, node, now))?.InWords
+            windows.FirstOrDefault(w => w.Covers(state.Cluster.Key, target, node, now))?.Description
         );
     }
 }

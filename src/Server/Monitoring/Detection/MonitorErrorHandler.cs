@@ -54,9 +54,6 @@ internal sealed partial class MonitorErrorHandler(ILogger<ClusterMonitor> log)
     [LoggerMessage(Level = LogLevel.Information, Message = "The alert and incident stores are available again")]
     private partial void LogStoreRecovered();
 
-    [LoggerMessage(
-        Level = LogLevel.Error,
-        Message = "An evaluation of the {Tier} tier failed. The next one runs as scheduled."
-    )]
+    [LoggerMessage(Level = LogLevel.Error, Message = "The {Tier} checks failed. They will run again as scheduled.")]
     private partial void LogFailed(Exception exception, string tier);
 }

@@ -47,7 +47,7 @@ internal sealed class FixProposalService(
             || runbookResolver.FindRunbook(context) is not { } runbook
         )
         {
-            return ApiError.Conflict("INCIDENT_NO_CURE", "No runbook can fix this.");
+            return ApiError.Conflict("INCIDENT_NO_CURE", "No runbook applies to this incident.");
         }
 
         var plan = await runbook.PlanAsync(context, cancellationToken);

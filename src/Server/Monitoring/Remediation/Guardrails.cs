@@ -66,7 +66,7 @@ internal static class Guardrails
             w.Covers(context.Incident.Cluster, context.Incident.Target, context.Incident.Node, context.Now)
         )
             is { } window
-            ? new(GuardrailKind.Maintenance, $"{window.InWords}.")
+            ? new(GuardrailKind.Maintenance, $"{window.Description}.")
             : null;
 
     private static GuardrailViolation? CheckClusterState(GuardrailContext context)

@@ -28,8 +28,8 @@ public sealed record MaintenanceWindow
     public required string By { get; init; }
 
     [JsonIgnore]
-    public string InWords =>
-        $"{(Target == WholeCluster ? $"The cluster {Cluster}" : Target)} is in maintenance "
+    public string Description =>
+        $"{(Target == WholeCluster ? $"The cluster {Cluster}" : TargetText.FormatCapitalized(Target))} is in maintenance "
         + (
             Repeat is null
                 ? ""

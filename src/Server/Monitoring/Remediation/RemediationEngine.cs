@@ -234,7 +234,7 @@ internal sealed class RemediationEngine(
                 incident,
                 incident.Kind is AlertKinds.GuestFlapping
                     ? $"{incident.Name} keeps crashing, so another start would not help."
-                    : "No runbook can fix this. It needs an operator's attention.",
+                    : "No runbook applies to this incident. It needs an operator's attention.",
                 cancellationToken
             );
         }
@@ -424,7 +424,7 @@ internal sealed class RemediationEngine(
                 incident,
                 attempt,
                 null,
-                "It is unknown whether the fix ran. It is no longer needed.",
+                "The fix may not have run, but it is no longer needed.",
                 cancellationToken
             );
         }

@@ -110,7 +110,7 @@ internal sealed class RemediationRuleStore(AppDb db, EventLog events, TimeProvid
             window.Cluster,
             window.Target,
             window.By,
-            $"{window.InWords}.",
+            $"{window.Description}.",
             JsonSerializer.SerializeToElement(window, RemediationRuleJson.Default.MaintenanceWindow)
         );
         return window;
@@ -137,7 +137,7 @@ internal sealed class RemediationRuleStore(AppDb db, EventLog events, TimeProvid
             ended.Cluster,
             ended.Target,
             user,
-            $"Ended the maintenance window for {ended.Target}.",
+            $"Ended the maintenance window for {TargetText.Format(ended.Target)}.",
             JsonSerializer.SerializeToElement(ended, RemediationRuleJson.Default.MaintenanceWindow)
         );
         return ended;

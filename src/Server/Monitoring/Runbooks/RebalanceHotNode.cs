@@ -44,7 +44,9 @@ internal sealed class RebalanceHotNode : Runbook
             || source.MemoryWithoutArc() is not { } used
         )
         {
-            return new(new RemediationPlan.Blocked($"The memory usage of {context.Target} is unknown."));
+            return new(
+                new RemediationPlan.Blocked($"The memory usage of {TargetText.Format(context.Target)} is unknown.")
+            );
         }
 
         if (view.Header.ObservedAt - context.OpenedAt < MinDuration)

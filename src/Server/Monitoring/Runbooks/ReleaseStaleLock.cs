@@ -37,7 +37,7 @@ internal sealed class ReleaseStaleLock : Runbook
                     new() { ["guest"] = guest.Vmid },
                     $"Remove the {lockName} lock from {guest.Name} ({guest.Vmid})"
                 )
-                : new RemediationPlan.Blocked($"{context.Target} is not locked.")
+                : new RemediationPlan.Blocked($"{TargetText.FormatCapitalized(context.Target)} is not locked.")
         );
 
     public override ValueTask<bool> IsFixedAsync(RunbookContext context, CancellationToken cancellationToken) =>

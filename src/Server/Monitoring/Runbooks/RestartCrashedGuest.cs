@@ -28,7 +28,7 @@ internal abstract class RestartCrashedGuest(GuestType type) : Runbook
     {
         if (context.Guest is not { Missing: false } guest)
         {
-            return new RemediationPlan.Blocked($"{context.Target} is no longer listed.");
+            return new RemediationPlan.Blocked($"{TargetText.FormatCapitalized(context.Target)} is no longer listed.");
         }
 
         if (context.Snapshot.Node(guest.Node) is not { Status: NodeStatus.Online, Missing: false })

@@ -58,7 +58,7 @@ internal sealed partial class RetryFailedBackup : Runbook
     {
         if (context.Guest is not { Missing: false } guest)
         {
-            return new RemediationPlan.Blocked($"{context.Target} is no longer listed.");
+            return new RemediationPlan.Blocked($"{TargetText.FormatCapitalized(context.Target)} is no longer listed.");
         }
 
         if (guest.Lock is { } lockName)

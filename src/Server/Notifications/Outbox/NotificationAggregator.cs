@@ -134,7 +134,7 @@ internal sealed class NotificationAggregator(
             {
                 if (isDecided)
                 {
-                    pending.Drop(now, "Decided before it was sent.");
+                    pending.Drop(now, "The request was approved or denied before this message was sent.");
                     context.Save(pending);
                 }
                 else if (

@@ -109,7 +109,9 @@ internal sealed record PowerTransition(string Verb, string From, string To, stri
 
         if (status.Lock is { } lockName && !hibernated)
         {
-            throw new WrongStateException($"{handle.DisplayName} is locked ({lockName}) by another operation.");
+            throw new WrongStateException(
+                $"{handle.DisplayName} is locked ({lockName}) by another operation. Wait for it to finish, or remove a stale lock."
+            );
         }
 
         List<string> warnings = [];

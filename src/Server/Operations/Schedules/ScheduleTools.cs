@@ -111,7 +111,7 @@ internal sealed class ScheduleTools(ScheduleService schedules, ChannelStore chan
             ? new()
             {
                 Summary = $"Delete the schedule of {ScheduleService.Describe(schedule.Tool, schedule.Targets)}.",
-                Warnings = ["Snapshots and backups that the schedule created are kept."],
+                Warnings = ["Snapshots and backups that the schedule created will be kept."],
             }
             : throw new WrongStateException("The schedule was not found. Use get_schedules to list them.", "id");
 

@@ -161,8 +161,8 @@ internal sealed class SnapshotRetentionTools(
             Warnings =
             [
                 keep is null
-                    ? "No snapshot is deleted. Set keep to limit the space that they use."
-                    : "Older snapshots of this schedule are deleted. Other snapshots are never deleted.",
+                    ? "No snapshots will be deleted. Set keep to limit the space that they use."
+                    : "Older snapshots of this schedule will be deleted. Other snapshots are never deleted.",
             ],
         };
     }
@@ -182,7 +182,8 @@ internal sealed class SnapshotRetentionTools(
             .ToList();
         return new()
         {
-            Summary = $"Delete the safety snapshots in {liveCluster.Entry.Name} that are older than {olderThanDays} d.",
+            Summary =
+                $"Delete the safety snapshots in {liveCluster.Entry.Name} that are older than {PlanText.FormatCount(olderThanDays, "day")}.",
             Changes =
             [
                 .. expired.Select(e => new Change(
@@ -192,7 +193,7 @@ internal sealed class SnapshotRetentionTools(
                 )),
             ],
             Touches = [.. expired.Select(e => ToTarget(liveCluster.Key, e.Guest!.Vmid, Effect.Changes))],
-            Warnings = ["Only snapshots that Jarvis recorded are deleted. A deleted snapshot cannot be recovered."],
+            Warnings = ["Only snapshots that Jarvis recorded will be deleted. A deleted snapshot cannot be recovered."],
         };
     }
 

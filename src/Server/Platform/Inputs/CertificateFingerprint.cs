@@ -37,7 +37,7 @@ internal static partial class CertificateFingerprint
         var digits = GetDigits(text);
         return digits.Length == 40 && digits.All(char.IsAsciiHexDigit)
             ? "This is a SHA-1 fingerprint. Use the SHA-256 fingerprint: openssl x509 -noout -fingerprint -sha256."
-            : "A SHA-256 fingerprint has 64 digits (32 pairs of hex digits), with or without colons.";
+            : "A SHA-256 fingerprint has 64 hexadecimal digits, with or without colons.";
     }
 
     private static string GetDigits(string text) =>

@@ -111,7 +111,7 @@ public sealed class DataFolderBackup(DataFolder folder, TimeProvider time)
         }
         catch (Exception e) when (e is IOException or UnauthorizedAccessException or SqliteException)
         {
-            throw new BackupException($"{e.Message}");
+            throw new BackupException($"cannot create {target}: {e.Message}");
         }
         finally
         {

@@ -85,7 +85,10 @@ public sealed partial class ScriptedInvestigationTests
 
         var result = await InvestigateAsync(rig);
 
-        Assert.Equal("Reading stopped at the tool call limit.", GetText(result, "note"));
+        Assert.Equal(
+            "The investigation stopped collecting evidence because it reached the tool call limit.",
+            GetText(result, "note")
+        );
         Assert.Contains("Call no more tools", rig.Llm.Requests.Last().NewMessages, StringComparison.Ordinal);
         Assert.Equal(3, rig.Llm.Requests.Count);
         Assert.Null(GetText(result.GetProperty("report"), "cause"));

@@ -46,7 +46,7 @@ internal sealed class ClusterFormatter(Intent.ToolCalls intent)
         var quorum = result.ReadBoolean("quorate") switch
         {
             true => "it has quorum",
-            false => "it has NO quorum",
+            false => "it has no quorum",
             _ => "its quorum status is unknown",
         };
         if (intent.Topic is Topic.Quorum)

@@ -69,7 +69,7 @@ internal sealed class NodeDetailFormatter(DateTimeOffset now)
 
         var first = rows[0];
         var expiry = first.ReadBoolean("expired") is true
-            ? "which HAS expired"
+            ? "which has expired"
             : string.Create(
                 CultureInfo.InvariantCulture,
                 $"in {Plural.Format(first.ReadNumber("daysLeft") ?? 0, "day")}"
@@ -94,7 +94,7 @@ internal sealed class NodeDetailFormatter(DateTimeOffset now)
         var failures =
             failed.Count == 0
                 ? "none failed"
-                : $"these FAILED: {DisplayFormat.List(failed.Select(f => f.ReadString("name") ?? ""))}";
+                : $"these failed: {DisplayFormat.List(failed.Select(f => f.ReadString("name") ?? ""))}";
         return rows.Count == 0
             ? "Proxmox lists no such service."
             : $"{DescribeNodeScope(rows)}: {running} of {rows.Count} services are running; {failures}.{result.DescribeUnavailable()}";
@@ -251,7 +251,7 @@ internal sealed class NodeDetailFormatter(DateTimeOffset now)
         }
 
         return job.ReadNumber("failures") > 0
-            ? $"FAILED {Plural.Format(job.ReadNumber("failures") ?? 0, "time")} ({PlainText.Shown(job.ReadString("error") ?? "", 100)})"
+            ? $"failed {Plural.Format(job.ReadNumber("failures") ?? 0, "time")} ({PlainText.Shown(job.ReadString("error") ?? "", 100)})"
             : $"last synced {DisplayFormat.Ago(job.ReadTimestamp("lastSyncAt"), now)}";
     }
 

@@ -150,7 +150,7 @@ internal sealed class RestoreDrillTools(
             Touches = [new(new(Kind.Node, spec.Node, source.Cluster.Key), Effect.Adds)],
             Binds = [spec.Backup.VolId, spec.Node, spec.Storage],
             Warnings = warnings,
-            Undo = "not needed: the temporary guest is deleted",
+            Undo = "not needed: the temporary guest will be deleted",
         };
     }
 }
