@@ -80,7 +80,7 @@ internal static partial class HomeIntentParser
 
         var verb = ParseLockVerb(input);
         var sentenceType = verb is null ? SentenceType.Question : Classify(input, verb);
-        if (sentenceType is SentenceType.Question && !IsHypothetical(input))
+        if (verb is null || (sentenceType is SentenceType.Question && !IsHypothetical(input)))
         {
             return input.HasAny("locked", "unlocked", "lock", "locks", "open", "closed")
                 ? CreateRead("get_lock_status", [])
