@@ -159,28 +159,11 @@ public sealed class PbsHost : IAsyncDisposable
         newest.Volume.Verification = "failed";
     }
 
-    /// <summary>Sets a datastore's used share, from 0 to 1, and its forecast.</summary>
-    public void SetUsage(string datastore, double usedFraction, DateTimeOffset? estimatedFullAt = null)
-    {
-        using var scope = pbs.Enter();
-        var store = GetDatastore(datastore);
-        store.UsedFraction = usedFraction;
-        store.EstimatedFullAt = estimatedFullAt;
-    }
-
     /// <summary>Makes a datastore unavailable with this error. Null repairs it.</summary>
     public void SetDatastoreError(string datastore, string? error)
     {
         using var scope = pbs.Enter();
         GetDatastore(datastore).Error = error;
-    }
-
-    /// <summary>Makes the later runs of a job fail with this error. Null repairs the job.</summary>
-    public void SetJobFailure(string id, string? error)
-    {
-        using var scope = pbs.Enter();
-        pbs.Advance();
-        pbs.Jobs.Single(job => job.Id == id).Failure = error;
     }
 
     /// <summary>Stops starting scheduled jobs, so that they become overdue.</summary>

@@ -164,7 +164,7 @@ internal sealed class SimulatedPbsApi(VirtualPbs pbs, Version version, string to
             Used = used,
             Avail = total - used,
             // Zero means that usage is flat.
-            EstimatedFullDate = store.EstimatedFullAt?.ToUnixTimeSeconds() ?? 0,
+            EstimatedFullDate = 0,
             GcStatus = GetGcStatus(store, pbs.Jobs.First(j => j.Type == VirtualPbsJob.Gc && j.Store == store).LastRun),
         };
     }

@@ -31,11 +31,6 @@ internal sealed class VirtualDatastore(string name)
     /// <summary>Why the datastore cannot be opened.</summary>
     public string? Error { get; set; }
 
-    /// <summary>Overrides the computed usage, from 0 to 1.</summary>
-    public double? UsedFraction { get; set; }
-
-    public DateTimeOffset? EstimatedFullAt { get; set; }
-
     public void AddNamespace(string path)
     {
         var parts = path.Split('/', StringSplitOptions.RemoveEmptyEntries);
@@ -86,11 +81,8 @@ internal sealed class VirtualDatastore(string name)
     }
 
     /// <summary>An attached storage reports the same usage as its datastore.</summary>
-    public (long Total, long Used) GetUsage()
-    {
-        var (total, used) = Attached is [var (_, cluster, storage), ..]
+    public (long Total, long Used) GetUsage() =>
+        Attached is [var (_, cluster, storage), ..]
             ? cluster.Read(c => (storage.TotalOn(""), storage.UsedOn("", c.Now)))
             : (DefaultSize, Math.Min(DefaultSize, snapshots.Sum(snapshot => snapshot.Volume.Used)));
-        return (total, UsedFraction is { } fraction ? (long)(total * fraction) : used);
-    }
 }

@@ -47,9 +47,6 @@ internal sealed class VirtualPbsJob(string type, string id, VirtualDatastore sto
     public DateTimeOffset? NextRun { get; set; }
     public VirtualPbsTask? LastRun { get; set; }
 
-    /// <summary>The error with which every run fails.</summary>
-    public string? Failure { get; set; }
-
     public string WorkerId =>
         type switch
         {
@@ -187,7 +184,7 @@ internal sealed class VirtualPbs
     {
         if (job.LastRun is { Result: null } task && task.EndsAt <= now)
         {
-            task.Result = job.Failure ?? job.Store.Error ?? Run(job, task);
+            task.Result = job.Store.Error ?? Run(job, task);
         }
     }
 
