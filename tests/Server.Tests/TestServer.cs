@@ -90,6 +90,7 @@ internal sealed class TestServer : IAsyncDisposable
             TestServices.UseCheapHashes(builder);
             TestServices.RemovePolicyCache(builder);
             TestServices.WaitForChatActions(builder);
+            TestServices.WaitForSsh(builder);
             configure?.Invoke(builder);
         }) ?? throw new InvalidOperationException(startupOutput.ToString());
         await app.StartAsync(Cancellation);

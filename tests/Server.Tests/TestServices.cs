@@ -1,5 +1,6 @@
 using Jarvis.Safety;
 using Jarvis.Server.Assistant.Actions;
+using Jarvis.Server.Hosts.Ssh;
 using Jarvis.Server.Investigation.Changes;
 using Jarvis.Server.Monitoring.Detection;
 using Microsoft.AspNetCore.Builder;
@@ -66,6 +67,18 @@ internal static class TestServices
         };
         builder.Services.Replace(ServiceDescriptor.Singleton(waits));
     }
+
+    /// <summary>
+    /// Lengthens the SSH timeouts, which run in real time. On a busy machine the key exchange alone can exceed them.
+    /// </summary>
+    public static void WaitForSsh(WebApplicationBuilder builder) =>
+        builder.Services.Replace(
+            ServiceDescriptor.Singleton(services => new SshClientFactory(services.GetRequiredService<HostKeyStore>())
+            {
+                ConnectTimeout = TestTimeout.Hang,
+                SftpTimeout = TestTimeout.Hang,
+            })
+        );
 
     /// <summary>Restores the product's waits, for tests of actions that continue in the background.</summary>
     public static void UseDefaultActionWaits(WebApplicationBuilder builder) =>

@@ -11,7 +11,7 @@ namespace Jarvis.Server.Tests.Hosts;
 /// <summary>The server with one node backed by a real SSH server, and other nodes without SSH settings.</summary>
 internal sealed class SshRig : IAsyncDisposable
 {
-    private const string Cluster = "lab";
+    public const string Cluster = "lab";
 
     public required Sshd Host { get; init; }
 

@@ -10,15 +10,19 @@ namespace Jarvis.Server.Hosts.Ssh;
 /// <summary>Connects to hosts whose host key has been accepted.</summary>
 internal sealed class SshClientFactory(HostKeyStore keys)
 {
-    private static readonly TimeSpan ConnectTimeout = TimeSpan.FromSeconds(10);
     private static readonly TimeSpan KeepAlive = TimeSpan.FromSeconds(15);
-    private static readonly TimeSpan SftpTimeout = TimeSpan.FromSeconds(30);
 
     /// <summary>
     /// The largest packet that SSH.NET supports. Each read request has the same overhead, whatever its size.
     /// </summary>
     private const int MaxPacketBytes = 64 * 1024;
     private const string PublicKeyExtension = ".pub";
+
+    /// <summary>The limit for connecting and signing in. SSH.NET measures its timeouts in real time.</summary>
+    public TimeSpan ConnectTimeout { get; init; } = TimeSpan.FromSeconds(10);
+
+    /// <summary>The limit for one SFTP request.</summary>
+    public TimeSpan SftpTimeout { get; init; } = TimeSpan.FromSeconds(30);
 
     /// <exception cref="SshFailedException">
     /// The connection failed. The message gives the cause and the next step.

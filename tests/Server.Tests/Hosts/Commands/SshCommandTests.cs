@@ -167,7 +167,18 @@ public sealed class SshCommandTests
             .Select(_ => Assert.ThrowsAsync<SshFailedException>(() => rig.RunAsync(new("true"), "pve2")))
             .ToList();
         Assert.Equal("here\n", (await rig.RunAsync(new("echo", "here"))).Output);
+        var impatientClients = new SshClientFactory(rig.Server.Services.GetRequiredService<HostKeyStore>())
+        {
+            ConnectTimeout = TimeSpan.FromMilliseconds(200),
+        };
+        var silentHost = rig.Server.Services.GetRequiredService<SshHostResolver>().Get(SshRig.Cluster, "pve2");
+        var timedOut = await Assert.ThrowsAsync<SshFailedException>(() =>
+            impatientClients.ConnectAsync(silentHost, SshPurpose.Commands)
+        );
+        Assert.Equal(SshErrorKind.Unreachable, timedOut.Kind);
+
         Assert.All(waiting, w => Assert.False(w.IsCompleted));
+        silent.Stop();
         Assert.All(await Task.WhenAll(waiting), failure => Assert.Equal(SshErrorKind.Unreachable, failure.Kind));
     }
 
