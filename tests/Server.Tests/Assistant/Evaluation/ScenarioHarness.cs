@@ -5,6 +5,7 @@ using System.Text.Json;
 using System.Text.Json.Nodes;
 using System.Text.RegularExpressions;
 using Jarvis.Server.Assistant.Actions;
+using Jarvis.Server.Assistant.Chat;
 using Jarvis.Server.Assistant.Evaluation;
 using Jarvis.Server.Tests.Assistant.Chat;
 using Jarvis.Server.Tests.Assistant.Support;
@@ -176,7 +177,10 @@ internal sealed partial class ScenarioHarness : IAsyncDisposable
         }
 
         var background = Tools.Cluster.Server.Services.GetRequiredService<BackgroundActionService>();
-        while (background.IsActive(answer.GetProperty("sessionId").GetString()!))
+        var runs = Tools.Cluster.Server.Services.GetRequiredService<ChatRunRegistry>();
+        var session = answer.GetProperty("sessionId").GetString()!;
+        // The model's comment on a failed action starts before the request ends, and finishes after it.
+        while (background.IsActive(session) || runs.FindActive(session) is not null)
         {
             await Tools.TickAsync();
         }
