@@ -1,5 +1,5 @@
 import { Outlet } from '@tanstack/react-router'
-import { lazy, type ReactNode, Suspense } from 'react'
+import { lazy, type ReactNode, Suspense, useDeferredValue } from 'react'
 import { LoginPage } from '../../features/auth/LoginPage.tsx'
 import { ServerUnreachable, SplashScreen } from '../../features/auth/SplashScreen.tsx'
 import { FirstRunGuard, SignedInGuard } from '../../features/auth/StartupGuards.tsx'
@@ -13,7 +13,9 @@ const EnrollmentPage = lazy(() => import('../../features/second-factors/Enrollme
 export function RootLayout() {
   const status = useSessionStore((session) => session.status)
   const isWallDisplay = useSessionStore((session) => session.wall)
-  if (status === 'starting') {
+  // Deferred, so that React renders the first page in slices instead of one long task.
+  const hasStarted = useDeferredValue(status !== 'starting', false)
+  if (status === 'starting' || !hasStarted) {
     return <SplashScreen />
   }
   if (status === 'unreachable') {
