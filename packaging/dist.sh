@@ -110,6 +110,8 @@ build_deb() {
 
   mv "$tree"/usr/lib/jarvis/{THIRD-PARTY-NOTICES.txt,sbom.cdx.json} "$doc/"
   rm "$tree/usr/lib/jarvis/LICENSE"
+  # Error messages refer to these pages.
+  cp -r --no-preserve=mode README.md ARCHITECTURE.md docs "$doc/"
   cat LICENSE "$source/copyright" >"$doc/copyright"
   gzip -9 --no-name <CHANGELOG.md >"$doc/NEWS.gz"
   printf 'jarvis (%s) stable; urgency=medium\n\n  * Release %s. NEWS.gz lists the changes.\n\n -- %s  %s\n' \
