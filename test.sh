@@ -133,10 +133,15 @@ run_dotnet_tests Server.Tests &
 lanes+=($!)
 run_other_suites &
 lanes+=($!)
-if [[ $level == default ]]; then run_playwright journeys; else run_playwright newcomer journeys e2e; fi
+case $level in
+  default) run_playwright journeys ;;
+  full) run_playwright newcomer journeys e2e ;;
+esac
 wait_for_lanes || record_error "a test suite was interrupted"
 
 if [[ $level == long ]]; then
+  # The long .NET tests keep dozens of threads busy, which would leave the browser too little CPU time.
+  run_playwright newcomer journeys e2e
   # The soak test takes a fixed time and little CPU.
   if matches_pattern soak; then
     run_soak &
