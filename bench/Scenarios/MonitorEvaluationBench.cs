@@ -5,6 +5,7 @@ using Jarvis.Server.Clusters.Polling;
 using Jarvis.Server.Clusters.State;
 using Jarvis.Server.Monitoring.Alerts;
 using Jarvis.Server.Monitoring.Detection;
+using Jarvis.Server.Monitoring.Detection.Periodic;
 
 namespace Jarvis.Bench.Scenarios;
 
@@ -48,7 +49,7 @@ internal static class MonitorEvaluationBench
             foreach (var guest in view.Guests)
             {
                 if (
-                    PeriodicChecks.CheckBackupAge(
+                    BackupAgeCheck.CheckByUsualInterval(
                         guest,
                         backupTimes[guest.Vmid],
                         now,

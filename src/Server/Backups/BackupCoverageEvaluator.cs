@@ -2,7 +2,7 @@ using Jarvis.Server.Backups.Coverage;
 using Jarvis.Server.Clusters.Queries.Backups;
 using Jarvis.Server.Clusters.State;
 using Jarvis.Server.Monitoring.Alerts;
-using Jarvis.Server.Monitoring.Detection;
+using Jarvis.Server.Monitoring.Detection.Periodic;
 using Jarvis.Server.Monitoring.HealthChecks;
 
 namespace Jarvis.Server.Backups;

@@ -1,6 +1,7 @@
 using Jarvis.Server.Clusters.Queries.Checks;
 using Jarvis.Server.Clusters.Queries.Guests;
 using Jarvis.Server.Monitoring.Alerts;
+using Jarvis.Server.Monitoring.Detection.Periodic;
 
 namespace Jarvis.Server.Monitoring.Detection;
 

@@ -1,6 +1,7 @@
 using System.Collections.Concurrent;
 using Jarvis.Server.Clusters.Queries.Guests;
 using Jarvis.Server.Clusters.State;
+using Jarvis.Server.Monitoring.Detection.Periodic;
 
 namespace Jarvis.Server.Monitoring.Detection;
 

@@ -5,6 +5,7 @@ using Jarvis.Server.Clusters.Queries.Checks;
 using Jarvis.Server.Clusters.State;
 using Jarvis.Server.Monitoring.Alerts;
 using Jarvis.Server.Monitoring.Detection;
+using Jarvis.Server.Monitoring.Detection.Periodic;
 using Jarvis.Server.Monitoring.Incidents;
 using Jarvis.Server.Platform.Formatting;
 
@@ -101,7 +102,7 @@ internal sealed class HealthScan(
             return $"{guestName} has no backup.";
         }
 
-        if (PeriodicChecks.GetBackupIntervalDays(backups) is not null || now - last <= Week)
+        if (BackupAgeCheck.GetBackupIntervalDays(backups) is not null || now - last <= Week)
         {
             return null;
         }

@@ -4,6 +4,7 @@ using System.ComponentModel.DataAnnotations;
 using Jarvis.Proxmox;
 using Jarvis.Safety;
 using Jarvis.Server.Clusters.State;
+using Jarvis.Server.Platform.Formatting;
 using NodeStatus = Jarvis.Server.Clusters.State.NodeStatus;
 
 namespace Jarvis.Server.Operations.Migration;
@@ -312,7 +313,7 @@ internal sealed class EvacuationTools(
         return new()
         {
             Summary =
-                $"Migrate {migrations.Count} of {PlanText.FormatCount(guests.Count, "guest")} from {node} "
+                $"Migrate {migrations.Count} of {Plural.Format(guests.Count, "guest")} from {node} "
                 + "to other nodes, one at a time.",
             Changes =
             [

@@ -6,6 +6,7 @@ using Jarvis.Server.Clusters.State;
 using Jarvis.Server.Hosts.Tools;
 using Jarvis.Server.Operations.Migration;
 using Jarvis.Server.Operations.Packages;
+using Jarvis.Server.Platform.Formatting;
 
 namespace Jarvis.Server.Operations.Nodes;
 
@@ -230,21 +231,21 @@ internal sealed class MaintenanceTools(
         {
             if (migrations.Count > 0)
             {
-                yield return $"migrate {PlanText.FormatCount(migrations.Count, "guest")} away";
+                yield return $"migrate {Plural.Format(migrations.Count, "guest")} away";
             }
 
             if (packages is not null)
             {
                 yield return packages.Steps.Count == 0
                     ? "skip the upgrade (no updates)"
-                    : $"upgrade {PlanText.FormatCount(packages.Steps.Count, "package")}";
+                    : $"upgrade {Plural.Format(packages.Steps.Count, "package")}";
             }
 
             if (restart)
             {
                 yield return interrupted.Count == 0
                     ? "reboot"
-                    : $"reboot, which interrupts {PlanText.FormatCount(interrupted.Count, "guest")}";
+                    : $"reboot, which interrupts {Plural.Format(interrupted.Count, "guest")}";
             }
 
             if (migrations.Count > 0)
@@ -274,7 +275,7 @@ internal sealed class MaintenanceTools(
 
         var report = await upgrader.RunAsync(host, run, cancellationToken);
         var keptBack = report.KeptBack.Count > 0 ? $" Kept back: {string.Join(", ", report.KeptBack)}." : "";
-        return $"Upgraded {PlanText.FormatCount(report.Packages.Count + report.NotShown, "package")}.{keptBack}";
+        return $"Upgraded {Plural.Format(report.Packages.Count + report.NotShown, "package")}.{keptBack}";
     }
 
     private static string DescribeFailure(

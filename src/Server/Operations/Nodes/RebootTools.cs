@@ -5,6 +5,7 @@ using Jarvis.Proxmox;
 using Jarvis.Safety;
 using Jarvis.Server.Clusters.Queries;
 using Jarvis.Server.Clusters.State;
+using Jarvis.Server.Platform.Formatting;
 using NodeStatus = Jarvis.Server.Clusters.State.NodeStatus;
 
 namespace Jarvis.Server.Operations.Nodes;
@@ -290,7 +291,7 @@ internal sealed class RebootTools(
         var impact =
             running.Count == 0
                 ? "No guests are running on it"
-                : $"{PlanText.FormatCount(running.Count, "running guest")} will be shut down first";
+                : $"{Plural.Format(running.Count, "running guest")} will be shut down first";
         return new()
         {
             Summary = $"Reboot {node}{(delayS > 0 ? $" in {delayS} s" : "")}. {impact}.",

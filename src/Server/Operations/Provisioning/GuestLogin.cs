@@ -1,5 +1,6 @@
 using System.Text.RegularExpressions;
 using Jarvis.Safety;
+using Jarvis.Server.Platform.Formatting;
 
 namespace Jarvis.Server.Operations.Provisioning;
 
@@ -90,7 +91,7 @@ internal sealed partial record GuestLogin(string? User, SecretText? Password, IR
 
         if (SshPublicKeys is { Count: > 0 })
         {
-            yield return new("SSH keys", null, PlanText.FormatCount(SshPublicKeys.Count, "key"));
+            yield return new("SSH keys", null, Plural.Format(SshPublicKeys.Count, "key"));
         }
     }
 

@@ -1,6 +1,7 @@
 using Jarvis.Proxmox;
 using Jarvis.Safety;
 using Jarvis.Server.Clusters.State;
+using Jarvis.Server.Platform.Formatting;
 using GuestType = Jarvis.Proxmox.GuestType;
 using NodeStatus = Jarvis.Server.Clusters.State.NodeStatus;
 
@@ -48,7 +49,7 @@ internal static class NewGuestPlanner
         return new()
         {
             Summary =
-                $"Create {label} on {node} from {source.Volume}: {PlanText.FormatCount(size.Cores, "core")}, "
+                $"Create {label} on {node} from {source.Volume}: {Plural.Format(size.Cores, "core")}, "
                 + $"{PlanText.FormatNumber(size.MemoryMib)} MiB of memory, a {PlanText.FormatNumber(size.DiskGib)} GiB "
                 + $"disk on {storage.Name}, bridge {network.Bridge}.{(spec.Start ? " Then start it." : "")}",
             Changes =
@@ -81,7 +82,7 @@ internal static class NewGuestPlanner
 
         if (spec.Type is GuestType.Qemu && node.MaxCpu is { } cpus && spec.Size.Cores > cpus)
         {
-            yield return $"{node.Name} has only {PlanText.FormatCount(cpus, "CPU")}, so the VM cannot start there.";
+            yield return $"{node.Name} has only {Plural.Format(cpus, "CPU")}, so the VM cannot start there.";
         }
     }
 

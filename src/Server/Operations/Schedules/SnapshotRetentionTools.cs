@@ -6,6 +6,7 @@ using Jarvis.Safety;
 using Jarvis.Server.Automation.Schedules;
 using Jarvis.Server.Clusters.Queries.Guests;
 using Jarvis.Server.Operations.Snapshots;
+using Jarvis.Server.Platform.Formatting;
 using GuestStatus = Jarvis.Server.Clusters.State.GuestStatus;
 using GuestType = Jarvis.Server.Clusters.State.GuestType;
 
@@ -183,7 +184,7 @@ internal sealed class SnapshotRetentionTools(
         return new()
         {
             Summary =
-                $"Delete the safety snapshots in {liveCluster.Entry.Name} that are older than {PlanText.FormatCount(olderThanDays, "day")}.",
+                $"Delete the safety snapshots in {liveCluster.Entry.Name} that are older than {Plural.Format(olderThanDays, "day")}.",
             Changes =
             [
                 .. expired.Select(e => new Change(

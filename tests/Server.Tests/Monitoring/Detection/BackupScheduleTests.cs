@@ -4,6 +4,7 @@ using Jarvis.Server.Clusters.Queries.Backups;
 using Jarvis.Server.Clusters.State;
 using Jarvis.Server.Monitoring.Alerts;
 using Jarvis.Server.Monitoring.Detection;
+using Jarvis.Server.Monitoring.Detection.Periodic;
 
 namespace Jarvis.Server.Tests.Monitoring.Detection;
 

@@ -1,6 +1,7 @@
 using Jarvis.Server.Clusters.State;
 using Jarvis.Server.Monitoring.Alerts;
 using Jarvis.Server.Monitoring.Detection;
+using Jarvis.Server.Monitoring.Detection.Periodic;
 using Jarvis.Server.Monitoring.HealthChecks;
 using Jarvis.Server.Tests.Clusters;
 
@@ -103,8 +104,8 @@ public sealed class ThresholdEvaluatorTests
     {
         var (guest, now) = (TrackerHarness.CreateGuest(101), Readings.Start);
         AlertSeverity? SeverityFor(params double[] daysAgo) =>
-            PeriodicChecks
-                .CheckBackupAge(
+            BackupAgeCheck
+                .CheckByUsualInterval(
                     guest,
                     [.. daysAgo.Select(d => now.AddDays(-d))],
                     now,
@@ -134,7 +135,7 @@ public sealed class ThresholdEvaluatorTests
         {
             DateTimeOffset[] backups = [.. days.Select(d => now.AddDays(-d))];
             Assert.Null(
-                PeriodicChecks.CheckBackupAge(
+                BackupAgeCheck.CheckByUsualInterval(
                     TrackerHarness.CreateGuest(101),
                     backups,
                     now,

@@ -29,7 +29,7 @@ internal static partial class DiagnosisQuery
             return null;
         }
 
-        var arguments = ActionCallBuilder.CreateGuestArguments(mention, message.Clusters);
+        var arguments = TargetArguments.ForGuest(mention, message.Clusters);
         return new([new("get_guest_status", arguments)], Topic.Status, true) { Target = mention };
     }
 

@@ -202,7 +202,7 @@ internal sealed record GuestQuery(
                     .Take(IntentResolver.MaxCalls + 1)
                     .Select(g => new ToolCallRequest(
                         tool,
-                        ActionCallBuilder.CreateGuestArguments(new(0, 0, true, g.Cluster, g.Guest), clusters)
+                        TargetArguments.ForGuest(new(0, 0, true, g.Cluster, g.Guest), clusters)
                     )),
             ];
         }

@@ -28,7 +28,7 @@ internal static partial class RestoreQuestion
                 "get_backup_coverage",
                 Topic.Restorability,
                 guest,
-                ActionCallBuilder.CreateGuestArguments(guest, clusters)
+                TargetArguments.ForGuest(guest, clusters)
             )
             : null;
     }

@@ -1,4 +1,4 @@
-using Jarvis.Server.Assistant.Intents.Calls;
+using Jarvis.Server.Assistant.Intents.Calls.Actions;
 using Jarvis.Server.Clusters.State;
 
 namespace Jarvis.Server.Assistant.Intents.Parsing;
@@ -26,7 +26,7 @@ internal static class ActionRequestParser
 
         // "Start at boot" is a configuration change.
         if (
-            input.HasPhrase(ActionCallBuilder.StartAtBootPhrases)
+            input.HasPhrase(GuestChangeCallBuilder.StartAtBootPhrases)
             || first.Action is ActionKind.Destroy or ActionKind.Resize && input.HasAny("tag")
         )
         {

@@ -74,7 +74,7 @@ internal static class MaintenanceIntentParser
 
         var arguments = target.Guest is null
             ? new JsonObject { ["node"] = target.Node!.Name }
-            : ActionCallBuilder.CreateGuestArguments(target, clusters);
+            : TargetArguments.ForGuest(target, clusters);
         if (unit is not null)
         {
             arguments["service"] = unit;

@@ -3,6 +3,7 @@ using Jarvis.Server.Automation.RollingUpdates;
 using Jarvis.Server.Clusters.State;
 using Jarvis.Server.Operations;
 using Jarvis.Server.Operations.Packages;
+using Jarvis.Server.Platform.Formatting;
 
 namespace Jarvis.Server.Automation.Tools.RollingUpdates;
 
@@ -43,7 +44,7 @@ internal static class RollingUpdatePlanText
         return new()
         {
             Summary =
-                $"{verb} {PlanText.FormatCount(remaining.Count, "node")} of {cluster.Key}, one at a time: "
+                $"{verb} {Plural.Format(remaining.Count, "node")} of {cluster.Key}, one at a time: "
                 + $"{string.Join(", ", remaining.Select(n => n.Node.Name))}.",
             Changes =
             [
@@ -104,7 +105,7 @@ internal static class RollingUpdatePlanText
             name,
             null,
             plan.Packages is { Steps.Count: > 0 and var count }
-                ? $"upgrade {PlanText.FormatCount(count, "package")}, {reboot}"
+                ? $"upgrade {Plural.Format(count, "package")}, {reboot}"
                 : reboot
         );
         foreach (var migration in plan.Migrations)

@@ -3,10 +3,10 @@ using Jarvis.Safety;
 using Jarvis.Server.Automation.RollingUpdates;
 using Jarvis.Server.Clusters.State;
 using Jarvis.Server.Hosts.Tools;
-using Jarvis.Server.Operations;
 using Jarvis.Server.Operations.Migration;
 using Jarvis.Server.Operations.Nodes;
 using Jarvis.Server.Operations.Packages;
+using Jarvis.Server.Platform.Formatting;
 
 namespace Jarvis.Server.Automation.Tools.RollingUpdates;
 
@@ -100,7 +100,7 @@ internal sealed class RollingUpdateSteps(
         await evacuations.MigrateAllAsync(session.Cluster, Parse(node), migrations, session.Run, cancellationToken);
         var targets = migrations.Select(m => m.Target).Distinct(StringComparer.Ordinal).Order(StringComparer.Ordinal);
         await session.AddNoteAsync(
-            $"Migrated {PlanText.FormatCount(migrations.Count, "guest")} to {string.Join(", ", targets)}."
+            $"Migrated {Plural.Format(migrations.Count, "guest")} to {string.Join(", ", targets)}."
         );
     }
 
@@ -141,7 +141,7 @@ internal sealed class RollingUpdateSteps(
         );
         var keptBack = report.KeptBack.Count > 0 ? $" Kept back: {string.Join(", ", report.KeptBack)}." : "";
         await session.AddNoteAsync(
-            $"Upgraded {PlanText.FormatCount(report.Packages.Count + report.NotShown, "package")}.{keptBack}"
+            $"Upgraded {Plural.Format(report.Packages.Count + report.NotShown, "package")}.{keptBack}"
         );
     }
 
@@ -189,7 +189,7 @@ internal sealed class RollingUpdateSteps(
             session.Run,
             cancellationToken
         );
-        await session.AddNoteAsync($"Brought back {PlanText.FormatCount(guests.Count, "guest")}.");
+        await session.AddNoteAsync($"Brought back {Plural.Format(guests.Count, "guest")}.");
 
         IEnumerable<GuestView> Find(IReadOnlyList<int> vmids) =>
             vmids

@@ -54,7 +54,7 @@ internal sealed record QueryContext(
     public JsonObject ArgumentsForGuest(
         Mention mention,
         params ReadOnlySpan<(string Name, JsonNode? Value)> extraArguments
-    ) => ActionCallBuilder.CreateGuestArguments(mention, Clusters, extraArguments);
+    ) => TargetArguments.ForGuest(mention, Clusters, extraArguments);
 
     public JsonObject ArgumentsForNode(Mention mention) =>
         Clusters.Count > 1
@@ -65,7 +65,7 @@ internal sealed record QueryContext(
         new([new(tool, arguments)], topic, subject?.Exact ?? true)
         {
             Target = subject,
-            Preamble = subject is null ? null : ActionCallBuilder.DescribeGuess([subject]),
+            Preamble = subject is null ? null : TargetArguments.DescribeGuess([subject]),
         };
 
     private static bool RefersToSameNode(TokenizedText input) => input.HasPhrase(SameNodePhrases);

@@ -5,7 +5,7 @@ using Jarvis.Server.Clusters.State;
 using Jarvis.Server.Monitoring.Alerts;
 using Jarvis.Server.Platform.Formatting;
 
-namespace Jarvis.Server.Monitoring.Detection;
+namespace Jarvis.Server.Monitoring.Detection.Periodic;
 
 /// <summary>Forecasts when the root file system of a container, or a file system of a VM, will be full.</summary>
 /// <param name="getVmUsage">Returns a VM's last agent reading, or null if there is none.</param>

@@ -3,7 +3,7 @@ using Jarvis.Server.Clusters.Queries.Checks;
 using Jarvis.Server.Clusters.State;
 using Jarvis.Server.Monitoring.Alerts;
 
-namespace Jarvis.Server.Monitoring.Detection;
+namespace Jarvis.Server.Monitoring.Detection.Periodic;
 
 /// <summary>
 /// Tracks backup jobs that failed without naming a guest, until later tasks have made up for them. A task does not say

@@ -4,7 +4,7 @@ using Jarvis.Server.Clusters.State;
 using Jarvis.Server.Monitoring.Alerts;
 using Jarvis.Server.Platform.Formatting;
 
-namespace Jarvis.Server.Monitoring.Detection;
+namespace Jarvis.Server.Monitoring.Detection.Periodic;
 
 /// <summary>Decides whether a guest's newest backup is overdue, by the schedules of its backup jobs.</summary>
 internal static class BackupAgeCheck
@@ -14,6 +14,9 @@ internal static class BackupAgeCheck
 
     /// <summary>The highest threshold that can be set.</summary>
     private const int MaxDays = 3650;
+
+    /// <summary>Retention thins out older backups, so only the newest gaps show the schedule.</summary>
+    private const int RecentGaps = 3;
 
     /// <summary>A run this soon after a backup is not counted: daylight saving time may have shifted it.</summary>
     private static readonly TimeSpan ClockTolerance = TimeSpan.FromHours(2);
@@ -37,7 +40,7 @@ internal static class BackupAgeCheck
         // A token that may not list backups gets an empty list, so having none is left to the health check.
         if (jobs.Count == 0 || backups is not [var last, ..])
         {
-            return PeriodicChecks.CheckBackupAge(guest, backups, now, threshold);
+            return CheckByUsualInterval(guest, backups, now, threshold);
         }
 
         var active = jobs.Where(job => job.WillRun).ToList();
@@ -45,8 +48,8 @@ internal static class BackupAgeCheck
         {
             // Backups may also come from a script, which only their own intervals show.
             var isLate =
-                PeriodicChecks.GetBackupIntervalDays(backups) is null
-                || PeriodicChecks.CheckBackupAge(guest, backups, now, threshold) is not null;
+                GetBackupIntervalDays(backups) is null
+                || CheckByUsualInterval(guest, backups, now, threshold) is not null;
             return isLate && (now - last).TotalDays >= Math.Max(DisabledJobDays, threshold.Warning ?? 0)
                 ? Create(guest, last, now, AlertSeverity.Warning, jobs, ", and no active backup job covers it")
                 : null;
@@ -57,6 +60,96 @@ internal static class BackupAgeCheck
             .FromSeverity(null)
             .Next(Measure.BackupAge, threshold with { ForMinutes = 0 }, missed, TimeSpan.Zero, false);
         return state.Severity is { } severity ? Create(guest, last, now, severity, active, "") : null;
+    }
+
+    /// <summary>
+    /// Checks the age of the newest backup. Thresholds scale with the guest's usual backup interval, so a weekly backup
+    /// is not overdue after two days.
+    /// </summary>
+    public static AlertCondition? CheckByUsualInterval(
+        GuestView guest,
+        IReadOnlyList<DateTimeOffset> backups,
+        DateTimeOffset now,
+        AlertThreshold threshold
+    )
+    {
+        // Health checks report a guest with no backup, or with only one old manual backup.
+        if (GetBackupIntervalDays(backups) is not { } intervalDays)
+        {
+            return null;
+        }
+
+        var age = (now - backups[0]).TotalDays;
+        if (
+            ThresholdState
+                .FromSeverity(null)
+                .Next(
+                    Measure.BackupAge,
+                    threshold with
+                    {
+                        Warning = threshold.Warning * intervalDays,
+                        Critical = threshold.Critical * intervalDays,
+                        ForMinutes = 0,
+                    },
+                    age,
+                    TimeSpan.Zero,
+                    false
+                )
+                .Severity
+            is not { } severity
+        )
+        {
+            return null;
+        }
+
+        var name = string.Create(CultureInfo.InvariantCulture, $"{guest.Name} ({guest.Vmid})");
+        return new(
+            AlertKinds.BackupOverdue,
+            $"guest/{guest.Vmid}",
+            guest.Node,
+            name,
+            severity,
+            string.Create(
+                CultureInfo.InvariantCulture,
+                $"The last backup of {name} is {Plural.Format(age, "day")} old."
+            ),
+            [
+                new(
+                    "last backup",
+                    backups[0].ToString("u", CultureInfo.InvariantCulture),
+                    string.Create(
+                        CultureInfo.InvariantCulture,
+                        $"{(severity is AlertSeverity.Critical ? threshold.Critical : threshold.Warning) * intervalDays:0.#} days"
+                    ),
+                    backups[0]
+                ),
+                new("usual backup interval", string.Create(CultureInfo.InvariantCulture, $"{intervalDays:0.#} days")),
+            ]
+        )
+        {
+            HasVolatileSummary = true,
+        };
+    }
+
+    /// <summary>
+    /// Returns the usual number of days between backups (at least 1), or null if there are too few backups.
+    /// </summary>
+    public static double? GetBackupIntervalDays(IReadOnlyList<DateTimeOffset> backups)
+    {
+        // Avoids LINQ: with thousands of guests it would take longer than all other checks together.
+        Span<double> gaps = stackalloc double[Math.Min(backups.Count, RecentGaps)];
+        var count = 0;
+        for (var i = 0; i + 1 < backups.Count && count < gaps.Length; i++)
+        {
+            var gap = (backups[i] - backups[i + 1]).TotalDays;
+            if (gap > 0.1)
+            {
+                gaps[count++] = gap;
+            }
+        }
+
+        gaps[..count].Sort();
+        return count == 0 ? null : Math.Max(1, gaps[count / 2]);
     }
 
     /// <summary>The runs that were due since a backup. A job that skips days counts once per day that it runs on.</summary>

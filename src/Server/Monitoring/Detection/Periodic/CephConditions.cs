@@ -2,7 +2,7 @@ using Jarvis.Server.Clusters.Queries.Checks;
 using Jarvis.Server.Clusters.State;
 using Jarvis.Server.Monitoring.Alerts;
 
-namespace Jarvis.Server.Monitoring.Detection;
+namespace Jarvis.Server.Monitoring.Detection.Periodic;
 
 /// <summary>Alert conditions about Ceph.</summary>
 internal static class CephConditions

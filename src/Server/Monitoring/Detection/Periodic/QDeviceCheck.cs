@@ -2,7 +2,7 @@ using Jarvis.Server.Clusters.Queries.Checks;
 using Jarvis.Server.Clusters.State;
 using Jarvis.Server.Monitoring.Alerts;
 
-namespace Jarvis.Server.Monitoring.Detection;
+namespace Jarvis.Server.Monitoring.Detection.Periodic;
 
 /// <summary>Checks each node's connection to the QDevice. Stateful: use one instance per cluster.</summary>
 internal sealed class QDeviceCheck(LiveCluster cluster, HealthDataReader healthData, TimeProvider time)

@@ -1,0 +1,179 @@
+using System.Text.Json.Nodes;
+using System.Text.RegularExpressions;
+using Jarvis.Server.Assistant.Intents.Parsing;
+using Jarvis.Server.Clusters.State;
+
+namespace Jarvis.Server.Assistant.Intents.Calls.Actions;
+
+/// <summary>Builds the call that changes a guest's disk size, memory, cores, tags or start at boot.</summary>
+internal sealed partial class GuestChangeCallBuilder(
+    TokenizedText input,
+    IReadOnlyList<Mention> mentions,
+    IReadOnlyList<ClusterView> clusters,
+    ActionDetailParser details
+)
+{
+    private static readonly string[] MemoryAndCpuWords = WordLists.Get("memory-and-cpu-words");
+
+    /// <summary>Phrases that refer to the "Start at boot" setting of a guest.</summary>
+    public static readonly string[] StartAtBootPhrases = WordLists.Get("start-at-boot-phrases");
+
+    public Intent Build(Mention guest, ActionKind actionKind, bool isExact) =>
+        IsDiskChange(actionKind) ? BuildResize(guest, isExact) : BuildConfigChange(guest, isExact);
+
+    private Intent BuildResize(Mention guest, bool isExact)
+    {
+        if (details.ParseGibibytes() is not { } addGib)
+        {
+            return new Intent.DirectReply($"How many GiB should I add to the disk of {guest.Guest!.Name}?");
+        }
+
+        var disk = input.Words.FirstOrDefault(w => DiskName().IsMatch(w))
+            ?? (guest.Guest!.Type is GuestType.Container ? "rootfs" : null);
+        return disk is null
+            ? new Intent.ToolCalls(
+                [new("get_guest_config", TargetArguments.ForGuest(guest, clusters))],
+                Topic.Disk,
+                isExact
+            )
+            {
+                Target = guest,
+                GrowByGib = isExact ? addGib : null,
+                Preamble = isExact
+                    ? null
+                    : $"Specify the disk too, for example “add {addGib} GiB to scsi0 of {guest.Guest!.Name}”.",
+            }
+            : ActionIntent.Create(
+                "resize_disk",
+                TargetArguments.ForGuest(guest, clusters, ("disk", disk), ("add_gib", addGib)),
+                guest,
+                ActionKind.Resize,
+                isExact
+            );
+    }
+
+    // "Enlarge" refers to a disk unless the message names memory or cores. "Change" refers to a disk only if the
+    // message names one.
+    private bool IsDiskChange(ActionKind actionKind) =>
+        !input.HasAny(MemoryAndCpuWords)
+        && (
+            actionKind is ActionKind.Resize
+            || input.HasAny("disk", "storage", "space", "rootfs")
+            || input.Words.Any(w => DiskName().IsMatch(w))
+        );
+
+    private Intent BuildConfigChange(Mention guest, bool isExact)
+    {
+        var arguments = TargetArguments.ForGuest(guest, clusters);
+        var guestView = guest.Guest!;
+        var initialCount = arguments.Count;
+        // "2 GB more" is relative to the current value. If that is unknown, the user must give the total.
+        var isIncrease =
+            input.HasAny("more", "another", "extra", "additional", "add")
+            || input.HasPhrase("by") && input.HasAny("increase", "raise", "bump", "boost", "grow");
+        var isDecrease = input.HasAny("reduce", "decrease", "lower") && input.HasAny("by");
+        if (input.HasPhrase(StartAtBootPhrases))
+        {
+            arguments["onboot"] = !input.HasAny("not", "off", "no", "disable", "without", "stop", "never");
+            return ActionIntent.Create("update_guest", arguments, guest, ActionKind.Change, isExact);
+        }
+
+        if (ParseTags(guestView) is { } tags)
+        {
+            return ActionIntent.Create(
+                "update_guest",
+                TargetArguments.ForGuest(guest, clusters, ("tags", tags)),
+                guest,
+                ActionKind.Change,
+                isExact
+            );
+        }
+
+        var requestedCores = ParseCores();
+        if (requestedCores is { } number && !double.IsInteger(number))
+        {
+            return new Intent.DirectReply("The number of cores must be a whole number, so nothing was changed.");
+        }
+
+        int? cores = requestedCores is >= 1 and <= 512 ? (int)requestedCores : null;
+        if (details.ParseMebibytes() is { } memory)
+        {
+            if (!isIncrease && !isDecrease)
+            {
+                arguments["memory_mib"] = memory;
+            }
+            else if (guestView.MaxMemory is { } current)
+            {
+                arguments["memory_mib"] = (current >> 20) + (isDecrease ? -memory : memory);
+            }
+        }
+
+        if (cores is { } count)
+        {
+            if (!isIncrease && !isDecrease)
+            {
+                arguments["cores"] = count;
+            }
+            else if (guestView.MaxCpu is { } current)
+            {
+                arguments["cores"] = (int)current + (isDecrease ? -count : count);
+            }
+        }
+
+        if (arguments.Count > initialCount)
+        {
+            return ActionIntent.Create("update_guest", arguments, guest, ActionKind.Change, isExact);
+        }
+
+        return new Intent.DirectReply(
+            (isIncrease || isDecrease) && (cores ?? details.ParseMebibytes()) is not null
+                ? $"I don't know the current value for {guestView.Name}. What should the new total be?"
+                : $"What should I change on {guestView.Name}? I can set its cores and memory, for example “give "
+                    + $"{guestView.Name} 4 cores” or “set the memory of {guestView.Name} to 8 GB”."
+        );
+    }
+
+    private double? ParseCores()
+    {
+        if (!input.HasAny("cores", "core", "cpus", "cpu", "processors", "vcpus", "vcpu"))
+        {
+            return null;
+        }
+
+        var index = input
+            .Words.ToList()
+            .FindIndex(w => w is "cores" or "core" or "cpus" or "cpu" or "processors" or "vcpus" or "vcpu");
+        var before = input
+            .Words.Take(index)
+            .TakeLast(2)
+            .Reverse()
+            .Select(QuantityParser.ParseNumber)
+            .FirstOrDefault(n => n is not null);
+        return before ?? (details.FindWordAfter("to") is { } word ? QuantityParser.ParseNumber(word) : null);
+    }
+
+    // The guest's other tags are kept.
+    private JsonArray? ParseTags(GuestView guest)
+    {
+        if (
+            !input.HasAny("tag", "untag", "tags", "tagging")
+            || (mentions.FirstOrDefault(m => m.Tag is not null)?.Tag ?? details.FindWordAfter("with", "as", "tag"))
+                is not { } tag
+            || Vocabulary.IsStopWord(tag)
+        )
+        {
+            return null;
+        }
+
+        return new([
+            .. (
+                input.HasAny("untag", "remove", "delete", "drop")
+                    ? guest.Tags.Where(t => t != tag)
+                    : guest.Tags.Append(tag).Distinct(StringComparer.Ordinal)
+            ).Select(t => (JsonNode)t),
+        ]);
+    }
+
+    [GeneratedRegex(@"\A(?:scsi|virtio|sata|ide|mp)\d{1,2}\z|\Arootfs\z")]
+    private static partial Regex DiskName();
+}
