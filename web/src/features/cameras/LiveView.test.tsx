@@ -114,6 +114,26 @@ it('plays HLS without Media Source Extensions and renews its URL', async () => {
   expect(screen.getByText('Showing still images: the camera is not sending video.')).toBeTruthy()
 })
 
+it('retries a playlist that the player rejects three times before it shows still images', async () => {
+  vi.useFakeTimers()
+  vi.stubGlobal('MediaSource', undefined)
+  vi.spyOn(HTMLMediaElement.prototype, 'canPlayType').mockReturnValue('maybe')
+  const started = Date.now()
+  const requestTimes: number[] = []
+  vi.stubGlobal('fetch', async () => {
+    requestTimes.push(Date.now() - started)
+    return new Response('')
+  })
+  render(<LiveView camera={{ ...camera('/live'), video: '/live.mp4', playlist: '/live.m3u8' }} />)
+  Object.defineProperty(screen.getByLabelText('Front door, live'), 'error', { value: {} })
+
+  await act(() => vi.advanceTimersByTimeAsync(27_000))
+  expect(screen.queryByText(/Showing still images/)).toBeNull()
+  await act(() => vi.advanceTimersByTimeAsync(1_000))
+  expect(requestTimes).toEqual([0, 4_000, 12_000, 28_000])
+  expect(screen.getByText('Showing still images: the camera is not sending video.')).toBeTruthy()
+})
+
 it('stops loading video in a hidden tab', async () => {
   const signals: AbortSignal[] = []
   vi.stubGlobal('MediaSource', { isTypeSupported: () => true })

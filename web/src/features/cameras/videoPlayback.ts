@@ -16,6 +16,9 @@ const MAX_BUFFER_SECONDS = 40
 /** A camera or Frigate may be restarting. */
 const RETRY_DELAYS_MS = [1_000, 2_000, 4_000, 8_000, 16_000]
 
+/** A player may reject a new playlist until it lists more segments. These retries use the longest delays. */
+const NEW_PLAYLIST_RETRIES = 3
+
 /** Newer iPhones have only `ManagedMediaSource`. */
 export const getMediaSourceClass = (): typeof MediaSource | undefined =>
   globalThis.MediaSource ??
@@ -37,12 +40,17 @@ export async function playHlsStream(
   url: () => string,
   signal: AbortSignal,
 ): Promise<PlaybackFailure | null> {
-  // A new playlist may be too short for the player, so it gets one retry.
-  let failures = RETRY_DELAYS_MS.length - 1
+  // A stream that never had a playlist is not retried.
+  let failures = RETRY_DELAYS_MS.length
+  let hadPlaylist = false
   while (true) {
     // The first request can take longer than the player waits, or fail.
     const response = await openLiveStream(url(), signal).catch(() => null)
     await response?.body?.cancel()
+    if (response && !hadPlaylist) {
+      hadPlaylist = true
+      failures = RETRY_DELAYS_MS.length - NEW_PLAYLIST_RETRIES
+    }
     if (!response) {
       failures++
     } else if (!signal.aborted && (await playFrom(video, url(), signal))) {
