@@ -4,7 +4,7 @@ using Jarvis.Server.Events;
 using Jarvis.Server.Platform.Persistence;
 using Microsoft.Extensions.Diagnostics.HealthChecks;
 
-namespace Jarvis.Server.Composition;
+namespace Jarvis.Server;
 
 /// <summary>
 /// Reports every database that cannot be used. The result is Degraded, not Unhealthy: a restart would not help, and a

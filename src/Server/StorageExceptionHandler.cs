@@ -5,7 +5,7 @@ using Jarvis.Server.Platform.Http;
 using Jarvis.Server.Platform.Persistence;
 using Microsoft.AspNetCore.Diagnostics;
 
-namespace Jarvis.Server.Composition;
+namespace Jarvis.Server;
 
 /// <summary>Answers 503 with the cause when a storage failure, such as a full disk, escapes from any endpoint.</summary>
 internal sealed class StorageExceptionHandler : IExceptionHandler
