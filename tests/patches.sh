@@ -130,7 +130,7 @@ for patch in "${patches[@]}"; do
   built="$from/artifacts/bin/Safety/debug/Jarvis.Safety.dll"
   read -ra named < <(sed -n '1s/.*Caught by \(.*\)\.$/\1/p' "$patch") || true
   classes=()
-  for class in "${named[@]}"; do classes+=(-class "Jarvis.Safety.Tests.$class"); done
+  for class in "${named[@]}"; do classes+=(-class "*.$class"); done
   if [[ -e $from/stale ]]; then report stale "$name" "$(head -1 "$from/apply.log")"
   elif [[ ! -e $built ]]; then report unbuilt "$name" "$(sed -n "s|^$from/\(.*: error [^[]*\).*|\1|p" "$work/patched.log" | head -1)"
   elif ((${#classes[@]} == 0)); then report unclear "$name" "its first line names no test class"
