@@ -7,6 +7,7 @@ using Jarvis.Safety;
 using Jarvis.Server.Clusters.State;
 using Jarvis.Server.Operations.Backups;
 using Jarvis.Server.Operations.Power;
+using Jarvis.Server.Platform.Formatting;
 using GuestStatus = Jarvis.Server.Clusters.State.GuestStatus;
 using GuestType = Jarvis.Server.Clusters.State.GuestType;
 
@@ -173,7 +174,7 @@ internal sealed class BulkTools(TargetResolver resolver, ProxmoxTaskRunner taskR
         return new()
         {
             Summary =
-                $"{GetVerb(action)} {planned.Count} guest{(planned.Count == 1 ? "" : "s")} in {liveCluster.Entry.Name}, one at a time.",
+                $"{GetVerb(action)} {Plural.Format(planned.Count, "guest")} in {liveCluster.Entry.Name}, one at a time.",
             Changes =
             [
                 .. planned.Select(g =>

@@ -235,10 +235,7 @@ internal sealed class HealthScan(
                                 ),
                                 "90 days"
                             ),
-                            new(
-                                "growth",
-                                string.Create(CultureInfo.InvariantCulture, $"{forecast.PerDay / Gib:0.#} GiB per day")
-                            ),
+                            new("growth", $"{Sizes.FormatGib(forecast.PerDay)} per day"),
                         ]
                     );
                 }
@@ -274,7 +271,7 @@ internal sealed class HealthScan(
                         .. orphans
                             .OrderByDescending(l => l.Bytes)
                             .Take(MaxListed)
-                            .Select(l => new Evidence(l.Volume, FormatSize(l.Bytes))),
+                            .Select(l => new Evidence(l.Volume, Sizes.FormatGib(l.Bytes))),
                         // Two clusters can share a storage, so a disk that looks orphaned here may belong to the other
                         // cluster.
                         new(
@@ -364,7 +361,7 @@ internal sealed class HealthScan(
                     "oversized",
                     GetTarget(guest),
                     $"{GetDisplayName(guest)} has far more memory than it uses.",
-                    [new("peak usage in two weeks", FormatSize(peakMemory), FormatSize(assignedMemory))],
+                    [new("peak usage in two weeks", Sizes.FormatGib(peakMemory), Sizes.FormatGib(assignedMemory))],
                     new(
                         "update_guest",
                         string.Create(
@@ -501,7 +498,4 @@ internal sealed class HealthScan(
         string.Create(CultureInfo.InvariantCulture, $"{guest.Name} ({guest.Vmid})");
 
     private static string FormatNumber(int number) => number.ToString(CultureInfo.InvariantCulture);
-
-    private static string FormatSize(double bytes) =>
-        string.Create(CultureInfo.InvariantCulture, $"{bytes / Gib:0.#} GiB");
 }

@@ -1,8 +1,8 @@
-using System.Globalization;
 using Jarvis.Safety;
 using Jarvis.Server.Clusters.State;
 using Jarvis.Server.Monitoring.Alerts;
 using Jarvis.Server.Monitoring.Remediation;
+using Jarvis.Server.Platform.Formatting;
 
 namespace Jarvis.Server.Monitoring.Runbooks;
 
@@ -93,14 +93,14 @@ internal sealed class RebalanceHotNode : Runbook
         return new(
             new RemediationPlan.Call(
                 new() { ["guest"] = guest.Vmid, ["target_node"] = destinations[0].Node.Name },
-                $"Migrate {guest.Name} ({guest.Vmid}, {GiB(size)}) from {source.Name} to {destinations[0].Node.Name}"
+                $"Migrate {guest.Name} ({guest.Vmid}, {Sizes.FormatGib(size)}) from {source.Name} to {destinations[0].Node.Name}"
             )
             {
                 Evidence =
                 [
                     .. destinations.Select(r => new Evidence(
                         $"available memory on {r.Node.Name}",
-                        GiB(r.Room),
+                        Sizes.FormatGib(r.Room),
                         "up to 80% of its memory"
                     )),
                 ],
@@ -113,7 +113,4 @@ internal sealed class RebalanceHotNode : Runbook
             context.TargetNode is { MaxMemory: > 0 and var totalMemory } node
                 && node.MemoryWithoutArc() < totalMemory * TargetUsage
         );
-
-    private static string GiB(long bytes) =>
-        string.Create(CultureInfo.InvariantCulture, $"{bytes / 1073741824.0:0.#} GiB");
 }

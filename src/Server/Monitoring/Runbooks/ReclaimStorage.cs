@@ -7,6 +7,7 @@ using Jarvis.Server.Monitoring.Alerts;
 using Jarvis.Server.Monitoring.HealthChecks;
 using Jarvis.Server.Monitoring.Incidents;
 using Jarvis.Server.Monitoring.Remediation;
+using Jarvis.Server.Platform.Formatting;
 
 namespace Jarvis.Server.Monitoring.Runbooks;
 
@@ -71,12 +72,19 @@ internal sealed class ReclaimStorage : Runbook
         var snapshots = await FindOldSnapshotsAsync(context, volumes, cancellationToken);
         Evidence[] evidence =
         [
-            .. surplus.Take(MaxListed).Select(v => new Evidence("old backup", $"{v.Name}, {GiB(v.Bytes)}", null, v.At)),
+            .. surplus
+                .Take(MaxListed)
+                .Select(v => new Evidence("old backup", $"{v.Name}, {Sizes.FormatGib(v.Bytes)}", null, v.At)),
             .. orphans
                 .Take(MaxListed)
-                .Select(v => new Evidence("orphaned disk", $"{v.Name}, {GiB(v.Bytes)}", null, v.At)),
+                .Select(v => new Evidence("orphaned disk", $"{v.Name}, {Sizes.FormatGib(v.Bytes)}", null, v.At)),
             .. snapshots.Select(s => s.Evidence),
-            .. installMedia.Select(v => new Evidence("ISO image or template", $"{v.Name}, {GiB(v.Bytes)}", null, v.At)),
+            .. installMedia.Select(v => new Evidence(
+                "ISO image or template",
+                $"{v.Name}, {Sizes.FormatGib(v.Bytes)}",
+                null,
+                v.At
+            )),
         ];
         ProposedCall[] alternatives =
         [
@@ -105,7 +113,7 @@ internal sealed class ReclaimStorage : Runbook
 
         return new RemediationPlan.Call(
             arguments,
-            $"Delete the backup {largest.Name} ({GiB(largest.Bytes)}, {largest.At:yyyy-MM-dd}) and keep the "
+            $"Delete the backup {largest.Name} ({Sizes.FormatGib(largest.Bytes)}, {largest.At:yyyy-MM-dd}) and keep the "
                 + $"guest's newer backups"
         )
         {
@@ -183,7 +191,7 @@ internal sealed class ReclaimStorage : Runbook
                         new(
                             "old snapshot",
                             $"{name} of {guest.Name} ({guest.Vmid}), "
-                                + $"{(memory is null ? "size unknown" : $"{GiB(memory.Bytes)} of saved RAM plus later disk changes")}",
+                                + $"{(memory is null ? "size unknown" : $"{Sizes.FormatGib(memory.Bytes)} of saved RAM plus later disk changes")}",
                             null,
                             at
                         ),
@@ -205,14 +213,15 @@ internal sealed class ReclaimStorage : Runbook
             arguments["node"] = node;
         }
 
-        return new("delete_install_media", arguments.ToJsonString(), $"Delete {file} ({GiB(volume.Bytes)})");
+        return new(
+            "delete_install_media",
+            arguments.ToJsonString(),
+            $"Delete {file} ({Sizes.FormatGib(volume.Bytes)})"
+        );
     }
 
     private static string? GetString(JsonElement row, string name) =>
         row.TryGetProperty(name, out var value) && value.ValueKind is JsonValueKind.String ? value.GetString() : null;
-
-    private static string GiB(long bytes) =>
-        string.Create(CultureInfo.InvariantCulture, $"{bytes / 1073741824.0:0.#} GiB");
 
     private sealed record Volume(string Name, string? Kind, long Bytes, DateTimeOffset? At, int? Vmid, bool Protected)
     {

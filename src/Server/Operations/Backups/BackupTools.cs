@@ -5,6 +5,7 @@ using Jarvis.Safety;
 using Jarvis.Server.Clusters.Queries.Backups;
 using Jarvis.Server.Clusters.State;
 using Jarvis.Server.Operations.Provisioning;
+using Jarvis.Server.Platform.Formatting;
 using GuestType = Jarvis.Server.Clusters.State.GuestType;
 
 namespace Jarvis.Server.Operations.Backups;
@@ -265,8 +266,8 @@ internal sealed class BackupTools(TargetResolver resolver, BackupVolumeReader ba
         return plan with
         {
             Summary =
-                $"{plan.Summary} Pruning ({usage.Retention}) will then delete {pruned.Count} old "
-                + $"backup{(pruned.Count == 1 ? "" : "s")}.",
+                $"{plan.Summary} Pruning ({usage.Retention}) will then delete "
+                + $"{Plural.Format(pruned.Count, "old backup")}.",
             Changes = [.. pruned.Select(b => new Change(b.VolId, Sizes.FormatGib(b.Size), null))],
             Touches =
             [

@@ -371,7 +371,7 @@ internal sealed class EvacuationTools(
 
         return new()
         {
-            Summary = $"Migrate {migrations.Count} guest{(migrations.Count == 1 ? "" : "s")} to {node}, one at a time.",
+            Summary = $"Migrate {Plural.Format(migrations.Count, "guest")} to {node}, one at a time.",
             Changes =
             [
                 .. migrations.Select(p => new Change(

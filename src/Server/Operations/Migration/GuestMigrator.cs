@@ -1,6 +1,7 @@
 using System.Globalization;
 using Jarvis.Proxmox;
 using Jarvis.Safety;
+using Jarvis.Server.Platform.Formatting;
 using GuestType = Jarvis.Proxmox.GuestType;
 using NodeStatus = Jarvis.Server.Clusters.State.NodeStatus;
 

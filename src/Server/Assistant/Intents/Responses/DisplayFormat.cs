@@ -1,5 +1,6 @@
 using System.Globalization;
 using Jarvis.Safety;
+using Jarvis.Server.Platform.Formatting;
 
 namespace Jarvis.Server.Assistant.Intents.Responses;
 
@@ -35,10 +36,7 @@ internal static class DisplayFormat
             { TotalDays: >= 2 } => string.Create(CultureInfo.InvariantCulture, $"{(int)span.TotalDays} days"),
             { TotalHours: >= 2 } => string.Create(CultureInfo.InvariantCulture, $"{(int)span.TotalHours} hours"),
             { TotalMinutes: >= 2 } => string.Create(CultureInfo.InvariantCulture, $"{(int)span.TotalMinutes} minutes"),
-            _ => string.Create(
-                CultureInfo.InvariantCulture,
-                $"{Math.Max(0, (int)span.TotalSeconds)} second{((int)span.TotalSeconds is 1 ? "" : "s")}"
-            ),
+            _ => Plural.Format(Math.Max(0, (int)span.TotalSeconds), "second"),
         };
 
     public static string Ago(DateTimeOffset? time, DateTimeOffset now) =>

@@ -8,6 +8,7 @@ using Jarvis.Server.Hosts.Tools;
 using Jarvis.Server.Monitoring.ServiceChecks;
 using Jarvis.Server.Operations;
 using Jarvis.Server.Operations.Packages;
+using Jarvis.Server.Platform.Formatting;
 
 namespace Jarvis.Server.Automation.Tools.GuestUpdates;
 
@@ -109,8 +110,7 @@ internal sealed class GuestUpdater(
 
         var update = job.Update;
         var done =
-            $"Upgraded {pending.Steps.Count} package{(pending.Steps.Count == 1 ? "" : "s")}"
-            + (update.Rebooted ? " and rebooted" : "");
+            $"Upgraded {Plural.Format(pending.Steps.Count, "package")}" + (update.Rebooted ? " and rebooted" : "");
         return (error, result.Status, baseline.Count) switch
         {
             (not null, var status, _) => update.Finish(

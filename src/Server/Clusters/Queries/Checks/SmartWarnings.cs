@@ -1,6 +1,7 @@
 using System.Collections.Frozen;
 using System.Globalization;
 using Jarvis.Proxmox.Wire;
+using Jarvis.Server.Platform.Formatting;
 
 namespace Jarvis.Server.Clusters.Queries.Checks;
 
@@ -61,6 +62,6 @@ internal static class SmartWarnings
             return null;
         }
 
-        return string.Create(CultureInfo.InvariantCulture, $"{count} {noun}{(count == 1 ? "" : "s")}");
+        return Plural.Format(count, noun);
     }
 }

@@ -116,10 +116,7 @@ internal sealed class ForecastChecks(
                     $"Storage {storage.Id} will be full in {Plural.Format(days, "day")} at its current growth rate."
                 ),
                 [
-                    new(
-                        "growth",
-                        string.Create(CultureInfo.InvariantCulture, $"{forecast.PerDay / Gib:0.#} GiB per day")
-                    ),
+                    new("growth", $"{Sizes.FormatGib(forecast.PerDay)} per day"),
                     new(
                         "free",
                         string.Create(CultureInfo.InvariantCulture, $"{(storage.Total - storage.Used) / Gib:0} GiB")

@@ -1,6 +1,7 @@
 using System.Globalization;
 using Jarvis.Proxmox;
 using Jarvis.Server.Operations.Provisioning;
+using Jarvis.Server.Platform.Formatting;
 
 namespace Jarvis.Server.Operations.Backups.Drills;
 

@@ -2,6 +2,7 @@ using Jarvis.Proxmox;
 using Jarvis.Safety;
 using Jarvis.Server.Clusters.Queries.Backups;
 using Jarvis.Server.Clusters.State;
+using Jarvis.Server.Platform.Formatting;
 using GuestType = Jarvis.Proxmox.GuestType;
 
 namespace Jarvis.Server.Operations.Backups.Drills;

@@ -5,6 +5,7 @@ using Jarvis.Proxmox;
 using Jarvis.Safety;
 using Jarvis.Server.Backups.Drills;
 using Jarvis.Server.Hosts.Tools;
+using Jarvis.Server.Platform.Formatting;
 
 namespace Jarvis.Server.Operations.Backups.Drills;
 

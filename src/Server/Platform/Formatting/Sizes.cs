@@ -1,12 +1,13 @@
 using System.Globalization;
 
-namespace Jarvis.Server.Operations;
+namespace Jarvis.Server.Platform.Formatting;
 
+/// <summary>Formats and parses sizes in GiB.</summary>
 internal static class Sizes
 {
     private const double GibiByte = 1L << 30;
 
-    public static string FormatGib(long? bytes) =>
+    public static string FormatGib(double? bytes) =>
         bytes is { } value
             ? string.Create(CultureInfo.InvariantCulture, $"{value / GibiByte:0.#} GiB")
             : "an unknown size";
