@@ -8,8 +8,6 @@ namespace Jarvis.Server.Voice.Audio;
 /// </summary>
 internal sealed class NoiseFloor
 {
-    /// <summary>The noise level relative to the loudest frame so far.</summary>
-    private const float RelativeLevel = 0.02f;
     private const int FrameSamples = PcmAudio.MicrophoneRate / 50;
     private static readonly float[] Noise = CreateNoise();
     private float _peakLevel;
@@ -27,7 +25,9 @@ internal sealed class NoiseFloor
         }
     }
 
-    public short[] Apply(short[] samples)
+    /// <param name="samples">The next samples of the utterance.</param>
+    /// <param name="relativeLevel">The noise level relative to the loudest frame so far.</param>
+    public short[] Apply(short[] samples, float relativeLevel)
     {
         var output = new short[samples.Length];
         var frame = new float[FrameSamples];
@@ -44,7 +44,7 @@ internal sealed class NoiseFloor
             {
                 output[start + i] = (short)
                     Math.Clamp(
-                        input[i] + RelativeLevel * _peakLevel * Noise[_noiseIndex++ % Noise.Length],
+                        input[i] + relativeLevel * _peakLevel * Noise[_noiseIndex++ % Noise.Length],
                         short.MinValue,
                         short.MaxValue
                     );

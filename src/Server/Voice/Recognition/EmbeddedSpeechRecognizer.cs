@@ -12,7 +12,7 @@ internal sealed record SpeechVocabulary(string Dictionary, SpeechGrammar Grammar
 /// <summary>
 /// Recognizes the grammar's phrases and rejects other speech by comparing against a free phone decoder. The speaker and
 /// the background noise are unknown at first, so the audio is decoded again with an adapted cepstral mean after one
-/// second and, if confidence is low, at the end.
+/// second and, if confidence is low, at the end. A request for an action gets one more pass.
 /// </summary>
 internal sealed class EmbeddedSpeechRecognizer : IDisposable
 {
@@ -37,6 +37,15 @@ internal sealed class EmbeddedSpeechRecognizer : IDisposable
 
     /// <summary>Up to this many additional frames do not improve the adaptation.</summary>
     private const int MinNewFrames = 30;
+
+    /// <summary>The level of the added noise. The confidence thresholds are calibrated for this level.</summary>
+    private const float NoiseLevel = 0.02f;
+
+    /// <summary>
+    /// The noise level for the last pass over an action. <see cref="NoiseLevel"/> can mask the weak consonants that
+    /// distinguish "start" from "stop", and below this level the errors caused by digital silence return.
+    /// </summary>
+    private const float ActionNoiseLevel = 0.008f;
     private const string ChallengeGrammar = "codes";
     private const string CommandGrammar = "phrases";
     private readonly PocketSphinx _wordDecoder;
@@ -146,7 +155,7 @@ internal sealed class EmbeddedSpeechRecognizer : IDisposable
 
     public void Process(short[] samples)
     {
-        var withNoise = _noise.Apply(samples);
+        var withNoise = _noise.Apply(samples, NoiseLevel);
         _wordDecoder.Process(withNoise);
         _phoneDecoder.Process(withNoise);
         _samples.AddRange(samples);
@@ -167,8 +176,8 @@ internal sealed class EmbeddedSpeechRecognizer : IDisposable
     }
 
     /// <summary>
-    /// Returns the final result. Low confidence means that the speech was probably outside the grammar. In doubtful
-    /// cases, decoding again takes a tenth of the utterance's duration.
+    /// Returns the final result. Low confidence means that the speech was probably outside the grammar. Each further
+    /// pass, for a doubtful result or an action, takes a tenth of the utterance's duration.
     /// </summary>
     public RecognitionResult Finish()
     {
@@ -178,13 +187,13 @@ internal sealed class EmbeddedSpeechRecognizer : IDisposable
         }
 
         var result = StopAndScore();
-        if (result.Confidence >= HighConfidence || _wordDecoder.FrameCount - _adaptation.Frames <= MinNewFrames)
+        if (result.Confidence < HighConfidence && _wordDecoder.FrameCount - _adaptation.Frames > MinNewFrames)
         {
-            return result;
+            DecodeAll(_wordDecoder.EstimateCepstralMean(_adaptation.Mean));
+            result = StopAndScore();
         }
 
-        DecodeAll(_wordDecoder.EstimateCepstralMean(_adaptation.Mean));
-        return StopAndScore();
+        return RefineAction(result);
     }
 
     /// <summary>Decodes the finished utterance again with the challenge grammar or the command grammar.</summary>
@@ -192,7 +201,27 @@ internal sealed class EmbeddedSpeechRecognizer : IDisposable
     {
         _wordDecoder.SelectGrammar(forChallenge ? ChallengeGrammar : CommandGrammar);
         DecodeAll(_adaptation.Mean);
-        return StopAndScore();
+        return RefineAction(StopAndScore());
+    }
+
+    /// <summary>
+    /// Chooses the words of an action again, with less added noise and the cepstral mean of the whole utterance. The
+    /// confidence is kept: it shows that the speech is in the grammar, not which of two similar words was spoken.
+    /// Questions skip this pass, so that their answers are not delayed.
+    /// </summary>
+    private RecognitionResult RefineAction(RecognitionResult result)
+    {
+        if (!Vocabulary.Grammar.IsAction(result.Text))
+        {
+            return result;
+        }
+
+        _noise.Reset(newUtterance: false);
+        _wordDecoder.StartUtterance(_wordDecoder.EstimateCepstralMean(_adaptation.Mean), sameAudio: true);
+        _wordDecoder.Process(_noise.Apply([.. _samples], ActionNoiseLevel));
+        _wordDecoder.EndUtterance();
+        var text = _wordDecoder.GetHypothesis().Text;
+        return Vocabulary.Grammar.IsCompleteSentence(text) ? result with { Text = text } : result;
     }
 
     private RecognitionResult StopAndScore()
@@ -251,7 +280,7 @@ internal sealed class EmbeddedSpeechRecognizer : IDisposable
     private void DecodeAll(float[] mean)
     {
         _noise.Reset(newUtterance: false);
-        var withNoise = _noise.Apply([.. _samples]);
+        var withNoise = _noise.Apply([.. _samples], NoiseLevel);
         try
         {
             Parallel.ForEach([_wordDecoder, _phoneDecoder], decoder =>

@@ -19,6 +19,9 @@ internal static class PhraseTemplates
     /// <summary>The slot for a challenge word.</summary>
     public const string ChallengeSlot = "{code}";
 
+    /// <summary>Starts each line of the template file that requests an action.</summary>
+    private const char ActionMarker = '!';
+
     private static readonly Lazy<IReadOnlyList<string>> Lines = new(() =>
     {
         using var stream = typeof(PhraseTemplates).Assembly.GetManifestResourceStream("phrases.txt")!;
@@ -33,15 +36,15 @@ internal static class PhraseTemplates
     });
 
     /// <summary>The templates as written in the file, with their alternatives.</summary>
-    public static IReadOnlyList<string> Templates => Lines.Value;
+    public static IReadOnlyList<string> Templates => [.. Lines.Value.Select(RemoveMarker)];
 
     /// <summary>All expanded sentences. Each slot remains as one word, such as <c>{guest}</c>.</summary>
     public static IEnumerable<string> AllSentences =>
-        Templates
-            .SelectMany(Expand)
-            .SelectMany(p => (string[])[p, $"{WakePhrase} {p}"])
-            .Append(WakePhrase)
-            .Distinct(StringComparer.Ordinal);
+        ToSentences(Templates).Append(WakePhrase).Distinct(StringComparer.Ordinal);
+
+    /// <summary>The sentences that request an action, such as starting a guest or unlocking a door.</summary>
+    public static IEnumerable<string> ActionSentences =>
+        ToSentences(Lines.Value.Where(line => line[0] == ActionMarker).Select(RemoveMarker));
 
     /// <summary>Returns the possible values of each slot, in lower case.</summary>
     public static IReadOnlyDictionary<string, IReadOnlyList<string>> GetSlotValues(
@@ -105,6 +108,11 @@ internal static class PhraseTemplates
                 .Take(MaxNames)
                 .Order(StringComparer.Ordinal),
         ];
+
+    private static string RemoveMarker(string line) => line.TrimStart(ActionMarker, ' ');
+
+    private static IEnumerable<string> ToSentences(IEnumerable<string> templates) =>
+        templates.SelectMany(Expand).SelectMany(sentence => (string[])[sentence, $"{WakePhrase} {sentence}"]);
 
     /// <summary>Expands all alternatives of a template, innermost first.</summary>
     private static IEnumerable<string> Expand(string template)

@@ -12,6 +12,9 @@ internal sealed partial class SpeechGrammar(IReadOnlyDictionary<string, IReadOnl
     private static readonly Lazy<HashSet<string>> Sentences = new(() =>
         new(PhraseTemplates.AllSentences, StringComparer.Ordinal)
     );
+    private static readonly Lazy<HashSet<string>> ActionSentences = new(() =>
+        new(PhraseTemplates.ActionSentences, StringComparer.Ordinal)
+    );
     private readonly ILookup<string, string> _slotsByName = slots
         .SelectMany(p => p.Value.Select(name => (name, p.Key)))
         .ToLookup(p => p.name, p => p.Key, StringComparer.Ordinal);
@@ -24,13 +27,10 @@ internal sealed partial class SpeechGrammar(IReadOnlyDictionary<string, IReadOnl
             .Distinct(StringComparer.Ordinal);
 
     /// <summary>Whether the text is a complete sentence of the grammar.</summary>
-    public bool IsCompleteSentence(string sentence) =>
-        sentence
-            .Split(' ')
-            .Aggregate((IEnumerable<string>)[""], (prefixes, word) =>
-                prefixes.SelectMany(m => _slotsByName[word].Append(word).Select(w => m.Length == 0 ? w : $"{m} {w}"))
-            )
-            .Any(Sentences.Value.Contains);
+    public bool IsCompleteSentence(string sentence) => GetSlotForms(sentence).Any(Sentences.Value.Contains);
+
+    /// <summary>Whether the text is a complete sentence that requests an action.</summary>
+    public bool IsAction(string sentence) => GetSlotForms(sentence).Any(ActionSentences.Value.Contains);
 
     /// <summary>Writes the grammar in JSpeech Grammar Format.</summary>
     /// <param name="pronounceable">The words that have a pronunciation. Others cannot be recognized.</param>
@@ -51,6 +51,14 @@ internal sealed partial class SpeechGrammar(IReadOnlyDictionary<string, IReadOnl
             + $"[{PhraseTemplates.WakePhrase}] ({string.Join(" | ", templates)});\n";
         return grammar.Replace('{', '<').Replace('}', '>');
     }
+
+    /// <summary>Returns the sentence with every combination of its names replaced by their slots.</summary>
+    private IEnumerable<string> GetSlotForms(string sentence) =>
+        sentence
+            .Split(' ')
+            .Aggregate((IEnumerable<string>)[""], (prefixes, word) =>
+                prefixes.SelectMany(m => _slotsByName[word].Append(word).Select(w => m.Length == 0 ? w : $"{m} {w}"))
+            );
 
     /// <summary>
     /// Removes the alternatives that use an empty slot. If no alternative remains, <see cref="EmptySlot"/> stays in the

@@ -52,6 +52,42 @@ public sealed class SpeechRecognitionTests
     }
 
     [Theory]
+    [InlineData("please start container one oh six", "awb", "please start container 106")]
+    [InlineData("please stop container one oh six", "awb", "please stop container 106")]
+    [InlineData("could you restart plex please", "slt", "could you restart plex please")]
+    public async Task An_action_is_recognized_whenever_the_recording_starts(
+        string spoken,
+        string voice,
+        string recognized
+    )
+    {
+        using var pool = new SpeechRecognizerPool(() => Lab.Clusters, () => Lab.HomeNames);
+        var speech = await SpokenCommands.SynthesizeAsync(spoken, voice, 0, TestContext.Current.CancellationToken);
+        var silence = new short[PcmAudio.MicrophoneRate / 5];
+        for (var i = 0; i < (Bench.Long ? 25 : 8); i++)
+        {
+            var delay = new short[53 * i];
+            var result = await RecognizeAsync(pool, [.. silence, .. delay, .. speech, .. silence]);
+            Assert.Equal((delay.Length, recognized), (delay.Length, result.Text));
+        }
+    }
+
+    [Theory]
+    [InlineData("start jellyfin", true)]
+    [InlineData("hey jarvis could you stop vm 107 please", true)]
+    [InlineData("turn off the porch\u00a0light", true)]
+    [InlineData("is plex running", false)]
+    [InlineData("stop", false)]
+    [InlineData("please start", false)]
+    [InlineData("", false)]
+    public void Only_a_complete_request_counts_as_an_action(string sentence, bool isAction)
+    {
+        var grammar = new SpeechGrammar(PhraseTemplates.GetSlotValues(Lab.Clusters, Lab.HomeNames));
+
+        Assert.Equal(isAction, grammar.IsAction(sentence));
+    }
+
+    [Theory]
     [InlineData("the quick brown fox jumps over the lazy dog")]
     [InlineData("i would like to order a large pizza with mushrooms")]
     [InlineData("my grandmother was born in a small village near the sea")]
