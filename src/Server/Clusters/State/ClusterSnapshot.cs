@@ -1,3 +1,5 @@
+using System.Globalization;
+
 namespace Jarvis.Server.Clusters.State;
 
 /// <summary>An immutable snapshot of a cluster's state. Rows are sorted by key.</summary>
@@ -8,6 +10,14 @@ public sealed record ClusterSnapshot(long Sequence, ClusterView View)
     public GuestView? Guest(int vmid) => Find(View.Guests, g => g.Vmid.CompareTo(vmid));
 
     public StorageView? Storage(string id) => Find(View.Storages, s => string.CompareOrdinal(s.Id, id));
+
+    /// <summary>Finds a guest by its VMID as Proxmox writes it: only digits, without leading zeros.</summary>
+    internal GuestView? FindGuestByVmidText(string text) =>
+        !text.StartsWith('0')
+        && text.All(char.IsAsciiDigit)
+        && int.TryParse(text, NumberStyles.None, CultureInfo.InvariantCulture, out var vmid)
+            ? Guest(vmid)
+            : null;
 
     internal static T? Find<T>(IReadOnlyList<T> rows, Func<T, int> compare)
         where T : class

@@ -28,10 +28,9 @@ internal sealed class TargetStateProvider(
             switch (query.Kind)
             {
                 case Kind.Guest:
-                    foreach (var guest in cluster.Current.View.Guests.Where(g => !g.Missing && Matches(g, query.Text)))
-                    {
-                        matches.Add(ToState(cluster, guest));
-                    }
+                    matches.AddRange(
+                        FindGuests(cluster.Current, query.Text).Where(g => !g.Missing).Select(g => ToState(cluster, g))
+                    );
                     break;
                 case Kind.Node:
                     if (cluster.Current.Node(query.Text) is { Missing: false } node)
@@ -226,8 +225,16 @@ internal sealed class TargetStateProvider(
         }
     }
 
-    private static bool Matches(GuestView guest, string text) =>
-        text.All(char.IsAsciiDigit) ? $"{guest.Vmid}" == text : guest.Name == text;
+    // Digits are always a VMID, never a name.
+    private static IEnumerable<GuestView> FindGuests(ClusterSnapshot snapshot, string text)
+    {
+        if (!text.All(char.IsAsciiDigit))
+        {
+            return snapshot.View.Guests.Where(g => g.Name == text);
+        }
+
+        return snapshot.FindGuestByVmidText(text) is { } guest ? [guest] : [];
+    }
 
     private static TargetState ToState(LiveCluster cluster, GuestView guest) =>
         new()

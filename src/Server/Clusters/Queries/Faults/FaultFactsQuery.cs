@@ -1,5 +1,6 @@
 using System.Collections.Concurrent;
 using System.Globalization;
+using System.Runtime.CompilerServices;
 using Jarvis.Proxmox;
 using Jarvis.Server.Clusters.History;
 using Jarvis.Server.Clusters.Queries.Checks;
@@ -35,6 +36,9 @@ internal sealed class FaultFactsQuery(
     private static readonly TimeSpan SourceTimeout = TimeSpan.FromSeconds(8);
     private static readonly TimeSpan CacheDuration = TimeSpan.FromSeconds(5);
     private static readonly TimeSpan AveragingPeriod = TimeSpan.FromMinutes(5);
+
+    /// <summary>An outage causes many diagnoses at once. Those that see the same poll share its converted guests.</summary>
+    private static readonly ConditionalWeakTable<IReadOnlyList<GuestView>, IReadOnlyList<GuestFacts>> GuestCache = [];
 
     private readonly ClusterSnapshot _snapshot = cluster.Current;
     private readonly ConcurrentQueue<FactSource> _sources = new();
@@ -75,7 +79,9 @@ internal sealed class FaultFactsQuery(
         return new()
         {
             Nodes = [.. _snapshot.View.Nodes.Where(n => !n.Missing).Select(ToFacts)],
-            Guests = [.. _snapshot.View.Guests.Where(g => !g.Missing).Select(ToFacts)],
+            Guests = GuestCache.GetValue(_snapshot.View.Guests, guests =>
+                [.. guests.Where(g => !g.Missing).Select(ToFacts)]
+            ),
             Tasks = [.. withLogs.Concat(tasks).DistinctBy(task => task.Upid)],
             HasAllTasks = lists.Length > 0 && lists.All(list => list is not null) && cluster.CanSeeAll(),
         };
@@ -340,6 +346,11 @@ internal sealed class FaultFactsQuery(
     )
     {
         var isPast = time.GetUtcNow() - focus.At > AveragingPeriod;
+        if (!isPast && focus.Vmid is null)
+        {
+            return guests;
+        }
+
         var historyReads = 0;
         var result = new List<GuestFacts>(guests.Count);
         foreach (var listed in guests)
