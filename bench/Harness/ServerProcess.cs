@@ -113,6 +113,24 @@ internal sealed class ServerProcess : IAsyncDisposable
             .Single(c => c.StartsWith("jarvis_access_", StringComparison.Ordinal));
     }
 
+    /// <summary>Waits until the cluster has been polled. The server reports that it is ready before that.</summary>
+    public async Task WaitForFirstPollAsync(CancellationToken cancellationToken)
+    {
+        var started = Stopwatch.GetTimestamp();
+        while (
+            await Http.GetFromJsonAsync<ClusterListing[]>("/api/clusters", cancellationToken)
+                is not [{ ObservedAt: not null }]
+        )
+        {
+            if (Stopwatch.GetElapsedTime(started) > StartTimeout)
+            {
+                throw new TimeoutException($"The cluster was not polled within {StartTimeout}.");
+            }
+
+            await Rig.PauseAsync(TimeSpan.FromMilliseconds(500), cancellationToken);
+        }
+    }
+
     public async ValueTask DisposeAsync()
     {
         Http.Dispose();
@@ -198,6 +216,8 @@ internal sealed class ServerProcess : IAsyncDisposable
         listener.Start();
         return ((IPEndPoint)listener.LocalEndpoint).Port;
     }
+
+    private sealed record ClusterListing(DateTimeOffset? ObservedAt);
 
     private sealed record LoginResponse(string AccessToken, int ExpiresIn, string Role);
 }

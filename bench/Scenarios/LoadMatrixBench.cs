@@ -56,6 +56,7 @@ internal static class LoadMatrixBench
             async () =>
             {
                 await server.SignInAsync(cancellationToken);
+                await server.WaitForFirstPollAsync(cancellationToken);
                 return await DashboardClientGroup.OpenAsync(server, count, cancellationToken);
             },
             cancellationToken
