@@ -25,6 +25,8 @@ internal sealed class DiagnosisService(
     private static readonly TimeSpan ClockTolerance = TimeSpan.FromMinutes(1);
     private static readonly TimeSpan TimelineTimeout = TimeSpan.FromSeconds(12);
 
+    private readonly GuestFactsCache _guestFacts = new();
+
     public async Task<DiagnosisResult> DiagnoseAsync(DiagnosisRequest request, CancellationToken cancellationToken)
     {
         var cluster = clusters.Find(request.Cluster)
@@ -49,7 +51,7 @@ internal sealed class DiagnosisService(
         var at = request.At ?? await FindFaultTimeAsync(request, snapshot.Node(node ?? ""), cancellationToken) ?? now;
         at = at < now ? at : now;
 
-        var query = new FaultFactsQuery(cluster, lookups, stopAnalyzer, history, time);
+        var query = new FaultFactsQuery(cluster, lookups, stopAnalyzer, history, _guestFacts, time);
         var facts = await query.ReadTasksAsync(guest?.Node ?? node, guest?.Vmid, at, cancellationToken);
         var fault = FaultLocator.Locate(facts, target, request.Symptom, at);
         var changes = ReadChangesAsync(cluster.Key, fault, cancellationToken);

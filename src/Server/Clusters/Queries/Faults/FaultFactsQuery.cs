@@ -1,12 +1,10 @@
 using System.Collections.Concurrent;
 using System.Globalization;
-using System.Runtime.CompilerServices;
 using Jarvis.Proxmox;
 using Jarvis.Server.Clusters.History;
 using Jarvis.Server.Clusters.Queries.Checks;
 using Jarvis.Server.Clusters.Queries.Guests;
 using Jarvis.Server.Clusters.State;
-using GuestType = Jarvis.Server.Clusters.State.GuestType;
 using NodeStatus = Jarvis.Server.Clusters.State.NodeStatus;
 using NodeTime = Jarvis.Proxmox.Wire.NodeTime;
 using StorageStatus = Jarvis.Server.Clusters.State.StorageStatus;
@@ -22,6 +20,7 @@ internal sealed class FaultFactsQuery(
     LookupService lookups,
     GuestStopAnalyzer stopAnalyzer,
     MetricHistory history,
+    GuestFactsCache guestFacts,
     TimeProvider time
 )
 {
@@ -36,9 +35,6 @@ internal sealed class FaultFactsQuery(
     private static readonly TimeSpan SourceTimeout = TimeSpan.FromSeconds(8);
     private static readonly TimeSpan CacheDuration = TimeSpan.FromSeconds(5);
     private static readonly TimeSpan AveragingPeriod = TimeSpan.FromMinutes(5);
-
-    /// <summary>An outage causes many diagnoses at once. Those that see the same poll share its converted guests.</summary>
-    private static readonly ConditionalWeakTable<IReadOnlyList<GuestView>, IReadOnlyList<GuestFacts>> GuestCache = [];
 
     private readonly ClusterSnapshot _snapshot = cluster.Current;
     private readonly ConcurrentQueue<FactSource> _sources = new();
@@ -79,9 +75,7 @@ internal sealed class FaultFactsQuery(
         return new()
         {
             Nodes = [.. _snapshot.View.Nodes.Where(n => !n.Missing).Select(ToFacts)],
-            Guests = GuestCache.GetValue(_snapshot.View.Guests, guests =>
-                [.. guests.Where(g => !g.Missing).Select(ToFacts)]
-            ),
+            Guests = guestFacts.Get(_snapshot.View.Guests),
             Tasks = [.. withLogs.Concat(tasks).DistinctBy(task => task.Upid)],
             HasAllTasks = lists.Length > 0 && lists.All(list => list is not null) && cluster.CanSeeAll(),
         };
@@ -487,20 +481,6 @@ internal sealed class FaultFactsQuery(
             IoWaitPercent = node.IoWait * 100,
             MemoryPercent = ToPercent(node.MemoryWithoutArc(), node.MaxMemory),
             RootPercent = ToPercent(node.RootUsed, node.RootTotal),
-        };
-
-    private static GuestFacts ToFacts(GuestView guest) =>
-        new()
-        {
-            Vmid = guest.Vmid,
-            Name = guest.Name,
-            Node = guest.Node,
-            Type = guest.Type is GuestType.Vm ? "vm" : "ct",
-            Status = guest.Halt ?? guest.Status.ToString().ToLowerInvariant(),
-            Lock = guest.Lock,
-            Cores = guest.MaxCpu,
-            CpuPercent = guest.Cpu * 100,
-            DiskMbps = (guest.DiskRead + guest.DiskWrite) / 1e6,
         };
 
     private static TaskFacts ToFacts(TaskView task) =>
