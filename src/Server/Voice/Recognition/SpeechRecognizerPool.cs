@@ -1,79 +1,96 @@
 using System.Text;
-using System.Threading.Channels;
 using Jarvis.Server.Assistant.Intents.Parsing;
 using Jarvis.Server.Clusters.State;
 
 namespace Jarvis.Server.Voice.Recognition;
 
 /// <summary>
-/// A pool of embedded speech recognizers. They are created on first use, and again when the names in the vocabulary
-/// change.
+/// A pool of embedded speech recognizers. Loading one is slow, so a new one is created only if no idle recognizer has
+/// the current vocabulary.
 /// </summary>
-internal sealed class SpeechRecognizerPool : IDisposable
+internal sealed class SpeechRecognizerPool(Func<IEnumerable<ClusterView>> clusters, Func<HomeEntityNames> homeNames)
+    : IDisposable
 {
-    private const int PoolSize = 4;
+    public const int PoolSize = 4;
 
     /// <summary>Users with different scopes see different names, so each scope has its own vocabulary.</summary>
     private const int MaxVocabularies = 4;
-    private readonly Func<IEnumerable<ClusterView>> _clusters;
-    private readonly Func<HomeEntityNames> _homeNames;
-    private readonly Channel<EmbeddedSpeechRecognizer?> _available = Channel.CreateBounded<EmbeddedSpeechRecognizer?>(
-        PoolSize
-    );
+    private readonly SemaphoreSlim _slots = new(PoolSize);
+    private readonly Lock _lock = new();
+
+    /// <summary>The recognizers that are not in use. The most recently used one is last.</summary>
+    private readonly List<EmbeddedSpeechRecognizer> _idle = [];
     private readonly SemaphoreSlim _vocabularyGate = new(1);
     private readonly OrderedDictionary<string, SpeechVocabulary> _vocabularies = new(StringComparer.Ordinal);
-
-    public SpeechRecognizerPool(Func<IEnumerable<ClusterView>> clusters, Func<HomeEntityNames> homeNames)
-    {
-        _clusters = clusters;
-        _homeNames = homeNames;
-        for (var i = 0; i < PoolSize; i++)
-        {
-            _available.Writer.TryWrite(null);
-        }
-    }
+    private bool _disposed;
 
     /// <summary>Waits for a recognizer with the current vocabulary. The caller must return it.</summary>
     /// <exception cref="VoiceUnavailableException">A required package is not installed.</exception>
     public async Task<EmbeddedSpeechRecognizer> RentAsync(CancellationToken cancellationToken)
     {
-        var recognizer = await _available.Reader.ReadAsync(cancellationToken);
+        await _slots.WaitAsync(cancellationToken);
         try
         {
             var vocabulary = await GetVocabularyAsync(cancellationToken);
-            if (recognizer?.Vocabulary == vocabulary)
-            {
-                return recognizer;
-            }
-
-            recognizer?.Dispose();
-            recognizer = null;
-            return await Task.Run(() => EmbeddedSpeechRecognizer.Create(vocabulary), cancellationToken);
+            return TakeIdle(vocabulary)
+                ?? await Task.Run(() => EmbeddedSpeechRecognizer.Create(vocabulary), cancellationToken);
         }
         catch
         {
-            Return(recognizer);
+            Return(null);
             throw;
         }
     }
 
+    /// <param name="recognizer">The rented recognizer, or null if the caller has disposed it.</param>
     public void Return(EmbeddedSpeechRecognizer? recognizer)
     {
-        if (!_available.Writer.TryWrite(recognizer))
+        lock (_lock)
         {
-            recognizer?.Dispose();
+            if (_disposed)
+            {
+                recognizer?.Dispose();
+            }
+            else if (recognizer is not null)
+            {
+                _idle.Add(recognizer);
+            }
+
+            _slots.Release();
         }
     }
 
     public void Dispose()
     {
-        _available.Writer.TryComplete();
-        while (_available.Reader.TryRead(out var recognizer))
+        lock (_lock)
         {
-            recognizer?.Dispose();
+            _disposed = true;
+            _idle.ForEach(recognizer => recognizer.Dispose());
+            _idle.Clear();
         }
 
         _vocabularyGate.Dispose();
+    }
+
+    /// <summary>Takes an idle recognizer with the vocabulary. If there is none, makes room for a new one.</summary>
+    private EmbeddedSpeechRecognizer? TakeIdle(SpeechVocabulary vocabulary)
+    {
+        lock (_lock)
+        {
+            if (_idle.FindLast(recognizer => recognizer.Vocabulary == vocabulary) is { } match)
+            {
+                _idle.Remove(match);
+                return match;
+            }
+
+            if (_idle.Count > _slots.CurrentCount)
+            {
+                _idle[0].Dispose();
+                _idle.RemoveAt(0);
+            }
+
+            return null;
+        }
     }
 
     private async Task<SpeechVocabulary> GetVocabularyAsync(CancellationToken cancellationToken)
@@ -83,7 +100,7 @@ internal sealed class SpeechRecognizerPool : IDisposable
             throw new VoiceUnavailableException(missing);
         }
 
-        var slots = PhraseTemplates.GetSlotValues(_clusters(), _homeNames());
+        var slots = PhraseTemplates.GetSlotValues(clusters(), homeNames());
         var names = string.Join('\n', slots.SelectMany(p => p.Value.Prepend(p.Key)));
         await _vocabularyGate.WaitAsync(cancellationToken);
         try

@@ -1,0 +1,78 @@
+using Jarvis.Server.Clusters.State;
+using Jarvis.Server.Tests.Assistant.Intents;
+using Jarvis.Server.Voice.Recognition;
+
+namespace Jarvis.Server.Tests.Voice.Recognition;
+
+[Trait(TestLevel.Name, TestLevel.Full)]
+public sealed class SpeechRecognizerPoolTests : IDisposable
+{
+    private readonly SpeechRecognizerPool _pool;
+    private string _guestName = "grafana";
+
+    public SpeechRecognizerPoolTests() => _pool = new(GetClusters, () => Lab.HomeNames);
+
+    private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
+
+    [Fact]
+    public async Task Consecutive_utterances_use_the_same_recognizer()
+    {
+        Assert.Same(await RentAndReturnAsync("grafana"), await RentAndReturnAsync("grafana"));
+    }
+
+    [Fact]
+    public async Task Users_with_different_vocabularies_keep_their_recognizers()
+    {
+        var first = await RentAndReturnAsync("grafana");
+        var second = await RentAndReturnAsync("router");
+
+        Assert.NotSame(first, second);
+        Assert.Same(first, await RentAndReturnAsync("grafana"));
+        Assert.Same(second, await RentAndReturnAsync("router"));
+    }
+
+    [Fact]
+    public async Task A_full_pool_replaces_the_least_recently_used_recognizer()
+    {
+        var oldest = await RentAndReturnAsync("grafana");
+        var kept = await RentAndReturnAsync("router");
+        foreach (var name in (string[])["mail", "wiki", "printer"])
+        {
+            await RentAndReturnAsync(name);
+        }
+
+        Assert.Throws<ObjectDisposedException>(() => oldest.StartUtterance());
+        Assert.Same(kept, await RentAndReturnAsync("router"));
+    }
+
+    [Fact]
+    public async Task A_caller_waits_while_every_recognizer_is_in_use()
+    {
+        List<EmbeddedSpeechRecognizer> rented = [];
+        for (var i = 0; i < SpeechRecognizerPool.PoolSize; i++)
+        {
+            rented.Add(await _pool.RentAsync(Cancellation));
+        }
+
+        var waiting = _pool.RentAsync(Cancellation);
+        Assert.False(waiting.IsCompleted);
+        _pool.Return(rented[0]);
+
+        Assert.Same(rented[0], await waiting);
+        Assert.Equal(SpeechRecognizerPool.PoolSize, rented.Distinct().Count());
+        rented.ForEach(_pool.Return);
+    }
+
+    public void Dispose() => _pool.Dispose();
+
+    private IEnumerable<ClusterView> GetClusters() =>
+        [Lab.Clusters[0] with { Guests = [Lab.Clusters[0].Guests[0] with { Name = _guestName }] }];
+
+    private async Task<EmbeddedSpeechRecognizer> RentAndReturnAsync(string guestName)
+    {
+        _guestName = guestName;
+        var recognizer = await _pool.RentAsync(Cancellation);
+        _pool.Return(recognizer);
+        return recognizer;
+    }
+}
