@@ -173,26 +173,40 @@ internal sealed class SshConnection(SshHost host, SshPurpose purpose, SshClientF
     }
 
     /// <summary>A half-open connection appears healthy until something is sent.</summary>
-    private static Task<bool> IsAliveAsync(BaseClient client) =>
-        SshClientFactory.RunOnDedicatedThread(() =>
+    private static async Task<bool> IsAliveAsync(BaseClient client)
+    {
+        try
         {
-            try
-            {
-                if (client is SftpClient sftp)
-                {
-                    return sftp.GetAttributesAsync("/", CancellationToken.None).Wait(ProbeTimeout);
-                }
+            // SSH.NET's command timeout does not cover opening the channel, which is where a half-open connection hangs.
+            return await SshClientFactory
+                .RunOnDedicatedThread(() => Probe(client))
+                .WaitAsync(ProbeTimeout, TimeProvider.System);
+        }
+        catch (TimeoutException)
+        {
+            return false;
+        }
+    }
 
-                using var command = ((SshClient)client).CreateCommand("true");
-                command.CommandTimeout = ProbeTimeout;
-                command.Execute();
-                return true;
-            }
-            catch (Exception e) when (SshClientFactory.IsConnectionError(e) || e is AggregateException)
+    private static bool Probe(BaseClient client)
+    {
+        try
+        {
+            if (client is SftpClient sftp)
             {
-                return false;
+                return sftp.GetAttributesAsync("/", CancellationToken.None).Wait(ProbeTimeout);
             }
-        });
+
+            using var command = ((SshClient)client).CreateCommand("true");
+            command.CommandTimeout = ProbeTimeout;
+            command.Execute();
+            return true;
+        }
+        catch (Exception e) when (SshClientFactory.IsConnectionError(e) || e is AggregateException)
+        {
+            return false;
+        }
+    }
 
     private void Close()
     {

@@ -205,10 +205,10 @@ public sealed class SshCommandTests
         await Sshd.RunAsync("kill", "-STOP", (await WaitForPidsAsync(pids, 1))[0]);
         rig.Server.Time.Advance(TimeSpan.FromSeconds(10));
 
-        Assert.Equal(
-            (0, "here\n"),
-            await rig.RunAsync(new("echo", "here")) is var result ? (result.ExitCode, result.Output) : default
-        );
+        // The probe must end by its own timeout, not by the test server's connect timeout.
+        var result = await rig.RunAsync(new("echo", "here")).WaitAsync(TestTimeout.Hang / 2, TimeProvider.System, Stop);
+
+        Assert.Equal((0, "here\n"), (result.ExitCode, result.Output));
     }
 
     [Fact]
