@@ -1,0 +1,15 @@
+using Jarvis.Server.Monitoring.ServiceChecks.Probes;
+
+namespace Jarvis.Server.Hosts.Tools;
+
+/// <summary>Registers the services that the tools for commands on nodes and guests share.</summary>
+internal static class HostToolsSetup
+{
+    public static IHostApplicationBuilder AddHostTools(this IHostApplicationBuilder builder)
+    {
+        builder.Services.AddSingleton<GuestCommandRunner>();
+        builder.Services.AddSingleton<IGuestProbeShell, GuestProbeShell>();
+        builder.Services.AddSingleton<NodeShellService>();
+        return builder;
+    }
+}
