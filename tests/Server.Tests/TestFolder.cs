@@ -1,5 +1,4 @@
 using Jarvis.Server.Platform.Persistence;
-using Microsoft.Data.Sqlite;
 
 namespace Jarvis.Server.Tests;
 
@@ -70,7 +69,6 @@ internal sealed class TestFolder : IDisposable
 
     public void Dispose()
     {
-        SqliteConnection.ClearAllPools();
         try
         {
             Directory.Delete(Path, recursive: true);
