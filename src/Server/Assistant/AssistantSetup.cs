@@ -25,6 +25,7 @@ internal static class AssistantSetup
             .AddSingleton<AgentTurnFactory>()
             .AddSingleton<ChatTurnRunner>()
             .AddSingleton<ChatRecorder>()
+            .AddSingleton<ConversationReader>()
             .AddSingleton<ChatContinuationService>()
             .AddSingleton<ChatRequestHandler>()
             .AddSingleton<ProviderSelector>()

@@ -208,19 +208,13 @@ internal static class ChatApi
         string id,
         HttpContext http,
         ICallerResolver callerResolver,
-        ConversationStore conversationStore,
-        ChatRunRegistry runs,
+        ConversationReader reader,
         CancellationToken cancellationToken
-    )
-    {
-        // Get the run first. An answer that ends in between is then included in the lines instead of being missed.
-        var run = runs.FindActive(id);
-        return
-            callerResolver.ResolveModel(http.User) is { } caller
-            && await conversationStore.GetLinesAsync(caller.User, id, all: false, cancellationToken) is { } lines
-            ? TypedResults.Ok(new ChatConversation(id, lines, run?.UserName == caller.User ? run.Id : null))
+    ) =>
+        callerResolver.ResolveModel(http.User) is { } caller
+        && await reader.ReadAsync(caller.User, id, cancellationToken) is { } conversation
+            ? TypedResults.Ok(conversation)
             : ConversationNotFound();
-    }
 
     private static async Task<Results<FileContentHttpResult, ProblemHttpResult>> ExportAsync(
         string id,

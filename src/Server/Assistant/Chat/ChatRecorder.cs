@@ -32,6 +32,7 @@ internal sealed class ChatRecorder(ConversationStore conversationStore, ChatRunR
     public async Task SaveAnswerAsync(Turn turn, List<ChatMessage> messages, AnswerBuilder answerBuilder, bool ended)
     {
         var id = turn.Conversation;
+        runs.FindActive(id)?.IsSavingAnswer = true;
         // Providers reject a call without a result, and removing the call would make the model repeat it.
         var answered = messages
             .SelectMany(m => m.Contents)

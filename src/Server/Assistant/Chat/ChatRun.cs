@@ -46,6 +46,9 @@ internal sealed class ChatRun(string id, string session, string userName, TimePr
     /// <summary>Whether the final event has been published. The run ends once the answer is stored.</summary>
     public bool HasFinalEvent { get; private set; }
 
+    /// <summary>Whether the stored conversation may already contain the answer. The run is then about to end.</summary>
+    public bool IsSavingAnswer { get; set; }
+
     public bool HasEnded { get; private set; }
 
     /// <summary>When the run ended, as <see cref="Environment.TickCount64"/>.</summary>
