@@ -148,7 +148,7 @@ public sealed class CertificateTrustTests
     public async Task A_probe_returns_the_certificate_and_sends_no_request()
     {
         await using var server = ScriptedServer.Responding(Version);
-        var probe = await ProxmoxClient.ProbeAsync(server.Address, TimeSpan.FromSeconds(5), Cancellation);
+        var probe = await ProxmoxClient.ProbeAsync(server.Address, TestTimeout.Hang, Cancellation);
 
         Assert.Equal(server.Fingerprint, probe.Fingerprint);
         Assert.Contains("CN=localhost.lab", probe.Subject, StringComparison.Ordinal);
@@ -168,12 +168,7 @@ public sealed class CertificateTrustTests
 
         Assert.Equal(
             expected,
-            await ProxmoxClient.IsProxmoxAsync(
-                server.Address,
-                server.Fingerprint,
-                TimeSpan.FromSeconds(5),
-                Cancellation
-            )
+            await ProxmoxClient.IsProxmoxAsync(server.Address, server.Fingerprint, TestTimeout.Hang, Cancellation)
         );
 
         Assert.DoesNotContain(server.Requests.SelectMany(request => request.Headers.Keys), name =>
@@ -204,7 +199,7 @@ public sealed class CertificateTrustTests
         var server = ScriptedServer.Responding(Version);
         await server.DisposeAsync();
         var failure = await Assert.ThrowsAsync<ProxmoxException>(() =>
-            ProxmoxClient.ProbeAsync(server.Address, TimeSpan.FromSeconds(5), Cancellation)
+            ProxmoxClient.ProbeAsync(server.Address, TestTimeout.Hang, Cancellation)
         );
         Assert.Equal(ProxmoxFailure.Unreachable, failure.Kind);
     }

@@ -21,7 +21,7 @@ public sealed class VersionDetectionTests
         var version = await ProxmoxClient.DetectVersionAsync(
             server.Address,
             server.Fingerprint,
-            TimeSpan.FromSeconds(30),
+            TestTimeout.Hang,
             TestContext.Current.CancellationToken
         );
 

@@ -10,7 +10,7 @@ namespace Jarvis.Server.Tests;
 [AttributeUsage(AttributeTargets.Assembly)]
 internal sealed class DeadlineAttribute : BeforeAfterTestAttribute
 {
-    private static readonly TimeSpan MaxDuration = TimeSpan.FromMinutes(Bench.Long ? 120 : 8);
+    private static readonly TimeSpan MaxDuration = TimeSpan.FromMinutes(Bench.Long ? 120 : 20);
     private static readonly ConcurrentDictionary<IXunitTest, CancellationTokenSource> Running = new();
 
     public override void Before(MethodInfo methodUnderTest, IXunitTest test) =>

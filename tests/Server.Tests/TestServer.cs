@@ -91,6 +91,7 @@ internal sealed class TestServer : IAsyncDisposable
             TestServices.RemovePolicyCache(builder);
             TestServices.WaitForChatActions(builder);
             TestServices.WaitForSsh(builder);
+            TestServices.WaitForConnectionTests(builder);
             configure?.Invoke(builder);
         }) ?? throw new InvalidOperationException(startupOutput.ToString());
         await app.StartAsync(Cancellation);

@@ -1,5 +1,6 @@
 using Jarvis.Safety;
 using Jarvis.Server.Assistant.Actions;
+using Jarvis.Server.Clusters.Registry;
 using Jarvis.Server.Hosts.Ssh;
 using Jarvis.Server.Investigation.Changes;
 using Jarvis.Server.Monitoring.Detection;
@@ -77,6 +78,18 @@ internal static class TestServices
             {
                 ConnectTimeout = TestTimeout.Hang,
                 SftpTimeout = TestTimeout.Hang,
+            })
+        );
+
+    /// <summary>Lengthens the timeouts of connection tests, which also run in real time.</summary>
+    public static void WaitForConnectionTests(WebApplicationBuilder builder) =>
+        builder.Services.Replace(
+            ServiceDescriptor.Singleton(services => new ClusterConnectionTester(
+                services.GetRequiredService<TimeProvider>()
+            )
+            {
+                TestTimeout = TestTimeout.Hang,
+                VersionTimeout = TestTimeout.Hang,
             })
         );
 

@@ -9,7 +9,6 @@ namespace Jarvis.Server.Backups.Pbs;
 internal sealed class PbsConnectionTester(ClusterConnectionTester clusterTester)
 {
     private const string PortHint = "Proxmox Backup Server uses port 8007.";
-    private static readonly TimeSpan Timeout = TimeSpan.FromSeconds(10);
 
     /// <summary>Extracts <c>USER@REALM!TOKENID:SECRET</c> from pasted text.</summary>
     public static ApiResult<string> ParseToken(string text)
@@ -56,7 +55,7 @@ internal sealed class PbsConnectionTester(ClusterConnectionTester clusterTester)
 
         try
         {
-            var certificate = await ProxmoxClient.ProbeAsync(address, Timeout, cancellationToken);
+            var certificate = await ProxmoxClient.ProbeAsync(address, clusterTester.TestTimeout, cancellationToken);
             return new PbsProbeResponse(
                 ProxmoxAddress.Format(address),
                 certificate.Fingerprint,

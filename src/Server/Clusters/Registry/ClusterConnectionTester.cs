@@ -29,8 +29,6 @@ internal sealed class ClusterConnectionTester(TimeProvider clock) : IDisposable
     public const string AddressFormatHint =
         "Enter the address as HOST, HOST:PORT or https://HOST:PORT. The default port is 8006.";
     private static readonly TimeSpan PortCheckTimeout = TimeSpan.FromSeconds(2);
-    private static readonly TimeSpan TestTimeout = TimeSpan.FromSeconds(10);
-    private static readonly TimeSpan VersionTimeout = TimeSpan.FromSeconds(3);
 
     private readonly TokenBucketRateLimiter _rateLimiter = new(
         new()
@@ -41,6 +39,12 @@ internal sealed class ClusterConnectionTester(TimeProvider clock) : IDisposable
             QueueLimit = 0,
         }
     );
+
+    /// <summary>The limit for a probe or a test, in real time.</summary>
+    public TimeSpan TestTimeout { get; init; } = TimeSpan.FromSeconds(10);
+
+    /// <summary>The limit for detecting the version, in real time.</summary>
+    public TimeSpan VersionTimeout { get; init; } = TimeSpan.FromSeconds(3);
 
     public async Task<ApiResult<ProbeResponse>> ProbeAsync(string text, CancellationToken cancellationToken)
     {
