@@ -8,7 +8,6 @@ using Jarvis.Server.Platform.Persistence;
 using Microsoft.AspNetCore.Authentication;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Hosting;
-using Microsoft.Data.Sqlite;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Logging;
 using Microsoft.Extensions.Options;
@@ -107,7 +106,6 @@ public sealed class EventsApiTests : IAsyncLifetime
     {
         await Log.AppendAsync(EventLogFixture.CreateEvent(), Cancellation);
         await Log.StopAsync(Cancellation);
-        SqliteConnection.ClearAllPools();
         await File.WriteAllTextAsync(_folder.File("events.db"), new string('x', 9000), Cancellation);
 
         var response = await _http.GetAsync(new Uri("/api/events", UriKind.Relative), Cancellation);

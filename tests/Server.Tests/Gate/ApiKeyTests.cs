@@ -5,7 +5,6 @@ using System.Text;
 using System.Text.Json;
 using Jarvis.Server.Auth.Accounts;
 using Jarvis.Server.Tests.Operations;
-using Microsoft.Data.Sqlite;
 
 namespace Jarvis.Server.Tests.Gate;
 
@@ -373,7 +372,6 @@ public sealed class ApiKeyTests
             (await KeywordTests.GetJsonAsync(server, "/api/keys", admin)).GetRawText(),
             StringComparison.Ordinal
         );
-        SqliteConnection.ClearAllPools();
         Assert.All(TestFolder.Read(data.Path), f =>
             Assert.Equal(-1, f.Bytes.AsSpan().IndexOf(Encoding.ASCII.GetBytes(secret)))
         );
