@@ -44,7 +44,9 @@ internal static class FaultLocator
         switch (target.Split('/'))
         {
             case ["guest", var id]:
-                var guest = fault.Facts.Guests.FirstOrDefault(g => g.Vmid.ToString(CultureInfo.InvariantCulture) == id);
+                var guest = int.TryParse(id, NumberStyles.None, CultureInfo.InvariantCulture, out var vmid)
+                    ? fault.Facts.Guests.FirstOrDefault(g => g.Vmid == vmid)
+                    : null;
                 return fault with { Guest = guest, Node = FindNode(fault.Facts, guest?.Node) };
             case ["node", var node]:
                 return fault with { Node = FindNode(fault.Facts, node) };

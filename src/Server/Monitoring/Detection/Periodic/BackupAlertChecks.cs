@@ -125,15 +125,14 @@ internal sealed class BackupAlertChecks(
             "",
             failed
                 .Where(f =>
-                    !(GetNewestBackupTime(f.Key) > f.Value.At)
-                    && view.Guests.Any(g => !g.Missing && $"guest/{g.Vmid}" == f.Key)
+                    !(GetNewestBackupTime(f.Key) > f.Value.At) && FindGuest(ParseVmid(f.Key)) is { Missing: false }
                 )
                 .Select(f => f.Value.Condition)
         );
 
         void AddFailure(TaskView task, int vmid, string reason)
         {
-            if (ClusterSnapshot.Find(view.Guests, g => g.Vmid.CompareTo(vmid)) is not { } guest)
+            if (FindGuest(vmid) is not { } guest)
             {
                 return;
             }
@@ -161,8 +160,12 @@ internal sealed class BackupAlertChecks(
             );
         }
 
+        GuestView? FindGuest(int vmid) => ClusterSnapshot.Find(view.Guests, g => g.Vmid.CompareTo(vmid));
+
+        static int ParseVmid(string target) => int.Parse(target["guest/".Length..], CultureInfo.InvariantCulture);
+
         DateTimeOffset? GetNewestBackupTime(string target) =>
-            cluster.Current.Guest(int.Parse(target["guest/".Length..], CultureInfo.InvariantCulture)) is { } guest
+            cluster.Current.Guest(ParseVmid(target)) is { } guest
             && _backups?.GetRestorableTimes(guest) is [var newest, ..]
                 ? newest
                 : null;
