@@ -49,7 +49,7 @@ public sealed class SpeechServerTests
                 TranscriptionKeyFile = key.File("key"),
             }
         );
-        using var pool = new SpeechRecognizerPool(() => Lab.Clusters, () => Lab.HomeNames);
+        using var pool = new SpeechRecognizerPool(() => Lab.Clusters, () => Lab.HomeNames, TimeProvider.System);
         var time = new FakeTimeProvider();
         using var capture = new SpeechCapture(await pool.RentAsync(Stop), pool, transcriber, time);
         capture.Append(await SpeechClips.SynthesizeAsync("is plex running"));

@@ -8,10 +8,19 @@ namespace Jarvis.Server.Voice.Recognition;
 /// A pool of embedded speech recognizers. Loading one is slow, so a new one is created only if no idle recognizer has
 /// the current vocabulary.
 /// </summary>
-internal sealed class SpeechRecognizerPool(Func<IEnumerable<ClusterView>> clusters, Func<HomeEntityNames> homeNames)
-    : IDisposable
+internal sealed class SpeechRecognizerPool(
+    Func<IEnumerable<ClusterView>> clusters,
+    Func<HomeEntityNames> homeNames,
+    TimeProvider time
+) : IDisposable
 {
     public const int PoolSize = 4;
+
+    /// <summary>
+    /// A recognizer that has been idle this long is unloaded when another one is returned. Creating or renaming a guest
+    /// changes the vocabulary, so the old recognizer is never used again.
+    /// </summary>
+    public static readonly TimeSpan IdleTimeout = TimeSpan.FromMinutes(30);
 
     /// <summary>Users with different scopes see different names, so each scope has its own vocabulary.</summary>
     private const int MaxVocabularies = 4;
@@ -19,7 +28,7 @@ internal sealed class SpeechRecognizerPool(Func<IEnumerable<ClusterView>> cluste
     private readonly Lock _lock = new();
 
     /// <summary>The recognizers that are not in use. The most recently used one is last.</summary>
-    private readonly List<EmbeddedSpeechRecognizer> _idle = [];
+    private readonly List<IdleRecognizer> _idle = [];
     private readonly SemaphoreSlim _vocabularyGate = new(1);
     private readonly OrderedDictionary<string, SpeechVocabulary> _vocabularies = new(StringComparer.Ordinal);
     private bool _disposed;
@@ -53,7 +62,12 @@ internal sealed class SpeechRecognizerPool(Func<IEnumerable<ClusterView>> cluste
             }
             else if (recognizer is not null)
             {
-                _idle.Add(recognizer);
+                while (_idle is [var oldest, ..] && time.GetElapsedTime(oldest.ReturnedAt) >= IdleTimeout)
+                {
+                    UnloadOldest();
+                }
+
+                _idle.Add(new(recognizer, time.GetTimestamp()));
             }
 
             _slots.Release();
@@ -65,7 +79,7 @@ internal sealed class SpeechRecognizerPool(Func<IEnumerable<ClusterView>> cluste
         lock (_lock)
         {
             _disposed = true;
-            _idle.ForEach(recognizer => recognizer.Dispose());
+            _idle.ForEach(idle => idle.Recognizer.Dispose());
             _idle.Clear();
         }
 
@@ -77,20 +91,25 @@ internal sealed class SpeechRecognizerPool(Func<IEnumerable<ClusterView>> cluste
     {
         lock (_lock)
         {
-            if (_idle.FindLast(recognizer => recognizer.Vocabulary == vocabulary) is { } match)
+            if (_idle.FindLast(idle => idle.Recognizer.Vocabulary == vocabulary) is { } match)
             {
                 _idle.Remove(match);
-                return match;
+                return match.Recognizer;
             }
 
             if (_idle.Count > _slots.CurrentCount)
             {
-                _idle[0].Dispose();
-                _idle.RemoveAt(0);
+                UnloadOldest();
             }
 
             return null;
         }
+    }
+
+    private void UnloadOldest()
+    {
+        _idle[0].Recognizer.Dispose();
+        _idle.RemoveAt(0);
     }
 
     private async Task<SpeechVocabulary> GetVocabularyAsync(CancellationToken cancellationToken)
@@ -159,4 +178,6 @@ internal sealed class SpeechRecognizerPool(Func<IEnumerable<ClusterView>> cluste
             File.Delete(file);
         }
     }
+
+    private sealed record IdleRecognizer(EmbeddedSpeechRecognizer Recognizer, long ReturnedAt);
 }

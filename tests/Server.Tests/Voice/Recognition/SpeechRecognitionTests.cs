@@ -29,7 +29,7 @@ public sealed class SpeechRecognitionTests
     [InlineData("set the heating to twenty one degrees", "set the heating to 21 degrees")]
     public async Task Commands_about_existing_guests_and_devices_are_recognized(string spoken, string recognized)
     {
-        using var pool = new SpeechRecognizerPool(() => Lab.Clusters, () => Lab.HomeNames);
+        using var pool = new SpeechRecognizerPool(() => Lab.Clusters, () => Lab.HomeNames, TimeProvider.System);
         foreach (var voice in Voices.Take(Bench.Long ? 4 : 3))
         {
             var result = await RecognizeAsync(pool, spoken, voice);
@@ -44,7 +44,7 @@ public sealed class SpeechRecognitionTests
     [InlineData("restart plex")]
     public async Task Start_and_stop_are_distinguished_in_non_rhotic_accents(string spoken)
     {
-        using var pool = new SpeechRecognizerPool(() => Lab.Clusters, () => Lab.HomeNames);
+        using var pool = new SpeechRecognizerPool(() => Lab.Clusters, () => Lab.HomeNames, TimeProvider.System);
         foreach (var voice in (string[])["en-gb", "slt"])
         {
             Assert.Equal((voice, spoken), (voice, (await RecognizeAsync(pool, spoken, voice)).Text));
@@ -61,7 +61,7 @@ public sealed class SpeechRecognitionTests
         string recognized
     )
     {
-        using var pool = new SpeechRecognizerPool(() => Lab.Clusters, () => Lab.HomeNames);
+        using var pool = new SpeechRecognizerPool(() => Lab.Clusters, () => Lab.HomeNames, TimeProvider.System);
         var speech = await SpokenCommands.SynthesizeAsync(spoken, voice, 0, TestContext.Current.CancellationToken);
         var silence = new short[PcmAudio.MicrophoneRate / 5];
         for (var i = 0; i < (Bench.Long ? 25 : 8); i++)
@@ -88,12 +88,26 @@ public sealed class SpeechRecognitionTests
     }
 
     [Theory]
+    [InlineData("start plex", "start plex")]
+    [InlineData("yes", "stop plex")]
+    [InlineData("do it", "stop plex")]
+    [InlineData("undo that", "stop plex")]
+    [InlineData("stop", "stop plex")]
+    [InlineData("please start", "stop plex")]
+    public void The_last_pass_can_replace_an_action_only_with_another_action(string lastPass, string expected)
+    {
+        var grammar = new SpeechGrammar(PhraseTemplates.GetSlotValues(Lab.Clusters, Lab.HomeNames));
+
+        Assert.Equal(expected, EmbeddedSpeechRecognizer.SelectAction(grammar, "stop plex", lastPass));
+    }
+
+    [Theory]
     [InlineData("the quick brown fox jumps over the lazy dog")]
     [InlineData("i would like to order a large pizza with mushrooms")]
     [InlineData("my grandmother was born in a small village near the sea")]
     public async Task Unrelated_speech_is_not_accepted_as_a_command(string spoken)
     {
-        using var pool = new SpeechRecognizerPool(() => Lab.Clusters, () => Lab.HomeNames);
+        using var pool = new SpeechRecognizerPool(() => Lab.Clusters, () => Lab.HomeNames, TimeProvider.System);
         foreach (var voice in Voices)
         {
             Assert.InRange(
@@ -107,7 +121,7 @@ public sealed class SpeechRecognitionTests
     [Fact]
     public async Task A_match_that_skips_half_of_the_speech_is_not_accepted()
     {
-        using var pool = new SpeechRecognizerPool(() => Lab.Clusters, () => Lab.HomeNames);
+        using var pool = new SpeechRecognizerPool(() => Lab.Clusters, () => Lab.HomeNames, TimeProvider.System);
         var clip = SpokenCommands.AddNoise(
             await SpeechClips.SynthesizeAsync("he opened the window and looked down at the busy street")
         );
@@ -118,7 +132,7 @@ public sealed class SpeechRecognitionTests
     [Fact]
     public async Task Challenge_words_are_distinguished_from_each_other()
     {
-        using var pool = new SpeechRecognizerPool(() => Lab.Clusters, () => Lab.HomeNames);
+        using var pool = new SpeechRecognizerPool(() => Lab.Clusters, () => Lab.HomeNames, TimeProvider.System);
         var words = VoiceChallengeService.Words;
         var wrong = new List<string>();
         foreach (var voice in Voices.Take(Bench.Long ? 3 : 1))
@@ -152,7 +166,7 @@ public sealed class SpeechRecognitionTests
     [Fact]
     public async Task Challenge_words_are_recognized_only_when_they_are_possible()
     {
-        using var pool = new SpeechRecognizerPool(() => Lab.Clusters, () => Lab.HomeNames);
+        using var pool = new SpeechRecognizerPool(() => Lab.Clusters, () => Lab.HomeNames, TimeProvider.System);
         var clip = SpokenCommands.AddNoise(await SpeechClips.SynthesizeAsync("how is the cluster", "rms"));
         Assert.Equal("how is the cluster", (await RecognizeAsync(pool, clip)).Text);
 
@@ -177,7 +191,7 @@ public sealed class SpeechRecognitionTests
     [Fact]
     public async Task Earlier_utterances_do_not_affect_the_result()
     {
-        using var pool = new SpeechRecognizerPool(() => Lab.Clusters, () => Lab.HomeNames);
+        using var pool = new SpeechRecognizerPool(() => Lab.Clusters, () => Lab.HomeNames, TimeProvider.System);
         var (clip, other) = (
             await SpeechClips.SynthesizeAsync("how is the cluster", silence: PcmAudio.MicrophoneRate / 10),
             await SpeechClips.SynthesizeAsync("is plex running", "kal16")
@@ -207,7 +221,8 @@ public sealed class SpeechRecognitionTests
     {
         using var pool = new SpeechRecognizerPool(
             () => [Lab.Clusters[0] with { Storages = [], Nodes = [] }],
-            () => HomeEntityNames.None
+            () => HomeEntityNames.None,
+            TimeProvider.System
         );
         foreach (
             var spoken in (string[])
@@ -222,7 +237,7 @@ public sealed class SpeechRecognitionTests
     public async Task A_new_guest_is_recognized_by_name()
     {
         var clusters = Lab.Clusters;
-        using var pool = new SpeechRecognizerPool(() => clusters, () => Lab.HomeNames);
+        using var pool = new SpeechRecognizerPool(() => clusters, () => Lab.HomeNames, TimeProvider.System);
         Assert.NotEqual("start grafana", (await RecognizeAsync(pool, "start grafana")).Text);
 
         clusters =
@@ -240,7 +255,7 @@ public sealed class SpeechRecognitionTests
     public async Task Starting_and_stopping_guests_does_not_rebuild_the_vocabulary()
     {
         var clusters = Lab.Clusters;
-        using var pool = new SpeechRecognizerPool(() => clusters, () => Lab.HomeNames);
+        using var pool = new SpeechRecognizerPool(() => clusters, () => Lab.HomeNames, TimeProvider.System);
         var before = await pool.RentAsync(TestContext.Current.CancellationToken);
         var vocabulary = before.Vocabulary;
         pool.Return(before);

@@ -1,16 +1,18 @@
 using Jarvis.Server.Clusters.State;
 using Jarvis.Server.Tests.Assistant.Intents;
 using Jarvis.Server.Voice.Recognition;
+using Microsoft.Extensions.Time.Testing;
 
 namespace Jarvis.Server.Tests.Voice.Recognition;
 
 [Trait(TestLevel.Name, TestLevel.Full)]
 public sealed class SpeechRecognizerPoolTests : IDisposable
 {
+    private readonly FakeTimeProvider _time = new();
     private readonly SpeechRecognizerPool _pool;
     private string _guestName = "grafana";
 
-    public SpeechRecognizerPoolTests() => _pool = new(GetClusters, () => Lab.HomeNames);
+    public SpeechRecognizerPoolTests() => _pool = new(GetClusters, () => Lab.HomeNames, _time);
 
     private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
 
@@ -43,6 +45,19 @@ public sealed class SpeechRecognizerPoolTests : IDisposable
 
         Assert.Throws<ObjectDisposedException>(() => oldest.StartUtterance());
         Assert.Same(kept, await RentAndReturnAsync("router"));
+    }
+
+    [Fact]
+    public async Task A_recognizer_with_an_outdated_vocabulary_is_unloaded_after_the_idle_timeout()
+    {
+        var outdated = await RentAndReturnAsync("grafana");
+        var current = await RentAndReturnAsync("router");
+
+        _time.Advance(SpeechRecognizerPool.IdleTimeout);
+
+        Assert.Same(current, await RentAndReturnAsync("router"));
+        Assert.Throws<ObjectDisposedException>(() => outdated.StartUtterance());
+        Assert.Same(current, await RentAndReturnAsync("router"));
     }
 
     [Fact]

@@ -20,7 +20,7 @@ public sealed class RhVoiceTests
             RhVoiceTextToSpeech.IsInstalled,
             "RHVoice is in Debian's non-free section, which is not enabled here"
         );
-        using var pool = new SpeechRecognizerPool(() => Lab.Clusters, () => Lab.HomeNames);
+        using var pool = new SpeechRecognizerPool(() => Lab.Clusters, () => Lab.HomeNames, TimeProvider.System);
         // Synthesize concurrently, as for several users.
         var clips = await Task.WhenAll(
             Enumerable
