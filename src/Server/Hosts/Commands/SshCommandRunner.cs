@@ -97,8 +97,11 @@ internal sealed class SshCommandRunner(SshConnectionPool pool)
             await CompletesInTimeAsync(Task.WhenAny(output.ProcessId, execution)) && output.ProcessId.IsCompleted;
         foreach (var signal in started ? ["-TERM", "-KILL"] : Array.Empty<string>())
         {
-            await SshClientFactory.RunOnDedicatedThread(() =>
-                Kill(host, command, client, output.ProcessId.Result, signal)
+            // SSH.NET's command timeout does not cover opening the channel, which hangs on a half-open connection.
+            await CompletesInTimeAsync(
+                SshClientFactory.RunOnDedicatedThread(() =>
+                    Kill(host, command, client, output.ProcessId.Result, signal)
+                )
             );
             if (await CompletesInTimeAsync(execution))
             {

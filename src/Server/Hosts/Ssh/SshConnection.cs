@@ -29,6 +29,8 @@ internal sealed class SshConnection(SshHost host, SshPurpose purpose, SshClientF
     private readonly SemaphoreSlim _channels = new(MaxChannels, MaxChannels);
     private readonly Lock _lock = new();
     private Task<BaseClient>? _client;
+    private Task _probe = Task.CompletedTask;
+    private int _leases;
     private int _waiting;
     private int _failures;
     private DateTimeOffset _usedAt;
@@ -62,7 +64,14 @@ internal sealed class SshConnection(SshHost host, SshPurpose purpose, SshClientF
 
         try
         {
-            return new(await GetClientAsync(cancellationToken), ReleaseChannel);
+            await ProbeIfIdleAsync().WaitAsync(cancellationToken);
+            var client = await GetClientAsync(cancellationToken);
+            lock (_lock)
+            {
+                _leases++;
+            }
+
+            return new(client, ReleaseChannel);
         }
         catch
         {
@@ -111,28 +120,52 @@ internal sealed class SshConnection(SshHost host, SshPurpose purpose, SshClientF
 
     private void ReleaseChannel()
     {
-        _usedAt = time.GetUtcNow();
+        lock (_lock)
+        {
+            _usedAt = time.GetUtcNow();
+            _leases--;
+        }
+
         _channels.Release();
+    }
+
+    /// <summary>Checks an idle connection before it is used again. Concurrent callers wait for the same probe.</summary>
+    private Task ProbeIfIdleAsync()
+    {
+        lock (_lock)
+        {
+            if (
+                _probe.IsCompleted
+                && _leases == 0
+                && _client is { IsCompletedSuccessfully: true } existing
+                && time.GetUtcNow() - _usedAt >= ProbeAfterIdle
+            )
+            {
+                _probe = CloseIfDeadAsync(existing);
+            }
+
+            return _probe.IsCompleted ? Task.CompletedTask : _probe;
+        }
+    }
+
+    private async Task CloseIfDeadAsync(Task<BaseClient> client)
+    {
+        var isAlive = await IsAliveAsync(await client);
+        lock (_lock)
+        {
+            if (isAlive)
+            {
+                _usedAt = time.GetUtcNow();
+            }
+            else if (_client == client)
+            {
+                Close();
+            }
+        }
     }
 
     private async Task<BaseClient> GetClientAsync(CancellationToken cancellationToken)
     {
-        if (
-            _client is { IsCompletedSuccessfully: true } existing
-            && time.GetUtcNow() - _usedAt >= ProbeAfterIdle
-            && _channels.CurrentCount == MaxChannels - 1
-            && !await IsAliveAsync(existing.Result)
-        )
-        {
-            lock (_lock)
-            {
-                if (_client == existing)
-                {
-                    Close();
-                }
-            }
-        }
-
         Task<BaseClient> client;
         lock (_lock)
         {

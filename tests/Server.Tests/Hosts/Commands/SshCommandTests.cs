@@ -196,8 +196,10 @@ public sealed class SshCommandTests
         Assert.Equal(0, (await rig.RunAsync(new("true"))).ExitCode);
     }
 
-    [Fact]
-    public async Task A_half_open_connection_is_replaced_before_a_command_is_sent()
+    [Theory]
+    [InlineData(1)]
+    [InlineData(SshConnection.MaxChannels)]
+    public async Task A_half_open_connection_is_replaced_before_a_command_is_sent(int concurrentCommands)
     {
         await using var rig = await SshRig.StartAcceptedAsync();
         var pids = Path.Combine(rig.Host.StubFolder, "pids");
@@ -206,9 +208,35 @@ public sealed class SshCommandTests
         rig.Server.Time.Advance(TimeSpan.FromSeconds(10));
 
         // The probe must end by its own timeout, not by the test server's connect timeout.
-        var result = await rig.RunAsync(new("echo", "here")).WaitAsync(TestTimeout.Hang / 2, TimeProvider.System, Stop);
+        var commands = Enumerable.Range(0, concurrentCommands).Select(_ => rig.RunAsync(new("echo", "here")));
+        var results = await Task.WhenAll(commands).WaitAsync(TestTimeout.Hang / 2, TimeProvider.System, Stop);
 
-        Assert.Equal((0, "here\n"), (result.ExitCode, result.Output));
+        Assert.All(results, result => Assert.Equal((0, "here\n"), (result.ExitCode, result.Output)));
+    }
+
+    [Fact]
+    public async Task Cancelling_a_command_does_not_hang_on_a_half_open_connection()
+    {
+        await using var rig = await SshRig.StartAcceptedAsync();
+        var connectionPids = Path.Combine(rig.Host.StubFolder, "connection");
+        var commandPids = Path.Combine(rig.Host.StubFolder, "command");
+        await rig.RunAsync(new("sh", "-c", $"ps -o ppid= -p $PPID > {connectionPids}"));
+        var connection = (await WaitForPidsAsync(connectionPids, 1))[0];
+        using var cancellation = CancellationTokenSource.CreateLinkedTokenSource(Stop);
+        // The command signals its start only after a second, so that its process ID has reached the server.
+        var command = new RemoteCommand("sh", "-c", $"sleep 1; echo $$ > {commandPids}; exec sleep 600")
+        {
+            Timeout = TestTimeout.Hang,
+        };
+        var running = rig.RunAsync(command, cancellationToken: cancellation.Token);
+        await WaitForPidsAsync(commandPids, 1);
+        await Sshd.RunAsync("kill", "-STOP", connection);
+
+        await cancellation.CancelAsync();
+
+        await Assert.ThrowsAnyAsync<OperationCanceledException>(() =>
+            running.WaitAsync(TestTimeout.Hang / 2, TimeProvider.System, Stop)
+        );
     }
 
     [Fact]
