@@ -76,6 +76,7 @@ IReadOnlyList<Scenario> scenarios =
     .. FilesBench.Scenarios,
     .. SshBench.Scenarios,
     .. VoiceBench.Scenarios,
+    .. SpokenActionBench.Scenarios,
     .. LoadMatrixBench.Scenarios,
 ];
 var bounds = Bound.Read(Path.Combine(Rig.Root, "bench", "bounds.tsv"));

@@ -24,7 +24,7 @@ internal static class VoiceBench
         "do we have quorum",
     ];
 
-    private static readonly Dictionary<string, string> Settings = new()
+    public static readonly Dictionary<string, string> Settings = new()
     {
         ["Jarvis__Voice__ModelFolder"] = Path.Combine(
             Rig.Root,
