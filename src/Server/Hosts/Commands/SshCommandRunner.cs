@@ -8,6 +8,7 @@ namespace Jarvis.Server.Hosts.Commands;
 internal sealed class SshCommandRunner(SshConnectionPool pool)
 {
     private static readonly TimeSpan GracePeriod = TimeSpan.FromSeconds(2);
+    private static readonly TimeSpan MaxTerminationWait = TimeSpan.FromSeconds(8);
 
     /// <summary>Times commands out. Real time, because a host does not follow an accelerated demo clock.</summary>
     public TimeProvider TimeoutClock { get; init; } = TimeProvider.System;
@@ -84,7 +85,7 @@ internal sealed class SshCommandRunner(SshConnectionPool pool)
         return true;
     }
 
-    /// <summary>Sends SIGTERM, then SIGKILL, to the command's process group.</summary>
+    /// <summary>Sends SIGTERM and, after a grace period, SIGKILL to the command's process group.</summary>
     private static async Task TerminateAsync(
         SshHost host,
         RemoteCommand command,
@@ -95,18 +96,15 @@ internal sealed class SshCommandRunner(SshConnectionPool pool)
     {
         var started =
             await CompletesInTimeAsync(Task.WhenAny(output.ProcessId, execution)) && output.ProcessId.IsCompleted;
-        foreach (var signal in started ? ["-TERM", "-KILL"] : Array.Empty<string>())
+        if (started)
         {
-            // SSH.NET's command timeout does not cover opening the channel, which hangs on a half-open connection.
-            await CompletesInTimeAsync(
-                SshClientFactory.RunOnDedicatedThread(() =>
-                    Kill(host, command, client, output.ProcessId.Result, signal)
-                )
+            // SSH.NET's command timeout does not cover opening the channel, which hangs on a half-open connection. The
+            // caller stops waiting, and the signals still arrive if the host recovers.
+            await Task.WhenAny(
+                SendSignalsAsync(signal => Kill(host, command, client, output.ProcessId.Result, signal), execution),
+                execution,
+                Task.Delay(MaxTerminationWait, TimeProvider.System, CancellationToken.None)
             );
-            if (await CompletesInTimeAsync(execution))
-            {
-                break;
-            }
         }
 
         _ = execution.ContinueWith(
@@ -115,6 +113,19 @@ internal sealed class SshCommandRunner(SshConnectionPool pool)
             TaskContinuationOptions.OnlyOnFaulted,
             TaskScheduler.Default
         );
+    }
+
+    private static async Task SendSignalsAsync(Func<string, bool> send, Task execution)
+    {
+        foreach (var signal in (string[])["-TERM", "-KILL"])
+        {
+            await SshClientFactory.RunOnDedicatedThread(() => send(signal));
+            await Task.Delay(GracePeriod, TimeProvider.System, CancellationToken.None);
+            if (execution.IsCompletedSuccessfully)
+            {
+                return;
+            }
+        }
     }
 
     private static async Task<bool> CompletesInTimeAsync(Task task) =>

@@ -215,7 +215,7 @@ public sealed class SshCommandTests
     }
 
     [Fact]
-    public async Task Cancelling_a_command_does_not_hang_on_a_half_open_connection()
+    public async Task Cancelling_on_a_half_open_connection_returns_and_kills_the_command_when_the_host_recovers()
     {
         await using var rig = await SshRig.StartAcceptedAsync();
         var connectionPids = Path.Combine(rig.Host.StubFolder, "connection");
@@ -224,12 +224,12 @@ public sealed class SshCommandTests
         var connection = (await WaitForPidsAsync(connectionPids, 1))[0];
         using var cancellation = CancellationTokenSource.CreateLinkedTokenSource(Stop);
         // The command signals its start only after a second, so that its process ID has reached the server.
-        var command = new RemoteCommand("sh", "-c", $"sleep 1; echo $$ > {commandPids}; exec sleep 600")
+        var command = new RemoteCommand("sh", "-c", $"trap '' TERM; sleep 1; echo $$ > {commandPids}; exec sleep 600")
         {
-            Timeout = TestTimeout.Hang,
+            Timeout = TestTimeout.Hang * 4,
         };
         var running = rig.RunAsync(command, cancellationToken: cancellation.Token);
-        await WaitForPidsAsync(commandPids, 1);
+        var process = (await WaitForPidsAsync(commandPids, 1))[0];
         await Sshd.RunAsync("kill", "-STOP", connection);
 
         await cancellation.CancelAsync();
@@ -237,6 +237,9 @@ public sealed class SshCommandTests
         await Assert.ThrowsAnyAsync<OperationCanceledException>(() =>
             running.WaitAsync(TestTimeout.Hang / 2, TimeProvider.System, Stop)
         );
+        Assert.True(IsAlive(process));
+        await Sshd.RunAsync("kill", "-CONT", connection);
+        await Polling.UntilAsync("the cancelled process to end", () => !IsAlive(process));
     }
 
     [Fact]
