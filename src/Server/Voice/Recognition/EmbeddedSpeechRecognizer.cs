@@ -220,14 +220,14 @@ internal sealed class EmbeddedSpeechRecognizer : IDisposable
         _wordDecoder.StartUtterance(_wordDecoder.EstimateCepstralMean(_adaptation.Mean), sameAudio: true);
         _wordDecoder.Process(_noise.Apply([.. _samples], ActionNoiseLevel));
         _wordDecoder.EndUtterance();
-        return result with { Text = SelectAction(Vocabulary.Grammar, result.Text, _wordDecoder.GetHypothesis().Text) };
+        return result with { Text = SelectText(Vocabulary.Grammar, result.Text, _wordDecoder.GetHypothesis().Text) };
     }
 
     /// <summary>
     /// The last pass has no confidence of its own, so it must not turn an action into a reply such as "yes".
     /// </summary>
-    internal static string SelectAction(SpeechGrammar grammar, string firstPass, string lastPass) =>
-        grammar.IsAction(lastPass) ? lastPass : firstPass;
+    internal static string SelectText(SpeechGrammar grammar, string firstPass, string lastPass) =>
+        grammar.IsCompleteSentence(lastPass) && !grammar.IsReply(lastPass) ? lastPass : firstPass;
 
     private RecognitionResult StopAndScore()
     {

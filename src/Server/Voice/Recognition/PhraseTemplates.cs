@@ -22,6 +22,9 @@ internal static class PhraseTemplates
     /// <summary>Starts each line of the template file that requests an action.</summary>
     private const char ActionMarker = '!';
 
+    /// <summary>Starts each line of the template file that replies to the assistant.</summary>
+    private const char ReplyMarker = '>';
+
     private static readonly Lazy<IReadOnlyList<string>> Lines = new(() =>
     {
         using var stream = typeof(PhraseTemplates).Assembly.GetManifestResourceStream("phrases.txt")!;
@@ -43,8 +46,10 @@ internal static class PhraseTemplates
         ToSentences(Templates).Append(WakePhrase).Distinct(StringComparer.Ordinal);
 
     /// <summary>The sentences that request an action, such as starting a guest or unlocking a door.</summary>
-    public static IEnumerable<string> ActionSentences =>
-        ToSentences(Lines.Value.Where(line => line[0] == ActionMarker).Select(RemoveMarker));
+    public static IEnumerable<string> ActionSentences => GetMarkedSentences(ActionMarker);
+
+    /// <summary>The sentences that reply to the assistant, such as "yes" or "undo that".</summary>
+    public static IEnumerable<string> ReplySentences => GetMarkedSentences(ReplyMarker);
 
     /// <summary>Returns the possible values of each slot, in lower case.</summary>
     public static IReadOnlyDictionary<string, IReadOnlyList<string>> GetSlotValues(
@@ -109,7 +114,10 @@ internal static class PhraseTemplates
                 .Order(StringComparer.Ordinal),
         ];
 
-    private static string RemoveMarker(string line) => line.TrimStart(ActionMarker, ' ');
+    private static string RemoveMarker(string line) => line.TrimStart(ActionMarker, ReplyMarker, ' ');
+
+    private static IEnumerable<string> GetMarkedSentences(char marker) =>
+        ToSentences(Lines.Value.Where(line => line[0] == marker).Select(RemoveMarker));
 
     private static IEnumerable<string> ToSentences(IEnumerable<string> templates) =>
         templates.SelectMany(Expand).SelectMany(sentence => (string[])[sentence, $"{WakePhrase} {sentence}"]);

@@ -15,6 +15,9 @@ internal sealed partial class SpeechGrammar(IReadOnlyDictionary<string, IReadOnl
     private static readonly Lazy<HashSet<string>> ActionSentences = new(() =>
         new(PhraseTemplates.ActionSentences, StringComparer.Ordinal)
     );
+    private static readonly Lazy<HashSet<string>> ReplySentences = new(() =>
+        new(PhraseTemplates.ReplySentences, StringComparer.Ordinal)
+    );
     private readonly ILookup<string, string> _slotsByName = slots
         .SelectMany(p => p.Value.Select(name => (name, p.Key)))
         .ToLookup(p => p.name, p => p.Key, StringComparer.Ordinal);
@@ -31,6 +34,9 @@ internal sealed partial class SpeechGrammar(IReadOnlyDictionary<string, IReadOnl
 
     /// <summary>Whether the text is a complete sentence that requests an action.</summary>
     public bool IsAction(string sentence) => GetSlotForms(sentence).Any(ActionSentences.Value.Contains);
+
+    /// <summary>Whether the text is a reply to the assistant, such as "yes".</summary>
+    public bool IsReply(string sentence) => GetSlotForms(sentence).Any(ReplySentences.Value.Contains);
 
     /// <summary>Writes the grammar in JSpeech Grammar Format.</summary>
     /// <param name="pronounceable">The words that have a pronunciation. Others cannot be recognized.</param>

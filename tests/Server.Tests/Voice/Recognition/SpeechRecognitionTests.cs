@@ -89,16 +89,18 @@ public sealed class SpeechRecognitionTests
 
     [Theory]
     [InlineData("start plex", "start plex")]
+    [InlineData("status of plex", "status of plex")]
+    [InlineData("stop", "stop")]
     [InlineData("yes", "stop plex")]
     [InlineData("do it", "stop plex")]
     [InlineData("undo that", "stop plex")]
-    [InlineData("stop", "stop plex")]
+    [InlineData("hey jarvis go ahead", "stop plex")]
     [InlineData("please start", "stop plex")]
-    public void The_last_pass_can_replace_an_action_only_with_another_action(string lastPass, string expected)
+    public void The_last_pass_corrects_an_action_but_never_into_a_reply(string lastPass, string expected)
     {
         var grammar = new SpeechGrammar(PhraseTemplates.GetSlotValues(Lab.Clusters, Lab.HomeNames));
 
-        Assert.Equal(expected, EmbeddedSpeechRecognizer.SelectAction(grammar, "stop plex", lastPass));
+        Assert.Equal(expected, EmbeddedSpeechRecognizer.SelectText(grammar, "stop plex", lastPass));
     }
 
     [Theory]
