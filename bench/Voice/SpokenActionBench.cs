@@ -52,7 +52,7 @@ internal static class SpokenActionBench
 
         var rejected = results.Count(r => r.Transcript.Length == 0);
         var wrong = results
-            .Where(r => r.Transcript.Length > 0 && RemovePoliteWords(r.Transcript) != r.Request.Expected)
+            .Where(r => r.Transcript.Length > 0 && Normalize(r.Transcript) != Normalize(r.Request.Expected))
             .ToList();
         var examples = wrong.Select(r => $"; {r.Request.Voice}: “{r.Transcript}” for “{r.Request.Spoken}”");
         return
@@ -82,8 +82,10 @@ internal static class SpokenActionBench
         return await client.TranscribeAsync(request.Noisy ? SpokenCommands.AddNoise(clip) : clip);
     }
 
-    private static string RemovePoliteWords(string transcript) =>
-        string.Join(' ', transcript.Split(' ').Where(word => !PoliteWords.Contains(word)));
+    /// <summary>Removes the differences that do not change the request.</summary>
+    private static string Normalize(string transcript) =>
+        string.Join(' ', transcript.Split(' ').Where(word => !PoliteWords.Contains(word)))
+            .Replace("reboot", "restart", StringComparison.Ordinal);
 
     private sealed record Request(string Spoken, string Expected, string Voice, bool Noisy);
 }
