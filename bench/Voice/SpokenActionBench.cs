@@ -7,8 +7,8 @@ using Jarvis.Server.Voice.Audio;
 namespace Jarvis.Bench.Voice;
 
 /// <summary>
-/// Counts the spoken requests in which the embedded recognizer accepts the wrong action or guest. The recognizer was
-/// not tuned on these sentences.
+/// Counts the spoken requests for an action that the embedded recognizer accepts with a wrong transcript. The
+/// recognizer was not tuned on these sentences.
 /// </summary>
 internal static class SpokenActionBench
 {
