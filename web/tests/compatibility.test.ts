@@ -4,6 +4,8 @@ import { afterEach, expect, it, vi } from 'vitest'
 import { allDestinations } from '../src/app/routing/destinations.ts'
 import { readFiltersFromUrl } from '../src/features/activity/events/feedUrlFilters.ts'
 import { useSessionStore } from '../src/features/auth/store.ts'
+import { automationTabs } from '../src/features/automation/tabs.ts'
+import { BACKUP_TABS } from '../src/features/backups/backupTabs.ts'
 import { getCurrentClusterKey } from '../src/features/clusters/store.ts'
 import { guestTabs } from '../src/features/guests/detail/guestTabs.ts'
 import { useTimeRangeStore } from '../src/features/history/timeRangeStore.ts'
@@ -67,6 +69,13 @@ const urls: readonly (readonly [url: string, values: readonly string[]])[] = [
   ['/activity', []],
   ['/tasks', []],
   ['/automation', []],
+  ['/incidents/i1', ['i1']],
+  ['/feed', []],
+  ['/report', []],
+  ['/automation/runs', ['runs']],
+  ['/backups/drills', ['drills']],
+  ['/c/lab/automation/runs', ['lab', 'runs']],
+  ['/c/lab/backups/drills', ['lab', 'drills']],
 ]
 
 const ids = (items: readonly { readonly id: string }[]) => items.map(({ id }) => id)
@@ -88,6 +97,8 @@ it.each(urls)('%s opens a page that receives its parameters', (url, values) => {
 
 it.each([
   ['/c/lab/feed', 'events'],
+  ['/feed', 'events'],
+  ['/incidents/i1', 'incidents'],
   ['/c/lab/runbooks', 'automation'],
   ['/c/lab/node/pve1/files', 'files'],
   ['/c/lab/guest/100/console', 'console'],
@@ -122,6 +133,14 @@ it.each(['admin', 'assistant', 'autonomy', 'cluster', 'keyword'])('/setup/%s is 
 
 it.each(['config', 'snapshots', 'backups', 'tasks'])('/c/lab/guest/100/%s is a tab', (id) => {
   expect(ids(guestTabs)).toContain(id)
+})
+
+it.each(['runs', 'guest-updates', 'rolling-updates'])('/automation/%s is a tab', (id) => {
+  expect(ids(automationTabs)).toContain(id)
+})
+
+it.each(['drills', 'hosts'])('/backups/%s is a tab', (id) => {
+  expect(ids(BACKUP_TABS)).toContain(id)
 })
 
 it.each(['/cameras/seen', '/cameras/faces'])('%s is a view of the cameras page', (url) => {

@@ -73,7 +73,7 @@ export const pages: readonly PageDefinition[] = [
   ),
   clusterPage(
     'incidents',
-    ['/c/$cluster/incidents/{-$id}', '/incidents'],
+    ['/c/$cluster/incidents/{-$id}', '/incidents/{-$id}'],
     () => import('../../features/incidents/IncidentsPage.tsx'),
   ),
   clusterPage(
@@ -83,7 +83,7 @@ export const pages: readonly PageDefinition[] = [
   ),
   clusterPage(
     'events',
-    ['/c/$cluster/activity', '/activity', '/c/$cluster/feed'],
+    ['/c/$cluster/activity', '/activity', '/c/$cluster/feed', '/feed'],
     () => import('../../features/activity/events/EventsPage.tsx'),
   ),
   clusterPage(

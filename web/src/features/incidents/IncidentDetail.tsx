@@ -1,4 +1,4 @@
-import { Link } from '@tanstack/react-router'
+import { Link, Navigate } from '@tanstack/react-router'
 import { Badge, type BadgeTone } from '../../components/Badge.tsx'
 import { EmptyState } from '../../components/EmptyState.tsx'
 import { EventRow } from '../../components/EventRow.tsx'
@@ -17,7 +17,7 @@ import { RunbookDrafts } from '../automation/custom-runbooks/RunbookDrafts.tsx'
 import { AlertControls } from './AlertControls.tsx'
 import { getIncident } from './api.ts'
 import { EvidenceList } from './EvidenceList.tsx'
-import { INCIDENT_STATE_LABELS, targetHref } from './incidentDisplay.ts'
+import { INCIDENT_STATE_LABELS, incidentPath, targetHref } from './incidentDisplay.ts'
 import { InvestigationPanel } from './investigation/InvestigationPanel.tsx'
 import { ProposedFixButton } from './ProposedFixButton.tsx'
 import { ReviewFixButton } from './ReviewFixButton.tsx'
@@ -47,6 +47,10 @@ export function IncidentDetail({ cluster, id }: { readonly cluster: string; read
     )
   }
   const incident = details.data?.incident
+  // Links in notifications name only the incident.
+  if (incident && cluster === '') {
+    return <Navigate to={incidentPath(incident)} replace />
+  }
   return (
     <Page
       title={incident?.summary ?? 'Incident'}

@@ -3,7 +3,6 @@ import { Page } from '../../components/Page.tsx'
 import { Panel } from '../../components/Panel.tsx'
 import { QueryBoundary } from '../../components/QueryBoundary.tsx'
 import type { Incident } from '../../contract/rest.gen.ts'
-import { useQueryParams } from '../../hooks/useQueryParams.ts'
 import type { PageProps } from '../../lib/pageProps.ts'
 import { scopedPath } from '../../lib/paths.ts'
 import { useIsScopedUser } from '../auth/store.ts'
@@ -21,6 +20,7 @@ import { ResolvedIncidents } from './ResolvedIncidents.tsx'
 import { ReviewFixButton } from './ReviewFixButton.tsx'
 import { TruncationNote } from './TruncationNote.tsx'
 import { UncheckedList } from './UncheckedList.tsx'
+import { useLinkedIncident } from './useLinkedIncident.ts'
 import { useOpenIncidents } from './useOpenIncidents.ts'
 
 export default function IncidentsPage({ cluster, params: { id } }: PageProps) {
@@ -34,9 +34,7 @@ export default function IncidentsPage({ cluster, params: { id } }: PageProps) {
 function IncidentLists({ cluster }: { readonly cluster: string }) {
   const open = useOpenIncidents(cluster)
   const isScopedUser = useIsScopedUser()
-  // The first notification is sent before the incident exists, so it links to the alert.
-  const [{ alert }] = useQueryParams()
-  const linked = open.data?.items.find(({ alerts }) => alert !== undefined && alerts.includes(alert))
+  const linked = useLinkedIncident(cluster, open.data?.items)
   if (linked) {
     return <Navigate to={incidentPath(linked)} replace />
   }
