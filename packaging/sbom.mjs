@@ -18,7 +18,12 @@ const standardTexts = {
 }
 
 /** Packages whose metadata names a licence file instead of an SPDX identifier. */
-const licenseIds = { 'Microsoft.ML.OnnxRuntime': 'MIT', 'Microsoft.ML.OnnxRuntime.Managed': 'MIT', MQTTnet: 'MIT' }
+const licenseIds = {
+  'Microsoft.ML.OnnxRuntime': 'MIT',
+  'Microsoft.ML.OnnxRuntime.Managed': 'MIT',
+  MQTTnet: 'MIT',
+  'Otp.NET': 'MIT',
+}
 
 function readNotices(folder, name, license) {
   // noVNC keeps the MPL text in docs, and bundles pako.
@@ -32,7 +37,7 @@ function readNotices(folder, name, license) {
     .sort()
   const texts = files.map((file) => readText(folder, file))
   if (!license || !(files.some((file) => licenseFile.test(file)) || standardTexts[license])) {
-    throw new Error(`Cannot find the licence of ${name} (${license ?? 'none named'}). Add it to packaging/sbom.mjs.`)
+    throw new Error(`Cannot find the license of ${name} (${license ?? 'none named'}). Add it to packaging/sbom.mjs.`)
   }
   return files.some((file) => licenseFile.test(file)) ? texts : [standardTexts[license], ...texts]
 }
