@@ -6,6 +6,8 @@ export interface ConnectionState {
   readonly lostAt: number | null
   /** The server's last error message. The next connection clears it. */
   readonly error: string | null
+  /** Why the last attempt to connect failed, if the cause is known. */
+  readonly failure: string | null
 }
 
 /** The state of the connection to the Jarvis server. */
@@ -14,4 +16,5 @@ export const useConnectionStore = createStore<ConnectionState>('connection', () 
   attempt: 0,
   lostAt: null,
   error: null,
+  failure: null,
 }))

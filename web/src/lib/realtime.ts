@@ -1,5 +1,6 @@
 import { HttpTransportType, HubConnectionBuilder, type IHubProtocol, LogLevel } from '@microsoft/signalr'
 import { anySignal } from './anySignal.ts'
+import { describeConnectionFailure } from './connectionFailure.ts'
 import { sleep } from './sleep.ts'
 import { createTaskQueue } from './taskQueue.ts'
 
@@ -19,7 +20,8 @@ export interface ConnectionCallbacks {
   /** Runs before each attempt. `unauthorized` is true if the last one failed with 401. Return false to stop. */
   beforeConnect(unauthorized: boolean): Promise<boolean>
   onConnected(): void
-  onDisconnected(attempt: number): void
+  /** `failure` says why the attempt failed, if the cause is known. */
+  onDisconnected(attempt: number, failure: string | null): void
 }
 
 const RETRY_DELAYS_MS = [0, 500, 1_000, 2_000, 3_000]
@@ -36,6 +38,7 @@ export function createHubClient<Server, Client>(
 
   const enqueue = createTaskQueue()
   let stopped = false
+  let failure: string | null = null
   let onClosed: () => void = () => {}
   connection.onclose(() => onClosed())
 
@@ -43,6 +46,7 @@ export function createHubClient<Server, Client>(
     callbacks: ConnectionCallbacks,
     unauthorized: boolean,
   ): Promise<'connected' | 'failed' | 'unauthorized' | 'stopped'> {
+    failure = null
     try {
       if (!(await callbacks.beforeConnect(unauthorized))) {
         return 'stopped'
@@ -51,7 +55,11 @@ export function createHubClient<Server, Client>(
       return 'connected'
     } catch (error) {
       // SignalR reports the status of the negotiation only in the message.
-      return error instanceof Error && error.message.includes("Status code '401'") ? 'unauthorized' : 'failed'
+      if (error instanceof Error && error.message.includes("Status code '401'")) {
+        return 'unauthorized'
+      }
+      failure = describeConnectionFailure(error)
+      return 'failed'
     }
   }
 
@@ -80,7 +88,7 @@ export function createHubClient<Server, Client>(
       }
       unauthorized = result === 'unauthorized'
       failures++
-      callbacks.onDisconnected(failures)
+      callbacks.onDisconnected(failures, failure)
       await waitBeforeRetry(failures, signal)
     }
     await connection.stop()

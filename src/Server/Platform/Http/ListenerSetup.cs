@@ -47,6 +47,7 @@ internal static class ListenerSetup
             builder.Services.AddHostedService(s => s.GetRequiredService<ServerCertificate>());
         }
 
+        builder.Services.AddSingleton<RefusalLog>();
         if (server.BehindProxy)
         {
             builder.Services.Configure<ForwardedHeadersOptions>(o => ConfigureForwardedHeaders(o, server));
@@ -79,6 +80,25 @@ internal static class ListenerSetup
         tls.HasCertificateFile || (!server.IsLoopback && !server.BehindProxy);
 
     /// <summary>
+    /// A listener on <c>::</c> reports IPv4 addresses as <c>::ffff:192.0.2.1</c>. Converts them back, so that checks,
+    /// logs and sessions see one form.
+    /// </summary>
+    public static void UsePlainIPv4Addresses(this WebApplication app) =>
+        app.Use(
+            (context, next) =>
+            {
+                var connection = context.Connection;
+                if (connection.RemoteIpAddress is { IsIPv4MappedToIPv6: true })
+                {
+                    connection.RemoteIpAddress = connection.RemoteIpAddress.MapToIPv4();
+                    connection.LocalIpAddress = connection.LocalIpAddress?.MapToIPv4();
+                }
+
+                return next(context);
+            }
+        );
+
+    /// <summary>
     /// Behind a reverse proxy, accepts requests and forwarded headers only from the known networks. Direct loopback
     /// requests are allowed for local health checks.
     /// </summary>
@@ -91,12 +111,11 @@ internal static class ListenerSetup
         }
 
         var proxyNetworks = server.Networks.ToArray();
+        var refusals = app.Services.GetRequiredService<RefusalLog>();
         app.Use(
             (context, next) =>
             {
-                var remoteAddress = context.Connection.RemoteIpAddress is { IsIPv4MappedToIPv6: true } mapped
-                    ? mapped.MapToIPv4()
-                    : context.Connection.RemoteIpAddress;
+                var remoteAddress = context.Connection.RemoteIpAddress;
                 if (
                     remoteAddress is null
                     || Array.Exists(proxyNetworks, n => n.Contains(remoteAddress))
@@ -106,7 +125,7 @@ internal static class ListenerSetup
                     return next(context);
                 }
 
-                return ProblemResponses.WriteAsync(
+                return refusals.RefuseAsync(
                     context,
                     StatusCodes.Status403Forbidden,
                     "PROXY_UNKNOWN",
@@ -116,6 +135,19 @@ internal static class ListenerSetup
             }
         );
         app.UseForwardedHeaders();
+        app.Use(
+            (context, next) =>
+            {
+                // Traefik forwards the scheme of a WebSocket request as ws or wss.
+                context.Request.Scheme = context.Request.Scheme.ToUpperInvariant() switch
+                {
+                    "WSS" => Uri.UriSchemeHttps,
+                    "WS" => Uri.UriSchemeHttp,
+                    _ => context.Request.Scheme,
+                };
+                return next(context);
+            }
+        );
         return app;
     }
 

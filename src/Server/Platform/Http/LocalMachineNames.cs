@@ -29,14 +29,26 @@ internal static class LocalMachineNames
     /// Returns the IP addresses of all active interfaces, except loopback and IPv6 link-local addresses.
     /// </summary>
     public static IReadOnlyList<string> GetAddresses() =>
-        [
-            .. from network in NetworkInterface.GetAllNetworkInterfaces()
-            where network.OperationalStatus is OperationalStatus.Up or OperationalStatus.Unknown
-            from unicast in network.GetIPProperties().UnicastAddresses
-            let address = unicast.Address
-            where address.AddressFamily is AddressFamily.InterNetwork or AddressFamily.InterNetworkV6
-            where !address.IsIPv6LinkLocal && !IPAddress.IsLoopback(address)
-            orderby address.ToString()
-            select address.ToString(),
-        ];
+        [.. ListAddresses().Select(entry => entry.Address.ToString()).Order()];
+
+    /// <summary>
+    /// Returns the address that other machines most likely reach: IPv4 before IPv6, and an interface with a gateway
+    /// before a container bridge. Null if the machine has no address.
+    /// </summary>
+    public static IPAddress? GetPrimaryAddress() =>
+        ListAddresses()
+            .OrderBy(entry => entry.Address.AddressFamily != AddressFamily.InterNetwork)
+            .ThenBy(entry => entry.Interface.GatewayAddresses.Count == 0)
+            .Select(entry => entry.Address)
+            .FirstOrDefault();
+
+    private static IEnumerable<(IPAddress Address, IPInterfaceProperties Interface)> ListAddresses() =>
+        from network in NetworkInterface.GetAllNetworkInterfaces()
+        where network.OperationalStatus is OperationalStatus.Up or OperationalStatus.Unknown
+        let properties = network.GetIPProperties()
+        from unicast in properties.UnicastAddresses
+        let address = unicast.Address
+        where address.AddressFamily is AddressFamily.InterNetwork or AddressFamily.InterNetworkV6
+        where !address.IsIPv6LinkLocal && !IPAddress.IsLoopback(address)
+        select (address, properties);
 }

@@ -50,26 +50,27 @@ internal static class SecurityHeaders
         var origins = options
             .AllowedOrigins.Select(o => o.GetLeftPart(UriPartial.Authority))
             .ToHashSet(StringComparer.OrdinalIgnoreCase);
+        var refusals = app.Services.GetRequiredService<RefusalLog>();
         app.Use(
             (context, next) =>
             {
                 var request = context.Request;
                 if (!hosts.Contains(request.Host.Host) && !IsLocalAddress(context))
                 {
-                    return ProblemResponses.WriteAsync(
+                    return refusals.RefuseAsync(
                         context,
                         StatusCodes.Status400BadRequest,
                         "HOST_REFUSED",
-                        "This host name is not allowed. Add it to Server:AllowedHosts."
+                        $"The host name '{RefusalLog.Sanitize(request.Host.Host)}' is not allowed. Add it to Server:AllowedHosts."
                     );
                 }
 
                 return IsCrossOrigin(request, origins)
-                    ? ProblemResponses.WriteAsync(
+                    ? refusals.RefuseAsync(
                         context,
                         StatusCodes.Status403Forbidden,
                         "ORIGIN_REFUSED",
-                        "Requests from this origin are not allowed. Add the origin to Server:AllowedOrigins."
+                        DescribeRefusedOrigin(request)
                     )
                     : next(context);
             }
@@ -82,7 +83,7 @@ internal static class SecurityHeaders
     private static bool IsLocalAddress(HttpContext context) =>
         IPAddress.TryParse(context.Request.Host.Host, out var requestedAddress)
         && context.Connection.LocalIpAddress is { } localAddress
-        && requestedAddress.Equals(localAddress.IsIPv4MappedToIPv6 ? localAddress.MapToIPv4() : localAddress);
+        && requestedAddress.Equals(localAddress);
 
     private static bool IsCrossOrigin(HttpRequest request, HashSet<string> origins)
     {
@@ -99,6 +100,20 @@ internal static class SecurityHeaders
 
         return !origin.Equals($"{request.Scheme}://{request.Host}", StringComparison.OrdinalIgnoreCase)
             && !origins.Contains(origin);
+    }
+
+    private static string DescribeRefusedOrigin(HttpRequest request)
+    {
+        var origin = RefusalLog.Sanitize(request.Headers.Origin.ToString());
+        if (origin.Length == 0)
+        {
+            return "Requests from other sites are not allowed. Open the address of Jarvis directly.";
+        }
+
+        var ownOrigin = RefusalLog.Sanitize($"{request.Scheme}://{request.Host}");
+        return $"The origin {origin} is not allowed, because the request arrived for {ownOrigin}. A reverse proxy "
+            + "must forward the scheme, host and port (see docs/network.md). "
+            + "To allow another site, add it to Server:AllowedOrigins.";
     }
 
     private static readonly Func<object, Task> AddHeadersWithoutHsts = static state =>

@@ -1,5 +1,6 @@
 using System.ComponentModel.DataAnnotations;
 using System.Net;
+using System.Net.Sockets;
 
 namespace Jarvis.Server.Platform.Http;
 
@@ -43,7 +44,15 @@ public sealed class ServerOptions : IValidatableObject
     [Range(1024, 1_073_741_824)]
     public long MaxBodyBytes { get; set; } = 1_048_576;
 
-    internal IPAddress? Listen => Parse(Address);
+    /// <summary>The address to bind. <c>::</c> includes IPv4, which is all that remains where IPv6 is disabled.</summary>
+    internal IPAddress? Listen
+    {
+        get
+        {
+            var address = Parse(Address);
+            return IPAddress.IPv6Any.Equals(address) && !Socket.OSSupportsIPv6 ? IPAddress.Any : address;
+        }
+    }
 
     internal bool IsLoopback => Listen is { } address && IPAddress.IsLoopback(address);
 

@@ -55,6 +55,83 @@ public sealed class ReverseProxyTests
         Assert.Equal(status, (int)response.StatusCode);
     }
 
+    [Theory]
+    [InlineData("wss", "https://jarvis.test", 200)]
+    [InlineData("ws", "http://jarvis.test", 200)]
+    [InlineData("wss", "http://jarvis.test", 403)]
+    public async Task A_forwarded_WebSocket_scheme_counts_as_its_HTTP_scheme(string scheme, string origin, int status)
+    {
+        await using var server = await TestServer.StartAsync(BehindProxy);
+        using var response = await server.SendAsync(
+            HttpMethod.Get,
+            "/api/health/live",
+            null,
+            null,
+            ("X-Forwarded-For", "198.51.100.9"),
+            ("X-Forwarded-Proto", scheme),
+            ("X-Forwarded-Host", "jarvis.test"),
+            ("Origin", origin)
+        );
+        Assert.Equal(status, (int)response.StatusCode);
+    }
+
+    [Fact]
+    public async Task Each_kind_of_refusal_is_logged_once_a_minute_with_its_cause()
+    {
+        await using var server = await TestServer.StartAsync(BehindProxy);
+
+        await SendAsync("jarvis.test", "https://jarvis.test:8443");
+        await SendAsync("jarvis.test", "https://second.test");
+        await SendAsync("unknown.test", "https://unknown.test");
+        server.Time.Advance(TimeSpan.FromMinutes(1));
+        await SendAsync("jarvis.test", $"https://{new string('x', 2_000)}");
+
+        Assert.Collection(
+            server.Log.All.Where(line =>
+                line.Contains("Refused a request from 198.51.100.9", StringComparison.Ordinal)
+            ),
+            line =>
+                Assert.Contains(
+                    "https://jarvis.test:8443 is not allowed, because the request arrived for https://jarvis.test.",
+                    line,
+                    StringComparison.Ordinal
+                ),
+            line => Assert.Contains("HOST_REFUSED: The host name 'unknown.test'", line, StringComparison.Ordinal),
+            line => Assert.InRange(line.Length, 200, 700)
+        );
+
+        async Task SendAsync(string host, string origin)
+        {
+            using var response = await server.SendAsync(
+                HttpMethod.Get,
+                "/api/health/live",
+                null,
+                null,
+                ("X-Forwarded-For", "198.51.100.9"),
+                ("X-Forwarded-Proto", "https"),
+                ("X-Forwarded-Host", host),
+                ("Origin", origin)
+            );
+            Assert.False(response.IsSuccessStatusCode);
+        }
+    }
+
+    [Fact]
+    public async Task A_listener_on_all_IPv6_addresses_sees_IPv4_clients_with_their_plain_address()
+    {
+        await using var server = await TestServer.StartAsync([.. BehindProxy, ("Server:Address", "::")]);
+        using var request = new HttpRequestMessage(
+            HttpMethod.Get,
+            $"http://127.0.0.1:{server.Address.Port}/api/health/live"
+        );
+        AddHeaders(request, ("Origin", "https://other.test"));
+
+        using var response = await server.Http.SendAsync(request, TestContext.Current.CancellationToken);
+
+        await Problem.AssertAsync(HttpStatusCode.Forbidden, "ORIGIN_REFUSED", response);
+        Assert.Contains(server.Log.All, line => line.Contains("a request from 127.0.0.1 ", StringComparison.Ordinal));
+    }
+
     [Fact]
     public async Task An_unknown_proxy_is_rejected_but_local_health_checks_are_allowed()
     {

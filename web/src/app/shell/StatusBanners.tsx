@@ -47,13 +47,13 @@ export function StatusBanners() {
 }
 
 function ConnectionBanners() {
-  const { status, attempt, lostAt, error } = useConnectionStore()
+  const { status, attempt, lostAt, error, failure } = useConnectionStore()
   return (
     <>
       {status === 'reconnecting' && (
         <Banner tone="warn" title="Reconnecting to Jarvis.">
           {lostAt !== null && `Connection lost at ${formatTimestamp(lostAt)}, attempt ${attempt}. `}Showing
-          the last known state.
+          the last known state.{failure && ` ${failure}`}
         </Banner>
       )}
       {error && <Banner tone="warn" title={error} />}

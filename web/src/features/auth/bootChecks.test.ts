@@ -19,7 +19,7 @@ beforeEach(() => {
   vi.useFakeTimers()
   sessionStorage.clear()
   useClusterStore.setState({ clusters: {} })
-  useConnectionStore.setState({ status: 'connecting', error: null })
+  useConnectionStore.setState({ status: 'connecting', error: null, failure: null })
   controller = new AbortController()
 })
 afterEach(() => {
@@ -68,6 +68,17 @@ it('reports a slow connection, and finishes when it is established', async () =>
   await booting
   expect(stateOf('Live connection')).toBe('good')
   expect(useBootStore.getState().finished).toBe(true)
+})
+
+it('shows why the connection fails once the cause is known', async () => {
+  mockFetch(report())
+  void runBootChecks(controller.signal)
+  const message = () => useBootStore.getState().checks.find(({ id }) => id === 'link')?.message
+  await vi.advanceTimersByTimeAsync(10_000)
+  expect(message()).toBe('Not connected yet; retrying…')
+
+  useConnectionStore.setState({ status: 'reconnecting', failure: 'The origin is not allowed.' })
+  expect(message()).toBe('The origin is not allowed.')
 })
 
 it('stays open while a cluster is unreachable', async () => {

@@ -69,12 +69,20 @@ async function waitForHealthyServer(signal: AbortSignal): Promise<void> {
 async function waitForConnection(startedAt: number, signal: AbortSignal): Promise<void> {
   const check = { id: 'link', name: 'Live connection' }
   setBootCheck({ ...check, state: 'running', message: 'Connecting…', durationMs: null })
-  const timer = setTimeout(() => {
-    const message = useConnectionStore.getState().error ?? 'Not connected yet; retrying…'
+  const reportFailure = () => {
+    const { error, failure } = useConnectionStore.getState()
+    const message = error ?? failure ?? 'Not connected yet; retrying…'
     setBootCheck({ ...check, state: 'bad', message, durationMs: Date.now() - startedAt })
+  }
+  let unsubscribe = () => {}
+  const timer = setTimeout(() => {
+    reportFailure()
+    // The cause may be known only after a later attempt.
+    unsubscribe = useConnectionStore.subscribe(({ status }) => status !== 'connected' && reportFailure())
   }, CONNECTION_TIMEOUT_MS)
   const isConnected = await waitForState(useConnectionStore, ({ status }) => status === 'connected', signal)
   clearTimeout(timer)
+  unsubscribe()
   if (isConnected) {
     setBootCheck({ ...check, state: 'good', message: 'Connected', durationMs: Date.now() - startedAt })
   }

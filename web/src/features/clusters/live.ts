@@ -117,16 +117,23 @@ export async function subscribeToClusters(
     beforeConnect,
     onConnected: () => {
       resyncRequested = false
-      useConnectionStore.setState({ status: 'connected', attempt: 0, lostAt: null, error: null })
+      useConnectionStore.setState({
+        status: 'connected',
+        attempt: 0,
+        lostAt: null,
+        error: null,
+        failure: null,
+      })
     },
-    onDisconnected: (attempt) => {
+    onDisconnected: (attempt, failure) => {
       guestBatches.clear()
       useConnectionStore.setState(({ lostAt }) => ({
         status: 'reconnecting',
         attempt,
+        failure,
         lostAt: lostAt ?? Date.now(),
       }))
     },
   })
-  useConnectionStore.setState({ status: 'connecting', attempt: 0, lostAt: null, error: null })
+  useConnectionStore.setState({ status: 'connecting', attempt: 0, lostAt: null, error: null, failure: null })
 }
