@@ -13,7 +13,7 @@ internal static class AcceptLossCommand
     {
         cancellationToken.ThrowIfCancellationRequested();
         var configuration = CommandSettings.Load(args);
-        var data = CommandSettings.GetDataFolder(configuration);
+        var data = CommandSettings.GetAccessibleDataFolder(configuration);
         var name = args.Positionals[0];
         try
         {

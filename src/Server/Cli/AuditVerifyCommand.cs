@@ -11,7 +11,7 @@ internal static class AuditVerifyCommand
 {
     public static async Task<int> RunAsync(ParsedArguments args, CancellationToken cancellationToken)
     {
-        var data = CommandSettings.GetDataFolder(CommandSettings.Load(args));
+        var data = CommandSettings.GetAccessibleDataFolder(CommandSettings.Load(args));
         try
         {
             if (DataFiles.FindLosses(data).Find(lost => lost.Database == DataFiles.Safety) is { } loss)

@@ -1,3 +1,4 @@
+using System.Globalization;
 using Jarvis.Server.Cli.Diagnostics;
 using Jarvis.Server.Clusters;
 using Jarvis.Server.Platform.Formatting;
@@ -16,10 +17,11 @@ internal static class BackupCommands
     public static async Task<int> BackupAsync(ParsedArguments args, CancellationToken cancellationToken)
     {
         var configuration = CommandSettings.Load(args);
-        var data = CommandSettings.GetDataFolder(configuration);
+        var data = CommandSettings.GetAccessibleDataFolder(configuration);
         var output = args.Console.Output;
         try
         {
+            var keep = ReadKeepOption(args);
             var backup = new DataFolderBackup(data, TimeProvider.System)
             {
                 Passphrase = await ReadNewPassphraseAsync(args, cancellationToken),
@@ -46,7 +48,8 @@ internal static class BackupCommands
                 );
             }
 
-            foreach (var lost in DataFiles.FindLosses(data))
+            var losses = DataFiles.FindLosses(data).ToList();
+            foreach (var lost in losses)
             {
                 await args.Console.Error.WriteLineAsync(
                     $"warning: this backup is incomplete, so keep the older ones: {lost.Problem}."
@@ -63,6 +66,15 @@ internal static class BackupCommands
                 await output.WriteLineAsync($"Not included (outside the data folder): {externalFile}");
             }
 
+            if (keep is not null && losses.Count == 0)
+            {
+                foreach (var expired in BackupRetention.FindExpired(file, keep.Value))
+                {
+                    File.Delete(expired);
+                    await output.WriteLineAsync($"Deleted the old backup {expired}.");
+                }
+            }
+
             return 0;
         }
         catch (BackupException e)
@@ -75,7 +87,7 @@ internal static class BackupCommands
     public static async Task<int> RestoreAsync(ParsedArguments args, CancellationToken cancellationToken)
     {
         var configuration = CommandSettings.Load(args);
-        var data = CommandSettings.GetDataFolder(configuration);
+        var data = CommandSettings.GetAccessibleDataFolder(configuration);
         try
         {
             var restore = new DataFolderRestore(data, CommandSettings.GetSchemas(), TimeProvider.System)
@@ -122,6 +134,25 @@ internal static class BackupCommands
             await args.Console.Error.WriteLineAsync($"jarvis: nothing was restored: {e.Message}");
             return CliCommands.Failed;
         }
+    }
+
+    /// <returns>Null if no backup is to be deleted.</returns>
+    private static int? ReadKeepOption(ParsedArguments args)
+    {
+        if (!args.Flags.TryGetValue("--keep", out var text))
+        {
+            return null;
+        }
+
+        if (!int.TryParse(text, NumberStyles.None, CultureInfo.InvariantCulture, out var keep) || keep < 1)
+        {
+            throw new BackupException($"--keep must be a whole number of at least 1, not '{text}'.");
+        }
+
+        var target = args.Positionals[0];
+        return Directory.Exists(target) || PathAccess.IsDenied(target)
+            ? keep
+            : throw new BackupException($"--keep needs an existing folder, and {target} is not one.");
     }
 
     private static Task<string> ReadRestorePassphraseAsync(ParsedArguments args, CancellationToken cancellationToken)

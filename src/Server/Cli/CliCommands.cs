@@ -11,7 +11,10 @@ internal static class CliCommands
     internal const int Failed = 1;
     internal const int Interrupted = 130;
 
-    private static readonly (string, string) DataOption = ("--data=", "the data folder (default ./data)");
+    private static readonly (string, string) DataOption = (
+        "--data=",
+        "the data folder (default ./data; /var/lib/jarvis/data for the package)"
+    );
 
     private static readonly (string, string) PassphraseOption = (
         "--passphrase-file=",
@@ -56,6 +59,7 @@ internal static class CliCommands
             "Backs up the data folder to a single file; the server may be running.",
             [
                 DataOption,
+                ("--keep=", "afterwards, delete all but this many timestamped backups in the folder"),
                 ("--encrypt", "encrypt with a passphrase from the terminal or standard input"),
                 PassphraseOption,
             ],
@@ -200,9 +204,7 @@ internal static class CliCommands
     {
         try
         {
-            return command.Name == "serve"
-                ? await command.Run(parsed, cancellationToken)
-                : await RunInterruptiblyAsync(command, parsed, cancellationToken);
+            return await RunInterruptiblyAsync(command, parsed, cancellationToken);
         }
         catch (Exception e) when (CommandFailures.Describe(command.Name, e) is { } failure)
         {
@@ -211,7 +213,7 @@ internal static class CliCommands
         }
     }
 
-    // The server's host handles signals itself. Other commands are cancelled, so that they can clean up partial files.
+    // A signal cancels the command, so that it can shut down in order and clean up partial files.
     private static async Task<int> RunInterruptiblyAsync(
         CommandDefinition command,
         ParsedArguments parsed,
@@ -221,6 +223,7 @@ internal static class CliCommands
         using var cancellation = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken);
         using var interrupt = PosixSignalRegistration.Create(PosixSignal.SIGINT, OnSignal);
         using var terminate = PosixSignalRegistration.Create(PosixSignal.SIGTERM, OnSignal);
+        using var quit = PosixSignalRegistration.Create(PosixSignal.SIGQUIT, OnSignal);
         try
         {
             return await command.Run(parsed, cancellation.Token);

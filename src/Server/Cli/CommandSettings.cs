@@ -18,6 +18,15 @@ internal static class CommandSettings
             ? throw new ConfigurationException("Data:Folder is empty. Name a folder, or remove the setting.")
             : new DataFolder(configuration["Data:Folder"] ?? "data");
 
+    /// <exception cref="UnauthorizedAccessException">This user may not enter the folder, so its files would seem to be missing.</exception>
+    public static DataFolder GetAccessibleDataFolder(IConfiguration configuration)
+    {
+        var data = GetDataFolder(configuration);
+        return PathAccess.IsDenied(data.File(AppDb.Name))
+            ? throw new UnauthorizedAccessException($"Access to the data folder {data.Path} is denied.")
+            : data;
+    }
+
     public static SecretProtector GetSecretProtector(IConfiguration configuration)
     {
         _ = GetDataFolder(configuration);

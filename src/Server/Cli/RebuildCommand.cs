@@ -15,7 +15,7 @@ internal static class RebuildCommand
 {
     public static async Task<int> RunAsync(ParsedArguments args, CancellationToken cancellationToken)
     {
-        var data = CommandSettings.GetDataFolder(CommandSettings.Load(args));
+        var data = CommandSettings.GetAccessibleDataFolder(CommandSettings.Load(args));
         try
         {
             if (!File.Exists(data.File("events.db")))

@@ -12,7 +12,7 @@ internal static class ResetKeywordCommand
 
     public static async Task<int> RunAsync(ParsedArguments args, CancellationToken cancellationToken)
     {
-        var data = CommandSettings.GetDataFolder(CommandSettings.Load(args));
+        var data = CommandSettings.GetAccessibleDataFolder(CommandSettings.Load(args));
         try
         {
             if (!File.Exists(data.File("safety.db")))

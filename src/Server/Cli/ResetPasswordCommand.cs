@@ -14,7 +14,7 @@ internal static class ResetPasswordCommand
     public static async Task<int> RunAsync(ParsedArguments args, CancellationToken cancellationToken)
     {
         var configuration = CommandSettings.Load(args);
-        var data = CommandSettings.GetDataFolder(configuration);
+        var data = CommandSettings.GetAccessibleDataFolder(configuration);
         var admin = configuration["Auth:AdminUser"] ?? "admin";
         var user = Account.NormalizeName(args.Flags.GetValueOrDefault("--user", admin));
         try

@@ -10,7 +10,7 @@ internal static class RotateSecretsCommand
     public static async Task<int> RunAsync(ParsedArguments args, CancellationToken cancellationToken)
     {
         var configuration = CommandSettings.Load(args);
-        var data = CommandSettings.GetDataFolder(configuration);
+        var data = CommandSettings.GetAccessibleDataFolder(configuration);
         var protector = SecretsSetup.CreateProtector(configuration);
         var storeInDataFolder = args.Flags.ContainsKey("--store-in-data-folder");
         if (Environment.IsPrivilegedProcess && FileOwner.Find(data.Path) is { User: not 0 } owner)

@@ -34,8 +34,14 @@ internal static class ServeCommand
             );
         }
 
-        var app = await Product.BuildAsync([.. settings], args.Console.Error, SystemdSetup.AddSystemdIntegration);
-        return app is null ? HostingSetup.ConfigurationError : await app.RunUntilExitAsync(args.Console.Error);
+        var app = await Product.BuildAsync([.. settings], args.Console.Error, builder =>
+        {
+            builder.Services.AddSingleton<IHostLifetime, ServerLifetime>();
+            builder.AddSystemdIntegration();
+        });
+        return app is null
+            ? HostingSetup.ConfigurationError
+            : await app.RunUntilExitAsync(args.Console.Error, cancellationToken);
     }
 
     /// <summary>

@@ -1,5 +1,7 @@
 using System.Buffers.Text;
 using System.Data.Common;
+using System.Net;
+using System.Net.Sockets;
 using System.Security.Cryptography;
 using System.Text;
 using Jarvis.Server.Auth;
@@ -102,6 +104,13 @@ public sealed partial class SetupLink(
     {
         var token = Base64Url.EncodeToString(RandomNumberGenerator.GetBytes(TokenBytes));
         _token = Encoding.ASCII.GetBytes(token);
+        var baseUrls = GetBaseUrls(
+            server.Features.Get<IServerAddressesFeature>()?.Addresses.FirstOrDefault() ?? "http://localhost",
+            serverOptions.Value.AllowedHosts,
+            Environment.MachineName,
+            LocalMachineNames.GetPrimaryAddress()
+        );
+        var links = string.Join("\n    ", baseUrls.Select(url => $"{url}/setup#{token}"));
         LogPrinted();
         console.WriteLine(
             $"""
@@ -109,19 +118,37 @@ public sealed partial class SetupLink(
             Jarvis has no account yet. Open this link to create the administrator account and finish setup.
             The link works once, and a new one is printed at each start:
 
-                {GetBaseUrl()}/setup#{token}
+                {links}
 
             """
         );
     }
 
-    private string GetBaseUrl() =>
-        ToBrowserUrl(
-            server.Features.Get<IServerAddressesFeature>()?.Addresses.FirstOrDefault() ?? "http://localhost",
-            // A container's own host name does not resolve on the user's network.
-            serverOptions.Value.AllowedHosts.Find(host => Uri.CheckHostName(host) != UriHostNameType.Unknown)
-                ?? Environment.MachineName
-        );
+    /// <summary>
+    /// Returns the server's URL with its host name and, because that name may not resolve, with its IP address.
+    /// </summary>
+    internal static IReadOnlyList<string> GetBaseUrls(
+        string listenAddress,
+        IEnumerable<string> allowedHosts,
+        string machineName,
+        IPAddress? machineAddress
+    )
+    {
+        // A container's own host name and address do not exist on the user's network.
+        if (allowedHosts.FirstOrDefault(host => Uri.CheckHostName(host) != UriHostNameType.Unknown) is { } allowedHost)
+        {
+            return [ToBrowserUrl(listenAddress, allowedHost)];
+        }
+
+        List<string> hosts = [machineName];
+        var listensOnIPv6 = BindingAddress.Parse(listenAddress).Host == "[::]";
+        if (machineAddress is not null && (listensOnIPv6 || machineAddress.AddressFamily == AddressFamily.InterNetwork))
+        {
+            hosts.Add(machineAddress.ToString());
+        }
+
+        return [.. hosts.Select(host => ToBrowserUrl(listenAddress, host)).Distinct()];
+    }
 
     /// <summary>
     /// Converts a listen address to a URL that a browser can open. Behind a reverse proxy, only the path and fragment

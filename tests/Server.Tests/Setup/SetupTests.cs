@@ -328,6 +328,23 @@ public sealed partial class SetupTests
     public void The_link_begins_with_an_address_that_a_browser_can_open(string listenAddress, string expectedUrl) =>
         Assert.Equal(expectedUrl, SetupLink.ToBrowserUrl(listenAddress, "BOX"));
 
+    [Theory]
+    [InlineData("https://[::]:5443", "192.0.2.7", "", "https://box:5443 https://192.0.2.7:5443")]
+    [InlineData("https://[::]:5443", "2001:db8::7", "", "https://box:5443 https://[2001:db8::7]:5443")]
+    [InlineData("https://0.0.0.0:5443", "2001:db8::7", "", "https://box:5443")]
+    [InlineData("https://[::]:5443", "172.17.0.2", "jarvis.lan", "https://jarvis.lan:5443")]
+    [InlineData("http://127.0.0.1:5080", "192.0.2.7", "", "http://127.0.0.1:5080")]
+    public void The_link_is_also_printed_with_a_reachable_IP_address(
+        string listenAddress,
+        string machineAddress,
+        string allowedHost,
+        string expected
+    ) =>
+        Assert.Equal(
+            expected.Split(' '),
+            SetupLink.GetBaseUrls(listenAddress, [allowedHost], "BOX", IPAddress.Parse(machineAddress))
+        );
+
     internal static (string Address, string Token) ParseLink(string text)
     {
         var link = LinkPattern.Match(text);

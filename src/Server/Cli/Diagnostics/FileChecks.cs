@@ -18,7 +18,7 @@ internal static class FileChecks
 
     public static IEnumerable<CheckResult> CheckFolder(DataFolder data)
     {
-        if (!Directory.Exists(data.Path))
+        if (!Directory.Exists(data.Path) && !PathAccess.IsDenied(data.Path))
         {
             yield return new(
                 CheckStatus.Warn,

@@ -51,7 +51,7 @@ internal static class NetworkChecks
 
     private static CheckResult CheckPort(ServerOptions server, bool running)
     {
-        var name = $"Port: {server.Address}:{server.Port}";
+        var name = $"Port: {new IPEndPoint(server.Listen ?? IPAddress.Loopback, server.Port)}";
         if (server.Port == 0)
         {
             return new(CheckStatus.Ok, "Port: any free port");
@@ -60,6 +60,11 @@ internal static class NetworkChecks
         try
         {
             using var listener = new TcpListener(server.Listen ?? IPAddress.Loopback, server.Port);
+            if (IPAddress.IPv6Any.Equals(server.Listen))
+            {
+                listener.Server.DualMode = true;
+            }
+
             listener.Start();
             return running
                 ? new(
@@ -78,6 +83,11 @@ internal static class NetworkChecks
                     $"{name} is in use by another program",
                     "stop that program (find it with ss -ltnp), or change Server:Port"
                 );
+        }
+        catch (SocketException e) when (e.SocketErrorCode == SocketError.AccessDenied && running)
+        {
+            // The service may have CAP_NET_BIND_SERVICE, which this command lacks.
+            return new(CheckStatus.Ok, $"{name} needs a privilege, and a server is using this data folder");
         }
         catch (SocketException e)
         {

@@ -31,6 +31,9 @@ internal sealed class ConfigurationLoader(string programFolder, IReadOnlyDiction
     private const string FileFlag = "config";
     private const string PackageFolder = "/usr/lib/jarvis/";
     private const string PackageFile = "/etc/jarvis/jarvis.json";
+    private const string PackageDataFolder = "/var/lib/jarvis/data";
+
+    private bool IsPackage => $"{programFolder}/".StartsWith(PackageFolder, StringComparison.Ordinal);
 
     public static ConfigurationLoader ForThisProcess() =>
         new(
@@ -58,6 +61,12 @@ internal sealed class ConfigurationLoader(string programFolder, IReadOnlyDiction
         var merger = new SettingsMerger(
             new SettingsCatalog(SettingsClass.Discover(typeof(ConfigurationLoader).Assembly))
         );
+        // An installation that relies on the general default, ./data, keeps its data.
+        if (IsPackage && !File.Exists("data/jarvis.db"))
+        {
+            merger.Add([new("Data:Folder", PackageDataFolder, "the package's default")]);
+        }
+
         var files = new List<string>();
         var declared = new List<Setting>();
         foreach (var (path, namedBy) in FindFiles(namedFile, environmentName))
@@ -122,7 +131,7 @@ internal sealed class ConfigurationLoader(string programFolder, IReadOnlyDiction
         {
             files.Add((Path.GetFullPath(fromVariable), FileVariable));
         }
-        else if ($"{programFolder}/".StartsWith(PackageFolder, StringComparison.Ordinal))
+        else if (IsPackage)
         {
             files.Add((PackageFile, null));
         }

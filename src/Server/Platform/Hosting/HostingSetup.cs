@@ -160,6 +160,7 @@ public static class HostingSetup
     /// <summary>Adds the middleware pipeline. Call it before the features map their endpoints.</summary>
     public static WebApplication UseHosting(this WebApplication app)
     {
+        app.UsePlainIPv4Addresses();
         app.UseSecurityHeaders();
         app.UseProblems();
         app.UseKnownProxies();
@@ -181,14 +182,24 @@ public static class HostingSetup
     }
 
     /// <summary>
-    /// Runs the server and returns its exit code. Errors that an operator can fix are printed as one line, without a
-    /// stack trace.
+    /// Runs the server until <paramref name="stoppingToken"/> is canceled, and returns its exit code. Errors that an
+    /// operator can fix are printed as one line, without a stack trace.
     /// </summary>
-    public static async Task<int> RunUntilExitAsync(this WebApplication app, TextWriter output)
+    public static async Task<int> RunUntilExitAsync(
+        this WebApplication app,
+        TextWriter output,
+        CancellationToken stoppingToken
+    )
     {
         try
         {
-            await app.RunAsync();
+            // The start is not canceled midway, because the host would then not stop the services that have started.
+            if (!stoppingToken.IsCancellationRequested)
+            {
+                await app.StartAsync(CancellationToken.None);
+                await app.WaitForShutdownAsync(stoppingToken);
+            }
+
             return 0;
         }
         catch (OptionsValidationException e)
@@ -205,13 +216,25 @@ public static class HostingSetup
             await output.WriteLineAsync($"{e.Message} Choose another port with Server:Port (--Server:Port N).");
             return Unavailable;
         }
-        catch (SocketException e)
+        catch (SocketException e) when (e.SocketErrorCode == SocketError.AccessDenied)
         {
             await output.WriteLineAsync(
                 $"Cannot listen on Server:Address and Server:Port: {e.Message}. "
-                    + $"Use an address of this machine and a port above 1023."
+                    + $"Use a port above 1023, or grant CAP_NET_BIND_SERVICE as described in docs/network.md."
+            );
+            // Unlike a busy port or a missing address, this does not pass by itself, so systemd must not restart.
+            return ConfigurationError;
+        }
+        catch (SocketException e)
+        {
+            await output.WriteLineAsync(
+                $"Cannot listen on Server:Address and Server:Port: {e.Message}. Use an address of this machine."
             );
             return Unavailable;
+        }
+        finally
+        {
+            await app.DisposeAsync();
         }
     }
 }

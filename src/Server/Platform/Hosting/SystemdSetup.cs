@@ -25,7 +25,6 @@ internal static class SystemdSetup
 
         var services = builder.Services;
         services.AddSingleton<ISystemdNotifier, SystemdNotifier>();
-        services.AddSingleton<IHostLifetime, SystemdLifetime>();
         if (builder.Configuration["Logging:Console:FormatterName"] is null)
         {
             services.Configure<ConsoleLoggerOptions>(o => o.FormatterName = ConsoleFormatterNames.Systemd);

@@ -53,6 +53,11 @@ public sealed class DataFolderBackup(DataFolder folder, TimeProvider time)
             );
         }
 
+        if (PathAccess.IsDenied(target))
+        {
+            throw new BackupException(DescribeDeniedTarget(target));
+        }
+
         if (File.Exists(target))
         {
             throw new BackupException($"{target} already exists. Specify another file, or a folder.");
@@ -109,6 +114,10 @@ public sealed class DataFolderBackup(DataFolder folder, TimeProvider time)
             File.Move(tempFile, target, overwrite: false);
             return (target, manifest, [.. ListEntries(links: true).Select(folder.File)]);
         }
+        catch (UnauthorizedAccessException) when (!Directory.Exists(stagingFolder))
+        {
+            throw new BackupException(DescribeDeniedTarget(target));
+        }
         catch (Exception e) when (e is IOException or UnauthorizedAccessException or SqliteException)
         {
             throw new BackupException($"cannot create {target}: {e.Message}");
@@ -122,6 +131,10 @@ public sealed class DataFolderBackup(DataFolder folder, TimeProvider time)
             }
         }
     }
+
+    private static string DescribeDeniedTarget(string target) =>
+        $"cannot create {target}: permission denied for user {Environment.UserName}. "
+        + "Specify a folder that this user can write to.";
 
     // The unencrypted copies must not touch the target's storage, which may be a network share.
     private string CreateLocalStagingFolder()

@@ -213,6 +213,20 @@ public sealed class ConfigurationLoaderTests : IDisposable
                 .Exists(file => file.Path == "/etc/jarvis/jarvis.json")
         );
 
+    [Theory]
+    [InlineData("/usr/lib/jarvis/", "{}", "/var/lib/jarvis/data")]
+    [InlineData("/usr/lib/jarvis/", """{ "Data": { "Folder": "/srv/data" } }""", "/srv/data")]
+    [InlineData("/opt/jarvis/", "{}", null)]
+    public void The_installed_package_has_a_default_data_folder(string folder, string settings, string? expected)
+    {
+        var file = _folder.File("settings.json");
+        File.WriteAllText(file, settings);
+
+        var loaded = new ConfigurationLoader(folder, _environment).Load(["--config", file], "Production");
+
+        Assert.Equal(expected, loaded.Values.GetValueOrDefault("Data:Folder"));
+    }
+
     [Fact]
     public void A_missing_named_file_is_an_error()
     {
