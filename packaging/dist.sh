@@ -102,7 +102,7 @@ build_deb() {
   mkdir -p "$tree"/{DEBIAN,etc/jarvis,usr/bin,usr/lib,usr/share/man/man1} "$doc"
   cp -r "$program" "$tree/usr/lib/jarvis"
   ln -s ../lib/jarvis/jarvis "$tree/usr/bin/jarvis"
-  install -D -m 644 -t "$tree/usr/lib/systemd/system" "$source/jarvis.service"
+  install -D -m 644 -t "$tree/usr/lib/systemd/system" "$source"/{jarvis.service,jarvis-backup.service,jarvis-backup.timer}
   install -D -m 644 -t "$tree/usr/share/jarvis" "$source"/{jarvis.json,manual.service}
   install -m 755 "$source/adopt.sh" "$tree/usr/share/jarvis/adopt"
   install -D -m 644 "$source/lintian-overrides" "$tree/usr/share/lintian/overrides/jarvis"
@@ -155,6 +155,7 @@ fi
 
 mkdir -p "$dist" "$work/logs"
 for stage in "${stages[@]}"; do
+  started=$SECONDS
   case $stage in
     web) build_web ;;
     publish-*) publish "${stage#*-}" ;;
@@ -163,4 +164,5 @@ for stage in "${stages[@]}"; do
     image) as_root packaging/image/build.sh ;;
     checksums) write_checksums ;;
   esac
+  echo "    $stage took $((SECONDS - started)) s"
 done

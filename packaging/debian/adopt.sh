@@ -48,8 +48,8 @@ settings=$(normalize "$unit")
 manual_settings=$(normalize "$manual_unit")
 old_start=$(grep '^ExecStart=' <<<"$settings" | tail -n 1)
 
-# The package's default configuration equals the manual's command line. With any other command line it could widen the
-# listen address or hide the data folder, so then the command line is kept, on top of the old settings only.
+# The package's default configuration, limited to IPv4, equals the manual's command line. With any other command line it
+# could widen the listen address or hide the data folder, so then the command line is kept, on top of the old settings only.
 keep_command=false
 if has_own_settings || [[ -e $config ]] || ! grep -qxF -- "$old_start" <<<"$manual_settings"; then
   keep_command=true
@@ -73,6 +73,9 @@ if has_own_settings; then
 elif $keep_command && [[ ! -e $config ]]; then
   install -g jarvis -m 0640 /dev/null "$config"
   printf '{\n}\n' >"$config"
+elif [[ ! -e $config ]]; then
+  install -g jarvis -m 0640 /dev/null "$config"
+  sed 's/"::"/"0.0.0.0"/' /usr/share/jarvis/jarvis.json >"$config"
 fi
 
 for file in /opt/jarvis/appsettings.json "${old_settings%.json}.Production.json"; do

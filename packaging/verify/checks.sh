@@ -1,6 +1,6 @@
 # shellcheck shell=bash
 # Sourced by verify.sh: one function per check.
-: "${root:?}" "${scratch:?}" "${deb:?}" "${dist:?}" "${version:?}" "${repo:?}"
+: "${root:?}" "${scratch:?}" "${deb:?}" "${dist:?}" "${version:?}" "${repo:?}" "${prometheus:?}"
 
 config=/etc/jarvis/jarvis.json
 
@@ -40,6 +40,7 @@ check_files() {
   expect "the checksums match" env -C "$dist" sha256sum --check --strict SHA256SUMS
   for arch in amd64:x64:x86-64 arm64:arm64:aarch64; do
     IFS=: read -r arch runtime machine <<<"$arch"
+    [[ " ${ARCHITECTURES:-amd64 arm64} " == *" $arch "* ]] || continue
     top=jarvis-$version-linux-$runtime
     mkdir "$scratch/$arch"
     tar -xf "$dist/$top.tar.gz" -C "$scratch/$arch"
@@ -67,8 +68,11 @@ check_deb() {
   expect "the package installs" install_package
   expect "the service is enabled" test -L "$root/etc/systemd/system/multi-user.target.wants/jarvis.service"
   expect "only the service user can read the data" prints '^jarvis 700$' in_root "$root" stat -c '%U %a' /var/lib/jarvis/data
+  expect "the backup timer is not enabled" test ! -L "$root/etc/systemd/system/timers.target.wants/jarvis-backup.timer"
   start_service
   use_demo
+  expect "the server responds on IPv4" api_on 127.0.0.1
+  if [[ -n $(ip -6 address show dev lo) ]]; then expect "the server responds on IPv6" api_on '[::1]'; fi
   expect_complete_program as_jarvis jarvis doctor
   expect "doctor names the missing voice packages" grep -q 'apt-get install libpocketsphinx3' "$scratch/doctor"
   expect "a backup is created" as_jarvis jarvis backup /var/lib/jarvis/backups/manual.tar.gz
@@ -95,6 +99,88 @@ check_deb() {
   expect "the data and the configuration are gone" test ! -e "$state/data" -a ! -e "$root/etc/jarvis"
   expect "the service is no longer enabled" test ! -L "$root/etc/systemd/system/multi-user.target.wants/jarvis.service"
   expect "the backup is kept" test -s "$state/backups/manual.tar.gz"
+}
+
+# example PAGE HEADING LANGUAGE: prints the first code block in that language below a heading of the manual.
+example() {
+  awk -v heading="## $2" -v fence='```'"$3" '
+    copying && $0 == "```" { found = 1; exit }
+    copying { print }
+    /^## / { inside = $0 == heading }
+    inside && $0 == fence { copying = 1 }
+    END { exit !found }
+  ' "$repo/docs/$1"
+}
+
+# run_example PAGE HEADING: runs the shell commands as root, except systemctl, which a chroot does not have.
+run_example() {
+  local commands
+  commands=$(example "$1" "$2" sh) && in_root "$root" env -C /root HOME=/root bash -ec "systemctl() { :; }; $commands"
+}
+
+# Runs the commands of jarvis-backup.service with its variables. The arguments override them.
+run_backup_unit() {
+  local unit="$root/usr/lib/systemd/system/jarvis-backup.service" variables
+  read -ra variables < <(sed -n 's/^Environment=//p' "$unit")
+  as_jarvis "${variables[@]}" "$@" sh -ec "$(sed -En 's/^ExecStart(Pre)?=//p' "$unit")"
+}
+
+# prometheus_returns QUERY
+prometheus_returns() {
+  curl --silent --show-error --max-time 10 --noproxy '*' --data-urlencode "query=$1" http://127.0.0.1:9090/api/v1/query |
+    jq --exit-status '.data.result | length > 0'
+}
+
+check_prometheus_example() {
+  local folder="$scratch/prometheus" job
+  mkdir "$folder"
+  cp "$root/var/lib/jarvis/data/tls/ca.pem" "$folder/jarvis-ca.pem"
+  api POST /api/keys '{"name":"prometheus","role":"viewer","ceiling":"green"}' | jq --exit-status -r .secret >"$folder/jarvis.key"
+  expect "the metrics need a key from the network" prints '^401$' curl --silent --output /dev/null --write-out '%{http_code}' \
+    --noproxy '*' --cacert "$folder/jarvis-ca.pem" "https://$example_address:5443/metrics"
+  {
+    echo 'global: {scrape_interval: 5s}'
+    example prometheus.md "Scrape Jarvis" yaml | sed "s:/etc/prometheus:$folder:"
+  } >"$folder/prometheus.yml"
+  "$prometheus" --config.file "$folder/prometheus.yml" --storage.tsdb.path "$folder/data" \
+    --web.listen-address 127.0.0.1:9090 >"$folder/log" 2>&1 &
+  job=$!
+  expect "Prometheus scrapes the guests with HTTPS and the key" eventually prometheus_returns 'jarvis_guest_up{vmid="100"} == 1'
+  kill "$job"
+}
+
+check_examples() {
+  local backups="$root/var/lib/jarvis/backups"
+  # The manual's address for Jarvis. It exists only in this check's network namespace.
+  example_address=192.168.1.20
+  ip address add "$example_address/32" dev lo
+  fresh_root
+  expect "the package installs" install_package
+  start_service
+  use_demo
+  expect "the setup link also has the IP address" grep -qF "https://$example_address:5443/setup#" "$scratch/server.log"
+  check_prometheus_example
+
+  expect "the backup example works" run_example backup.md "Back up"
+  echo 'a passphrase for the example' >"$root/etc/jarvis/backup-passphrase"
+  expect "the encryption example works" run_example backup.md "Encrypt a backup" <"$root/etc/jarvis/backup-passphrase"
+  mkdir "$root/root/backups"
+  expect "a backup to root's home fails" not as_jarvis jarvis backup /root/backups
+  cp "$scratch/output" "$scratch/error"
+  expect "the error names the permission" grep -q 'permission denied for user jarvis' "$scratch/error"
+  expect "the timer's service creates a backup" run_backup_unit
+  sleep 1
+  expect "it deletes backups beyond the retention" prints Deleted run_backup_unit BACKUP_KEEP=1
+  expect "it keeps the newest" test "$(find "$backups/daily" -type f | wc -l)" = 1
+  stop_service
+  expect "the restore example works" prints Restored run_example backup.md Restore
+
+  # A file that names neither the data folder nor anything else of the package's.
+  example network.md "Use a reverse proxy" json | jq 'del(.Data)' >"$root$config"
+  use_address http://localhost:5080
+  start_service
+  expect_data_kept
+  stop_service
 }
 
 # Sets up the user, the folders and the unit as the former manual did.
@@ -124,6 +210,7 @@ check_adoption() {
     prints lib/systemd/system/jarvis.service readlink "$units/multi-user.target.wants/jarvis.service"
   expect "the user's drop-in is the only one" test "$(ls "$units/jarvis.service.d")" = override.conf
   start_service
+  expect "the server still listens on IPv4 only" prints '0\.0\.0\.0:5443' ss -Hltn 'sport = :5443'
   expect_data_kept
   stop_service
   expect "the package is purged" in_root "$root" apt-get purge -y jarvis
@@ -174,7 +261,7 @@ check_image() {
   expect "the health check fails without a server" not as_user "$user" "${environment[@]}" "${health[@]}"
   start_server "$user" "${environment[@]}" Jarvis__Server__AllowedHosts__0=jarvis.lan "${command[@]}"
   use_demo
-  expect "the set-up link names the allowed host" grep -qF 'https://jarvis.lan:5443/setup#' "$scratch/server.log"
+  expect "the setup link names the allowed host" grep -qF 'https://jarvis.lan:5443/setup#' "$scratch/server.log"
   expect "the health check passes" as_user "$user" "${environment[@]}" "${health[@]}"
   expect_complete_program as_user "$user" "${environment[@]}" jarvis doctor
   expect "the voice packages are installed" grep -qE '^OK +Voice packages' "$scratch/doctor"

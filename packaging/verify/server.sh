@@ -82,6 +82,11 @@ api() {
     ${access_token:+--header "Authorization: Bearer $access_token"} ${3:+--json "$3"} "$url$2"
 }
 
+# api_on HOST: the server is ready at this address.
+api_on() {
+  url=https://$1:5443 api GET /api/health/ready
+}
+
 # api_matches JQ_CONDITION METHOD PATH [JSON]
 api_matches() {
   local response
@@ -104,8 +109,8 @@ serves_dashboard() {
 use_demo() {
   local token
   expect "the dashboard is served" serves_dashboard
-  expect "the log has the set-up link" eventually grep -q '/setup#' "$scratch/server.log"
-  token=$(sed -n 's:.*/setup#::p' "$scratch/server.log")
+  expect "the log has the setup link" eventually grep -q '/setup#' "$scratch/server.log"
+  token=$(sed -n 's:.*/setup#::p' "$scratch/server.log" | tail -n 1)
   expect "the link creates the administrator" \
     api POST /api/setup/admin "{\"token\":\"$token\",\"user\":\"admin\",\"password\":\"$password\"}"
   expect "the administrator signs in" sign_in
