@@ -11,7 +11,7 @@ Usage: ./test.sh [options] [PATTERN]
 Without options: build, lint, unit and integration tests, and the main browser journeys.
 
   --full       also the other browser tests, accessibility, the first start from a clean clone,
-               and the tests against real third-party programs
+               the journey from the built package, and the tests against real third-party programs
   --long       also soak, chaos, kill loops, gate patches, and full counts instead of samples
   PATTERN      only the tests that contain this text in their .NET namespace, class or method,
                Vitest file name, or Playwright file name or title; skips linting and
@@ -135,13 +135,13 @@ run_other_suites &
 lanes+=($!)
 case $level in
   default) run_playwright journeys ;;
-  full) run_playwright newcomer journeys e2e ;;
+  full) run_playwright package newcomer journeys e2e ;;
 esac
 wait_for_lanes || record_error "a test suite was interrupted"
 
 if [[ $level == long ]]; then
   # The long .NET tests keep dozens of threads busy, which would leave the browser too little CPU time.
-  run_playwright newcomer journeys e2e
+  run_playwright package newcomer journeys e2e
   # The soak test takes a fixed time and little CPU.
   if matches_pattern soak; then
     run_soak &

@@ -15,7 +15,8 @@ export default defineConfig({
   reporter: 'list',
   use: { viewport: { width: 1440, height: 900 }, launchOptions: chromium },
   projects: [
-    // First, because it takes the longest.
+    // First, because they build the product and take the longest.
+    { ...e2e, name: 'package', testDir: 'tests/package', workers: 1 },
     { name: 'newcomer', testDir: 'tests/newcomer', workers: 1 },
     // The main features. A journey needs no program other than Chromium and does not depend on another test.
     { ...e2e, name: 'journeys', grep: journey },

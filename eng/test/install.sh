@@ -51,25 +51,32 @@ install_conda_program() {
     timeout 600 micromamba create --quiet --yes --prefix "$test_tools/$1" --override-channels -c conda-forge "$1=$3"
 }
 
-# Unpacks promtool instead of installing its package, which would start a Prometheus service.
-install_promtool() {
-  local folder="$test_tools/prometheus"
-  if [[ -x $folder/bin/promtool ]] || command -v promtool >/dev/null; then return 0; fi
-  local package=prometheus
-  if apt-cache show promtool >/dev/null 2>&1; then package=promtool; fi
+# unpack_debian_program FOLDER PACKAGE PATH: unpacks one program instead of installing its package, which would start a service.
+unpack_debian_program() {
+  local folder="$test_tools/$1/bin" program=${3##*/}
+  if [[ -x $folder/$program ]] || command -v "$program" >/dev/null; then return 0; fi
   mkdir -p "$folder"
-  (cd "$folder" && timeout 600 apt-get download "$package" &&
-    dpkg-deb --fsys-tarfile "$package"_*.deb | tar -x --strip-components=2 ./usr/bin/promtool &&
-    rm "$package"_*.deb)
+  (cd "$folder" && timeout 600 apt-get download "$2" &&
+    dpkg-deb --fsys-tarfile "$2"_*.deb | tar -x --strip-components=3 ".$3" &&
+    rm "$2"_*.deb)
+}
+
+install_debian_programs() {
+  local promtool=prometheus
+  if apt-cache show promtool >/dev/null 2>&1; then promtool='promtool'; fi
+  unpack_debian_program prometheus "$promtool" /usr/bin/promtool || echo "Cannot install promtool; its test will be skipped."
+  unpack_debian_program nginx nginx /usr/sbin/nginx || echo "Cannot install nginx; its tests will be skipped."
+  unpack_debian_program caddy caddy /usr/bin/caddy || echo "Cannot install Caddy; its test will be skipped."
 }
 
 install_test_tools() {
-  if command -v apt-get >/dev/null; then install_promtool || echo "Cannot install promtool; its test will be skipped."; fi
+  if command -v apt-get >/dev/null; then install_debian_programs; fi
   if ! command -v micromamba >/dev/null; then
-    echo "micromamba is not installed; the tests against llama.cpp, whisper.cpp and ntfy need it or those programs on PATH."
+    echo "micromamba is not installed; the tests against llama.cpp, whisper.cpp, ntfy and Traefik need it or those programs on PATH."
     return 0
   fi
   install_conda_program llama.cpp llama-server '9222=cpu_*' || echo "Cannot install llama.cpp; its test will be skipped."
   install_conda_program whisper.cpp whisper-server 1.8.3 || echo "Cannot install whisper.cpp; its test will be skipped."
   install_conda_program ntfy ntfy 2.21.0 || echo "Cannot install ntfy; its test will be skipped."
+  install_conda_program traefik traefik 3.7.1 || echo "Cannot install Traefik; its test will be skipped."
 }

@@ -6,7 +6,7 @@ import { tmpdir } from 'node:os'
 import { join, resolve } from 'node:path'
 import { createInterface } from 'node:readline'
 
-const root = resolve(import.meta.dirname, '../../..')
+export const root = resolve(import.meta.dirname, '../../..')
 const START_TIMEOUT_MS = 120_000
 /** A build configuration, or `published` for the programs that `bench/run.sh` publishes. */
 const configuration = process.env.JARVIS_CONFIGURATION ?? 'debug'
@@ -24,7 +24,7 @@ const runtime: Readonly<Record<string, string>> =
     : {}
 
 /** Keeps wake packets and model requests on this machine, and ignores a developer's own API key. */
-const loopbackOnly: Readonly<Record<string, string>> = {
+export const loopbackOnly: Readonly<Record<string, string>> = {
   ANTHROPIC_API_KEY: '',
   Jarvis__Agent__Claude__BaseUrl: 'http://127.0.0.1:9',
   Jarvis__Wake__Nodes__0__Address: '127.0.0.1',
@@ -56,13 +56,13 @@ process.once('exit', () => {
   }
 })
 
-function killOnExit(child: ChildProcess): ChildProcess {
+export function killOnExit(child: ChildProcess): ChildProcess {
   running.add(child)
   child.once('exit', () => running.delete(child))
   return child
 }
 
-async function withStartTimeout<T>(promise: Promise<T>, name: string): Promise<T> {
+export async function withStartTimeout<T>(promise: Promise<T>, name: string): Promise<T> {
   let timer: NodeJS.Timeout | undefined
   const timeout = new Promise<never>((_, reject) => {
     timer = setTimeout(
@@ -73,7 +73,7 @@ async function withStartTimeout<T>(promise: Promise<T>, name: string): Promise<T
   return Promise.race([promise, timeout]).finally(() => clearTimeout(timer))
 }
 
-async function stopProcess(child: ChildProcess, signal: NodeJS.Signals = 'SIGTERM'): Promise<void> {
+export async function stopProcess(child: ChildProcess, signal: NodeJS.Signals = 'SIGTERM'): Promise<void> {
   if (child.exitCode !== null || child.signalCode !== null) {
     return
   }
