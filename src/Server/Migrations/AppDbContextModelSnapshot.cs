@@ -1601,6 +1601,30 @@ namespace Jarvis.Server.Migrations
                         });
                 });
 
+            modelBuilder.Entity("Jarvis.Server.Monitoring.Detection.LastKnownStateEntity", b =>
+                {
+                    b.Property<string>("Cluster")
+                        .HasColumnType("TEXT")
+                        .HasColumnName("cluster");
+
+                    b.Property<string>("Target")
+                        .HasColumnType("TEXT")
+                        .HasColumnName("target");
+
+                    b.Property<string>("Node")
+                        .IsRequired()
+                        .HasColumnType("TEXT")
+                        .HasColumnName("node");
+
+                    b.Property<long?>("StartedAt")
+                        .HasColumnType("INTEGER")
+                        .HasColumnName("started_at");
+
+                    b.HasKey("Cluster", "Target");
+
+                    b.ToTable("last_known_states", (string)null);
+                });
+
             modelBuilder.Entity("Jarvis.Server.Monitoring.Remediation.AutonomyRulesEntity", b =>
                 {
                     b.Property<string>("Cluster")
