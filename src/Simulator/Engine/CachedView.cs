@@ -19,7 +19,7 @@ internal readonly record struct GuestRow(
     public bool Template { get; } = Guest.Template;
     public int Cpus { get; } = Guest.Cpus;
     public long MaxMemory { get; } = Guest.MaxMemory;
-    public long MaxDisk { get; } = Guest.MaxDisk;
+    public long MaxDisk { get; } = Guest.ReportedDiskSize;
 }
 
 internal readonly record struct NodeRow(VirtualNode Node, string Status, NodeSample? Sample);

@@ -47,7 +47,7 @@ internal sealed class RrdGenerator(VirtualCluster cluster)
             {
                 new("maxcpu", guest.Cpus),
                 new("maxmem", guest.MaxMemory),
-                new("maxdisk", guest.MaxDisk),
+                new("maxdisk", guest.RunAt(at) is null ? guest.MaxDisk : guest.FileSystemSize),
                 new("disk", guest.Kind == GuestKind.Lxc ? guest.DiskUsed(at) : 0),
             };
             if (guest.RunAt(at) is not { } run)

@@ -35,7 +35,7 @@ internal sealed class StatusCache(VirtualCluster cluster)
                 );
             }
 
-            var currentNodes = nodeRows.ConvertAll(r => r.Node.IsMember ? r : new NodeRow(r.Node, "offline", null));
+            var currentNodes = nodeRows.ConvertAll(GetCurrentRow);
             var currentStorages = storageRows.ConvertAll(r =>
                 r.Available && HasStatusExpired(cluster.Nodes[r.Node])
                     ? r with
@@ -159,10 +159,23 @@ internal sealed class StatusCache(VirtualCluster cluster)
 
     private bool IsStale(GuestRow row) => HasStatusExpired(cluster.Nodes[row.Guest.Node]);
 
-    private bool HasStatusExpired(VirtualNode node) =>
-        (node.LostAt ?? cluster.Faults.PartitionedSince(node.Name)) is { } since && cluster.Now - since > StatusExpiry;
+    private NodeRow GetCurrentRow(NodeRow row)
+    {
+        if (!row.Node.IsMember)
+        {
+            return new NodeRow(row.Node, "offline", null);
+        }
 
-    private bool IsReporting(VirtualNode node) => node.IsResponding && !cluster.Faults.IsPartitioned(node.Name);
+        return HasStatusExpired(row.Node) ? new NodeRow(row.Node, "unknown", null) : row;
+    }
+
+    private bool HasStatusExpired(VirtualNode node) =>
+        (node.LostAt ?? cluster.Faults.PartitionedSince(node.Name) ?? cluster.Faults.StalledSince(node.Name))
+            is { } since
+        && cluster.Now - since > StatusExpiry;
+
+    private bool IsReporting(VirtualNode node) =>
+        node.IsResponding && !cluster.Faults.IsPartitioned(node.Name) && cluster.Faults.StalledSince(node.Name) is null;
 
     private NodeRow GetLastRow(VirtualNode node) =>
         nodeRows.Find(r => r.Node == node) is { Node: not null } row ? row : new NodeRow(node, "offline", null);

@@ -34,6 +34,10 @@ internal sealed class FaultInjector(VirtualCluster cluster)
     public DateTimeOffset? PartitionedSince(string node) =>
         active.Find(f => f.Kind == "partition" && f.Target.Split(',').Contains(node))?.Since;
 
+    /// <summary>Returns when the node's pvestatd stalled, or null if it is working.</summary>
+    public DateTimeOffset? StalledSince(string node) =>
+        active.Find(f => f.Kind == "pvestatd-stalled" && f.Target == node)?.Since;
+
     /// <summary>
     /// Injects a fault and returns its ID. Invalid input causes an <see cref="ArgumentException"/> that lists the valid
     /// values.

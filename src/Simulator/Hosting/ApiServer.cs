@@ -38,7 +38,7 @@ internal sealed partial class ApiServer : IAsyncDisposable
         ReportReplay? replay = null;
         if (options.ReplayFile is { } file)
         {
-            replay = new(ReportReader.Read(file, options.ReplayCluster));
+            replay = new(ReportReader.Read(file, options.ReplayCluster), clock);
             // An empty one-node cluster provides the listener, the certificate and authentication.
             options = options with { Scenario = "fleet", Nodes = 1, Guests = 0 };
         }

@@ -5,12 +5,13 @@ using Microsoft.AspNetCore.WebUtilities;
 
 namespace Jarvis.Simulator.Replay;
 
-/// <summary>Answers API requests with the responses of a report. The state never changes.</summary>
-internal sealed class ReportReplay(IReadOnlyList<RecordedResponse> responses)
+/// <summary>Answers API requests with the responses of a report. Only the uptimes change.</summary>
+internal sealed class ReportReplay(IReadOnlyList<RecordedResponse> responses, TimeProvider time)
 {
     /// <summary>Parameters that select different data. Other parameters filter the recorded rows, or are ignored.</summary>
     private static readonly string[] Selectors = ["timeframe", "cf", "disk"];
 
+    private readonly long startedAt = time.GetTimestamp();
     private readonly ILookup<string, RecordedResponse> byPath = responses.ToLookup(r => r.Path, StringComparer.Ordinal);
 
     /// <summary>The recorded Proxmox VE version, if there is one.</summary>
@@ -48,7 +49,7 @@ internal sealed class ReportReplay(IReadOnlyList<RecordedResponse> responses)
         Selectors.All(name => response.Query.GetValueOrDefault(name) == query.GetValueOrDefault(name))
         && (!response.Query.TryGetValue("content", out var content) || content == query.GetValueOrDefault("content"));
 
-    private static PveResponse FilterRows(RequestTarget target, JsonElement data, Dictionary<string, string> query)
+    private PveResponse FilterRows(RequestTarget target, JsonElement data, Dictionary<string, string> query)
     {
         var isTaskList = target.Path is ["nodes", _, "tasks"];
         var rows = data.EnumerateArray()
@@ -61,7 +62,7 @@ internal sealed class ReportReplay(IReadOnlyList<RecordedResponse> responses)
             json.WriteStartArray();
             foreach (var row in rows.Skip(start).Take(limit == 0 ? rows.Count : limit))
             {
-                row.WriteTo(json);
+                WriteRow(row, json);
             }
 
             json.WriteEndArray();
@@ -70,6 +71,26 @@ internal sealed class ReportReplay(IReadOnlyList<RecordedResponse> responses)
                 json.WriteNumber("total"u8, rows.Count);
             }
         });
+    }
+
+    /// <summary>An uptime that stands still would look like a stalled pvestatd.</summary>
+    private void WriteRow(JsonElement row, Utf8JsonWriter json)
+    {
+        var uptime = ParseNumber(GetField(row, "uptime"));
+        if (uptime <= 0)
+        {
+            row.WriteTo(json);
+            return;
+        }
+
+        json.WriteStartObject();
+        foreach (var field in row.EnumerateObject().Where(field => !field.NameEquals("uptime")))
+        {
+            field.WriteTo(json);
+        }
+
+        json.WriteNumber("uptime"u8, uptime + (long)time.GetElapsedTime(startedAt).TotalSeconds);
+        json.WriteEndObject();
     }
 
     private static bool MatchesFilter(JsonElement row, string name, string value, bool isTaskList) =>

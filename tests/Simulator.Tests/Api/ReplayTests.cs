@@ -50,7 +50,7 @@ public sealed class ReplayTests : IDisposable
     {
         File.WriteAllText(file, Report.ReplaceLineEndings("\r\n"), Encoding.GetEncoding(encoding));
 
-        Assert.Equal(version, new ReportReplay(ReportReader.Read(file, cluster)).Version);
+        Assert.Equal(version, new ReportReplay(ReportReader.Read(file, cluster), TimeProvider.System).Version);
     }
 
     [Theory]
@@ -64,7 +64,7 @@ public sealed class ReplayTests : IDisposable
     {
         File.WriteAllText(file, Report);
 
-        var response = new ReportReplay(ReportReader.Read(file, 1)).Respond(
+        var response = new ReportReplay(ReportReader.Read(file, 1), TimeProvider.System).Respond(
             method,
             RequestTarget.Parse("/api2/json" + path)!
         );

@@ -24,6 +24,36 @@ public sealed class FaultTests
     }
 
     [Fact]
+    public void A_stalled_pvestatd_serves_the_old_statistics_for_five_minutes_and_then_none()
+    {
+        var id = lab.Cluster.Faults.Add("pvestatd-stalled", "pve2");
+        var before = ReadRows();
+        lab.AdvanceSeconds(290);
+        Assert.Equal(before, ReadRows());
+        lab.AdvanceSeconds(20);
+        Assert.Equal(("unknown", null, "unknown"), ReadRows());
+        lab.Cluster.Faults.Remove(id);
+        lab.AdvanceSeconds(10);
+        Assert.Equal(("online", before.Uptime + 320, "running"), ReadRows());
+
+        (string Node, long? Uptime, string Guest) ReadRows()
+        {
+            var view = lab.Cluster.Status.View;
+            var node = view.Nodes.Single(n => n.Node.Name == "pve2");
+            return (node.Status, node.Sample?.Uptime, view.Guests.Single(g => g.Guest.VmId == 102).Status);
+        }
+    }
+
+    [Fact]
+    public void A_running_container_is_listed_with_the_size_of_its_file_system()
+    {
+        Assert.Equal(8 * 1_020_702_720L, lab.Cluster.Status.View.Guests.Single(g => g.Guest.VmId == 103).MaxDisk);
+        lab.Cluster.Faults.Add("guest-poweroff", "103");
+        lab.AdvanceSeconds(10);
+        Assert.Equal(8L << 30, lab.Cluster.Status.View.Guests.Single(g => g.Guest.VmId == 103).MaxDisk);
+    }
+
+    [Fact]
     public void A_guest_powers_itself_off()
     {
         lab.Cluster.Faults.Add("guest-poweroff", "103");

@@ -74,7 +74,7 @@ internal static class GuestsApi
         json.WriteNumber("mem"u8, sample.Memory);
         json.WriteNumber("maxmem"u8, guest.MaxMemory);
         json.WriteNumber("disk"u8, sample.Disk);
-        json.WriteNumber("maxdisk"u8, guest.MaxDisk);
+        json.WriteNumber("maxdisk"u8, guest.ReportedDiskSize);
         json.WriteNumber("netin"u8, sample.NetIn);
         json.WriteNumber("netout"u8, sample.NetOut);
         json.WriteNumber("uptime"u8, sample.Uptime);

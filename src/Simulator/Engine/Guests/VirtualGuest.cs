@@ -31,6 +31,9 @@ internal sealed record GuestSnapshot(
 /// <summary>A virtual machine or container.</summary>
 internal sealed class VirtualGuest
 {
+    /// <summary>As measured on a volume of 1 GiB, whose file system has 1,020,702,720 bytes.</summary>
+    private const long Ext4BytesPerMiB = 996_780;
+
     private readonly List<GuestRun> runs = [];
     private GuestConfig config = new();
     private double pausedNet;
@@ -101,6 +104,12 @@ internal sealed class VirtualGuest
     public long MaxMemory { get; private set; }
     public long MaxSwap { get; private set; }
     public long MaxDisk { get; private set; }
+
+    /// <summary>The usable size of the boot disk. A container's ext4 image is smaller than its volume.</summary>
+    public long FileSystemSize { get; private set; }
+
+    /// <summary>The maxdisk that Proxmox reports: for a running container, the size of its file system.</summary>
+    public long ReportedDiskSize => Running ? FileSystemSize : MaxDisk;
     public string? Tags { get; private set; }
     public bool Template { get; private set; }
     public bool Onboot { get; private set; }
@@ -136,6 +145,8 @@ internal sealed class VirtualGuest
         AgentConfigured =
             agent is not null && (agent.StartsWith('1') || agent.Contains("enabled=1", StringComparison.Ordinal));
         MaxDisk = BootDisk()?.Size ?? 0;
+        var isImage = Kind == GuestKind.Lxc && config["rootfs"]?.Contains("subvol-", StringComparison.Ordinal) is false;
+        FileSystemSize = isImage ? MaxDisk / ByteSizes.MiB * Ext4BytesPerMiB : MaxDisk;
         var fixedIp = (config["ipconfig0"] ?? config["net0"])
             ?.Split(',')
             .FirstOrDefault(p =>
@@ -277,7 +288,7 @@ internal sealed class VirtualGuest
 
     public long DiskUsed(DateTimeOffset at)
     {
-        if (at >= LoadOverride?.Since && LoadOverride.PercentOf(LoadOverride.Root, MaxDisk) is { } overridden)
+        if (at >= LoadOverride?.Since && LoadOverride.PercentOf(LoadOverride.Root, FileSystemSize) is { } overridden)
         {
             return overridden;
         }
@@ -286,7 +297,7 @@ internal sealed class VirtualGuest
             1
             + (.0006 * (at - Created).TotalDays)
             + (.01 * Noise.Smooth(Noise.Key(VmId, "disk"), ToUnixSeconds(at), 40_000));
-        return (long)(MaxDisk * Math.Clamp(Load.DiskFill * growthFactor, .02, .98));
+        return (long)(FileSystemSize * Math.Clamp(Load.DiskFill * growthFactor, .02, .98));
     }
 
     public GuestRun? RunAt(DateTimeOffset at)

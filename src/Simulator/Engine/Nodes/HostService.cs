@@ -59,6 +59,11 @@ internal sealed class HostService(VirtualCluster cluster)
                     "systemd",
                     $"{(command == "stop" ? "Stopped" : "Started")} {name}.service - {service.Description}."
                 );
+                if (name == "pvestatd" && command != "stop")
+                {
+                    cluster.Faults.Discard("pvestatd-stalled", nodeName);
+                }
+
                 if (name == "postfix" && command != "stop")
                 {
                     // Before version 9, the daemon runs in an instance unit.
