@@ -9,7 +9,7 @@ namespace Jarvis.Server.Clusters.Privileges;
 /// </summary>
 internal sealed class WriteAccess(LookupService lookupService, ClusterClients clients)
 {
-    private static readonly TimeSpan CacheDuration = TimeSpan.FromMinutes(10);
+    private static readonly TimeSpan CacheDuration = TimeSpan.FromMinutes(1);
 
     /// <summary>
     /// Excludes later requests of the calling async method, and of the methods that it calls, from the polling budget.

@@ -1,10 +1,41 @@
 using Jarvis.Server.Clusters.Queries.Checks;
+using Jarvis.Server.Clusters.Queries.Guests;
 using Jarvis.Server.Tests.Monitoring;
 
 namespace Jarvis.Server.Tests.Clusters.Privileges;
 
 public sealed class SkippedCheckTests
 {
+    [Fact]
+    public async Task A_denied_guest_agent_is_asked_again_in_the_next_pass()
+    {
+        await using var lab = await CheckHarness.StartAsync();
+        var fileSystems = lab.Get<GuestFileSystems>();
+        var agents = lab.Get<GuestAgentTracker>();
+        var denial = await lab.Simulator.AddFaultAsync(
+            "errors",
+            "*",
+            new Dictionary<string, string> { ["path"] = "/nodes/pve2/qemu/102/agent", ["status"] = "403" },
+            CheckHarness.Cancellation
+        );
+        await RunPassAsync();
+        Assert.Contains(lab.Unchecked, item => item is { Target: "guest/102", Check: "file systems" });
+        Assert.Null(agents.GetLastResponseTime(lab.Cluster.Key, 102));
+
+        await lab.Simulator.RemoveFaultAsync(denial, CheckHarness.Cancellation);
+        await lab.AdvanceAsync(TimeSpan.FromMinutes(5));
+        await RunPassAsync();
+
+        Assert.DoesNotContain(lab.Unchecked, item => item.Target == "guest/102");
+        Assert.NotNull(agents.GetLastResponseTime(lab.Cluster.Key, 102));
+
+        async Task RunPassAsync()
+        {
+            await lab.Tools.WithClockAsync(fileSystems.RefreshAsync(lab.Cluster, CheckHarness.Cancellation));
+            await lab.Tools.WithClockAsync(agents.RefreshAsync(lab.Cluster, CheckHarness.Cancellation));
+        }
+    }
+
     [Fact]
     public async Task Monitor_only_lists_updates_and_orphaned_disks_as_skipped_with_complete_commands()
     {

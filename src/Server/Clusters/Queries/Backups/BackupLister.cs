@@ -47,7 +47,7 @@ internal sealed class BackupLister(LookupService lookupService)
     private const string MissingPrivileges =
         "The API token needs Datastore.AllocateSpace on the storage and VM.Backup on the guests to list backups.";
     private static readonly TimeSpan CacheDuration = TimeSpan.FromSeconds(10);
-    private static readonly TimeSpan PermissionsCacheDuration = TimeSpan.FromMinutes(10);
+    private static readonly TimeSpan PermissionsCacheDuration = TimeSpan.FromMinutes(1);
 
     /// <param name="cluster">The cluster.</param>
     /// <param name="vmid">Limits the list to one guest; null for all guests.</param>

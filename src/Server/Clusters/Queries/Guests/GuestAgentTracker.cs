@@ -33,8 +33,7 @@ internal sealed class GuestAgentTracker(
 
     /// <summary>The agent of a VM that has just booted may not be running yet.</summary>
     private static readonly TimeSpan BootTime = TimeSpan.FromMinutes(5);
-    private readonly ConcurrentDictionary<(string Cluster, int Vmid), (bool Answered, DateTimeOffset At)> _lastPings =
-        new();
+    private readonly ConcurrentDictionary<(string Cluster, int Vmid), Ping> _lastPings = new();
 
     /// <summary>Returns the time of the last ping if the agent responded to it, otherwise null.</summary>
     public DateTimeOffset? GetLastResponseTime(string cluster, int vmid) =>
@@ -56,7 +55,7 @@ internal sealed class GuestAgentTracker(
         return ToState(await PingAsync(live, guest, cancellationToken));
     }
 
-    /// <summary>Pings some of the agents that have not been pinged for a day, within the polling budget.</summary>
+    /// <summary>Pings some of the agents that have not been pinged for a day or whose ping was denied, within the polling budget.</summary>
     public async Task RefreshAsync(LiveCluster cluster, CancellationToken cancellationToken)
     {
         var now = time.GetUtcNow();
@@ -75,18 +74,23 @@ internal sealed class GuestAgentTracker(
             _lastPings.TryRemove(key, out _);
         }
 
-        foreach (var guest in view.Guests.Where(IsDue).Take(Math.Max(MinBatchSize, view.Nodes.Count)).ToList())
+        var due = view
+            .Guests.Where(IsDue)
+            .OrderBy(guest => _lastPings.GetValueOrDefault((cluster.Key, guest.Vmid))?.At)
+            .Take(Math.Max(MinBatchSize, view.Nodes.Count))
+            .ToList();
+        foreach (var guest in due)
         {
-            var state = ToState(
-                await lookupService.RunInBackgroundAsync(
-                    cluster,
-                    () => PingAsync(cluster, guest, cancellationToken),
-                    cancellationToken
-                )
+            var result = await lookupService.RunInBackgroundAsync(
+                cluster,
+                () => PingAsync(cluster, guest, cancellationToken),
+                cancellationToken
             );
+            var state = ToState(result);
             if (state is not GuestAgentState.Unknown)
             {
-                _lastPings[(cluster.Key, guest.Vmid)] = (state is GuestAgentState.Responding, now);
+                var isDenied = result.Error?.Status is StatusCodes.Status403Forbidden;
+                _lastPings[(cluster.Key, guest.Vmid)] = new(state is GuestAgentState.Responding, isDenied, now);
             }
         }
 
@@ -95,6 +99,7 @@ internal sealed class GuestAgentTracker(
             && !(now - guest.StartedAt < BootTime)
             && !(
                 _lastPings.TryGetValue((cluster.Key, guest.Vmid), out var lastPing)
+                && !lastPing.IsDenied
                 && (now - lastPing.At).Duration() < PingInterval
             );
     }
@@ -134,6 +139,8 @@ internal sealed class GuestAgentTracker(
         ?? (
             result.Error is { Status: StatusCodes.Status403Forbidden } ? GuestAgentState.None : GuestAgentState.Unknown
         );
+
+    private sealed record Ping(bool Answered, bool IsDenied, DateTimeOffset At);
 
     private sealed record PingResult(GuestAgentState State);
 }

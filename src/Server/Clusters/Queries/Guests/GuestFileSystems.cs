@@ -97,9 +97,21 @@ internal sealed class GuestFileSystems(LookupService lookupService, UncheckedIte
             entries.TryRemove(vmid, out _);
         }
 
-        // A locked VM may have its file systems frozen for a backup or snapshot.
+        var isFirstPass = entries.IsEmpty;
+        if (await ReadDueAsync(cluster, isFirstPass ? MinVmsInFirstPass : MinVmsPerPass, cancellationToken))
+        {
+            // A privilege was granted, probably for the other VMs too.
+            await ReadDueAsync(cluster, MinVmsInFirstPass, cancellationToken);
+        }
+    }
+
+    /// <summary>Returns whether a read that was denied before is now allowed.</summary>
+    private async Task<bool> ReadDueAsync(LiveCluster cluster, int minVms, CancellationToken cancellationToken)
+    {
+        var snapshot = cluster.Current;
+        var entries = _entries.GetOrCreateValue(cluster);
         var now = clock.GetUtcNow();
-        var minVms = entries.IsEmpty ? MinVmsInFirstPass : MinVmsPerPass;
+        // A locked VM may have its file systems frozen for a backup or snapshot.
         var due = snapshot
             .View.Guests.Where(g =>
                 g is { Type: GuestType.Vm, Status: GuestStatus.Running, Lock: null } && !(now - g.StartedAt < BootTime)
@@ -116,10 +128,15 @@ internal sealed class GuestFileSystems(LookupService lookupService, UncheckedIte
             .OrderByDescending(g => g.Overdue)
             .Take(Math.Max(minVms, snapshot.View.Nodes.Count * VmsPerPassAndNode))
             .ToList();
+        var wasGranted = false;
         foreach (var (guest, _) in due)
         {
-            entries[guest.Vmid] = await ReadAsync(cluster, guest, cancellationToken);
+            var entry = await ReadAsync(cluster, guest, cancellationToken);
+            wasGranted |= !entry.IsDenied && entries.GetValueOrDefault(guest.Vmid)?.IsDenied is true;
+            entries[guest.Vmid] = entry;
         }
+
+        return wasGranted;
     }
 
     private async Task<Entry> ReadAsync(LiveCluster cluster, GuestView guest, CancellationToken cancellationToken)
@@ -169,9 +186,12 @@ internal sealed class GuestFileSystems(LookupService lookupService, UncheckedIte
             result.Error?.Detail ?? "No guest agent is configured.",
             isError: false
         );
-        return result.Error is null or { Status: StatusCodes.Status403Forbidden }
-            ? new(new(null), clock.GetTimestamp(), RetryWithoutAgent)
-            : new(GetUsage(cluster, guest.Vmid), clock.GetTimestamp(), RetryAfterFailure, IsStale: true);
+        return result.Error?.Status switch
+        {
+            null => new(new(null), clock.GetTimestamp(), RetryWithoutAgent),
+            StatusCodes.Status403Forbidden => new(new(null), clock.GetTimestamp(), Interval, IsDenied: true),
+            _ => new(GetUsage(cluster, guest.Vmid), clock.GetTimestamp(), RetryAfterFailure, IsStale: true),
+        };
     }
 
     private static async Task<AgentResponse> QueryAsync(ProxmoxClient client, GuestView guest)
@@ -189,5 +209,11 @@ internal sealed class GuestFileSystems(LookupService lookupService, UncheckedIte
 
     private sealed record AgentResponse(IReadOnlyList<GuestFileSystem>? FileSystems);
 
-    private sealed record Entry(FileSystemUsage? Usage, long ReadAt, TimeSpan Wait, bool IsStale = false);
+    private sealed record Entry(
+        FileSystemUsage? Usage,
+        long ReadAt,
+        TimeSpan Wait,
+        bool IsStale = false,
+        bool IsDenied = false
+    );
 }
