@@ -22,7 +22,7 @@ internal static class MonitorEvaluationBench
         var builder = new SnapshotBuilder();
         var view = new LiveCluster(new("bench", "bench", false, ClusterOrigin.Configuration), 10).Current.View;
         var (tracker, thresholdEvaluator, settings) = (
-            new ClusterStateTracker([]),
+            new ClusterStateTracker([], []),
             new ThresholdEvaluator("bench", []),
             new MonitorSettings()
         );

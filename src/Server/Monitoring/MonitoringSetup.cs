@@ -39,6 +39,8 @@ internal static class MonitoringSetup
             .AddSingleton<FirstCheckTracker>()
             .AddSingleton<IHealthSource, HealthSource>()
             .AddSingleton<IGaugeSource, ResourceGaugeSource>()
+            .AddSingleton<LastKnownStateStore>()
+            .AddSingleton<IClusterTable>(s => s.GetRequiredService<LastKnownStateStore>())
             .AddSingleton<MonitorStateRegistry>()
             .AddSingleton<EvaluationContextFactory>()
             .AddSingleton<MonitorErrorHandler>()

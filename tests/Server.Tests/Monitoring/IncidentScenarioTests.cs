@@ -132,20 +132,30 @@ public sealed class IncidentScenarioTests
 
     [Theory]
     [MemberData(nameof(ClusterCounts))]
-    public async Task A_guest_that_shuts_itself_down_stays_off(int clusterCount)
+    public async Task A_guest_that_shuts_itself_down_stays_off_until_its_start_is_approved(int clusterCount)
     {
-        await using var rig = await RemediationRig.StartAsync(clusterCount: clusterCount);
+        await using var rig = await RemediationRig.StartAsync(level: 4, clusterCount: clusterCount);
+        await rig.Tools.PutToProxmoxAsync("/nodes/pve2/qemu/102/config", ("tags", "jarvis-keep-running"));
         await rig.FaultAsync("guest-poweroff", "102");
+        await rig.FaultAsync("guest-poweroff", "104");
         await rig.AdvanceAsync(Minute * 4, 2);
-        Assert.Empty(rig.ListIncidents());
-        Assert.Equal(GuestStatus.Stopped, rig.Snapshot.Guest(102)!.Status);
+
+        // Only 102 starts at boot.
+        var incident = Assert.Single(rig.ListIncidents());
+        Assert.Equal(
+            ("guest/102", AlertSeverity.Warning, IncidentState.Proposed, null),
+            (incident.Target, incident.Severity, incident.State, incident.SilencedUntil)
+        );
+        Assert.Empty(await rig.GetToolCallersAsync());
+
+        await rig.ApproveAsync(incident.Id);
+        await rig.WaitForIncidentAsync("guest/102", i => i.State is IncidentState.Resolved);
+        Assert.Equal(GuestStatus.Stopped, rig.Snapshot.Guest(104)!.Status);
     }
 
     [Theory]
     [MemberData(nameof(ClusterCounts))]
-    public async Task Without_a_journal_a_stopped_guest_is_started_at_most_once_and_then_needs_approval(
-        int clusterCount
-    )
+    public async Task Without_a_journal_a_stopped_guest_is_started_only_with_approval(int clusterCount)
     {
         await using var rig = await RemediationRig.StartAsync(clusterCount: clusterCount);
         foreach (var node in (string[])["pve2", "pve3"])
@@ -154,10 +164,8 @@ public sealed class IncidentScenarioTests
         }
 
         await rig.FaultAsync("guest-poweroff", "102");
-        Assert.Single((await rig.WaitForIncidentAsync("guest/102", i => i.State is IncidentState.Resolved)).Attempts);
-        await rig.FaultAsync("guest-poweroff", "102");
-        var secondIncident = await rig.WaitForIncidentAsync("guest/102", i => i.State is IncidentState.Proposed);
-        Assert.Contains("Approve only if it should be running", secondIncident.Blocked, StringComparison.Ordinal);
+        var incident = await rig.WaitForIncidentAsync("guest/102", i => i.State is IncidentState.Proposed);
+        Assert.Contains("Approve only if it should be running", incident.Blocked, StringComparison.Ordinal);
 
         // This guest is not set to start at boot, so it may be off intentionally.
         await rig.FaultAsync("guest-poweroff", "104");
@@ -167,7 +175,7 @@ public sealed class IncidentScenarioTests
             StringComparison.Ordinal
         );
         await rig.AdvanceAsync(Minute * 3, 2);
-        Assert.Single(await rig.GetToolCallersAsync());
+        Assert.Empty(await rig.GetToolCallersAsync());
 
         await rig.SendAsync(
             HttpMethod.Post,
@@ -180,9 +188,7 @@ public sealed class IncidentScenarioTests
             },
             HttpStatusCode.Created
         );
-        await rig.WaitForIncidentAsync("guest/102", i =>
-            i.Id == secondIncident.Id && i.State is IncidentState.Resolved
-        );
+        await rig.WaitForIncidentAsync("guest/102", i => i.Id == incident.Id && i.State is IncidentState.Resolved);
         Assert.Equal(GuestStatus.Stopped, rig.Snapshot.Guest(102)!.Status);
     }
 

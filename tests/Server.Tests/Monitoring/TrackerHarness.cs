@@ -12,11 +12,12 @@ internal sealed class TrackerHarness
 {
     private readonly DateTimeOffset _start;
     private int _upids;
+    private IReadOnlyList<AlertCondition> _conditions = [];
 
     public TrackerHarness(DateTimeOffset? start = null, params IReadOnlyList<Alert> active)
     {
         _start = start ?? Readings.Start;
-        Tracker = new(active);
+        Tracker = new(active, []);
         View = Readings.EmptyView with
         {
             Nodes = [CreateNode("pve1"), CreateNode("pve2"), CreateNode("pve3")],
@@ -24,7 +25,7 @@ internal sealed class TrackerHarness
         };
     }
 
-    public ClusterStateTracker Tracker { get; }
+    public ClusterStateTracker Tracker { get; private set; }
     public ClusterView View { get; set; }
     public TimeSpan Elapsed { get; private set; }
 
@@ -32,6 +33,9 @@ internal sealed class TrackerHarness
     public TimeSpan ClockOffset { get; set; }
     public Func<string, string?, string?> FindMaintenance { get; set; } = (_, _) => null;
     public IReadOnlyList<GuestProbeRequest> ProbeRequests { get; private set; } = [];
+    public HashSet<int> GuestsWithServiceChecks { get; } = [];
+    public IReadOnlyList<string> RebootingNodes { get; set; } = [];
+    public IReadOnlyList<LastKnownState> LastKnown { get; private set; } = [];
     public bool IsSettled { get; private set; }
 
     /// <summary>Advances by the given seconds, evaluates, and returns the conditions as <c>kind target</c>.</summary>
@@ -47,10 +51,41 @@ internal sealed class TrackerHarness
             View = View with { Header = View.Header with { ObservedAt = now, Quorate = View.Header.Quorate ?? true } };
         }
 
-        var result = Tracker.Evaluate(View, new(Elapsed, now, FindMaintenance))!;
+        var result = Tracker.Evaluate(
+            View,
+            new(Elapsed, now, FindMaintenance)
+            {
+                HasServiceCheck = GuestsWithServiceChecks.Contains,
+                RebootingNodes = RebootingNodes,
+            }
+        )!;
+        LastKnown = result.LastKnown ?? LastKnown;
         (ProbeRequests, IsSettled) = (result.ProbeRequests, result.IsSettled);
-        return result.Conditions;
+        return _conditions = result.Conditions;
     }
+
+    /// <summary>Replaces the tracker with one that knows only the stored states and alerts.</summary>
+    public void Restart() =>
+        Tracker = new(
+            [
+                .. _conditions.Select(c => new Alert
+                {
+                    Id = c.Target,
+                    Kind = c.Kind,
+                    Cluster = "lab",
+                    Target = c.Target,
+                    Name = c.Name,
+                    Severity = c.Severity,
+                    Summary = c.Summary,
+                    Why = c.Evidence,
+                    RaisedAt = _start,
+                }),
+            ],
+            LastKnown
+        );
+
+    public void Set(string node, Func<NodeView, NodeView> change) =>
+        View = View with { Nodes = [.. View.Nodes.Select(n => n.Name == node ? change(n) : n)] };
 
     public void Set(int vmid, Func<GuestView, GuestView> change) =>
         View = View with { Guests = [.. View.Guests.Select(g => g.Vmid == vmid ? change(g) : g)] };

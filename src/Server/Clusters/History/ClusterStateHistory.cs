@@ -173,6 +173,8 @@ internal sealed partial class ClusterStateHistory(
                         + "show their initial state.",
                 ],
         ];
+        var nodeStatuses = ApplyChanges(baseline?.Nodes, nodes);
+        var guestStates = rows.Values.Select(g => ApplyNodeStatus(g, nodeStatuses)).OrderBy(g => g.Vmid).ToList();
         return new(
             cluster.Key,
             at,
@@ -181,10 +183,10 @@ internal sealed partial class ClusterStateHistory(
                 ? unreachableEvent.At
                 : null,
             quorum is null ? baseline?.Quorate : quorum.Event.Type == "quorum.regained",
-            ApplyChanges(baseline?.Nodes, nodes),
+            nodeStatuses,
             ApplyChanges(baseline?.Storages, storages),
-            rows.Values.CountBy(g => g.Status).ToDictionary(c => c.Key, c => c.Value),
-            [.. rows.Values.OrderBy(g => g.Vmid)],
+            guestStates.CountBy(g => g.Status).ToDictionary(c => c.Key, c => c.Value),
+            guestStates,
             0,
             gaps
         );
@@ -324,6 +326,19 @@ internal sealed partial class ClusterStateHistory(
             is [var latest]
             ? latest
             : null;
+
+    /// <summary>A guest that is off logs no event when its node stops reporting, but its state is unknown too.</summary>
+    private static HistoricalGuestState ApplyNodeStatus(HistoricalGuestState guest, Dictionary<string, string> nodes)
+    {
+        var isNodeDown = nodes.GetValueOrDefault(guest.Node ?? "", "online") is not "online";
+        return isNodeDown && guest.Status is "stopped" or "suspended"
+            ? guest with
+            {
+                Status = "unknown",
+                Since = null,
+            }
+            : guest;
+    }
 
     private static Dictionary<string, string> ApplyChanges(
         IReadOnlyDictionary<string, string>? baseline,

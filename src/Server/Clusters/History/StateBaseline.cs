@@ -20,7 +20,7 @@ public sealed record StateBaseline(
             new StateBaseline(
                 view.Header.Quorate,
                 view.Nodes.ToDictionary(n => n.Name, n => FormatStatus(n.Status, n.Missing)),
-                view.Guests.GroupBy(g => $"{g.Node} {FormatStatus(g.Status, g.Missing)}")
+                view.Guests.GroupBy(g => $"{g.Node} {FormatStatus(g)}")
                     .ToDictionary(g => g.Key, g => (IReadOnlyList<int>)[.. g.Select(x => x.Vmid)]),
                 view.Storages.ToDictionary(s => s.Id, s => FormatStatus(s.Status, s.Missing))
             ),
@@ -32,6 +32,10 @@ public sealed record StateBaseline(
         data is { ValueKind: JsonValueKind.Object } json && json.TryGetProperty("guests", out _)
             ? json.Deserialize(StateJson.Default.StateBaseline)
             : null;
+
+    /// <summary>A guest that is off logs no event when its node stops or resumes reporting, so it is stored as off.</summary>
+    internal static string FormatStatus(GuestView guest) =>
+        FormatStatus(guest.WasLastSeenOff() ? guest.LastKnownStatus ?? guest.Status : guest.Status, guest.Missing);
 
     internal static string FormatStatus<T>(T status, bool missing)
         where T : struct, Enum => missing ? "missing" : status.ToString().ToLowerInvariant();

@@ -122,9 +122,11 @@ internal static class ChangeEventFactory
                 ({ Status: not NodeStatus.Unknown }, { Status: NodeStatus.Unknown }) => CreateEvent(
                     "node.unknown",
                     Severity.Warning,
-                    $"Proxmox reports the status of node {node.Name} as unknown."
+                    node.StaleSince is null
+                        ? $"Proxmox reports the status of node {node.Name} as unknown."
+                        : $"The statistics of node {node.Name} are stale."
                 ),
-                _ when old.StartedAt is { } previous && node.StartedAt > previous => CreateEvent(
+                _ when node.Restarts > old.Restarts => CreateEvent(
                     "node.rebooted",
                     Severity.Warning,
                     $"Node {node.Name} was restarted."
@@ -159,11 +161,7 @@ internal static class ChangeEventFactory
                 {
                     Node = guest.Node,
                     Target = $"guest/{guest.Vmid}",
-                    Data = new StateChangeData(
-                        StateBaseline.FormatStatus(guest.Status, guest.Missing),
-                        guest.Node,
-                        guest.Name
-                    ).ToData(),
+                    Data = new StateChangeData(StateBaseline.FormatStatus(guest), guest.Node, guest.Name).ToData(),
                 };
             }
         }
@@ -207,16 +205,17 @@ internal static class ChangeEventFactory
                 )
                 : CreateEvent("guest.returned", Severity.Info, $"{FormatGuest(guest)} is listed again.");
         }
-        else if (old.Status != guest.Status)
+        else if (old.Status != guest.Status && !StaysOff(old, guest))
         {
             yield return guest.Status switch
             {
                 GuestStatus.Running => CreateEvent("guest.started", Severity.Info, $"{FormatGuest(guest)} is running."),
-                GuestStatus.Stopped when isNew && old.Status is GuestStatus.Unknown => CreateEvent(
-                    "guest.changed",
-                    Severity.Info,
-                    $"{FormatGuest(guest)} is on {guest.Node} and is not running."
-                ),
+                GuestStatus.Stopped when old.Status is GuestStatus.Unknown && (isNew || old.LastKnownStatus is null) =>
+                    CreateEvent(
+                        "guest.changed",
+                        Severity.Info,
+                        $"{FormatGuest(guest)} is on {guest.Node} and is not running."
+                    ),
                 GuestStatus.Stopped => CreateEvent(
                     "guest.stopped",
                     Severity.Warning,
@@ -234,7 +233,7 @@ internal static class ChangeEventFactory
         {
             yield return PausedEvent(guest);
         }
-        else if (old.StartedAt is { } previous && guest.StartedAt > previous && !WasLiveMigrated(old, guest, after))
+        else if (guest.Restarts > old.Restarts && !WasLiveMigrated(old, guest, after))
         {
             yield return CreateEvent("guest.restarted", Severity.Info, $"{FormatGuest(guest)} was restarted.");
         }
@@ -287,9 +286,13 @@ internal static class ChangeEventFactory
         }
     }
 
+    /// <summary>A guest that is off does not change when its node stops or resumes reporting.</summary>
+    private static bool StaysOff(GuestView old, GuestView guest) =>
+        old.WasLastSeenOff() && (old.LastKnownStatus ?? old.Status) == (guest.LastKnownStatus ?? guest.Status);
+
     private static bool HasSameConfiguration(GuestView old, GuestView guest) =>
-        (old.MaxCpu, old.MaxMemory, old.MaxDisk, old.Pool, old.Template)
-            == (guest.MaxCpu, guest.MaxMemory, guest.MaxDisk, guest.Pool, guest.Template)
+        (old.MaxCpu, old.MaxMemory, old.DiskResizes, old.Pool, old.Template)
+            == (guest.MaxCpu, guest.MaxMemory, guest.DiskResizes, guest.Pool, guest.Template)
         && old.Tags.SequenceEqual(guest.Tags);
 
     /// <summary>Until Proxmox has reported a guest's status once, its VMID stands in for its name.</summary>

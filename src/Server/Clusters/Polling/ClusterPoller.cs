@@ -251,6 +251,7 @@ internal sealed partial class ClusterPoller(
 
     private async Task<PollerMessage.PollResult> ReadAllAsync(CancellationToken cancellationToken)
     {
+        var requestedAt = clock.GetUtcNow();
         var resources = TryReadAsync(
             "resources",
             ct => _client.GetResourcesAsync(TimeSpan.Zero, ct),
@@ -260,17 +261,24 @@ internal sealed partial class ClusterPoller(
         var tasks = TryReadAsync("tasks", ct => _client.GetClusterTasksAsync(TimeSpan.Zero, ct), cancellationToken);
         var (rows, error) = await resources;
         var at = clock.GetUtcNow();
-        return new(new(at, rows, (await status).Value, (await tasks).Value, NoDetails), error);
+        return new(
+            new(at, rows, (await status).Value, (await tasks).Value, NoDetails) { RequestedAt = requestedAt },
+            error
+        );
     }
 
     private async Task<PollerMessage> ReadResourcesAsync(CancellationToken cancellationToken)
     {
+        var requestedAt = clock.GetUtcNow();
         var (rows, error) = await TryReadAsync(
             "resources",
             ct => _client.GetResourcesAsync(TimeSpan.Zero, ct),
             cancellationToken
         );
-        return new PollerMessage.PollResult(new(clock.GetUtcNow(), rows, null, null, NoDetails), error);
+        return new PollerMessage.PollResult(
+            new(clock.GetUtcNow(), rows, null, null, NoDetails) { RequestedAt = requestedAt },
+            error
+        );
     }
 
     private async Task<PollerMessage> ReadTasksAsync(CancellationToken cancellationToken)
@@ -436,7 +444,8 @@ internal sealed partial class ClusterPoller(
     private void ApplyMetadata(PollerMessage.MetadataResult metadata)
     {
         var header = cluster.Current.View.Header;
-        if (metadata is { Access: not null, Version: not null })
+        // A missing privilege may be granted at any moment.
+        if (metadata is { Access.Missing.Count: 0, Version: not null })
         {
             _metadataAge.Touch();
         }

@@ -9,4 +9,8 @@ internal sealed record ClusterReading(
     IReadOnlyList<ClusterStatusRow>? Status,
     IReadOnlyList<ClusterTask>? Tasks,
     IReadOnlyDictionary<string, Jarvis.Proxmox.Wire.NodeStatus> Details
-);
+)
+{
+    /// <summary>When the resource list was requested. <see cref="At"/> is when it arrived.</summary>
+    public DateTimeOffset? RequestedAt { get; init; }
+}

@@ -84,13 +84,16 @@ internal sealed class ConfirmedStates
             row = row with { Status = status, Cpu = null, Mem = null, MemHost = null, Uptime = null };
         }
 
+        // A container has one size while it runs and another while it is stopped.
+        var wasRunning = confirmed.Status is null ? confirmed.Uptime > 0 : confirmed.Status is "running";
+        var sizeApplies = row.Type is not "lxc" || wasRunning == (row.Status is "running");
         return row with
         {
             Name = confirmed.Name ?? row.Name,
             Template = confirmed.Template ?? row.Template,
             MaxCpu = confirmed.Cpus ?? row.MaxCpu,
             MaxMem = confirmed.MaxMem ?? row.MaxMem,
-            MaxDisk = confirmed.MaxDisk ?? row.MaxDisk,
+            MaxDisk = sizeApplies ? confirmed.MaxDisk ?? row.MaxDisk : row.MaxDisk,
         };
     }
 }

@@ -13,19 +13,19 @@ namespace Jarvis.Server.Clusters.Polling;
 /// </summary>
 internal sealed class SnapshotBuilder
 {
-    /// <summary>
-    /// Proxmox's cache lags by up to 10 s, so a smaller change in the start time than this is ignored.
-    /// </summary>
-    private static readonly TimeSpan StartJitter = TimeSpan.FromSeconds(30);
+    /// <summary>A node that boots joins the cluster before pvestatd sends its first statistics.</summary>
+    private static readonly TimeSpan MaxRejoinTime = TimeSpan.FromMinutes(1);
 
     /// <summary>A large cluster lists thousands of tasks. The dashboard needs only the newest.</summary>
     private const int MaxTasks = 200;
 
-    private const long MaxUptimeSeconds = 100L * 365 * 86_400;
     private static readonly TimeSpan ProxmoxLag = TimeSpan.FromSeconds(30);
 
     private readonly GuestRateCalculator _rates = new();
     private readonly GuestStateResolver _states = new();
+    private readonly Dictionary<string, UptimeTracker> _nodeUptimes = new(StringComparer.Ordinal);
+    private readonly Dictionary<string, DateTimeOffset> _lastOfflineAt = new(StringComparer.Ordinal);
+    private readonly Dictionary<int, (UptimeTracker Uptime, DiskSizeTracker Disk)> _guestTrackers = [];
     private DateTimeOffset _listedAt;
     private readonly Dictionary<string, string> _internedStrings = new(StringComparer.Ordinal);
 
@@ -49,7 +49,7 @@ internal sealed class SnapshotBuilder
         else if (!ReferenceEquals(nodes, before.Nodes))
         {
             var unavailableNodes = GetUnavailableNodes(nodes);
-            guests = [.. before.Guests.Select(g => unavailableNodes.Contains(g.Node) ? WithUnknownState(g) : g)];
+            guests = [.. before.Guests.Select(g => unavailableNodes.Contains(g.Node) ? WithUnknownState(g, g) : g)];
         }
 
         return before with
@@ -85,12 +85,18 @@ internal sealed class SnapshotBuilder
 
             listed.Add(name);
             var old = next.GetValueOrDefault(name);
-            var status = row.Status switch
+            if (!_nodeUptimes.TryGetValue(name, out var uptime))
             {
-                "online" => NodeStatus.Online,
-                "offline" => NodeStatus.Offline,
-                _ => NodeStatus.Unknown,
-            };
+                _nodeUptimes[name] = uptime = new();
+            }
+
+            // An offline node has no uptime, but is listed with its old one again when it rejoins.
+            if (row.Status is not "offline")
+            {
+                uptime.Update(row.Uptime, reading.RequestedAt ?? reading.At, reading.At);
+            }
+
+            var status = GetNodeStatus(name, row, uptime, reading.At);
             next[name] = (
                 old
                 ?? new NodeView
@@ -110,7 +116,9 @@ internal sealed class SnapshotBuilder
                 MaxMemory = row.MaxMem,
                 RootUsed = row.Disk,
                 RootTotal = row.MaxDisk,
-                StartedAt = GetStartTime(old?.StartedAt, row.Uptime, reading.At),
+                StartedAt = uptime.StartedAt,
+                Restarts = uptime.Restarts,
+                StaleSince = status is NodeStatus.Unknown ? uptime.StaleSince : null,
             };
         }
 
@@ -177,6 +185,30 @@ internal sealed class SnapshotBuilder
         return [.. next.Values];
     }
 
+    private NodeStatus GetNodeStatus(string name, ClusterResource row, UptimeTracker uptime, DateTimeOffset at)
+    {
+        if (row.Status is "offline")
+        {
+            _lastOfflineAt[name] = at;
+            return NodeStatus.Offline;
+        }
+
+        // A token without Sys.Audit gets no uptime.
+        var isCurrent = row.Status is "online" && (uptime.HasAdvanced || uptime.StartedAt is null);
+        if (isCurrent)
+        {
+            _lastOfflineAt.Remove(name);
+            return NodeStatus.Online;
+        }
+
+        if (_lastOfflineAt.TryGetValue(name, out var offlineAt) && (at - offlineAt).Duration() <= MaxRejoinTime)
+        {
+            return NodeStatus.Offline;
+        }
+
+        return row.Status is "online" && uptime.StaleSince is null ? NodeStatus.Online : NodeStatus.Unknown;
+    }
+
     private static NodeView WithDetails(NodeView node, Jarvis.Proxmox.Wire.NodeStatus detail) =>
         node with
         {
@@ -210,7 +242,8 @@ internal sealed class SnapshotBuilder
 
             var old = ClusterSnapshot.Find(before, g => g.Vmid.CompareTo(vmid));
             var guest = BuildGuest(old, row, vmid, node, at);
-            next.Add(unavailableNodes.Contains(node) ? WithUnknownState(guest) : guest);
+            var isUnknown = guest.Status is GuestStatus.Unknown || unavailableNodes.Contains(node);
+            next.Add(isUnknown ? WithUnknownState(guest, old) : guest);
         }
 
         foreach (var old in before)
@@ -222,6 +255,7 @@ internal sealed class SnapshotBuilder
 
             _rates.Remove(old.Vmid);
             _states.Remove(old.Vmid);
+            _guestTrackers.Remove(old.Vmid);
             if (FindDestroyTask(old.Vmid, tasks) is { } destroyTask)
             {
                 // While the destroy task is running, the row stays unchanged.
@@ -236,7 +270,7 @@ internal sealed class SnapshotBuilder
                 }
             }
 
-            next.Add(old.Missing ? old : WithUnknownState(old) with { Missing = true });
+            next.Add(old.Missing ? old : WithUnknownState(old, old) with { Missing = true });
         }
 
         _listedAt = at;
@@ -262,7 +296,15 @@ internal sealed class SnapshotBuilder
         var (status, halt) = _states.Resolve(vmid, row, previous, at);
         var running = status is GuestStatus.Running or GuestStatus.Paused;
         var rates = _rates.Update(vmid, row);
-        var started = running ? GetStartTime(previous?.StartedAt, row.Uptime, at) : null;
+        if (previous is null || !_guestTrackers.TryGetValue(vmid, out var trackers))
+        {
+            _guestTrackers[vmid] = trackers = (new(), new());
+        }
+
+        trackers.Uptime.Update(running ? row.Uptime : null, at, at);
+        trackers.Disk.Update(type, row.Status, row.MaxDisk);
+        // Once its statistics have expired, a guest is listed without its sizes and its template flag.
+        var expired = row is { Status: "unknown", MaxMem: null } ? previous : null;
         return new()
         {
             Vmid = vmid,
@@ -272,23 +314,25 @@ internal sealed class SnapshotBuilder
             Status = status,
             Halt = halt,
             Cpu = running ? row.Cpu : null,
-            MaxCpu = row.MaxCpu,
+            MaxCpu = row.MaxCpu ?? expired?.MaxCpu,
             Memory = running ? row.Mem : null,
-            MaxMemory = row.MaxMem,
+            MaxMemory = row.MaxMem ?? expired?.MaxMemory,
             MemoryHost = running && row.MemHost is > 0 ? row.MemHost : null,
             // Proxmox reports 0 when it does not know: for every VM, and for a stopped container.
             Disk = type is GuestType.Container && row.Disk > 0 ? row.Disk : null,
-            MaxDisk = row.MaxDisk,
+            MaxDisk = row.MaxDisk ?? expired?.MaxDisk,
+            DiskResizes = trackers.Disk.Resizes,
             NetIn = rates.NetIn,
             NetOut = rates.NetOut,
             DiskRead = rates.DiskRead,
             DiskWrite = rates.DiskWrite,
-            StartedAt = started,
-            Tags = ParseTags(previous?.Tags, row.Tags),
+            StartedAt = trackers.Uptime.StartedAt,
+            Restarts = trackers.Uptime.Restarts,
+            Tags = row.Tags is null && expired is not null ? expired.Tags : ParseTags(previous?.Tags, row.Tags),
             Pool = Intern(row.Pool),
             Lock = Intern(row.Lock),
             HaState = Intern(row.HaState),
-            Template = row.Template ?? false,
+            Template = row.Template ?? expired?.Template ?? false,
         };
     }
 
@@ -426,9 +470,10 @@ internal sealed class SnapshotBuilder
         nodes.Where(n => n.Status is not NodeStatus.Online).Select(n => n.Name).ToHashSet(StringComparer.Ordinal);
 
     /// <summary>Clears the status and metrics of a guest whose node is unavailable.</summary>
-    private static GuestView WithUnknownState(GuestView guest) =>
+    private static GuestView WithUnknownState(GuestView guest, GuestView? previous) =>
         guest with
         {
+            LastKnownStatus = previous?.Status is GuestStatus.Unknown ? previous.LastKnownStatus : previous?.Status,
             Status = GuestStatus.Unknown,
             Halt = null,
             Cpu = null,
@@ -451,17 +496,6 @@ internal sealed class SnapshotBuilder
                 t.Type is "qmdestroy" or "vzdestroy" && t.Target == $"{vmid}" && !(t.EndedAt < _listedAt - ProxmoxLag)
             )
             .MaxBy(t => t.StartedAt);
-
-    private static DateTimeOffset? GetStartTime(DateTimeOffset? old, long? uptime, DateTimeOffset at)
-    {
-        if (uptime is not (> 0 and < MaxUptimeSeconds))
-        {
-            return null;
-        }
-
-        var started = DateTimeOffset.FromUnixTimeSeconds(at.AddSeconds(-uptime.Value).ToUnixTimeSeconds());
-        return old is { } before && (started - before).Duration() < StartJitter ? before : started;
-    }
 
     private static IReadOnlyList<string> ParseTags(IReadOnlyList<string>? old, string? tags)
     {

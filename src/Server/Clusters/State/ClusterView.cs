@@ -92,6 +92,12 @@ public sealed record NodeView
     public IReadOnlyList<double>? Load { get; init; }
     public DateTimeOffset? StartedAt { get; init; }
 
+    /// <summary>How often the uptime has fallen since the server started.</summary>
+    internal int Restarts { get; init; }
+
+    /// <summary>When the statistics last advanced, if the status is unknown because they are stale.</summary>
+    internal DateTimeOffset? StaleSince { get; init; }
+
     /// <summary>
     /// CPU temperature in whole degrees Celsius; null if SSH is not configured or the node has no sensor.
     /// </summary>
@@ -156,6 +162,15 @@ public sealed record GuestView
     public string? HaState { get; init; }
     public bool Template { get; init; }
 
+    /// <summary>How often the uptime has fallen since the server started.</summary>
+    internal int Restarts { get; init; }
+
+    /// <summary>How often the boot disk was resized since the server started.</summary>
+    internal int DiskResizes { get; init; }
+
+    /// <summary>While the status is unknown, the status before that. Null if there was none.</summary>
+    internal GuestStatus? LastKnownStatus { get; init; }
+
     /// <summary>Proxmox no longer lists the guest. The row holds its last known state.</summary>
     public bool Missing { get; init; }
 
@@ -164,6 +179,9 @@ public sealed record GuestView
     /// memory when its node goes down.
     /// </summary>
     internal bool MayBeRunning() => !Missing && Status is not (GuestStatus.Stopped or GuestStatus.Suspended);
+
+    /// <summary>Whether the guest is stopped or hibernated, or was when its status was last known.</summary>
+    internal bool WasLastSeenOff() => (LastKnownStatus ?? Status) is GuestStatus.Stopped or GuestStatus.Suspended;
 }
 
 public enum StorageStatus

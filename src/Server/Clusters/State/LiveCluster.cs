@@ -99,6 +99,8 @@ public sealed class LiveCluster
 
     internal TemporaryGuests TemporaryGuests { get; } = new();
 
+    internal PlannedReboots PlannedReboots { get; } = new();
+
     internal bool HasTaskSubscribers => !_taskSubscribers.IsEmpty;
 
     internal void PublishTaskProgress(TaskProgress progress)

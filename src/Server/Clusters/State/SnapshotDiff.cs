@@ -74,6 +74,7 @@ internal static class SnapshotDiff
         && a.MaxCpu == b.MaxCpu
         && a.MaxMemory == b.MaxMemory
         && a.MaxDisk == b.MaxDisk
+        && a.DiskResizes == b.DiskResizes
         && a.StartedAt == b.StartedAt
         && a.Pool == b.Pool
         && a.Lock == b.Lock

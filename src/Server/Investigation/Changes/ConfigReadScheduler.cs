@@ -77,7 +77,7 @@ internal sealed class ConfigReadScheduler
                     guest.Status,
                     guest.MaxCpu,
                     guest.MaxMemory,
-                    guest.MaxDisk,
+                    guest.DiskResizes,
                     string.Join(';', guest.Tags),
                     tasks[subject.Name].Max(task => task.EndedAt),
                     _lastLoggedUpdates.GetValueOrDefault(subject.Name)

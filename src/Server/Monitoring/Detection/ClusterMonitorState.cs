@@ -117,7 +117,12 @@ internal sealed class ClusterMonitorState(
             }
             else
             {
-                stopInfo = await stopAnalyzer.AnalyzeAsync(cluster, request.Guest, cancellationToken);
+                stopInfo = await stopAnalyzer.AnalyzeAsync(
+                    cluster,
+                    request.Guest,
+                    request.LastRunning,
+                    cancellationToken
+                );
             }
         }
     }

@@ -6,7 +6,7 @@ using Jarvis.Server.Monitoring.Alerts;
 namespace Jarvis.Server.Monitoring.Detection;
 
 /// <summary>A request to ask a node why one of its guests has stopped or paused without explanation.</summary>
-internal sealed record GuestProbeRequest(GuestView Guest, bool IsHalted);
+internal sealed record GuestProbeRequest(GuestView Guest, bool IsHalted, GuestSighting? LastRunning);
 
 /// <summary>
 /// The result of one evaluation. While the cluster is unreachable, earlier problems are assumed to persist.
@@ -20,19 +20,26 @@ internal sealed record EvaluationResult(
     bool IsUnreachable,
     IReadOnlyList<GuestProbeRequest> ProbeRequests,
     bool IsSettled
-);
+)
+{
+    /// <summary>The guests and nodes that are expected to be running. Null while the cluster is unreachable.</summary>
+    public IReadOnlyList<LastKnownState>? LastKnown { get; init; }
+}
 
 /// <summary>
 /// Detects lost quorum in one cluster, and runs a <see cref="NodeTracker"/> for each node and a
 /// <see cref="GuestCrashDetector"/> for each guest. It does no I/O and reads no clock, so the same inputs give the same
 /// results.
 /// </summary>
-internal sealed class ClusterStateTracker(IReadOnlyList<Alert> active)
+internal sealed class ClusterStateTracker(IReadOnlyList<Alert> active, IReadOnlyList<LastKnownState> lastKnown)
 {
     private readonly RecentTaskTracker _tasks = new();
     private readonly Dictionary<int, GuestCrashDetector> _guests = [];
     private readonly Dictionary<string, NodeTracker> _nodes = new(StringComparer.Ordinal);
     private readonly ILookup<string, Alert> _activeAlerts = active.ToLookup(a => a.Target);
+
+    /// <summary>The states from before the server started. Each is removed when its guest or node is first seen.</summary>
+    private readonly Dictionary<string, LastKnownState> _stored = lastKnown.ToDictionary(s => s.Target);
     private DateTimeOffset? _lastObservedAt;
     private bool _noQuorum = active.Any(a => a.Kind == AlertKinds.QuorumLost);
 
@@ -59,7 +66,13 @@ internal sealed class ClusterStateTracker(IReadOnlyList<Alert> active)
     {
         if (view.Header.BlindSince is { } since)
         {
-            return new([CreateUnreachableCondition(view, since)], IsUnreachable: true, [], IsSettled: false);
+            var isRebooting = view.Nodes is [var onlyNode] && context.RebootingNodes.Contains(onlyNode.Name);
+            return new(
+                isRebooting ? [] : [CreateUnreachableCondition(view, since)],
+                IsUnreachable: true,
+                [],
+                IsSettled: false
+            );
         }
 
         if (view.Header.ObservedAt is null)
@@ -73,7 +86,8 @@ internal sealed class ClusterStateTracker(IReadOnlyList<Alert> active)
         List<AlertCondition> conditions = [];
         if (view.Header.Quorate is { } quorate)
         {
-            _noQuorum = !quorate;
+            // The plan of a reboot states when it costs quorum.
+            _noQuorum = !quorate && (_noQuorum || context.RebootingNodes.Count == 0);
         }
 
         if (_noQuorum)
@@ -91,25 +105,29 @@ internal sealed class ClusterStateTracker(IReadOnlyList<Alert> active)
             );
         }
 
+        List<LastKnownState> expectedUp = [];
         var unreachableNodes = new Dictionary<string, AlertCondition?>(StringComparer.Ordinal);
         foreach (var node in view.Nodes)
         {
             if (!_nodes.TryGetValue(node.Name, out var tracker))
             {
-                _nodes[node.Name] = tracker = new(
-                    _activeAlerts[$"node/{node.Name}"]
-                        .Any(a => a.Kind is AlertKinds.NodeOffline or AlertKinds.NodeMissing)
-                );
+                _nodes[node.Name] = tracker = RestoreNode(node);
             }
 
             var condition = tracker.Evaluate(
                 node,
                 isNewPoll,
                 () =>
-                    context.FindMaintenance($"node/{node.Name}", node.Name)
-                    ?? _tasks.FindNodeShutdown(node.Name, context.Elapsed),
-                context.Now
+                    context.FindMaintenance($"node/{node.Name}", node.Name) is not null
+                    || _tasks.FindNodeShutdown(node.Name, context.Elapsed) is not null,
+                () => _tasks.IsBlockingStatistics(node.Name, context.Elapsed),
+                context
             );
+            if (tracker.LastKnown is { } nodeState)
+            {
+                expectedUp.Add(nodeState);
+            }
+
             // Without quorum, an offline node cannot be distinguished from a partitioned one, so all are grouped under
             // the quorum alert.
             if (_noQuorum && condition is not null)
@@ -142,11 +160,20 @@ internal sealed class ClusterStateTracker(IReadOnlyList<Alert> active)
                     _activeAlerts[$"guest/{guest.Vmid}"],
                     context
                 );
+                if (_stored.Remove($"guest/{guest.Vmid}", out var stored))
+                {
+                    detector.Restore(stored);
+                }
             }
 
-            if (Evaluate(guest, detector, unreachableNodes, isNewPoll, context))
+            if (Evaluate(view, guest, detector, unreachableNodes, isNewPoll, context))
             {
-                probeRequests.Add(new(guest, detector.State is TrackedGuestState.Halted));
+                probeRequests.Add(new(guest, detector.State is TrackedGuestState.Halted, detector.LastRunning));
+            }
+
+            if (detector.LastKnown is { } guestState)
+            {
+                expectedUp.Add(guestState);
             }
 
             GuestConditions.Add(guest, detector, unreachableNodes, context, conditions);
@@ -164,7 +191,10 @@ internal sealed class ClusterStateTracker(IReadOnlyList<Alert> active)
             }
         }
 
-        return new(conditions, IsUnreachable: false, probeRequests, !_guests.Values.Any(g => g.IsRestored));
+        return new(conditions, IsUnreachable: false, probeRequests, !_guests.Values.Any(g => g.IsRestored))
+        {
+            LastKnown = expectedUp,
+        };
     }
 
     /// <summary>Marks a requested probe as started. The guest then waits for its result without a timeout.</summary>
@@ -178,7 +208,20 @@ internal sealed class ClusterStateTracker(IReadOnlyList<Alert> active)
     public void CompleteProbe(int vmid, bool isIntentional) =>
         _guests.GetValueOrDefault(vmid)?.CompleteProbe(isIntentional);
 
+    private NodeTracker RestoreNode(NodeView node)
+    {
+        var target = $"node/{node.Name}";
+        // The node may have been shut down while the server was not running.
+        var wasUp = _stored.Remove(target) && !_tasks.EndsWithShutdown(node.Name);
+        var alert = _activeAlerts[target]
+            .FirstOrDefault(a =>
+                a.Kind is AlertKinds.NodeOffline or AlertKinds.NodeMissing or AlertKinds.NodeNotReporting
+            );
+        return new(node.Name, wasUp, alert);
+    }
+
     private bool Evaluate(
+        ClusterView view,
         GuestView guest,
         GuestCrashDetector detector,
         Dictionary<string, AlertCondition?> unreachableNodes,
@@ -208,8 +251,20 @@ internal sealed class ClusterStateTracker(IReadOnlyList<Alert> active)
         var needsProbe = false;
         if (observed is not ObservedGuestState.Running || detector.State is not TrackedGuestState.Running)
         {
+            var node = ClusterSnapshot.Find(view.Nodes, n => string.CompareOrdinal(n.Name, guest.Node));
+            // Stale statistics say nothing about a guest, so its state and its alert stay as they are.
+            if (node is { Status: NodeStatus.Unknown, StaleSince: not null })
+            {
+                return false;
+            }
+
             var explanation = ExplainDowntime(guest, detector, observed, context);
-            needsProbe = detector.Update(guest, observed, explanation, context.Elapsed, context.Now);
+            needsProbe = detector.Update(guest, observed, explanation, node?.StartedAt, context);
+        }
+
+        if (observed is ObservedGuestState.Running)
+        {
+            detector.RecordRunning(guest, context.Now);
         }
 
         if (guest.Lock is not null || observed is ObservedGuestState.Running)

@@ -12,6 +12,12 @@ internal sealed record EvaluationContext(
     Func<string, string?, string?> FindMaintenance
 )
 {
+    /// <summary>Whether the guest with the given VMID has an enabled service check.</summary>
+    public Func<int, bool> HasServiceCheck { get; init; } = static _ => false;
+
+    /// <summary>The nodes that Jarvis is rebooting.</summary>
+    public IReadOnlyList<string> RebootingNodes { get; init; } = [];
+
     public static EvaluationContext WithoutMaintenance(TimeSpan at, DateTimeOffset now) =>
         new(at, now, static (_, _) => null);
 }

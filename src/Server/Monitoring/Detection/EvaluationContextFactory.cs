@@ -1,18 +1,60 @@
+using System.Data.Common;
 using Jarvis.Server.Monitoring.Remediation;
+using Jarvis.Server.Monitoring.ServiceChecks;
 
 namespace Jarvis.Server.Monitoring.Detection;
 
-/// <summary>Supplies the time and the active maintenance windows for an evaluation.</summary>
-internal sealed class EvaluationContextFactory(RemediationRuleStore rules, TimeProvider time)
+/// <summary>Supplies the time, the planned downtime and the service checks for an evaluation.</summary>
+internal sealed class EvaluationContextFactory(
+    RemediationRuleStore rules,
+    ServiceCheckRegistry serviceChecks,
+    TimeProvider time
+)
 {
     private readonly long _startedAt = time.GetTimestamp();
 
     public async Task<EvaluationContext> CreateAsync(ClusterMonitorState state, CancellationToken cancellationToken)
     {
+        var key = state.Cluster.Key;
         var windows = await rules.GetWindowsOrCachedAsync(cancellationToken);
+        var checks = await GetServiceChecksAsync(cancellationToken);
+        var rebooting = state.Cluster.PlannedReboots.Nodes;
         var now = time.GetUtcNow();
         return new(time.GetElapsedTime(_startedAt), now, (target, node) =>
-            windows.FirstOrDefault(w => w.Covers(state.Cluster.Key, target, node, now))?.Description
-        );
+            windows.FirstOrDefault(w => w.Covers(key, target, node, now))?.Description
+            ?? FindReboot(rebooting, target, node)
+        )
+        {
+            HasServiceCheck = vmid =>
+                checks.Any(c => c.Definition.Vmid == vmid && c.Definition.Cluster == key && c.Settings.Enabled),
+            RebootingNodes = rebooting,
+        };
+    }
+
+    /// <summary>
+    /// A reboot by Jarvis is a maintenance window for the node, and for cluster-wide checks such as Ceph's health. The
+    /// node's guests are still expected to return.
+    /// </summary>
+    private static string? FindReboot(IReadOnlyList<string> rebooting, string target, string? node)
+    {
+        if (rebooting.Count == 0 || target.StartsWith("guest/", StringComparison.Ordinal))
+        {
+            return null;
+        }
+
+        return target is "cluster" || rebooting.Contains(node) ? "a reboot by Jarvis" : null;
+    }
+
+    private async Task<IEnumerable<TrackedCheck>> GetServiceChecksAsync(CancellationToken cancellationToken)
+    {
+        try
+        {
+            return (await serviceChecks.GetAllAsync(cancellationToken)).Select(entry => entry.Value);
+        }
+        catch (DbException)
+        {
+            // The database reports its own errors. Detection must continue without it.
+            return [];
+        }
     }
 }

@@ -10,6 +10,7 @@ internal static class GuestConditions
 {
     private const int MissedPollsBeforeAlert = 3;
     private const string StartAtBootLabel = "starts with its node";
+    private const string InterruptionLabel = "interrupted by";
     private const string StateLabel = "state";
 
     /// <summary>Adds the condition for the guest's state, if that state is a problem.</summary>
@@ -77,8 +78,12 @@ internal static class GuestConditions
         else if (detector.State is TrackedGuestState.Crashed)
         {
             var isConfirmed =
-                detector.StopInfo is { Cause: GuestStopCause.Crashed } or { StartsOnBoot: true }
-                || detector is { InterruptedBy: not null, IsAfterNodeBoot: false };
+                detector.StopInfo?.Cause is GuestStopCause.Crashed
+                || (
+                    detector.IsAfterNodeBoot
+                        ? detector.StopInfo?.StartsOnBoot is true
+                        : detector.InterruptedBy is not null
+                );
             conditions.Add(
                 CreateCondition(
                     AlertKinds.GuestCrashed,
@@ -137,6 +142,9 @@ internal static class GuestConditions
                     _ => "could not be read",
                 }
             ),
+            .. detector.InterruptedBy is { } interruption
+                ? [new Evidence(InterruptionLabel, interruption)]
+                : (Evidence[])[],
         ];
 
     /// <summary>Creates a detector in the state that a guest's stored alerts describe.</summary>
@@ -156,7 +164,14 @@ internal static class GuestConditions
         }
         else if (alertsByKind.GetValueOrDefault(AlertKinds.GuestCrashed) is { } crash)
         {
-            detector.Restore(TrackedGuestState.Crashed, 1, RestoreStopInfo(crash), context.Elapsed, context.Now);
+            detector.Restore(
+                TrackedGuestState.Crashed,
+                1,
+                RestoreStopInfo(crash),
+                context.Elapsed,
+                context.Now,
+                crash.Why.FirstOrDefault(w => w.What == InterruptionLabel)?.Seen
+            );
         }
         else if (alertsByKind.ContainsKey(AlertKinds.GuestUnreachable))
         {

@@ -1,5 +1,7 @@
+using Jarvis.Server.Clusters.Polling;
 using Jarvis.Server.Clusters.Queries.Guests;
 using Jarvis.Server.Clusters.State;
+using Jarvis.Server.Monitoring.Remediation;
 
 namespace Jarvis.Server.Monitoring.Detection;
 
@@ -15,14 +17,15 @@ namespace Jarvis.Server.Monitoring.Detection;
 internal sealed class GuestCrashDetector
 {
     public const int CrashLoopCount = 3;
+    private const string NodeBootPrefix = "the boot of ";
     public static readonly TimeSpan CrashLoopWindow = TimeSpan.FromMinutes(10);
     private static readonly TimeSpan GraceAfterTask = TimeSpan.FromSeconds(60);
     private static readonly TimeSpan GraceAfterBoot = TimeSpan.FromMinutes(5);
     private static readonly TimeSpan GraceForHa = TimeSpan.FromMinutes(3);
     private static readonly TimeSpan ProbeTimeout = TimeSpan.FromSeconds(15);
 
-    /// <summary>How long the cluster resource list may still show a restarted guest as stopped.</summary>
-    private static readonly TimeSpan MaxListLag = TimeSpan.FromSeconds(30);
+    /// <summary>How long the cluster resource list may still show a restarted guest as stopped. After that, it is stale.</summary>
+    private static readonly TimeSpan MaxListLag = TimeSpan.FromSeconds(60);
 
     public TrackedGuestState State { get; private set; } = TrackedGuestState.New;
     public string? Lock { get; set; }
@@ -45,6 +48,17 @@ internal sealed class GuestCrashDetector
     private bool _probeRequested;
     private bool _pauseIsIntentional;
     private TimeSpan _investigatingSince;
+    private LastKnownState? _lastRun;
+    private DateTimeOffset? _lastRunningAt;
+
+    /// <summary>Whether a service check or a tag says that the guest should be running.</summary>
+    private bool _isWatched;
+
+    /// <summary>The state to store, or null if the guest is intentionally off.</summary>
+    public LastKnownState? LastKnown => State is TrackedGuestState.Off && !_stoppedWithNode ? null : _lastRun;
+
+    public GuestSighting? LastRunning =>
+        _lastRun is not null && _lastRunningAt is { } at ? new(_lastRun.Node, at) : null;
 
     /// <summary>The guest was down when the server stopped, and has not been rechecked since.</summary>
     public bool IsRestored { get; private set; }
@@ -70,9 +84,12 @@ internal sealed class GuestCrashDetector
         int crashes,
         GuestStopAnalysis? stopInfo,
         TimeSpan at,
-        DateTimeOffset now
+        DateTimeOffset now,
+        string? interruptedBy = null
     )
     {
+        InterruptedBy = interruptedBy;
+        IsAfterNodeBoot = interruptedBy?.StartsWith(NodeBootPrefix, StringComparison.Ordinal) is true;
         State = state;
         StopInfo = stopInfo;
         ChangedAt = at;
@@ -89,23 +106,52 @@ internal sealed class GuestCrashDetector
         Halt = halt;
     }
 
+    /// <summary>Restores a guest that was expected to be running when the server stopped.</summary>
+    public void Restore(LastKnownState stored)
+    {
+        _lastRun = stored;
+        _lastRunningAt = stored.StartedAt;
+        if (State is TrackedGuestState.New)
+        {
+            State = TrackedGuestState.Running;
+        }
+    }
+
+    /// <summary>Notes that the guest is running. <see cref="LastKnown"/> changes only after a start or a migration.</summary>
+    public void RecordRunning(GuestView guest, DateTimeOffset now)
+    {
+        _lastRunningAt = now;
+        var hasRestarted = (guest.StartedAt - _lastRun?.StartedAt)?.Duration() >= UptimeTracker.StartJitter;
+        if (_lastRun?.Node != guest.Node || hasRestarted)
+        {
+            _lastRun = new($"guest/{guest.Vmid}", guest.Node, guest.StartedAt ?? now);
+        }
+    }
+
     /// <summary>Whether the guest is paused and a probe is still finding out if that was intentional.</summary>
     public bool IsProbePending(TimeSpan at) => !HaltReasons.IsFault(Halt) && at <= _graceUntil;
 
     /// <param name="guest">The current state of the guest.</param>
     /// <param name="observed">Its simplified status.</param>
     /// <param name="explanation">The explanation from tasks and maintenance windows.</param>
-    /// <param name="at">The monotonic time.</param>
-    /// <param name="now">The wall-clock time.</param>
+    /// <param name="nodeStartedAt">When the guest's node booted, or null if that is unknown.</param>
+    /// <param name="context">The time and the service checks.</param>
     /// <returns>Whether the guest has just stopped or halted and needs a probe.</returns>
     public bool Update(
         GuestView guest,
         ObservedGuestState observed,
         DowntimeExplanation explanation,
-        TimeSpan at,
-        DateTimeOffset now
+        DateTimeOffset? nodeStartedAt,
+        EvaluationContext context
     )
     {
+        var at = context.Elapsed;
+        if (observed is ObservedGuestState.Stopped && State is not (TrackedGuestState.Off or TrackedGuestState.New))
+        {
+            _isWatched = guest.Tags.Contains(Guardrails.KeepRunningTag) || context.HasServiceCheck(guest.Vmid);
+            CheckForNodeBoot(guest, nodeStartedAt);
+        }
+
         if (guest.Halt is { } halt)
         {
             // A fault is never intentional, even if the guest was paused before or was never seen running.
@@ -135,7 +181,7 @@ internal sealed class GuestCrashDetector
         )
         {
             ChangedAt = at;
-            ChangedAtUtc = now;
+            ChangedAtUtc = context.Now;
         }
 
         switch (State)
@@ -145,12 +191,14 @@ internal sealed class GuestCrashDetector
                 Halt = null;
                 InterruptedBy = null;
                 IsAfterNodeBoot = false;
+                // Without an uptime, the start time of the previous run would suggest a reboot of the node.
+                _lastRun = guest.StartedAt is null ? null : _lastRun;
                 break;
             case TrackedGuestState.Interrupted:
                 // A node can reboot between two polls without being seen offline.
                 IsAfterNodeBoot = previous is TrackedGuestState.Unreachable || explanation.IsNodeBoot;
                 InterruptedBy = IsAfterNodeBoot
-                    ? $"the boot of {guest.Node}"
+                    ? NodeBootPrefix + guest.Node
                     : explanation.Description ?? "an HA restart";
                 _graceUntil = at + GetGracePeriod(explanation.Reason);
                 break;
@@ -180,20 +228,45 @@ internal sealed class GuestCrashDetector
         StopInfo = (IsRestored, StopInfo?.Cause, stopInfo.Cause) switch
         {
             // A guest that crashed and was later shut down from inside must have been restarted in between.
-            (true, GuestStopCause.Crashed, GuestStopCause.ShutDownFromInside) => stopInfo with
-            {
-                Cause = GuestStopCause.Requested,
-            },
+            (true, GuestStopCause.Crashed, GuestStopCause.ShutDownFromInside) when !IsExpectedToRun(stopInfo) =>
+                stopInfo with
+                {
+                    Cause = GuestStopCause.Requested,
+                },
             (true, _, GuestStopCause.Unknown) => StopInfo,
             _ => stopInfo,
         };
         IsRestored = false;
+        if (IsAfterNodeBoot && stopInfo.RanSinceNodeBoot)
+        {
+            IsAfterNodeBoot = false;
+            InterruptedBy = null;
+        }
     }
 
     public void CompleteProbe(bool isIntentional)
     {
         _pauseIsIntentional = isIntentional;
         _graceUntil = TimeSpan.MinValue;
+    }
+
+    /// <summary>Whether a stop without a task is a problem even if nothing shows a crash.</summary>
+    private bool IsExpectedToRun(GuestStopAnalysis stopInfo) => _isWatched || stopInfo.StartsOnBoot is not false;
+
+    /// <summary>
+    /// A node can reboot unseen, while the server is down. It can also stop reporting without a reboot. Its boot time
+    /// decides whether a stopped guest waits for the node to start it, or is probed at once.
+    /// </summary>
+    private void CheckForNodeBoot(GuestView guest, DateTimeOffset? nodeStartedAt)
+    {
+        if (
+            State is TrackedGuestState.Running or TrackedGuestState.Unreachable
+            && _lastRun?.Node == guest.Node
+            && nodeStartedAt - _lastRun.StartedAt is { } bootedAfter
+        )
+        {
+            State = bootedAfter > UptimeTracker.StartJitter ? TrackedGuestState.Unreachable : TrackedGuestState.Running;
+        }
     }
 
     private TimeSpan GetGracePeriod(DowntimeReason reason)
@@ -245,8 +318,11 @@ internal sealed class GuestCrashDetector
                     // If the node rebooted, the stop request came from the node's own shutdown.
                     { Cause: GuestStopCause.Requested } when !IsAfterNodeBoot => DowntimeReason.Requested,
                     // A guest without "Start at boot" is expected to stay off after its node reboots.
-                    { StartsOnBoot: false } when IsAfterNodeBoot => DowntimeReason.Requested,
-                    { Cause: GuestStopCause.ShutDownFromInside } when InterruptedBy is null => DowntimeReason.Requested,
+                    { StartsOnBoot: false, Cause: GuestStopCause.Requested } => DowntimeReason.Requested,
+                    { StartsOnBoot: false } when IsAfterNodeBoot && !_isWatched => DowntimeReason.Requested,
+                    // A killed process leaves the same journal lines as a shutdown from inside.
+                    { Cause: GuestStopCause.ShutDownFromInside }
+                        when InterruptedBy is null && !IsExpectedToRun(StopInfo) => DowntimeReason.Requested,
                     { IsRunningAgain: true } when at - _investigatingSince <= MaxListLag => DowntimeReason.None,
                     null when at <= _graceUntil => DowntimeReason.None,
                     _ => DowntimeReason.Crashed,

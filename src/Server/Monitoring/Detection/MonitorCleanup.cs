@@ -12,6 +12,7 @@ internal sealed class MonitorCleanup(
     LiveClusters clusters,
     AlertStore alerts,
     IncidentStore incidents,
+    LastKnownStateStore lastKnownStates,
     HealthScanWorker healthScans,
     ClusterStateHistory stateHistory,
     IOptions<MonitoringOptions> options,
@@ -28,6 +29,8 @@ internal sealed class MonitorCleanup(
             {
                 await alerts.ClearAsync(alert.Id, $"{alert.Cluster} is no longer monitored.", cancellationToken);
             }
+
+            await lastKnownStates.DeleteOtherClustersAsync([.. clusters.All.Select(c => c.Key)], cancellationToken);
         }
 
         await alerts.Entries.ApplyRetentionAsync(time.GetUtcNow(), cancellationToken);

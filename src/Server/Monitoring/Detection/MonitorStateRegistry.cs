@@ -1,3 +1,4 @@
+using System.Data.Common;
 using System.Threading.Channels;
 using Jarvis.Server.Clusters.History;
 using Jarvis.Server.Clusters.Queries.Backups;
@@ -13,6 +14,7 @@ namespace Jarvis.Server.Monitoring.Detection;
 internal sealed class MonitorStateRegistry(
     LiveClusters clusters,
     AlertStore alerts,
+    LastKnownStateStore lastKnownStates,
     GuestStopAnalyzer stopAnalyzer,
     GuestFileSystems fileSystems,
     HealthDataReader healthData,
@@ -39,7 +41,7 @@ internal sealed class MonitorStateRegistry(
 
     /// <summary>
     /// Returns when the cluster was last evaluated. Nodes and guests that were off at the first evaluation are assumed
-    /// to be off intentionally.
+    /// to be off intentionally, unless they were running before the server started.
     /// </summary>
     public DateTimeOffset? GetLastEvaluatedAt(LiveCluster cluster) =>
         _states.FirstOrDefault(e => e.Cluster == cluster)?.LastEvaluatedAt;
@@ -85,7 +87,7 @@ internal sealed class MonitorStateRegistry(
             _monitored[cluster] = (
                 new(
                     cluster,
-                    new(activeAlerts),
+                    new(activeAlerts, await LoadLastKnownAsync(cluster, cancellationToken)),
                     new(cluster.Key, activeAlerts, vmid => fileSystems.GetUsage(cluster, vmid)),
                     new(cluster, activeAlerts, healthData, history, fileSystems, options.Value.SmartOfHardDisks, time),
                     stopAnalyzer,
@@ -96,6 +98,22 @@ internal sealed class MonitorStateRegistry(
         }
 
         _states = [.. current.Select(c => _monitored[c].State)];
+    }
+
+    private async Task<IReadOnlyList<LastKnownState>> LoadLastKnownAsync(
+        LiveCluster cluster,
+        CancellationToken cancellationToken
+    )
+    {
+        try
+        {
+            return await lastKnownStates.LoadAsync(cluster, cancellationToken);
+        }
+        catch (DbException)
+        {
+            // The database reports its own errors. Monitoring must start without it.
+            return [];
+        }
     }
 
     /// <summary>Ends the cluster subscriptions and cancels running probes. The states stay readable.</summary>

@@ -1,20 +1,49 @@
+using System.Globalization;
 using Jarvis.Server.Clusters.State;
 using Jarvis.Server.Monitoring.Alerts;
 
 namespace Jarvis.Server.Monitoring.Detection;
 
 /// <summary>Tracks the state of one node between evaluations.</summary>
-/// <param name="wasDown">Whether an alert said that the node was down when the server stopped.</param>
-internal sealed class NodeTracker(bool wasDown)
+/// <param name="name">The node's name.</param>
+/// <param name="wasUp">Whether the node was expected to be online when the server stopped.</param>
+/// <param name="alert">The node's alert that was active when the server stopped.</param>
+internal sealed class NodeTracker(string name, bool wasUp, Alert? alert)
 {
     private const int MissedPollsBeforeAlert = 3;
-    private bool _wasUp = wasDown;
+    private const string StaleLabel = "last statistics";
+
+    /// <summary>How long statistics must advance to end their alert, so that a slow pvestatd raises only one.</summary>
+    private static readonly TimeSpan RecoveryTime = TimeSpan.FromMinutes(1);
+
+    private readonly LastKnownState _online = new($"node/{name}", name, null);
+    private bool _wasUp = wasUp || alert is not null;
     private bool _isExpectedDown;
-    private int _missedPolls;
+    private int _missedPolls = alert is null ? 0 : MissedPollsBeforeAlert;
     private DateTimeOffset? _since;
+    private TimeSpan? _reportingSince;
+
+    // After a start of the server, stale statistics look current until they have been read a few times.
+    private AlertCondition? _stale = alert?.Why.Any(e => e.What == StaleLabel) is true
+        ? new(alert.Kind, alert.Target, name, name, alert.Severity, alert.Summary, alert.Why)
+        : null;
+
+    /// <summary>Null if the node is intentionally off.</summary>
+    public LastKnownState? LastKnown => _wasUp && !_isExpectedDown ? _online : null;
 
     /// <summary>Returns the node's problem, or null if it is online or intentionally off.</summary>
-    public AlertCondition? Evaluate(NodeView node, bool isNewPoll, Func<string?> getDowntimeReason, DateTimeOffset now)
+    /// <param name="node">The current state of the node.</param>
+    /// <param name="isNewPoll">Whether the cluster was polled since the last evaluation.</param>
+    /// <param name="isDowntimePlanned">Whether a task or maintenance window explains that the node is down.</param>
+    /// <param name="isStallExpected">Whether a task explains that the node's statistics stand still.</param>
+    /// <param name="context">The time.</param>
+    public AlertCondition? Evaluate(
+        NodeView node,
+        bool isNewPoll,
+        Func<bool> isDowntimePlanned,
+        Func<bool> isStallExpected,
+        EvaluationContext context
+    )
     {
         if (node is { Status: NodeStatus.Online, Missing: false })
         {
@@ -22,11 +51,14 @@ internal sealed class NodeTracker(bool wasDown)
             _isExpectedDown = false;
             _missedPolls = 0;
             _since = null;
-            return null;
+            _reportingSince ??= context.Elapsed;
+            return _stale = context.Elapsed - _reportingSince < RecoveryTime ? _stale : null;
         }
 
-        // A node that is off at the first evaluation is assumed to be off intentionally.
-        if (!_wasUp)
+        _reportingSince = null;
+        var isMember = node is { Status: NodeStatus.Unknown, Missing: false };
+        // A node that was never seen online is assumed to be off intentionally.
+        if (!_wasUp && !isMember)
         {
             return null;
         }
@@ -36,37 +68,54 @@ internal sealed class NodeTracker(bool wasDown)
             _missedPolls++;
         }
 
-        _since ??= now;
-        _isExpectedDown = _isExpectedDown || getDowntimeReason() is not null;
-        if (_isExpectedDown)
+        _since ??= context.Now;
+        var isPlanned = isDowntimePlanned();
+        _isExpectedDown |= isPlanned;
+        // A node stays intentionally off after its shutdown, but a running member of the cluster must report.
+        if (isMember ? isPlanned : _isExpectedDown)
         {
-            return null;
+            return _stale = null;
         }
 
+        if (isMember && (node.StaleSince is not null || _stale is not null))
+        {
+            return _stale ??= isStallExpected() ? null : CreateStaleCondition(node.StaleSince);
+        }
+
+        _stale = null;
         return (node.Missing, node.Status, _missedPolls >= MissedPollsBeforeAlert) switch
         {
             (true, _, true) => CreateCondition(
                 AlertKinds.NodeMissing,
                 AlertSeverity.Warning,
-                $"{node.Name} is no longer in the cluster's node list.",
+                $"{name} is no longer in the cluster's node list.",
                 new("missing from", $"{_missedPolls} polls", $"{MissedPollsBeforeAlert}", _since)
             ),
             (false, NodeStatus.Offline, _) => CreateCondition(
                 AlertKinds.NodeOffline,
                 AlertSeverity.Critical,
-                $"{node.Name} went offline unexpectedly.",
+                $"{name} went offline unexpectedly.",
                 new("state", "offline", "online", _since)
             ),
             (false, _, true) => CreateCondition(
                 AlertKinds.NodeNotReporting,
                 AlertSeverity.Warning,
-                $"{node.Name} is not reporting its status or that of its guests.",
+                $"{name} is not reporting its status or that of its guests.",
                 new("status unknown for", $"{_missedPolls} polls", $"{MissedPollsBeforeAlert}", _since)
             ),
             _ => null,
         };
-
-        AlertCondition CreateCondition(string kind, AlertSeverity severity, string summary, Evidence evidence) =>
-            new(kind, $"node/{node.Name}", node.Name, node.Name, severity, summary, [evidence]);
     }
+
+    private AlertCondition CreateStaleCondition(DateTimeOffset? since) =>
+        CreateCondition(
+            AlertKinds.NodeNotReporting,
+            AlertSeverity.Warning,
+            $"The statistics of {name} are stale, so the state of its guests and storages is unknown. "
+                + "Check the service pvestatd, which an unresponsive storage can block.",
+            new(StaleLabel, string.Create(CultureInfo.InvariantCulture, $"{since:u}"), At: since)
+        );
+
+    private AlertCondition CreateCondition(string kind, AlertSeverity severity, string summary, Evidence evidence) =>
+        new(kind, _online.Target, name, name, severity, summary, [evidence]);
 }

@@ -12,8 +12,28 @@ internal sealed class RecentTaskTracker
     /// <summary>Proxmox reports a guest's status up to ten seconds late, and is polled every ten seconds.</summary>
     private static readonly TimeSpan StatusLag = TimeSpan.FromSeconds(45);
 
+    /// <summary>The time for one update by pvestatd and one poll.</summary>
+    private static readonly TimeSpan StatusUpdateTime = TimeSpan.FromSeconds(25);
+
     /// <summary>A node that is shutting down stops its guests first.</summary>
     private static readonly TimeSpan NodeShutdownTime = TimeSpan.FromMinutes(10);
+
+    /// <summary>A container's first mount after a rollback waits about 45 s for ext4's multi-mount protection.</summary>
+    private static readonly TimeSpan MaxContainerStartTime = TimeSpan.FromMinutes(3);
+
+    /// <summary>How long a task counts as the reason for failing services. A backup may not interrupt them at all.</summary>
+    private static readonly TimeSpan MaxInterruption = TimeSpan.FromMinutes(10);
+
+    /// <summary>Proxmox ends these tasks, and starts the guest in a separate one.</summary>
+    private static readonly string[] RestartingTaskTypes =
+    [
+        "qmreboot",
+        "vzreboot",
+        "qmrollback",
+        "vzrollback",
+        "qmrestore",
+        "vzrestore",
+    ];
     private static readonly string[] HeavyTaskTypes =
     [
         "vzdump",
@@ -33,6 +53,7 @@ internal sealed class RecentTaskTracker
         "zfsscrub",
     ];
     private readonly Dictionary<string, (TaskView Task, TimeSpan? Ended)> _tasks = new(StringComparer.Ordinal);
+    private readonly Dictionary<string, TimeSpan> _firstSeenAt = new(StringComparer.Ordinal);
     private IReadOnlyList<TaskView>? _lastList;
 
     public void Update(IReadOnlyList<TaskView> tasks, TimeSpan at)
@@ -48,12 +69,14 @@ internal sealed class RecentTaskTracker
         foreach (var task in tasks)
         {
             listed.Add(task.Upid);
+            _firstSeenAt.TryAdd(task.Upid, at);
             _tasks[task.Upid] = (task, GetEndTime(task, isFirst, at));
         }
 
         foreach (var upid in _tasks.Keys.Where(k => !listed.Contains(k)).ToList())
         {
             _tasks.Remove(upid);
+            _firstSeenAt.Remove(upid);
         }
     }
 
@@ -63,17 +86,21 @@ internal sealed class RecentTaskTracker
         var vmidText = guest.Vmid.ToString(CultureInfo.InvariantCulture);
         TaskView? newest = null;
         var reason = DowntimeReason.None;
-        TaskView? reboot = null;
+        TaskView? restart = null;
         foreach (var (task, ended) in _tasks.Values)
         {
-            if (ended is { } end && (end == TimeSpan.MinValue || at - end > StatusLag))
+            if (!IsRecent(ended, at))
             {
                 continue;
             }
 
-            if (task is { Type: "qmreboot", State: not TaskState.Failed } && task.Target == vmidText)
+            if (
+                task.Target == vmidText
+                && task.State is not TaskState.Failed
+                && RestartingTaskTypes.Contains(task.Type)
+            )
             {
-                reboot = task;
+                restart = task;
             }
 
             DowntimeReason? candidate = null;
@@ -94,10 +121,13 @@ internal sealed class RecentTaskTracker
             }
         }
 
-        // Proxmox reboots a VM with two tasks: qmreboot shuts it down, then a separate qmstart starts it.
-        if (reboot is not null && newest is { Type: "qmstart", State: not TaskState.Failed })
+        // A guest is listed as stopped while it starts, and for a moment after the start that completes a restart.
+        if (
+            newest is { Type: "qmstart" or "vzstart", State: not TaskState.Failed }
+            && (restart is not null || newest.State is TaskState.Running)
+        )
         {
-            newest = reboot;
+            newest = restart ?? newest;
             reason = DowntimeReason.Temporary;
         }
 
@@ -112,6 +142,52 @@ internal sealed class RecentTaskTracker
             IsNodeBoot: newest.Type is "startall"
         );
     }
+
+    /// <summary>
+    /// Whether a container on the node is starting or being rolled back, or just was. pvestatd waits for the container.
+    /// </summary>
+    public bool IsBlockingStatistics(string node, TimeSpan at) =>
+        _tasks.Values.Any(t =>
+            t.Task.Node == node
+            && t.Task.Type is "vzstart" or "vzrollback" or "vzreboot"
+            && t.Ended != TimeSpan.MinValue
+            && (
+                t.Ended is { } end
+                    ? at - end <= StatusUpdateTime
+                    : at - _firstSeenAt[t.Task.Upid] <= MaxContainerStartTime
+            )
+        );
+
+    /// <summary>Whether the last activity of the node was to stop all its guests, however long ago.</summary>
+    public bool EndsWithShutdown(string node)
+    {
+        var tasks = _tasks.Values.Select(t => t.Task).Where(t => t.Node == node).ToList();
+        return tasks.Exists(stop => stop.Type is "stopall" && !tasks.Exists(t => t.StartedAt > stop.EndedAt));
+    }
+
+    /// <summary>Whether a task is taking the guest's services down, or has just done so.</summary>
+    public static bool IsInterrupting(ClusterView view, GuestView guest, DateTimeOffset now)
+    {
+        var vmidText = guest.Vmid.ToString(CultureInfo.InvariantCulture);
+        return view.Tasks.Any(task =>
+            (
+                task.Target == vmidText
+                    ? InterruptsServices(task.Type)
+                    : task.Type is "stopall" && task.Node == guest.Node
+            )
+            && (
+                task.EndedAt is { } end
+                    ? task.State is not TaskState.Failed && (now - end).Duration() <= StatusLag
+                    : (now - task.StartedAt).Duration() <= MaxInterruption
+            )
+        );
+    }
+
+    private static bool InterruptsServices(string type) =>
+        GetGuestTaskReason(type) is not null && type is not ("qmigrate" or "qmsnapshot" or "vzsnapshot");
+
+    private static bool IsRecent(TimeSpan? ended, TimeSpan at) =>
+        ended is not { } end || (end != TimeSpan.MinValue && at - end <= StatusLag);
 
     /// <summary>Returns when the task was first seen finished, or null while it runs.</summary>
     private TimeSpan? GetEndTime(TaskView task, bool isFirstList, TimeSpan at)

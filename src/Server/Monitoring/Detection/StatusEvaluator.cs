@@ -12,6 +12,7 @@ internal sealed class StatusEvaluator(
     AlertStore alerts,
     IncidentStore incidents,
     AlertReconciler alertReconciler,
+    LastKnownStateStore lastKnownStates,
     EvaluationContextFactory contexts,
     FirstCheckTracker checkTracker,
     MonitorErrorHandler errors
@@ -48,6 +49,11 @@ internal sealed class StatusEvaluator(
                 result.Conditions,
                 cancellationToken
             );
+            if (result.LastKnown is { } lastKnown)
+            {
+                await lastKnownStates.SaveAsync(state.Cluster, lastKnown, cancellationToken);
+            }
+
             state.IsSettled |= result.IsSettled;
             if (state.IsSettled)
             {

@@ -26,7 +26,7 @@ internal sealed record GuardrailViolation(GuardrailKind Guardrail, string Reason
 /// <summary>Decides whether a runbook may run. Has no side effects.</summary>
 internal static class Guardrails
 {
-    /// <summary>A guest with this tag is restarted even if it may have been shut down from inside.</summary>
+    /// <summary>A guest with this tag raises an alert even if it may have been shut down from inside.</summary>
     public const string KeepRunningTag = "jarvis-keep-running";
 
     private const string MonitorOnlyReason =

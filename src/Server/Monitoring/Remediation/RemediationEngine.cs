@@ -278,16 +278,6 @@ internal sealed class RemediationEngine(
         }
 
         var plannedCall = (RemediationPlan.Call)plan;
-        if (plannedCall.ApprovalReason is null && WasRestartedRecently(guardrailContext))
-        {
-            plannedCall = plannedCall with
-            {
-                ApprovalReason =
-                    $"{incident.Name} stopped again after a recent restart and may have been shut down from "
-                    + $"inside. Approve only if it should be running.",
-            };
-        }
-
         var level =
             runbook.RequiredAutonomy > AutonomyLevel.Propose && plannedCall.ApprovalReason is null
                 ? guardrailContext.Autonomy.Level
@@ -306,20 +296,6 @@ internal sealed class RemediationEngine(
             ? await RunFixAsync(incident, runbook, caller, call, plannedCall, cancellationToken)
             : await ProposeAsync(incident, runbook, call, plannedCall, cancellationToken);
     }
-
-    /// <summary>Without proof of a crash, a guest is restarted automatically at most once a day.</summary>
-    private static bool WasRestartedRecently(GuardrailContext context) =>
-        context.Incident.Kind is AlertKinds.GuestCrashed
-        && !context.RunbookContext.Tags.Contains(Guardrails.KeepRunningTag)
-        && context.RunbookContext.AlertEvidence.All(w => w.What != Evidence.ProofOfCrash)
-        // A second alert in the same incident means that the guest was running in between.
-        && context.RecentIncidents.Any(i =>
-            (i.Id != context.Incident.Id || i.Alerts.Count > 1)
-            && i.Target == context.Incident.Target
-            && i.Attempts.Any(a =>
-                a.Runbook == context.Runbook.Name && (context.Now - a.At).Duration() < TimeSpan.FromDays(1)
-            )
-        );
 
     private async Task<Incident?> ProposeAsync(
         Incident incident,

@@ -10,6 +10,7 @@ namespace Jarvis.Server.Monitoring.Remediation;
 
 /// <summary>Finds the runbook for an alert, and builds its context and autonomy level.</summary>
 internal sealed class RunbookResolver(
+    AlertStore alerts,
     IEnumerable<Runbook> runbooks,
     CustomRunbookRegistry customRunbooks,
     RunbookToolInvoker invoker,
@@ -70,13 +71,15 @@ internal sealed class RunbookResolver(
             return null;
         }
 
+        var snapshot = live.Current;
         var context = new RunbookContext
         {
             Kind = kind,
             Target = target,
             Node = node,
             AlertEvidence = evidence,
-            Snapshot = live.Current,
+            Snapshot = snapshot,
+            UnprovenStops = UnprovenStops.Find(snapshot, alerts.Active),
             WritesPerIncident = invoker.WritesPerIncident,
             ReadAsync = static (_, _, _) => Task.FromResult(new ToolReadResult(null, null)),
         };

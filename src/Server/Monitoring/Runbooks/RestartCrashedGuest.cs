@@ -21,10 +21,13 @@ internal abstract class RestartCrashedGuest(GuestType type) : Runbook
     public override bool AppliesTo(RunbookContext context) =>
         context.Guest is { Template: false } guest && guest.Type == type;
 
-    public override async ValueTask<RemediationPlan> PlanAsync(
-        RunbookContext context,
-        CancellationToken cancellationToken
-    )
+    public override ValueTask<RemediationPlan> PlanAsync(RunbookContext context, CancellationToken cancellationToken) =>
+        new(Plan(context));
+
+    public override ValueTask<bool> IsFixedAsync(RunbookContext context, CancellationToken cancellationToken) =>
+        new(context.Guest is { Missing: false, Status: GuestStatus.Running });
+
+    private static RemediationPlan Plan(RunbookContext context)
     {
         if (context.Guest is not { Missing: false } guest)
         {
@@ -46,46 +49,10 @@ internal abstract class RestartCrashedGuest(GuestType type) : Runbook
             return new RemediationPlan.Blocked($"{guest.Name} is managed by HA ({state}).");
         }
 
-        var call = new RemediationPlan.Call(
+        return new RemediationPlan.Call(
             new() { ["guest"] = guest.Vmid },
-            $"Start {guest.Name} ({guest.Vmid}) on {guest.Node}"
+            $"Start {guest.Name} ({guest.Vmid}) on {guest.Node}",
+            UnprovenStops.HasProof(context.AlertEvidence) ? null : UnprovenStops.GetApprovalReason(guest)
         );
-        return await IsExpectedToRunAsync(guest, context, cancellationToken)
-            ? call
-            : call with
-            {
-                ApprovalReason =
-                    $"{guest.Name} is not set to start at boot and may have been shut down from inside. "
-                    + $"Approve only if it should be running.",
-            };
-    }
-
-    public override ValueTask<bool> IsFixedAsync(RunbookContext context, CancellationToken cancellationToken) =>
-        new(context.Guest is { Missing: false, Status: GuestStatus.Running });
-
-    /// <summary>
-    /// Only the node's journal can distinguish a crash from a shutdown inside the guest. Without that proof, the tag or
-    /// "Start at boot" decides.
-    /// </summary>
-    private static async Task<bool> IsExpectedToRunAsync(
-        GuestView guest,
-        RunbookContext context,
-        CancellationToken cancellationToken
-    )
-    {
-        if (guest.Tags.Contains(Guardrails.KeepRunningTag))
-        {
-            return true;
-        }
-
-        if (context.AlertEvidence.Any(w => w.What == Evidence.ProofOfCrash))
-        {
-            return true;
-        }
-
-        var config = await context.ReadAsync("get_guest_config", new() { ["guest"] = guest.Vmid }, cancellationToken);
-        return config.GetProperty("settings") is { } settings
-            && settings.TryGetProperty("onboot", out var onboot)
-            && onboot.GetString() == "1";
     }
 }

@@ -31,6 +31,9 @@ internal sealed record RunbookContext
     /// <summary>The evidence collected when the incident was diagnosed.</summary>
     public IReadOnlyList<Evidence> IncidentEvidence { get; init; } = [];
 
+    /// <summary>The cluster's guests that stopped unexpectedly without proof of a crash.</summary>
+    public IReadOnlyList<GuestView> UnprovenStops { get; init; } = [];
+
     /// <summary>When the incident was opened, or null for a manual run.</summary>
     public DateTimeOffset? OpenedAt { get; init; }
 

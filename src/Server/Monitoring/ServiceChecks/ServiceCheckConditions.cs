@@ -20,7 +20,7 @@ internal static class ServiceCheckConditions
 
     public static IReadOnlySet<string> Kinds { get; } = Rules.Select(rule => rule.Kind).ToHashSet();
 
-    public static bool IsStopped(GuestView guest) => guest.Status is not (GuestStatus.Running or GuestStatus.Unknown);
+    public static bool IsStopped(GuestView guest) => guest.Status is GuestStatus.Paused || guest.WasLastSeenOff();
 
     public static string GetTarget(GuestView guest) =>
         string.Create(CultureInfo.InvariantCulture, $"guest/{guest.Vmid}");

@@ -1,4 +1,5 @@
 using Jarvis.Server.Clusters.State;
+using Jarvis.Server.Monitoring.Detection;
 using Jarvis.Server.Monitoring.ServiceChecks.Probes;
 using Jarvis.Server.Monitoring.ServiceChecks.Storage;
 
@@ -95,7 +96,21 @@ internal sealed class ServiceCheckRunner(
         }
 
         var result = await prober.RunAsync(cluster, guest, check.Settings, cancellationToken);
-        return (result, isStopped || time.GetUtcNow() - guest.StartedAt < BootTime);
+        return (result, isStopped || IsDowntimeExpected(cluster, guest));
+    }
+
+    /// <summary>Whether the guest is booting, or a task or a planned reboot of its node has taken it down.</summary>
+    private bool IsDowntimeExpected(LiveCluster cluster, GuestView guest)
+    {
+        var now = time.GetUtcNow();
+        var snapshot = cluster.Current;
+        // A node that is offline unexpectedly has an alert.
+        var isNodeShutDown =
+            snapshot.Node(guest.Node)?.Status is NodeStatus.Offline && alerter.FindOutage(cluster.Key, guest) is null;
+        return now - guest.StartedAt < BootTime
+            || isNodeShutDown
+            || cluster.PlannedReboots.Nodes.Contains(guest.Node)
+            || RecentTaskTracker.IsInterrupting(snapshot.View, guest, now);
     }
 
     private async Task<List<TrackedCheck>> GetEnabledAsync(

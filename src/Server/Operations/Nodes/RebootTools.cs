@@ -121,6 +121,7 @@ internal sealed class RebootTools(
         }
 
         await qdevice.RequireConnectedAsync(liveCluster, node.Value, run, cancellationToken);
+        using var planned = liveCluster.PlannedReboots.Begin(node.Value);
         return await ceph.RunAsync(
             liveCluster,
             node.Value,

@@ -1,7 +1,9 @@
+using System.Globalization;
 using Jarvis.Server.Clusters.Polling;
 using Jarvis.Server.Clusters.State;
 using Jarvis.Server.Events;
 using static Jarvis.Server.Tests.Clusters.Readings;
+using ClusterResource = Jarvis.Proxmox.Wire.ClusterResource;
 
 namespace Jarvis.Server.Tests.Clusters.Polling;
 
@@ -106,6 +108,112 @@ public sealed class ChangeEventFactoryTests
         );
 
         Assert.Equal(expected, Assert.Single(events).Type);
+    }
+
+    [Fact]
+    public void A_stalled_pvestatd_is_stale_and_never_a_reboot_and_guests_that_are_off_log_nothing()
+    {
+        var stopped = Guest(101, status: "stopped", uptime: 0);
+        var template = Guest(900, status: "stopped", uptime: 0) with { Template = true };
+        ClusterResource[] frozen = [Node("pve1"), Guest(100), stopped, template];
+        ClusterResource[] expired =
+        [
+            .. frozen.Select(row => new ClusterResource
+            {
+                Id = row.Id,
+                Type = row.Type,
+                Node = row.Node,
+                VmId = row.VmId,
+                Status = "unknown",
+            }),
+        ];
+        ClusterReading[] readings =
+        [
+            .. Enumerable.Range(0, 40).Select(poll => Reading(poll * 10, poll <= 30 ? frozen : expired)),
+            Reading(400, Node("pve1") with { Uptime = 100_400 }, Guest(100, uptime: 1400), stopped, template),
+        ];
+
+        var events = Enumerable
+            .Range(2, readings.Length - 1)
+            .SelectMany(count =>
+                EventsOfLastReading(readings[..count]).Select(e => $"{(count - 1) * 10} s: {e.Summary}")
+            );
+
+        Assert.Equal(
+            [
+                "40 s: The statistics of node pve1 are stale.",
+                "40 s: The state of guest-100 (VM 100) is unknown.",
+                "400 s: Node pve1 is online.",
+                "400 s: guest-100 (VM 100) is running.",
+            ],
+            events
+        );
+    }
+
+    [Theory]
+    [InlineData(20, "node.rebooted guest.restarted")]
+    [InlineData(100_000, "")]
+    [InlineData(100_010, "")]
+    public void Only_a_falling_uptime_is_a_reboot(long uptime, string expected) =>
+        Assert.Equal(
+            expected.Split(' ', StringSplitOptions.RemoveEmptyEntries),
+            EventsOfLastReading(
+                    Reading(0, Node("pve1"), Guest(100, uptime: 100_000)),
+                    Reading(3600, Node("pve1") with { Uptime = uptime }, Guest(100, uptime: uptime))
+                )
+                .Select(e => e.Type)
+        );
+
+    [Fact]
+    public void A_node_that_rejoins_with_its_old_statistics_is_offline_until_they_advance()
+    {
+        ClusterReading[] rejoined =
+        [
+            Reading(0, Node("pve1")),
+            Reading(10, Node("pve1", "offline")),
+            Reading(90, Node("pve1", "offline")),
+            Reading(100, Node("pve1")),
+        ];
+
+        Assert.Empty(EventsOfLastReading(rejoined));
+        Assert.Equal(
+            "node.online",
+            Assert.Single(EventsOfLastReading([.. rejoined, Reading(110, Node("pve1") with { Uptime = 30 })])).Type
+        );
+    }
+
+    [Theory]
+    [InlineData("running 973, stopped 1024, running 973", 0)]
+    [InlineData("running 973, running 974", 0)]
+    [InlineData("stopped 1024, running 973, running 1946, stopped 2048", 1)]
+    [InlineData("running 973, stopped 1024, stopped 2048, running 1946", 1)]
+    [InlineData("stopped 1024, running 973, stopped 2048", 1)]
+    public void Only_a_resize_changes_the_disk_of_a_container(string statusesAndMiB, int changes)
+    {
+        var readings = statusesAndMiB
+            .Split(", ")
+            .Select(step => step.Split(' '))
+            .Select(
+                (step, poll) =>
+                    Reading(
+                        poll,
+                        Node("pve1"),
+                        Guest(200, status: step[0]) with
+                        {
+                            Type = "lxc",
+                            MaxDisk = long.Parse(step[1], CultureInfo.InvariantCulture) << 20,
+                        }
+                    )
+            )
+            .ToArray();
+
+        Assert.Equal(
+            changes,
+            Enumerable
+                .Range(2, readings.Length - 1)
+                .SelectMany(count => EventsOfLastReading(readings[..count]))
+                .Count(e => e.Type == "guest.changed")
+        );
     }
 
     [Fact]

@@ -28,6 +28,26 @@ public sealed class ConfirmedGuestStatesTests
         Assert.Equal([expected, listed], rows.Select(r => r.Status));
     }
 
+    [Theory]
+    [InlineData("running", 1946)]
+    [InlineData("stopped", 1024)]
+    public void The_confirmed_size_of_a_running_container_applies_only_while_it_runs(string listed, long expected)
+    {
+        var states = new ConfirmedStates();
+        states.AddGuest(
+            new()
+            {
+                VmId = 200,
+                Uptime = 60,
+                MaxDisk = 1946,
+            },
+            DateTimeOffset.UnixEpoch
+        );
+        var row = Readings.Guest(200, status: listed) with { Type = "lxc", MaxDisk = 1024 };
+
+        Assert.Equal(expected, Assert.Single(states.Apply([row], DateTimeOffset.UnixEpoch)).MaxDisk);
+    }
+
     [Fact]
     public async Task The_cluster_view_shows_a_power_action_as_soon_as_it_has_finished()
     {

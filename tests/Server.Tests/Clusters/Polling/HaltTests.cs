@@ -103,7 +103,10 @@ public sealed class HaltTests
     private static ClusterReading Listed(double seconds, string status, string? guestLock = null) =>
         Reading(
             seconds,
-            Node("pve1"),
+            Node("pve1") with
+            {
+                Uptime = 100_000 + (long)seconds,
+            },
             Guest(100, status: status, uptime: 1000 + (long)seconds) with
             {
                 Lock = guestLock,

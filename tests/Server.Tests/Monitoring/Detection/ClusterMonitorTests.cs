@@ -40,10 +40,10 @@ public sealed class ClusterMonitorTests
     }
 
     [Fact]
-    public async Task A_guest_that_powers_itself_off_raises_nothing()
+    public async Task A_guest_without_start_at_boot_that_powers_itself_off_raises_nothing()
     {
         await using var rig = await StartMonitoredAsync(1);
-        var guest = FindRunningGuest(rig, "lab1");
+        var guest = rig.Clusters.Only!.Current.Guest(104)!;
         await rig.Simulators[0].AddFaultAsync("guest-poweroff", $"{guest.Vmid}", null, Cancellation);
         await rig.WaitForViewAsync(rig.Clusters.Only!, v =>
             v.Guests.Single(g => g.Vmid == guest.Vmid).Status is GuestStatus.Stopped

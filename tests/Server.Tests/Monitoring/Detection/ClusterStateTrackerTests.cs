@@ -25,19 +25,59 @@ public sealed class ClusterStateTrackerTests
         Assert.Empty(harness.Evaluate());
     }
 
-    [Fact]
-    public void A_guest_that_shut_itself_down_raises_no_alert()
+    [Theory]
+    [InlineData(false, false, null, false)]
+    [InlineData(true, false, null, true)]
+    [InlineData(null, false, null, true)]
+    [InlineData(false, true, null, true)]
+    [InlineData(false, false, "jarvis-keep-running", true)]
+    public void A_stop_that_looks_like_a_shutdown_is_a_warning_if_the_guest_should_be_running(
+        bool? startsOnBoot,
+        bool hasServiceCheck,
+        string? tag,
+        bool isAlerted
+    )
     {
         var harness = new TrackerHarness();
+        harness.GuestsWithServiceChecks.Add(hasServiceCheck ? 101 : 102);
         harness.Evaluate();
-        harness.Set(101, GuestStatus.Stopped);
+        harness.Set(101, g => g with { Status = GuestStatus.Stopped, Tags = tag is null ? [] : [tag] });
         harness.Evaluate();
         harness.Tracker.CompleteProbe(
             101,
-            new GuestStopAnalysis(GuestStopCause.ShutDownFromInside, "101.scope: Deactivated successfully.", true)
+            new GuestStopAnalysis(
+                GuestStopCause.ShutDownFromInside,
+                "101.scope: Deactivated successfully.",
+                startsOnBoot
+            )
         );
-        Assert.Empty(harness.Evaluate(0));
-        Assert.Empty(harness.Evaluate(600));
+        AlertSeverity[] expected = isAlerted ? [AlertSeverity.Warning] : [];
+        Assert.Equal(expected, harness.EvaluateConditions(0).Select(c => c.Severity));
+        Assert.Equal(expected, harness.EvaluateConditions(600).Select(c => c.Severity));
+    }
+
+    [Theory]
+    [InlineData("vzrollback", "vzstart")]
+    [InlineData("qmrollback", "qmstart")]
+    [InlineData("vzrestore", "vzstart")]
+    [InlineData("vzstop", "vzstart")]
+    public void A_slow_start_after_a_task_is_not_a_crash(string type, string startType)
+    {
+        var harness = new TrackerHarness();
+        harness.Evaluate();
+        harness.EndTask(harness.BeginTask(type, "101"));
+        var start = harness.BeginTask(startType, "101");
+        harness.Set(101, GuestStatus.Stopped);
+        for (var poll = 0; poll < 12; poll++)
+        {
+            Assert.Empty(harness.Evaluate());
+            Assert.Empty(harness.ProbeRequests);
+        }
+
+        harness.EndTask(start);
+        Assert.Empty(harness.Evaluate());
+        harness.Set(101, GuestStatus.Running);
+        Assert.Empty(harness.Evaluate());
     }
 
     [Fact]
@@ -121,7 +161,7 @@ public sealed class ClusterStateTrackerTests
         harness.Evaluate();
         harness.EndTask(harness.BeginTask("qmstop", "101"));
         harness.Evaluate(1);
-        harness.BeginTask("qmstart", "101");
+        harness.EndTask(harness.BeginTask("qmstart", "101"));
         harness.Evaluate(1);
         harness.Set(101, GuestStatus.Stopped);
         harness.Evaluate(5);
@@ -311,14 +351,16 @@ public sealed class ClusterStateTrackerTests
     [Theory]
     [InlineData(GuestStopCause.Requested, null, false)]
     [InlineData(GuestStopCause.Requested, "kvm[1]: segfault", false)]
-    [InlineData(GuestStopCause.ShutDownFromInside, "kvm[1]: segfault", false)]
+    [InlineData(GuestStopCause.ShutDownFromInside, "kvm[1]: segfault", true)]
+    [InlineData(GuestStopCause.ShutDownFromInside, "kvm[1]: segfault", false, false)]
     [InlineData(GuestStopCause.ShutDownFromInside, null, true)]
     [InlineData(GuestStopCause.Crashed, "kvm[1]: segfault", true)]
     [InlineData(GuestStopCause.Unknown, "kvm[1]: segfault", true)]
     public void A_guest_that_was_down_before_a_server_restart_is_probed_once_before_the_state_is_settled(
         GuestStopCause probeResult,
         string? proof,
-        bool isAlerted
+        bool isAlerted,
+        bool startsOnBoot = true
     )
     {
         var harness = new TrackerHarness(
@@ -342,7 +384,7 @@ public sealed class ClusterStateTrackerTests
         Assert.Equal([Crashed], harness.Evaluate());
         Assert.Empty(harness.ProbeRequests);
         Assert.False(harness.IsSettled);
-        harness.Tracker.CompleteProbe(101, new GuestStopAnalysis(probeResult, null, true));
+        harness.Tracker.CompleteProbe(101, new GuestStopAnalysis(probeResult, null, startsOnBoot));
         Assert.Equal(isAlerted ? [Crashed] : (string[])[], harness.Evaluate());
         Assert.True(harness.IsSettled);
         Assert.Empty(harness.ProbeRequests);

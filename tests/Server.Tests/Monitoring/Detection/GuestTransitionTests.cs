@@ -179,5 +179,11 @@ public sealed class GuestTransitionTests
     }
 
     private void Update(GuestCrashDetector tracker, ObservedGuestState observed, DowntimeReason reason) =>
-        tracker.Update(Guest, observed, new(reason, "a task"), _at += TimeSpan.FromSeconds(1), Readings.Start + _at);
+        tracker.Update(
+            Guest,
+            observed,
+            new(reason, "a task"),
+            null,
+            EvaluationContext.WithoutMaintenance(_at += TimeSpan.FromSeconds(1), Readings.Start + _at)
+        );
 }

@@ -48,7 +48,7 @@ public sealed class ResourceCheckTests
 
         // A stop followed by a start has the same gap. Then the node is asked.
         var analysis = await lab.Get<GuestStopAnalyzer>()
-            .AnalyzeAsync(lab.Cluster, lab.Cluster.Current.Guest(102)!, CheckHarness.Cancellation);
+            .AnalyzeAsync(lab.Cluster, lab.Cluster.Current.Guest(102)!, null, CheckHarness.Cancellation);
         Assert.True(analysis.IsRunningAgain);
     }
 
@@ -61,7 +61,7 @@ public sealed class ResourceCheckTests
         harness.Evaluate();
         harness.Tracker.CompleteProbe(101, GuestStopAnalysis.Unknown with { IsRunningAgain = true });
 
-        Assert.Empty(harness.Evaluate(20));
+        Assert.Empty(harness.Evaluate(50));
         Assert.Equal(["guest-crashed guest/101"], harness.Evaluate(20));
     }
 

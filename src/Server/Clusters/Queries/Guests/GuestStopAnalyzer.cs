@@ -4,6 +4,7 @@ using Jarvis.Server.Clusters.Privileges;
 using Jarvis.Server.Clusters.State;
 using Jarvis.Server.Hosts.Commands;
 using Jarvis.Server.Hosts.Ssh;
+using ClusterTask = Jarvis.Proxmox.Wire.ClusterTask;
 
 namespace Jarvis.Server.Clusters.Queries.Guests;
 
@@ -22,11 +23,17 @@ public enum GuestStopCause
 /// </summary>
 internal sealed record GuestStopAnalysis(GuestStopCause Cause, string? Evidence, bool? StartsOnBoot)
 {
-    /// <summary>A task has started the guest again and its node reports it as running: the cluster's list is out of date.</summary>
+    /// <summary>The guest is starting, or its node reports it as running: the cluster's list is out of date.</summary>
     public bool IsRunningAgain { get; init; }
+
+    /// <summary>A task has started or stopped the guest since its node booted, so the reboot does not explain the stop.</summary>
+    public bool RanSinceNodeBoot { get; init; }
 
     public static GuestStopAnalysis Unknown { get; } = new(GuestStopCause.Unknown, null, null);
 }
+
+/// <summary>The node on which a guest is last known to have been running, and when.</summary>
+internal sealed record GuestSighting(string Node, DateTimeOffset At);
 
 /// <summary>
 /// Determines why a guest stopped. Neither a crash nor a shutdown from inside the guest leaves a task, so the node's
@@ -36,15 +43,27 @@ internal sealed partial class GuestStopAnalyzer(
     LookupService lookupService,
     WriteAccess writeAccess,
     SshHostResolver hosts,
-    SshCommandRunner commands
+    SshCommandRunner commands,
+    TimeProvider time
 )
 {
     private const int JournalLineCount = 300;
-    private const int RecentTaskCount = 30;
+    private const int RecentTaskCount = 200;
     private const int LinesBeforeStop = 30;
     private const int LinesAfterStop = 5;
     private static readonly TimeSpan CacheDuration = TimeSpan.FromSeconds(5);
     private static readonly TimeSpan MaxCrashTimeGap = TimeSpan.FromSeconds(10);
+
+    /// <summary>After a longer time without an observation, the stop may be older than the journal's latest lines.</summary>
+    private static readonly TimeSpan MaxObservationGap = TimeSpan.FromMinutes(1);
+
+    /// <summary>The periods in which an older stop is searched. A longer one is read only if the shorter has no result.</summary>
+    private static readonly TimeSpan[] JournalPeriods =
+    [
+        TimeSpan.FromHours(1),
+        TimeSpan.FromDays(1),
+        TimeSpan.FromDays(7),
+    ];
     private static readonly string[] StopTaskTypes =
     [
         "qmstop",
@@ -55,32 +74,24 @@ internal sealed partial class GuestStopAnalyzer(
         "qmsuspend",
     ];
 
+    /// <summary>These tasks usually leave a guest stopped, but can also resume a VM without a start task.</summary>
+    private static readonly string[] ReplaceTaskTypes = ["qmrollback", "vzrollback", "qmrestore", "vzrestore"];
+    private static readonly string[] StartTaskTypes = ["qmstart", "vzstart", "qmreboot", "vzreboot"];
+
+    /// <param name="cluster">The guest's cluster.</param>
+    /// <param name="guest">The stopped guest.</param>
+    /// <param name="lastRunning">Null if it is not known.</param>
+    /// <param name="cancellationToken">Cancels the wait.</param>
     public async Task<GuestStopAnalysis> AnalyzeAsync(
         LiveCluster cluster,
         GuestView guest,
+        GuestSighting? lastRunning,
         CancellationToken cancellationToken
     )
     {
         // The result decides whether the guest is restarted, so these reads are exempt from the polling budget.
         writeAccess.ExemptFromPollingBudget(cluster);
-        var tasks = lookupService.QueryAsync(
-            cluster,
-            $"tasks of {guest.Vmid}",
-            CacheDuration,
-            1,
-            client =>
-                client.GetNodeTasksAsync(
-                    guest.Node,
-                    new()
-                    {
-                        VmId = guest.Vmid,
-                        Limit = 1,
-                        IncludeRunning = true,
-                    },
-                    CancellationToken.None
-                ),
-            cancellationToken
-        );
+        var pendingTasks = ReadTasksAsync(cluster, guest.Node, guest.Vmid, cancellationToken);
         var config = lookupService.QueryAsync(
             cluster,
             $"end of {guest.Vmid}",
@@ -97,25 +108,169 @@ internal sealed partial class GuestStopAnalyzer(
         );
         var journal = ReadJournalAsync(cluster, guest.Node, cancellationToken);
         var startsOnBoot = (await config).Value?.OnBoot;
-        if ((await tasks).Value is [var last] && StopTaskTypes.Contains(last.Type) && TookEffect(last))
+        var tasks = await pendingTasks;
+        if (lastRunning is not null && lastRunning.Node != guest.Node)
         {
-            return new(
-                GuestStopCause.Requested,
-                $"{TaskNames.Describe(last.Type!, $"{guest.Vmid}")} by {last.User}",
-                startsOnBoot
-            );
+            // A guest that was stopped and then migrated has its stop task on its previous node.
+            var earlier = await ReadTasksAsync(cluster, lastRunning.Node, guest.Vmid, cancellationToken);
+            tasks = [.. tasks.Concat(earlier).OrderByDescending(t => t.StartTime)];
         }
 
-        var (cause, evidence) = await journal is { } lines
-            ? AnalyzeJournal(lines, guest.Vmid)
-            : (GuestStopCause.Unknown, null);
-        return new(cause, evidence, startsOnBoot)
+        var powerTask = tasks.FirstOrDefault(t => IsPowerTask(t) && TookEffect(t));
+        var analysis = new GuestStopAnalysis(GuestStopCause.Unknown, null, startsOnBoot)
         {
+            RanSinceNodeBoot = powerTask?.StartTime > cluster.Current.Node(guest.Node)?.StartedAt?.ToUnixTimeSeconds(),
+        };
+        if (powerTask is not null && ExplainsStop(powerTask, ReferenceEquals(powerTask, tasks[0]), lastRunning))
+        {
+            return analysis with
+            {
+                Cause = GuestStopCause.Requested,
+                Evidence = $"{TaskNames.Describe(powerTask.Type!, $"{guest.Vmid}")} by {powerTask.User}",
+            };
+        }
+
+        // The status request of a container blocks one of the node's three workers while the container starts.
+        if (powerTask is { IsRunning: true })
+        {
+            return analysis with { IsRunningAgain = true };
+        }
+
+        var (cause, evidence) = AnalyzeJournal(
+            await ExtendJournalAsync(cluster, guest, await journal, lastRunning, cancellationToken),
+            guest.Vmid
+        );
+        return analysis with
+        {
+            Cause = cause,
+            Evidence = evidence,
             IsRunningAgain =
-                cause is GuestStopCause.Unknown
-                && (await tasks).Value is [{ Type: "qmstart" or "vzstart" or "qmreboot" or "vzreboot" }]
+                cause is not GuestStopCause.Crashed
+                && powerTask is not null
                 && await IsRunningAsync(cluster, guest, cancellationToken),
         };
+    }
+
+    private static bool IsPowerTask(ClusterTask task) =>
+        StopTaskTypes.Contains(task.Type) || ReplaceTaskTypes.Contains(task.Type) || StartTaskTypes.Contains(task.Type);
+
+    /// <summary>A stop that is the guest's last task counts whatever its time, because the node's clock may be wrong.</summary>
+    private static bool ExplainsStop(ClusterTask task, bool isLastTask, GuestSighting? lastRunning)
+    {
+        var isAfterSighting = !(task.StartTime < lastRunning?.At.ToUnixTimeSeconds());
+        return StopTaskTypes.Contains(task.Type)
+            ? isLastTask || isAfterSighting
+            : ReplaceTaskTypes.Contains(task.Type) && isAfterSighting;
+    }
+
+    /// <summary>Returns the guest's tasks on a node, newest first. Empty if they cannot be read.</summary>
+    private async Task<IReadOnlyList<ClusterTask>> ReadTasksAsync(
+        LiveCluster cluster,
+        string node,
+        int vmid,
+        CancellationToken cancellationToken
+    )
+    {
+        var tasks = await lookupService.QueryAsync(
+            cluster,
+            $"tasks of {vmid} on {node}",
+            CacheDuration,
+            1,
+            client =>
+                client.GetNodeTasksAsync(
+                    node,
+                    new()
+                    {
+                        VmId = vmid,
+                        Limit = RecentTaskCount,
+                        IncludeRunning = true,
+                    },
+                    CancellationToken.None
+                ),
+            cancellationToken
+        );
+        return tasks.Value ?? [];
+    }
+
+    /// <summary>Returns the latest lines, or older ones if the guest may have stopped before the latest begin.</summary>
+    private async Task<IReadOnlyList<string>> ExtendJournalAsync(
+        LiveCluster cluster,
+        GuestView guest,
+        IReadOnlyList<string>? latest,
+        GuestSighting? lastRunning,
+        CancellationToken cancellationToken
+    )
+    {
+        var lines = latest ?? [];
+        var now = time.GetUtcNow();
+        var gap = now - lastRunning?.At;
+        var searched = MaxObservationGap;
+        foreach (var period in JournalPeriods)
+        {
+            // The cause of a stop can lie just before the first line.
+            if (!(gap > searched) || FindLastStartOrStop(lines, guest.Vmid) >= LinesBeforeStop)
+            {
+                break;
+            }
+
+            var older = await lookupService.QueryAsync(
+                cluster,
+                $"guest stops on {guest.Node} within {period}",
+                CacheDuration,
+                1,
+                async client =>
+                    KeepLinesNearStartsAndStops(
+                        await client.GetJournalBetweenAsync(
+                            guest.Node,
+                            now - period,
+                            now + MaxObservationGap,
+                            CancellationToken.None
+                        )
+                    ),
+                cancellationToken
+            );
+            if (older.Value is not { } olderLines)
+            {
+                break;
+            }
+
+            if (FindLastStartOrStop(olderLines, guest.Vmid) >= 0)
+            {
+                return olderLines;
+            }
+
+            searched = period;
+        }
+
+        return lines;
+    }
+
+    /// <summary>Drops the lines that no analysis reads, because the result is cached for the node's other guests.</summary>
+    private static List<string> KeepLinesNearStartsAndStops(IReadOnlyList<string> lines)
+    {
+        List<string> kept = [];
+        var next = 0;
+        for (var i = 0; i < lines.Count; i++)
+        {
+            if (!StopLine().IsMatch(lines[i]) && !StartLine().IsMatch(lines[i]))
+            {
+                continue;
+            }
+
+            var end = Math.Min(lines.Count, i + LinesAfterStop);
+            for (next = Math.Max(next, i - LinesBeforeStop); next < end; next++)
+            {
+                kept.Add(lines[next]);
+            }
+        }
+
+        return kept;
+    }
+
+    private static int FindLastStartOrStop(IReadOnlyList<string> lines, int vmid)
+    {
+        var guest = vmid.ToString(CultureInfo.InvariantCulture);
+        return LastIndex(lines, l => MatchesGuest(StopLine(), l, guest) || MatchesGuest(StartLine(), l, guest));
     }
 
     private async Task<bool> IsRunningAsync(LiveCluster cluster, GuestView guest, CancellationToken cancellationToken)
@@ -148,32 +303,13 @@ internal sealed partial class GuestStopAnalyzer(
     )
     {
         writeAccess.ExemptFromPollingBudget(cluster);
-        var tasks = await lookupService.QueryAsync(
-            cluster,
-            $"pause of {guest.Vmid}",
-            CacheDuration,
-            1,
-            client =>
-                client.GetNodeTasksAsync(
-                    guest.Node,
-                    new()
-                    {
-                        VmId = guest.Vmid,
-                        Limit = RecentTaskCount,
-                        IncludeRunning = true,
-                    },
-                    CancellationToken.None
-                ),
-            cancellationToken
-        );
-        return tasks.Value?.FirstOrDefault(t =>
-            t.Type is "qmpause" or "qmresume" or "qmstart" or "qmreset" && TookEffect(t)
-        )
+        var tasks = await ReadTasksAsync(cluster, guest.Node, guest.Vmid, cancellationToken);
+        return tasks.FirstOrDefault(t => t.Type is "qmpause" or "qmresume" or "qmstart" or "qmreset" && TookEffect(t))
             is { Type: "qmpause" };
     }
 
     /// <summary>Whether the task is running or has succeeded. A failed task had no effect.</summary>
-    internal static bool TookEffect(Jarvis.Proxmox.Wire.ClusterTask task) =>
+    internal static bool TookEffect(ClusterTask task) =>
         task.IsRunning || task.Status is null or "OK" or ['W', 'A', 'R', 'N', ..];
 
     /// <summary>

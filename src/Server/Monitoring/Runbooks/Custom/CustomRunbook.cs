@@ -149,7 +149,12 @@ internal sealed class CustomRunbook(
         }
 
         var position = StepCount > 1 ? $"step {StepNumber} of {StepCount} of {Name}" : Name;
-        return new RemediationPlan.Call(placeholders.Expand(step.Args), $"Run {step.Tool} ({position})");
+        var arguments = placeholders.Expand(step.Args);
+        return new RemediationPlan.Call(
+            arguments,
+            $"Run {step.Tool} ({position})",
+            UnprovenStops.GetApprovalReason(step.Tool, arguments, context)
+        );
     }
 
     private string? GetWaitReason(RunbookContext context)

@@ -38,6 +38,20 @@ public sealed class CustomRunbookScenarioTests
     }
 
     [Fact]
+    public async Task A_step_on_a_guest_that_stopped_without_proof_of_a_crash_waits_for_approval()
+    {
+        await using var rig = await RemediationRig.StartAsync(level: 4);
+        await CreateAsync(rig, Header + Start);
+        await rig.FaultAsync("guest-poweroff", "102");
+
+        var incident = await rig.WaitForIncidentAsync(Guest, i => i.State is IncidentState.Proposed);
+
+        Assert.Equal("sample", incident.Runbook);
+        Assert.StartsWith("Nothing proves that db (102) crashed", incident.Blocked, StringComparison.Ordinal);
+        Assert.Empty(await rig.GetToolCallersAsync("start_vm"));
+    }
+
+    [Fact]
     public async Task A_manual_fix_becomes_a_draft_whose_preview_lists_the_incident()
     {
         await using var rig = await RemediationRig.StartAsync(level: 1);
