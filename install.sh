@@ -18,6 +18,7 @@ On Debian, installs only the package. Run it again with a newer package to upgra
 
 On Proxmox VE:
   --mode monitor|manage    the API token's access level (default: monitor)
+  --ssh, --no-ssh          set up SSH to all nodes, which amounts to root access (default: ask; no with --yes)
   --token-name NAME        the name of the API token of jarvis@pve (default: jarvis)
   --ctid ID                the container to create or upgrade (default: the one tagged jarvis, or the next free ID)
   --hostname NAME          default: jarvis
@@ -36,7 +37,7 @@ TEXT
 set_defaults() {
   readonly API_USER=jarvis@pve CONFIG_FILE=/etc/jarvis/jarvis.json TOKEN_FILE=/etc/jarvis/cluster.token
   readonly COMMAND_TIMEOUT=1800 MAX_PACKAGE_BYTES=1073741824 MAX_CHECKSUM_BYTES=1048576 WAIT_SECONDS=60
-  package='' checksum='' dry_run=false assume_yes=false
+  package='' checksum='' dry_run=false assume_yes=false with_ssh=''
   mode=monitor token_name=jarvis ctid='' ct_hostname=jarvis storage='' template_storage=''
   disk=8 memory=2048 cores=2 bridge=vmbr0 vlan='' ip=dhcp gateway=''
   container_options=() undo_commands=() work_dir='' installed_version='' failure_hint=''
@@ -68,7 +69,7 @@ parse_options() {
     option=$1
     shift
     if [[ $option == --*=* ]]; then
-      [[ ${option%%=*} != --yes && ${option%%=*} != --dry-run ]] || usage_error "${option%%=*} takes no value."
+      [[ ! ${option%%=*} =~ ^--(yes|dry-run|ssh|no-ssh)$ ]] || usage_error "${option%%=*} takes no value."
       set -- "${option#*=}" "$@"
       option=${option%%=*}
     fi
@@ -77,6 +78,8 @@ parse_options() {
       -h | --help) usage && exit 0 ;;
       -y | --yes) assume_yes=true && continue ;;
       --dry-run) dry_run=true && continue ;;
+      --ssh) with_ssh=true && container_options+=("$option") && continue ;;
+      --no-ssh) with_ssh=false && continue ;;
       --package) package=$value ;;
       --sha256) checksum=${value,,} ;;
       --mode) mode=$value ;;
@@ -215,8 +218,15 @@ on_exit() {
   exit "$status"
 }
 
-confirm() {
+# ask QUESTION: succeeds if the user answers yes on the terminal.
+ask() {
   local answer
+  printf '\n%s [y/N] ' "$1" >/dev/tty
+  read -r answer </dev/tty || answer=''
+  [[ ${answer,,} == y || ${answer,,} == yes ]]
+}
+
+confirm() {
   if $dry_run; then
     printf '\nDry run: nothing was changed.\n'
     exit 0
@@ -225,9 +235,7 @@ confirm() {
     return
   fi
   { : </dev/tty; } 2>/dev/null || fail "There is no terminal to ask for confirmation. Add --yes to continue without it."
-  printf '\nContinue? [y/N] ' >/dev/tty
-  read -r answer </dev/tty || answer=''
-  [[ ${answer,,} == y || ${answer,,} == yes ]] || fail "Cancelled. Nothing was changed."
+  ask "Continue?" || fail "Cancelled. Nothing was changed."
 }
 
 # The package
@@ -344,21 +352,28 @@ read_setup_link() {
   [[ $log =~ $pattern ]] && setup_link=${BASH_REMATCH[0]}
 }
 
-# Sets $container_address.
-read_container_address() {
-  local addresses pattern='inet ([0-9.]+)/'
-  addresses=$(on_target ip -4 -oneline address show dev eth0 scope global 2>/dev/null) || return 1
-  [[ $addresses =~ $pattern ]] && container_address=${BASH_REMATCH[1]}
+# Sets $address to the IPv4 address of the container, or of this machine's interface with the default route.
+read_address() {
+  local device=eth0 addresses route_pattern=' dev ([^[:space:]]+)' pattern='inet ([0-9.]+)/'
+  if ! $in_container; then
+    [[ $(on_target ip -4 route show default 2>/dev/null) =~ $route_pattern ]] || return 1
+    device=${BASH_REMATCH[1]}
+  fi
+  addresses=$(on_target ip -4 -oneline address show dev "$device" scope global 2>/dev/null) || return 1
+  [[ $addresses =~ $pattern ]] && address=${BASH_REMATCH[1]}
 }
 
 print_setup_link() {
-  local pattern='^(https://)[^:/]+(.*)$'
-  # The link names the container's host name, which the user's DNS may not know.
-  if $in_container && read_container_address && [[ $setup_link =~ $pattern ]]; then
-    setup_link=${BASH_REMATCH[1]}$container_address${BASH_REMATCH[2]}
+  local pattern='^(https://)[^:/]+(.*)$' links=("$setup_link") by_address
+  # The link names the host, which the user's DNS may not know. That is almost certain for a new container.
+  if read_address && [[ $setup_link =~ $pattern ]]; then
+    by_address=${BASH_REMATCH[1]}$address${BASH_REMATCH[2]}
+    links=("$by_address")
+    $in_container || [[ $by_address == "$setup_link" ]] || links+=("$setup_link")
   fi
-  printf '\nOpen this link to create the administrator account. It works once, until Jarvis restarts:\n\n    %s\n\n' \
-    "$setup_link"
+  printf '\nOpen this link to create the administrator account. It works once, until Jarvis restarts:\n\n'
+  printf '    %s\n' "${links[@]}"
+  echo
 }
 
 # An existing data folder usually has accounts, and then the server prints no link.
@@ -474,6 +489,8 @@ read_cluster() {
       map { /:/ ? "https://[$_]:8006" : "https://$_:8006" } grep { $_ && !/^(127\.|::1$)/ } map { $_->{ip} } @nodes
   ' <<<"$status")
   read -r node cluster_name quorate endpoints <<<"$fields"
+  cluster_key=$(perl -e 'print substr(lc($ARGV[0]) =~ s/[^a-z0-9]+/-/gr, 0, 32) =~ s/^-|-$//gr' -- "$cluster_name")
+  cluster_key=${cluster_key:-pve}
 }
 
 # Sets $ctid and succeeds if there is an installation to upgrade.
@@ -623,6 +640,30 @@ print_plan() {
   if [[ $certificates == *pveproxy-ssl.pem* ]]; then
     echo "    This node has a custom or ACME certificate. After a renewal, update Fingerprints in $CONFIG_FILE."
   fi
+  if [[ $with_ssh == true ]]; then
+    echo "  - Set up SSH to all nodes."
+    describe_ssh
+  elif [[ $with_ssh == false ]] || $assume_yes; then
+    echo "  - Skip SSH. Add --ssh to set it up now, or use Settings → SSH in the dashboard later."
+  else
+    echo "  - Ask whether to set up SSH."
+  fi
+}
+
+describe_ssh() {
+  echo "    Jarvis needs SSH for upgrades, shells, files, services, temperatures and host configuration backups."
+  echo "    Every node gets sudo and the user jarvis-ssh, which can read logs and the Proxmox configuration, control"
+  echo "    services, install packages and run commands in containers. That amounts to root access, in any --mode."
+}
+
+offer_ssh() {
+  [[ -z $with_ssh ]] || return 0
+  with_ssh=false
+  if ! $assume_yes; then
+    printf '\nOptional: SSH. You can also set it up later, under Settings → SSH in the dashboard.\n'
+    describe_ssh
+    ! ask "Set up SSH now?" || with_ssh=true
+  fi
 }
 
 # Proxmox VE: changes
@@ -653,10 +694,18 @@ create_container() {
   container_created=true
   run pct start "$ctid" || fail "Cannot start container $ctid."
   in_container=true
-  retry "$WAIT_SECONDS" read_container_address ||
+  retry "$WAIT_SECONDS" read_address ||
     fail "Container $ctid got no IPv4 address on $bridge. Check DHCP and --vlan, or use --ip and --gateway."
   retry "$WAIT_SECONDS" on_target getent hosts deb.debian.org >/dev/null ||
     warn "Container $ctid cannot resolve deb.debian.org. apt-get will fail unless it uses a proxy."
+}
+
+# Ping checks use ICMP sockets. Debian's default range has groups that an unprivileged container does not map, so the
+# kernel rejects it.
+allow_ping() {
+  local file=/etc/sysctl.d/60-jarvis-ping.conf
+  { pipe_to_target dd "of=$file" status=none <<<'net.ipv4.ping_group_range = 0 65535' && on_target sysctl --quiet --load "$file"; } ||
+    warn "Cannot set net.ipv4.ping_group_range in container $ctid, so ping checks will not work."
 }
 
 destroy_container() {
@@ -713,26 +762,37 @@ connect_cluster() {
   step "Connecting the cluster $cluster_name"
   write_file "$ca_file" root 0644 <<<"$cluster_ca" || fail "Cannot write $ca_file in container $ctid."
   config=$(on_target cat "$CONFIG_FILE" | perl -MJSON::PP -e '
-    my ($name, $endpoints, $fingerprints, $token_file, $ca_file) = @ARGV;
+    my ($key, $name, $endpoints, $fingerprints, $token_file, $ca_file) = @ARGV;
     my $text = do { local $/; <STDIN> };
     my $settings = JSON::PP->new->relaxed->decode($text);
     die "The file already has a Clusters section.\n" if exists $settings->{Clusters};
-    my $key = substr(lc($name) =~ s/[^a-z0-9]+/-/gr, 0, 32) =~ s/^-|-$//gr;
     my $clusters = JSON::PP->new->canonical->indent->indent_length(2)->space_after->encode([{
-      Key => length $key ? $key : "pve", Name => $name, TokenFile => $token_file, CaFile => $ca_file,
+      Key => $key, Name => $name, TokenFile => $token_file, CaFile => $ca_file,
       Endpoints => [split " ", $endpoints], Fingerprints => [split " ", $fingerprints],
     }]) =~ s/\n\z//r =~ s/\n/\n  /gr;
     my $comma = %$settings ? "," : "";
     $text =~ s/^\h*\{\K/\n  "Clusters": $clusters$comma/m or die "The file has no opening brace.\n";
     print $text;
-  ' -- "$cluster_name" "$endpoints" "$fingerprints" "$TOKEN_FILE" "$ca_file") ||
+  ' -- "$cluster_key" "$cluster_name" "$endpoints" "$fingerprints" "$TOKEN_FILE" "$ca_file") ||
     fail "Cannot add the cluster to $CONFIG_FILE in container $ctid."
   pipe_to_target dd "of=$CONFIG_FILE" conv=fsync status=none <<<"$config" ||
     fail "Cannot write $CONFIG_FILE in container $ctid."
 }
 
+# Runs the command that Settings → SSH shows, and accepts the host keys that it reads on the nodes. Jarvis must be stopped.
+# This runs the container's output as root, so it is only for a container that this run created.
+set_up_ssh() {
+  local jarvis=(runuser -u jarvis -- jarvis --config "$CONFIG_FILE" ssh) output status=0
+  on_target "${jarvis[@]}" setup "$cluster_key" >"$work_dir/ssh-setup.sh" || return 1
+  output=$(run bash "$work_dir/ssh-setup.sh") || status=1
+  echo "$output"
+  # The nodes that succeeded are usable even if another one is offline.
+  pipe_to_target "${jarvis[@]}" trust "$cluster_key" <<<"$output" || status=1
+  return "$status"
+}
+
 install_on_proxmox() {
-  local doctor=(runuser -u jarvis -- jarvis doctor --config "$CONFIG_FILE") healthy=true
+  local doctor=(runuser -u jarvis -- jarvis doctor --config "$CONFIG_FILE") healthy=true ssh_failed=false
   require_commands pct pveam pvesh pvesm pveum pveversion perl ip
   prepare_package
   read_cluster
@@ -747,9 +807,11 @@ install_on_proxmox() {
   plan_connection
   print_plan
   confirm
+  offer_ssh
 
   [[ -n $template ]] || download_template
   create_container
+  allow_ping
   install_package
   create_token
   connect_cluster
@@ -760,13 +822,24 @@ install_on_proxmox() {
     fail "Cannot tag container $ctid."
   undo_commands=()
 
+  # This comes after the point of no return, so that a rollback never leaves an account on the nodes.
+  if $with_ssh; then
+    step "Setting up SSH"
+    failure_hint="Jarvis is installed in container $ctid, but may not be running. Run install.sh again to start it."
+    { on_target systemctl stop jarvis.service && set_up_ssh; } || ssh_failed=true
+    start_service start
+    retry "$WAIT_SECONDS" read_setup_link || fail "Jarvis started but printed no set-up link."
+    failure_hint=''
+  fi
+
   # A firewall between the container and the nodes is fixable, and no reason to discard the installation.
   step "Checking the installation"
   on_target "${doctor[@]}" || healthy=false
   step "Installed Jarvis $version in container $ctid"
   print_setup_link
-  if ! $healthy; then
-    warn "jarvis doctor found a problem, shown above. Fix it, then check again: pct exec $ctid -- ${doctor[*]}"
+  ! $ssh_failed || warn "SSH is not set up on every node; the cause is above. Finish it under Settings → SSH in the dashboard."
+  $healthy || warn "jarvis doctor found a problem, shown above. Fix it, then check again: pct exec $ctid -- ${doctor[*]}"
+  if $ssh_failed || ! $healthy; then
     exit 3
   fi
 }

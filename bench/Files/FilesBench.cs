@@ -149,6 +149,10 @@ internal static class FilesBench
 
     private sealed class FixedNodeDirectory : INodeDirectory
     {
+        public IReadOnlyList<(string Key, string Name)> GetClusters() => [];
+
+        public string? FindAddress(string cluster, string node) => null;
+
         public IReadOnlyList<(string Cluster, string Node)> GetAll() => [(Cluster, "one"), (Cluster, "two")];
     }
 }

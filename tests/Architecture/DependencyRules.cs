@@ -54,6 +54,7 @@ internal static class DependencyRules
             "Demo",
             "Events",
             "Gate",
+            "Hosts",
             "Investigation.Diagnosis",
             "Monitoring",
             "Platform.Persistence",
@@ -99,7 +100,7 @@ internal static class DependencyRules
         ["Monitoring"] = ["Assistant", "Clusters", "Events", "Platform.Persistence"],
         ["Monitoring.HealthChecks.Reports"] = ["Clusters", "Events", "Monitoring", "Notifications"],
         ["Notifications"] = ["Clusters", "Events", "Platform.Persistence"],
-        ["Setup"] = ["Assistant", "Auth", "Clusters", "Events", "Gate", "Monitoring", "Platform.Persistence"],
+        ["Setup"] = ["Assistant", "Auth", "Clusters", "Events", "Gate", "Hosts", "Monitoring", "Platform.Persistence"],
         ["Voice"] = ["Assistant", "Clusters", "Events", "Notifications", "Platform.Persistence"],
         // No module may use these two, which keeps them out of reach of tools and models.
         ["Backups.FileRestore"] = ["Auth", "Clusters", "Events"],
@@ -128,6 +129,8 @@ internal static class DependencyRules
             "Assistant.Providers.ProviderHeaders",
             "Assistant.Providers.ProviderHttpHandler",
         ],
+        // Setting up SSH needs a recent sign-in.
+        ["Hosts"] = ["Auth.Accounts.RecentAuthenticationFilter"],
     };
 
     /// <summary>The modules that every module may use.</summary>

@@ -91,6 +91,22 @@ internal static class CliCommands
             RotateSecretsCommand.RunAsync
         ),
         new(
+            "ssh setup",
+            " CLUSTER [options]",
+            "Generates a cluster's SSH key and prints the command to run on a node; the server must not be running.",
+            [DataOption],
+            1,
+            SshCommands.SetUpAsync
+        ),
+        new(
+            "ssh trust",
+            " CLUSTER [options]",
+            "Accepts the host keys in that command's output, from standard input; the server must not be running.",
+            [DataOption],
+            1,
+            SshCommands.TrustAsync
+        ),
+        new(
             "audit verify",
             " [options]",
             "Verifies that no audit log row was changed, removed or inserted.",

@@ -6,6 +6,11 @@ namespace Jarvis.Server.Composition;
 /// <summary>Lists the nodes of the monitored clusters for the SSH feature.</summary>
 internal sealed class ClusterNodeDirectory(LiveClusters clusters) : INodeDirectory
 {
+    public IReadOnlyList<(string Key, string Name)> GetClusters() =>
+        [.. clusters.All.Select(cluster => (cluster.Key, cluster.Entry.Name))];
+
+    public string? FindAddress(string cluster, string node) => clusters.Find(cluster)?.NodeAddresses.Find(node);
+
     public IReadOnlyList<(string Cluster, string Node)> GetAll() =>
         [
             .. from cluster in clusters.All

@@ -18,7 +18,7 @@ internal sealed class SimulatedHosts(DemoSimulator simulator, DemoShell shell) :
         }
 
         var user = demoHost.TerminalOnlyReason is null ? "root" : demoHost.Account;
-        var path = new SshHostOptions().Path;
+        var path = SshHostOptions.DefaultPath;
         var host = new SshHost(cluster, node, "127.0.0.1", demoHost.Port, user, demoHost.KeyFile, "", path)
         {
             Demo = new(new("ssh-ed25519", demoHost.Fingerprint), demoHost.Account, demoHost.TerminalOnlyReason),

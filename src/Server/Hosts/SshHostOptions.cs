@@ -3,13 +3,14 @@ using System.ComponentModel.DataAnnotations;
 namespace Jarvis.Server.Hosts;
 
 /// <summary>
-/// Nodes on which commands may be run over SSH (<c>Ssh:Hosts:0:…</c>). The first entry that matches a node applies.
-/// Without a matching entry, no command runs on the node.
+/// Nodes that use your own SSH key (<c>Ssh:Hosts:0:…</c>). The first entry that matches a node applies, and takes
+/// precedence over the key from Settings → SSH.
 /// </summary>
 public sealed class SshHostOptions : IValidatableObject
 {
     internal const string Section = "Ssh:Hosts:*";
     internal const string NodePlaceholder = "{node}";
+    internal const string DefaultPath = "/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin";
 
     /// <summary>The cluster key. If empty, the entry applies to all clusters.</summary>
     [MaxLength(32)]
@@ -58,7 +59,7 @@ public sealed class SshHostOptions : IValidatableObject
         Required,
         RegularExpression(@"^/[^\0\n]{0,999}$", ErrorMessage = "{0} must be a colon-separated list of absolute paths.")
     ]
-    public string Path { get; set; } = "/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin";
+    public string Path { get; set; } = DefaultPath;
 
     public IEnumerable<ValidationResult> Validate(ValidationContext validationContext)
     {

@@ -2,11 +2,12 @@ using Jarvis.Safety;
 using Jarvis.Server.Hosts.Commands;
 using Jarvis.Server.Hosts.Files;
 using Jarvis.Server.Hosts.Ssh;
+using Jarvis.Server.Platform.Persistence;
 using Microsoft.Extensions.Options;
 
 namespace Jarvis.Server.Hosts;
 
-/// <summary>Registers SSH commands and file access for the configured hosts.</summary>
+/// <summary>Registers SSH commands and file access.</summary>
 internal static class SshSetup
 {
     public static IHostApplicationBuilder AddSsh(this IHostApplicationBuilder builder)
@@ -14,7 +15,9 @@ internal static class SshSetup
         builder.Services.AddSingleton(s => new SshHostResolver(
             s.GetRequiredService<IConfiguration>().GetSection(SshHostOptions.Section[..^2]).Get<List<SshHostOptions>>()
                 ?? [],
-            s.GetRequiredService<ISimulatedHosts>()
+            s.GetRequiredService<ISimulatedHosts>(),
+            s.GetRequiredService<SshAccessStore>(),
+            s.GetRequiredService<INodeDirectory>()
         ));
         builder
             .Services.AddOptions<FilesOptions>()
@@ -28,6 +31,9 @@ internal static class SshSetup
         });
         builder
             .Services.AddSingleton<HostKeyStore>()
+            .AddSingleton<IClusterTable>(s => s.GetRequiredService<HostKeyStore>())
+            .AddSingleton<SshAccessStore>()
+            .AddSingleton<SshAccessService>()
             .AddSingleton<SshClientFactory>()
             .AddSingleton<SshCommandRunner>()
             .AddSingleton<DetachedCommandRunner>()

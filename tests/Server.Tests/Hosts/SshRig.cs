@@ -91,6 +91,10 @@ internal sealed class SshRig : IAsyncDisposable
 
     private sealed class FixedNodeDirectory : INodeDirectory
     {
+        public IReadOnlyList<(string Key, string Name)> GetClusters() => [(Cluster, Cluster)];
+
+        public string? FindAddress(string cluster, string node) => null;
+
         public IReadOnlyList<(string Cluster, string Node)> GetAll() =>
             [(Cluster, "pve1"), (Cluster, "pve2"), (Cluster, "pve3")];
     }

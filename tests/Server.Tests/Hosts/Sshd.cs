@@ -68,6 +68,9 @@ internal sealed class Sshd : IAsyncDisposable
         File.SetUnixFileMode(file, UnixFileMode.UserRead | UnixFileMode.UserWrite | UnixFileMode.UserExecute);
     }
 
+    /// <summary>Accepts another key, given as an <c>authorized_keys</c> line.</summary>
+    public void Authorize(string publicKey) => File.AppendAllText(_folder.File("authorized"), $"{publicKey}\n");
+
     /// <summary>Returns the settings that point a node at this server.</summary>
     public (string Key, string Value)[] Settings(string node, int index = 0) =>
         [

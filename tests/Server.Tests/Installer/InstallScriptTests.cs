@@ -55,8 +55,47 @@ public sealed class InstallScriptTests
         Assert.Equal("5443", settings["Server:Port"]);
         Assert.Equal("/var/lib/jarvis/data", settings["Data:Folder"]);
 
+        Assert.Equal("net.ipv4.ping_group_range = 0 65535", node.Read($"{Container}/fs/sysctl"));
+        AssertContains("Skip SSH. Add --ssh", output);
+        Assert.DoesNotContain(node.Calls, call => call.Contains(" ssh ", StringComparison.Ordinal));
+
         // The package's own start printed link 1, which the restart invalidated.
         AssertContains("\n    https://192.0.2.50:5443/setup#start-2\n", output);
+    }
+
+    [Theory]
+    [Trait(TestLevel.Name, TestLevel.Full)]
+    [InlineData("--yes --ssh", "file", "", 0)]
+    [InlineData("--yes --ssh", "pipe", "", 1)]
+    [InlineData("", "terminal", "y\ny\n", 0)]
+    public async Task SSH_is_explained_and_set_up_on_request_and_an_offline_node_does_not_undo_the_installation(
+        string arguments,
+        string launch,
+        string typed,
+        int commandExitCode
+    )
+    {
+        const string HostKey = "Host key of pve2: SHA256:abc (ssh-ed25519)";
+        using var node = new InstallerSandbox();
+        node.Write("ssh-setup-command", $"echo '{HostKey}'; exit {commandExitCode}");
+
+        var output = await node.RunAsync(commandExitCode == 0 ? 0 : 3, arguments, launch, typed);
+
+        AssertContains("That amounts to root access", output);
+        Assert.Equal(HostKey, node.Read($"{Container}/fs/trusted-host-keys"));
+        Assert.Equal(commandExitCode != 0, output.Contains("SSH is not set up on every", StringComparison.Ordinal));
+        AssertContains("https://192.0.2.50:5443/setup#start-3", output);
+    }
+
+    [Fact]
+    public async Task On_Debian_the_link_is_printed_with_the_IP_address_and_with_the_host_name()
+    {
+        using var machine = new InstallerSandbox(Debian);
+
+        AssertContains(
+            "\n    https://192.0.2.60:5443/setup#start-1\n    https://jarvis:5443/setup#start-1\n",
+            await machine.RunAsync(0, "--yes")
+        );
     }
 
     [Fact]

@@ -18,6 +18,11 @@ fake_sha256sum() { sha256sum "$root$1"; }
 
 fake_dd() { cat >"$root${1#of=}"; }
 
+fake_sysctl() {
+  [[ "$1 $2" == "--quiet --load" ]] || violation "Bad arguments."
+  cat "$root$3" >>"$root/sysctl"
+}
+
 fake_install() {
   [[ $* =~ ^--owner\ (root|jarvis)\ --group\ jarvis\ --mode\ 0[0-7]{3}\ /dev/null\ /etc/jarvis/ ]] || violation "Bad arguments."
   [[ -f $root/version ]] || refuse "install: invalid group 'jarvis'"
@@ -28,6 +33,8 @@ fake_install() {
 fake_ip() {
   case $* in
     "link show dev "*) [[ $4 == vmbr[01] ]] ;;
+    "-4 route show default") echo 'default via 192.0.2.1 dev ens18 proto dhcp metric 100' ;;
+    "-4 -oneline address show dev ens18 scope global") echo '2: ens18    inet 192.0.2.60/24 scope global ens18' ;;
     "-4 -oneline address show dev eth0 scope global") echo '2: eth0    inet 192.0.2.50/24 brd 192.0.2.255 scope global eth0' ;;
     *) violation "Bad arguments." ;;
   esac
@@ -79,6 +86,7 @@ fake_apt-get() {
 
 start_server() {
   local count=0
+  rm -f "$root/stopped"
   [[ ! -f $root/invocation ]] || count=$(<"$root/invocation")
   echo $((count + 1)) >"$root/invocation"
 }
@@ -86,7 +94,8 @@ start_server() {
 fake_systemctl() {
   case $* in
     "restart jarvis.service") start_server ;;
-    "start jarvis.service") [[ -f $root/invocation ]] || start_server ;;
+    "stop jarvis.service") echo stopped >"$root/stopped" ;;
+    "start jarvis.service") [[ -f $root/invocation && ! -f $root/stopped ]] || start_server ;;
     "is-active --quiet jarvis.service") [[ -f $root/invocation ]] ;;
     "show --property InvocationID --value jarvis.service") cat "$root/invocation" ;;
     *) violation "Bad arguments." ;;
@@ -103,5 +112,12 @@ fake_journalctl() {
 }
 
 fake_runuser() {
-  [[ $* == "-u jarvis -- jarvis doctor "* ]] || violation "Bad arguments."
+  local ssh='-u jarvis -- jarvis --config /etc/jarvis/jarvis.json ssh'
+  [[ $* != "$ssh "* || -f $root/stopped ]] || violation "The server must not be running."
+  case $* in
+    "-u jarvis -- jarvis doctor "*) ;;
+    "$ssh setup home-lab") cat "$SANDBOX/ssh-setup-command" ;;
+    "$ssh trust home-lab") cat >"$root/trusted-host-keys" ;;
+    *) violation "Bad arguments." ;;
+  esac
 }

@@ -141,7 +141,7 @@ fake_pct() {
         echo "Another user's container" >"$guest/description"
       fi
       [[ ! -d $guest ]] || refuse "unable to create CT $2 - CT $2 already exists on node 'pve2'"
-      mkdir -p "$guest/fs/var/tmp"
+      mkdir -p "$guest"/fs/{var/tmp,etc/sysctl.d}
       echo stopped >"$guest/status"
       echo "${param[description]:-}" >"$guest/description"
       ;;

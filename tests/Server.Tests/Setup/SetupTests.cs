@@ -38,7 +38,7 @@ public sealed partial class SetupTests
             ("mira", "admin"),
             (session.Body.GetProperty("user").GetString(), session.Body.GetProperty("role").GetString())
         );
-        Assert.Equal((false, true, 5), await GetStateAsync(server, session));
+        Assert.Equal((false, true, 6), await GetStateAsync(server, session));
         await server.SignInAsync("mira", Password);
         await UsersTests.AssertEventAsync(
             server,
@@ -262,7 +262,7 @@ public sealed partial class SetupTests
         var admin = await server.SignInAsync();
         var state = await UsersTests.GetAsync(server, "/api/setup", admin);
         Assert.Equal(
-            ["admin done", "cluster", "autonomy", "assistant", "keyword"],
+            ["admin done", "cluster", "autonomy", "assistant", "keyword", "ssh"],
             state
                 .GetProperty("steps")
                 .EnumerateArray()
@@ -317,7 +317,7 @@ public sealed partial class SetupTests
             ("Clusters:0:Endpoints:0", "https://127.0.0.1:1"),
             ("Clusters:0:TokenFile", folder.File("token")),
         ]);
-        Assert.Equal((false, false, 5), await GetStateAsync(server, await server.SignInAsync()));
+        Assert.Equal((false, false, 6), await GetStateAsync(server, await server.SignInAsync()));
     }
 
     [Theory]

@@ -1,5 +1,7 @@
 import { useState } from 'react'
 
+const MAX_UNSCROLLED_LENGTH = 1_000
+
 /** Shell commands with a copy button. */
 export function CommandSnippet({ commands }: { readonly commands: readonly string[] }) {
   const [result, setResult] = useState<{ readonly text: string; readonly label: string } | null>(null)
@@ -17,7 +19,11 @@ export function CommandSnippet({ commands }: { readonly commands: readonly strin
   }
   return (
     <div className="command-snippet">
-      <pre>{text}</pre>
+      {text.length > MAX_UNSCROLLED_LENGTH ? (
+        <textarea className="command-snippet-long" readOnly rows={7} aria-label="Command" value={text} />
+      ) : (
+        <pre>{text}</pre>
+      )}
       <button type="button" className="btn btn-small" onClick={() => void copy()}>
         {result?.text === text ? result.label : 'Copy'}
       </button>

@@ -3653,6 +3653,26 @@ export interface components {
             /** @description Spending per day, conversation and model, newest day first. */
             readonly lines: readonly components["schemas"]["SpendLine"][];
         };
+        /** @description A cluster's SSH setup, for administrators. It never contains the private key. */
+        readonly SshClusterView: {
+            readonly cluster: string;
+            readonly name: string;
+            readonly keySource: components["schemas"]["SshKeySource"];
+            /** @description The account that the setup command creates on the nodes. */
+            readonly user: string;
+            /** Format: int32 */
+            readonly port: number;
+            /** @description The addresses that replace those that Proxmox reports, by node name. */
+            readonly addresses: {
+                readonly [key: string]: string;
+            };
+            /** @description Prepares all nodes when it is run as root on one of them. Null without a generated key. */
+            readonly setupCommand: null | string;
+            /** @description Removes the account from all nodes when it is run as root on one of them. */
+            readonly removeCommand: string;
+            /** @description Why the stored key cannot be read, or null. */
+            readonly error: null | string;
+        };
         /** @description A node's SSH settings and status, for administrators. The address is null if SSH is not configured. */
         readonly SshHostView: {
             readonly cluster: string;
@@ -3667,13 +3687,34 @@ export interface components {
             /** Format: date-time */
             readonly acceptedAt: null | string;
             readonly offered: null | components["schemas"]["HostKey"];
-            /** @description The last connection error, or null. */
+            /** @description The last connection error, a warning from the last test, or null. */
             readonly trouble: null | string;
             /**
              * @description A command to paste into a root shell on the node. It creates the account and prints the host keys for
-             *     verification.
+             *     verification. Null unless the node's key is from the configuration.
              */
             readonly setUpLine: null | string;
+        };
+        /**
+         * @description Where a cluster's SSH key comes from: there is none, Jarvis generated it, the configuration has one for every node,
+         *     or the cluster is simulated and needs none.
+         * @enum {string}
+         */
+        readonly SshKeySource: "none" | "generated" | "configured" | "simulated";
+        /** @description Whether an administrator must set up SSH before commands can run on a node. */
+        readonly SshNodeAvailability: {
+            readonly cluster: string;
+            readonly node: string;
+            readonly needsSetup: boolean;
+        };
+        /** @description A missing field keeps its value. */
+        readonly SshSetupRequest: {
+            /** Format: int32 */
+            readonly port: null | number;
+            /** @description Host names or IP addresses by node name. Other nodes use the address that Proxmox reports. */
+            readonly addresses: null | {
+                readonly [key: string]: string;
+            };
         };
         /**
          * @description A node's SSH status: not configured, key awaiting verification, key changed, ready, failed, or not tested yet.
@@ -4663,7 +4704,11 @@ export type SnapshotView = components['schemas']['SnapshotView'];
 export type Source = components['schemas']['Source'];
 export type SpendLine = components['schemas']['SpendLine'];
 export type SpendView = components['schemas']['SpendView'];
+export type SshClusterView = components['schemas']['SshClusterView'];
 export type SshHostView = components['schemas']['SshHostView'];
+export type SshKeySource = components['schemas']['SshKeySource'];
+export type SshNodeAvailability = components['schemas']['SshNodeAvailability'];
+export type SshSetupRequest = components['schemas']['SshSetupRequest'];
 export type SshState = components['schemas']['SshState'];
 export type StorageNodeStatus = components['schemas']['StorageNodeStatus'];
 export type StorageOption = components['schemas']['StorageOption'];

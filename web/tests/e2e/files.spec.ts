@@ -97,12 +97,13 @@ test('searches, reads, downloads, uploads and deletes files on a node', async ({
   expect(pageErrors).toEqual([])
 })
 
-test('refuses secret files, and links to the settings for a node without SSH', async ({ page }) => {
+test('refuses secret files, and leads to the setup for a node without SSH', async ({ page }) => {
   await signIn(page, server.url, '/c/lab/node/pve1/files/%2Fetc%2Fshadow')
   await expect(page.getByText(/it contains secrets/)).toBeVisible()
   await page.goto(`${server.url}/c/lab/node/pve2/files/%2Fvar%2Flog`)
-  await expect(page.getByText(/SSH is not set up for the node pve2/)).toBeVisible()
-  await expect(page.getByRole('link', { name: 'Set up SSH' })).toHaveAttribute('href', '/settings/ssh')
+  await expect(page.getByText('SSH is not set up for pve2')).toBeVisible()
+  await page.getByRole('button', { name: 'Set up SSH' }).click()
+  await expect(page.getByRole('button', { name: 'Generate key' })).toBeVisible()
 })
 
 test('a long file name causes no horizontal scrolling on a phone', async ({ page }) => {

@@ -17,6 +17,7 @@ async function finishWizard(page: Page) {
   await clickButton(page, 'Skip passphrase')
   // With only the demo, this step has no options.
   await clickButton(page, /^(Ask me first|Next$)/)
+  await clickButton(page, /^(Skip SSH|Finish setup)$/)
   await expect(page.getByRole('list', { name: 'Clusters' })).toContainText('Live')
   await clickButton(page, 'Open dashboard')
   await expect(liveIndicator(page)).toHaveText('Live')

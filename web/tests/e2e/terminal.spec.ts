@@ -216,8 +216,7 @@ test('supports links, search, quick commands and split view', async ({ page, con
 test('explains how to set up a node without SSH', async ({ page }) => {
   await signIn(page, server.url, '/c/lab/node/pve2')
   await page.getByRole('button', { name: 'Terminal on pve2' }).click()
-  const pane = page.getByRole('region', { name: 'Terminal on pve2' })
-  await expect(pane).toContainText('SSH is not set up for the node pve2')
-  await expect(page.getByRole('link', { name: 'Open SSH settings' })).toBeVisible()
-  await checkAccessibility(page, 'a terminal that did not open')
+  await expect(page.getByRole('dialog', { name: 'Set up SSH' })).toContainText('amounts to root access')
+  await expect(page.getByRole('region', { name: 'Terminal on pve2' })).toHaveCount(0)
+  await checkAccessibility(page, 'the SSH setup')
 })

@@ -75,9 +75,7 @@ test('lists the updates of all nodes, and explains missing container data', asyn
   for (const node of ['pve1', 'pve2', 'pve3']) {
     await expect(page.getByRole('region', { name: node })).toContainText(/\d+ packages/)
   }
-  await expect(page.getByRole('region', { name: 'pve2' })).toContainText(
-    'Cannot check containers for updates. SSH is not set up for the node pve2',
-  )
+  await expect(page.getByText(/SSH is not set up/)).toHaveText('SSH is not set up for pve2, pve3')
   await page.getByRole('region', { name: 'pve1' }).getByRole('button', { name: 'Show packages' }).click()
   await expect(page.getByRole('table', { name: 'Packages on pve1' })).toContainText(' → ')
   await checkAccessibility(page, 'updates of all nodes')

@@ -61,6 +61,7 @@ export async function setUpCluster(page: Page, clone: Clone, lab: Simulator): Pr
   await clickButton(page, /^Continue without a model/)
   await clickButton(page, 'Skip passphrase')
   await clickButton(page, /^Ask me first/)
+  await clickButton(page, 'Skip SSH')
   await expect(page.getByRole('list', { name: 'Clusters' })).toContainText('Live')
   await clickButton(page, 'Open dashboard')
   await expectDashboard(page)

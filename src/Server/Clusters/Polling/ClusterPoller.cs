@@ -261,6 +261,7 @@ internal sealed partial class ClusterPoller(
         var tasks = TryReadAsync("tasks", ct => _client.GetClusterTasksAsync(TimeSpan.Zero, ct), cancellationToken);
         var (rows, error) = await resources;
         var at = clock.GetUtcNow();
+        cluster.NodeAddresses.Update((await status).Value ?? []);
         return new(
             new(at, rows, (await status).Value, (await tasks).Value, NoDetails) { RequestedAt = requestedAt },
             error

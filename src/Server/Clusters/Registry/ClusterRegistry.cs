@@ -2,6 +2,7 @@ using Jarvis.Server.Clusters.Polling;
 using Jarvis.Server.Clusters.State;
 using Jarvis.Server.Demo;
 using Jarvis.Server.Events;
+using Jarvis.Server.Hosts.Ssh;
 using Jarvis.Server.Platform.Http;
 
 namespace Jarvis.Server.Clusters.Registry;
@@ -15,6 +16,7 @@ internal sealed class ClusterRegistry(
     ConnectionChangeVerifier changeVerifier,
     TokenFiles tokens,
     ChangeRecorder recorder,
+    SshAccessService sshAccess,
     EventLog events
 )
 {
@@ -63,6 +65,8 @@ internal sealed class ClusterRegistry(
                     return repository.ToApiError(e);
                 }
 
+                // An earlier cluster with this key may have left its SSH key behind, if it was in the configuration.
+                await sshAccess.RemoveClusterAsync(cluster.Key);
                 return CompleteAdd(cluster, cluster.ToOptions(tokens), actor);
             },
             cancellationToken
@@ -170,6 +174,7 @@ internal sealed class ClusterRegistry(
 
                 activator.Unregister(cluster);
                 recorder.RemoveCluster(key);
+                await sshAccess.RemoveClusterAsync(key);
                 if (stored.Scenario is not null)
                 {
                     await activator.StopDemoAsync();

@@ -28,7 +28,7 @@ internal static class ClusterRegistryApi
         api.MapPatch("/clusters/{key}", ChangeAsync)
             .WithSummary("Renames, pauses or resumes a cluster, or changes its address, certificate or token.");
         api.MapDelete("/clusters/{key}", RemoveAsync)
-            .WithSummary("Removes a cluster and deletes its token and metric history.");
+            .WithSummary("Removes a cluster and deletes its token, SSH key and metric history.");
     }
 
     private static async Task<Results<Ok<ProbeResponse>, ProblemHttpResult>> ProbeAsync(

@@ -97,6 +97,8 @@ public sealed class LiveCluster
 
     internal ConfirmedStates ConfirmedStates { get; } = new();
 
+    internal NodeAddresses NodeAddresses { get; } = new();
+
     internal TemporaryGuests TemporaryGuests { get; } = new();
 
     internal PlannedReboots PlannedReboots { get; } = new();

@@ -100,7 +100,8 @@ internal sealed class RemoteFileReader(SshConnectionPool pool, SshCommandRunner 
                 if (names.Count == 0 && errorText is not null)
                 {
                     throw new WrongStateException(
-                        $"{folder.Path} on {host.Node} cannot be read by {host.User}: {errorText}"
+                        $"{folder.Path} on {host.Node} cannot be read by {host.User}: {errorText.TrimEnd('.')}."
+                            + RemotePathResolver.GetHint(errorText)
                     );
                 }
 
@@ -280,7 +281,9 @@ internal sealed class RemoteFileReader(SshConnectionPool pool, SshCommandRunner 
         }
         catch (SftpPermissionDeniedException)
         {
-            throw new WrongStateException($"{host.User} lacks permission to {operation} on {host.Node}.");
+            throw new WrongStateException(
+                $"{host.User} lacks permission to {operation} on {host.Node}.{RemotePathResolver.PermissionHint}"
+            );
         }
         catch (Exception e) when (e is SftpException or SftpPathNotFoundException)
         {

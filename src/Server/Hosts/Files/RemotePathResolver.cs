@@ -48,6 +48,10 @@ internal sealed record RemoteFileInfo(
 /// </summary>
 internal static class RemotePathResolver
 {
+    public const string PermissionHint =
+        " File tools have only the permissions of the SSH account. Use a folder that the account may access, or grant "
+        + "it access on the node.";
+
     // The file type and owner contain no slash. The name may, so it comes last.
     private const string StatFormat = "--printf=%d:%i/%h/%s/%a/%Y/%U:%G/%F/%n\\0";
 
@@ -74,6 +78,7 @@ internal static class RemotePathResolver
             throw new PathRefusedException(
                 $"{string.Join(", ", paths)}: "
                     + $"{(realpath.Errors.Trim().TrimEnd('.') is { Length: > 0 } reason ? reason : "cannot resolve the path")}."
+                    + GetHint(realpath.Errors)
             );
         }
 
@@ -128,8 +133,12 @@ internal static class RemotePathResolver
 
         return stat.Errors.Contains("No such file", StringComparison.Ordinal)
             ? null
-            : throw new PathRefusedException($"{path}: {stat.Errors.Trim()}.");
+            : throw new PathRefusedException($"{path}: {stat.Errors.Trim()}.{GetHint(stat.Errors)}");
     }
+
+    /// <summary>Returns <see cref="PermissionHint"/> if a command's errors call for it, and otherwise no text.</summary>
+    public static string GetHint(string errors) =>
+        errors.Contains("Permission denied", StringComparison.Ordinal) ? PermissionHint : "";
 
     private static RemoteFileInfo EnsureReadable(
         string path,

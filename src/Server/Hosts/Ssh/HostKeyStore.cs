@@ -1,6 +1,7 @@
 using System.Collections.Concurrent;
 using Jarvis.Server.Events;
 using Jarvis.Server.Platform.Persistence;
+using Microsoft.EntityFrameworkCore;
 
 namespace Jarvis.Server.Hosts.Ssh;
 
@@ -13,7 +14,7 @@ internal sealed record PinnedKey(HostKey Key, string By, DateTimeOffset At);
 /// <summary>
 /// Stores the host keys that administrators have accepted. No other key is trusted, not even on first use.
 /// </summary>
-internal sealed class HostKeyStore(AppDb db, EventLog events, TimeProvider time)
+internal sealed class HostKeyStore(AppDb db, EventLog events, TimeProvider time) : IClusterTable
 {
     private readonly ConcurrentDictionary<(string Cluster, string Node), HostKey> _offered = new();
 
@@ -68,23 +69,35 @@ internal sealed class HostKeyStore(AppDb db, EventLog events, TimeProvider time)
         return false;
     }
 
+    public void DeleteCluster(AppDbContext context, string key)
+    {
+        context.Set<HostKeyEntity>().Where(e => e.Cluster == key).ExecuteDelete();
+        foreach (var id in _offered.Keys.Where(id => id.Cluster == key))
+        {
+            _offered.TryRemove(id, out _);
+        }
+    }
+
+    /// <summary>Accepts keys that were read on the nodes themselves, while the server is not running.</summary>
+    public static void AcceptOffline(
+        DataFolder folder,
+        string cluster,
+        IReadOnlyList<(string Node, HostKey Key)> keys,
+        DateTimeOffset now
+    ) => OfflineAppDb.Write(folder, context =>
+        {
+            foreach (var (node, key) in keys)
+            {
+                context.Upsert(CreateRow(cluster, node, new(key, "the installer", now)));
+            }
+
+            return true;
+        });
+
     public async Task AcceptAsync(SshHost host, HostKey key, string userName, CancellationToken cancellationToken)
     {
-        await db.WriteAsync(
-            context =>
-                context.Upsert(
-                    new HostKeyEntity
-                    {
-                        Cluster = host.Cluster,
-                        Node = host.Node,
-                        Algorithm = key.Kind,
-                        Fingerprint = key.Fingerprint,
-                        AcceptedBy = userName,
-                        AcceptedAt = time.GetUtcNow(),
-                    }
-                ),
-            cancellationToken
-        );
+        var row = CreateRow(host.Cluster, host.Node, new(key, userName, time.GetUtcNow()));
+        await db.WriteAsync(context => context.Upsert(row), cancellationToken);
         _offered.TryRemove((host.Cluster, host.Node), out _);
         events.TryPost(
             new()
@@ -100,4 +113,15 @@ internal sealed class HostKeyStore(AppDb db, EventLog events, TimeProvider time)
             }
         );
     }
+
+    private static HostKeyEntity CreateRow(string cluster, string node, PinnedKey pinned) =>
+        new()
+        {
+            Cluster = cluster,
+            Node = node,
+            Algorithm = pinned.Key.Kind,
+            Fingerprint = pinned.Key.Fingerprint,
+            AcceptedBy = pinned.By,
+            AcceptedAt = pinned.At,
+        };
 }

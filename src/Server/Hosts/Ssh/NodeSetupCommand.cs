@@ -54,22 +54,34 @@ internal static class NodeSetupCommand
             return null;
         }
 
-        var authorizeKey =
-            $"install -d -m 700 -o {host.User} -g {host.User} $H/.ssh && touch $H/.ssh/authorized_keys && "
-            + $"{{ grep -qF '{key}' $H/.ssh/authorized_keys || echo "
-            + $"'no-agent-forwarding,no-port-forwarding,no-X11-forwarding {key}' >> $H/.ssh/authorized_keys; "
-            + $"}} && chown {host.User}: $H/.ssh/authorized_keys && chmod 600 $H/.ssh/authorized_keys";
-        var printHostKeys = "for k in /etc/ssh/ssh_host_*_key.pub; do ssh-keygen -lf $k; done";
-        if (host.IsRoot)
-        {
-            return $"H=/root && {authorizeKey} && {printHostKeys}";
-        }
-
-        var sudoers = $"{host.User} ALL=(root) NOPASSWD: {string.Join(", ", SudoCommands)}";
-        return $"{{ command -v sudo >/dev/null || apt-get install -y sudo; "
-            + $"}} && {{ id -u {host.User} >/dev/null 2>&1 || useradd --create-home --shell /bin/bash "
-            + $"{host.User}; }} && usermod -aG adm,systemd-journal {host.User} "
-            + $"&& echo '{sudoers}' > /etc/sudoers.d/{host.User} && chmod 440 /etc/sudoers.d/{host.User} && "
-            + $"visudo -cqf /etc/sudoers.d/{host.User} && H=~{host.User} && {authorizeKey} && {printHostKeys}";
+        const string PrintHostKeys = "for k in /etc/ssh/ssh_host_*_key.pub; do ssh-keygen -lf $k; done";
+        var steps = host.IsRoot ? GetKeySteps(host.User, key) : GetAccountSteps(host.User, key);
+        return string.Join(" && ", [.. steps, PrintHostKeys]);
     }
+
+    /// <summary>The commands that create an unprivileged account. Each must succeed before the next one runs.</summary>
+    public static string[] GetAccountSteps(string user, string publicKey)
+    {
+        // sudo ignores a file whose name has a dot, so the rules take effect only after they have been checked.
+        var draft = $"/etc/sudoers.d/{user}.new";
+        return
+        [
+            "{ command -v sudo >/dev/null || apt-get install -y sudo || { apt-get update; apt-get install -y sudo; }; }",
+            $"{{ id -u {user} >/dev/null 2>&1 || useradd --create-home --shell /bin/bash --password '*' {user}; }}",
+            // The first two groups read the logs, and www-data reads /etc/pve except for /etc/pve/priv.
+            $"usermod -aG adm,systemd-journal,www-data {user}",
+            $"echo '{user} ALL=(root) NOPASSWD: {string.Join(", ", SudoCommands)}' > {draft}",
+            $"chmod 440 {draft} && visudo -cqf {draft} && mv {draft} /etc/sudoers.d/{user}",
+            .. GetKeySteps(user, publicKey),
+        ];
+    }
+
+    private static string[] GetKeySteps(string user, string publicKey) =>
+        [
+            $"H=~{user} && K=$H/.ssh/authorized_keys && install -d -m 700 -o {user} -g {user} $H/.ssh",
+            $"{{ grep -qsF '{publicKey}' $K || "
+                + $"echo 'no-agent-forwarding,no-port-forwarding,no-X11-forwarding {publicKey}' >> $K; }}",
+            // Root's file is a link into /etc/pve, where owners and modes cannot be changed.
+            $"{{ [ -L $K ] || {{ chown {user}: $K && chmod 600 $K; }}; }}",
+        ];
 }

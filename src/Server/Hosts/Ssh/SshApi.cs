@@ -1,12 +1,14 @@
 using System.ComponentModel.DataAnnotations;
 using System.Security.Claims;
+using Jarvis.Server.Auth.Accounts;
+using Jarvis.Server.Platform.Callers;
 using Jarvis.Server.Platform.Http;
 using Microsoft.AspNetCore.Http.HttpResults;
 using Microsoft.AspNetCore.Mvc;
 
 namespace Jarvis.Server.Hosts.Ssh;
 
-/// <summary><c>/api/ssh/hosts</c>: the SSH status and host keys of the nodes, for administrators.</summary>
+/// <summary><c>/api/ssh</c>: the SSH setup of the clusters, and the status and host keys of their nodes.</summary>
 internal static class SshApi
 {
     public static void MapSshApi(this IEndpointRouteBuilder app)
@@ -28,15 +30,56 @@ internal static class SshApi
             .MapPost("/{cluster}/{node}/accept", AcceptAsync)
             .ProducesProblem(409)
             .WithSummary("Accepts a verified host key as the only trusted key of the node.");
+
+        var clusters = app.MapGroup("/api/ssh/clusters")
+            .WithTags("Ssh")
+            .RequireAuthorization("admin")
+            .WithMetadata(new RequestSizeLimitAttribute(32 * 1024));
+        clusters
+            .MapGet("", (SshAccessService service) => TypedResults.Ok(service.List()))
+            .WithSummary("Lists all clusters with their SSH setup.");
+        var sensitive = clusters.MapGroup("").RequireRecentAdminAuthentication().ProducesProblem(404);
+        sensitive
+            .MapPut("/{cluster}", SetUpAsync)
+            .ProducesProblem(409)
+            .WithSummary("Generates the cluster's SSH key if it has none, and sets the port and addresses.");
+        sensitive.MapDelete("/{cluster}", TurnOffAsync).WithSummary("Deletes the cluster's generated SSH key.");
+
+        app.MapGet("/api/ssh/availability", (SshAccessService service) => TypedResults.Ok(service.ListAvailability()))
+            .WithTags("Ssh")
+            .RequireAuthorization("viewer")
+            .AllowScoped()
+            .WithSummary("Lists all nodes, and whether SSH must be set up for each.");
     }
+
+    private static async Task<Results<Ok<SshClusterView>, ProblemHttpResult>> SetUpAsync(
+        string cluster,
+        SshSetupRequest request,
+        SshAccessService service,
+        ClaimsPrincipal user,
+        CancellationToken cancellationToken
+    ) => ToResponse(await service.SetUpAsync(cluster, request, GetName(user), cancellationToken));
+
+    private static async Task<Results<Ok<SshClusterView>, ProblemHttpResult>> TurnOffAsync(
+        string cluster,
+        SshAccessService service,
+        ClaimsPrincipal user,
+        CancellationToken cancellationToken
+    ) => ToResponse(await service.TurnOffAsync(cluster, GetName(user), cancellationToken));
+
+    private static Results<Ok<SshClusterView>, ProblemHttpResult> ToResponse(ApiResult<SshClusterView> result) =>
+        result.Value is { } view ? TypedResults.Ok(view) : result.Error!.ToProblem();
+
+    private static string GetName(ClaimsPrincipal user) => user.Identity?.Name ?? "";
 
     private static async Task<Results<Ok<SshHostView>, ProblemHttpResult>> TestAsync(
         string cluster,
         string node,
         SshHostService service,
+        ClaimsPrincipal user,
         CancellationToken cancellationToken
     ) =>
-        await service.TestAsync(cluster, node, cancellationToken) is { } view
+        await service.TestAsync(cluster, node, GetName(user), cancellationToken) is { } view
             ? TypedResults.Ok(view)
             : NodeNotFound(cluster, node);
 
@@ -49,9 +92,7 @@ internal static class SshApi
         CancellationToken cancellationToken
     )
     {
-        if (
-            !await service.AcceptAsync(cluster, node, request.Fingerprint, user.Identity?.Name ?? "", cancellationToken)
-        )
+        if (!await service.AcceptAsync(cluster, node, request.Fingerprint, GetName(user), cancellationToken))
         {
             return new ApiError(
                 StatusCodes.Status409Conflict,
@@ -65,7 +106,7 @@ internal static class SshApi
             }.ToProblem();
         }
 
-        return await service.TestAsync(cluster, node, cancellationToken) is { } view
+        return await service.TestAsync(cluster, node, GetName(user), cancellationToken) is { } view
             ? TypedResults.Ok(view)
             : NodeNotFound(cluster, node);
     }

@@ -54,6 +54,11 @@ internal sealed class SshClientFactory(HostKeyStore keys)
     {
         var key = LoadKey(host);
         using var file = key as IDisposable;
+        return FormatPublicKey(key);
+    }
+
+    public static string FormatPublicKey(IPrivateKeySource key)
+    {
         var algorithm = key.HostKeyAlgorithms.First();
         return $"{(algorithm.Name.StartsWith("rsa-", StringComparison.Ordinal) ? "ssh-rsa" : algorithm.Name)} {Convert.ToBase64String(algorithm.Data)} jarvis";
     }
@@ -164,6 +169,11 @@ internal sealed class SshClientFactory(HostKeyStore keys)
                     + $"{accepted.Key.Fingerprint}). Commands on this node are blocked until an administrator reviews "
                     + $"the key in Settings → SSH."
             ),
+            (_, _, SshAuthenticationException) when host.GeneratedKey is not null => new(
+                SshErrorKind.Refused,
+                $"{host.Node} rejected the key for the user {host.User}. Run the setup command from Settings → SSH. "
+                    + $"If the node's SSH server has AllowUsers or AllowGroups, add the user there."
+            ),
             (_, _, SshAuthenticationException) => new(
                 SshErrorKind.Refused,
                 $"{host.Node} rejected the key in {host.KeyFile} for the user {host.User}. "
@@ -171,12 +181,33 @@ internal sealed class SshClientFactory(HostKeyStore keys)
             ),
             _ => new(
                 SshErrorKind.Unreachable,
-                $"{host.Address} port {host.Port} ({host.Node}) cannot be reached by SSH: {e.Message}"
+                $"{host.Address} port {host.Port} ({host.Node}) cannot be reached by SSH: {DescribeNetworkError(e)}"
             ),
+        };
+
+    private static string DescribeNetworkError(Exception e) =>
+        e switch
+        {
+            SocketException { SocketErrorCode: SocketError.ConnectionRefused } =>
+                "the connection was refused. Check the port, and that the SSH server is running.",
+            SocketException
+            {
+                SocketErrorCode: SocketError.HostNotFound or SocketError.TryAgain or SocketError.NoData
+            } => "the host name cannot be resolved. Use the node's IP address.",
+            SocketException { SocketErrorCode: SocketError.HostUnreachable or SocketError.NetworkUnreachable } =>
+                "there is no route to this address. Check that the node is on, or use another of its addresses.",
+            SshOperationTimeoutException or SocketException { SocketErrorCode: SocketError.TimedOut } =>
+                "the connection timed out. Check the address, and that the firewall allows SSH from Jarvis.",
+            _ => e.Message,
         };
 
     private static IPrivateKeySource LoadKey(SshHost host)
     {
+        if (host.GeneratedKey is { } generated)
+        {
+            return generated.Load();
+        }
+
         try
         {
             return host.KeyFile.EndsWith(PublicKeyExtension, StringComparison.Ordinal)

@@ -9,14 +9,23 @@ internal sealed class SshConnectionPool(SshClientFactory clients, TimeProvider t
     private readonly ConcurrentDictionary<(SshHost Host, SshPurpose Purpose), SshConnection> _connections = new();
 
     /// <exception cref="SshFailedException">The connection failed, or too many callers are waiting.</exception>
-    public Task<SshChannelLease> AcquireAsync(SshHost host, SshPurpose purpose, CancellationToken cancellationToken) =>
-        _connections
+    public Task<SshChannelLease> AcquireAsync(SshHost host, SshPurpose purpose, CancellationToken cancellationToken)
+    {
+        if (host.GeneratedKey is { IsRevoked: true })
+        {
+            return Task.FromException<SshChannelLease>(
+                new SshFailedException(SshErrorKind.NotSetUp, SshHostResolver.DescribeNotSetUp(host.Node))
+            );
+        }
+
+        return _connections
             .GetOrAdd(
                 (host, purpose),
                 static (key, state) => new(key.Host, key.Purpose, state.clients, state.time),
                 (clients, time)
             )
             .AcquireAsync(cancellationToken);
+    }
 
     public SshConnection? Find(SshHost host, SshPurpose purpose) => _connections.GetValueOrDefault((host, purpose));
 
@@ -24,6 +33,15 @@ internal sealed class SshConnectionPool(SshClientFactory clients, TimeProvider t
     public void Reset(SshHost host)
     {
         foreach (var (_, connection) in _connections.Where(l => l.Key.Host == host))
+        {
+            connection.Reset();
+        }
+    }
+
+    /// <summary>Closes the unused connections whose key was revoked. The others close when they become idle.</summary>
+    public void CloseRevoked()
+    {
+        foreach (var (_, connection) in _connections.Where(l => l.Key.Host.GeneratedKey is { IsRevoked: true }))
         {
             connection.Reset();
         }

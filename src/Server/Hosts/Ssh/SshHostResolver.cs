@@ -17,6 +17,9 @@ public sealed record SshHost(
     /// <summary>Null for real hosts.</summary>
     internal DemoHostInfo? Demo { get; init; }
 
+    /// <summary>Null if the key is in <see cref="KeyFile"/>.</summary>
+    internal GeneratedSshKey? GeneratedKey { get; init; }
+
     internal bool IsRoot => User == "root";
 
     /// <summary>For example, <c>jarvis@pve1</c>.</summary>
@@ -32,13 +35,34 @@ public sealed record SshHost(
 internal sealed record DemoHostInfo(HostKey Key, string Account, string? TerminalOnlyReason);
 
 /// <summary>Resolves nodes to their SSH settings.</summary>
-internal sealed class SshHostResolver(IReadOnlyList<SshHostOptions> configured, ISimulatedHosts simulated)
+internal sealed class SshHostResolver(
+    IReadOnlyList<SshHostOptions> configured,
+    ISimulatedHosts simulated,
+    SshAccessStore accessStore,
+    INodeDirectory nodes
+)
 {
-    /// <summary>
-    /// Returns null if SSH is not configured for the node. A simulated node never uses the configuration, because a
-    /// matching entry would be for a real node of the same name.
-    /// </summary>
+    /// <summary>The account that a generated key signs in to. Tests replace it with the account that runs them.</summary>
+    public string GeneratedKeyUser { get; set; } = ClusterSetupCommand.User;
+
+    /// <summary>Says that SSH is not set up for a node, and what to do about it.</summary>
+    public static string DescribeNotSetUp(string node) =>
+        $"SSH is not set up for the node {node}. An administrator can set it up under Settings → SSH.";
+
+    /// <summary>Returns null if SSH is not set up for the node, or its setup has not been tested yet.</summary>
     public SshHost? Find(string cluster, string node)
+    {
+        var host = FindIncludingUntested(cluster, node);
+        return host?.GeneratedKey is null || accessStore.Find(cluster)?.EnabledNodes.Contains(node) is true
+            ? host
+            : null;
+    }
+
+    /// <summary>
+    /// A configured entry takes precedence over a generated key. A simulated node never uses the configuration, because
+    /// a matching entry would be for a real node of the same name.
+    /// </summary>
+    public SshHost? FindIncludingUntested(string cluster, string node)
     {
         if (IsSimulated(cluster))
         {
@@ -51,7 +75,7 @@ internal sealed class SshHostResolver(IReadOnlyList<SshHostOptions> configured, 
         );
         if (entry is null)
         {
-            return null;
+            return FindGenerated(cluster, node);
         }
 
         return new(
@@ -73,18 +97,28 @@ internal sealed class SshHostResolver(IReadOnlyList<SshHostOptions> configured, 
     public bool IsSimulated(string cluster) => simulated.IsSimulated(cluster);
 
     /// <exception cref="SshFailedException">
-    /// SSH is not configured for the node. The message explains how to configure it.
+    /// SSH is not set up for the node. The message gives the next step.
     /// </exception>
     public SshHost Get(string cluster, string node) =>
         Find(cluster, node)
         ?? throw new SshFailedException(
             SshErrorKind.NotSetUp,
-            IsSimulated(cluster) && simulated.Find(cluster, node).Reason is { } reason
-                ? reason
-                : $"SSH is not set up for the node {node}, so no commands can run there. "
-                    + $"An administrator must configure a key (Ssh:Hosts:0:KeyFile) and then follow the steps in "
-                    + $"Settings → SSH. See docs/ssh.md."
+            IsSimulated(cluster) && simulated.Find(cluster, node).Reason is { } reason ? reason : DescribeNotSetUp(node)
         );
+
+    private SshHost? FindGenerated(string cluster, string node)
+    {
+        if (accessStore.Find(cluster) is not { } access)
+        {
+            return null;
+        }
+
+        var address = access.Addresses.GetValueOrDefault(node) ?? nodes.FindAddress(cluster, node) ?? node;
+        return new(cluster, node, address, access.Port, GeneratedKeyUser, "", "", SshHostOptions.DefaultPath)
+        {
+            GeneratedKey = access.Key,
+        };
+    }
 }
 
 /// <summary>The kind of SSH failure.</summary>

@@ -1,3 +1,4 @@
+using System.Collections.Concurrent;
 using System.Data.Common;
 using System.Text.Json;
 using System.Text.Json.Serialization;
@@ -38,12 +39,12 @@ public sealed record SshHostView
     /// <summary>The unaccepted host key that the node presents.</summary>
     public HostKey? Offered { get; init; }
 
-    /// <summary>The last connection error, or null.</summary>
+    /// <summary>The last connection error, a warning from the last test, or null.</summary>
     public string? Trouble { get; init; }
 
     /// <summary>
     /// A command to paste into a root shell on the node. It creates the account and prints the host keys for
-    /// verification.
+    /// verification. Null unless the node's key is from the configuration.
     /// </summary>
     public string? SetUpLine { get; init; }
 }
@@ -54,9 +55,13 @@ internal sealed class SshHostService(
     HostKeyStore keys,
     SshConnectionPool pool,
     SshCommandRunner commands,
+    SshAccessService access,
     INodeDirectory nodes
 )
 {
+    /// <summary>What each host's last test found after it had connected.</summary>
+    private readonly ConcurrentDictionary<SshHost, TestProblem> _problems = new();
+
     public async Task<IReadOnlyList<SshHostView>> ListAsync(CancellationToken cancellationToken)
     {
         List<SshHostView> views = [];
@@ -68,17 +73,29 @@ internal sealed class SshHostService(
         return views;
     }
 
-    /// <summary>Reconnects and runs a harmless command. Returns null if the node does not exist.</summary>
-    public async Task<SshHostView?> TestAsync(string cluster, string node, CancellationToken cancellationToken)
+    /// <summary>
+    /// Reconnects and runs a harmless command. The first success with a generated key completes the node's setup.
+    /// Returns null if the node does not exist.
+    /// </summary>
+    public async Task<SshHostView?> TestAsync(
+        string cluster,
+        string node,
+        string userName,
+        CancellationToken cancellationToken
+    )
     {
         if (!nodes.GetAll().Contains((cluster, node)))
         {
             return null;
         }
 
-        if (hosts.Find(cluster, node) is { } host)
+        if (hosts.FindIncludingUntested(cluster, node) is { } host)
         {
-            await ProbeAsync(host, cancellationToken);
+            _problems.TryRemove(host, out _);
+            if (await FindProblemAsync(host, userName, cancellationToken) is { } problem)
+            {
+                _problems[host] = problem;
+            }
         }
 
         return await CreateViewAsync(cluster, node, cancellationToken);
@@ -96,7 +113,7 @@ internal sealed class SshHostService(
         CancellationToken cancellationToken
     )
     {
-        if (!nodes.GetAll().Contains((cluster, node)) || hosts.Find(cluster, node) is not { } host)
+        if (!nodes.GetAll().Contains((cluster, node)) || hosts.FindIncludingUntested(cluster, node) is not { } host)
         {
             return false;
         }
@@ -110,6 +127,55 @@ internal sealed class SshHostService(
         await keys.AcceptAsync(host, presented, userName, cancellationToken);
         await ProbeAsync(host, cancellationToken);
         return true;
+    }
+
+    private async Task<TestProblem?> FindProblemAsync(
+        SshHost host,
+        string userName,
+        CancellationToken cancellationToken
+    )
+    {
+        pool.Reset(host);
+        try
+        {
+            var result = await commands.RunAsync(host, new("true"), cancellationToken);
+            if (result.ExitCode != 0)
+            {
+                return new(
+                    $"{host.User} can sign in to {host.Node} but cannot run commands. Check the account's login shell.",
+                    IsFatal: true
+                );
+            }
+
+            if (host.GeneratedKey is null)
+            {
+                return null;
+            }
+
+            await access.EnableNodeAsync(host, userName, cancellationToken);
+            if (
+                host.IsRoot
+                || (await commands.RunAsync(host, new("sudo", "-n", "-l"), cancellationToken)).ExitCode == 0
+            )
+            {
+                return null;
+            }
+
+            return new(
+                $"{host.User} has no sudo rules on {host.Node}, so upgrades, services and container commands will "
+                    + $"fail. Run the setup command again.",
+                IsFatal: false
+            );
+        }
+        catch (SshFailedException e)
+        {
+            // The connection keeps its own error, and clears it when it connects again.
+            return pool.Find(host, SshPurpose.Commands)?.LastError is null ? new(e.Message, IsFatal: true) : null;
+        }
+        catch (Exception e) when (e is IOException or UnauthorizedAccessException)
+        {
+            return new($"{host.Node} accepts the key, but Jarvis cannot store the result: {e.Message}", IsFatal: true);
+        }
     }
 
     private async Task ProbeAsync(SshHost host, CancellationToken cancellationToken)
@@ -127,7 +193,7 @@ internal sealed class SshHostService(
 
     private async Task<SshHostView> CreateViewAsync(string cluster, string node, CancellationToken cancellationToken)
     {
-        if (hosts.Find(cluster, node) is not { } host)
+        if (hosts.FindIncludingUntested(cluster, node) is not { } host)
         {
             return new()
             {
@@ -140,12 +206,14 @@ internal sealed class SshHostService(
         var pinned = await FindPinnedKeyAsync(host, cancellationToken);
         var offered = keys.GetOfferedKey(host);
         var connection = pool.Find(host, SshPurpose.Commands);
+        var problem = _problems.GetValueOrDefault(host);
         var state = (offered, pinned, connection) switch
         {
             ({ }, null, _) => SshState.KeyUnknown,
             ({ }, { }, _) => SshState.KeyChanged,
             (_, _, { LastError: { } }) => SshState.Failed,
-            (_, _, null) => SshState.Untried,
+            _ when problem is { IsFatal: true } => SshState.Failed,
+            _ when connection is null || hosts.Find(cluster, node) is null => SshState.Untried,
             _ => SshState.Ready,
         };
         return new()
@@ -160,8 +228,8 @@ internal sealed class SshHostService(
             AcceptedBy = pinned?.By,
             AcceptedAt = pinned?.At,
             Offered = offered,
-            Trouble = connection?.LastError?.Message,
-            SetUpLine = host.Demo is null ? NodeSetupCommand.Build(host) : null,
+            Trouble = connection?.LastError?.Message ?? problem?.Message,
+            SetUpLine = host.Demo is null && host.GeneratedKey is null ? NodeSetupCommand.Build(host) : null,
         };
     }
 
@@ -177,9 +245,14 @@ internal sealed class SshHostService(
             return null;
         }
     }
+
+    private sealed record TestProblem(string Message, bool IsFatal);
 }
 
 [JsonSourceGenerationOptions(JsonSerializerDefaults.Web, UseStringEnumConverter = true)]
 [JsonSerializable(typeof(IReadOnlyList<SshHostView>))]
 [JsonSerializable(typeof(AcceptKeyRequest))]
+[JsonSerializable(typeof(IReadOnlyList<SshClusterView>))]
+[JsonSerializable(typeof(IReadOnlyList<SshNodeAvailability>))]
+[JsonSerializable(typeof(SshSetupRequest))]
 internal sealed partial class SshJson : JsonSerializerContext;

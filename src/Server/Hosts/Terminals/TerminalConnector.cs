@@ -75,6 +75,10 @@ internal sealed class TerminalConnector(
             : (target, refusal);
     }
 
+    /// <summary>Whether the terminal uses SSH, and SSH has been turned off since it was opened.</summary>
+    public bool HasLostAccess(TerminalTarget target) =>
+        !target.IsConsole && !hosts.IsSimulated(target.Cluster) && hosts.Find(target.Cluster, target.Node) is null;
+
     /// <exception cref="SshFailedException">
     /// The shell cannot be opened. The message gives the cause and the next step.
     /// </exception>

@@ -143,6 +143,10 @@ internal sealed class TerminalSessionRegistry(
                         session.Close("The client did not reconnect.");
                     }
                 }
+                else if (connector.HasLostAccess(session.Target))
+                {
+                    session.Close("An administrator turned off SSH.");
+                }
                 else if (session.IdleTime >= TimeSpan.FromMinutes(options.Value.IdleMinutes))
                 {
                     session.Close($"No input or output for {options.Value.IdleMinutes} minutes.");

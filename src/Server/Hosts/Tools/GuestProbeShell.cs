@@ -2,6 +2,7 @@ using Jarvis.Proxmox;
 using Jarvis.Safety;
 using Jarvis.Server.Clusters.Privileges;
 using Jarvis.Server.Clusters.State;
+using Jarvis.Server.Hosts.Ssh;
 using Jarvis.Server.Monitoring.ServiceChecks.Probes;
 using Jarvis.Server.Operations;
 
@@ -46,7 +47,7 @@ internal sealed class GuestProbeShell(TargetResolver resolver, GuestCommandRunne
             ProxmoxException { Kind: ProxmoxFailure.ServerError } =>
                 "The guest agent could not run the command. Check that the agent is running and the program is installed.",
             ProxmoxException or InvalidOperationException => "The Proxmox API is unavailable.",
-            WrongStateException => $"SSH is not set up for node {guest.Node}. See docs/ssh.md.",
+            WrongStateException => SshHostResolver.DescribeNotSetUp(guest.Node),
             ShellFailedException => $"The command could not run over SSH on node {guest.Node}.",
             OutcomeUnknownException => "The command did not finish inside the guest.",
             _ => null,

@@ -98,9 +98,7 @@ internal sealed class NodeShellService(
             return "The node is simulated, so apt cannot run on it.";
         }
 
-        return hosts.Find(cluster.Key, node) is null
-            ? "SSH is not set up for the node. See docs/ssh.md for the steps."
-            : null;
+        return hosts.Find(cluster.Key, node) is null ? SshHostResolver.DescribeNotSetUp(node) : null;
     }
 
     /// <summary>Runs a command to completion, whatever its exit code.</summary>

@@ -54,6 +54,8 @@ public sealed class CommandLineCompatibilityTests : IDisposable
     [InlineData("backup {dir} --data {dir}/missing", 1, "")]
     [InlineData("restore {dir}/missing.tar.gz --data {dir}/data", 1, "")]
     [InlineData("audit verify --data {dir}/missing", 1, "")]
+    [InlineData("ssh setup lab --data {dir}/missing", 1, "")]
+    [InlineData("ssh trust lab --data {dir}/missing", 1, "")]
     [InlineData("rebuild --data {dir}/missing", 1, "")]
     [InlineData("keyword reset --data {dir}/missing", 1, "")]
     [InlineData("admin reset-password --data {dir}/missing", 1, "")]

@@ -120,7 +120,7 @@ public sealed class HostKeyTests
         await using var rig = await SshRig.StartAsync();
         Assert.Equal("notSetUp", (await rig.GetNodeAsync("pve2")).GetProperty("state").GetString());
         var failure = await Assert.ThrowsAsync<SshFailedException>(() => rig.RunAsync(new("true"), "pve2"));
-        Assert.Contains("Ssh:Hosts:0:KeyFile", failure.Message, StringComparison.Ordinal);
+        Assert.Contains("Settings → SSH", failure.Message, StringComparison.Ordinal);
     }
 
     [Fact]

@@ -130,8 +130,16 @@ public sealed class SshAccountTests
                 "jarvis:jarvis 644 text",
                 (await RunAsync(new("sh", "-c", "stat -c '%U:%G %a' ~/notes | tr '\\n' ' '; cat ~/notes"))).Output
             );
-            await Assert.ThrowsAsync<PathRefusedException>(() =>
+            var refusal = await Assert.ThrowsAsync<PathRefusedException>(() =>
                 transfers.WriteAsync(host, "/root/notes", "text", Stop)
+            );
+            Assert.Contains("permissions of the SSH account", refusal.Message, StringComparison.Ordinal);
+
+            var files = services.GetRequiredService<RemoteFileReader>();
+            var storages = await files.ReadAsync(host, "/etc/pve/storage.cfg", 0, 100, Stop);
+            Assert.Equal("dir: local\n"u8, storages.Bytes.Span);
+            await Assert.ThrowsAsync<PathRefusedException>(() =>
+                files.ReadAsync(host, "/etc/pve/pve-www.key", 0, 100, Stop)
             );
         }
         finally
@@ -189,6 +197,8 @@ public sealed class SshAccountTests
                     cp -a /etc {scratch}/etc
                     mount --bind {scratch}/etc /etc
                     mount -t tmpfs none /home
+                    # The owner and mode that Proxmox gives these files.
+                    for f in storage.cfg pve-www.key; do echo 'dir: local' | install -D -m 640 -g www-data /dev/stdin /etc/pve/$f; done
                     chmod 755 {keys.StubFolder}/services
                     mount --bind {keys.StubFolder}/services /usr/bin/systemctl
                     {setupCommand} >&2

@@ -49,11 +49,11 @@ public sealed class ShellToolsTests
                 (HttpStatusCode.Conflict, "DENY_STATE") == (status, answer.GetProperty("code").GetString()),
                 answer.ToString()
             );
-            Assert.Contains("Ssh:Hosts:0:KeyFile", answer.GetProperty("detail").GetString(), StringComparison.Ordinal);
+            Assert.Contains("Settings → SSH", answer.GetProperty("detail").GetString(), StringComparison.Ordinal);
         }
 
         Assert.Contains(
-            "Ssh:Hosts:0:KeyFile",
+            "Settings → SSH",
             await rig.GetErrorAsync("get_node_temperature", new { node = "pve1" }),
             StringComparison.Ordinal
         );

@@ -3,6 +3,7 @@ import { openActionDialog } from '../../features/actions/dialogStore.ts'
 import { getGuestPowerActions } from '../../features/actions/resourceActions.ts'
 import { startAction } from '../../features/actions/startAction.ts'
 import type { Cluster } from '../../features/clusters/clusterState.ts'
+import { runWithSsh } from '../../features/ssh/availability.ts'
 import { focusOrOpenTerminal } from '../../features/terminal/store.ts'
 import { createCommand, type PaletteEntry } from './paletteEntry.ts'
 
@@ -72,8 +73,11 @@ export function getClusterCommands({ key: cluster, header, nodes }: Cluster): Pa
       createCommand(title, header.name, keywords, () => openActionDialog({ kind, cluster })),
     ),
     ...onlineNodes.flatMap(({ name: node }) => [
-      createCommand(`Open terminal on ${node}`, header.name, 'ssh shell console', () =>
-        focusOrOpenTerminal(cluster, `node/${node}`, node),
+      createCommand(
+        `Open terminal on ${node}`,
+        header.name,
+        'ssh shell console',
+        () => void runWithSsh(cluster, node, () => focusOrOpenTerminal(cluster, `node/${node}`, node)),
       ),
       createCommand(`Migrate all guests from ${node}…`, header.name, 'drain evacuate', () =>
         openActionDialog({ kind: 'evacuate', cluster, node }),

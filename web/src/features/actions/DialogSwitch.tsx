@@ -1,5 +1,6 @@
 import { ApprovalDialog } from '../approvals/ApprovalDialog.tsx'
 import { BreakGlassDialog } from '../approvals/BreakGlassDialog.tsx'
+import { SshSetupDialog } from '../ssh/SshSetupDialog.tsx'
 import { ConfirmationDialog } from './dialogs/ConfirmationDialog.tsx'
 import { GuestActionDialog } from './dialogs/GuestActionDialog.tsx'
 import { NodeActionDialog } from './dialogs/NodeActionDialog.tsx'
@@ -25,6 +26,8 @@ export default function DialogSwitch({ dialog }: { readonly dialog: ActionDialog
       return <ApprovalDialog key={dialog.approval.id} approval={dialog.approval} onClose={onClose} />
     case 'breakGlass':
       return <BreakGlassDialog onClose={onClose} />
+    case 'ssh':
+      return <SshSetupDialog cluster={dialog.cluster} onClose={onClose} />
     case 'privileges':
       return <PrivilegesDialog denials={dialog.denials} onClose={onClose} />
     case 'restore':

@@ -6,6 +6,7 @@ import { getSessionEpoch } from '../../lib/sessionEpoch.ts'
 import { sleep } from '../../lib/sleep.ts'
 import { refreshGateState } from '../approvals/live.ts'
 import { hasRole, useSessionStore } from '../auth/store.ts'
+import { mentionsMissingSsh, openSshSetup } from '../ssh/availability.ts'
 import { formatToolName } from '../tools/formatTool.ts'
 import { cancelRun, decideApproval, executeToolCall, getRun, getRuns, planToolCall } from './api.ts'
 import { formatDenial } from './denialMessages.ts'
@@ -60,6 +61,17 @@ const formatError = (error: unknown): string =>
 
 function reportRefusal(run: ToolRun, error: unknown): void {
   setToolRun({ ...run, outcome: 'refused', message: formatError(error) })
+}
+
+/** Missing SSH leads to its setup. The refusal is then shown only if it quotes a command to run instead. */
+function reportRefusedPlan(request: ToolRequest, message: string): void {
+  const needsSsh = mentionsMissingSsh(message)
+  if (needsSsh) {
+    openSshSetup(typeof request.args.cluster === 'string' ? request.args.cluster : undefined)
+  }
+  if (!needsSsh || message.includes('`')) {
+    setToolRun({ ...createRun(request), outcome: 'refused', message })
+  }
 }
 
 /** Keeps the previous status while the server is unreachable. */
@@ -168,7 +180,7 @@ export async function runTool(request: ToolRequest): Promise<void> {
     preview = await planToolCall(request)
   } catch (error) {
     if (getSessionEpoch() === epoch) {
-      reportRefusal(createRun(request), error)
+      reportRefusedPlan(request, formatError(error))
     }
     return
   }
@@ -181,7 +193,7 @@ export async function runTool(request: ToolRequest): Promise<void> {
   } else if (verdict.startsWith('ALLOW')) {
     await sendAndFollow(request, null)
   } else {
-    setToolRun({ ...createRun(request), outcome: 'refused', message: formatDenial(verdict, reason ?? '') })
+    reportRefusedPlan(request, formatDenial(verdict, reason ?? ''))
   }
 }
 

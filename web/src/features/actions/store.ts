@@ -88,6 +88,7 @@ export type ActionDialogState =
   | { readonly kind: 'approval'; readonly approval: ApprovalView }
   | { readonly kind: 'privileges'; readonly denials: readonly DeniedAction[] }
   | { readonly kind: 'breakGlass' }
+  | { readonly kind: 'ssh'; readonly cluster: string | undefined }
 
 interface ToolRunState {
   readonly runs: ReadonlyMap<string, ToolRun>

@@ -6,7 +6,8 @@ import { QueryBoundary } from '../../components/QueryBoundary.tsx'
 import type { PageProps } from '../../lib/pageProps.ts'
 import { filesPath } from '../../lib/paths.ts'
 import { NodeLayout } from '../nodes/NodeLayout.tsx'
-import { SshSetupLink } from '../terminal/SshSetupLink.tsx'
+import { SshRequired } from '../ssh/SshRequired.tsx'
+import { SshSettingsLink } from '../ssh/SshSettingsLink.tsx'
 import { type FileLocation, getFileInfo } from './api.ts'
 import { FileViewer } from './FileViewer.tsx'
 import { FolderListing } from './FolderListing.tsx'
@@ -18,7 +19,7 @@ const commonLocations = [
   ['/var/lib/vz/dump', 'Backups'],
   ['/var/log', 'Logs'],
   ['/etc', 'Configuration (read-only)'],
-  ['/root', 'Home directory of root'],
+  ['/root', 'Home directory of root (only if Jarvis connects as root)'],
   ['/home', 'Home directories'],
   ['/mnt', 'Mount points'],
   ['/srv', 'Service data'],
@@ -30,13 +31,15 @@ export default function FilesPage({ cluster, params }: PageProps) {
   const { node = '', at: path } = params
   return (
     <NodeLayout cluster={cluster} name={node} tab="files" subtitle={path}>
-      {() =>
-        path === undefined ? (
-          <CommonLocations cluster={cluster} node={node} />
-        ) : (
-          <PathView key={`${cluster}/${node}/${path}`} file={{ cluster, node, path }} />
-        )
-      }
+      {() => (
+        <SshRequired cluster={cluster} node={node} reason="Jarvis reads and writes a node's files over SSH.">
+          {path === undefined ? (
+            <CommonLocations cluster={cluster} node={node} />
+          ) : (
+            <PathView key={`${cluster}/${node}/${path}`} file={{ cluster, node, path }} />
+          )}
+        </SshRequired>
+      )}
     </NodeLayout>
   )
 }
@@ -70,7 +73,7 @@ function PathView({ file }: { readonly file: FileLocation }) {
     <div className="stack">
       <PathBreadcrumb file={file} />
       <QueryBoundary
-        errorAction={query.error && <SshSetupLink error={query.error} />}
+        errorAction={query.error && <SshSettingsLink error={query.error} />}
         subject={file.path}
         query={query}
         lines={8}

@@ -114,6 +114,8 @@ it('can keep the demo and skip every optional step', async () => {
   expect(await screen.findByText(/are denied until one is set/)).toBeTruthy()
   fireEvent.click(screen.getByRole('button', { name: 'Skip passphrase' }))
   fireEvent.click(await screen.findByRole('button', { name: 'Next' }))
+  await screen.findByText(/This step is optional/)
+  fireEvent.click(screen.getByRole('button', { name: /^(Skip SSH|Finish setup)$/ }))
   fireEvent.click(await screen.findByRole('button', { name: 'Open dashboard' }))
   await vi.waitFor(() => expect(usePathname.getState().path).toBe('/'))
   expect(requests.filter(({ method }) => method === 'POST')).toHaveLength(2)
@@ -130,7 +132,7 @@ it('sets the autonomy level for every cluster except the demo', async () => {
   openPath('/setup/autonomy')
   renderWithProviders(<Routed />)
   fireEvent.click(await screen.findByRole('button', { name: /^Fix automatically and notify me/ }))
-  await vi.waitFor(() => expect(usePathname.getState().path).toBe('/setup/done'))
+  await vi.waitFor(() => expect(usePathname.getState().path).toBe('/setup/ssh'))
   expect(requests.filter(({ method }) => method === 'PUT').map(({ body }) => body)).toEqual([
     { level: 3, cluster: 'lab1' },
     { level: 3, cluster: 'lab2' },

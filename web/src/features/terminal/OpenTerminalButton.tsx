@@ -1,5 +1,6 @@
 import { SquareTerminal } from 'lucide-react'
 import { useHasRole, useIsScopedUser } from '../auth/store.ts'
+import { runWithSsh } from '../ssh/availability.ts'
 import { focusOrOpenTerminal } from './store.ts'
 
 interface Props {
@@ -13,15 +14,17 @@ interface Props {
 export function OpenTerminalButton({ cluster, target, title, label = 'Terminal' }: Props) {
   const isOperator = useHasRole('operator')
   const isScoped = useIsScopedUser()
-  if (!isOperator || (isScoped && target.startsWith('node/'))) {
+  const node = target.startsWith('node/') ? target.slice('node/'.length) : null
+  if (!isOperator || (isScoped && node !== null)) {
     return null
   }
+  const open = () => focusOrOpenTerminal(cluster, target, title)
   return (
     <button
       type="button"
       className="btn"
       aria-label={`${label} on ${title}`}
-      onClick={() => focusOrOpenTerminal(cluster, target, title)}
+      onClick={() => (node === null ? open() : void runWithSsh(cluster, node, open))}
     >
       <SquareTerminal size={14} /> {label}
     </button>

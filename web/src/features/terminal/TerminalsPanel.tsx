@@ -1,5 +1,6 @@
 import { useMemo, useState } from 'react'
 import { useCluster } from '../clusters/store.ts'
+import { runWithSsh } from '../ssh/availability.ts'
 import { openTerminal, useTerminalStore } from './store.ts'
 import { TerminalList } from './TerminalList.tsx'
 import './terminals-panel.css'
@@ -25,7 +26,9 @@ export default function TerminalsPanel() {
               key={name}
               type="button"
               className="btn"
-              onClick={() => openTerminal(cluster, `node/${name}`, name)}
+              onClick={() =>
+                void runWithSsh(cluster, name, () => openTerminal(cluster, `node/${name}`, name))
+              }
             >
               {name}
             </button>

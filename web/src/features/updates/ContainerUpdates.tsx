@@ -10,7 +10,8 @@ import type { ToolRun } from '../actions/store.ts'
 import { useOnToolRunFinished } from '../actions/useOnToolRunFinished.ts'
 import { useHasRole } from '../auth/store.ts'
 import { useClusterStore } from '../clusters/store.ts'
-import { SshSetupLink } from '../terminal/SshSetupLink.tsx'
+import { useNeedsSshSetup } from '../ssh/availability.ts'
+import { SshSettingsLink } from '../ssh/SshSettingsLink.tsx'
 import { type ContainerUpdate, getContainerUpdates } from './api.ts'
 import { UpdateCount } from './UpdateCount.tsx'
 
@@ -33,7 +34,9 @@ export function ContainerUpdates({ cluster, node }: Props) {
     [...(clusters[cluster]?.guests.values() ?? [])].some((guest) => isRunningContainer(guest, node)),
   )
   const isOperator = useHasRole('operator')
-  return hasContainers && isOperator ? <ContainerList cluster={cluster} node={node} /> : null
+  // Without SSH, the page has one notice for all nodes.
+  const hasSsh = useNeedsSshSetup(cluster, node) === false
+  return hasContainers && isOperator && hasSsh ? <ContainerList cluster={cluster} node={node} /> : null
 }
 
 function ContainerList({ cluster, node }: Props) {
@@ -54,7 +57,7 @@ function ContainerList({ cluster, node }: Props) {
       {query.data === undefined && query.error ? (
         <p className="dim">
           Cannot check containers for updates. {describeError(query.error).message}{' '}
-          <SshSetupLink error={query.error} />
+          <SshSettingsLink error={query.error} />
         </p>
       ) : (
         <QueryBoundary subject={`container updates on ${node}`} query={query} lines={2}>

@@ -4,11 +4,13 @@ import { useScopedClusters } from '../clusters/useScopedClusters.ts'
 import { AvailabilityNotices } from '../nodes/AvailabilityNotices.tsx'
 import { NodeLayout } from '../nodes/NodeLayout.tsx'
 import { compareByName, getResourceStatus } from '../nodes/resourceStatus.ts'
+import { SshSetupBanner } from '../ssh/SshRequired.tsx'
 import { DeferredUpdatesPanel } from './DeferredUpdatesPanel.tsx'
 import { NodeUpdatesPanel } from './NodeUpdatesPanel.tsx'
 
 /** About one window of panels. */
 const EAGER_PANELS = 6
+const SSH_REASON = 'Jarvis needs it to install updates and to check containers.'
 
 export default function UpdatesPage({ cluster, params }: PageProps) {
   if (params.node === undefined) {
@@ -16,7 +18,12 @@ export default function UpdatesPage({ cluster, params }: PageProps) {
   }
   return (
     <NodeLayout cluster={cluster} name={params.node} tab="updates">
-      {(node) => <NodeUpdatesPanel cluster={cluster} node={node} title="Updates" expanded />}
+      {(node) => (
+        <div className="stack">
+          <SshSetupBanner cluster={cluster} node={node.name} reason={SSH_REASON} />
+          <NodeUpdatesPanel cluster={cluster} node={node} title="Updates" expanded />
+        </div>
+      )}
     </NodeLayout>
   )
 }
@@ -33,6 +40,7 @@ function AllUpdates({ cluster }: { readonly cluster: string }) {
   return (
     <Page title="Updates">
       <AvailabilityNotices clusters={clusters} subject="nodes" />
+      <SshSetupBanner cluster={cluster} reason={SSH_REASON} />
       {panels.map((panel, index) => (
         <DeferredUpdatesPanel
           key={`${panel.cluster}/${panel.node.name}`}

@@ -5,6 +5,8 @@ import { Form } from '../../../components/Form.tsx'
 import type { ToolCallResponse } from '../../../contract/rest.gen.ts'
 import { splitCommands } from '../../../lib/commands.ts'
 import { describeError, type ErrorDescription } from '../../../lib/errors.ts'
+import { mentionsMissingSsh } from '../../ssh/availability.ts'
+import { SshSetupButton } from '../../ssh/SshRequired.tsx'
 import { ActionError } from '../ActionError.tsx'
 import { PlanDetails } from '../PlanDetails.tsx'
 import { submitToolCall } from '../runTool.ts'
@@ -112,6 +114,7 @@ export function ActionForm({ form, request, submitLabel, danger, onClose, childr
             <DialogError planRefusal={planRefusal} submitError={submitError} onRetry={() => void refetch()} />
           )}
           {plan && <PlanDetails plan={plan} />}
+          <SshOffer cluster={String(request.args.cluster)} texts={[refusal, plan]} />
           {needsPassphrase(preview) && !isPassphraseMissing && (
             <p>You enter the approval passphrase in the next step.</p>
           )}
@@ -119,6 +122,11 @@ export function ActionForm({ form, request, submitLabel, danger, onClose, childr
       </div>
     </Form>
   )
+}
+
+/** Leads to the SSH setup if the refusal or the plan says that it is missing. */
+function SshOffer({ cluster, texts }: { readonly cluster: string; readonly texts: readonly unknown[] }) {
+  return mentionsMissingSsh(JSON.stringify(texts)) && <SshSetupButton cluster={cluster} />
 }
 
 interface DialogErrorProps {

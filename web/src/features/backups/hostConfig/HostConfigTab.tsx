@@ -9,6 +9,7 @@ import { TitledDialog } from '../../../components/TitledDialog.tsx'
 import type { HostConfigBackupResult, HostConfigNode } from '../../../contract/rest.gen.ts'
 import type { PageProps } from '../../../lib/pageProps.ts'
 import { ConfirmIdentityForm, needsReauthentication } from '../../auth/ConfirmIdentityForm.tsx'
+import { SshSetupBanner } from '../../ssh/SshRequired.tsx'
 import { formatBackupTime } from '../formatBackupTime.ts'
 import { backUpHostConfig, getHostConfigNodes, HOST_CONFIG_NODES_KEY } from './api.ts'
 import { HostConfigVersionsDialog } from './HostConfigVersionsDialog.tsx'
@@ -88,8 +89,9 @@ export default function HostConfigTab({ cluster }: PageProps) {
     <>
       <p className="dim">
         Encrypted copies of /etc/pve and each node’s network, storage and boot configuration, without private
-        keys. A node needs SSH access (Settings → SSH). After its first backup, it is backed up daily.
+        keys. After a node’s first backup, it is backed up daily.
       </p>
+      <SshSetupBanner cluster={cluster} reason="Jarvis needs it to back up a node’s configuration." />
       <p role="status">
         {backup.isPending && `Backing up the configuration of ${backup.variables.node}…`}
         {backup.isSuccess && describeResult(backup.data)}

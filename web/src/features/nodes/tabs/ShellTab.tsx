@@ -2,6 +2,8 @@ import { SquareTerminal } from 'lucide-react'
 import { EmptyState } from '../../../components/EmptyState.tsx'
 import { Panel } from '../../../components/Panel.tsx'
 import { useHasRole } from '../../auth/store.ts'
+import { runWithSsh } from '../../ssh/availability.ts'
+import { SshSetupBanner } from '../../ssh/SshRequired.tsx'
 import { openTerminal, useTerminalStore } from '../../terminal/store.ts'
 import { TerminalList } from '../../terminal/TerminalList.tsx'
 import { getResourceStatus } from '../resourceStatus.ts'
@@ -20,6 +22,7 @@ export function ShellTab({ cluster, node }: NodeTabProps) {
   return (
     <Panel title="Shell">
       <div className="stack">
+        <SshSetupBanner cluster={cluster} node={node.name} reason="A shell needs it." />
         <p>
           Opens an SSH shell on {node.name} in the terminal dock, which stays open while you visit other
           pages. Approvals and the kill switch do not apply to commands typed there.
@@ -29,7 +32,9 @@ export function ShellTab({ cluster, node }: NodeTabProps) {
             type="button"
             className="btn btn-strong"
             disabled={!isOnline}
-            onClick={() => openTerminal(cluster, target, node.name)}
+            onClick={() =>
+              void runWithSsh(cluster, node.name, () => openTerminal(cluster, target, node.name))
+            }
           >
             <SquareTerminal size={14} /> Open shell
           </button>

@@ -93,8 +93,9 @@ export default function ClusterSettings() {
           onClose={close}
         >
           <p>
-            Jarvis stops monitoring the cluster and deletes its stored token and metric history. Events are
-            kept, and nothing changes in Proxmox VE.
+            Jarvis stops monitoring the cluster and deletes its stored token, SSH key and metric history.
+            Events are kept, and nothing changes in Proxmox VE. To remove the SSH account from the nodes, turn
+            off SSH first.
           </p>
         </RemoveDialog>
       )}

@@ -1,4 +1,4 @@
-import { cleanup, fireEvent, screen } from '@testing-library/react'
+import { cleanup, fireEvent, screen, within } from '@testing-library/react'
 import { afterEach, expect, it, vi } from 'vitest'
 import { mockFetch, problemResponse } from '../../../../tests/support/mockFetch.ts'
 import { renderWithProviders } from '../../../../tests/support/render.tsx'
@@ -36,6 +36,18 @@ const ready = {
   acceptedBy: 'ada',
   acceptedAt: '2026-01-02T10:00:00Z',
 }
+const withoutKey = {
+  cluster: 'lab',
+  name: 'Lab',
+  keySource: 'none',
+  user: 'jarvis-ssh',
+  port: 22,
+  addresses: {},
+  setupCommand: null,
+  removeCommand: 'userdel jarvis-ssh',
+  error: null,
+}
+const clusters = { 'GET /api/ssh/clusters': { status: 200, body: [withoutKey] } }
 const clickButton = (name: string) => fireEvent.click(screen.getByRole('button', { name }))
 
 afterEach(() => {
@@ -43,8 +55,9 @@ afterEach(() => {
   vi.unstubAllGlobals()
 })
 
-it('tests a node, accepts its host key and explains how to configure SSH', async () => {
+it('tests a node, accepts its host key and offers a key for the other nodes', async () => {
   const requests = mockFetch({
+    ...clusters,
     'GET /api/ssh/hosts': [
       { status: 200, body: [untested, other] },
       { status: 200, body: [unknown, other] },
@@ -58,8 +71,8 @@ it('tests a node, accepts its host key and explains how to configure SSH', async
     ],
   })
   renderWithProviders(<SshSettings />)
-  expect(await screen.findByText('Not configured')).toBeTruthy()
-  expect(screen.getByText('Ssh:Hosts:0:KeyFile')).toBeTruthy()
+  expect(await screen.findByText('Not set up')).toBeTruthy()
+  expect(screen.getByRole('button', { name: 'Generate key' })).toBeTruthy()
   expect(screen.getByText('useradd jarvis')).toBeTruthy()
   clickButton('Test pve1')
   await screen.findByText('Host key not verified')
@@ -77,10 +90,34 @@ it('tests a node, accepts its host key and explains how to configure SSH', async
 
 it('warns when Jarvis connects as root', async () => {
   mockFetch({
+    ...clusters,
     'GET /api/ssh/hosts': [{ status: 200, body: [ready, { ...ready, node: 'pve2', user: 'root' }] }],
   })
   renderWithProviders(<SshSettings />)
   expect((await screen.findByText(/does not restrict its commands/)).closest('li')?.textContent).toMatch(
     /^pve2/,
   )
+})
+
+it('asks for the password before it generates a key, and shows the removal command after turning SSH off', async () => {
+  const withKey = { ...withoutKey, keySource: 'generated', setupCommand: 'useradd jarvis-ssh' }
+  mockFetch({
+    'GET /api/ssh/clusters': [withoutKey, withKey, withoutKey].map((view) => ({ status: 200, body: [view] })),
+    'GET /api/ssh/hosts': { status: 200, body: [other] },
+    'PUT /api/ssh/clusters/lab': [
+      problemResponse(403, 'PASSWORD_NEEDED', 'Confirm.'),
+      { status: 200, body: withKey },
+    ],
+    'DELETE /api/ssh/clusters/lab': { status: 200, body: withoutKey },
+    'POST /api/auth/confirm': { status: 204 },
+  })
+  renderWithProviders(<SshSettings />)
+  fireEvent.click(await screen.findByRole('button', { name: 'Generate key' }))
+  fireEvent.change(await screen.findByLabelText(/password/i), { target: { value: 'secret' } })
+  clickButton('Confirm')
+  await screen.findByText('useradd jarvis-ssh')
+  fireEvent.click(await screen.findByRole('button', { name: 'Turn off SSH' }))
+  fireEvent.click(within(screen.getByRole('dialog')).getByRole('button', { name: 'Turn off SSH' }))
+  expect(await screen.findByText('userdel jarvis-ssh')).toBeTruthy()
+  expect(screen.queryByText('useradd jarvis-ssh')).toBeNull()
 })

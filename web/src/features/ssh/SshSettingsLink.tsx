@@ -4,14 +4,14 @@ import { buildPath } from '../../lib/urlPath.ts'
 import { useHasRole } from '../auth/store.ts'
 
 /** Links an admin to the SSH settings if the error is about SSH. */
-export function SshSetupLink({ error }: { readonly error: unknown }) {
+export function SshSettingsLink({ error }: { readonly error: unknown }) {
   const isAdmin = useHasRole('admin')
   if (!isAdmin || !describeError(error).message.includes('SSH')) {
     return null
   }
   return (
     <Link className="link" to={buildPath('settings', 'ssh')}>
-      Set up SSH
+      Open SSH settings
     </Link>
   )
 }

@@ -1,6 +1,6 @@
-import type { SshHostView } from '../../../contract/rest.gen.ts'
-import { request } from '../../../lib/request.ts'
-import { buildPath } from '../../../lib/urlPath.ts'
+import type { SshClusterView, SshHostView, SshSetupRequest } from '../../contract/rest.gen.ts'
+import { request } from '../../lib/request.ts'
+import { buildPath } from '../../lib/urlPath.ts'
 
 /** Covers two connection attempts of ten seconds each. */
 const CONNECT_TIMEOUT_MS = 40_000
@@ -19,3 +19,11 @@ export const acceptHostKey = (host: SshHostView, fingerprint: string): Promise<S
     body: { fingerprint },
     timeoutMs: CONNECT_TIMEOUT_MS,
   })
+
+export const getSshClusters = (): Promise<readonly SshClusterView[]> => request('/api/ssh/clusters')
+
+export const setUpSsh = (cluster: string, body: Partial<SshSetupRequest>): Promise<SshClusterView> =>
+  request(buildPath('api', 'ssh', 'clusters', cluster), { method: 'PUT', body })
+
+export const turnOffSsh = (cluster: string): Promise<SshClusterView> =>
+  request(buildPath('api', 'ssh', 'clusters', cluster), { method: 'DELETE' })

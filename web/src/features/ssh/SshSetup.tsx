@@ -1,0 +1,53 @@
+import { useQuery, useQueryClient } from '@tanstack/react-query'
+import { EmptyState } from '../../components/EmptyState.tsx'
+import { QueryBoundary } from '../../components/QueryBoundary.tsx'
+import { useClusterStore } from '../clusters/store.ts'
+import { getSshClusters, getSshHosts } from './api.ts'
+import { SshClusterSetup } from './SshClusterSetup.tsx'
+import '../settings/settings.css'
+import './ssh.css'
+
+/** The SSH setup of one cluster, or of all. The settings, the wizard and the dialog all show it. */
+export function SshSetup({ cluster }: { readonly cluster?: string | undefined }) {
+  const client = useQueryClient()
+  // A cluster that was just added has no nodes until its first poll.
+  const nodeCount = useClusterStore(({ clusters }) =>
+    Object.values(clusters).reduce((count, { nodes }) => count + nodes.size, 0),
+  )
+  const query = useQuery({
+    queryKey: ['sshSetup', nodeCount],
+    queryFn: () => Promise.all([getSshClusters(), getSshHosts()]),
+    placeholderData: (previous) => previous,
+    staleTime: 0,
+  })
+  const refresh = async () => {
+    // Pages behind the dialog may hold an answer or an error from before the change.
+    void client.invalidateQueries({ predicate: ({ queryKey }) => queryKey[0] !== 'sshSetup' })
+    await query.refetch()
+  }
+  return (
+    <div className="stack">
+      <p>
+        Jarvis needs SSH to upgrade nodes and containers, open shells, manage files and services, read
+        temperatures and logs, and back up host configuration. Everything else works without it.
+      </p>
+      <QueryBoundary subject="the SSH setup" query={query}>
+        {([clusters, hosts]) => (
+          <>
+            {clusters.length === 0 && <EmptyState title="No clusters" />}
+            {clusters
+              .filter((entry) => cluster === undefined || entry.cluster === cluster)
+              .map((entry) => (
+                <SshClusterSetup
+                  key={entry.cluster}
+                  setup={entry}
+                  hosts={hosts.filter((host) => host.cluster === entry.cluster)}
+                  onChange={refresh}
+                />
+              ))}
+          </>
+        )}
+      </QueryBoundary>
+    </div>
+  )
+}
