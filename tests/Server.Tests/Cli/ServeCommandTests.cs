@@ -60,5 +60,6 @@ public sealed class ServeCommandTests : IDisposable
 
         Assert.Equal(78, run.Code);
         Assert.Contains("CAP_NET_BIND_SERVICE", run.Error, StringComparison.Ordinal);
+        Assert.DoesNotContain("BackgroundService failed", run.Output, StringComparison.Ordinal);
     }
 }

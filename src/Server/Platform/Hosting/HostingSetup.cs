@@ -211,30 +211,36 @@ public static class HostingSetup
 
             return ConfigurationError;
         }
-        catch (IOException e) when (e.InnerException is Microsoft.AspNetCore.Connections.AddressInUseException)
+        catch (Exception e) when (DescribeListenError(e) is { } failure)
         {
-            await output.WriteLineAsync($"{e.Message} Choose another port with Server:Port (--Server:Port N).");
-            return Unavailable;
-        }
-        catch (SocketException e) when (e.SocketErrorCode == SocketError.AccessDenied)
-        {
-            await output.WriteLineAsync(
-                $"Cannot listen on Server:Address and Server:Port: {e.Message}. "
-                    + $"Use a port above 1023, or grant CAP_NET_BIND_SERVICE as described in docs/network.md."
-            );
-            // Unlike a busy port or a missing address, this does not pass by itself, so systemd must not restart.
-            return ConfigurationError;
-        }
-        catch (SocketException e)
-        {
-            await output.WriteLineAsync(
-                $"Cannot listen on Server:Address and Server:Port: {e.Message}. Use an address of this machine."
-            );
-            return Unavailable;
+            // The listener starts last. Without a stop, every background service would log its cancellation as an error.
+            await app.StopAsync(CancellationToken.None);
+            await output.WriteLineAsync(failure.Message);
+            return failure.ExitCode;
         }
         finally
         {
             await app.DisposeAsync();
         }
     }
+
+    private static (int ExitCode, string Message)? DescribeListenError(Exception error) =>
+        error switch
+        {
+            IOException { InnerException: Microsoft.AspNetCore.Connections.AddressInUseException } => (
+                Unavailable,
+                $"{error.Message} Choose another port with Server:Port (--Server:Port N)."
+            ),
+            // Unlike a busy port or a missing address, this does not pass by itself, so systemd must not restart.
+            SocketException { SocketErrorCode: SocketError.AccessDenied } => (
+                ConfigurationError,
+                $"Cannot listen on Server:Address and Server:Port: {error.Message}. "
+                    + $"Use a port above 1023, or grant CAP_NET_BIND_SERVICE as described in docs/network.md."
+            ),
+            SocketException => (
+                Unavailable,
+                $"Cannot listen on Server:Address and Server:Port: {error.Message}. Use an address of this machine."
+            ),
+            _ => null,
+        };
 }
