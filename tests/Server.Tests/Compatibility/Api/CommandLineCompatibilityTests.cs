@@ -70,6 +70,7 @@ public sealed class CommandLineCompatibilityTests : IDisposable
     [Theory]
     [InlineData("backup {dir}")]
     [InlineData("backup {dir}/copy.tar.gz")]
+    [InlineData("backup {dir} --keep 3")]
     [InlineData("restore {backup} --replace")]
     [InlineData("audit verify")]
     [InlineData("rebuild")]
