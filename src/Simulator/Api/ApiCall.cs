@@ -30,6 +30,9 @@ internal sealed class ApiCall
     /// <summary>Delays the response by the time that real Proxmox would need.</summary>
     public TimeSpan Delay { get; set; }
 
+    /// <summary>Set by a handler that cannot answer yet. It runs again at this time of the cluster's clock.</summary>
+    public DateTimeOffset? BlockedUntil { get; set; }
+
     /// <summary>The content of a download, which is sent instead of JSON.</summary>
     public byte[]? Download { get; set; }
 

@@ -22,6 +22,7 @@ internal sealed class RequestPipeline(
 {
     private const int MaxHeaders = 64;
     private const int MaxRequestsPerConnection = 100;
+    private static readonly TimeSpan MinBlock = TimeSpan.FromMilliseconds(1);
 
     public async Task ServeAsync(HttpContext http, NodeConnection connection)
     {
@@ -159,6 +160,16 @@ internal sealed class RequestPipeline(
             }
 
             var response = InvokeHandler(call, extjs);
+            while (call.BlockedUntil - Now is { } remaining)
+            {
+                await Task.Delay(
+                    remaining > MinBlock ? remaining : MinBlock,
+                    context.Cluster.Clock,
+                    http.RequestAborted
+                );
+                response = InvokeHandler(call, extjs);
+            }
+
             if (endpoint.IsWebSocket && http.WebSockets.IsWebSocketRequest)
             {
                 await sockets.ServeAsync(http, call);

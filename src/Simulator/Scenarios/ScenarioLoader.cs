@@ -272,7 +272,11 @@ internal sealed class ScenarioLoader(VirtualCluster cluster, Scenario scenario)
             gib * ByteSizes.GiB,
             number,
             guest.Created,
-            guest.Load.DiskFill
+            guest.Load.DiskFill,
+            guest.Kind == GuestKind.Qemu && slot.StartsWith("scsi", StringComparison.Ordinal)
+                ? "discard=on,iothread=1"
+                : "",
+            "qcow2"
         );
 
     private void AddJobs()

@@ -1,3 +1,4 @@
+using System.Text;
 using System.Text.Json;
 using Jarvis.Simulator.Engine.Guests;
 
@@ -119,12 +120,15 @@ internal static class GuestAgentApi
         if (exited)
         {
             json.WriteNumber("exitcode"u8, command.ExitCode);
-            json.WriteOptionalString("out-data"u8, command.Out);
-            json.WriteOptionalString("err-data"u8, command.Err);
+            json.WriteOptionalString("out-data"u8, ToByteCharacters(command.Out));
+            json.WriteOptionalString("err-data"u8, ToByteCharacters(command.Err));
         }
 
         json.WriteEndObject();
     }
+
+    // Proxmox does not decode a command's output, so each byte becomes one character.
+    private static string ToByteCharacters(string text) => Encoding.Latin1.GetString(Encoding.UTF8.GetBytes(text));
 
     private static void WriteResult(Utf8JsonWriter json, Action write)
     {

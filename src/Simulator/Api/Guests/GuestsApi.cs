@@ -34,6 +34,12 @@ internal static class GuestsApi
     public static void Current(ApiCall call, Utf8JsonWriter json)
     {
         var guest = call.Guest;
+        call.BlockedUntil = call.LiveNode.Workers.Admit(guest, call.Cluster.Now);
+        if (call.BlockedUntil is not null)
+        {
+            return;
+        }
+
         json.WriteStartObject();
         WriteState(call, guest, json, true);
         if (guest.Template)
@@ -70,7 +76,7 @@ internal static class GuestsApi
         json.WriteString("name"u8, guest.Name);
         json.WriteString("status"u8, call.Cluster.Status.IsInPrelaunch(guest) ? "running" : guest.Status);
         json.WriteNumber("cpus"u8, guest.Cpus);
-        json.WriteRounded("cpu"u8, sample.Cpu);
+        json.WriteRounded("cpu"u8, call.LiveNode.Workers.MeasureCpu(guest, call.Cluster.Now));
         json.WriteNumber("mem"u8, sample.Memory);
         json.WriteNumber("maxmem"u8, guest.MaxMemory);
         json.WriteNumber("disk"u8, sample.Disk);

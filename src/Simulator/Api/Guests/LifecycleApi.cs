@@ -72,7 +72,8 @@ internal static class LifecycleApi
                 call.GetOptional("storage"),
                 call.GetOptional("snapname"),
                 call.GetOptional("description"),
-                call.GetOptional("pool")
+                call.GetOptional("pool"),
+                call.GetOptional("format")
             )
         );
     }

@@ -76,7 +76,7 @@ internal static class StorageApi
                 if (call.GetFlag("format"))
                 {
                     json.WriteStartObject("formats"u8);
-                    json.WriteString("default"u8, storage.IsFile ? "qcow2" : "raw");
+                    json.WriteString("default"u8, "raw");
                     json.WriteStringArray("supported"u8, storage.IsFile ? ["qcow2", "raw", "vmdk"] : ["raw"]);
                     json.WriteEndObject();
                 }

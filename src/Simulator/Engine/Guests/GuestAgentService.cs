@@ -164,6 +164,13 @@ internal sealed class GuestAgentService(VirtualCluster cluster)
     public int Exec(VirtualGuest guest, IReadOnlyList<string> command, string input = "")
     {
         Ping(guest);
+        // Proxmox sends a truncated message for such a command, and the agent keeps waiting for the rest.
+        if (command.Sum(argument => argument.Count(character => !char.IsAscii(character))) > 1)
+        {
+            guest.AgentBlocked = true;
+            throw PveException.Failed($"VM {guest.VmId} qmp command 'guest-exec' failed - got timeout");
+        }
+
         if (
             guest.Os == "windows"
             && command is [var program, ..]

@@ -1,5 +1,6 @@
 using System.Collections.Frozen;
 using Jarvis.Simulator.Engine.Storage;
+using Jarvis.Simulator.Faults;
 
 namespace Jarvis.Simulator.Engine.Guests;
 
@@ -133,6 +134,18 @@ internal sealed class GuestConfigService(VirtualCluster cluster)
             run => run.WithLock(guest, () => run.After(cluster.Random.NextDuration(.4, 1.6), () =>
                     {
                         Grow();
+                        // Proxmox only logs this, and the task still ends with OK.
+                        if (
+                            cluster
+                                .Faults.OfKind("guest-resize-fails")
+                                .Any(f => FaultKind.FindGuest(cluster, f.Target) == guest)
+                        )
+                        {
+                            run.Log(
+                                "Failed to update the container's filesystem: command 'resize2fs' failed: exit code 1"
+                            );
+                        }
+
                         run.Complete();
                     }))
         );
@@ -183,7 +196,8 @@ internal sealed class GuestConfigService(VirtualCluster cluster)
                             number,
                             cluster.Now,
                             guest.Load.DiskFill,
-                            disk.Options
+                            disk.Options,
+                            disk.Format
                         );
                         if (delete && old is not null)
                         {
@@ -249,7 +263,8 @@ internal sealed class GuestConfigService(VirtualCluster cluster)
                                 0,
                                 old.Created,
                                 guest.Load.DiskFill,
-                                disk.Options
+                                disk.Options,
+                                disk.Format
                             );
                         }
                     }
@@ -266,6 +281,14 @@ internal sealed class GuestConfigService(VirtualCluster cluster)
         if (GuestDisk.IsSlot(key))
         {
             return cluster.Volumes.Resolve(guest, key, value);
+        }
+
+        if (
+            key == "tags"
+            && !cluster.Options.GetValueOrDefault("tag-style", "").Split(',').Contains("case-sensitive=1")
+        )
+        {
+            return value.ToLowerInvariant();
         }
 
         return IsNet(key) ? WithMac(guest.Kind, value) : value;
@@ -342,6 +365,7 @@ internal sealed class GuestConfigService(VirtualCluster cluster)
             ] = disk.Volume;
         }
 
+        guest.Config.Revert(key);
         if (AppliesImmediately(guest, key))
         {
             guest.Config[key] = null;

@@ -34,6 +34,9 @@ internal sealed record GuestDisk(string Slot, string Volume, long Size, string O
     /// <summary>A host path that is not marked as shared, or the node's physical CD drive.</summary>
     public bool IsBoundToNode => (IsHostPath && !HasOption("shared=1")) || Volume == "cdrom";
 
+    /// <summary>The image format. A volume that is not a file is raw.</summary>
+    public string Format => Path.GetExtension(Volume) is ".qcow2" or ".vmdk" ? Path.GetExtension(Volume)[1..] : "raw";
+
     public bool HasOption(string option) => Options.Split(',').Contains(option);
 
     public static bool IsSlot(string key) =>

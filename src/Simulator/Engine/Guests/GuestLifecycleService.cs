@@ -206,7 +206,8 @@ internal sealed class GuestLifecycleService(VirtualCluster cluster)
         string? storage = null,
         string? snapshot = null,
         string? description = null,
-        string? pool = null
+        string? pool = null,
+        string? format = null
     )
     {
         cluster.Quorum.Require(guest.Node);
@@ -223,6 +224,11 @@ internal sealed class GuestLifecycleService(VirtualCluster cluster)
         if (!isFullClone && storage is not null)
         {
             throw PveException.Failed("parameter 'storage' not allowed for linked clones");
+        }
+
+        if (!isFullClone && format is not null)
+        {
+            throw PveException.Failed("parameter 'format' not allowed for linked clones");
         }
 
         if (isFullClone && guest.Kind == GuestKind.Lxc && guest.Running && snapshot is null)
@@ -307,6 +313,7 @@ internal sealed class GuestLifecycleService(VirtualCluster cluster)
                         cluster.Now,
                         isFullClone ? guest.Load.DiskFill : .02,
                         disk.Options,
+                        isFullClone ? format ?? disk.Format : "qcow2",
                         isFullClone ? null : disk.Volume
                     );
                 }

@@ -7,6 +7,8 @@ namespace Jarvis.Simulator.Engine.Guests;
 /// <summary>Starts, stops, reboots, suspends and resumes guests.</summary>
 internal sealed class GuestPowerService(VirtualCluster cluster)
 {
+    private static readonly TimeSpan MultiMountProtectionWait = TimeSpan.FromSeconds(45);
+
     public string Start(VirtualGuest guest, string user, bool skiplock = false)
     {
         cluster.Quorum.Require(guest.Node);
@@ -250,6 +252,13 @@ internal sealed class GuestPowerService(VirtualCluster cluster)
         CheckMemory(guest);
         var wait =
             guest.Kind == GuestKind.Qemu ? cluster.Random.NextDuration(1, 3.5) : cluster.Random.NextDuration(.8, 1.8);
+        if (guest.NextMountWaits)
+        {
+            wait += MultiMountProtectionWait;
+            guest.NextMountWaits = false;
+            guest.MountWaitsUntil = cluster.Now + wait;
+        }
+
         run.After(wait, () =>
         {
             if (hibernated)

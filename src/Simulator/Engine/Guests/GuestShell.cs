@@ -9,7 +9,12 @@ internal sealed class GuestShell(VirtualCluster cluster, VirtualGuest guest)
     {
         if (guest.Os == "windows" && command is ["powershell.exe", .., "-Command", var script])
         {
-            command = ["sh", "-c", script];
+            command = ["sh", "-c", ShellScripts.ParsePowerShell(script)];
+        }
+
+        if (command is ["sh", "-c", var line] && ShellScripts.ParseExec(line) is { } arguments)
+        {
+            command = arguments;
         }
 
         var words =

@@ -355,7 +355,8 @@ internal sealed class MigrationService(VirtualCluster cluster)
                     0,
                     cluster.Now,
                     guest.Load.DiskFill,
-                    disk.Options
+                    disk.Options,
+                    disk.Format
                 );
             }
         }

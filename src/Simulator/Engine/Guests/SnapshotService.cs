@@ -45,6 +45,7 @@ internal sealed class SnapshotService(VirtualCluster cluster)
                 {
                     State = "prepare",
                     Packages = guest.Packages,
+                    WasMounted = guest is { Kind: GuestKind.Lxc, Running: true } && HasExt4Volume(guest),
                 };
                 guest.Snapshots.Add(snapshot);
                 guest.Lock = "snapshot";
@@ -135,6 +136,7 @@ internal sealed class SnapshotService(VirtualCluster cluster)
 
                     guest.ReplaceConfig(snapshot.Config.Copy());
                     guest.Packages = snapshot.Packages;
+                    guest.NextMountWaits = snapshot.WasMounted;
                     guest.SnapshotParent = name;
                     guest.Lock = null;
                     if (!snapshot.WithMemory)
@@ -156,6 +158,10 @@ internal sealed class SnapshotService(VirtualCluster cluster)
                 });
             }));
     }
+
+    // A container's ZFS volume is a dataset, without a file system of its own.
+    private bool HasExt4Volume(VirtualGuest guest) =>
+        guest.Config.Disks().Any(d => cluster.Storages.TryGetValue(d.Storage, out var s) && s.Type != "zfspool");
 
     private bool CanSnapshot(VirtualGuest guest) =>
         guest

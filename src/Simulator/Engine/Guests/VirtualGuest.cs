@@ -26,6 +26,9 @@ internal sealed record GuestSnapshot(
     public string? State { get; set; }
 
     public PackageState Packages { get; init; }
+
+    /// <summary>Whether it holds a container's ext4 file system in the mounted state.</summary>
+    public bool WasMounted { get; init; }
 }
 
 /// <summary>A virtual machine or container.</summary>
@@ -78,6 +81,15 @@ internal sealed class VirtualGuest
     /// <summary>Whether the operating system fails to boot: a VM hangs, and a container stops.</summary>
     public bool Unbootable { get; set; }
 
+    /// <summary>Whether the next mount waits for ext4's multi-mount protection, after a rollback of a container.</summary>
+    public bool NextMountWaits { get; set; }
+
+    /// <summary>When the container's start stops waiting for its mount. Status requests block until then.</summary>
+    public DateTimeOffset? MountWaitsUntil { get; set; }
+
+    /// <summary>Whether a command beyond ASCII has blocked the guest agent, which lasts until the VM stops.</summary>
+    public bool AgentBlocked { get; set; }
+
     public LoadOverride? LoadOverride { get; set; }
 
     /// <summary>Since when memory use has been growing. It grows until the host kills the guest.</summary>
@@ -122,7 +134,8 @@ internal sealed class VirtualGuest
     public string TypeLabel => Kind == GuestKind.Qemu ? "VM" : "CT";
     public string Sid => (Kind == GuestKind.Qemu ? "vm:" : "ct:") + VmId;
     public string WorkerPrefix => Kind == GuestKind.Qemu ? "qm" : "vz";
-    public bool AgentAlive => Running && AgentConfigured && HungSince is null && PausedAt is null && HaltReason is null;
+    public bool AgentAlive =>
+        Running && AgentConfigured && !AgentBlocked && HungSince is null && PausedAt is null && HaltReason is null;
 
     public void ReplaceConfig(GuestConfig newConfig)
     {
@@ -183,6 +196,7 @@ internal sealed class VirtualGuest
 
     public void MarkStopped(DateTimeOffset at)
     {
+        AgentBlocked = false;
         if (StartedAt is null)
         {
             return;

@@ -133,6 +133,7 @@ internal sealed class VirtualNode
     public List<PackageUpdate> UndiscoveredUpdates { get; } = [];
     public List<VirtualCertificate> Certificates { get; } = [];
     public NodeJournal Journal { get; } = new();
+    public ApiWorkers Workers { get; } = new();
 
     /// <summary>Past outages, which appear as gaps in the graphs.</summary>
     public List<(DateTimeOffset From, DateTimeOffset To)> Outages { get; } = [];

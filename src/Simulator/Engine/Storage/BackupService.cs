@@ -179,7 +179,8 @@ internal sealed class BackupService(VirtualCluster cluster)
                             i,
                             cluster.Now,
                             guest.Load.DiskFill,
-                            disk.Options
+                            disk.Options,
+                            disk.Format
                         );
                     }
 

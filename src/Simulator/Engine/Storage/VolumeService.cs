@@ -7,6 +7,7 @@ namespace Jarvis.Simulator.Engine.Storage;
 internal sealed class VolumeService(VirtualCluster cluster)
 {
     private const string ImportOption = "import-from=";
+    private const string FormatOption = "format=";
 
     /// <summary>The virtual size of a small cloud image, which is larger than its file.</summary>
     private const long MinImageSize = 3 * ByteSizes.GiB;
@@ -63,7 +64,8 @@ internal sealed class VolumeService(VirtualCluster cluster)
                 guest.Config.Disks().Count(),
                 cluster.Now,
                 .02,
-                disk.Options
+                GetStoredOptions(disk),
+                GetRequestedFormat(storage, disk)
             );
             return guest.Config[slot] ?? value;
         }
@@ -230,14 +232,16 @@ internal sealed class VolumeService(VirtualCluster cluster)
         int number,
         DateTimeOffset at,
         double fill,
-        string options = "",
+        string options,
+        string format,
         string? parent = null
     )
     {
-        var name = VolumeName(guest, storage, number);
+        format = storage.IsFile && guest.Kind == GuestKind.Qemu && slot != "tpmstate0" ? format : "raw";
+        var name = VolumeName(guest, storage, number, format);
         while (storage.Volumes.Any(v => v.VolId == name && (storage.Shared || v.Node == guest.Node)))
         {
-            name = VolumeName(guest, storage, ++number);
+            name = VolumeName(guest, storage, ++number, format);
         }
 
         var volume = new StorageVolume
@@ -247,22 +251,12 @@ internal sealed class VolumeService(VirtualCluster cluster)
             VmId = guest.VmId,
             Size = size,
             Used = (long)(size * fill),
-            Format = storage switch
-            {
-                { IsFile: true } => "qcow2",
-                { Type: "zfspool" } when guest.Kind == GuestKind.Lxc => "subvol",
-                _ => "raw",
-            },
+            Format = storage.Type == "zfspool" && guest.Kind == GuestKind.Lxc ? "subvol" : format,
             Node = storage.Shared ? null : guest.Node,
             Created = at,
             Parent = parent,
         };
         storage.Add(volume);
-        if (options.Length == 0 && guest.Kind == GuestKind.Qemu && slot.StartsWith("scsi", StringComparison.Ordinal))
-        {
-            options = "discard=on,iothread=1";
-        }
-
         var optionList = options.Length > 0 ? "," + options : "";
         guest.Config[slot] = $"{name}{optionList},size={ByteSizes.FormatWithSuffix(size)}";
         return volume;
@@ -332,8 +326,18 @@ internal sealed class VolumeService(VirtualCluster cluster)
 
         RequireSpace(storage, guest.Node, image.Used);
         var size = image.Content == "import" ? Math.Max(image.Size, MinImageSize) : image.Size;
-        var options = string.Join(',', disk.Options.Split(',').Where(o => o != importOption));
-        Allocate(guest, disk.Slot, storage, size, 0, cluster.Now, (double)image.Used / size, options);
+        var format = GetRequestedFormat(storage, disk);
+        Allocate(
+            guest,
+            disk.Slot,
+            storage,
+            size,
+            0,
+            cluster.Now,
+            (double)image.Used / size,
+            GetStoredOptions(disk),
+            format
+        );
         return guest.Config[disk.Slot]!;
     }
 
@@ -363,14 +367,34 @@ internal sealed class VolumeService(VirtualCluster cluster)
         return $"{volume},media=cdrom,size={ByteSizes.FormatWithSuffix(size)}";
     }
 
-    private static string VolumeName(VirtualGuest guest, VirtualStorage storage, int number)
+    // Every storage defaults to raw. Only Proxmox's own dialogs preselect qcow2.
+    private static string GetRequestedFormat(VirtualStorage storage, GuestDisk disk)
+    {
+        var option = disk.Options.Split(',').FirstOrDefault(o => o.StartsWith(FormatOption, StringComparison.Ordinal));
+        var format = option?[FormatOption.Length..] ?? "raw";
+        return format == "raw" || (storage.IsFile && format is "qcow2" or "vmdk")
+            ? format
+            : throw PveException.Failed($"unsupported format '{format}'");
+    }
+
+    private static string GetStoredOptions(GuestDisk disk) =>
+        string.Join(
+            ',',
+            disk.Options.Split(',')
+                .Where(o =>
+                    !o.StartsWith(FormatOption, StringComparison.Ordinal)
+                    && !o.StartsWith(ImportOption, StringComparison.Ordinal)
+                )
+        );
+
+    private static string VolumeName(VirtualGuest guest, VirtualStorage storage, int number, string format)
     {
         var id = guest.VmId.ToString(CultureInfo.InvariantCulture);
         var n = number.ToString(CultureInfo.InvariantCulture);
         var prefix = guest.Template ? "base" : "vm";
         if (storage.IsFile)
         {
-            return $"{storage.Id}:{id}/{prefix}-{id}-disk-{n}.{(guest.Kind == GuestKind.Lxc ? "raw" : "qcow2")}";
+            return $"{storage.Id}:{id}/{prefix}-{id}-disk-{n}.{format}";
         }
 
         if (storage.Type == "zfspool" && guest.Kind == GuestKind.Lxc)

@@ -1,0 +1,36 @@
+using System.Text;
+using System.Text.RegularExpressions;
+
+namespace Jarvis.Simulator.Engine.Guests;
+
+/// <summary>Evaluates the shell and PowerShell syntax with which a client passes text beyond ASCII as ASCII.</summary>
+internal static partial class ShellScripts
+{
+    /// <summary>Returns the arguments of <c>exec 'word' …</c>, or null for another script.</summary>
+    public static IReadOnlyList<string>? ParseExec(string script) =>
+        script.StartsWith("exec '", StringComparison.Ordinal)
+            ? [.. Word().Matches(script).Select(word => string.Concat(word.Groups["part"].Captures.Select(Expand)))]
+            : null;
+
+    /// <summary>Drops a leading <c>try</c> statement, and decodes a Base64 script for <c>Invoke-Expression</c>.</summary>
+    public static string ParsePowerShell(string script) =>
+        Base64Script().Match(script) is { Success: true } encoded
+            ? Encoding.UTF8.GetString(Convert.FromBase64String(encoded.Groups["data"].Value))
+            : script.Split("catch{};", 2)[^1];
+
+    private static string Expand(Capture part) =>
+        part.Value[0] switch
+        {
+            '\'' => part.Value[1..^1],
+            '\\' => "'",
+            _ => Encoding.UTF8.GetString([.. part.Value.Split('\\').Skip(1).Select(o => Convert.ToByte(o[..3], 8))]),
+        };
+
+    [GeneratedRegex("""(?<part>'[^']*'|\\'|"\$\(printf '(?:\\[0-3][0-7]{2})+'\)")+""")]
+    private static partial Regex Word();
+
+    [GeneratedRegex(
+        @"Invoke-Expression .*FromBase64String\('(?<data>(?:[A-Za-z0-9+/]{4})*(?:[A-Za-z0-9+/]{3}=|[A-Za-z0-9+/]{2}==)?)'\)"
+    )]
+    private static partial Regex Base64Script();
+}
