@@ -33,13 +33,21 @@ public sealed partial class ProxmoxClient
         CancellationToken cancellationToken
     ) => GetGuestStatusAsync(node, type, vmid, options.StatusAge, cancellationToken);
 
-    public Task<GuestStatus> GetGuestStatusAsync(
+    public async Task<GuestStatus> GetGuestStatusAsync(
         string node,
         GuestType type,
         int vmid,
         TimeSpan maxAge,
         CancellationToken cancellationToken
-    ) => ReadAsync<GuestStatus>(GuestPath("/status/current", node, type, vmid), maxAge, cancellationToken);
+    )
+    {
+        ObjectDisposedException.ThrowIf(disposed.IsCancellationRequested, this);
+        cancellationToken.ThrowIfCancellationRequested();
+        var path = GuestPath("/status/current", node, type, vmid);
+        return await cache
+            .GetAsync(path.Value, maxAge, () => GetGuestStatusNowAsync(node, type, vmid, disposed.Token))
+            .WaitAsync(cancellationToken);
+    }
 
     /// <summary>Returns the guest's configuration with pending changes applied.</summary>
     public async Task<GuestConfig> GetGuestConfigAsync(
@@ -70,13 +78,21 @@ public sealed partial class ProxmoxClient
             )
         );
 
-    /// <summary>Returns the guest's status, bypassing the cache and requests in flight.</summary>
+    /// <summary>
+    /// Returns the guest's status, bypassing the cache. A request that timed out is not repeated while the guest has a
+    /// running task, for up to two minutes.
+    /// </summary>
     public Task<GuestStatus> GetGuestStatusNowAsync(
         string node,
         GuestType type,
         int vmid,
         CancellationToken cancellationToken
-    ) => ReadUncachedAsync<GuestStatus>(GuestPath("/status/current", node, type, vmid), cancellationToken);
+    )
+    {
+        ObjectDisposedException.ThrowIf(disposed.IsCancellationRequested, this);
+        var path = GuestPath("/status/current", node, type, vmid);
+        return guestStatuses.GetAsync(path.Value, () => FetchGuestStatusAsync(path, node, vmid), cancellationToken);
+    }
 
     /// <summary>Returns the guest's settings with the pending values that apply at the next start.</summary>
     public Task<IReadOnlyList<PendingValue>> GetPendingAsync(
@@ -170,7 +186,10 @@ public sealed partial class ProxmoxClient
             cancellationToken
         );
 
-    /// <summary>Starts a command in a VM through the guest agent and returns its process ID in the guest.</summary>
+    /// <summary>
+    /// Starts a command in a VM through the guest agent and returns its process ID in the guest. A command or input
+    /// beyond ASCII needs <c>sh</c> in the guest.
+    /// </summary>
     public async Task<int> ExecuteInGuestAsync(
         string node,
         int vmid,
@@ -180,10 +199,11 @@ public sealed partial class ProxmoxClient
     )
     {
         ArgumentOutOfRangeException.ThrowIfZero(command.Count);
+        var encoded = GuestAgentText.Encode(command, input);
         var response = await WriteAsync(
             HttpMethod.Post,
             GuestPath("/agent/exec", node, GuestType.Qemu, vmid),
-            new Form().Add("command", command).Add("input-data", input),
+            new Form().Add("command", encoded.Command).Add("input-data", encoded.Input),
             cancellationToken
         );
         return
@@ -197,16 +217,51 @@ public sealed partial class ProxmoxClient
             );
     }
 
-    public Task<AgentExecution> GetExecutionAsync(
+    /// <summary>Returns the status of a command, with its output decoded as UTF-8.</summary>
+    public async Task<AgentExecution> GetExecutionAsync(
         string node,
         int vmid,
         int pid,
         CancellationToken cancellationToken
-    ) =>
-        ReadUncachedAsync<AgentExecution>(
+    )
+    {
+        var execution = await ReadUncachedAsync<AgentExecution>(
             GuestPath("/agent/exec-status", node, GuestType.Qemu, vmid).WithQuery(new Form().Add("pid", pid)),
             cancellationToken
         );
+        return execution with
+        {
+            OutData = GuestAgentText.Decode(execution.OutData),
+            ErrData = GuestAgentText.Decode(execution.ErrData),
+        };
+    }
+
+    private async Task<GuestStatus> FetchGuestStatusAsync(ApiPath path, string node, int vmid)
+    {
+        if (guestStatuses.HasTimedOut(path.Value) && await FindRunningTaskAsync(node, vmid, disposed.Token) is { } task)
+        {
+            throw new ProxmoxException(
+                ProxmoxFailure.Timeout,
+                $"Guest {vmid} does not report its status while its {task.Type} task is running. "
+                    + "Try again when the task has ended."
+            )
+            {
+                Method = HttpMethod.Get.Method,
+                Path = path.Value,
+            };
+        }
+
+        guestStatuses.ClearTimeout(path.Value);
+        try
+        {
+            return await ReadUncachedAsync<GuestStatus>(path, disposed.Token);
+        }
+        catch (ProxmoxException failure) when (failure.Kind is ProxmoxFailure.Timeout)
+        {
+            guestStatuses.RecordTimeout(path.Value);
+            throw;
+        }
+    }
 
     private static ApiPath GuestPath(
         string suffix,

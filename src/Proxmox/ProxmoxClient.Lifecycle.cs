@@ -183,6 +183,7 @@ public sealed partial class ProxmoxClient
                 .Add("target", request.Target)
                 .Add("full", request.Full)
                 .Add("storage", request.Storage)
+                .Add("format", request.Format)
                 .Add("snapname", request.Snapshot)
                 .Add("description", request.Description),
             cancellationToken
@@ -208,6 +209,7 @@ public sealed partial class ProxmoxClient
                 .Add("tags", change.Tags)
                 .Add("description", change.Description)
                 .Add("onboot", change.OnBoot)
+                .Add("delete", change.Delete.Count == 0 ? null : string.Join(',', change.Delete))
                 .Add("digest", change.Digest),
             cancellationToken
         );

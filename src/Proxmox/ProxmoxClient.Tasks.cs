@@ -48,23 +48,24 @@ public sealed partial class ProxmoxClient
         string node,
         TaskFilter filter,
         CancellationToken cancellationToken
-    ) =>
-        ReadAsync<IReadOnlyList<ClusterTask>>(
-            ApiPath
-                .Create("/nodes/{node}/tasks", node)
-                .WithQuery(
-                    new Form()
-                        .Add("source", filter.IncludeRunning ? "all" : "archive")
-                        .Add("limit", filter.Limit)
-                        .Add("vmid", filter.VmId)
-                        .Add("errors", filter.ErrorsOnly ? true : null)
-                        .Add("typefilter", filter.Type)
-                        .Add("since", filter.Since?.ToUnixTimeSeconds())
-                        .Add("until", filter.Until?.ToUnixTimeSeconds())
-                ),
-            options.TasksAge,
-            cancellationToken
-        );
+    ) => ReadAsync<IReadOnlyList<ClusterTask>>(NodeTasksPath(node, filter), options.TasksAge, cancellationToken);
+
+    /// <summary>Returns a node's tasks, newest first, bypassing the cache and requests in flight.</summary>
+    public Task<IReadOnlyList<ClusterTask>> GetNodeTasksNowAsync(
+        string node,
+        TaskFilter filter,
+        CancellationToken cancellationToken
+    ) => ReadUncachedAsync<IReadOnlyList<ClusterTask>>(NodeTasksPath(node, filter), cancellationToken);
+
+    /// <summary>Returns a guest's newest running task other than a console, or null.</summary>
+    public async Task<Upid?> FindRunningTaskAsync(string node, int vmid, CancellationToken cancellationToken)
+    {
+        var tasks = await GetNodeTasksNowAsync(node, new() { VmId = vmid, IncludeRunning = true }, cancellationToken);
+        return tasks
+            .Where(task => task.IsRunning)
+            .Select(task => Upid.TryParse(task.Upid, out var upid) ? upid : null)
+            .FirstOrDefault(upid => upid is not null && !upid.Type.EndsWith("proxy", StringComparison.Ordinal));
+    }
 
     /// <summary>
     /// Waits for a task to finish, passing each new log line to <paramref name="onLine"/>. The outcome is unknown if
@@ -98,6 +99,12 @@ public sealed partial class ProxmoxClient
             try
             {
                 var state = await GetTaskStateAsync(upid, cancellationToken);
+                if (state.Status != "stopped")
+                {
+                    // An unreadable log is no reason to give up on a task that is known to be running.
+                    unreachableSince = null;
+                }
+
                 if (onLine is not null)
                 {
                     linesRead = await ForwardNewLinesAsync(upid, linesRead, tail, onLine, cancellationToken);
@@ -113,10 +120,8 @@ public sealed partial class ProxmoxClient
                         lines
                     );
                 }
-
-                unreachableSince = null;
             }
-            catch (ProxmoxException failure) when (IsTransient(failure))
+            catch (ProxmoxException failure) when (failure.IsTransient)
             {
                 unreachableSince ??= Stopwatch.GetTimestamp();
                 if (Stopwatch.GetElapsedTime(unreachableSince.Value) > options.TaskPatience)
@@ -177,14 +182,6 @@ public sealed partial class ProxmoxClient
         }
     }
 
-    private static bool IsTransient(ProxmoxException failure) =>
-        failure.Kind
-            is ProxmoxFailure.Unreachable
-                or ProxmoxFailure.Timeout
-                or ProxmoxFailure.Tls
-                or ProxmoxFailure.ServerError
-                or ProxmoxFailure.BadAnswer;
-
     private async Task<int> ForwardNewLinesAsync(
         Upid upid,
         int linesRead,
@@ -225,7 +222,7 @@ public sealed partial class ProxmoxClient
                 .. (await GetTaskLogTailAsync(upid, TailLineCount, cancellationToken)).Select(line => line.T ?? ""),
             ];
         }
-        catch (ProxmoxException failure) when (IsTransient(failure))
+        catch (ProxmoxException failure) when (failure.IsTransient)
         {
             return [$"Cannot read the task log: {failure.Message}"];
         }
@@ -243,6 +240,20 @@ public sealed partial class ProxmoxClient
             LastLogLines = lines,
         };
     }
+
+    private static ApiPath NodeTasksPath(string node, TaskFilter filter) =>
+        ApiPath
+            .Create("/nodes/{node}/tasks", node)
+            .WithQuery(
+                new Form()
+                    .Add("source", filter.IncludeRunning ? "all" : "archive")
+                    .Add("limit", filter.Limit)
+                    .Add("vmid", filter.VmId)
+                    .Add("errors", filter.ErrorsOnly ? true : null)
+                    .Add("typefilter", filter.Type)
+                    .Add("since", filter.Since?.ToUnixTimeSeconds())
+                    .Add("until", filter.Until?.ToUnixTimeSeconds())
+            );
 
     private static ApiPath TaskPath(string suffix, Upid upid) =>
         ApiPath.Create("/nodes/{node}/tasks/{upid}" + suffix, upid.Node, upid.ToString());

@@ -16,6 +16,7 @@ public sealed partial class ProxmoxClient : IDisposable
     private readonly EndpointSet endpoints;
     private readonly RequestAuthenticator session;
     private readonly ResponseCache cache;
+    private readonly GuestStatusQueue guestStatuses;
     private readonly CallLog log;
     private readonly ProxmoxJson json = ProxmoxJson.Create();
     private readonly CancellationTokenSource disposed = new();
@@ -28,6 +29,7 @@ public sealed partial class ProxmoxClient : IDisposable
         endpoints = new EndpointSet(options, trust, time);
         session = new RequestAuthenticator(options.Credential, time);
         cache = new ResponseCache(time);
+        guestStatuses = new GuestStatusQueue(time);
         log = new CallLog(time, options.CallFinished);
     }
 
@@ -103,6 +105,11 @@ public sealed partial class ProxmoxClient : IDisposable
             {
                 RecordFailure(endpoint, path, failure);
                 failures.Add(failure);
+                // Every endpoint would pass the request to the same node, where it would block another API worker.
+                if (path.IsGuestStatus && failure.Kind is ProxmoxFailure.Timeout)
+                {
+                    break;
+                }
             }
         }
 

@@ -36,6 +36,15 @@ public sealed partial class ProxmoxException(ProxmoxFailure kind, string message
 {
     public ProxmoxFailure Kind { get; } = kind;
 
+    /// <summary>Whether repeating a read that failed this way can succeed.</summary>
+    public bool IsTransient =>
+        Kind
+            is ProxmoxFailure.Unreachable
+                or ProxmoxFailure.Timeout
+                or ProxmoxFailure.Tls
+                or ProxmoxFailure.ServerError
+                or ProxmoxFailure.BadAnswer;
+
     public Uri? Endpoint { get; init; }
 
     public string? Method { get; init; }

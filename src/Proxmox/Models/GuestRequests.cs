@@ -56,6 +56,9 @@ public sealed record CloneRequest
 
     public string? Storage { get; init; }
 
+    /// <summary>The image format of a VM's full clone, such as qcow2. If null, each disk keeps its format.</summary>
+    public string? Format { get; init; }
+
     public string? Snapshot { get; init; }
 
     public string? Description { get; init; }
@@ -85,6 +88,9 @@ public sealed record GuestChange
     public string? Description { get; init; }
 
     public bool? OnBoot { get; init; }
+
+    /// <summary>The configuration keys to remove, so that their defaults apply.</summary>
+    public IReadOnlyList<string> Delete { get; init; } = [];
 
     /// <summary>
     /// The digest of the configuration that was read. Proxmox rejects the change if the configuration has changed

@@ -53,6 +53,9 @@ internal readonly record struct ApiPath(string Template, string Value)
                 or "/nodes/{node}/disks/list"
                 or "/nodes/{node}/disks/smart";
 
+    public bool IsGuestStatus =>
+        Template is "/nodes/{node}/qemu/{vmid}/status/current" or "/nodes/{node}/lxc/{vmid}/status/current";
+
     public bool ReturnsSecrets =>
         Template.StartsWith("/access/", StringComparison.Ordinal)
         || Template.EndsWith("proxy", StringComparison.Ordinal);

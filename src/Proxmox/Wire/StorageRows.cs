@@ -35,6 +35,10 @@ public sealed record StorageConfig
 
     public string? ThinPool { get; init; }
 
+    /// <summary>Whether a thick LVM storage holds qcow2 volumes, which can have snapshots. From version 9.</summary>
+    [JsonPropertyName("snapshot-as-volume-chain")]
+    public bool? SnapshotAsVolumeChain { get; init; }
+
     public bool? Shared { get; init; }
 
     public bool? Disable { get; init; }
