@@ -47,11 +47,14 @@ internal sealed class ToolCallPreparer(
     }
 
     /// <summary>The refusal of a call whose preparation failed for a reason other than its arguments.</summary>
-    public static Verdict TargetsUnreadable(Exception error, OutputPolicy output) =>
-        new(
-            VerdictCode.DenyState,
-            $"Cannot check the target's current state: {PlainText.Shown(output.Clean(error.Message), 1000)}"
-        );
+    public static Verdict TargetsUnreadable(Exception error, OutputPolicy output)
+    {
+        var reason =
+            error is OperationCanceledException
+                ? "it did not respond in time. It may be busy with another task. Nothing was changed; try again in a minute."
+                : PlainText.Shown(output.Clean(error.Message), 1000);
+        return new(VerdictCode.DenyState, $"Cannot check the target's current state: {reason}");
+    }
 
     private async Task<PreparedToolCall> PrepareCoreAsync(
         Tool tool,

@@ -270,6 +270,18 @@ public sealed class RunTests : IDisposable
     }
 
     [Fact]
+    public async Task Refusal_says_that_the_target_did_not_respond_in_time()
+    {
+        _rig.Cluster.LookupError = _ => new OperationCanceledException();
+        var outcome = Assert.IsType<ToolOutcome.Refused>(await _rig.Invoke("start_vm", Guest, Rig.Otto));
+        Assert.StartsWith(
+            "Cannot check the target's current state: it did not respond in time.",
+            outcome.Why,
+            StringComparison.Ordinal
+        );
+    }
+
+    [Fact]
     public async Task Call_is_refused_while_the_cluster_is_unreachable()
     {
         _rig.Cluster.LookupError = _ => new HttpRequestException("connection refused, token=abcdef123456");
