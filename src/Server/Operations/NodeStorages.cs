@@ -1,5 +1,6 @@
 using Jarvis.Safety;
 using Jarvis.Server.Clusters.State;
+using Jarvis.Server.Operations.Snapshots;
 using Jarvis.Server.Platform.Formatting;
 
 namespace Jarvis.Server.Operations;
@@ -27,12 +28,13 @@ internal static class NodeStorages
             );
     }
 
-    /// <summary>Returns the requested storage. Without one, prefers the node's local storages to shared ones.</summary>
+    /// <summary>Returns the requested storage. Without one, prefers the node's local storages to shared ones, and then those with snapshots.</summary>
     public static StorageView Select(LiveCluster cluster, string node, StorageId? storage, string content) =>
         storage is { } storageId
             ? GetRequired(cluster, node, storageId, content)
             : GetAvailable(cluster, node, content)
                 .OrderBy(s => s.Shared)
+                .ThenByDescending(SnapshotRules.HasNativeSnapshots)
                 .ThenBy(s => s.Name, StringComparer.Ordinal)
                 .FirstOrDefault()
                 ?? throw new WrongStateException($"{node} has no available storage for {content}.", "storage");

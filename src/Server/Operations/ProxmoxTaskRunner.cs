@@ -36,6 +36,7 @@ internal sealed class ProxmoxTaskRunner(TargetRefresher refresher, LookupService
     private static readonly TimeSpan PollInterval = TimeSpan.FromSeconds(2);
     private static readonly TimeSpan HaTimeout = TimeSpan.FromMinutes(5);
     private static readonly TimeSpan RestartTimeout = TimeSpan.FromMinutes(2);
+    private static readonly TimeSpan ReadRetryTimeout = TimeSpan.FromMinutes(2);
     private static readonly string[] VerifiedTaskTypes =
     [
         "qmstart",
@@ -49,6 +50,8 @@ internal sealed class ProxmoxTaskRunner(TargetRefresher refresher, LookupService
         "hastart",
         "hastop",
         "hamigrate",
+        "qmrollback",
+        "vzrollback",
     ];
 
     /// <summary>Starts a task and waits for it to finish. Cancelling the run stops the task.</summary>
@@ -92,9 +95,44 @@ internal sealed class ProxmoxTaskRunner(TargetRefresher refresher, LookupService
         return report;
     }
 
+    /// <summary>Rolls a guest back to a snapshot. With <paramref name="start"/>, waits until the guest runs again.</summary>
+    /// <exception cref="TaskFailedException">The rollback failed, or the guest did not start.</exception>
+    public async Task<TaskReport> RollBackAsync(
+        GuestHandle handle,
+        string snapshot,
+        bool start,
+        ToolRun run,
+        CancellationToken cancellationToken
+    )
+    {
+        var report = await RunAsync(
+            handle,
+            $"Rolling back {handle.ShortName} to {snapshot}",
+            token =>
+                handle.Client.RollBackSnapshotAsync(
+                    handle.Guest.Node,
+                    handle.Type,
+                    handle.Vmid,
+                    snapshot,
+                    start,
+                    token
+                ),
+            run,
+            cancellationToken
+        );
+        if (start)
+        {
+            var operation = $"Rolled back {handle.ShortName} to {snapshot}";
+            await WaitForRestartAsync(handle, operation, Upid.Parse(report.Upid!), run, cancellationToken);
+        }
+
+        await RefreshAsync(handle);
+        return report;
+    }
+
     /// <summary>Waits until the guest runs. A VM reboot and a rollback end with the guest off; a separate task or the HA manager then starts it.</summary>
     /// <exception cref="TaskFailedException">The guest did not start.</exception>
-    public async Task WaitForRestartAsync(
+    private async Task WaitForRestartAsync(
         GuestHandle handle,
         string operation,
         Upid stopTask,
@@ -106,8 +144,18 @@ internal sealed class ProxmoxTaskRunner(TargetRefresher refresher, LookupService
         run.Progress($"Waiting for {handle.DisplayName} to start again.");
         while (true)
         {
-            var current = await QueryOutcomeAsync(operation, () =>
-                handle.Client.GetGuestStatusNowAsync(handle.Guest.Node, handle.Type, handle.Vmid, cancellationToken)
+            // The task comes first: a container's status request blocks for as long as its start waits for a mount.
+            var start = await WaitForStartTaskAsync(handle, stopTask, cancellationToken);
+            var current = await QueryOutcomeAsync(
+                operation,
+                () =>
+                    handle.Client.GetGuestStatusNowAsync(
+                        handle.Guest.Node,
+                        handle.Type,
+                        handle.Vmid,
+                        cancellationToken
+                    ),
+                cancellationToken
             );
             if (current.Status == "running")
             {
@@ -115,9 +163,11 @@ internal sealed class ProxmoxTaskRunner(TargetRefresher refresher, LookupService
                 return;
             }
 
-            if (await FindStartErrorAsync(handle, stopTask, cancellationToken) is { } error)
+            if (start is { Outcome: TaskOutcome.Error })
             {
-                throw new TaskFailedException($"{operation}: the guest stopped but failed to start again: {error}");
+                throw new TaskFailedException(
+                    $"{operation}: the guest stopped but failed to start again: {start.ExitStatus}"
+                );
             }
 
             if (time.GetElapsedTime(startedAt) > RestartTimeout)
@@ -132,7 +182,8 @@ internal sealed class ProxmoxTaskRunner(TargetRefresher refresher, LookupService
         }
     }
 
-    private static async Task<string?> FindStartErrorAsync(
+    /// <summary>Follows the start task after <paramref name="stopTask"/> to its end. Null if there is none yet.</summary>
+    private static async Task<TaskResult?> WaitForStartTaskAsync(
         GuestHandle handle,
         Upid stopTask,
         CancellationToken cancellationToken
@@ -145,19 +196,17 @@ internal sealed class ProxmoxTaskRunner(TargetRefresher refresher, LookupService
                 VmId = handle.Vmid,
                 Type = handle.Type is Jarvis.Proxmox.GuestType.Qemu ? "qmstart" : "vzstart",
                 Since = stopTask.StartTime,
+                IncludeRunning = true,
                 Limit = 1,
             };
-            var starts = await handle.Client.GetNodeTasksAsync(handle.Guest.Node, filter, cancellationToken);
-            return
-                starts is [{ IsRunning: false, Status: { } status }, ..]
-                && status != "OK"
-                && !status.StartsWith("WARNINGS", StringComparison.Ordinal)
-                ? status
+            var starts = await handle.Client.GetNodeTasksNowAsync(handle.Guest.Node, filter, cancellationToken);
+            return starts is [var task, ..] && Upid.TryParse(task.Upid, out var upid)
+                ? await handle.Client.WaitAsync(upid, null, cancellationToken)
                 : null;
         }
         catch (ProxmoxException)
         {
-            // The task list only explains a failure sooner; the guest's status decides.
+            // Without the task, the guest's status decides.
             return null;
         }
     }
@@ -213,13 +262,11 @@ internal sealed class ProxmoxTaskRunner(TargetRefresher refresher, LookupService
                 );
             }
 
-            var current = await QueryOutcomeAsync(operation, () =>
-                handle.Client.GetGuestStatusNowAsync(
-                    row.Node ?? handle.Guest.Node,
-                    handle.Type,
-                    handle.Vmid,
-                    cancellationToken
-                )
+            var node = row.Node ?? handle.Guest.Node;
+            var current = await QueryOutcomeAsync(
+                operation,
+                () => handle.Client.GetGuestStatusNowAsync(node, handle.Type, handle.Vmid, cancellationToken),
+                cancellationToken
             );
             if (current.Status == expectedStatus)
             {
@@ -227,7 +274,16 @@ internal sealed class ProxmoxTaskRunner(TargetRefresher refresher, LookupService
                 return;
             }
 
-            if (time.GetElapsedTime(requestedAt) > HaTimeout)
+            // HA's own start or shutdown task can take longer.
+            if (
+                time.GetElapsedTime(requestedAt) > HaTimeout
+                && await QueryOutcomeAsync(
+                    operation,
+                    () => handle.Client.FindRunningTaskAsync(node, handle.Vmid, cancellationToken),
+                    cancellationToken
+                )
+                    is null
+            )
             {
                 throw new OutcomeUnknownException(
                     $"{operation}: HA accepted the request, but the guest is still {current.Status} after "
@@ -244,27 +300,43 @@ internal sealed class ProxmoxTaskRunner(TargetRefresher refresher, LookupService
     /// guest.
     /// </summary>
     /// <exception cref="OutcomeUnknownException">The status cannot be read.</exception>
-    public static Task<HaStatusRow?> GetHaStatusAsync(
+    public Task<HaStatusRow?> GetHaStatusAsync(
         GuestHandle handle,
         string operation,
         CancellationToken cancellationToken
     ) =>
-        QueryOutcomeAsync(operation, async () =>
-            (await handle.Client.GetHaStatusAsync(cancellationToken)).FirstOrDefault(r => r.Sid == handle.Sid)
+        QueryOutcomeAsync(
+            operation,
+            async () =>
+                (await handle.Client.GetHaStatusAsync(cancellationToken)).FirstOrDefault(r => r.Sid == handle.Sid),
+            cancellationToken
         );
 
-    private static async Task<T> QueryOutcomeAsync<T>(string operation, Func<Task<T>> query)
+    /// <summary>Retries a read that fails, because the request is being carried out whether or not it can be seen.</summary>
+    private async Task<T> QueryOutcomeAsync<T>(
+        string operation,
+        Func<Task<T>> query,
+        CancellationToken cancellationToken
+    )
     {
-        try
+        var startedAt = time.GetTimestamp();
+        while (true)
         {
-            return await query();
-        }
-        catch (ProxmoxException e)
-        {
-            throw new OutcomeUnknownException(
-                $"{operation}: the request was sent, but its outcome cannot be read: {e.Message}",
-                e
-            );
+            try
+            {
+                return await query();
+            }
+            catch (ProxmoxException e) when (e.IsTransient && time.GetElapsedTime(startedAt) < ReadRetryTimeout)
+            {
+                await Task.Delay(PollInterval, time, cancellationToken);
+            }
+            catch (ProxmoxException e)
+            {
+                throw new OutcomeUnknownException(
+                    $"{operation}: the request was sent, but its outcome cannot be read: {e.Message}",
+                    e
+                );
+            }
         }
     }
 
@@ -362,15 +434,11 @@ internal sealed class ProxmoxTaskRunner(TargetRefresher refresher, LookupService
     public Task RefreshAsync(GuestHandle handle) =>
         refresher.RefreshAsync(handle.Cluster, handle.Client, new(handle.Guest.Node, handle.Vmid));
 
-    /// <summary>Power and HA tasks publish the guest's status once they have verified it.</summary>
+    /// <summary>Power, HA and rollback tasks publish the guest's status once they have verified it.</summary>
     private Task RefreshAfterAsync(LiveCluster cluster, ProxmoxClient client, Upid task) =>
         VerifiedTaskTypes.Contains(task.Type)
             ? refresher.PublishAsync(cluster, client)
-            : refresher.RefreshAsync(
-                cluster,
-                client,
-                new(task.Node, ParseVmid(task.Id)) { MayRestart = task.Type is "qmrollback" or "vzrollback" }
-            );
+            : refresher.RefreshAsync(cluster, client, new(task.Node, ParseVmid(task.Id)));
 
     private static ActionScope GetScope(ToolRun run)
     {

@@ -7,11 +7,7 @@ using Jarvis.Server.Clusters.State;
 namespace Jarvis.Server.Operations;
 
 /// <summary>What an action has changed: its node, and the guest that it acted on, if any.</summary>
-internal sealed record ActionScope(string? Node, int? Vmid = null)
-{
-    /// <summary>A second task may be about to start the guest, so a stopped state is not final.</summary>
-    public bool MayRestart { get; init; }
-}
+internal sealed record ActionScope(string? Node, int? Vmid = null);
 
 /// <summary>
 /// Shows the result of an action at once. Proxmox's cluster list lags by up to 10 s, so the guest, any new guests, and
@@ -97,7 +93,7 @@ internal sealed class TargetRefresher(LookupService lookupService, TimeProvider 
             {
                 try
                 {
-                    await ConfirmRowAsync(cluster.ConfirmedStates, client, row, scope, token);
+                    await ConfirmRowAsync(cluster.ConfirmedStates, client, row, token);
                 }
                 catch (ProxmoxException)
                 {
@@ -111,7 +107,6 @@ internal sealed class TargetRefresher(LookupService lookupService, TimeProvider 
         ConfirmedStates states,
         ProxmoxClient client,
         ClusterResource row,
-        ActionScope scope,
         CancellationToken cancellationToken
     )
     {
@@ -131,10 +126,7 @@ internal sealed class TargetRefresher(LookupService lookupService, TimeProvider 
                 var type = row.Type == "lxc" ? Jarvis.Proxmox.GuestType.Lxc : Jarvis.Proxmox.GuestType.Qemu;
                 var guest = await client.GetGuestStatusNowAsync(node, type, vmid, cancellationToken);
                 // Pinning a power state that the list has already would only delay the news of a crash.
-                var keepsListedStatus =
-                    guest.Status == row.Status
-                    || guest.QmpStatus == "prelaunch"
-                    || (scope.MayRestart && vmid == scope.Vmid && guest.Status != "running");
+                var keepsListedStatus = guest.Status == row.Status || guest.QmpStatus == "prelaunch";
                 states.AddGuest(keepsListedStatus ? guest with { Status = null } : guest, time.GetUtcNow());
                 break;
         }

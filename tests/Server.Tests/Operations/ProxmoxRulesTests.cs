@@ -40,7 +40,7 @@ public sealed class ProxmoxRulesTests
     }
 
     [Fact]
-    public async Task A_qcow2_disk_is_resized_after_a_safety_snapshot()
+    public async Task A_qcow2_disk_with_a_snapshot_is_resized_and_gets_no_other()
     {
         await using var rig = await ToolRig.StartAsync();
         await rig.RunInProxmoxAsync("/nodes/pve1/qemu/100/snapshot", ("snapname", "one"));
@@ -61,8 +61,8 @@ public sealed class ProxmoxRulesTests
             (await rig.GetFromProxmoxAsync("/nodes/pve1/qemu/100/config")).GetProperty("scsi0").GetString(),
             StringComparison.Ordinal
         );
-        // "one", the safety snapshot and "current".
-        Assert.Equal(3, (await rig.GetFromProxmoxAsync("/nodes/pve1/qemu/100/snapshot")).GetArrayLength());
+        // "one" and "current".
+        Assert.Equal(2, (await rig.GetFromProxmoxAsync("/nodes/pve1/qemu/100/snapshot")).GetArrayLength());
     }
 
     [Fact]
@@ -116,6 +116,10 @@ public sealed class ProxmoxRulesTests
         );
 
         Assert.Equal("desk", run.GetProperty("result").GetProperty("output").GetString()!.Trim());
+        run = await rig.WaitForSuccessAsync(
+            await rig.ApproveAsync("execute_in_guest", new { guest = 150, command = "echo Grüße" })
+        );
+        Assert.Equal("Grüße", run.GetProperty("result").GetProperty("output").GetString()!.Trim());
     }
 
     [Fact]

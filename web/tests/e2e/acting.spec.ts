@@ -227,7 +227,7 @@ test.describe('on the real clock', () => {
     })
   }
 
-  test('a change is undone from its safety snapshot, and a running backup is cancelled', async ({ page }) => {
+  test('a change is undone, and a running backup is cancelled', async ({ page }) => {
     const cores = async () =>
       (await proxmoxRequest<{ cores: number }>(lab, 'GET', '/nodes/pve3/qemu/104/config')).cores
     const before = await cores()
@@ -240,11 +240,11 @@ test.describe('on the real clock', () => {
     await dialog(page)
       .getByLabel('Cores')
       .fill(String(before + 1))
-    await expect(dialog(page)).toContainText('safety snapshot')
+    await expect(dialog(page)).toContainText(`the previous values (cores: ${before})`)
     await dialog(page).getByRole('button', { name: 'Save' }).click()
     await page.getByRole('button', { name: 'Undo change' }).click()
     expect(await cores()).toBe(before + 1)
-    await dialog(page).getByRole('button', { name: 'Roll back' }).click()
+    await dialog(page).getByRole('button', { name: 'Restore settings' }).click()
     await expect.poll(cores).toBe(before)
 
     await page.goto(`${server.url}/c/lab/guest/104/backups`)

@@ -105,7 +105,7 @@ test('common tasks take few clicks from the overview', { tag: '@journey' }, asyn
     await openGuestAction(page, 'spare', 'Edit…')
     await expect(field(page, 'Memory (GiB)')).toBeFocused()
     await page.keyboard.type('3')
-    await expect(plan(page)).toContainText('safety snapshot')
+    await expect(plan(page)).toContainText('the previous values')
     await dialogButton(page, 'Save').click()
     await expect.poll(async () => Number((await readGuest('spare')).memory), TASK).toBe(3_072)
   })
@@ -161,17 +161,13 @@ test('bad input is reported at its field and changes nothing', async ({ page }) 
   expect(await readGuest('spare')).toEqual(before)
 })
 
-test('a disk is resized, its safety snapshot deleted, and a VLAN set', async ({ page }) => {
+test('a disk is resized without a snapshot, and a VLAN is set', async ({ page }) => {
   const snapshotsBefore = await getSnapshotNames('spare')
   await signIn(page, server.url, '/c/lab/guests')
   await openGuestAction(page, 'spare', 'Resize disk…')
   await field(page, 'Space to add (GiB)').fill('4')
   await submitAndWait(page, 'Resize disk', 'Resized')
   expect((await readGuest('spare')).scsi0).toContain('size=24G')
-  expect(await getSnapshotNames('spare')).toHaveLength(snapshotsBefore.length + 1)
-
-  await toast(page, 'Resized').getByRole('button', { name: 'Delete snapshot' }).click()
-  await submitAndWait(page, 'Delete snapshot', 'Deleted snapshot')
   expect(await getSnapshotNames('spare')).toEqual(snapshotsBefore)
 
   await openGuestAction(page, 'spare', 'Edit…')

@@ -1,5 +1,7 @@
+using System.Text.Json.Nodes;
 using Jarvis.Safety;
 using Jarvis.Server.Assistant.Conversations;
+using Jarvis.Server.Assistant.Intents;
 using Jarvis.Server.Assistant.Intents.Parsing;
 using Jarvis.Server.Assistant.Intents.Responses;
 using Jarvis.Server.Assistant.Loop;
@@ -72,7 +74,24 @@ internal sealed class LastActionFinder(
         {
             WasDenied = approval is ApprovalState.Denied,
             MemoryId = call.Name is "remember" ? GetMemoryId(call, history) : null,
+            Undo = GetUndoCall(call),
         };
+    }
+
+    private ToolCallRequest? GetUndoCall(ChatToolLine call)
+    {
+        if (call.Name is not ("update_guest" or "set_network_interface" or "remove_network_interface"))
+        {
+            return null;
+        }
+
+        var auditId = call.AuditId ?? (call.ApprovalId is { } id ? kernel.Approvals.Find(id)?.AuditId : null);
+        var outcome = auditId is null ? null : kernel.Invoker.Find(auditId);
+        return
+            outcome is ToolOutcome.Completed { Output: { IsJson: true } output }
+            && JsonNode.Parse(output.Text)?["undo"] is { } undo
+            ? new($"{undo["tool"]}", undo["args"]!.DeepClone().AsObject())
+            : null;
     }
 
     private static long? GetMemoryId(ChatToolLine call, ConversationHistory history) =>

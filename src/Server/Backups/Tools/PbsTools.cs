@@ -11,6 +11,7 @@ namespace Jarvis.Server.Backups.Tools;
 internal sealed class PbsTools(PbsRegistry registry, TimeProvider time)
 {
     private const string ServerDescription = "key or name; optional with one server";
+    private const int MaxFailedPolls = 4;
     private const int MaxPolls = 30;
     private static readonly TimeSpan PollInterval = TimeSpan.FromSeconds(2);
 
@@ -180,26 +181,31 @@ internal sealed class PbsTools(PbsRegistry registry, TimeProvider time)
     /// <summary>Returns the exit status, or null if the task is still running.</summary>
     private async Task<string?> WaitForResultAsync(PbsClient client, string upid, CancellationToken cancellationToken)
     {
-        try
+        var failures = 0;
+        for (var poll = 0; poll < MaxPolls; poll++)
         {
-            for (var poll = 0; poll < MaxPolls; poll++)
+            await Task.Delay(PollInterval, time, cancellationToken);
+            try
             {
-                await Task.Delay(PollInterval, time, cancellationToken);
                 if (await client.GetTaskAsync(upid, cancellationToken) is { Status: "stopped" } task)
                 {
                     return task.Exitstatus ?? "unknown";
                 }
             }
+            catch (ProxmoxException failure) when (failure.IsTransient && ++failures < MaxFailedPolls)
+            {
+                // The job continues, and the next poll may see it.
+            }
+            catch (ProxmoxException failure)
+            {
+                throw new OutcomeUnknownException(
+                    $"The job started, but its result is unknown: {failure.Message}.",
+                    failure
+                );
+            }
+        }
 
-            return null;
-        }
-        catch (ProxmoxException failure)
-        {
-            throw new OutcomeUnknownException(
-                $"The job started, but its result is unknown: {failure.Message}.",
-                failure
-            );
-        }
+        return null;
     }
 
     private async Task<(PbsConnection Connection, PbsClient Client)> GetServerAsync(

@@ -102,7 +102,8 @@ internal sealed class GuestTools(TargetResolver resolver, TimeProvider time)
             status.QmpStatus,
             status.Lock,
             status.Uptime,
-            status.Cpu,
+            // The node's own figure covers the time since one API worker was last asked, and is 0 the first time.
+            running ? handle.Guest.Cpu : 0,
             status.Mem,
             status.MaxMem,
             status.Ha?.State,

@@ -1,5 +1,6 @@
 using System.Globalization;
 using Jarvis.Proxmox;
+using Jarvis.Proxmox.Wire;
 using Jarvis.Safety;
 using Jarvis.Server.Operations;
 
@@ -48,13 +49,8 @@ internal sealed class GuestCommandRunner(NodeShellService shellService, TimeProv
         );
         while (true)
         {
-            var execution = await handle.Client.GetExecutionAsync(
-                handle.Guest.Node,
-                handle.Vmid,
-                process,
-                cancellationToken
-            );
-            if (execution.Exited)
+            var execution = await TryGetExecutionAsync(handle, process, cancellationToken);
+            if (execution is { Exited: true })
             {
                 return new(
                     handle.Cluster.Key,
@@ -73,16 +69,37 @@ internal sealed class GuestCommandRunner(NodeShellService shellService, TimeProv
             // The guest agent cannot terminate a process that it started.
             if (time.GetElapsedTime(startedAt) > timeout)
             {
+                var state = execution is null ? "may still be" : "is still";
                 throw new OutcomeUnknownException(
                     string.Create(
                         CultureInfo.InvariantCulture,
-                        $"The command is still running in {handle.DisplayName} after {timeout.TotalSeconds:0} s, as process "
+                        $"The command {state} running in {handle.DisplayName} after {timeout.TotalSeconds:0} s, as process "
                             + $"{process}. Jarvis cannot terminate it."
                     )
                 );
             }
 
             await Task.Delay(PollInterval, time, cancellationToken);
+        }
+    }
+
+    /// <summary>Returns null if the node or a busy guest agent did not respond in time. The command keeps running.</summary>
+    private static async Task<AgentExecution?> TryGetExecutionAsync(
+        GuestHandle handle,
+        int process,
+        CancellationToken cancellationToken
+    )
+    {
+        try
+        {
+            return await handle.Client.GetExecutionAsync(handle.Guest.Node, handle.Vmid, process, cancellationToken);
+        }
+        catch (ProxmoxException e)
+            when (e.Kind is ProxmoxFailure.Timeout or ProxmoxFailure.Unreachable
+                || e.Reason?.Contains("got timeout", StringComparison.Ordinal) is true
+            )
+        {
+            return null;
         }
     }
 }

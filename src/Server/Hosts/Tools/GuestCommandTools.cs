@@ -59,8 +59,8 @@ internal sealed class GuestCommandTools(
         CancellationToken cancellationToken = default
     )
     {
-        string[] arguments = run.Plan?.Binds.Contains(PowerShellBinding) is true
-            ? ["powershell.exe", "-NoProfile", "-NonInteractive", "-Command", command]
+        var arguments = run.Plan?.Binds.Contains(PowerShellBinding) is true
+            ? PowerShellCommand.Create(command)
             : ["sh", "-c", command];
         return commands.RunAsync(
             resolver.GetGuest(guest, cluster),

@@ -217,11 +217,7 @@ internal sealed class GuestMigrator(ProxmoxTaskRunner taskRunner, TimeProvider t
         run.Progress($"Waiting for HA to migrate {handle.Guest.Name}.");
         while (true)
         {
-            var row = await ProxmoxTaskRunner.GetHaStatusAsync(
-                handle,
-                $"Migrating {handle.DisplayName}",
-                cancellationToken
-            );
+            var row = await taskRunner.GetHaStatusAsync(handle, $"Migrating {handle.DisplayName}", cancellationToken);
             switch (row)
             {
                 case null or { State: "error" }:

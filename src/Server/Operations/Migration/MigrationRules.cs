@@ -42,6 +42,34 @@ internal static class MigrationRules
         return (local, HaDependent.Resolve(handle.Cluster.Current, check?.DependentHaResources ?? [], target));
     }
 
+    /// <summary>Returns a warning if a snapshot of this running guest would block its migration.</summary>
+    public static IReadOnlyList<string> WarnOfSnapshot(GuestHandle handle, GuestConfig config)
+    {
+        if (handle.Cluster.Current.View.Nodes.Count(node => !node.Missing) < 2)
+        {
+            return [];
+        }
+
+        foreach (var volume in GuestVolume.From(config).Where(v => v is { IsCdrom: false, IsUnused: false }))
+        {
+            if (
+                volume.Storage is { } name
+                && NodeStorages.Find(handle.Cluster, handle.Guest.Node, name) is { Shared: false } storage
+                && (handle.Type is GuestType.Qemu || !CanCopySnapshots(handle, new(volume, storage)))
+            )
+            {
+                var exception = storage.Type == "zfspool" ? ", except to a replication target" : "";
+                return
+                [
+                    $"Until you delete the snapshot, {handle.ShortName} cannot migrate while it runs{exception}: "
+                        + $"{volume.Slot} is on the local storage {name}.",
+                ];
+            }
+        }
+
+        return [];
+    }
+
     /// <summary>Describes the obstacles in Proxmox's precondition answer; null if there are none.</summary>
     internal static string? DescribeObstacles(MigrationCheck check, string target)
     {

@@ -2,7 +2,9 @@ using System.ComponentModel;
 using Jarvis.Safety;
 using Jarvis.Server.Clusters.State;
 using Jarvis.Server.Hosts.Tools;
+using Jarvis.Server.Operations.Migration;
 using Jarvis.Server.Operations.Nodes;
+using Jarvis.Server.Operations.Snapshots;
 using GuestStatus = Jarvis.Server.Clusters.State.GuestStatus;
 using GuestType = Jarvis.Server.Clusters.State.GuestType;
 
@@ -148,11 +150,27 @@ internal sealed class UpgradeTools(
         };
     }
 
-    private Task<Plan> PlanUpgradeContainerAsync(
+    private async Task<Plan> PlanUpgradeContainerAsync(
         GuestRef guest,
         ClusterKey? cluster,
         CancellationToken cancellationToken
-    ) => upgrader.PlanAsync(ResolveContainer(guest, cluster).Host, cancellationToken);
+    )
+    {
+        var (handle, host) = ResolveContainer(guest, cluster);
+        var plan = await upgrader.PlanAsync(host, cancellationToken);
+        var config = await handle.Client.GetGuestConfigNowAsync(
+            handle.Guest.Node,
+            handle.Type,
+            handle.Vmid,
+            cancellationToken
+        );
+        return SnapshotRules.FindObstacle(handle, config) is null
+            ? plan with
+            {
+                Warnings = [.. plan.Warnings, .. MigrationRules.WarnOfSnapshot(handle, config)],
+            }
+            : plan;
+    }
 
     private Plan PlanGetContainerUpdates(NodeName node, ClusterKey? cluster)
     {

@@ -45,7 +45,6 @@ internal static class ActionPrivileges
         var path = $"/vms/{PlanText.FormatNumber(vmid)}";
         PrivilegeRequirement On(params string[] anyOf) => new(path, anyOf);
 
-        // The gate takes a snapshot before it changes settings or resizes a disk.
         var snapshot = On("VM.Snapshot");
         var bridge = GetBridgeRequirements(majorVersion);
         PrivilegeRequirement[] clone = [On("VM.Clone"), AllocateGuest, AllocateSpace, .. bridge];
@@ -53,8 +52,8 @@ internal static class ActionPrivileges
         [
             .. (isVm ? VmPowerTools : ContainerPowerTools).Select(t => new ActionRequirements(t, On("VM.PowerMgmt"))),
             new("migrate_guest", On("VM.Migrate")),
-            new("update_guest", On("VM.Config.CPU", "VM.Config.Memory", "VM.Config.Options"), snapshot),
-            new("resize_disk", On("VM.Config.Disk"), AllocateSpace, snapshot),
+            new("update_guest", On("VM.Config.CPU", "VM.Config.Memory", "VM.Config.Options")),
+            new("resize_disk", On("VM.Config.Disk"), AllocateSpace),
             new("add_disk", On("VM.Config.Disk"), AllocateSpace),
             new("set_network_interface", [On("VM.Config.Network"), .. bridge]),
             new("remove_network_interface", [On("VM.Config.Network"), .. bridge]),

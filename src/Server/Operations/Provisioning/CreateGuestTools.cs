@@ -27,7 +27,7 @@ internal sealed class CreateGuestTools(TargetResolver resolver, ProxmoxTaskRunne
         [Range(1, 4094)] int? vlan = null,
         [Description(NetworkSettings.AddressDescription), MaxLength(64)] string ipAddress = NetworkSettings.Dhcp,
         [MaxLength(64)] string? gateway = null,
-        [Description("start at boot")] bool onboot = false,
+        [Description("start at boot; default: same as start")] bool? onboot = null,
         [Description("start when created")] bool start = false,
         ClusterKey? cluster = null,
         CancellationToken cancellationToken = default
@@ -43,7 +43,7 @@ internal sealed class CreateGuestTools(TargetResolver resolver, ProxmoxTaskRunne
             )
             {
                 NewVmid = newVmid,
-                OnBoot = onboot,
+                OnBoot = onboot ?? start,
                 Start = start,
             },
             cluster,
@@ -74,7 +74,7 @@ internal sealed class CreateGuestTools(TargetResolver resolver, ProxmoxTaskRunne
         [Range(1, 4094)] int? vlan = null,
         [Description(NetworkSettings.AddressDescription), MaxLength(64)] string ipAddress = NetworkSettings.Dhcp,
         [MaxLength(64)] string? gateway = null,
-        [Description("start at boot")] bool onboot = false,
+        [Description("start at boot; default: same as start")] bool? onboot = null,
         [Description("start when created")] bool start = false,
         ClusterKey? cluster = null,
         CancellationToken cancellationToken = default
@@ -90,7 +90,7 @@ internal sealed class CreateGuestTools(TargetResolver resolver, ProxmoxTaskRunne
             )
             {
                 NewVmid = newVmid,
-                OnBoot = onboot,
+                OnBoot = onboot ?? start,
                 Start = start,
             },
             cluster,
@@ -108,7 +108,10 @@ internal sealed class CreateGuestTools(TargetResolver resolver, ProxmoxTaskRunne
         var (liveCluster, client) = resolver.GetCluster(cluster);
         var node = spec.Node.Value;
         var settings = spec.ToSettings(
-            NodeStorages.Select(liveCluster, node, spec.Size.Storage, spec.DiskContent).Name
+            NodeStorages.Select(liveCluster, node, spec.Size.Storage, spec.DiskContent),
+            spec.Type is Jarvis.Proxmox.GuestType.Qemu
+                ? await NodeRelease.GetAsync(client, node, cancellationToken)
+                : null
         );
         var vmid = spec.NewVmid?.Value ?? await client.GetNextIdAsync(cancellationToken);
         var report = await taskRunner.RunAsync(
@@ -144,7 +147,7 @@ internal sealed class CreateGuestTools(TargetResolver resolver, ProxmoxTaskRunne
         int? vlan,
         string ipAddress,
         string? gateway,
-        bool onboot,
+        bool? onboot,
         bool start,
         ClusterKey? cluster,
         CancellationToken cancellationToken
@@ -161,7 +164,7 @@ internal sealed class CreateGuestTools(TargetResolver resolver, ProxmoxTaskRunne
         )
         {
             NewVmid = newVmid,
-            OnBoot = onboot,
+            OnBoot = onboot ?? start,
             Start = start,
         };
         return await NewGuestPlanner.PlanAsync(liveCluster, client, spec, cancellationToken);
@@ -184,7 +187,7 @@ internal sealed class CreateGuestTools(TargetResolver resolver, ProxmoxTaskRunne
         int? vlan,
         string ipAddress,
         string? gateway,
-        bool onboot,
+        bool? onboot,
         bool start,
         ClusterKey? cluster,
         CancellationToken cancellationToken
@@ -201,7 +204,7 @@ internal sealed class CreateGuestTools(TargetResolver resolver, ProxmoxTaskRunne
         )
         {
             NewVmid = newVmid,
-            OnBoot = onboot,
+            OnBoot = onboot ?? start,
             Start = start,
         };
         return await NewGuestPlanner.PlanAsync(liveCluster, client, spec, cancellationToken);

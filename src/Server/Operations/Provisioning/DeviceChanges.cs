@@ -1,17 +1,20 @@
 using System.Text.RegularExpressions;
 using Jarvis.Safety;
+using Jarvis.Server.Operations.Snapshots;
 using GuestConfig = Jarvis.Proxmox.GuestConfig;
 using GuestType = Jarvis.Proxmox.GuestType;
+using StorageView = Jarvis.Server.Clusters.State.StorageView;
 
 namespace Jarvis.Server.Operations.Provisioning;
 
 /// <summary>A change to one device: the parameters for Proxmox, and the plan that describes them.</summary>
-internal sealed record DeviceChange(string Device, IReadOnlyDictionary<string, string> Settings, Plan Plan);
+internal sealed record DeviceChange(string Device, IReadOnlyDictionary<string, string> Settings, Plan Plan)
+{
+    /// <summary>Null if no tool call restores the previous state exactly.</summary>
+    public UndoCall? Undo { get; init; }
+}
 
 internal sealed record DiskRequest(int SizeGib, StorageId? Storage, string? MountPath, bool Backup);
-
-/// <summary>A change to a network interface. Without a device, an interface is added.</summary>
-internal sealed record InterfaceRequest(string? Device, NetworkSettings Network, bool? Firewall, bool? Connected);
 
 /// <summary>Works out changes to a guest's disks and network interfaces from its configuration.</summary>
 internal static partial class DeviceChanges
@@ -29,21 +32,24 @@ internal static partial class DeviceChanges
     ];
 
     /// <exception cref="WrongStateException">The disk cannot be added.</exception>
-    public static DeviceChange AddDisk(GuestHandle handle, GuestConfig config, DiskRequest request)
+    public static async Task<DeviceChange> AddDiskAsync(
+        GuestHandle handle,
+        GuestConfig config,
+        DiskRequest request,
+        CancellationToken cancellationToken
+    )
     {
         var isVm = handle.Type is GuestType.Qemu;
         ValidateMountPath(config, request.MountPath, isVm);
-        var storage = NodeStorages.Select(
-            handle.Cluster,
-            handle.Guest.Node,
-            request.Storage,
-            isVm ? "images" : "rootdir"
-        );
+        var storage = SelectStorage(handle, config, request.Storage);
         var (prefix, count) = isVm ? SelectBus(config) : ("mp", MaxMountPoints);
         var slot = FindFreeSlot(handle, config, prefix, count);
         var size = PlanText.FormatNumber(request.SizeGib);
-        var mount = isVm ? "" : $",mp={request.MountPath}";
-        var value = $"{storage.Name}:{size}{mount},backup={(request.Backup ? "1" : "0")}";
+        var options = isVm ? NewDisks.GetOptions(storage, slot, config["scsihw"]) : $",mp={request.MountPath}";
+        var losesSnapshots =
+            SnapshotRules.FindObstacle(handle, config) is null
+            && !await NewDisks.SupportsSnapshotsAsync(handle.Client, handle.Type, storage, cancellationToken);
+        var value = $"{storage.Name}:{size}{options},backup={(request.Backup ? "1" : "0")}";
         var description = $"{size} GiB on {storage.Name}{(isVm ? "" : $", mounted at {request.MountPath}")}";
         return new(
             slot,
@@ -57,6 +63,12 @@ internal static partial class DeviceChanges
                     isVm
                         ? "You will need to partition and format the disk inside the guest."
                         : $"Existing files in {request.MountPath} will be hidden by the new volume.",
+                    .. losesSnapshots
+                        ? (string[])
+                            [
+                                $"With a disk on {storage.Name} ({storage.Type}), {handle.ShortName} can no longer have snapshots.",
+                            ]
+                        : [],
                     .. NodeStorages.WarnOfLowSpace(storage, request.SizeGib),
                 ],
                 Undo = "detach and remove the disk in Proxmox",
@@ -68,35 +80,38 @@ internal static partial class DeviceChanges
     /// <exception cref="WrongStateException">The request does not fit the guest, or changes nothing.</exception>
     public static DeviceChange SetInterface(GuestHandle handle, GuestConfig config, InterfaceRequest request)
     {
-        var before = request.Device is null ? null : GetInterface(handle, config, request.Device);
+        var before =
+            request.Device is null || IsFreeSlotWithMac(config, request)
+                ? null
+                : GetInterface(handle, config, request.Device);
         if (before is null && request.Network.Bridge is null)
         {
             throw new WrongStateException("A new network interface needs a bridge.", "bridge");
         }
 
         var device = request.Device ?? FindFreeSlot(handle, config, "net", MaxInterfaces);
-        var value = request.Network.ApplyLink(before ?? CreateInterface(handle, config));
-        value = SetFlag(SetFlag(value, "firewall", request.Firewall), "link_down", !request.Connected);
+        var ipKey = GetIpConfigKey(device);
+        request.Validate(handle.Type);
+        var state = (before is null ? request with { Firewall = request.Firewall ?? true } : request).Apply(
+            handle.Type,
+            new(before ?? CreateInterface(handle, config), config[ipKey])
+        );
         Dictionary<string, string> settings = new(StringComparer.Ordinal);
         List<string> warnings = [];
-        var ipKey = GetIpConfigKey(device);
-        if (handle.Type is GuestType.Lxc)
-        {
-            value = request.Network.ApplyAddress(value);
-        }
-        else if (request.Network.IpAddress is not null)
+        if (handle.Type is GuestType.Qemu && request.Network.IpAddress is not null)
         {
             RequireCloudInit(handle, config);
-            if (request.Network.ApplyAddress(config[ipKey] ?? "") is var ipConfig && ipConfig != config[ipKey])
-            {
-                settings[ipKey] = ipConfig;
-                warnings.Add("Cloud-init applies the address at the next start, and may create new SSH host keys.");
-            }
         }
 
-        if (value != before)
+        if (state.IpConfig != config[ipKey])
         {
-            settings[device] = value;
+            settings[state.IpConfig is null ? "delete" : ipKey] = state.IpConfig ?? ipKey;
+            warnings.Add("Cloud-init applies the address at the next start, and may create new SSH host keys.");
+        }
+
+        if (state.Value != before)
+        {
+            settings[device] = state.Value;
         }
 
         if (settings.Count == 0)
@@ -104,7 +119,7 @@ internal static partial class DeviceChanges
             throw new WrongStateException($"Nothing to change: {device} of {handle.DisplayName} has these settings.");
         }
 
-        var after = NetworkSettings.Describe(value, settings.GetValueOrDefault(ipKey) ?? config[ipKey]);
+        var after = Describe(state);
         var plan = new Plan
         {
             Summary = $"Add the network interface {device} to {handle.DisplayName}: {after}.",
@@ -115,10 +130,14 @@ internal static partial class DeviceChanges
         };
         if (before is null)
         {
-            return new(device, settings, plan);
+            return new(device, settings, plan)
+            {
+                Undo = UndoCall.Create("remove_network_interface", handle, new() { ["device"] = device }),
+            };
         }
 
-        var current = NetworkSettings.Describe(before, config[ipKey]);
+        var current = Describe(new(before, config[ipKey]));
+        var undo = CreateUndo(handle, device, state, new(before, config[ipKey]), isRemoved: false);
         return new(
             device,
             settings,
@@ -127,14 +146,21 @@ internal static partial class DeviceChanges
                 Summary = $"Change {device} of {handle.ShortName} to {after}.",
                 Changes = [new(device, current, after)],
                 Warnings = ["Connections through this interface may be interrupted.", .. warnings],
-                Undo = $"change it back to {current}",
+                Undo = undo is null ? $"set {device} back to {before} in Proxmox" : $"change it back to {current}",
                 // This can cut a guest off the network, so the rules for protected guests apply as for a stop.
                 Touches =
                 [
                     new(new(Kind.Guest, PlanText.FormatNumber(handle.Vmid), handle.Cluster.Key), Effect.Interrupts),
                 ],
             }
-        );
+        )
+        {
+            Undo = undo,
+        };
+
+        string Describe(InterfaceState described) =>
+            NetworkSettings.Describe(described.Value, described.IpConfig)
+            + (request.MacAddress is null ? "" : $", MAC address {InterfaceRequest.FindMacAddress(described.Value)}");
     }
 
     /// <exception cref="WrongStateException">The guest has no such interface.</exception>
@@ -142,6 +168,8 @@ internal static partial class DeviceChanges
     {
         var before = GetInterface(handle, config, device);
         var ipKey = GetIpConfigKey(device);
+        var added = new InterfaceState(CreateInterface(handle, config, without: device), null);
+        var undo = CreateUndo(handle, device, added, new(before, config[ipKey]), isRemoved: true);
         return new(
             device,
             new Dictionary<string, string>(StringComparer.Ordinal)
@@ -158,11 +186,27 @@ internal static partial class DeviceChanges
                         ? "This is the guest's only network interface."
                         : "Connections through this interface will be interrupted.",
                 ],
-                Undo = "add an interface, which gets a new MAC address",
+                Undo = undo is null
+                    ? $"add {device} again in Proxmox: {before}"
+                    : $"add {device} again, with the same settings and MAC address",
                 Binds = [$"{device}: {before}"],
             }
-        );
+        )
+        {
+            Undo = undo,
+        };
     }
+
+    private static UndoCall? CreateUndo(
+        GuestHandle handle,
+        string device,
+        InterfaceState from,
+        InterfaceState to,
+        bool isRemoved
+    ) =>
+        InterfaceRequest.FindTransition(handle.Type, device, from, to, isRemoved) is { } request
+            ? UndoCall.Create("set_network_interface", handle, request.ToArguments())
+            : null;
 
     private static void ValidateMountPath(GuestConfig config, string? path, bool isVm)
     {
@@ -181,6 +225,27 @@ internal static partial class DeviceChanges
             throw new WrongStateException(error, "mount_path");
         }
     }
+
+    // Another storage could take snapshots or migration away from the guest.
+    private static StorageView SelectStorage(GuestHandle handle, GuestConfig config, StorageId? requested)
+    {
+        var isVm = handle.Type is GuestType.Qemu;
+        var content = isVm ? "images" : "rootdir";
+        var bootDisk = isVm
+            ? NewGuestFinisher.FindBootDisk(config)
+            : GuestVolume.From(config).FirstOrDefault(v => v.Slot == "rootfs");
+        var bootStorage = NodeStorages
+            .GetAvailable(handle.Cluster, handle.Guest.Node, content)
+            .FirstOrDefault(s => s.Name == bootDisk?.Storage);
+        return requested is null && bootStorage is not null
+            ? bootStorage
+            : NodeStorages.Select(handle.Cluster, handle.Guest.Node, requested, content);
+    }
+
+    private static bool IsFreeSlotWithMac(GuestConfig config, InterfaceRequest request) =>
+        request.MacAddress is not null
+        && Enumerable.Range(0, MaxInterfaces).Any(i => request.Device == $"net{PlanText.FormatNumber(i)}")
+        && config[request.Device!] is null;
 
     private static (string Prefix, int Count) SelectBus(GuestConfig config)
     {
@@ -201,14 +266,17 @@ internal static partial class DeviceChanges
                 "device"
             );
 
-    private static string CreateInterface(GuestHandle handle, GuestConfig config)
+    private static string CreateInterface(GuestHandle handle, GuestConfig config, string? without = null)
     {
         if (handle.Type is GuestType.Qemu)
         {
             return "virtio";
         }
 
-        var used = config.Networks.Values.Select(n => n["name"]).ToHashSet(StringComparer.Ordinal);
+        var used = config
+            .Networks.Where(n => n.Key != without)
+            .Select(n => n.Value["name"])
+            .ToHashSet(StringComparer.Ordinal);
         var name = Enumerable
             .Range(0, used.Count + 1)
             .Select(i => $"eth{PlanText.FormatNumber(i)}")
@@ -228,14 +296,6 @@ internal static partial class DeviceChanges
     }
 
     private static string GetIpConfigKey(string device) => $"ipconfig{device["net".Length..]}";
-
-    private static string SetFlag(string value, string key, bool? flag) =>
-        flag switch
-        {
-            true => NetworkSettings.SetOption(value, key, "1"),
-            false => NetworkSettings.SetOption(value, key, null),
-            null => value,
-        };
 
     // Excludes commas, which would add options to the property string, and the segments . and ..
     [GeneratedRegex(@"\A(?:/(?!\.{1,2}(?:/|\z))[a-zA-Z0-9_.\-]+)+\z")]

@@ -31,6 +31,10 @@ internal static class GuestCloner
             Target = options.TargetNode?.Value is { } otherNode && otherNode != handle.Guest.Node ? otherNode : null,
             Full = IsFullClone(handle, options.Full),
             Storage = options.Storage?.Value,
+            Format =
+                handle.Type is GuestType.Qemu && GetTargetStorage(handle, options) is { } storage
+                    ? NewDisks.GetFormat(storage)
+                    : null,
         };
         var report = await taskRunner.RunAsync(
             handle,
@@ -136,6 +140,9 @@ internal static class GuestCloner
         }
 
         var targetStorage = GetTargetStorage(handle, options);
+        var snapshotWarnings = targetStorage is null
+            ? []
+            : await NewDisks.WarnOfNoSnapshotsAsync(handle.Client, handle.Type, targetStorage, cancellationToken);
         var lowSpaceStorages = isFullClone
             ? disks
                 .Select(d => (d.Gib, Storage: targetStorage ?? d.Storage))
@@ -170,6 +177,7 @@ internal static class GuestCloner
                         ]
                     : [],
                 .. GuestCopyWarnings.Create(config),
+                .. snapshotWarnings,
                 .. lowSpaceStorages.Select(s => $"{s} may not have enough free space for the clone."),
             ],
             Undo = "remove the clone in Proxmox",

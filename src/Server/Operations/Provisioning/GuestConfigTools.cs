@@ -1,10 +1,10 @@
 using System.ComponentModel;
 using System.ComponentModel.DataAnnotations;
 using System.Globalization;
+using System.Text.Json;
 using Jarvis.Proxmox;
 using Jarvis.Safety;
 using Jarvis.Server.Platform.Formatting;
-using GuestConfig = Jarvis.Proxmox.GuestConfig;
 using GuestType = Jarvis.Proxmox.GuestType;
 
 namespace Jarvis.Server.Operations.Provisioning;
@@ -13,14 +13,9 @@ namespace Jarvis.Server.Operations.Provisioning;
 internal sealed class GuestConfigTools(TargetResolver resolver, ProxmoxTaskRunner taskRunner)
 {
     private const int TenMinutes = 600;
+    private const string FileSystemError = "Failed to update the container's filesystem";
 
-    [Tool(
-        Tier.Red,
-        Outside = true,
-        SnapshotFirst = true,
-        TimeoutSeconds = TenMinutes,
-        Plan = nameof(PlanUpdateGuestAsync)
-    )]
+    [Tool(Tier.Red, Outside = true, TimeoutSeconds = TenMinutes, Plan = nameof(PlanUpdateGuestAsync))]
     [Description(
         "Changes a guest's settings; omitted ones stay as they are. "
             + "Changes that a running guest cannot apply are listed as pending until its next start."
@@ -37,6 +32,7 @@ internal sealed class GuestConfigTools(TargetResolver resolver, ProxmoxTaskRunne
         [Description("start at boot")] bool? onboot = null,
         [Description("VMs only"), Range(1, 4)] int? sockets = null,
         [Description("containers only"), Range(0, 8_388_608)] int? swapMib = null,
+        [Description("settings to reset to their default"), MaxLength(9)] IReadOnlyList<GuestSetting>? unset = null,
         ClusterKey? cluster = null,
         CancellationToken cancellationToken = default
     )
@@ -50,18 +46,18 @@ internal sealed class GuestConfigTools(TargetResolver resolver, ProxmoxTaskRunne
             SwapMib = swapMib,
             BalloonMib = balloonMib,
             Name = name,
-            Tags = tags is null ? null : string.Join(';', tags),
+            Tags = await JoinTagsAsync(handle, tags, cancellationToken),
             Description = description,
             OnBoot = onboot,
-            Digest = (
-                await handle.Client.GetGuestConfigNowAsync(
-                    handle.Guest.Node,
-                    handle.Type,
-                    handle.Vmid,
-                    cancellationToken
-                )
-            ).Digest,
         };
+        var config = await handle.Client.GetGuestConfigNowAsync(
+            handle.Guest.Node,
+            handle.Type,
+            handle.Vmid,
+            cancellationToken
+        );
+        var settings = new SettingChanges(handle, config, change, unset ?? []);
+        change = change with { Delete = settings.DeletedKeys, Digest = config.Digest };
         await taskRunner.RunAsync(
             handle.Cluster,
             handle.Client,
@@ -74,22 +70,16 @@ internal sealed class GuestConfigTools(TargetResolver resolver, ProxmoxTaskRunne
             run,
             cancellationToken
         );
-        return new(
-            GetChangedKeys(change, handle.Type),
-            await PendingChanges.ReadKeysAsync(handle, cancellationToken),
-            run.Snapshot
-        );
+        return new(settings.Keys, await PendingChanges.ReadKeysAsync(handle, cancellationToken), Snapshot: null)
+        {
+            Previous = settings.Previous,
+            Undo = settings.CreateUndo(),
+        };
     }
 
-    [Tool(
-        Tier.Red,
-        Outside = true,
-        SnapshotFirst = true,
-        TimeoutSeconds = TenMinutes,
-        Plan = nameof(PlanResizeDiskAsync)
-    )]
+    [Tool(Tier.Red, Outside = true, TimeoutSeconds = TenMinutes, Plan = nameof(PlanResizeDiskAsync))]
     [Description("Grows a guest's disk. Disks cannot be shrunk again.")]
-    public Task<TaskReport> ResizeDiskAsync(
+    public async Task<TaskReport> ResizeDiskAsync(
         [Target(Kind.Guest, Effect = Effect.Changes)] GuestRef guest,
         [Description("config key, e.g. scsi0 or rootfs"), Length(3, 12)] string disk,
         [Range(1, 16_384)] int addGib,
@@ -99,7 +89,7 @@ internal sealed class GuestConfigTools(TargetResolver resolver, ProxmoxTaskRunne
     )
     {
         var handle = resolver.GetGuest(guest, cluster);
-        return taskRunner.RunAsync(
+        var report = await taskRunner.RunAsync(
             handle.Cluster,
             handle.Client,
             $"Resizing {disk} of {handle.DisplayName}",
@@ -107,6 +97,15 @@ internal sealed class GuestConfigTools(TargetResolver resolver, ProxmoxTaskRunne
             run,
             cancellationToken
         );
+        // Proxmox only logs this failure, and ends the task with OK.
+        return
+            report.LastLogLines.FirstOrDefault(line => line.Contains(FileSystemError, StringComparison.Ordinal))
+                is { } error
+            ? throw new TaskFailedException(
+                $"Grew {disk} of {handle.DisplayName} by {addGib} GiB, but not its file system, so the space is not "
+                    + $"usable yet. Run resize2fs on the volume instead of growing the disk again. {error}"
+            )
+            : report;
     }
 
     private async Task<Plan> PlanUpdateGuestAsync(
@@ -120,6 +119,7 @@ internal sealed class GuestConfigTools(TargetResolver resolver, ProxmoxTaskRunne
         bool? onboot,
         int? sockets,
         int? swapMib,
+        IReadOnlyList<GuestSetting>? unset,
         ClusterKey? cluster,
         CancellationToken cancellationToken
     )
@@ -156,16 +156,28 @@ internal sealed class GuestConfigTools(TargetResolver resolver, ProxmoxTaskRunne
             handle.Vmid,
             cancellationToken
         );
-        if ((balloonMib ?? config.BalloonMib) > (memoryMib ?? config.MemoryMib))
+        // Notes that were read through Jarvis have their secrets redacted.
+        if (ContainsRedaction(description) && !ContainsRedaction(config.Description))
         {
             throw new WrongStateException(
-                $"The balloon size ({balloonMib ?? config.BalloonMib} MiB) cannot exceed the memory "
+                $"The notes contain {SecretRedactor.Blank} in place of a secret, which would be saved as it is. "
+                    + "Edit the notes in Proxmox.",
+                "description"
+            );
+        }
+
+        var balloon = unset?.Contains(GuestSetting.BalloonMib) is true ? null : balloonMib ?? config.BalloonMib;
+        if (balloon > (memoryMib ?? config.MemoryMib))
+        {
+            throw new WrongStateException(
+                $"The balloon size ({balloon} MiB) cannot exceed the memory "
                     + $"({memoryMib ?? config.MemoryMib} MiB).",
                 balloonMib is null ? "memory_mib" : "balloon_mib"
             );
         }
 
-        var (changes, mayNeedRestart) = GetChanges(
+        var settings = new SettingChanges(
+            handle,
             config,
             new()
             {
@@ -175,11 +187,13 @@ internal sealed class GuestConfigTools(TargetResolver resolver, ProxmoxTaskRunne
                 BalloonMib = balloonMib,
                 SwapMib = swapMib,
                 Name = name,
+                Tags = await JoinTagsAsync(handle, tags, cancellationToken),
                 Description = description,
                 OnBoot = onboot,
             },
-            tags
+            unset ?? []
         );
+        var changes = settings.Changes;
         // Tags decide which scopes contain a guest.
         if (AmbientScope.Current?.HasWholeClusters() is false && changes.Any(change => change.What is "tags"))
         {
@@ -203,12 +217,10 @@ internal sealed class GuestConfigTools(TargetResolver resolver, ProxmoxTaskRunne
                 + $"{string.Join(", ", changes.Select(DescribeChange))}.",
             Changes = changes,
             Warnings =
-                status.Status == "running" && handle.Type is GuestType.Qemu && mayNeedRestart
+                status.Status == "running" && handle.Type is GuestType.Qemu && settings.MayNeedRestart
                     ? ["The VM is running, so changes to cores or memory may not apply until its next start."]
                     : [],
-            Undo =
-                "restore the current values, or roll back to the snapshot taken beforehand if the storage "
-                + "supports snapshots",
+            Undo = $"restore the previous values ({settings.Previous})",
         };
     }
 
@@ -252,11 +264,11 @@ internal sealed class GuestConfigTools(TargetResolver resolver, ProxmoxTaskRunne
         }
 
         // From version 8, Proxmox resizes a qcow2 image that has snapshots.
-        var skipsSnapshot =
+        if (
             handle.Type is GuestType.Qemu
             && new GuestVolume(disk, diskOptions).IsQcow2
-            && await IsBeforeVersion8Async(handle, cancellationToken);
-        if (skipsSnapshot)
+            && await IsBeforeVersion8Async(handle, cancellationToken)
+        )
         {
             var snapshots = (
                 await handle.Client.GetSnapshotsAsync(handle.Guest.Node, handle.Type, handle.Vmid, cancellationToken)
@@ -301,89 +313,63 @@ internal sealed class GuestConfigTools(TargetResolver resolver, ProxmoxTaskRunne
                 .. handle.Type is GuestType.Qemu
                     ? (string[])["You will need to grow the partition and the file system inside the guest."]
                     : [],
-                .. skipsSnapshot
-                    ? (string[])
-                        ["No snapshot will be taken first: Proxmox VE 7 cannot resize a qcow2 image that has one."]
-                    : [],
                 .. free < addGib * (1L << 30)
                     ? (string[])[$"{storage!.Name} has only {Sizes.FormatGib(free)} free."]
                     : [],
             ],
-            Undo = skipsSnapshot
-                ? null
-                : "roll back to the snapshot taken beforehand, if the storage supports snapshots",
-            WithoutSnapshot = skipsSnapshot,
         };
     }
 
     private static async Task<bool> IsBeforeVersion8Async(GuestHandle handle, CancellationToken cancellationToken) =>
         await NodeRelease.GetAsync(handle.Client, handle.Guest.Node, cancellationToken) is { Major: < 8 };
 
-    private static (List<Change> Changes, bool Slow) GetChanges(
-        GuestConfig config,
-        GuestChange change,
-        IReadOnlyList<string>? tags
+    /// <summary>Returns the tags as Proxmox will store them: in lower case, unless the datacenter's tag style says otherwise.</summary>
+    private static async Task<string?> JoinTagsAsync(
+        GuestHandle handle,
+        IReadOnlyList<string>? tags,
+        CancellationToken cancellationToken
     )
     {
-        List<Change> changes = [];
-        void Compare(string setting, string? before, string? after)
+        if (tags is null)
         {
-            if (after is not null && (before ?? "") != after)
-            {
-                changes.Add(new(setting, before, after));
-            }
+            return null;
         }
 
-        Compare("cores", FormatNumber(config.Cores), FormatNumber(change.Cores));
-        Compare("sockets", FormatNumber(config.Sockets ?? 1), FormatNumber(change.Sockets));
-        Compare("memory (MiB)", FormatNumber(config.MemoryMib), FormatNumber(change.MemoryMib));
-        var mayNeedRestart = changes.Count > 0;
-        Compare("balloon (MiB)", FormatNumber(config.BalloonMib), FormatNumber(change.BalloonMib));
-        Compare("swap (MiB)", FormatNumber(config.SwapMib), FormatNumber(change.SwapMib));
-        Compare("name", config.Name, change.Name);
-        Compare(
-            "tags",
-            string.Join(' ', config.Tags.Order(StringComparer.Ordinal)),
-            tags is null ? null : string.Join(' ', tags.Order(StringComparer.Ordinal))
+        var keepsCase =
+            !tags.Any(tag => tag.Any(char.IsAsciiLetterUpper))
+            || await AreTagsCaseSensitiveAsync(handle, cancellationToken);
+        return string.Join(
+            ';',
+            tags.Select(tag => keepsCase ? tag : tag.ToLowerInvariant()).Distinct(StringComparer.Ordinal)
         );
-        Compare("description", config.Description?.TrimEnd('\n') ?? "", change.Description?.TrimEnd('\n'));
-        Compare("start at boot", FormatYesNo(config.OnBoot), change.OnBoot is { } boot ? FormatYesNo(boot) : null);
-        return (changes, mayNeedRestart);
     }
 
-    private static string[] GetChangedKeys(GuestChange change, GuestType type) =>
-        [
-            .. new (string Key, object? Value)[]
-            {
-                ("cores", change.Cores),
-                ("sockets", change.Sockets),
-                ("memory", change.MemoryMib),
-                ("swap", change.SwapMib),
-                ("balloon", change.BalloonMib),
-                (type is GuestType.Qemu ? "name" : "hostname", change.Name),
-                ("tags", change.Tags),
-                ("description", change.Description),
-                ("onboot", change.OnBoot),
-            }
-                .Where(k => k.Value is not null)
-                .Select(k => k.Key),
-        ];
+    private static async Task<bool> AreTagsCaseSensitiveAsync(GuestHandle handle, CancellationToken cancellationToken)
+    {
+        var options = await handle.Client.GetClusterOptionsAsync(cancellationToken);
+        return options.GetValueOrDefault("tag-style") is { ValueKind: JsonValueKind.Object } style
+            && style.TryGetProperty("case-sensitive", out var flag)
+            && flag.ToString() == "1";
+    }
+
+    private static bool ContainsRedaction(string? text) =>
+        text?.Contains(SecretRedactor.Blank, StringComparison.Ordinal) is true;
 
     private static string DescribeChange(Change change) =>
         change.What is "description" or "tags"
             ? change.What
             : $"{change.What} from {change.Before ?? "default"} to {change.After}";
-
-    private static string FormatYesNo(bool value) => value ? "yes" : "no";
-
-    private static string? FormatNumber(int? number) => number?.ToString(CultureInfo.InvariantCulture);
 }
 
-/// <summary>
-/// The changed settings, those pending until the next start, and the snapshot taken beforehand, if any.
-/// </summary>
+/// <summary>The changed settings, and those pending until the next start. The snapshot is always null.</summary>
 public sealed record UpdateReport(
     IReadOnlyList<string> Changed,
     IReadOnlyList<string>? WaitForNextStart,
     string? Snapshot
-);
+)
+{
+    /// <summary>The values before the change, as text.</summary>
+    public string? Previous { get; init; }
+
+    public UndoCall? Undo { get; init; }
+}

@@ -16,7 +16,7 @@ internal sealed class GuestDeviceTools(TargetResolver resolver, ProxmoxTaskRunne
         [Target(Kind.Guest, Effect = Effect.Changes)] GuestRef guest,
         [Range(1, 16_384)] int sizeGib,
         ToolRun run,
-        [Description("default: a storage of the node")] StorageId? storage = null,
+        [Description("default: that of the boot disk")] StorageId? storage = null,
         [Description("containers only, e.g. /srv/data"), Length(1, 255)] string? mountPath = null,
         [Description("include it in backups")] bool backup = true,
         ClusterKey? cluster = null,
@@ -24,30 +24,37 @@ internal sealed class GuestDeviceTools(TargetResolver resolver, ProxmoxTaskRunne
     )
     {
         var (handle, config) = await ReadAsync(guest, cluster, cancellationToken);
-        var change = DeviceChanges.AddDisk(handle, config, new(sizeGib, storage, mountPath, backup));
+        var change = await DeviceChanges.AddDiskAsync(
+            handle,
+            config,
+            new(sizeGib, storage, mountPath, backup),
+            cancellationToken
+        );
         return await ApplyAsync(handle, config, change, run, cancellationToken);
     }
 
     [Tool(Tier.Red, Outside = true, TimeoutSeconds = TenMinutes, Plan = nameof(PlanSetNetworkInterfaceAsync))]
-    [Description(
-        "Changes a guest's network interface, or adds one. Omitted settings and the MAC address stay as they are."
-    )]
+    [Description("Changes a guest's network interface, or adds one. Omitted settings stay as they are.")]
     public async Task<DeviceReport> SetNetworkInterfaceAsync(
         [Target(Kind.Guest, Effect = Effect.Changes)] GuestRef guest,
         ToolRun run,
         [Description("e.g. net0; omit it to add an interface"), Length(4, 5)] string? device = null,
         [Description("bridge or SDN vnet"), Length(1, 15)] string? bridge = null,
         [Description("0 removes the tag"), Range(0, 4094)] int? vlan = null,
-        [Description(NetworkSettings.AddressDescription), MaxLength(64)] string? ipAddress = null,
+        [Description($"{NetworkSettings.AddressDescription}; none removes it"), MaxLength(64)] string? ipAddress = null,
         [Description("only with a static ip_address"), MaxLength(64)] string? gateway = null,
         bool? firewall = null,
         bool? connected = null,
+        [Description("with an unused device, adds that interface"), Length(17, 17)] string? macAddress = null,
         ClusterKey? cluster = null,
         CancellationToken cancellationToken = default
     )
     {
         var (handle, config) = await ReadAsync(guest, cluster, cancellationToken);
-        var request = new InterfaceRequest(device, new(bridge, vlan, ipAddress, gateway), firewall, connected);
+        var request = new InterfaceRequest(device, new(bridge, vlan, ipAddress, gateway), firewall, connected)
+        {
+            MacAddress = macAddress,
+        };
         return await ApplyAsync(
             handle,
             config,
@@ -83,7 +90,13 @@ internal sealed class GuestDeviceTools(TargetResolver resolver, ProxmoxTaskRunne
     )
     {
         var (handle, config) = await ReadAsync(guest, cluster, cancellationToken);
-        return DeviceChanges.AddDisk(handle, config, new(sizeGib, storage, mountPath, backup)).Plan;
+        var change = await DeviceChanges.AddDiskAsync(
+            handle,
+            config,
+            new(sizeGib, storage, mountPath, backup),
+            cancellationToken
+        );
+        return change.Plan;
     }
 
     private async Task<Plan> PlanSetNetworkInterfaceAsync(
@@ -95,14 +108,16 @@ internal sealed class GuestDeviceTools(TargetResolver resolver, ProxmoxTaskRunne
         string? gateway,
         bool? firewall,
         bool? connected,
+        string? macAddress,
         ClusterKey? cluster,
         CancellationToken cancellationToken
     )
     {
         var (handle, config) = await ReadAsync(guest, cluster, cancellationToken);
-        var network = new NetworkSettings(bridge, vlan, ipAddress, gateway);
+        var network = new NetworkSettings(bridge, vlan, ipAddress, gateway) { AllowsNoAddress = true };
         var warnings = await network.ValidateAsync(handle.Client, handle.Guest.Node, cancellationToken);
-        var plan = DeviceChanges.SetInterface(handle, config, new(device, network, firewall, connected)).Plan;
+        var request = new InterfaceRequest(device, network, firewall, connected) { MacAddress = macAddress };
+        var plan = DeviceChanges.SetInterface(handle, config, request).Plan;
         return plan with { Warnings = [.. plan.Warnings, .. warnings] };
     }
 
@@ -155,9 +170,19 @@ internal sealed class GuestDeviceTools(TargetResolver resolver, ProxmoxTaskRunne
             cancellationToken
         );
         var pending = await PendingChanges.ReadKeysAsync(handle, cancellationToken);
-        return new(change.Device, pending?.Contains(change.Device, StringComparer.Ordinal));
+        return new(change.Device, pending?.Contains(change.Device, StringComparer.Ordinal))
+        {
+            Previous = change.Plan.Changes[0].Before,
+            Undo = change.Undo,
+        };
     }
 }
 
 /// <summary>The device's configuration key, and whether the change waits for the next start (null if unknown).</summary>
-public sealed record DeviceReport(string Device, bool? Pending);
+public sealed record DeviceReport(string Device, bool? Pending)
+{
+    /// <summary>The device's settings before the change, as text. Null for a new device.</summary>
+    public string? Previous { get; init; }
+
+    public UndoCall? Undo { get; init; }
+}

@@ -39,7 +39,7 @@ internal static partial class GuestIdentityRules
         if (tags.FirstOrDefault(t => !TagPattern().IsMatch(t)) is { } invalid)
         {
             throw new WrongStateException(
-                $"'{invalid}' is not a valid tag. Use up to 64 lowercase letters, digits and underscores; - + . "
+                $"'{invalid}' is not a valid tag. Use up to 64 letters, digits and underscores; - + . "
                     + $"are allowed after the first character.",
                 "tags"
             );
@@ -49,6 +49,6 @@ internal static partial class GuestIdentityRules
     [GeneratedRegex(@"\A[a-zA-Z0-9](?:[a-zA-Z0-9.\-]{0,61}[a-zA-Z0-9])?\z")]
     private static partial Regex HostNamePattern();
 
-    [GeneratedRegex(@"\A[a-z0-9_][a-z0-9_\-+.]{0,63}\z")]
+    [GeneratedRegex(@"\A[a-zA-Z0-9_][a-zA-Z0-9_\-+.]{0,63}\z")]
     private static partial Regex TagPattern();
 }

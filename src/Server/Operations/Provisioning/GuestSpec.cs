@@ -1,5 +1,6 @@
 using Jarvis.Safety;
 using GuestType = Jarvis.Proxmox.GuestType;
+using StorageView = Jarvis.Server.Clusters.State.StorageView;
 
 namespace Jarvis.Server.Operations.Provisioning;
 
@@ -50,7 +51,7 @@ internal sealed record GuestSpec(
     /// The parameters of the create request. A VM's login is not among them: Proxmox hashes <c>cipassword</c> only when
     /// it changes an existing VM.
     /// </summary>
-    public Dictionary<string, string> ToSettings(string storage)
+    public Dictionary<string, string> ToSettings(StorageView storage, Version? release)
     {
         Dictionary<string, string> settings = new(StringComparer.Ordinal)
         {
@@ -64,11 +65,11 @@ internal sealed record GuestSpec(
 
         if (Type is GuestType.Lxc)
         {
-            AddContainerSettings(settings, storage);
+            AddContainerSettings(settings, storage.Name);
         }
         else
         {
-            AddVmSettings(settings, storage);
+            AddVmSettings(settings, storage, release);
         }
 
         return settings;
@@ -79,7 +80,7 @@ internal sealed record GuestSpec(
         settings["hostname"] = Name;
         settings["ostemplate"] = Source.Volume.Value;
         settings["rootfs"] = $"{storage}:{PlanText.FormatNumber(Size.DiskGib)}";
-        settings["net0"] = Network.ApplyAddress(Network.ApplyLink("name=eth0"));
+        settings["net0"] = Network.ApplyAddress(Network.ApplyLink("name=eth0")) + NetworkSettings.Firewall;
         settings["unprivileged"] = "1";
         settings["features"] = "nesting=1";
         if (Login.Keys is { } keys)
@@ -93,23 +94,30 @@ internal sealed record GuestSpec(
         }
     }
 
-    private void AddVmSettings(Dictionary<string, string> settings, string storage)
+    private void AddVmSettings(Dictionary<string, string> settings, StorageView storage, Version? release)
     {
         settings["name"] = Name;
-        settings["scsihw"] = "virtio-scsi-single";
-        settings["net0"] = Network.ApplyLink("virtio");
+        settings["scsihw"] = NewDisks.ScsiController;
+        settings["net0"] = Network.ApplyLink("virtio") + NetworkSettings.Firewall;
         settings["ostype"] = "l26";
         settings["agent"] = "1";
+        // The default of Proxmox's wizard. Version 7 does not have this type, and the API's default is kvm64.
+        if (release is not { Major: < 8 })
+        {
+            settings["cpu"] = "x86-64-v2-AES";
+        }
+
+        var diskOptions = NewDisks.GetOptions(storage, "scsi0", NewDisks.ScsiController);
         if (!Source.IsCloudImage)
         {
-            settings["scsi0"] = $"{storage}:{PlanText.FormatNumber(Size.DiskGib)}";
+            settings["scsi0"] = $"{storage.Name}:{PlanText.FormatNumber(Size.DiskGib)}{diskOptions}";
             settings["ide2"] = $"{Source.Volume.Value},media=cdrom";
             settings["boot"] = "order=scsi0;ide2";
             return;
         }
 
-        settings["scsi0"] = $"{storage}:0,import-from={Source.Volume.Value}";
-        settings["ide2"] = $"{storage}:cloudinit";
+        settings["scsi0"] = $"{storage.Name}:0,import-from={Source.Volume.Value}{diskOptions}";
+        settings["ide2"] = $"{storage.Name}:cloudinit";
         settings["boot"] = "order=scsi0";
         settings["ipconfig0"] = Network.ApplyAddress("");
         // Cloud images expect a serial console.

@@ -15,9 +15,21 @@ namespace Jarvis.Server.Operations.Provisioning;
 internal sealed record NetworkSettings(string? Bridge, int? Vlan, string? IpAddress, string? Gateway)
 {
     public const string Dhcp = "dhcp";
+
+    /// <summary>Removes the address from an interface's settings.</summary>
+    public const string NoAddress = "none";
+
+    /// <summary>A container configures this interface by itself.</summary>
+    public const string Manual = "manual";
+
+    /// <summary>The option that Proxmox's dialogs give every new interface.</summary>
+    public const string Firewall = ",firewall=1";
     public const string AddressDescription = "dhcp, or IPv4 with prefix length, e.g. 192.168.1.20/24";
 
-    public bool IsStatic => IpAddress is not (null or Dhcp);
+    /// <summary>Whether <see cref="NoAddress"/> and <see cref="Manual"/> are valid addresses.</summary>
+    public bool AllowsNoAddress { get; init; }
+
+    public bool IsStatic => IpAddress is not (null or Dhcp) && !(AllowsNoAddress && IpAddress is NoAddress or Manual);
 
     /// <summary>Validates the addresses and returns warnings about them.</summary>
     /// <exception cref="WrongStateException">An address is invalid.</exception>
@@ -88,7 +100,9 @@ internal sealed record NetworkSettings(string? Bridge, int? Vlan, string? IpAddr
 
     /// <summary>Applies the address and the gateway to a container's <c>netN</c> or a VM's <c>ipconfigN</c> value.</summary>
     public string ApplyAddress(string value) =>
-        IpAddress is null ? value : SetOption(SetOption(value, "ip", IpAddress), "gw", Gateway);
+        IpAddress is null
+            ? value
+            : SetOption(SetOption(value, "ip", IpAddress is NoAddress ? null : IpAddress), "gw", Gateway);
 
     /// <summary>Sets or removes one option of a property string. The others, such as the MAC address, stay.</summary>
     public static string SetOption(string value, string key, string? option)

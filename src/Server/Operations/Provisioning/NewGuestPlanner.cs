@@ -41,11 +41,18 @@ internal static class NewGuestPlanner
         var storage = NodeStorages.Select(cluster, node.Value, size.Storage, spec.DiskContent);
         warnings.AddRange(GetLoginWarnings(spec));
         warnings.AddRange(NodeStorages.WarnOfLowSpace(storage, size.DiskGib));
+        warnings.AddRange(await NewDisks.WarnOfNoSnapshotsAsync(client, spec.Type, storage, cancellationToken));
         warnings.AddRange(GetNodeWarnings(nodeView, spec));
+        if (isInstalledManually)
+        {
+            warnings.Add(
+                "Eject the ISO image in Proxmox after the installation. On a local storage, it blocks migration."
+            );
+        }
 
         var vmid = spec.NewVmid?.Value ?? await client.GetNextIdAsync(cancellationToken);
         var label = $"{(spec.Type is GuestType.Lxc ? "Container" : "VM")} {PlanText.FormatNumber(vmid)} ({name})";
-        var link = network.ApplyLink("");
+        var link = network.ApplyLink("") + NetworkSettings.Firewall;
         return new()
         {
             Summary =

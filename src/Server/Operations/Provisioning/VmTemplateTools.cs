@@ -186,7 +186,7 @@ internal sealed class VmTemplateTools(TargetResolver resolver, ProxmoxTaskRunner
 
         if (overrides.Network is not { Bridge: null, Vlan: null })
         {
-            settings["net0"] = overrides.Network.ApplyLink(config["net0"] ?? "virtio");
+            settings["net0"] = overrides.Network.ApplyLink(config["net0"] ?? $"virtio{NetworkSettings.Firewall}");
         }
 
         if (overrides.Network.IpAddress is not null && HasCloudInit(config))

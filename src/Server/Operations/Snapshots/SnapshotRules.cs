@@ -20,6 +20,18 @@ internal static class SnapshotRules
         "iscsidirect",
     ];
 
+    /// <summary>Whether every volume on the storage can have snapshots. True if its type is not known.</summary>
+    public static bool HasNativeSnapshots(Clusters.State.StorageView storage) =>
+        !TypesWithoutSnapshots.Contains(storage.Type);
+
+    /// <summary>Explains why a guest's disks cannot have snapshots; null if they can.</summary>
+    public static string? FindObstacle(GuestHandle handle, GuestConfig config) =>
+        GuestVolume
+            .From(config)
+            .Where(v => v is { IsCdrom: false, IsUnused: false })
+            .Select(v => FindObstacle(handle, v))
+            .FirstOrDefault(o => o is not null);
+
     /// <summary>Explains why a volume cannot have snapshots; null if it can, or if its storage type is not known.</summary>
     public static string? FindObstacle(GuestHandle handle, GuestVolume volume)
     {
@@ -31,7 +43,7 @@ internal static class SnapshotRules
         if (
             volume.Storage is not { } name
             || NodeStorages.Find(handle.Cluster, handle.Guest.Node, name) is not { } storage
-            || !TypesWithoutSnapshots.Contains(storage.Type)
+            || HasNativeSnapshots(storage)
         )
         {
             return null;
@@ -71,13 +83,7 @@ internal static class SnapshotRules
             );
         }
 
-        var obstacle = config.Template
-            ? "it is a template"
-            : GuestVolume
-                .From(config)
-                .Where(v => v is { IsCdrom: false, IsUnused: false })
-                .Select(v => FindObstacle(handle, v))
-                .FirstOrDefault(o => o is not null);
+        var obstacle = config.Template ? "it is a template" : FindObstacle(handle, config);
         if (obstacle is not null)
         {
             throw new WrongStateException(

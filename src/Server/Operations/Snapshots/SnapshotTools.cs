@@ -48,7 +48,7 @@ internal sealed class SnapshotTools(TargetResolver resolver, ProxmoxTaskRunner t
         Tool(Tier.Red, Outside = true, TimeoutSeconds = Hour, Plan = nameof(PlanRollbackAsync)),
         Description("Rolls a guest back to a snapshot. All changes since then are lost.")
     ]
-    public async Task<TaskReport> RollbackSnapshotAsync(
+    public Task<TaskReport> RollbackSnapshotAsync(
         [Target(Kind.Guest, Effect = Effect.Interrupts)] GuestRef guest,
         SnapshotName name,
         ToolRun run,
@@ -58,33 +58,7 @@ internal sealed class SnapshotTools(TargetResolver resolver, ProxmoxTaskRunner t
     {
         var handle = resolver.GetGuest(guest, cluster);
         var wasRunning = handle.Guest.Status is GuestStatus.Running or GuestStatus.Paused;
-        var report = await taskRunner.RunAsync(
-            handle,
-            $"Rolling back {handle.ShortName} to {name}",
-            token =>
-                handle.Client.RollBackSnapshotAsync(
-                    handle.Guest.Node,
-                    handle.Type,
-                    handle.Vmid,
-                    name.Value,
-                    start: wasRunning,
-                    token
-                ),
-            run,
-            cancellationToken
-        );
-        if (wasRunning)
-        {
-            await taskRunner.WaitForRestartAsync(
-                handle,
-                $"Rolled back {handle.ShortName} to {name}",
-                Jarvis.Proxmox.Upid.Parse(report.Upid!),
-                run,
-                cancellationToken
-            );
-        }
-
-        return report;
+        return taskRunner.RollBackAsync(handle, name.Value, start: wasRunning, run, cancellationToken);
     }
 
     [

@@ -25,6 +25,21 @@ public sealed class UndoChatTests
     }
 
     [Fact]
+    public async Task Undo_restores_changed_settings_and_unsets_new_ones()
+    {
+        await using var rig = await LlmRig.StartAsync();
+        await rig.Tools.PutToProxmoxAsync("/nodes/pve2/lxc/103/config", ("delete", "cores"));
+        var before = await rig.Tools.GetGuestStatesAsync();
+        var changed = await rig.AskAsync("set cache to 4 cores and 3 gb ram");
+        await rig.DecideAsync(changed, "approve");
+        Assert.NotEqual(before, await rig.Tools.GetGuestStatesAsync());
+
+        await rig.DecideAsync(await rig.AskAsync("undo that", changed), "approve");
+
+        Assert.Equal(before, await rig.Tools.GetGuestStatesAsync());
+    }
+
+    [Fact]
     public async Task Undo_reverses_both_calls_of_an_action_that_were_approved_separately()
     {
         await using var rig = await LlmRig.StartAsync();

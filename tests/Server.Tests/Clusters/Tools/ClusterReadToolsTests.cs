@@ -199,6 +199,7 @@ public sealed class ClusterReadToolsTests
         );
 
         var web = await rig.ReadAsync("get_guest_status", new { guest = "web" });
+        Assert.InRange(web.GetProperty("cpuFraction").GetDouble(), .001, 1);
         Assert.Contains(web.GetProperty("addresses").EnumerateArray(), a =>
             a.GetString()!.StartsWith("10.0.0.100/24", StringComparison.Ordinal)
         );

@@ -139,7 +139,7 @@ public sealed class HealthScanTests
         Assert.True(spent.GetProperty("micros").GetInt64() > 0);
     }
 
-    private static async Task<List<JsonElement>> RunScanAsync(ClusterRig rig)
+    internal static async Task<List<JsonElement>> RunScanAsync(ClusterRig rig)
     {
         var before = await GetLastScanTimeAsync(rig);
         // A health check is recognized by its end time, so two must not end at the same instant.

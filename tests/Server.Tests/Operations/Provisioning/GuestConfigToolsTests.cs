@@ -7,7 +7,7 @@ public sealed class GuestConfigToolsTests
 {
     [Fact]
     [CoversTools("update_guest")]
-    public async Task Settings_are_changed_after_a_snapshot_and_pending_changes_are_listed()
+    public async Task Settings_are_changed_without_a_snapshot_and_pending_changes_are_listed()
     {
         await using var rig = await ToolRig.StartAsync();
         var before = await rig.GetGuestStatesAsync();
@@ -40,15 +40,9 @@ public sealed class GuestConfigToolsTests
         Assert.Equal(oldConfig.GetProperty("memory").ToString(), newConfig.GetProperty("memory").ToString());
         var report = answer.GetProperty("result");
         Assert.Equal(["cores"], report.GetProperty("waitForNextStart").EnumerateArray().Select(k => k.GetString()));
-        var snapshot = report.GetProperty("snapshot").GetString()!;
-        Assert.StartsWith("jarvis-", snapshot, StringComparison.Ordinal);
-        var run = await rig.Cluster.RequestAsync($"/api/tools/runs/{answer.GetProperty("auditId").GetString()}");
-        Assert.Equal(
-            (snapshot, snapshot),
-            (run.GetProperty("snapshot").GetString(), run.GetProperty("result").GetProperty("snapshot").GetString())
-        );
+        Assert.Equal(JsonValueKind.Null, report.GetProperty("snapshot").ValueKind);
         var after = await rig.GetGuestStatesAsync();
-        Assert.EndsWith($" {snapshot},current", after[104], StringComparison.Ordinal);
+        Assert.EndsWith(" current", after[104], StringComparison.Ordinal);
         Assert.Equal(before.Where(g => g.Key != 104), after.Where(g => g.Key != 104));
         await rig.Cluster.WaitForViewAsync(rig.Cluster.Clusters.All[0], v =>
             v.Guests.Any(g => g.Vmid == 104 && g.Name == "builder")
@@ -175,10 +169,6 @@ public sealed class GuestConfigToolsTests
             disk = "scsi0",
             add_gib = 10,
         };
-        var plan = (await rig.CallAsync("resize_disk", args, dryRun: true)).Answer.GetProperty("plan");
-        Assert.Contains(plan.GetProperty("warnings").EnumerateArray(), w =>
-            w.GetString()!.StartsWith("No snapshot will be taken first", StringComparison.Ordinal)
-        );
 
         await rig.RunAsync("resize_disk", args, confirmed: true);
 
@@ -248,20 +238,43 @@ public sealed class GuestConfigToolsTests
     }
 
     [Fact]
-    public async Task Change_is_applied_without_a_snapshot_if_the_storage_has_none()
+    public async Task Tags_keep_their_case_only_if_the_datacenter_is_case_sensitive()
     {
         await using var rig = await ToolRig.StartAsync();
-        var answer = await rig.RunAsync("update_guest", new { guest = 106, description = "Files." }, confirmed: true);
+        await rig.RunAsync("update_guest", new { guest = 105, tags = new[] { "Prod" } }, confirmed: true);
+        await rig.AssertRefusedAsync("update_guest", new { guest = 105, tags = new[] { "PROD" } }, "Nothing to change");
 
-        Assert.Equal(
-            JsonValueKind.Null,
-            answer.GetProperty("result").TryGetProperty("snapshot", out var snapshot)
-                ? snapshot.ValueKind
-                : JsonValueKind.Null
+        await rig.PutToProxmoxAsync("/cluster/options", ("tag-style", "case-sensitive=1"));
+        await rig.AdvanceOneMinuteAsync();
+        await rig.RunAsync("update_guest", new { guest = 105, tags = new[] { "Prod", "web" } }, confirmed: true);
+
+        var config = await rig.GetFromProxmoxAsync("/nodes/pve3/qemu/105/config");
+        Assert.Equal("Prod;web", config.GetProperty("tags").GetString());
+    }
+
+    [Fact]
+    public async Task A_resize_fails_if_the_log_says_that_the_file_system_did_not_grow()
+    {
+        await using var rig = await ToolRig.StartAsync();
+        await rig.FaultAsync("guest-resize-fails", "103");
+
+        var (_, started) = await rig.CallAsync(
+            "resize_disk",
+            new
+            {
+                guest = 103,
+                disk = "rootfs",
+                add_gib = 1,
+            },
+            confirmed: true,
+            respondAsync: true
         );
+        var run = await rig.WaitForRunAsync(started, TimeSpan.FromSeconds(1));
+
+        Assert.Equal("failed", run.GetProperty("outcome").GetString());
         Assert.Contains(
-            "Files.",
-            (await rig.GetFromProxmoxAsync("/nodes/pve3/lxc/106/config")).GetProperty("description").GetString(),
+            "by 1 GiB, but not its file system",
+            run.GetProperty("why").GetString(),
             StringComparison.Ordinal
         );
     }

@@ -98,7 +98,10 @@ public sealed class ProvisioningToolsTests
             StringComparison.Ordinal
         );
         Assert.Equal($"{net0},tag=30", await GetSettingAsync(rig, "pve3/qemu/105", "net0"));
-        Assert.Matches("^name=eth1,ip=dhcp,bridge=guestnet", await GetSettingAsync(rig, "pve2/lxc/103", "net1"));
+        Assert.Matches(
+            "^name=eth1,ip=dhcp,bridge=guestnet,firewall=1",
+            await GetSettingAsync(rig, "pve2/lxc/103", "net1")
+        );
 
         await RunAsync(rig, "remove_network_interface", """{"guest":103,"device":"net1"}""");
 

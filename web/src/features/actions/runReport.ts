@@ -12,17 +12,26 @@ export interface GuestStep {
   readonly target?: string | null
 }
 
+/** The call that restores the settings which a run has changed. */
+export interface UndoCall {
+  readonly tool: string
+  readonly args: Readonly<Record<string, unknown>>
+}
+
 export interface RunReport {
   readonly summary: string | null
   /** Part of the action was skipped or has not taken effect. */
   readonly hasWarning: boolean
   readonly steps: readonly GuestStep[]
+  readonly undo?: UndoCall | undefined
 }
 
 /** The members of the tools' results that the user needs to see. */
 interface ToolResult {
   /** Null if the pending changes could not be read. */
   readonly waitForNextStart?: readonly string[] | null
+  readonly previous?: string | null
+  readonly undo?: UndoCall | null
   readonly device?: string
   readonly pending?: boolean | null
   readonly vmid?: number
@@ -70,12 +79,13 @@ export function parseRunReport(value: unknown): RunReport {
     return { summary: null, hasWarning: false, steps: [] }
   }
   const result: ToolResult = value
-  const { vmid, task, guests, steps: phases = [] } = result
+  const { vmid, task, guests, previous, undo, steps: phases = [] } = result
   const steps = Array.isArray(guests) && guests.every((guest) => 'outcome' in guest) ? guests : []
   const warnings = getWarnings(result)
   const sentences = [
     vmid !== undefined && task && `The new guest has ID ${vmid}.`,
     ...warnings,
+    previous && `Previous values: ${previous}.`,
     steps.length > 0 && summarizeSteps(steps),
     ...phases.map(({ what, told }) => `${what}: ${told}`),
   ].filter(Boolean)
@@ -86,6 +96,7 @@ export function parseRunReport(value: unknown): RunReport {
       steps.some(({ outcome }) => outcome !== 'done') ||
       phases.some(({ told }) => told.startsWith('Skipped')),
     steps,
+    undo: undo ?? undefined,
   }
 }
 

@@ -100,9 +100,9 @@ function showStatus(
     })
     return
   }
-  const { summary, hasWarning, steps } = parseRunReport(result)
+  const { summary, hasWarning, steps, undo } = parseRunReport(result)
   const message = progress ? formatProgress(progress) : (reason ?? summary)
-  setToolRun({ ...run, outcome, auditId, message, hasWarning, steps, snapshot: snapshot ?? null })
+  setToolRun({ ...run, outcome, auditId, message, hasWarning, steps, undo, snapshot: snapshot ?? null })
   if (outcome === 'waiting' && approval) {
     openApprovalDialog(approval)
   }

@@ -1,6 +1,6 @@
 import type { ApprovalView, CallOutcome, DeniedAction, ShownPlan } from '../../contract/rest.gen.ts'
 import { createStore } from '../../lib/createStore.ts'
-import type { GuestStep } from './runReport.ts'
+import type { GuestStep, UndoCall } from './runReport.ts'
 
 export interface ToolRequest {
   /** An imperative phrase, such as "Start web (101)". */
@@ -29,6 +29,7 @@ export interface ToolRun {
   readonly steps: readonly GuestStep[]
   /** The safety snapshot that was taken before the change. */
   readonly snapshot: string | null
+  readonly undo?: UndoCall | undefined
 }
 
 export interface GuestDialog {

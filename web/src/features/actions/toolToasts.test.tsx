@@ -83,3 +83,17 @@ it.each([
     { tool, args: { guest: 101, cluster: 'lab', name: 'jarvis-1a2b' }, dryRun: true },
   ])
 })
+
+it('offers to restore the previous settings, and asks for confirmation', async () => {
+  const requests = mockFetch({
+    'POST /api/tools/execute': {
+      status: 200,
+      body: { verdict: 'NEEDS_HUMAN', plan: buildPlan(), seen: 'digest' },
+    },
+  })
+  const undo = { tool: 'update_guest', args: { guest: 101, cluster: 'lab', unset: ['cores'] } }
+  showRun({ undo })
+  fireEvent.click(await screen.findByText('Undo change'))
+  await waitFor(() => expect(useToolRunStore.getState().dialog?.kind).toBe('confirm'))
+  expect(requests.map(({ body }) => body)).toEqual([{ ...undo, dryRun: true }])
+})

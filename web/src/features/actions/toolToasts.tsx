@@ -9,7 +9,7 @@ import { formatRequester } from '../approvals/formatActor.ts'
 import { type ApprovalView, useGateStore } from '../approvals/store.ts'
 import { useHasRole } from '../auth/store.ts'
 import { formatRunTitle } from './actionTitles.ts'
-import { formatStepOutcome, type GuestStep } from './runReport.ts'
+import { formatStepOutcome, type GuestStep, type UndoCall } from './runReport.ts'
 import { cancelToolRun, runTool } from './runTool.ts'
 import { isRunFinished, openApprovalDialog, type ToolRun, useToolRunStore } from './store.ts'
 import './tool-toasts.css'
@@ -67,7 +67,7 @@ function getDuration(run: ToolRun): number {
   if (!isRunFinished(run) || hasSafetySnapshot(run)) {
     return Number.POSITIVE_INFINITY
   }
-  return isError(run) || isWarning(run) || run.message ? LONG_DURATION_MS : SHORT_DURATION_MS
+  return isError(run) || isWarning(run) || run.message || run.undo ? LONG_DURATION_MS : SHORT_DURATION_MS
 }
 
 function formatStep({ vmid, name, outcome, target, told }: GuestStep): string {
@@ -105,6 +105,19 @@ function SnapshotOffer({ run }: { readonly run: ToolRun }) {
   )
 }
 
+function UndoOffer({ undo }: { readonly undo: UndoCall }) {
+  const request = { ...undo, title: 'Restore the previous settings', confirmLabel: 'Restore settings' }
+  return (
+    <div className="run-snapshot">
+      <div className="inline">
+        <button type="button" className="btn btn-small" onClick={() => void runTool(request)}>
+          Undo change
+        </button>
+      </div>
+    </div>
+  )
+}
+
 function RunDetails({ run }: { readonly run: ToolRun }) {
   const { outcome, auditId, message, steps } = run
   const isAdmin = useHasRole('admin')
@@ -125,6 +138,7 @@ function RunDetails({ run }: { readonly run: ToolRun }) {
         </details>
       )}
       {hasSafetySnapshot(run) && <SnapshotOffer run={run} />}
+      {run.undo && <UndoOffer undo={run.undo} />}
       {isAdmin && auditId !== null && isRunFinished(run) && (
         <Link className="link run-audit-link" to={buildPath('audit', auditId)}>
           View in audit log

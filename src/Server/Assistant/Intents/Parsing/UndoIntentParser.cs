@@ -14,6 +14,9 @@ internal sealed record PastAction(string Tool, JsonElement Args, string Descript
 
     /// <summary>The ID of the memory that the call created.</summary>
     public long? MemoryId { get; init; }
+
+    /// <summary>The call that restores the previous settings, from the action's result.</summary>
+    public ToolCallRequest? Undo { get; init; }
 }
 
 /// <summary>
@@ -94,6 +97,7 @@ internal static class UndoIntentParser
         var isVm = action.Tool.EndsWith("_vm", StringComparison.Ordinal);
         return action.Tool switch
         {
+            _ when action.Undo is { } restore => (restore, ActionKind.Change),
             "remember" when action.MemoryId is { } id => (new("forget", new() { ["id"] = id }), ActionKind.Forget),
             "forget" when action.Args.TryGetProperty("undo", out var undo) && undo.ValueKind is JsonValueKind.True => (
                 new("forget", CopyArguments("id")),

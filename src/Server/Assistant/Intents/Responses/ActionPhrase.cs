@@ -138,6 +138,8 @@ internal sealed record ActionPhrase(string Verb, string Rest)
             "tags" when value is JsonArray tags =>
                 $"tags to {DisplayFormat.List(tags.Select(t => $"{t}"), tags.Count)}",
             "description" => "description",
+            "unset" when value is JsonArray settings =>
+                $"{DisplayFormat.List(settings.Select(s => $"{s}".Replace("_mib", "", StringComparison.Ordinal)), settings.Count)} to the default",
             _ => $"{key.Replace('_', ' ')} to {value}",
         };
 

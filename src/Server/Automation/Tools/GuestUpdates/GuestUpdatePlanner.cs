@@ -3,6 +3,7 @@ using Jarvis.Safety;
 using Jarvis.Server.Hosts.Tools;
 using Jarvis.Server.Monitoring.ServiceChecks;
 using Jarvis.Server.Operations;
+using Jarvis.Server.Operations.Migration;
 using Jarvis.Server.Operations.Snapshots;
 using GuestStatus = Jarvis.Server.Clusters.State.GuestStatus;
 
@@ -80,6 +81,7 @@ internal sealed class GuestUpdatePlanner(
             [
                 .. DescribeRollback(rollback, scheduledRollback),
                 .. planned.SelectMany(DescribeGuest),
+                .. planned.SelectMany(c => c.SnapshotWarnings),
                 .. skipped.Select(c => BulkPreflight.SkipPrefix(c.Handle.Guest) + c.SkipReason),
                 "apt installs the updates that are available at run time and removes no package. Services may restart.",
             ],
@@ -161,6 +163,7 @@ internal sealed class GuestUpdatePlanner(
                 cancellationToken
             );
             candidate.SkipReason = FindObstacle(handle, config);
+            candidate.SnapshotWarnings = MigrationRules.WarnOfSnapshot(handle, config);
             candidate.ExternalSettings = FindExternalSettings(config.Settings.Keys);
             candidate.Checks = (await checks.Value.ListAsync(handle.Cluster.Key, handle.Vmid, cancellationToken)).Count;
             if (candidate.SkipReason is null && handle.Type is GuestType.Lxc)
@@ -200,13 +203,9 @@ internal sealed class GuestUpdatePlanner(
             return "It has no guest agent. Install qemu-guest-agent and enable it in the VM's options.";
         }
 
-        return GuestVolume
-            .From(config)
-            .Where(v => v is { IsCdrom: false, IsUnused: false })
-            .Select(v => SnapshotRules.FindObstacle(handle, v))
-            .OfType<string>()
-            .Select(obstacle => $"Proxmox cannot create a snapshot of it: {obstacle}.")
-            .FirstOrDefault();
+        return SnapshotRules.FindObstacle(handle, config) is { } obstacle
+            ? $"Proxmox cannot create a snapshot of it: {obstacle}."
+            : null;
     }
 
     private sealed class Candidate(GuestHandle handle)
@@ -215,6 +214,7 @@ internal sealed class GuestUpdatePlanner(
         public string? SkipReason { get; set; }
         public int Checks { get; set; }
         public List<string> ExternalSettings { get; set; } = [];
+        public IReadOnlyList<string> SnapshotWarnings { get; set; } = [];
         public GuestSystem? System { get; set; }
     }
 }

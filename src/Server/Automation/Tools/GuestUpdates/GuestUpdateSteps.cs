@@ -1,4 +1,3 @@
-using Jarvis.Proxmox;
 using Jarvis.Safety;
 using Jarvis.Server.Automation.GuestUpdates;
 using Jarvis.Server.Clusters.Queries.Guests;
@@ -70,29 +69,6 @@ internal sealed class GuestUpdateSteps(
     }
 
     /// <summary>Rolls back and starts the guest, even if it is off after a failed reboot.</summary>
-    public async Task RollBackAsync(GuestHandle handle, string name, ToolRun run, CancellationToken cancellationToken)
-    {
-        var report = await taskRunner.RunAsync(
-            handle,
-            $"Rolling back {handle.ShortName} to {name}",
-            token =>
-                handle.Client.RollBackSnapshotAsync(
-                    handle.Guest.Node,
-                    handle.Type,
-                    handle.Vmid,
-                    name,
-                    start: true,
-                    token
-                ),
-            run,
-            cancellationToken
-        );
-        await taskRunner.WaitForRestartAsync(
-            handle,
-            $"Rolled back {handle.ShortName} to {name}",
-            Upid.Parse(report.Upid!),
-            run,
-            cancellationToken
-        );
-    }
+    public Task RollBackAsync(GuestHandle handle, string name, ToolRun run, CancellationToken cancellationToken) =>
+        taskRunner.RollBackAsync(handle, name, start: true, run, cancellationToken);
 }

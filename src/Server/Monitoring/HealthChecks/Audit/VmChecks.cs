@@ -1,3 +1,4 @@
+using System.Globalization;
 using Jarvis.Server.Clusters.Queries.Audit;
 using Jarvis.Server.Clusters.State;
 using Jarvis.Server.Monitoring.Alerts;
@@ -8,6 +9,9 @@ namespace Jarvis.Server.Monitoring.HealthChecks.Audit;
 /// <summary>Checks of a VM's virtual hardware.</summary>
 internal static class VmChecks
 {
+    /// <summary>How long a new VM may need its installation image.</summary>
+    private static readonly TimeSpan InstallationPeriod = TimeSpan.FromDays(7);
+
     public static IReadOnlyList<AuditCheck> All =>
         [
             ForVms("vm-unsafe-cache", vm =>
@@ -44,7 +48,7 @@ internal static class VmChecks
             ForGuests("vm-no-discard", GuestType.Vm, (c, vm) =>
                     from disk in vm.Disks
                     where disk.Options.GetOption("discard") is not "on"
-                    where c.FindStorage(disk.Storage)["type"].Text is "lvmthin" or "zfspool" or "rbd"
+                    where StorageTypes.IsThin(c.FindStorage(disk.Storage)["type"].Text)
                     select new Evidence(disk.Key, "discard off")
                 )
                 .Merged(),
@@ -59,9 +63,10 @@ internal static class VmChecks
                     select new Evidence(network.Key, "not VirtIO")
                 )
                 .Merged(),
-            ForVms("vm-legacy-cpu", FindLegacyCpu).Merged(),
-            ForVms("vm-iso-mounted", vm =>
+            ForGuests("vm-legacy-cpu", GuestType.Vm, FindLegacyCpu).Merged(),
+            ForGuests("vm-iso-mounted", GuestType.Vm, (c, vm) =>
                     from drive in vm.Drives
+                    where !IsNew(c, vm)
                     where drive.IsCdRom && drive.Volume.Contains(":iso/", StringComparison.Ordinal)
                     select new Evidence(drive.Key, drive.Volume)
                 )
@@ -73,6 +78,10 @@ internal static class VmChecks
 
     private static bool SupportsVirtio(GuestSettings vm) => vm["ostype"].Text is "l26" or "win10" or "win11";
 
+    private static bool IsNew(AuditContext context, GuestSettings vm) =>
+        long.TryParse(vm["meta"].GetOption("ctime"), CultureInfo.InvariantCulture, out var createdAt)
+        && createdAt > (context.Facts.Now - InstallationPeriod).ToUnixTimeSeconds();
+
     private static bool IsOnBus(GuestDrive disk, string bus) => disk.Key.StartsWith(bus, StringComparison.Ordinal);
 
     /// <summary>The default SCSI controller is an emulated LSI 53C895A.</summary>
@@ -81,9 +90,14 @@ internal static class VmChecks
             ? !vm["scsihw"].Text.StartsWith("virtio", StringComparison.Ordinal)
             : !IsOnBus(disk, "virtio");
 
-    /// <summary>A VM without a CPU type gets <c>kvm64</c>, although the web UI's wizard chooses a newer type.</summary>
-    private static IEnumerable<Evidence> FindLegacyCpu(GuestSettings vm)
+    /// <summary>A VM without a CPU type gets <c>kvm64</c>, although from version 8 the web UI's wizard chooses a newer type.</summary>
+    private static IEnumerable<Evidence> FindLegacyCpu(AuditContext context, GuestSettings vm)
     {
+        if (context.Facts.Nodes.Any(node => node.Name == context.Node && node.Version is ['7', '.', ..]))
+        {
+            return [];
+        }
+
         var type = vm["cpu"].GetOption("cputype", isDefaultKey: true) is { Length: > 0 } named ? named : "kvm64";
         return When(type is "kvm64" or "qemu64" && vm["arch"].Text is not "aarch64", "CPU type", type);
     }

@@ -23,7 +23,9 @@ export function DisksForm({
   settings,
   onClose,
 }: GuestFormProps & { readonly settings: Settings }) {
-  const form = useFormModel({ size_gib: '8', backup: true })
+  // Another storage than that of the first disk could take snapshots or migration away from the guest.
+  const storage = (settings.rootfs ?? getDisks(settings)[0]?.properties.volume ?? '').split(':')[0] ?? ''
+  const form = useFormModel({ size_gib: '8', backup: true, storage })
   const disks = [...getDisks(settings).map(toOption), { value: NEW_DISK, label: 'New disk' }]
   const disk = form.choice(
     'disk',

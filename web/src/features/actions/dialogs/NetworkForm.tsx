@@ -55,7 +55,7 @@ function getValues({ guest, settings }: Props, device: Device | undefined): Form
   return {
     bridge: properties.bridge ?? '',
     vlan: properties.tag ?? '',
-    firewall: properties.firewall === '1',
+    firewall: !device || properties.firewall === '1',
     connected: properties.link_down !== '1',
     addressing: isStatic ? 'static' : dynamicMode,
     ip_address: isStatic ? ip : '',

@@ -168,8 +168,8 @@ internal sealed partial class GuestChangeCallBuilder(
         return new([
             .. (
                 input.HasAny("untag", "remove", "delete", "drop")
-                    ? guest.Tags.Where(t => t != tag)
-                    : guest.Tags.Append(tag).Distinct(StringComparer.Ordinal)
+                    ? guest.Tags.Where(t => !t.Equals(tag, StringComparison.OrdinalIgnoreCase))
+                    : guest.Tags.Append(tag).Distinct(StringComparer.OrdinalIgnoreCase)
             ).Select(t => (JsonNode)t),
         ]);
     }

@@ -1,0 +1,145 @@
+using System.Text.Json;
+
+namespace Jarvis.Server.Tests.Operations.Provisioning;
+
+/// <summary>The <c>undo</c> call in a result restores the configuration exactly.</summary>
+public sealed class UndoTests
+{
+    private const string Vm = "/nodes/pve3/qemu/104";
+    private const string Container = "/nodes/pve2/lxc/103";
+
+    [Fact]
+    public async Task Settings_are_restored_including_those_that_were_not_set()
+    {
+        await using var rig = await ToolRig.StartAsync();
+        await rig.PutToProxmoxAsync($"{Container}/config", ("delete", "cores,tags,description,onboot"));
+        const string Args =
+            """{"guest":103,"cores":3,"memory_mib":640,"tags":["a"],"description":"New","onboot":true}""";
+        var memory = (await ReadAsync(rig, Container))["memory"];
+        var previous =
+            $"cores: not set; memory (MiB): {memory}; tags: not set; description: not set; start at boot: not set";
+
+        var (_, preview) = await rig.CallAsync("update_guest", JsonElement.Parse(Args), dryRun: true);
+        var result = await AssertUndoneAsync(rig, Container, "update_guest", Args);
+
+        Assert.Equal(
+            $"restore the previous values ({previous})",
+            preview.GetProperty("plan").GetProperty("undo").GetString()
+        );
+        Assert.Equal(previous, result.GetProperty("previous").GetString());
+
+        await rig.PutToProxmoxAsync(
+            $"{Vm}/config",
+            ("description", "Line 1\nBüro"),
+            ("tags", "b;c"),
+            ("onboot", "0"),
+            ("delete", "sockets")
+        );
+        await AssertUndoneAsync(
+            rig,
+            Vm,
+            "update_guest",
+            """{"guest":104,"cores":7,"sockets":2,"balloon_mib":512,"name":"x","tags":[],"description":"","onboot":true}"""
+        );
+    }
+
+    [Fact]
+    public async Task Network_changes_are_restored_with_their_MAC_address()
+    {
+        await using var rig = await ToolRig.StartAsync();
+        await rig.PutToProxmoxAsync($"{Container}/config", ("net1", "name=eth1,bridge=vmbr0,tag=5,type=veth"));
+        await rig.PutToProxmoxAsync($"{Vm}/config", ("ide0", "nfs:cloudinit"));
+        (string Guest, string Tool, string Args)[] cases =
+        [
+            (
+                Container,
+                "set_network_interface",
+                """{"guest":103,"device":"net1","vlan":0,"ip_address":"10.0.0.5/24","gateway":"10.0.0.1"}"""
+            ),
+            (Container, "remove_network_interface", """{"guest":103,"device":"net1"}"""),
+            (Container, "set_network_interface", """{"guest":103,"bridge":"guestnet"}"""),
+            (
+                Vm,
+                "set_network_interface",
+                """{"guest":104,"device":"net0","bridge":"guestnet","connected":false,"ip_address":"dhcp"}"""
+            ),
+            (Vm, "remove_network_interface", """{"guest":104,"device":"net0"}"""),
+        ];
+        foreach (var (guest, tool, args) in cases)
+        {
+            await AssertUndoneAsync(rig, guest, tool, args);
+        }
+    }
+
+    [Fact]
+    public async Task No_undo_is_offered_that_would_lose_an_option_or_a_secret()
+    {
+        await using var rig = await ToolRig.StartAsync();
+        const string Interface = "e1000=BC:24:11:00:00:07,bridge=vmbr0,mtu=1400";
+        await rig.PutToProxmoxAsync($"{Vm}/config", ("net1", Interface), ("description", "password=hunter2hunter2"));
+        var args = new { guest = 104, device = "net1" };
+
+        var (_, preview) = await rig.CallAsync("remove_network_interface", args, dryRun: true);
+        var removed = await rig.RunAsync("remove_network_interface", args, confirmed: true);
+        var changed = await rig.RunAsync("update_guest", new { guest = 104, description = "New" }, confirmed: true);
+
+        Assert.Equal(
+            $"add net1 again in Proxmox: {Interface}",
+            preview.GetProperty("plan").GetProperty("undo").GetString()
+        );
+        Assert.Equal(JsonValueKind.Null, removed.GetProperty("result").GetProperty("undo").ValueKind);
+        Assert.DoesNotContain("hunter2", changed.ToString(), StringComparison.Ordinal);
+        var undo = changed.GetProperty("result").GetProperty("undo").GetProperty("args");
+        await rig.AssertRefusedAsync("update_guest", undo, "in place of a secret");
+    }
+
+    [Fact]
+    public async Task Invalid_requests_are_refused()
+    {
+        await using var rig = await ToolRig.StartAsync();
+        (string Tool, string Args, string Reason)[] cases =
+        [
+            ("update_guest", """{"guest":104,"cores":3,"unset":["cores"]}""", "Cannot both set and unset cores"),
+            ("update_guest", """{"guest":103,"unset":["memory_mib"]}""", "cannot be unset"),
+            ("update_guest", """{"guest":103,"unset":["sockets"]}""", "Nothing to change"),
+            ("set_network_interface", """{"guest":104,"device":"net0","mac_address":"a,tag=1,mtu=14000"}""", "unicast"),
+            (
+                "set_network_interface",
+                """{"guest":104,"device":"args","bridge":"vmbr0","mac_address":"BC:24:11:00:00:07"}""",
+                "no network interface args"
+            ),
+        ];
+        foreach (var (tool, args, reason) in cases)
+        {
+            await rig.AssertRefusedAsync(tool, JsonElement.Parse(args), reason);
+        }
+    }
+
+    private static async Task<JsonElement> AssertUndoneAsync(ToolRig rig, string guest, string tool, string args)
+    {
+        var before = await ReadAsync(rig, guest);
+        var result = (await rig.RunAsync(tool, JsonElement.Parse(args), confirmed: true)).GetProperty("result");
+        Assert.NotEqual(before, await ReadAsync(rig, guest));
+
+        var undo = result.GetProperty("undo");
+        await rig.RunAsync(undo.GetProperty("tool").GetString()!, undo.GetProperty("args"), confirmed: true);
+
+        Assert.Equal(before, await ReadAsync(rig, guest));
+        Assert.Equal(1, (await rig.GetFromProxmoxAsync($"{guest}/snapshot")).GetArrayLength());
+        return result;
+    }
+
+    /// <summary>Sorts the options of each value, and leaves out the default type of a container's interface.</summary>
+    private static async Task<Dictionary<string, string>> ReadAsync(ToolRig rig, string guest) =>
+        (await rig.GetFromProxmoxAsync($"{guest}/config"))
+            .EnumerateObject()
+            .Where(setting => setting.Name != "digest")
+            .ToDictionary(
+                setting => setting.Name,
+                setting =>
+                    string.Join(
+                        ',',
+                        $"{setting.Value}".Split(',').Where(o => o != "type=veth").Order(StringComparer.Ordinal)
+                    )
+            );
+}
