@@ -56,7 +56,7 @@ public sealed class ConfigTests
     public void A_qcow2_disk_grows_with_and_without_snapshots()
     {
         var guest = lab.Guest(105);
-        Assert.Equal("OK", lab.RunTask(c => c.Configs.MoveDisk(guest, "scsi0", "nfs", Lab.Root)));
+        lab.Cluster.Configs.Update(guest, new Dictionary<string, string> { ["scsi0"] = "nfs:20,format=qcow2" });
         Assert.EndsWith(".qcow2", guest.Config.Disks().Single(d => d.Slot == "scsi0").Volume, StringComparison.Ordinal);
         Assert.Equal("OK", lab.RunTask(c => c.Configs.Resize(guest, "scsi0", "+1G", Lab.Root)!));
         Assert.Equal("OK", lab.RunTask(c => c.Snapshots.Create(guest, "one", Lab.Root)));

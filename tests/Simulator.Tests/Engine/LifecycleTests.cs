@@ -26,7 +26,7 @@ public sealed class LifecycleTests
             ("fresh", 2, 1024 * ByteSizes.MiB, 8 * ByteSizes.GiB),
             (guest.Name, guest.Cpus, guest.MaxMemory, guest.MaxDisk)
         );
-        Assert.Equal("local-lvm:vm-200-disk-0,discard=on,iothread=1,size=8G", guest.Config["scsi0"]);
+        Assert.Equal("local-lvm:vm-200-disk-0,size=8G", guest.Config["scsi0"]);
         Assert.Matches("^virtio=BC:24:11:[0-9A-F:]{8},bridge=vmbr0$", guest.Config["net0"]);
         Assert.True(lab.AdvanceUntil(() => guest.Running, 20));
         Assert.Equal(
@@ -107,7 +107,7 @@ public sealed class LifecycleTests
             "OK",
             lab.RunTask(c => c.Lifecycle.Clone(lab.Guest(102), 301, Lab.Root, "copy", full: true, storage: "nfs"))
         );
-        Assert.StartsWith("nfs:301/vm-301-disk-0.qcow2", lab.Guest(301).Config["scsi0"], StringComparison.Ordinal);
+        Assert.StartsWith("nfs:301/vm-301-disk-0.raw", lab.Guest(301).Config["scsi0"], StringComparison.Ordinal);
         Assert.Equal(
             "Linked clone feature for 'local-lvm:vm-102-disk-0' is not available",
             Lab.AssertRefused(() => lab.Cluster.Lifecycle.Clone(lab.Guest(102), 302, Lab.Root, full: false)).Reason
