@@ -42,7 +42,7 @@ internal static class EndpointCallSequence
                 /cluster/ha/status/manager_status /cluster/ha/resources /cluster/ha/resources/vm:100 /cluster/ha/rules /cluster/backup
                 /cluster/backup/backup-3f6c1a70-41d2/included_volumes
                 /cluster/backup/backup-3f6c1a70-41d2 /cluster/backup-info/not-backed-up /cluster/replication /cluster/ceph/status
-                /cluster/metrics/export /cluster/config/join /cluster/config/nodes /cluster/config/qdevice /cluster/sdn/zones
+                /cluster/metrics/export /cluster/config/join /cluster/config/nodes /cluster/config/qdevice /cluster/config/totem /cluster/sdn/zones
                 /cluster/firewall/options /pools /pools?poolid=prod /pools/prod /storage /storage/nfs /nodes
                 /nodes/pve1/status /nodes/pve1/version /nodes/pve1/rrddata?timeframe=hour /nodes/pve1/tasks /nodes/pve1/apt/update
                 /nodes/pve1/apt/versions /nodes/pve1/services /nodes/pve1/services/pveproxy/state /nodes/pve1/network /nodes/pve1/network/vmbr0

@@ -142,10 +142,7 @@ public sealed class ErrorTests
     {
         await using var rig = await Rig.StartAsync();
         var reply = await rig.PutAsync("/nodes/pve3/qemu/105/config", ("cores", "2"), ("digest", new string('0', 40)));
-        Assert.Equal(
-            (500, "detected modified configuration - file changed by other user? Try again."),
-            (reply.Status, reply.Reason)
-        );
+        Assert.Equal((500, "checksum mismatch (file change by other user?)"), (reply.Status, reply.Reason));
         var digest = (await rig.GetAsync("/nodes/pve3/qemu/105/config")).Data.GetProperty("digest").GetString()!;
         Assert.Equal(
             200,

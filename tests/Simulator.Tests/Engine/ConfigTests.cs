@@ -45,7 +45,7 @@ public sealed class ConfigTests
         Assert.Matches("^[0-9a-f]{40}$", digest);
         lab.Cluster.Configs.Update(guest, new Dictionary<string, string> { ["cores"] = "3" }, digest: digest);
         Assert.Equal(
-            "detected modified configuration - file changed by other user? Try again.",
+            "checksum mismatch (file change by other user?)",
             Lab.AssertRefused(() =>
                 lab.Cluster.Configs.Update(guest, new Dictionary<string, string> { ["cores"] = "4" }, digest: digest)
             ).Reason
@@ -73,11 +73,11 @@ public sealed class ConfigTests
         Assert.Equal(74 * ByteSizes.GiB, lab.Cluster.Storages["local-lvm"].Volumes.Single(v => v.VmId == 102).Size);
         Assert.Equal(
             "shrinking disks is not supported",
-            Lab.AssertRefused(() => lab.Cluster.Configs.Resize(guest, "scsi0", "20G", Lab.Root)).Reason
+            lab.RunTask(c => c.Configs.Resize(guest, "scsi0", "20G", Lab.Root)!)
         );
         Assert.Equal(
             "disk 'scsi7' does not exist",
-            Lab.AssertRefused(() => lab.Cluster.Configs.Resize(guest, "scsi7", "+1G", Lab.Root)).Reason
+            lab.RunTask(c => c.Configs.Resize(guest, "scsi7", "+1G", Lab.Root)!)
         );
         Assert.Equal(400, Lab.AssertRefused(() => lab.Cluster.Configs.Resize(guest, "scsi0", "lots", Lab.Root)).Status);
     }

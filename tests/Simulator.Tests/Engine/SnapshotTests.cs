@@ -76,7 +76,7 @@ public sealed class SnapshotTests
         );
         Assert.Equal(
             "snapshot 'nope' does not exist",
-            Lab.AssertRefused(() => lab.Cluster.Snapshots.Rollback(lab.Guest(102), "nope", Lab.Root)).Reason
+            lab.RunTask(c => c.Snapshots.Rollback(lab.Guest(102), "nope", Lab.Root))
         );
     }
 }

@@ -99,7 +99,7 @@ internal static class ClusterApi
             .Take(call.GetInt("max") ?? 50);
         json.WriteObjectArray(rows, row =>
         {
-            json.WriteNumber("uid"u8, row.Uid);
+            json.WriteString("uid"u8, row.Uid.ToString(CultureInfo.InvariantCulture));
             json.WriteString("id"u8, $"{row.Uid}:{row.Node}");
             json.WriteNumber("time"u8, row.At.ToUnixTimeSeconds());
             json.WriteNumber("pri"u8, 6);
@@ -164,10 +164,24 @@ internal static class ClusterApi
             json.WriteString("pve_addr"u8, call.Context.Addresses[node.Name].Address.ToString());
             json.WriteString("pve_fp"u8, NodeCertificates.Fingerprint(call.Context.Certificates.Leaf(node.Name)));
         });
-        json.WriteStartObject("totem"u8);
+        json.WritePropertyName("totem"u8);
+        Totem(call, json);
+        json.WriteEndObject();
+    }
+
+    public static void Totem(ApiCall call, Utf8JsonWriter json)
+    {
+        json.WriteStartObject();
         json.WriteString("cluster_name"u8, call.Cluster.Name);
         json.WriteString("config_version"u8, call.Cluster.Nodes.Count.ToString(CultureInfo.InvariantCulture));
         json.WriteString("version"u8, "2");
+        json.WriteString("ip_version"u8, "ipv4-6");
+        json.WriteString("link_mode"u8, "passive");
+        json.WriteString("secauth"u8, "on");
+        json.WriteStartObject("interface"u8);
+        json.WriteStartObject("0"u8);
+        json.WriteString("linknumber"u8, "0");
+        json.WriteEndObject();
         json.WriteEndObject();
         json.WriteEndObject();
     }

@@ -15,7 +15,7 @@ internal static class GuestAgentApi
                 json.WriteString("name"u8, nic.Name);
                 json.WriteString("hardware-address"u8, nic.Mac);
                 json.WritePropertyName("ip-addresses"u8);
-                WriteAddresses(json, nic);
+                WriteAddresses(json, nic, prefixAsText: false);
                 json.WriteStartObject("statistics"u8);
                 json.WriteNumber("rx-bytes"u8, nic.RxBytes);
                 json.WriteNumber("tx-bytes"u8, nic.TxBytes);
@@ -31,7 +31,7 @@ internal static class GuestAgentApi
             json.WriteOptionalString("inet"u8, FindCidr(nic, false));
             json.WriteOptionalString("inet6"u8, FindCidr(nic, true));
             json.WritePropertyName("ip-addresses"u8);
-            WriteAddresses(json, nic);
+            WriteAddresses(json, nic, prefixAsText: true);
         });
 
     public static void OsInfo(ApiCall call, Utf8JsonWriter json)
@@ -138,12 +138,19 @@ internal static class GuestAgentApi
         json.WriteEndObject();
     }
 
-    private static void WriteAddresses(Utf8JsonWriter json, GuestInterface nic) =>
+    private static void WriteAddresses(Utf8JsonWriter json, GuestInterface nic, bool prefixAsText) =>
         json.WriteObjectArray(nic.Addresses, address =>
         {
             json.WriteString("ip-address"u8, address.Address);
             json.WriteString("ip-address-type"u8, address.V6 ? "ipv6" : "ipv4");
-            json.WriteNumber("prefix"u8, address.Prefix);
+            if (prefixAsText)
+            {
+                json.WriteString("prefix"u8, FormattableString.Invariant($"{address.Prefix}"));
+            }
+            else
+            {
+                json.WriteNumber("prefix"u8, address.Prefix);
+            }
         });
 
     private static string? FindCidr(GuestInterface nic, bool v6) =>

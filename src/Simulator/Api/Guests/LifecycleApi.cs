@@ -47,6 +47,11 @@ internal static class LifecycleApi
         var options = call
             .Arguments.Where(a => a.Key is not "vmid")
             .ToDictionary(a => a.Key, a => a.Value[0], StringComparer.Ordinal);
+        foreach (var option in call.Arguments.Keys)
+        {
+            ConfigApi.RequireRootForHostAccess(call, option);
+        }
+
         DeviceAccess.Require(call.Context.Access, call.Permissions, options);
         json.WriteStringValue(call.Cluster.Lifecycle.Create(call.Node, kind, vmid, options, call.User));
     }

@@ -31,7 +31,7 @@ internal static class TasksApi
 
         json.WriteObjectArray(tasks.OrderByDescending(t => t.Started), task =>
         {
-            WriteIdentity(json, task);
+            WriteIdentity(json, task, withProcess: false);
             json.WriteString("saved"u8, task.Running ? "0" : "1");
             WriteResult(json, task);
         });
@@ -141,14 +141,18 @@ internal static class TasksApi
             _ => "error",
         };
 
-    private static void WriteIdentity(Utf8JsonWriter json, VirtualTask task)
+    private static void WriteIdentity(Utf8JsonWriter json, VirtualTask task, bool withProcess = true)
     {
         var upid = task.Upid;
         var owner = Principal.Parse(upid.User);
         json.WriteString("upid"u8, task.Id);
         json.WriteString("node"u8, upid.Node);
-        json.WriteNumber("pid"u8, upid.Pid);
-        json.WriteNumber("pstart"u8, upid.PStart);
+        if (withProcess)
+        {
+            json.WriteNumber("pid"u8, upid.Pid);
+            json.WriteNumber("pstart"u8, upid.PStart);
+        }
+
         json.WriteNumber("starttime"u8, upid.StartTime);
         json.WriteString("type"u8, upid.Type);
         json.WriteString("id"u8, upid.Id);

@@ -94,6 +94,7 @@ internal static partial class EndpointTable
             Get("/pools/{poolid}", "/pool/{poolid} Pool.Audit", "type?:enum(qemu|lxc|storage)", PoolsApi.Read),
             Get("/cluster/config/qdevice", Audit, "", QDeviceApi.Status),
             Get("/cluster/config/nodes", Audit, "", ClusterApi.ConfigNodes),
+            Get("/cluster/config/totem", Audit, "", ClusterApi.Totem),
             Get("/cluster/ha/resources/{sid}", Audit, "", HaApi.Read),
             Get("/cluster/backup/{id}", Audit, "", BackupJobsApi.Read),
             Get("/cluster/backup/{id}/included_volumes", Audit, "", BackupJobVolumesApi.List),

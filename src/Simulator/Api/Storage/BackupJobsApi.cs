@@ -36,7 +36,8 @@ internal static class BackupJobsApi
     public static void Update(ApiCall call, Utf8JsonWriter json)
     {
         call.Cluster.Quorum.Require(call.LocalNode);
-        var job = call.Cluster.BackupJobs.Get(call.Path["id"]);
+        var job = call.Cluster.BackupJobs.All.GetValueOrDefault(call.Path["id"])
+            ?? throw PveException.Failed("no such vzdump job");
         RequireStorageAccess(call, job.Storage);
         RequireStorageAccess(call, call.GetOptional("storage") ?? job.Storage);
         Validate(call);
@@ -158,10 +159,7 @@ internal static class BackupJobsApi
         json.WriteStartObject("prune-backups"u8);
         foreach (var pair in job.Prune.Split(',').Select(p => p.Split('=')).Where(p => p.Length == 2))
         {
-            json.WriteNumber(
-                pair[0],
-                int.TryParse(pair[1], NumberStyles.None, CultureInfo.InvariantCulture, out var n) ? n : 0
-            );
+            json.WriteString(pair[0], pair[1]);
         }
 
         json.WriteEndObject();

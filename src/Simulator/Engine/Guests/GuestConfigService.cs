@@ -36,11 +36,7 @@ internal sealed class GuestConfigService(VirtualCluster cluster)
     )
     {
         cluster.Quorum.Require(guest.Node);
-        if (digest is not null && digest != guest.Config.Digest)
-        {
-            throw PveException.Failed("detected modified configuration - file changed by other user? Try again.");
-        }
-
+        RequireDigest(guest, digest);
         guest.CheckLock(skiplock);
         foreach (var key in revert ?? [])
         {
@@ -90,20 +86,76 @@ internal sealed class GuestConfigService(VirtualCluster cluster)
     )
     {
         cluster.Quorum.Require(guest.Node);
-        if (digest is not null && digest != guest.Config.Digest)
-        {
-            throw PveException.Failed("detected modified configuration - file changed by other user? Try again.");
-        }
-
         guest.CheckLock(skiplock);
-        var disk = guest.Config.Disks().FirstOrDefault(d => d.Slot == slot)
-            ?? throw PveException.Failed($"disk '{slot}' does not exist");
         var amount = GuestDisk.ParseSize(size.TrimStart('+'))
             ?? throw PveException.InvalidParameter("size", $"value does not match the regex pattern - got '{size}'");
-        var total = size.StartsWith('+') ? disk.Size + amount : amount;
+        if (guest.Kind == GuestKind.Qemu && cluster.Release.Major == 7)
+        {
+            Prepare()();
+            return null;
+        }
+
+        // Only a container's request is also checked before the task starts.
+        if (guest.Kind == GuestKind.Lxc)
+        {
+            Prepare();
+        }
+
+        return cluster.Tasks.Launch(
+            cluster.GetLiveNode(guest.Node),
+            "resize",
+            VirtualGuest.FormatVmId(guest.VmId),
+            user,
+            run => run.WithLock(guest, () =>
+                {
+                    var grow = Prepare();
+                    run.After(cluster.Random.NextDuration(.4, 1.6), () =>
+                    {
+                        grow();
+                        // Proxmox only logs this, and the task still ends with OK.
+                        if (
+                            cluster
+                                .Faults.OfKind("guest-resize-fails")
+                                .Any(f => FaultKind.FindGuest(cluster, f.Target) == guest)
+                        )
+                        {
+                            run.Log(
+                                "Failed to update the container's filesystem: command 'resize2fs' failed: exit code 1"
+                            );
+                        }
+
+                        run.Complete();
+                    });
+                })
+        );
+
+        Action Prepare() => PrepareResize(guest, slot, amount, isRelative: size.StartsWith('+'), digest);
+    }
+
+    private static void RequireDigest(VirtualGuest guest, string? digest)
+    {
+        if (digest is not null && digest != guest.Config.Digest)
+        {
+            throw PveException.Failed(
+                guest.Kind == GuestKind.Qemu
+                    ? "checksum mismatch (file change by other user?)"
+                    : "detected modified configuration - file changed by other user? Try again."
+            );
+        }
+    }
+
+    /// <summary>Checks a resize and returns the step that applies it.</summary>
+    private Action PrepareResize(VirtualGuest guest, string slot, long amount, bool isRelative, string? digest)
+    {
+        RequireDigest(guest, digest);
+        var disk = guest.Config.Disks().FirstOrDefault(d => d.Slot == slot)
+            ?? throw PveException.Failed($"disk '{slot}' does not exist");
+        var total = isRelative ? disk.Size + amount : amount;
         if (total < disk.Size)
         {
-            throw PveException.Failed("shrinking disks is not supported");
+            throw PveException.Failed(
+                guest.Kind == GuestKind.Qemu ? "shrinking disks is not supported" : "unable to shrink disk size"
+            );
         }
 
         var isVmOn7 = guest.Kind == GuestKind.Qemu && cluster.Release.Major == 7;
@@ -120,35 +172,7 @@ internal sealed class GuestConfigService(VirtualCluster cluster)
             );
         }
 
-        if (isVmOn7)
-        {
-            Grow();
-            return null;
-        }
-
-        return cluster.Tasks.Launch(
-            cluster.GetLiveNode(guest.Node),
-            "resize",
-            VirtualGuest.FormatVmId(guest.VmId),
-            user,
-            run => run.WithLock(guest, () => run.After(cluster.Random.NextDuration(.4, 1.6), () =>
-                    {
-                        Grow();
-                        // Proxmox only logs this, and the task still ends with OK.
-                        if (
-                            cluster
-                                .Faults.OfKind("guest-resize-fails")
-                                .Any(f => FaultKind.FindGuest(cluster, f.Target) == guest)
-                        )
-                        {
-                            run.Log(
-                                "Failed to update the container's filesystem: command 'resize2fs' failed: exit code 1"
-                            );
-                        }
-
-                        run.Complete();
-                    }))
-        );
+        return Grow;
 
         void Grow()
         {

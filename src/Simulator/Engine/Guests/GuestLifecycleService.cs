@@ -212,6 +212,11 @@ internal sealed class GuestLifecycleService(VirtualCluster cluster)
     {
         cluster.Quorum.Require(guest.Node);
         guest.CheckLock(false);
+        if (guest.Kind == GuestKind.Qemu && cluster.Guests.ContainsKey(newId))
+        {
+            throw PveException.Failed($"unable to create VM {newId}: config file already exists");
+        }
+
         RequireUnusedVmId(guest.Kind, newId);
         var isFullClone = full ?? !guest.Template;
         var source = snapshot is null ? guest.Config : guest.GetSnapshot(snapshot).Config;

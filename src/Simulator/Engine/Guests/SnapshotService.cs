@@ -91,9 +91,9 @@ internal sealed class SnapshotService(VirtualCluster cluster)
     {
         cluster.Quorum.Require(guest.Node);
         guest.CheckLock(force && guest.Lock == "snapshot-delete");
-        var snapshot = guest.GetSnapshot(name);
         return cluster.Tasks.LaunchForGuest(guest, "delsnapshot", user, run => run.WithLock(guest, () =>
             {
+                var snapshot = guest.GetSnapshot(name);
                 guest.Lock = "snapshot-delete";
                 snapshot.State = "delete";
                 run.OnAbort(() => guest.Lock = null);
@@ -109,10 +109,10 @@ internal sealed class SnapshotService(VirtualCluster cluster)
     public string Rollback(VirtualGuest guest, string name, string user, bool start = false)
     {
         cluster.Quorum.Require(guest.Node);
-        var snapshot = guest.GetSnapshot(name);
         guest.CheckLock(false);
         return cluster.Tasks.LaunchForGuest(guest, "rollback", user, run => run.WithLock(guest, () =>
             {
+                var snapshot = guest.GetSnapshot(name);
                 cluster.Volumes.RequireOnGuestNode(guest);
                 var zfsDisk = guest
                     .Config.Disks()

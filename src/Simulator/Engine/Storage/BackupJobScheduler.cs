@@ -43,7 +43,8 @@ internal sealed class BackupJobScheduler(VirtualCluster cluster)
         return job;
     }
 
-    public BackupJob Get(string id) => jobs.GetValueOrDefault(id) ?? throw PveException.Failed($"No such job '{id}'");
+    public BackupJob Get(string id) =>
+        jobs.GetValueOrDefault(id) ?? throw PveException.InvalidParameter("id", $"No such job '{id}'");
 
     /// <summary>Recomputes the next run after a job's properties were changed.</summary>
     public void Reschedule(string id) => ScheduleNextRun(Get(id));

@@ -16,6 +16,14 @@ internal sealed class BackupService(VirtualCluster cluster)
     {
         var node = cluster.GetLiveNode(nodeName);
         cluster.Quorum.Require(nodeName);
+        var id = vmids.Count == 1 ? VirtualGuest.FormatVmId(vmids.First()) : "";
+        if (!cluster.Storages.ContainsKey(options.Storage))
+        {
+            var cause = $"'{options.Storage}': storage '{options.Storage}' does not exist";
+            var error = $"could not activate storage {cause} could not get storage information for {cause}";
+            return cluster.Tasks.Launch(node, "vzdump", id, user, run => run.Fail(error));
+        }
+
         var storage = cluster.GetStorageOn(nodeName, options.Storage);
         if (!storage.SupportsContent("backup"))
         {
@@ -33,7 +41,6 @@ internal sealed class BackupService(VirtualCluster cluster)
             return "OK";
         }
 
-        var id = vmids.Count == 1 ? VirtualGuest.FormatVmId(vmids.First()) : "";
         return cluster.Tasks.Launch(node, "vzdump", id, user, run =>
         {
             run.Log(
