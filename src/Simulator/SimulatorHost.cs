@@ -4,6 +4,7 @@ using Jarvis.Simulator.Engine;
 using Jarvis.Simulator.Engine.Guests;
 using Jarvis.Simulator.Hosting;
 using Jarvis.Simulator.Pbs;
+using Jarvis.Simulator.Replay;
 
 namespace Jarvis.Simulator;
 
@@ -43,6 +44,8 @@ public sealed class SimulatorHost : IAsyncDisposable
     public PbsHost? BackupServer { get; private set; }
 
     internal VirtualCluster Cluster => server.Cluster;
+
+    internal ReportReplay? Replay => server.Replay;
 
     internal TimeSpan KeepAliveTimeout => server.KeepAliveTimeout;
 

@@ -35,10 +35,9 @@ internal sealed partial class ApiServer : IAsyncDisposable
 
     public ApiServer(SimulatorOptions options, TimeProvider clock)
     {
-        ReportReplay? replay = null;
         if (options.ReplayFile is { } file)
         {
-            replay = new(ReportReader.Read(file, options.ReplayCluster), clock);
+            Replay = new(ReportReader.Read(file, options.ReplayCluster), clock);
             // An empty one-node cluster provides the listener, the certificate and authentication.
             options = options with { Scenario = "fleet", Nodes = 1, Guests = 0 };
         }
@@ -94,7 +93,7 @@ internal sealed partial class ApiServer : IAsyncDisposable
             new TransportFaults(Cluster, options.TransportClock),
             sockets,
             options,
-            replay
+            Replay
         );
         var adminApi = new AdminApi(Cluster, scaled, counts, ReconcileAsync);
         app.UseWebSockets();
@@ -105,6 +104,8 @@ internal sealed partial class ApiServer : IAsyncDisposable
         );
         PublishCertificates();
     }
+
+    public ReportReplay? Replay { get; }
 
     public VirtualCluster Cluster { get; }
     public ApiContext Context { get; }

@@ -14,6 +14,9 @@ internal sealed class ReportReplay(IReadOnlyList<RecordedResponse> responses, Ti
     private readonly long startedAt = time.GetTimestamp();
     private readonly ILookup<string, RecordedResponse> byPath = responses.ToLookup(r => r.Path, StringComparer.Ordinal);
 
+    /// <summary>Raised with the path of each request that the report cannot answer.</summary>
+    public event Action<string>? Unrecorded;
+
     /// <summary>The recorded Proxmox VE version, if there is one.</summary>
     public string? Version =>
         byPath["/version"]
@@ -31,6 +34,11 @@ internal sealed class ReportReplay(IReadOnlyList<RecordedResponse> responses, Ti
         var recorded = byPath[target.ToString()]
             .Where(response => Matches(response, query))
             .MaxBy(response => response.Query.ContainsKey("content"));
+        if (recorded is null)
+        {
+            Unrecorded?.Invoke(target.ToString());
+        }
+
         return recorded switch
         {
             // Not 501: clients take that to mean that the cluster does not have the feature.

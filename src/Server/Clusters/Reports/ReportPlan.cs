@@ -1,4 +1,5 @@
 using System.Text.Json;
+using Jarvis.Server.Clusters.Queries.Audit;
 
 namespace Jarvis.Server.Clusters.Reports;
 
@@ -17,27 +18,18 @@ internal sealed class ReportPlan(Func<IReadOnlyList<JsonElement>?> getRows)
     [
         "/access/permissions",
         "/nodes",
-        "/cluster/backup",
-        "/cluster/backup-info/not-backed-up",
-        "/cluster/replication",
         "/cluster/ha/status/current",
-        "/cluster/ha/resources",
         "/cluster/ha/rules",
         "/cluster/ha/groups",
         "/cluster/ceph/status",
         "/cluster/config/join",
-        "/cluster/config/qdevice",
         "/pools",
-        "/storage",
     ];
 
     private static readonly string[] NodePaths =
     [
-        "/nodes/{node}/time",
-        "/nodes/{node}/services",
         "/nodes/{node}/storage",
         "/nodes/{node}/replication",
-        "/nodes/{node}/certificates/info",
         "/nodes/{node}/apt/update",
     ];
 
@@ -64,6 +56,11 @@ internal sealed class ReportPlan(Func<IReadOnlyList<JsonElement>?> getRows)
         foreach (var path in ClusterPaths)
         {
             yield return new(path);
+        }
+
+        foreach (var source in AuditSource.PerCluster)
+        {
+            yield return ForHealthCheck(source);
         }
 
         var rows = resources ?? [];
@@ -103,6 +100,9 @@ internal sealed class ReportPlan(Func<IReadOnlyList<JsonElement>?> getRows)
     private static string Field(JsonElement row, string name) =>
         row.ValueKind is JsonValueKind.Object && row.TryGetProperty(name, out var value) ? value.ToString() : "";
 
+    private static ReportRequest ForHealthCheck(AuditSource source, params string[] segments) =>
+        new(source.Template, segments) { Query = source.Query };
+
     private static ReportRequest History(ReportRequest request) =>
         request.With("timeframe", "hour").With("cf", "AVERAGE");
 
@@ -135,6 +135,11 @@ internal sealed class ReportPlan(Func<IReadOnlyList<JsonElement>?> getRows)
         yield return ForGuest(row, "/status/current");
         yield return ForGuest(row, "/config");
         yield return ForGuest(row, "/snapshot");
+        if (Field(row, "type") == "qemu")
+        {
+            yield return ForHealthCheck(AuditSource.VmConfig, Field(row, "node"), Field(row, "vmid"));
+        }
+
         if (Field(row, "type") == "qemu" && Field(row, "status") == "running")
         {
             yield return ForGuest(row, "/agent/get-fsinfo");
@@ -160,12 +165,19 @@ internal sealed class ReportPlan(Func<IReadOnlyList<JsonElement>?> getRows)
             yield return new(path, node);
         }
 
+        // The status and the ZFS pools decide on further requests, so they are requested elsewhere.
+        foreach (var source in AuditSource.PerNode.Except([AuditSource.Status, AuditSource.ZfsPools]))
+        {
+            yield return ForHealthCheck(source, node);
+        }
+
         yield return new ReportRequest("/nodes/{node}/tasks", node).With("source", "all").With("limit", "200");
         yield return History(new("/nodes/{node}/rrddata", node));
         yield return new("/nodes/{node}/ceph/status", node);
         if (getRows() is not null)
         {
             yield return new("/nodes/{node}/ceph/osd", node);
+            yield return ForHealthCheck(AuditSource.CephPools, node);
         }
 
         yield return new("/nodes/{node}/disks/zfs", node);

@@ -61,7 +61,9 @@ internal sealed partial class ReportPseudonyms
         }
 
         var realm = parts[0][(at + 1)..];
-        var user = $"{Get("user", parts[0])}@{(realm is "pam" or "pve" ? realm : Get("realm", realm))}";
+        // Every cluster has root@pam, and the health check treats it specially.
+        var name = parts[0] is "root@pam" ? "root" : Get("user", parts[0]);
+        var user = $"{name}@{(realm is "pam" or "pve" ? realm : Get("realm", realm))}";
         return parts.Length == 1 ? user : $"{user}!{Get("token", parts[1])}";
     }
 
@@ -116,11 +118,32 @@ internal sealed partial class ReportPseudonyms
     public string FilePath(string path) => path is "" or "/" ? path : "/" + Get("path", path);
 
     /// <summary>Kernel names such as <c>/dev/sda</c> stay. Other names may contain a serial number or a MAC address.</summary>
-    public string Device(string name) => KernelDevice.IsMatch(name) ? name : Get("device", name);
+    public string Device(string name)
+    {
+        var kind = name.StartsWith("vmbr", StringComparison.Ordinal) ? "vmbr" : "device";
+        return KernelDevice.IsMatch(name) ? name : Get(kind, name);
+    }
+
+    /// <summary>A counter in the form of a locally administered address, so that duplicates remain duplicates.</summary>
+    public string MacAddress(string address)
+    {
+        if (string.IsNullOrWhiteSpace(address))
+        {
+            return address;
+        }
+
+        var number = int.Parse(Get("mac", address.ToUpperInvariant())["mac-".Length..], CultureInfo.InvariantCulture);
+        return $"02:00:00:{(byte)(number >> 16):X2}:{(byte)(number >> 8):X2}:{(byte)number:X2}";
+    }
 
     /// <summary>An access control path such as <c>/storage/NAME</c>, or an ID from <c>/cluster/resources</c>.</summary>
     public string ObjectPath(string path)
     {
+        if (path is "/access/groups" or "/sdn/zones" or "/sdn/zones/localnetwork")
+        {
+            return path;
+        }
+
         var rooted = path.StartsWith('/');
         string[] parts = (rooted ? path[1..] : path).Split('/', 2);
         var kind = ReportVocabulary.Words.Contains(parts[0]) ? parts[0] : Get("name", parts[0]);

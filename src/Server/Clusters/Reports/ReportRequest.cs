@@ -5,7 +5,7 @@ namespace Jarvis.Server.Clusters.Reports;
 /// <param name="Segments">The real values of the placeholders, in order.</param>
 internal sealed record ReportRequest(string Template, params string[] Segments)
 {
-    public IReadOnlyList<KeyValuePair<string, string>> Query { get; private init; } = [];
+    public IReadOnlyList<KeyValuePair<string, string>> Query { get; init; } = [];
 
     public ReportRequest With(string name, string value) =>
         this with

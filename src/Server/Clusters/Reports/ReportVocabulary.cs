@@ -21,6 +21,9 @@ internal static class ReportVocabulary
         secureboot shared size snaptime sockets strict summary swap swaptotal swapused template threshold time
         timestamp total total-bytes total_space unprivileged uptime used used-bytes used_fraction value vcpus
         verification vmstate wait wearout worst write write_bytes_sec
+        Enabled autostart enable entries expire files keep-all keep-daily keep-hourly keep-last keep-monthly keep-weekly
+        keep-yearly maxfiles metadata_size metadata_used min_size privsep propagate public-key-bits repositories
+        standard-repos tfa-locked-until tokens totp-locked
         """
     );
 
@@ -30,17 +33,21 @@ internal static class ReportVocabulary
         Algorithm Arch CurrentState Model Origin Priority State active-state affinity arch armed-state bios compress
         content crm_state device_class error errors exitstatus fail flags format hastate health issuer level lock
         machine message mode msg network-type ostype plugintype qmpstatus request_state scan scsihw severity
-        snapstate state state_name status subtype sysname t type unit-state
+        snapstate state state_name status subtype sysname t type unit-state handle policy_in public-key-type realm-type
         """
     );
 
     /// <summary>The options of disks, network devices and other guest settings that are kept.</summary>
     public static readonly FrozenSet<string> Options = Parse(
         """
-        aio backup cache cputype current discard down e1000 e1000e enabled firewall format fuse iothread ip ip6
-        keyctl link_down media mtu nesting order pcie replicate ro rtl8139 shared size ssd tag type up virtio vmxnet3
+        aio backup cache cputype current discard down enabled firewall format fuse iothread ip ip6 keep-all keep-daily
+        keep-hourly keep-last keep-monthly keep-weekly keep-yearly keyctl link_down media model mtu nesting order pcie
+        replicate ro shared size ssd tag type up
         """
     );
+
+    /// <summary>The options of a network device whose value is its MAC address.</summary>
+    public static readonly FrozenSet<string> MacOptions = Parse("e1000 e1000e hwaddr macaddr rtl8139 virtio vmxnet3");
 
     public static readonly FrozenSet<string> Services = Parse(
         """
@@ -74,7 +81,10 @@ internal static class ReportVocabulary
         Linux x86_64 amd64 arm64 i386 all efi legacy-bios seabios ovmf q35 pc kvm64 x86-64-v2-AES x86-64-v3
         l24 l26 other win7 win8 win10 win11 debian ubuntu alpine centos fedora archlinux unmanaged
         virtio-scsi-pci virtio-scsi-single lsi cdrom on ignore writeback writethrough directsync unsafe io_uring native
-        threads dhcp auto manual veth socket virtio isa
+        threads dhcp auto manual veth socket virtio isa spice off yes no true false
+        aarch64 qemu64 wxp w2k w2k3 w2k8 wvista secure insecure ACCEPT DROP REJECT rsaEncryption id-ecPublicKey
+        user group token pam pve ldap ad openid totp webauthn u2f yubico bond bridge eth vlan OVSBridge OVSBond OVSPort
+        enterprise no-subscription test new notfound invalid expired
         """
     );
 

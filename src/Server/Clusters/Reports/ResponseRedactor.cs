@@ -1,6 +1,7 @@
 using System.Text.Json;
 using System.Text.Json.Nodes;
 using System.Text.RegularExpressions;
+using Jarvis.Server.Clusters.Queries.Audit;
 
 namespace Jarvis.Server.Clusters.Reports;
 
@@ -12,8 +13,13 @@ internal sealed partial class ResponseRedactor
     private const string Placeholder = MessageRedactor.Placeholder;
     private readonly ReportPseudonyms _names = new();
     private readonly MessageRedactor _messages;
+    private readonly HealthCheckFieldRules _healthCheckRules;
 
-    public ResponseRedactor() => _messages = new(_names);
+    public ResponseRedactor()
+    {
+        _messages = new(_names);
+        _healthCheckRules = new(_names);
+    }
 
     public string RedactMessage(string message) => _messages.Redact(message);
 
@@ -130,6 +136,16 @@ internal sealed partial class ResponseRedactor
     /// <summary>Returns null for a field that is dropped.</summary>
     private Func<string, string>? FindRule(string template, string key, JsonElement parent)
     {
+        if (template == AuditSource.VmConfig.Template)
+        {
+            return FindPendingRule(key, parent);
+        }
+
+        if (_healthCheckRules.Find(template, key, parent) is { } rule)
+        {
+            return rule;
+        }
+
         var isConfig = template.EndsWith("/config", StringComparison.Ordinal);
         var isTask = template.EndsWith("/tasks", StringComparison.Ordinal);
         var isHardware = template is "/nodes/{node}/status" or "/nodes/{node}/disks/list";
@@ -137,6 +153,7 @@ internal sealed partial class ResponseRedactor
         {
             _ when isConfig && DiskKey.IsMatch(key) => text => PropertyString(text, isDisk: true),
             _ when isConfig && PropertyKey.IsMatch(key) => text => PropertyString(text, isDisk: false),
+            "prune-backups" or "migration" => text => PropertyString(text, isDisk: false),
             "id" when isTask => _names.TaskTarget,
             "type" when isTask => _names.TaskType,
             "id" => text => Id(template, text),
@@ -165,7 +182,7 @@ internal sealed partial class ResponseRedactor
             "Package" => text =>
                 Sibling(parent, "Origin") is "Debian" or "Proxmox" ? text : _names.Get("package", text),
             "version" or "release" or "pveversion" or "kversion" or "running-qemu" => Version,
-            "Version" or "OldVersion" => Version,
+            "Version" or "OldVersion" or "RunningKernel" => Version,
             "raw" => text => KeepIfMatches(SmartRawValue, text),
             _ when ReportVocabulary.TextFields.Contains(key) => Text,
             _ when ReportVocabulary.NumericFields.Contains(key) => NumberOrWord,
@@ -173,13 +190,25 @@ internal sealed partial class ResponseRedactor
         };
     }
 
+    /// <summary>A row holds one setting of a VM, whose values follow the rule for that setting.</summary>
+    private Func<string, string>? FindPendingRule(string key, JsonElement row) =>
+        key switch
+        {
+            "key" => text => KeepIfMatches(SettingName, text),
+            "value" or "pending" => FindRule("/config", Sibling(row, "key") ?? "", row) ?? (_ => Placeholder),
+            "delete" => Number,
+            _ => null,
+        };
+
     private static string NumberOrWord(string text) => ReportVocabulary.Words.Contains(text) ? text : Number(text);
 
     private string Service(string name) =>
         ReportVocabulary.Services.Contains(name) ? name : _names.Get("service", name);
 
     private string Text(string text) =>
-        text.Split([',', '+']).All(ReportVocabulary.Words.Contains) ? text : _messages.Redact(text);
+        text is "0" or "1" || text.Split([',', '+']).All(ReportVocabulary.Words.Contains)
+            ? text
+            : _messages.Redact(text);
 
     private string Id(string template, string id) =>
         template switch
@@ -218,6 +247,8 @@ internal sealed partial class ResponseRedactor
             [var value] when isDisk && value is not ("none" or "cdrom") => _names.Volume(value),
             [var value] => OptionValue(value),
             [var key and ("file" or "volume"), var value] => $"{key}={_names.Volume(value)}",
+            ["host", "spice"] => part,
+            [var key, var value] when ReportVocabulary.MacOptions.Contains(key) => $"{key}={_names.MacAddress(value)}",
             [var key and ("name" or "bridge" or "mapping" or "host"), var value] => $"{key}={_names.Device(value)}",
             ["mp", var value] => $"mp={_names.FilePath(value)}",
             [var key, var value] when ReportVocabulary.Options.Contains(key) => $"{key}={OptionValue(value)}",
@@ -243,6 +274,9 @@ internal sealed partial class ResponseRedactor
 
     [GeneratedRegex(@"\A[A-Z][A-Za-z]+(\.[A-Z][A-Za-z]+){1,2}\z")]
     private static partial Regex Privilege { get; }
+
+    [GeneratedRegex(@"\A[a-z][a-z0-9_-]{1,30}\z")]
+    private static partial Regex SettingName { get; }
 
     [GeneratedRegex(@"\A[A-Z]+(_[A-Z0-9]+){1,8}\z")]
     private static partial Regex CephCheckCode { get; }

@@ -67,7 +67,7 @@ public sealed class ReportRoundTripTests : IDisposable
         string[] secrets =
         [
             Secret,
-            .. "planted annika watcher root@ hunter2 ssh-ed25519 example.org lab.test tank local-lvm guestnet before-upgrade".Split(
+            .. "planted annika watcher hunter2 ssh-ed25519 example.org lab.test tank local-lvm guestnet before-upgrade".Split(
                 ' '
             ),
             .. "PostgreSQL nightly lights /srv/proxmox debian-template \"db\" \"prod\" \"lab\" nfs:".Split(' '),
@@ -75,7 +75,12 @@ public sealed class ReportRoundTripTests : IDisposable
         Assert.All(secrets, secret => Assert.DoesNotContain(secret, text, StringComparison.Ordinal));
         // Package versions such as 1.2-pve1 contain what looks like a node's name.
         Assert.DoesNotMatch(@"(?<![-+.~\d])pve[123]", text);
-        Assert.DoesNotMatch(@"\b(10|127)\.\d+\.\d+\.\d+|([0-9A-Fa-f]{2}:){5}", text);
+        Assert.DoesNotMatch(
+            @"\b(10|127)\.\d+\.\d+\.\d+|(?<![0-9A-Fa-f]{2}:)(?!02:00:00:00:)([0-9A-Fa-f]{2}:){5}",
+            text
+        );
+        // The built-in account is the only one that keeps its name.
+        Assert.DoesNotMatch("root@(?!pam)", text);
 
         await using var replay = await StartAsync(new() { ReplayFile = ReportPath });
         using var client = Connect(replay);
@@ -105,8 +110,10 @@ public sealed class ReportRoundTripTests : IDisposable
             client.GetServicesAsync(web.Node, Cancellation)
         );
         Assert.Equal(503, recorded.Status);
-        var unknown = await Assert.ThrowsAsync<ProxmoxException>(() => client.GetUsersAsync(Cancellation));
-        Assert.Equal("the report has no response for GET /access/users", unknown.Reason);
+        var unknown = await Assert.ThrowsAsync<ProxmoxException>(() =>
+            client.GetJsonAsync("/access/roles", [], [], Cancellation)
+        );
+        Assert.Equal("the report has no response for GET /access/roles", unknown.Reason);
         var write = await Assert.ThrowsAsync<ProxmoxException>(() => client.RebootNodeAsync(web.Node, Cancellation));
         Assert.Equal((ProxmoxFailure.Forbidden, "a replayed report is read-only"), (write.Kind, write.Reason));
     }

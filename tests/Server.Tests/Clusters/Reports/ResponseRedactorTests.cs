@@ -24,7 +24,7 @@ public sealed class ResponseRedactorTests
     [InlineData(
         Config,
         """{"net0":"virtio=BC:24:11:00:00:01,bridge=vmbr0","net1":"name=eth0,hwaddr=BC:24:11:00:00:02,ip=10.0.0.2/24,gw=10.0.0.1"}""",
-        """{"net0":"virtio=[redacted],bridge=vmbr0","net1":"name=eth0,ip=[redacted]"}"""
+        """{"net0":"virtio=02:00:00:00:00:01,bridge=vmbr0","net1":"name=eth0,hwaddr=02:00:00:00:00:02,ip=[redacted]"}"""
     )]
     [InlineData(
         "/cluster/status",
@@ -45,6 +45,52 @@ public sealed class ResponseRedactorTests
         "/access/permissions",
         """{"/":{"Sys.Audit":1},"/vms/100":{"VM.Audit":0},"/storage/nas":{},"/pool/a/b":{},"/access/groups/hr":{}}""",
         """{"/":{"Sys.Audit":1},"/vms/100":{"VM.Audit":0},"/storage/storage-1":{},"/pool/pool-1/pool-2":{},"/access/name-1/name-2":{}}"""
+    )]
+    [InlineData(
+        "/access/users",
+        """[{"userid":"ann@corp","email":"ann@acme.org","firstname":"Ann","groups":"hr,it","keys":"x","tokens":[{"tokenid":"ci","comment":"x","privsep":0}]},{"userid":"root@pam","email":"me@acme.invalid"}]""",
+        """[{"userid":"user-1@realm-1","email":"[redacted]","groups":"user-group-1,user-group-2","tokens":[{"tokenid":"token-1","privsep":0}]},{"userid":"root@pam","email":"[redacted].invalid"}]"""
+    )]
+    [InlineData(
+        "/access/acl",
+        """[{"path":"/pool/acme","type":"group","ugid":"hr","roleid":"AcmeOps"},{"path":"/","type":"token","ugid":"ann@pve!ci","roleid":"Administrator"}]""",
+        """[{"path":"/pool/pool-1","type":"group","ugid":"user-group-1","roleid":"role-1"},{"path":"/","type":"token","ugid":"user-1@pve!token-1","roleid":"Administrator"}]"""
+    )]
+    [InlineData(
+        "/nodes/{node}/network",
+        """[{"iface":"vmbracme","type":"bridge","bridge_ports":"enx001122334455 eth0","cidr":"10.0.0.1/24","gateway":"10.0.0.2","comments":"x","options":["hwaddress 00:11:22:33:44:55"]}]""",
+        """[{"iface":"vmbr-1","type":"bridge","bridge_ports":"device-1 eth0"}]"""
+    )]
+    [InlineData(
+        "/nodes/{node}/qemu/{vmid}/pending",
+        """[{"key":"name","value":"acme","pending":"acme2"},{"key":"cipassword","value":123456},{"key":"sshkeys","value":"ssh-ed25519 A","delete":1},{"key":"cores","value":2}]""",
+        """[{"key":"name","value":"guest-1","pending":"guest-2"},{"key":"cipassword","value":"[redacted]"},{"key":"sshkeys","value":"[redacted]","delete":1},{"key":"cores","value":2}]"""
+    )]
+    [InlineData(
+        "/nodes/{node}/apt/repositories",
+        """{"files":[{"path":"/etc/apt/acme.list","repositories":[{"URIs":["https://ann:pw@acme.org"],"Components":["acme","pvetest"],"Enabled":1,"Comment":"x"}]}]}""",
+        """{"files":[{"path":"/path-1","repositories":[{"Components":["component-1","pvetest"],"Enabled":1}]}]}"""
+    )]
+    [InlineData(
+        "/nodes/{node}/subscription",
+        """{"status":"active","key":"pve2c-0123456789","serverid":"ABCDEF","signature":"x","url":"https://acme.org"}""",
+        """{"status":"active"}"""
+    )]
+    [InlineData("/nodes/{node}/dns", """{"dns1":"10.0.0.1","search":"acme.org"}""", """{"dns1":"[redacted]"}""")]
+    [InlineData(
+        "/cluster/config/nodes",
+        """[{"node":"zeus","name":"zeus","ring0_addr":"10.0.0.1","quorum_votes":"1"}]""",
+        """[{"node":"node-1","name":"node-1","ring0_addr":"[redacted]","quorum_votes":"1"}]"""
+    )]
+    [InlineData(
+        "/cluster/options",
+        """{"migration":{"type":"insecure","network":"10.0.0.0/24"},"http_proxy":"http://ann:pw@acme.org","email_from":"a@acme.org","allowed-tags":["acme"]}""",
+        """{"migration":{"type":"insecure"}}"""
+    )]
+    [InlineData(
+        "/storage",
+        """[{"storage":"nas","path":"/mnt/acme","monhost":"10.0.0.1","server":"nas.acme.org","prune-backups":"keep-last=3"}]""",
+        """[{"storage":"storage-1","path":"/mnt/path-1","monhost":"[redacted]","prune-backups":"keep-last=3"}]"""
     )]
     public void Only_known_fields_and_values_are_kept(string template, string response, string expected) =>
         Assert.Equal(JsonNode.Parse(expected)!.ToJsonString(), Redact(template, response).ToJsonString());

@@ -10,6 +10,8 @@ namespace Jarvis.Server.Clusters.Queries.Audit;
 /// </summary>
 internal readonly struct ApiValue(JsonElement json)
 {
+    public JsonElement Json => json;
+
     /// <summary>A string, a number, or a flag as 1 or 0. Empty for anything else.</summary>
     public string Text =>
         json.ValueKind switch
