@@ -4,6 +4,7 @@ using Jarvis.Server.Events;
 using Jarvis.Server.Hosts.ConfigFiles;
 using Jarvis.Server.Hosts.Ssh;
 using Jarvis.Server.Platform.Http;
+using Jarvis.Server.Platform.Scheduling;
 
 namespace Jarvis.Server.Backups.HostConfig;
 
@@ -58,7 +59,7 @@ internal sealed class HostConfigService(
         {
             if (
                 node is { CanBackUp: true, Versions: [var latest, ..] }
-                && time.GetUtcNow() - latest.CheckedAt >= Interval
+                && TickSchedule.IsDue(time.GetUtcNow() - latest.CheckedAt, Interval, HostConfigWorker.CheckInterval)
                 && clusters.Find(node.Cluster)?.Entry.Paused is not true
             )
             {

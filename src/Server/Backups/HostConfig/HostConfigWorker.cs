@@ -10,7 +10,7 @@ internal sealed partial class HostConfigWorker(
     ILogger<HostConfigWorker> log
 ) : BackgroundService
 {
-    private static readonly TimeSpan CheckInterval = TimeSpan.FromHours(1);
+    internal static readonly TimeSpan CheckInterval = TimeSpan.FromHours(1);
 
     protected override async Task ExecuteAsync(CancellationToken stoppingToken)
     {

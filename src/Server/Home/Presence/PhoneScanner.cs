@@ -2,6 +2,7 @@ using System.Collections.Concurrent;
 using System.Text.Json;
 using Jarvis.Server.Hosts.Commands;
 using Jarvis.Server.Hosts.Ssh;
+using Jarvis.Server.Platform.Scheduling;
 
 namespace Jarvis.Server.Home.Presence;
 
@@ -56,12 +57,12 @@ internal sealed class PhoneScanner(SshHostResolver hosts, SshCommandRunner comma
         return _scanningSince is { } since && now - since >= AbsenceTimeout ? false : null;
     }
 
-    /// <summary>Scans for the phones, at most once a minute.</summary>
+    /// <summary>Scans for the phones, once a minute.</summary>
     public async Task ScanAsync(PresenceSettings settings, CancellationToken cancellationToken)
     {
         var phones = settings.People.Select(p => p.Phone).OfType<string>().Distinct().ToList();
         var now = time.GetUtcNow();
-        if (now - _lastScanAt < ScanInterval)
+        if (!TickSchedule.IsDue(now - _lastScanAt, ScanInterval, PresenceTracker.UpdateInterval))
         {
             return;
         }

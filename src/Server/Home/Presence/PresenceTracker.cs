@@ -21,7 +21,7 @@ internal sealed partial class PresenceTracker(
 ) : BackgroundService
 {
     private const string FaceEventType = "camera.face";
-    private static readonly TimeSpan UpdateInterval = TimeSpan.FromSeconds(5);
+    internal static readonly TimeSpan UpdateInterval = TimeSpan.FromSeconds(5);
     private static readonly TimeSpan PruneInterval = TimeSpan.FromHours(1);
     private readonly Dictionary<string, DateTimeOffset> _faceSeenAt = new(StringComparer.OrdinalIgnoreCase);
     private readonly Dictionary<string, DateTimeOffset> _homeByFaceSince = new(StringComparer.Ordinal);

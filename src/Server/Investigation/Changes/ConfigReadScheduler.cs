@@ -1,6 +1,7 @@
 using System.Globalization;
 using Jarvis.Proxmox.Wire;
 using Jarvis.Server.Clusters.State;
+using Jarvis.Server.Platform.Scheduling;
 
 namespace Jarvis.Server.Investigation.Changes;
 
@@ -21,7 +22,7 @@ internal sealed class ConfigReadScheduler
     private readonly Dictionary<string, long> _lastLoggedUpdates = new(StringComparer.Ordinal);
     private DateTimeOffset _logReadAt;
 
-    public bool IsLogDue(DateTimeOffset now) => (now - _logReadAt).Duration() >= LogReadInterval;
+    public bool IsLogDue(DateTimeOffset now) => IsDue((now - _logReadAt).Duration(), LogReadInterval);
 
     public void AddLog(IReadOnlyList<ClusterLogRow> log, DateTimeOffset now)
     {
@@ -41,7 +42,7 @@ internal sealed class ConfigReadScheduler
         var due = GetActivity(snapshot.View)
             .Where(item => ChangeSourceReader.GetUnreadableReason(snapshot, item.Subject) is null)
             .Select(item => (item.Subject, item.Activity, Last: _lastReads.GetValueOrDefault(item.Subject)))
-            .Where(item => item.Activity != item.Last.Activity || now - item.Last.At >= GetInterval(item.Subject))
+            .Where(item => item.Activity != item.Last.Activity || IsDue(now - item.Last.At, GetInterval(item.Subject)))
             .OrderByDescending(item => item.Last.Activity is not null && item.Activity != item.Last.Activity)
             .ThenBy(item => item.Last.At)
             .ToList();
@@ -51,6 +52,9 @@ internal sealed class ConfigReadScheduler
             yield return subject;
         }
     }
+
+    private static bool IsDue(TimeSpan elapsed, TimeSpan interval) =>
+        TickSchedule.IsDue(elapsed, interval, ConfigTrackingWorker.TickInterval);
 
     private static TimeSpan GetInterval(ConfigSubject subject) =>
         subject.Kind is ConfigKind.Packages ? PackageReadInterval : ReadInterval;

@@ -25,7 +25,7 @@ internal sealed partial class ConfigTrackingWorker(
     /// <summary>Calls that stay free for health checks and node details.</summary>
     private const int ReservedCalls = 2;
 
-    private static readonly TimeSpan TickInterval = TimeSpan.FromSeconds(30);
+    internal static readonly TimeSpan TickInterval = TimeSpan.FromSeconds(30);
     private static readonly TimeSpan MaintenanceInterval = TimeSpan.FromHours(1);
 
     private readonly ConditionalWeakTable<LiveCluster, ConfigReadScheduler> _schedulers = [];

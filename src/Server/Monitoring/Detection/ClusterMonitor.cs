@@ -23,7 +23,7 @@ internal sealed class ClusterMonitor(
     private static readonly TimeSpan FirstChecksDelay = TimeSpan.FromSeconds(15);
     private static readonly TimeSpan ThresholdInterval = TimeSpan.FromSeconds(32);
     private static readonly TimeSpan RoutineInterval = TimeSpan.FromMinutes(5);
-    private static readonly TimeSpan BackgroundInterval = TimeSpan.FromMinutes(30);
+    internal static readonly TimeSpan BackgroundInterval = TimeSpan.FromMinutes(30);
 
     protected override async Task ExecuteAsync(CancellationToken stoppingToken)
     {

@@ -3,6 +3,7 @@ using System.Data.Common;
 using Jarvis.Server.Clusters.State;
 using Jarvis.Server.Monitoring.Detection;
 using Jarvis.Server.Monitoring.ServiceChecks.Storage;
+using Jarvis.Server.Platform.Scheduling;
 
 namespace Jarvis.Server.Monitoring.ServiceChecks;
 
@@ -115,9 +116,8 @@ internal sealed class ServiceCheckWorker(
         var firstRuns = 0;
         foreach (var check in checks.Where(c => c.ScheduledRun.IsCompleted))
         {
-            // Half a tick of tolerance, so that timer jitter does not postpone a run by a whole tick.
             var isDue = check.StartedAt is { } startedAt
-                ? time.GetElapsedTime(startedAt, now) >= GetInterval(check) - (TickInterval / 2)
+                ? TickSchedule.IsDue(time.GetElapsedTime(startedAt, now), GetInterval(check), TickInterval)
                 : firstRuns++ < MaxFirstRunsPerTick;
             if (isDue)
             {

@@ -5,6 +5,7 @@ using Jarvis.Server.Clusters.Queries.Checks;
 using Jarvis.Server.Clusters.Queries.Guests;
 using Jarvis.Server.Clusters.State;
 using Jarvis.Server.Monitoring.Alerts;
+using Jarvis.Server.Platform.Scheduling;
 
 namespace Jarvis.Server.Monitoring.Detection.Periodic;
 
@@ -256,7 +257,8 @@ internal sealed class PeriodicChecks
     }
 
     private bool IsDue(string checkKey, TimeSpan interval) =>
-        !_lastRunAt.TryGetValue(checkKey, out var lastRunAt) || _time.GetElapsedTime(lastRunAt) >= interval;
+        !_lastRunAt.TryGetValue(checkKey, out var lastRunAt)
+        || TickSchedule.IsDue(_time.GetElapsedTime(lastRunAt), interval, ClusterMonitor.BackgroundInterval);
 
     private void MarkRun(string checkKey) => _lastRunAt[checkKey] = _time.GetTimestamp();
 }
