@@ -58,7 +58,8 @@ internal sealed class Host : IAsyncDisposable
     public static async Task<Host> StartAsync(
         HttpServerSessionMode? suite = null,
         bool tokens = true,
-        IReadOnlyList<string>? scope = null
+        IReadOnlyList<string>? scope = null,
+        Role role = Role.Operator
     )
     {
         var folder = Directory
@@ -92,7 +93,9 @@ internal sealed class Host : IAsyncDisposable
                 }
                 else
                 {
-                    builder.Services.AddSingleton<IMcpTokenValidator>(new SingleTokenValidator(Token, Client(scope)));
+                    builder.Services.AddSingleton<IMcpTokenValidator>(
+                        new SingleTokenValidator(Token, Client(scope, role))
+                    );
                 }
 
                 if (suite is not { } mode)
@@ -169,12 +172,12 @@ internal sealed class Host : IAsyncDisposable
         Directory.Delete(_folder, recursive: true);
     }
 
-    private static Caller.McpClient Client(IReadOnlyList<string>? scope) =>
+    private static Caller.McpClient Client(IReadOnlyList<string>? scope, Role role) =>
         new()
         {
             Key = "k1",
             Owner = "otto",
-            Role = Role.Operator,
+            Role = role,
             Limit = Tier.Yellow,
             Scope = scope,
         };

@@ -189,6 +189,27 @@ public sealed class ProtocolTests
     }
 
     [Fact]
+    public async Task A_viewer_is_offered_only_read_only_tools_and_is_refused_the_others()
+    {
+        await using var host = await Host.StartAsync(role: Safety.Role.Viewer);
+
+        var tools = (await host.SendAsync(ListToolsRequest)).Body.GetProperty("result").GetProperty("tools");
+        var found = await host.CallAsync("search_tools", """{"query":"vm"}""", "?profile=facade");
+        var refused = await host.CallAsync("start_vm", """{"guest":101}""");
+
+        Assert.Equal(
+            ["get_journal", "get_much", "get_node_status"],
+            tools.EnumerateArray().Select(tool => tool.GetProperty("name").GetString())
+        );
+        Assert.Equal("""{"tools":[]}""", Text(found.GetProperty("result")));
+        Assert.StartsWith(
+            "DENY_ROLE: Viewers have read-only access.",
+            Text(refused.GetProperty("result")),
+            StringComparison.Ordinal
+        );
+    }
+
+    [Fact]
     public async Task Reading_untrusted_text_taints_the_next_calls_of_a_client()
     {
         await using var host = await Host.StartAsync();

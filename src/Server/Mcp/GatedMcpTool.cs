@@ -1,5 +1,6 @@
 using System.Text.Json.Nodes;
 using Jarvis.Safety;
+using Jarvis.Server.Platform.Formatting;
 using Jarvis.Server.Platform.ToolSchemas;
 using ModelContextProtocol.Protocol;
 using ModelContextProtocol.Server;
@@ -14,7 +15,7 @@ internal sealed class GatedMcpTool(Safety.Tool tool, McpToolCallHandler handler)
         new Tool
         {
             Name = tool.Name,
-            Title = ToTitle(tool.Name),
+            Title = ToolTitles.Format(tool.Name),
             Description = tool.Description,
             InputSchema = PublishedSchema.Create(tool.Schema),
             OutputSchema = McpResults.CreateSchema(tool.ResultSchema),
@@ -49,13 +50,10 @@ internal sealed class GatedMcpTool(Safety.Tool tool, McpToolCallHandler handler)
     internal static ToolAnnotations CreateAnnotations(Safety.Tool tool) =>
         new()
         {
-            Title = ToTitle(tool.Name),
+            Title = ToolTitles.Format(tool.Name),
             ReadOnlyHint = tool.Tier == Tier.Green,
             DestructiveHint = tool.Tier is not (Tier.Green or Tier.Yellow) || tool.CanBeRaised,
             IdempotentHint = tool.Tier == Tier.Green,
             OpenWorldHint = tool.Sends,
         };
-
-    private static string ToTitle(string name) =>
-        string.Concat(char.ToUpperInvariant(name[0]).ToString(), name.AsSpan(1).ToString().Replace('_', ' '));
 }

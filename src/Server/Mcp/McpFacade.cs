@@ -52,9 +52,11 @@ internal static class McpFacade
             ),
         ];
 
-    /// <summary>Whether a tool is listed to a client: it must be within the client's scope and not forbidden.</summary>
+    /// <summary>Whether a tool is listed to a client: it must be within the client's role and scope, and not forbidden.</summary>
     public static bool IsVisible(Jarvis.Safety.Tool tool, Caller.McpClient client) =>
         tool.Tier != Tier.Black
+        && client.Role >= tool.MinRole
+        && (tool.Tier is Tier.Green || client.Role >= Safety.Role.Operator)
         && (client.Scope is null || client.Scope.Contains(tool.Name))
         && ScopedTools.Allows(tool.Name, client.Access);
 

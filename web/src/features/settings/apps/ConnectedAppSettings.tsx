@@ -24,8 +24,10 @@ export default function ConnectedAppSettings() {
     <>
       <Panel title="Apps with access">
         <p className="dim">
-          To connect an MCP client through OAuth, enter <code>{window.location.origin}/mcp</code> in the
-          client.
+          To connect an MCP client through OAuth, enter{' '}
+          <code>{window.location.origin}/mcp?profile=facade</code> in the client. Without{' '}
+          <code>?profile=facade</code>, the client gets every tool’s description, which takes far more of a
+          model’s context.
           {isAdmin && ' As an administrator, you see the apps of all users.'}
         </p>
         <QueryBoundary subject="connected apps" query={grants}>

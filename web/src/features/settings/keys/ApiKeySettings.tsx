@@ -26,8 +26,8 @@ export default function ApiKeySettings() {
       <Panel title="Existing keys">
         <p className="dim">
           API keys give scripts, home automation and MCP clients access to <code>/api/tools</code> and{' '}
-          <code>/mcp</code>. A key acts for its creator, never has more permissions than that user, and cannot
-          approve requests.
+          <code>/mcp</code> (<code>/mcp?profile=facade</code> for a short tool list). A key acts for its
+          creator, never has more permissions than that user, and cannot approve requests.
         </p>
         <QueryBoundary subject="API keys" query={keys}>
           {(list) =>
