@@ -78,4 +78,11 @@ public enum NoticeKind
     RequestLimitReached,
 }
 
-public sealed record Notice(NoticeKind Kind, string? Id, string Text);
+public sealed record Notice(NoticeKind Kind, string? Id, string Text)
+{
+    /// <summary>The request that was created, approved or denied.</summary>
+    public Approval? Approval { get; init; }
+
+    /// <summary>The targets of a new approval request.</summary>
+    public IReadOnlyList<TargetState> Targets { get; init; } = [];
+}

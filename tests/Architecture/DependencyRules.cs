@@ -34,6 +34,7 @@ internal static class DependencyRules
         [
             "Assistant",
             "Auth",
+            "Backups",
             "Cameras",
             "Clusters",
             "Demo",
@@ -43,6 +44,7 @@ internal static class DependencyRules
             "Hosts",
             "Mcp",
             "Monitoring",
+            "Notifications",
         ],
         ["Cli"] =
         [

@@ -92,6 +92,9 @@ public sealed class Approvals
                     $"The {approval.Tool} request was {(decision is Decision.Approve ? "approved" : "denied")} "
                         + $"by {approval.DecidedBy}."
                 )
+                {
+                    Approval = approval,
+                }
             );
             return decision switch
             {

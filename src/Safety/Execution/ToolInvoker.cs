@@ -69,7 +69,7 @@ public sealed class ToolInvoker
 
             if (authorization.Verdict.Waits)
             {
-                return NotifyApprovalRequested(id, authorization);
+                return NotifyApprovalRequested(id, authorization, call);
             }
 
             if (!authorization.Verdict.Allows)
@@ -371,7 +371,11 @@ public sealed class ToolInvoker
         return verdict;
     }
 
-    private ToolOutcome.Waiting NotifyApprovalRequested(string id, AuthorizationResult authorization)
+    private ToolOutcome.Waiting NotifyApprovalRequested(
+        string id,
+        AuthorizationResult authorization,
+        PreparedToolCall call
+    )
     {
         _context.Host.Tell(
             new Notice(
@@ -379,6 +383,10 @@ public sealed class ToolInvoker
                 authorization.Approval!.Id,
                 $"{authorization.Approval.Tool} is waiting for approval."
             )
+            {
+                Approval = authorization.Approval,
+                Targets = [.. call.Targets.Select(touched => touched.State)],
+            }
         );
         return new ToolOutcome.Waiting(authorization.Approval) { AuditId = id, Verdict = authorization.Verdict };
     }

@@ -6,6 +6,7 @@ using Jarvis.Server.Gate;
 using Jarvis.Server.Hosts.Ssh;
 using Jarvis.Server.Mcp;
 using Jarvis.Server.Monitoring.ServiceChecks.Probes;
+using Jarvis.Server.Notifications;
 using Microsoft.AspNetCore.Authentication;
 
 namespace Jarvis.Server.Composition;
@@ -29,6 +30,7 @@ internal static class AdaptersSetup
             .AddSingleton<ISimulatedHosts, SimulatedHosts>()
             .AddSingleton<ISimulatedServices, SimulatedServices>()
             .AddSingleton<ISimulatedNvr, SimulatedNvr>()
+            .AddSingleton<ISimulatedSources, SimulatedSources>()
             .AddSingleton<ICameraViewerAccess, CameraViewerAccess>()
             .AddSingleton<IProposedFixSource, ProposedFixSource>();
 }

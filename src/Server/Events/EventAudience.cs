@@ -63,7 +63,7 @@ public sealed partial record EventAudience(string? User, bool IsOperator, bool I
         return !IsOperator && family is "approval" or "run" or "safety"
             ? row with
             {
-                Event = row.Event with { Summary = KeyActor().Replace(row.Event.Summary, "a program") },
+                Event = row.Event with { Summary = KeyActor().Replace(row.Event.Summary, "a program"), Data = null },
             }
             : row;
     }

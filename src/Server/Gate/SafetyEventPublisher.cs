@@ -1,5 +1,7 @@
+using System.Text.Json;
 using Jarvis.Safety;
 using Jarvis.Server.Events;
+using Jarvis.Server.Gate.Endpoints;
 
 namespace Jarvis.Server.Gate;
 
@@ -28,6 +30,9 @@ internal sealed partial class SafetyEventPublisher(EventLog events, ILogger<Safe
             return;
         }
 
+        var request = notice is { Kind: NoticeKind.ApprovalAsked, Approval: { } approval }
+            ? ApprovalDescriber.Describe(approval, notice.Targets)
+            : null;
         events.TryPost(
             new()
             {
@@ -40,10 +45,24 @@ internal sealed partial class SafetyEventPublisher(EventLog events, ILogger<Safe
                     _ => Severity.Info,
                 },
                 Source = Source.System,
-                Summary = notice.Text,
+                Summary = request is null ? GetSummary(notice) : $"Waiting for approval: {request.Action}",
+                Data = request is null
+                    ? null
+                    : JsonSerializer.SerializeToElement(request, GateJson.Default.ApprovalEventData),
                 Correlation = notice.Id,
             }
         );
+    }
+
+    private static string GetSummary(Notice notice)
+    {
+        if (notice.Approval is not { } decided)
+        {
+            return notice.Text;
+        }
+
+        var decision = decided.State is ApprovalState.Denied ? "denied" : "approved";
+        return $"{decided.DecidedBy} {decision} the request “{ApprovalDescriber.GetTitle(decided.Tool)}”.";
     }
 
     // Progress updates are streamed and are not events.

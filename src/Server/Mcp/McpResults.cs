@@ -1,6 +1,7 @@
 using System.Text.Json;
 using System.Text.Json.Nodes;
 using Jarvis.Safety;
+using Jarvis.Server.Platform.Http;
 using ModelContextProtocol.Protocol;
 using Tool = Jarvis.Safety.Tool;
 
@@ -135,7 +136,7 @@ internal static class McpResults
         return result;
     }
 
-    public static string GetApprovalUrl(string approval, string baseUrl) => $"{baseUrl}/approvals/{approval}";
+    public static string GetApprovalUrl(string approval, string baseUrl) => baseUrl + DashboardLinks.Approval(approval);
 
     private static string FormatApprovalRequired(Approval approval, string baseUrl) =>
         $"APPROVAL_REQUIRED id={approval.Id} url={GetApprovalUrl(approval.Id, baseUrl)}\nA signed-in user must "

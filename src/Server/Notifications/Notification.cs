@@ -58,6 +58,22 @@ internal sealed record Notification
     public string? Path { get; init; }
     public string? Cluster { get; init; }
     public string? Target { get; init; }
+
+    /// <summary>The display name of <see cref="Cluster"/>.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public string? ClusterName
+    {
+        get;
+        init => field = value is null ? null : Sanitize(value.ReplaceLineEndings(" "), MaxTitleLength);
+    }
+
+    /// <summary>The notification is about the demo.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public bool Simulated { get; init; }
+
+    /// <summary>When an approval request expires.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public DateTimeOffset? ExpiresAt { get; init; }
     public required DateTimeOffset At { get; init; }
 
     /// <summary>The problem is resolved, or the approval is decided.</summary>
@@ -84,19 +100,32 @@ internal sealed record Notification
 
     /// <summary>The title, prefixed with the severity or state.</summary>
     [JsonIgnore]
-    public string Headline =>
+    public string Headline => MarkSimulated(TitleWithState, Simulated);
+
+    /// <summary>The text, followed by the cluster.</summary>
+    [JsonIgnore]
+    public string Details => ClusterName is null ? Text : $"{Text}\nCluster: {ClusterName}".TrimStart();
+
+    /// <summary>The line that stands for this notification in a combined message.</summary>
+    [JsonIgnore]
+    public string ListItem =>
+        FormatListItem(AwaitsApproval ? $"{Headline} (fix awaits approval)" : Headline, ClusterName);
+
+    private string TitleWithState =>
         (Kind, Over, Severity) switch
         {
             (NotificationKind.Problem, true, _) => $"Resolved: {Title}",
             (NotificationKind.Problem, _, Severity.Critical) => $"Critical: {Title}",
             (NotificationKind.Problem, _, > Severity.Info) => $"Warning: {Title}",
             (NotificationKind.Approval, false, _) => $"Approval needed: {Title}",
+            (NotificationKind.Approval, true, _) => $"Request closed: {Title}",
             _ => Title,
         };
 
-    /// <summary>The line that stands for this notification in a combined message.</summary>
-    [JsonIgnore]
-    public string ListItem => AwaitsApproval ? $"- {Headline} (fix awaits approval)" : $"- {Headline}";
+    public static string FormatListItem(string text, string? cluster) =>
+        cluster is null ? $"- {text}" : $"- {cluster}: {text}";
+
+    public static string MarkSimulated(string text, bool isSimulated) => isSimulated ? $"[Simulated] {text}" : text;
 
     private static string Sanitize(string text, int maxLength)
     {

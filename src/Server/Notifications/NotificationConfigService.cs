@@ -138,7 +138,7 @@ internal sealed partial class NotificationConfigService(
                 Severity = Severity.Info,
                 Title = $"Test notification for {channel.Name}",
                 Text = $"{actor} sent this test. Notifications from Jarvis will arrive here.",
-                Path = "/settings/notifications",
+                Path = DashboardLinks.NotificationSettings,
                 At = time.GetUtcNow(),
             };
             try

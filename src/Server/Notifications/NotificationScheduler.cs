@@ -6,6 +6,7 @@ using Jarvis.Server.Notifications.Channels;
 using Jarvis.Server.Notifications.Outbox;
 using Jarvis.Server.Notifications.Routing;
 using Jarvis.Server.Platform.Inputs;
+using Jarvis.Server.Platform.Scheduling;
 
 namespace Jarvis.Server.Notifications;
 
@@ -21,13 +22,14 @@ internal sealed partial class NotificationScheduler(
     EventsOptions eventOptions,
     LiveClusters clusters,
     IHealthSource health,
+    ISimulatedSources demo,
     TimeProvider time,
     ILogger<NotificationScheduler> log
 ) : BackgroundService
 {
+    public static readonly TimeSpan TickInterval = TimeSpan.FromMinutes(1);
     private const int MaxListed = 20;
     private const int RetentionDays = 30;
-    private static readonly TimeSpan TickInterval = TimeSpan.FromMinutes(1);
     private static readonly TimeSpan Day = TimeSpan.FromDays(1);
     private static readonly TimeSpan MaxDigestDelay = TimeSpan.FromHours(3);
 
@@ -118,25 +120,34 @@ internal sealed partial class NotificationScheduler(
         if (resolved.Count > 0)
         {
             lines.Add(
-                $"Resolved:\n{string.Join('\n', resolved.Take(MaxListed).Select(s => $"- {s.Event.Summary}"))}"
+                $"Resolved:\n{string.Join('\n', resolved.Take(MaxListed).Select(FormatItem))}"
                     + (resolved.Count > MaxListed ? "\n- and more" : "")
             );
         }
 
         if (open.Count > 0)
         {
-            lines.Add($"Open and not acknowledged:\n{string.Join('\n', open.Select(n => $"- {n.Headline}"))}");
+            lines.Add($"Open and not acknowledged:\n{string.Join('\n', open.Select(n => n.ListItem))}");
         }
 
         if (findings.Items.Count > 0)
         {
-            lines.Add(
-                $"New health check findings:\n{string.Join('\n', findings.Items.Select(f => $"- {f.Event.Summary}"))}"
-            );
+            lines.Add($"New health check findings:\n{string.Join('\n', findings.Items.Select(FormatItem))}");
         }
 
-        var states = clusters.All.Where(c => !c.Entry.Paused).Select(c => health.GetHealth(c).State).ToList();
-        lines.AddRange(states.Where(s => s.Level is not HealthLevel.Healthy).Select(s => $"{s.Cluster}: {s.Summary}"));
+        var monitored = clusters
+            .All.Where(c => !c.Entry.Paused)
+            .Select(c => (c.Entry, health.GetHealth(c).State))
+            .ToList();
+        var states = monitored.ConvertAll(c => c.State);
+        // The demo is always listed, because the counts include it.
+        lines.AddRange(
+            monitored
+                .Where(c => c.Entry.IsDemo || c.State.Level is not HealthLevel.Healthy)
+                .Select(c => Notification.MarkSimulated($"{c.Entry.Name}: {c.State.Summary}", c.Entry.IsDemo))
+        );
+        var isSimulated =
+            monitored.Count > 0 && monitored.TrueForAll(c => c.Entry.IsDemo) && open.All(n => n.Simulated);
         var summary =
             $"Daily digest: {GetDigestHeadline(await outbox.CountOpenThreadsAsync(cancellationToken), states)}";
         await events.AppendAsync(
@@ -147,7 +158,13 @@ internal sealed partial class NotificationScheduler(
                 Source = Source.Monitor,
                 Summary = summary,
                 Data = JsonSerializer.SerializeToElement(
-                    new DigestView(string.Join("\n", lines), opened.Count, resolved.Count, escalated.Count),
+                    new DigestView(
+                        string.Join("\n", lines),
+                        opened.Count,
+                        resolved.Count,
+                        escalated.Count,
+                        isSimulated
+                    ),
                     NotificationsJson.Default.DigestView
                 ),
             },
@@ -176,6 +193,15 @@ internal sealed partial class NotificationScheduler(
         }
     }
 
+    private string FormatItem(EventRow row)
+    {
+        var cluster = row.Event.Cluster is { } key ? clusters.Find(key)?.Entry.Name : null;
+        return Notification.FormatListItem(
+            Notification.MarkSimulated(row.Event.Summary, demo.IsSimulated(row.Event)),
+            cluster
+        );
+    }
+
     /// <param name="openThreads">Open notification threads; they also cover problems outside any cluster.</param>
     /// <param name="states">The health of every cluster.</param>
     internal static string GetDigestHeadline(int openThreads, IReadOnlyList<HealthState> states)
@@ -199,7 +225,7 @@ internal sealed partial class NotificationScheduler(
 }
 
 /// <summary>The text of the daily digest and its incident counts.</summary>
-internal sealed record DigestView(string Text, int Opened, int Resolved, int Escalated);
+internal sealed record DigestView(string Text, int Opened, int Resolved, int Escalated, bool Simulated = false);
 
 /// <summary>
 /// Calls an external URL every few minutes. The service behind it raises an alarm when the calls stop.
@@ -207,7 +233,7 @@ internal sealed record DigestView(string Text, int Opened, int Resolved, int Esc
 internal sealed class Heartbeat(ChannelHttpClient http, ChannelSecrets secrets, TimeProvider time)
 {
     private const string SecretName = "heartbeat";
-    private DateTimeOffset _lastSentAt;
+    private long? _lastSentAt;
 
     /// <summary>The result of the last heartbeat, or null before the first.</summary>
     public LastDeliveryAttempt? LastAttempt { get; private set; }
@@ -225,28 +251,32 @@ internal sealed class Heartbeat(ChannelHttpClient http, ChannelSecrets secrets, 
             secrets.Write(SecretName, address);
         }
 
-        _lastSentAt = default;
+        _lastSentAt = null;
         LastAttempt = null;
     }
 
     public async Task SendIfDueAsync(TimeSpan interval, CancellationToken cancellationToken)
     {
-        if (!IsSet || time.GetUtcNow() - _lastSentAt < interval)
+        var isDue =
+            _lastSentAt is not { } last
+            || TickSchedule.IsDue(time.GetElapsedTime(last), interval, NotificationScheduler.TickInterval);
+        if (!isDue || !IsSet)
         {
             return;
         }
 
-        _lastSentAt = time.GetUtcNow();
+        _lastSentAt = time.GetTimestamp();
+        var sentAt = time.GetUtcNow();
         try
         {
             var address = PastedText.Clean(secrets.Read(SecretName));
             using var request = new HttpRequestMessage(HttpMethod.Get, address);
             var (response, _) = await http.SendAsync(request, [address], cancellationToken);
-            LastAttempt = new(_lastSentAt, true, response);
+            LastAttempt = new(sentAt, true, response);
         }
         catch (Exception e) when (e is ChannelException or IOException or UnauthorizedAccessException)
         {
-            LastAttempt = new(_lastSentAt, false, e.Message);
+            LastAttempt = new(sentAt, false, e.Message);
         }
     }
 }

@@ -3,6 +3,7 @@ using System.Data.Common;
 using System.Security.Claims;
 using System.Text.Json;
 using System.Text.Json.Serialization;
+using Jarvis.Server.Events;
 using Jarvis.Server.Notifications.Channels;
 using Jarvis.Server.Notifications.Outbox;
 using Jarvis.Server.Notifications.Routing;
@@ -185,6 +186,7 @@ internal static class NotificationsApi
 [JsonSerializable(typeof(Notification))]
 [JsonSerializable(typeof(AlertEventData))]
 [JsonSerializable(typeof(IncidentEventData))]
+[JsonSerializable(typeof(ApprovalEventData))]
 [JsonSerializable(typeof(DigestView))]
 [JsonSerializable(typeof(Dictionary<string, string>))]
 internal sealed partial class NotificationsJson : JsonSerializerContext;

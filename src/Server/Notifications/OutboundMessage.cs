@@ -25,5 +25,5 @@ internal sealed record OutboundMessage(
     /// <summary>The text, followed by the link.</summary>
     public string Body => $"{Text}\n{Link}".Trim();
 
-    private string Content => Notification.Document ?? Notification.Text;
+    private string Content => Notification.Document ?? Notification.Details;
 }

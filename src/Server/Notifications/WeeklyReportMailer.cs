@@ -1,8 +1,10 @@
 using System.Globalization;
+using Jarvis.Server.Clusters.State;
 using Jarvis.Server.Events;
 using Jarvis.Server.Notifications.Channels;
 using Jarvis.Server.Notifications.Outbox;
 using Jarvis.Server.Notifications.Routing;
+using Jarvis.Server.Platform.Http;
 
 namespace Jarvis.Server.Notifications;
 
@@ -15,6 +17,7 @@ internal interface IWeeklyReportSource
 /// <summary>Queues the weekly report for every e-mail channel. The outbox delivers and retries it.</summary>
 internal sealed class WeeklyReportMailer(
     IWeeklyReportSource source,
+    LiveClusters clusters,
     ChannelStore store,
     NotificationEventConsumer consumer,
     NotificationOutbox outbox,
@@ -72,7 +75,8 @@ internal sealed class WeeklyReportMailer(
             Severity = Severity.Info,
             Title = headline,
             Document = text,
-            Path = "/report",
+            Simulated = clusters.All.Count > 0 && clusters.All.All(cluster => cluster.Entry.IsDemo),
+            Path = DashboardLinks.WeeklyReport,
             At = time.GetUtcNow(),
         };
         await consumer.EnqueueAsync(

@@ -110,7 +110,7 @@ public sealed partial class SetupLink(
             Environment.MachineName,
             LocalMachineNames.GetPrimaryAddress()
         );
-        var links = string.Join("\n    ", baseUrls.Select(url => $"{url}/setup#{token}"));
+        var links = string.Join("\n    ", baseUrls.Select(url => url + DashboardLinks.Setup(token)));
         LogPrinted();
         console.WriteLine(
             $"""

@@ -149,9 +149,9 @@ public sealed class ApprovalManagementTests : IDisposable
         Assert.False(_rig.Kernel.Invoker.Cancel(approval.AuditId, Rig.Otto));
         Assert.Equal((null, null, null), (approval.Run, approval.DecidedBy, approval.DecidedAt));
         Assert.Equal(approval.Id, Assert.Single(_rig.Kernel.Audit.Of(approval.AuditId)).Approval);
-        Assert.Contains(_rig.Cluster.Notices, n =>
-            n == new Notice(NoticeKind.ApprovalAsked, approval.Id, "stop_vm is waiting for approval.")
-        );
+        var notice = Assert.Single(_rig.Cluster.Notices, n => n.Kind is NoticeKind.ApprovalAsked);
+        Assert.Equal((approval.Id, "stop_vm is waiting for approval."), (notice.Id, notice.Text));
+        Assert.Equal((approval.Id, "101"), (notice.Approval?.Id, Assert.Single(notice.Targets).Target.Id));
     }
 
     [Fact]

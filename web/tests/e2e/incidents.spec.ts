@@ -1,9 +1,10 @@
 import { expect, test } from '@playwright/test'
 import type { IncidentPage, MonitorStatus, SettingsPage } from '../../src/contract/rest.gen.ts'
 import { FastClock } from '../support/clock.ts'
-import { checkAccessibility, collectPageErrors, signIn } from '../support/pageHelpers.ts'
+import { checkAccessibility, collectPageErrors, signIn, waitForPageLoad } from '../support/pageHelpers.ts'
 import { proxmoxRequest } from '../support/proxmox.ts'
 import { sendApiRequest } from '../support/send.ts'
+import { serverLinks } from '../support/serverLinks.ts'
 import { Server, Simulator } from '../support/stack.ts'
 
 interface SimulatorState {
@@ -86,7 +87,8 @@ test.describe('on a phone', () => {
     await proxmoxRequest(lab, 'PUT', '/nodes/pve2/qemu/102/config', { name: 'db-renamed' })
     await server.kill()
     await server.run()
-    await signIn(page, server.url, `/c/lab/incidents/${incident?.id}`)
+    await signIn(page, server.url, `/incidents/${incident?.id}`)
+    await expect(page).toHaveURL(`${server.url}/c/lab/incidents/${incident?.id}`)
     const reviewButton = page.getByRole('button', { name: 'Review fix' })
     await expect(reviewButton).toBeInViewport()
     await reviewButton.tap()
@@ -97,6 +99,22 @@ test.describe('on a phone', () => {
     await dialog.getByRole('button', { name: 'Approve' }).tap()
     await expect(page.locator('.incident-state')).toHaveText('Resolved')
     expect(await getGuestStatus(102)).toBe('running')
+
+    // The link of the first notification still finds the incident.
+    await page.goto(`${server.url}/incidents?alert=${incident?.alerts[0]}`)
+    await expect(page).toHaveURL(`${server.url}/c/lab/incidents/${incident?.id}`)
+  })
+
+  test('every link of the server opens a page without an error', async ({ page }) => {
+    const pageErrors = collectPageErrors(page)
+    await signIn(page, server.url, '/feed')
+    // These pages need a token or parameters, and have their own tests.
+    for (const { url } of serverLinks.filter(({ name }) => name !== 'Setup' && name !== 'OAuthConsent')) {
+      await page.goto(server.url + url)
+      await waitForPageLoad(page)
+      await expect(page.getByRole('heading', { level: 1 }), url).not.toHaveText(/Not found|Access denied/)
+    }
+    expect(pageErrors.filter((error) => !error.includes('404'))).toEqual([])
   })
 })
 

@@ -5,6 +5,7 @@ using Jarvis.Server.Assistant.Models;
 using Jarvis.Server.Cameras.Frigate;
 using Jarvis.Server.Cameras.Streaming;
 using Jarvis.Server.Operations;
+using Jarvis.Server.Platform.Http;
 
 namespace Jarvis.Server.Cameras.Tools;
 
@@ -169,14 +170,14 @@ internal sealed class CameraTools(
         var cameraInfo = await QueryNvrAsync(() => Task.FromResult(queryService.Find(camera)));
         return cameraInfo.Online is false
             ? throw new ReadFailedException($"{cameraInfo.Title} is not sending video.")
-            : new(cameraInfo.Name, cameraInfo.Title, true, $"/cameras/{cameraInfo.Name}");
+            : new(cameraInfo.Name, cameraInfo.Title, true, DashboardLinks.Camera(cameraInfo.Name));
     }
 
     [Tool(Tier.Green, Outside = false), Description("Closes a camera's live feed in this conversation.")]
     public async Task<LiveFeed> CloseLiveFeedAsync([Length(1, 64), Description(CameraDescription)] string camera)
     {
         var cameraInfo = await QueryNvrAsync(() => Task.FromResult(queryService.Find(camera)));
-        return new(cameraInfo.Name, cameraInfo.Title, false, $"/cameras/{cameraInfo.Name}");
+        return new(cameraInfo.Name, cameraInfo.Title, false, DashboardLinks.Camera(cameraInfo.Name));
     }
 
     private static Plan PlanAnalyzeCameraSnapshot(string camera) =>

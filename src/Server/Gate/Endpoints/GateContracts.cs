@@ -2,6 +2,7 @@ using System.Text.Json;
 using System.Text.Json.Serialization;
 using Jarvis.Safety;
 using Jarvis.Server.Auth.SecondFactors;
+using Jarvis.Server.Events;
 
 namespace Jarvis.Server.Gate.Endpoints;
 
@@ -253,5 +254,6 @@ public sealed record AuditPage(IReadOnlyList<AuditRowView> Items, long? Next);
 [JsonSerializable(typeof(ConfigurationWarningsView))]
 [JsonSerializable(typeof(Policy))]
 [JsonSerializable(typeof(AuditVerification))]
+[JsonSerializable(typeof(ApprovalEventData))]
 [JsonSerializable(typeof(string))]
 internal sealed partial class GateJson : JsonSerializerContext;

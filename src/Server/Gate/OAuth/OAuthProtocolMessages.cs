@@ -1,4 +1,5 @@
 using System.Text.Json.Serialization;
+using Jarvis.Server.Platform.Http;
 
 namespace Jarvis.Server.Gate.OAuth;
 
@@ -29,7 +30,7 @@ internal sealed record AuthorizationServerMetadata(string Issuer)
     public static readonly string[] AuthMethods = ["none", "client_secret_post", "client_secret_basic"];
 
     /// <summary>The consent page of the web UI.</summary>
-    public string AuthorizationEndpoint => $"{Issuer}/oauth/authorize";
+    public string AuthorizationEndpoint => Issuer + DashboardLinks.OAuthConsent;
     public string TokenEndpoint => $"{Issuer}/api/oauth/token";
     public string RegistrationEndpoint => $"{Issuer}/api/oauth/register";
     public string RevocationEndpoint => $"{Issuer}/api/oauth/revoke";

@@ -179,6 +179,11 @@ internal sealed class ClusterStateTracker(IReadOnlyList<Alert> active, IReadOnly
             GuestConditions.Add(guest, detector, unreachableNodes, context, conditions);
         }
 
+        if (unreachableNodes.Count > 0)
+        {
+            AffectedGuests.AddToOutages(conditions);
+        }
+
         if (_guests.Count > view.Guests.Count)
         {
             foreach (

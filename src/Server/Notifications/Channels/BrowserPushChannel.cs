@@ -3,6 +3,7 @@ using System.Security.Cryptography;
 using System.Text.Json.Nodes;
 using Jarvis.Safety;
 using Jarvis.Server.Events;
+using Jarvis.Server.Platform.Http;
 using Jarvis.Server.Platform.Inputs;
 using Lib.Net.Http.WebPush;
 using Lib.Net.Http.WebPush.Authentication;
@@ -64,7 +65,7 @@ internal sealed class BrowserPushChannel(ChannelHttpClient http, PushKeys keys) 
             {
                 ["title"] = notification.Headline,
                 ["body"] = text,
-                ["href"] = notification.Path ?? "/",
+                ["href"] = notification.Path ?? DashboardLinks.Overview,
                 ["tag"] = notification.Thread,
                 ["quiet"] = notification.Over,
             }.ToJsonString();

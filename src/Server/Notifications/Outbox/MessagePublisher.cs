@@ -1,5 +1,6 @@
 using Jarvis.Server.Events;
 using Jarvis.Server.Notifications.Channels;
+using Jarvis.Server.Platform.Http;
 
 namespace Jarvis.Server.Notifications.Outbox;
 
@@ -48,7 +49,7 @@ internal sealed class MessagePublisher(
             Severity = Severity.Info,
             Title = title,
             Text = $"Sent on behalf of {author}.",
-            Path = "/",
+            Path = DashboardLinks.Overview,
             At = time.GetUtcNow(),
         };
         await consumer.EnqueueAsync(

@@ -50,6 +50,11 @@ internal sealed class NotificationAggregator(
             notification = notification with { Severity = previous.Severity };
         }
 
+        if (notification.Kind is NotificationKind.Approval)
+        {
+            notification = CompleteApproval(notification, previous);
+        }
+
         var isSilenced = notification.SilencedUntil > now;
         var shouldAlert =
             !isSilenced
@@ -104,6 +109,28 @@ internal sealed class NotificationAggregator(
     public void Enqueue(Notification notification, long channel) =>
         Insert(notification, new([channel], null), shouldAlert: true, now);
 
+    private Notification CompleteApproval(Notification notification, Notification? request)
+    {
+        // The decision replaces the request's message, which must still say what was requested.
+        if (notification.Over && request is not null)
+        {
+            return request with { Text = notification.Title, At = notification.At, Over = true };
+        }
+
+        var zone = NotificationRouter.GetTimeZone(_settings).Id;
+        return notification.ExpiresAt is { } expiry
+            ? notification with
+            {
+                Text = $"{notification.Text}\nExpires at {FormatTime(expiry)} ({zone}).",
+            }
+            : notification;
+    }
+
+    private string FormatTime(DateTimeOffset time) =>
+        TimeZoneInfo
+            .ConvertTime(time, NotificationRouter.GetTimeZone(_settings))
+            .ToString("HH:mm", CultureInfo.InvariantCulture);
+
     private void Enqueue(Notification notification, bool shouldAlert)
     {
         foreach (
@@ -121,12 +148,7 @@ internal sealed class NotificationAggregator(
                 ? notification
                 : notification with
                 {
-                    Text =
-                        $"{notification.Text}\nOccurred at "
-                        + TimeZoneInfo
-                            .ConvertTime(notification.At, NotificationRouter.GetTimeZone(_settings))
-                            .ToString("HH:mm", CultureInfo.InvariantCulture)
-                        + ".",
+                    Text = $"{notification.Text}\nOccurred at {FormatTime(notification.At)}.",
                 };
             var updateMode = channels.First(c => c.Key == path.Channels[0]).Value;
             var isDecided = notification is { Kind: NotificationKind.Approval, Over: true };

@@ -14,6 +14,7 @@ internal sealed partial class NotificationEventConsumer(
     ChannelStore store,
     ChannelSender sender,
     LiveClusters clusters,
+    ISimulatedSources demo,
     TimeProvider time,
     ILogger<NotificationEventConsumer> log
 ) : BackgroundService
@@ -174,7 +175,7 @@ internal sealed partial class NotificationEventConsumer(
     {
         try
         {
-            return NotificationFactory.FromEvent(row);
+            return NotificationFactory.FromEvent(row) is { } notification ? AddOrigin(notification, row.Event) : null;
         }
         catch (JsonException e)
         {
@@ -182,6 +183,16 @@ internal sealed partial class NotificationEventConsumer(
             return null;
         }
     }
+
+    private Notification AddOrigin(Notification notification, NewEvent source) =>
+        notification with
+        {
+            ClusterName = notification.Cluster is { } key ? clusters.Find(key)?.Entry.Name : null,
+            // An approval request has its cluster and target only in the event's data.
+            Simulated =
+                notification.Simulated
+                || demo.IsSimulated(source with { Cluster = notification.Cluster, Target = notification.Target }),
+        };
 
     private IReadOnlyList<string> GetGuestTags(Notification notification) =>
         notification is { Cluster: { } key, Target: ['g', 'u', 'e', 's', 't', '/', .. var vmid] }

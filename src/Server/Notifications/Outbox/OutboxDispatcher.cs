@@ -1,6 +1,7 @@
 using System.Collections.Concurrent;
 using System.Data.Common;
 using Jarvis.Server.Notifications.Channels;
+using Jarvis.Server.Platform.Http;
 
 namespace Jarvis.Server.Notifications.Outbox;
 
@@ -223,8 +224,13 @@ internal sealed partial class OutboxDispatcher(
             delivery.IsPossibleDuplicate
         );
 
-    private OutboundMessage CreateCombinedMessage(IReadOnlyList<Delivery> deliveries, Uri? address) =>
-        new(
+    private OutboundMessage CreateCombinedMessage(IReadOnlyList<Delivery> deliveries, Uri? address)
+    {
+        // The list of incidents has a button for each proposed fix.
+        var path = deliveries.Any(d => d.Notification.AwaitsApproval)
+            ? DashboardLinks.Incidents
+            : DashboardLinks.Overview;
+        return new(
             $"{deliveries[0].Key}.{deliveries.Count}",
             new()
             {
@@ -236,12 +242,14 @@ internal sealed partial class OutboxDispatcher(
                     '\n',
                     deliveries.OrderByDescending(d => d.Notification.Severity).Select(d => d.Notification.ListItem)
                 ),
-                Path = "/",
+                Path = path,
+                Simulated = deliveries.All(d => d.Notification.Simulated),
                 At = time.GetUtcNow(),
             },
-            CreateLink(address, "/"),
+            CreateLink(address, path),
             IsPossibleDuplicate: deliveries.Any(d => d.IsPossibleDuplicate)
         );
+    }
 
     private static Uri? CreateLink(Uri? address, string? path) =>
         address is null || path is null ? null : new Uri(address, path);

@@ -1,6 +1,7 @@
 using System.Text.Json;
 using System.Text.Json.Serialization;
 using Jarvis.Server.Events;
+using Jarvis.Server.Platform.Http;
 
 namespace Jarvis.Server.Notifications.Routing;
 
@@ -24,32 +25,24 @@ internal static class NotificationFactory
             && data.Deserialize(NotificationsJson.Default.IncidentEventData) is { } incident
                 ? Create(row, incident)
                 : null,
-            "approval" when row.Event.Correlation is { } id => CreateBasic(
-                row,
-                $"approval {id}",
-                NotificationKind.Approval,
-                $"/approvals/{id}"
-            ) with
-            {
-                Over = row.Event.Type is "approval.decided",
-                Severity = Severity.Warning,
-            },
-            "digest" => CreateBasic(row, $"event {row.Id}", NotificationKind.Digest, "/") with
+            "approval" when row.Event.Correlation is { } id => CreateApproval(row, id),
+            "digest" => CreateBasic(row, $"event {row.Id}", NotificationKind.Digest, DashboardLinks.Overview) with
             {
                 Text = GetString(row.Event.Data, "text"),
+                Simulated = row.Event.Data?.Deserialize(NotificationsJson.Default.DigestView)?.Simulated is true,
             },
-            "reminder" => CreateBasic(row, $"event {row.Id}", NotificationKind.Message, "/"),
+            "reminder" => CreateBasic(row, $"event {row.Id}", NotificationKind.Message, DashboardLinks.Overview),
             "schedule" when row.Event.Severity >= Severity.Warning => CreateBasic(
                 row,
                 $"event {row.Id}",
                 NotificationKind.Problem,
-                "/automation/runs"
+                DashboardLinks.ScheduleRuns(row.Event.Cluster)
             ),
             "camera" when row.Event.Type is "camera.offline" or "camera.online" => CreateBasic(
                 row,
                 $"{row.Event.Target ?? "cameras"}",
                 NotificationKind.Problem,
-                "/cameras"
+                DashboardLinks.Cameras
             ) with
             {
                 Over = row.Event.Type is "camera.online",
@@ -59,13 +52,13 @@ internal static class NotificationFactory
                 row,
                 $"visitor {id}",
                 row.Event.Severity >= Severity.Warning ? NotificationKind.Problem : NotificationKind.Visitor,
-                "/cameras/seen"
+                DashboardLinks.CameraEvents
             ),
             "camera" when row.Event is { Type: "camera.face", Correlation: { } id } => CreateBasic(
                 row,
                 $"visitor {id}",
                 NotificationKind.Problem,
-                "/cameras/seen"
+                DashboardLinks.CameraEvents
             ) with
             {
                 Over = true,
@@ -74,7 +67,7 @@ internal static class NotificationFactory
                 row,
                 "home",
                 NotificationKind.Problem,
-                "/home"
+                DashboardLinks.SmartHome
             ) with
             {
                 Over = row.Event.Type is "home.online",
@@ -83,38 +76,40 @@ internal static class NotificationFactory
                 row,
                 $"event {row.Id}",
                 NotificationKind.Problem,
-                "/backups/drills"
+                DashboardLinks.RestoreDrills(row.Event.Cluster)
             ),
             // A user who starts a backup sees its error in the web UI.
             "host-config" when row.Event is { Type: "host-config.failed", Actor: null } => CreateBasic(
                 row,
                 $"event {row.Id}",
                 NotificationKind.Problem,
-                "/backups/hosts"
+                DashboardLinks.HostBackups(row.Event.Cluster)
             ),
             "guest-update" when row.Event.Severity >= Severity.Warning => CreateBasic(
                 row,
                 $"event {row.Id}",
                 NotificationKind.Problem,
-                "/automation/guest-updates"
+                DashboardLinks.GuestUpdates(row.Event.Cluster)
             ),
             "rolling-update" when row.Event.Severity >= Severity.Warning => CreateBasic(
                 row,
                 $"event {row.Id}",
                 NotificationKind.Problem,
-                "/automation/rolling-updates"
+                DashboardLinks.RollingUpdates(row.Event.Cluster)
             ),
             "ssh" when row.Event.Severity >= Severity.Critical => CreateBasic(
                 row,
                 $"event {row.Id}",
                 NotificationKind.Problem,
-                "/settings/ssh"
+                DashboardLinks.SshSettings
             ),
             "safety" or "events" or "home" when row.Event.Severity >= Severity.Warning => CreateBasic(
                 row,
                 $"event {row.Id}",
                 NotificationKind.Problem,
-                row.Event.Type.StartsWith("home.", StringComparison.Ordinal) ? "/home" : "/feed"
+                row.Event.Type.StartsWith("home.", StringComparison.Ordinal)
+                    ? DashboardLinks.SmartHome
+                    : DashboardLinks.Activity(row.Event.Cluster)
             ),
             _ => null,
         };
@@ -134,9 +129,38 @@ internal static class NotificationFactory
             Known = kind is not NotificationKind.Approval,
         };
 
-    /// <summary>An alert is sent before its incident exists, so the link names the alert and the page finds the incident.</summary>
+    private static Notification CreateApproval(EventRow row, string id)
+    {
+        var notification = CreateBasic(
+            row,
+            $"approval {id}",
+            NotificationKind.Approval,
+            DashboardLinks.Approval(id)
+        ) with
+        {
+            Over = row.Event.Type is "approval.decided",
+            Severity = Severity.Warning,
+        };
+        if (row.Event.Data?.Deserialize(NotificationsJson.Default.ApprovalEventData) is not { } request)
+        {
+            return notification;
+        }
+
+        return notification with
+        {
+            Title = request.Action,
+            Text = JoinLines([
+                request.Guests is null ? "" : $"Guests: {request.Guests}",
+                $"Requested by {request.Requester}.",
+            ]),
+            Cluster = request.Cluster,
+            Target = request.Target,
+            ExpiresAt = request.ExpiresAt,
+        };
+    }
+
     private static Notification Create(EventRow row, AlertEventData alert) =>
-        CreateBasic(row, alert.Id, NotificationKind.Problem, $"/incidents?alert={Uri.EscapeDataString(alert.Id)}") with
+        CreateBasic(row, alert.Id, NotificationKind.Problem, DashboardLinks.Alert(alert.Id)) with
         {
             Severity = ParseSeverity(alert.Severity),
             Title = alert.Summary,
@@ -154,7 +178,7 @@ internal static class NotificationFactory
             row,
             incident.Alerts is [var first, ..] ? first : incident.Id,
             NotificationKind.Problem,
-            $"/incidents/{incident.Id}"
+            DashboardLinks.Incident(incident.Id)
         ) with
         {
             Severity = ParseSeverity(incident.Severity),

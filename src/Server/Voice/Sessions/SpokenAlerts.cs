@@ -31,6 +31,10 @@ internal static class SpokenAlerts
         ];
     }
 
-    private static string ToSentence(Notification alert) =>
-        SentenceSplitter.Split(alert.Headline).FirstOrDefault("There is an alert on the dashboard.");
+    private static string ToSentence(Notification alert)
+    {
+        var headline = (alert with { Simulated = false }).Headline;
+        var sentence = SentenceSplitter.Split(headline).FirstOrDefault("There is an alert on the dashboard.");
+        return alert.Simulated ? $"Simulated: {sentence}" : sentence;
+    }
 }

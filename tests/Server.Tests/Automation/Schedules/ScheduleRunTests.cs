@@ -123,7 +123,7 @@ public sealed class ScheduleRunTests
             Assert.False(timeout.IsCancellationRequested, "No event was posted.");
         }
 
-        Assert.Equal("/automation/runs", NotificationFactory.FromEvent(missed)?.Path);
+        Assert.Equal("/c/lab1/automation/runs", NotificationFactory.FromEvent(missed)?.Path);
     }
 
     [Fact]

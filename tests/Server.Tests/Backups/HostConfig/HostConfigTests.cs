@@ -107,7 +107,7 @@ public sealed class HostConfigTests
     }
 
     [Theory]
-    [InlineData(null, "/backups/hosts")]
+    [InlineData(null, "/c/lab/backups/hosts")]
     [InlineData("admin", null)]
     public void Only_a_failed_daily_backup_is_notified(string? user, string? path)
     {

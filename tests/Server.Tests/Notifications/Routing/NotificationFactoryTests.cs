@@ -50,7 +50,7 @@ public sealed class NotificationFactoryTests
     [Theory]
     [InlineData("alert.raised", "/incidents?alert=a1")]
     [InlineData("home.sensor", "/home")]
-    [InlineData("safety.kill", "/feed")]
+    [InlineData("safety.kill", "/activity")]
     public void A_problem_links_to_the_page_that_shows_it(string type, string path)
     {
         var problem = new NewEvent

@@ -47,7 +47,13 @@ internal sealed class WeeklyReportBuilder(
     public async Task<(string Headline, string Text)> CreateTextAsync(CancellationToken cancellationToken)
     {
         var report = await CreateAsync(cancellationToken);
-        return (WeeklyReportText.GetHeadline(report), WeeklyReportText.Format(report));
+        var marked = report.Clusters.Select(cluster =>
+            cluster with
+            {
+                Name = Notification.MarkSimulated(cluster.Name, clusters.Find(cluster.Cluster)?.Entry.IsDemo is true),
+            }
+        );
+        return (WeeklyReportText.GetHeadline(report), WeeklyReportText.Format(report with { Clusters = [.. marked] }));
     }
 
     /// <summary>Groups the findings that are not ignored. New findings come first within a kind.</summary>

@@ -1,6 +1,7 @@
 using Jarvis.Safety;
 using Jarvis.Server.Monitoring.Incidents;
 using Jarvis.Server.Monitoring.Remediation;
+using Jarvis.Server.Platform.Formatting;
 
 namespace Jarvis.Server.Monitoring.Runbooks.Custom;
 
@@ -152,7 +153,7 @@ internal sealed class CustomRunbook(
         var arguments = placeholders.Expand(step.Args);
         return new RemediationPlan.Call(
             arguments,
-            $"Run {step.Tool} ({position})",
+            $"{ToolTitles.Format(step.Tool)} ({position})",
             UnprovenStops.GetApprovalReason(step.Tool, arguments, context)
         );
     }

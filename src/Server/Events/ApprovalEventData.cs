@@ -1,0 +1,20 @@
+namespace Jarvis.Server.Events;
+
+/// <summary>
+/// The data of an <c>approval.asked</c> event. The cluster and target are not in the event's own fields, which would
+/// show the request to every user who can see the target.
+/// </summary>
+/// <param name="Action">The action and its targets, in words.</param>
+/// <param name="Requester">The user, client or runbook that requested the action.</param>
+/// <param name="Guests">The affected guests that <paramref name="Action"/> does not name, or null.</param>
+/// <param name="Cluster">The key of the targets' cluster.</param>
+/// <param name="Target">The main target, in the form of <see cref="NewEvent.Target"/>. Null if there are several.</param>
+/// <param name="ExpiresAt">When the request expires.</param>
+internal sealed record ApprovalEventData(
+    string Action,
+    string Requester,
+    string? Guests,
+    string? Cluster,
+    string? Target,
+    DateTimeOffset ExpiresAt
+);

@@ -1,0 +1,46 @@
+namespace Jarvis.Server.Platform.Http;
+
+/// <summary>
+/// The path of every dashboard page that the server links to. <c>make gen</c> writes an example of each to
+/// <c>web/tests/support/serverLinks.gen.tsv</c>, which a web test checks against the router.
+/// </summary>
+/// <remarks>A null cluster selects the page for all clusters.</remarks>
+internal static class DashboardLinks
+{
+    public const string Overview = "/";
+    public const string Incidents = "/incidents";
+    public const string WeeklyReport = "/report";
+    public const string SmartHome = "/home";
+    public const string Cameras = "/cameras";
+    public const string CameraEvents = "/cameras/seen";
+    public const string NotificationSettings = "/settings/notifications";
+    public const string SshSettings = "/settings/ssh";
+    public const string OAuthConsent = "/oauth/authorize";
+
+    /// <summary>The page looks up the incident's cluster.</summary>
+    public static string Incident(string id) => $"{Incidents}/{Uri.EscapeDataString(id)}";
+
+    /// <summary>An alert is sent before its incident exists, so the page looks up the incident.</summary>
+    public static string Alert(string id) => $"{Incidents}?alert={Uri.EscapeDataString(id)}";
+
+    public static string Approval(string id) => $"/approvals/{Uri.EscapeDataString(id)}";
+
+    public static string Camera(string name) => $"{Cameras}/{Uri.EscapeDataString(name)}";
+
+    public static string Setup(string token) => $"/setup#{token}";
+
+    public static string Activity(string? cluster) => InCluster(cluster, "/activity");
+
+    public static string ScheduleRuns(string? cluster) => InCluster(cluster, "/automation/runs");
+
+    public static string GuestUpdates(string? cluster) => InCluster(cluster, "/automation/guest-updates");
+
+    public static string RollingUpdates(string? cluster) => InCluster(cluster, "/automation/rolling-updates");
+
+    public static string RestoreDrills(string? cluster) => InCluster(cluster, "/backups/drills");
+
+    public static string HostBackups(string? cluster) => InCluster(cluster, "/backups/hosts");
+
+    private static string InCluster(string? cluster, string path) =>
+        string.IsNullOrEmpty(cluster) ? path : $"/c/{Uri.EscapeDataString(cluster)}{path}";
+}
