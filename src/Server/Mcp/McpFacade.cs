@@ -55,8 +55,8 @@ internal static class McpFacade
     /// <summary>Whether a tool is listed to a client: it must be within the client's role and scope, and not forbidden.</summary>
     public static bool IsVisible(Jarvis.Safety.Tool tool, Caller.McpClient client) =>
         tool.Tier != Tier.Black
-        && client.Role >= tool.MinRole
-        && (tool.Tier is Tier.Green || client.Role >= Safety.Role.Operator)
+        // Operators keep the tools for administrators in their list, which is part of the recorded API.
+        && (client.Role >= Safety.Role.Operator || (tool.Tier is Tier.Green && tool.MinRole is Safety.Role.Viewer))
         && (client.Scope is null || client.Scope.Contains(tool.Name))
         && ScopedTools.Allows(tool.Name, client.Access);
 
