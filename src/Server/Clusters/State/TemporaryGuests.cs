@@ -15,6 +15,9 @@ internal sealed class TemporaryGuests
 
     public void Hide(int vmid) => _hiddenUntil[vmid] = DateTimeOffset.MaxValue;
 
+    /// <summary>Hides the guest, unless this VMID is already hidden.</summary>
+    public bool TryHide(int vmid) => _hiddenUntil.TryAdd(vmid, DateTimeOffset.MaxValue);
+
     /// <summary>Shows the guest with this VMID again, from the first poll at or after <paramref name="at"/>.</summary>
     public void Release(int vmid, DateTimeOffset at) => _hiddenUntil[vmid] = at;
 

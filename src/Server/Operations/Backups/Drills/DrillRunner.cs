@@ -12,6 +12,7 @@ namespace Jarvis.Server.Operations.Backups.Drills;
 /// of the last task for the success of the drill.
 /// </remarks>
 internal sealed partial class DrillRunner(
+    DrillVmidPicker vmidPicker,
     DrillRecorder recorder,
     DrillBootChecker bootChecker,
     DrillCleaner cleaner,
@@ -19,11 +20,6 @@ internal sealed partial class DrillRunner(
     TimeProvider time
 )
 {
-    // Far above the IDs that Proxmox suggests, so that no real guest inherits the ID with its tasks and backups. With
-    // nine digits, interface names such as fwbr900000000i10 would exceed Linux's limit.
-    private const int MinVmid = 90_000_000;
-    private const int MaxVmid = 99_999_999;
-
     /// <summary>Proxmox gives up on a proxied request after 30 s.</summary>
     private static readonly TimeSpan MaxRequestAge = TimeSpan.FromMinutes(2);
 
@@ -60,14 +56,7 @@ internal sealed partial class DrillRunner(
         }
 
         var source = spec.Source;
-        var vmid = RandomNumberGenerator.GetInt32(MinVmid, MaxVmid + 1);
-        if (!await source.Client.IsVmidFreeAsync(vmid, cancellationToken))
-        {
-            throw new TaskFailedException(
-                $"Cannot start a restore drill: the random VMID {vmid} is in use. Try again."
-            );
-        }
-
+        var vmid = await vmidPicker.ReserveAsync(source, cancellationToken);
         var now = time.GetUtcNow();
         var drill = new RestoreDrillEntity
         {
@@ -86,8 +75,16 @@ internal sealed partial class DrillRunner(
             RequestExpiresAt = now + MaxRequestAge,
             Message = "Restoring the backup.",
         };
-        await recorder.AddAsync(drill, cancellationToken);
-        source.Cluster.TemporaryGuests.Hide(vmid);
+        try
+        {
+            await recorder.AddAsync(drill, cancellationToken);
+        }
+        catch
+        {
+            source.Cluster.TemporaryGuests.Release(vmid, DateTimeOffset.MinValue);
+            throw;
+        }
+
         return drill;
     }
 

@@ -14,6 +14,7 @@ internal sealed class RestoreDrillTools(
     TargetResolver resolver,
     DrillPlanner planner,
     DrillRunner runner,
+    DrillVmidPicker vmidPicker,
     NodeShellService shellService
 )
 {
@@ -147,7 +148,11 @@ internal sealed class RestoreDrillTools(
             Summary =
                 $"Restore {BackupTools.DescribeBackup(source.Cluster, spec.Backup)} to a temporary guest on "
                 + $"{spec.Node}, boot it without network or host devices, {check}, then delete it.",
-            Changes = [new($"Temporary disks on {spec.Storage}", null, $"up to {Sizes.FormatGib(spec.RequiredBytes)}")],
+            Changes =
+            [
+                new($"Temporary disks on {spec.Storage}", null, $"up to {Sizes.FormatGib(spec.RequiredBytes)}"),
+                new("Temporary VMID", null, vmidPicker.RangeText),
+            ],
             Touches = [new(new(Kind.Node, spec.Node, source.Cluster.Key), Effect.Adds)],
             Binds = [spec.Backup.VolId, spec.Node, spec.Storage],
             Warnings = warnings,

@@ -10,7 +10,13 @@ internal static class RestoreDrillsSetup
     public static IHostApplicationBuilder AddRestoreDrills(this IHostApplicationBuilder builder)
     {
         builder
+            .Services.AddOptions<RestoreDrillsOptions>()
+            .BindConfiguration("RestoreDrills")
+            .ValidateDataAnnotations()
+            .ValidateOnStart();
+        builder
             .Services.AddSingleton<RestoreDrillStore>()
+            .AddSingleton<DrillVmidPicker>()
             .AddSingleton<IRestoreTestHistory>(services => services.GetRequiredService<RestoreDrillStore>())
             .AddSingleton<DrillPlanner>()
             .AddSingleton<DrillRecorder>()

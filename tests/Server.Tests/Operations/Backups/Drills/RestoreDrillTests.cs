@@ -40,6 +40,29 @@ public sealed class RestoreDrillTests
         Assert.Null(Assert.Single(await GetHistoryAsync(rig), r => r.Vmid == vmid).Error);
     }
 
+    [Fact]
+    public async Task Drill_takes_a_free_VMID_from_the_configured_range()
+    {
+        // Guests 100 to 106 exist.
+        await using var rig = await StartAsync(("RestoreDrills:MinVmid", "100"), ("RestoreDrills:MaxVmid", "107"));
+
+        var run = await rig.WaitForRunAsync(await BeginAsync(rig, 101), Step);
+
+        Assert.Equal(107, run.GetProperty("result").GetProperty("temporaryVmid").GetInt32());
+    }
+
+    [Fact]
+    public async Task Drill_fails_and_changes_no_guest_if_its_VMID_range_is_full()
+    {
+        await using var rig = await StartAsync(("RestoreDrills:MinVmid", "100"), ("RestoreDrills:MaxVmid", "106"));
+        var before = await rig.GetGuestStatesAsync();
+
+        var run = await rig.WaitForRunAsync(await BeginAsync(rig, 101), Step);
+
+        Assert.Contains("no free VMID from 100 to 106", run.GetProperty("why").GetString(), StringComparison.Ordinal);
+        Assert.Equal(before, await rig.GetGuestStatesAsync());
+    }
+
     [Theory]
     [Trait(TestLevel.Name, TestLevel.Full)]
     [InlineData("restore-unbootable", 102, "the guest agent did not respond")]
@@ -266,10 +289,14 @@ public sealed class RestoreDrillTests
         Assert.Equal((7, "[]"), (result.GetProperty("stages").GetInt32(), result.GetProperty("wrong").GetRawText()));
     }
 
-    private static async Task<ToolRig> StartAsync() =>
+    private static async Task<ToolRig> StartAsync(params (string, string)[] settings) =>
         new()
         {
-            Cluster = await ClusterRig.StartAsync([1], [("Auth:AccessMinutes", "60")], TestServices.RemoveMonitor),
+            Cluster = await ClusterRig.StartAsync(
+                [1],
+                [("Auth:AccessMinutes", "60"), .. settings],
+                TestServices.RemoveMonitor
+            ),
         };
 
     private static async Task<JsonElement> BeginAsync(ToolRig rig, int guest, int bootTimeoutSeconds = 60)
