@@ -26,9 +26,8 @@ internal sealed partial class WebAppFileServer : IDisposable
 
     public WebAppFileServer(IOptions<WebOptions> options, IWebHostEnvironment environment)
     {
-        var root = Path.GetFullPath(
-            options.Value.Root ?? environment.WebRootPath ?? Path.Combine(AppContext.BaseDirectory, "wwwroot")
-        );
+        var configuredRoot = string.IsNullOrEmpty(options.Value.Root) ? environment.WebRootPath : options.Value.Root;
+        var root = Path.GetFullPath(configuredRoot ?? Path.Combine(AppContext.BaseDirectory, "wwwroot"));
         if (Directory.Exists(root))
         {
             _files = new(root, ExclusionFilters.Sensitive);

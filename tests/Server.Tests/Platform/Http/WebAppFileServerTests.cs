@@ -184,10 +184,12 @@ public sealed class WebAppFileServerTests : IDisposable
         Assert.Equal((HttpStatusCode.OK, 36L), (head.StatusCode, head.Content.Headers.ContentLength));
     }
 
-    [Fact]
-    public async Task Without_a_built_web_app_the_API_still_works()
+    [Theory]
+    [InlineData(true)]
+    [InlineData(false)]
+    public async Task Without_a_built_web_app_the_API_still_works(bool rootIsEmpty)
     {
-        await using var server = await TestServer.StartAsync();
+        await using var server = await TestServer.StartAsync(rootIsEmpty ? [("Web:Root", "")] : []);
         using var page = await server.SendAsync(HttpMethod.Get, "/");
         await Problem.AssertAsync(HttpStatusCode.NotFound, "NOT_FOUND", page);
         await server.SignInAsync();
