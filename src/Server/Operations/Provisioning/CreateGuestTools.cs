@@ -27,7 +27,7 @@ internal sealed class CreateGuestTools(TargetResolver resolver, ProxmoxTaskRunne
         [Range(1, 4094)] int? vlan = null,
         [Description(NetworkSettings.AddressDescription), MaxLength(64)] string ipAddress = NetworkSettings.Dhcp,
         [MaxLength(64)] string? gateway = null,
-        [Description("start at boot; default: same as start")] bool? onboot = null,
+        [Description("start at boot")] bool onboot = false,
         [Description("start when created")] bool start = false,
         ClusterKey? cluster = null,
         CancellationToken cancellationToken = default
@@ -43,7 +43,7 @@ internal sealed class CreateGuestTools(TargetResolver resolver, ProxmoxTaskRunne
             )
             {
                 NewVmid = newVmid,
-                OnBoot = onboot ?? start,
+                OnBoot = onboot,
                 Start = start,
             },
             cluster,
@@ -74,7 +74,7 @@ internal sealed class CreateGuestTools(TargetResolver resolver, ProxmoxTaskRunne
         [Range(1, 4094)] int? vlan = null,
         [Description(NetworkSettings.AddressDescription), MaxLength(64)] string ipAddress = NetworkSettings.Dhcp,
         [MaxLength(64)] string? gateway = null,
-        [Description("start at boot; default: same as start")] bool? onboot = null,
+        [Description("start at boot")] bool onboot = false,
         [Description("start when created")] bool start = false,
         ClusterKey? cluster = null,
         CancellationToken cancellationToken = default
@@ -90,7 +90,7 @@ internal sealed class CreateGuestTools(TargetResolver resolver, ProxmoxTaskRunne
             )
             {
                 NewVmid = newVmid,
-                OnBoot = onboot ?? start,
+                OnBoot = onboot,
                 Start = start,
             },
             cluster,
@@ -147,7 +147,7 @@ internal sealed class CreateGuestTools(TargetResolver resolver, ProxmoxTaskRunne
         int? vlan,
         string ipAddress,
         string? gateway,
-        bool? onboot,
+        bool onboot,
         bool start,
         ClusterKey? cluster,
         CancellationToken cancellationToken
@@ -164,7 +164,7 @@ internal sealed class CreateGuestTools(TargetResolver resolver, ProxmoxTaskRunne
         )
         {
             NewVmid = newVmid,
-            OnBoot = onboot ?? start,
+            OnBoot = onboot,
             Start = start,
         };
         return await NewGuestPlanner.PlanAsync(liveCluster, client, spec, cancellationToken);
@@ -187,7 +187,7 @@ internal sealed class CreateGuestTools(TargetResolver resolver, ProxmoxTaskRunne
         int? vlan,
         string ipAddress,
         string? gateway,
-        bool? onboot,
+        bool onboot,
         bool start,
         ClusterKey? cluster,
         CancellationToken cancellationToken
@@ -204,7 +204,7 @@ internal sealed class CreateGuestTools(TargetResolver resolver, ProxmoxTaskRunne
         )
         {
             NewVmid = newVmid,
-            OnBoot = onboot ?? start,
+            OnBoot = onboot,
             Start = start,
         };
         return await NewGuestPlanner.PlanAsync(liveCluster, client, spec, cancellationToken);

@@ -8,6 +8,9 @@ namespace Jarvis.Server.Monitoring.HealthChecks.Audit;
 /// <summary>Checks that apply to all guests, or to containers.</summary>
 internal static class GuestChecks
 {
+    /// <summary>A guest that was started more recently may be running only for a test or an installation.</summary>
+    private static readonly TimeSpan MinPermanentUptime = TimeSpan.FromDays(1);
+
     public static IReadOnlyList<AuditCheck> All =>
         [
             ForGuests("guest-missing-storage", null, (c, g) =>
@@ -20,11 +23,7 @@ internal static class GuestChecks
                 g.GetNumbered("unused").Select(disk => new Evidence(disk.Key, disk.Value.Text))
             ),
             ForGuests("guest-no-autostart", null, (c, g) =>
-                    When(
-                        g.Guest.Status is GuestStatus.Running && !g["onboot"].IsOn && !IsHaManaged(c, g),
-                        "start at boot",
-                        "off"
-                    )
+                    When(RunsPermanently(c, g.Guest) && !g["onboot"].IsOn && !IsHaManaged(c, g), "start at boot", "off")
                 )
                 .Merged(),
             ForGuests("ha-local-disk", null, (c, g) =>
@@ -55,6 +54,10 @@ internal static class GuestChecks
         where bridge.StartsWith("vmbr", StringComparison.Ordinal)
         where !context.List(AuditSource.Network).Any(item => item["iface"].Text == bridge)
         select new Evidence(network.Key, bridge);
+
+    private static bool RunsPermanently(AuditContext context, GuestView guest) =>
+        guest.Status is GuestStatus.Running
+        && (guest.StartedAt is null || context.Facts.Now - guest.StartedAt >= MinPermanentUptime);
 
     private static bool IsHaManaged(AuditContext context, GuestSettings guest)
     {

@@ -43,7 +43,6 @@ export function CreateContainerForm({ cluster, onClose, ...defaults }: Provision
     disk_gib: '8',
     bridge: 'vmbr0',
     addressing: 'dhcp',
-    onboot: true,
     start: true,
   })
   const node = readNode(form, 'node', nodes)

@@ -99,7 +99,6 @@ function FromMediaForm({
     disk_gib: '32',
     bridge: 'vmbr0',
     addressing: 'dhcp',
-    onboot: true,
     start: true,
   })
   const node = readNode(form, 'node', nodes)
@@ -164,7 +163,6 @@ function FromTemplateForm({ cluster, onClose, ...defaults }: ProvisioningFormPro
   const form = useFormModel({
     target_node: defaults.node ?? templates[0]?.node ?? '',
     full: true,
-    onboot: true,
     start: true,
   })
   const vmids = templates.map(({ vmid }) => String(vmid))
