@@ -1,5 +1,7 @@
 using System.Net;
 using System.Text.Json;
+using Jarvis.Server.Clusters.Queries.Guests;
+using Jarvis.Server.Clusters.State;
 using Jarvis.Server.Monitoring.Alerts;
 using Jarvis.Server.Monitoring.Detection;
 using Jarvis.Server.Monitoring.ServiceChecks.Probes;
@@ -92,6 +94,39 @@ public sealed class OwnActionTests
         Assert.Empty(harness.Evaluate());
         harness.RebootingNodes = [];
         Assert.Equal([$"{AlertKinds.ClusterUnreachable} cluster"], harness.Evaluate());
+    }
+
+    [Fact]
+    public void A_node_that_does_not_return_from_a_reboot_by_Jarvis_is_reported_when_the_action_ends()
+    {
+        var harness = new TrackerHarness();
+        harness.View = harness.View with { Guests = [] };
+        harness.Evaluate();
+        harness.RebootingNodes = ["pve1"];
+        harness.BeginTask("stopall", "");
+        harness.Set("pve1", node => node with { Status = NodeStatus.Offline });
+        Assert.Empty(harness.Evaluate());
+
+        harness.RebootingNodes = [];
+
+        Assert.Equal([$"{AlertKinds.NodeOffline} node/pve1"], harness.Evaluate());
+    }
+
+    [Theory]
+    [InlineData(-5, false)]
+    [InlineData(3_590, true)]
+    [InlineData(3_605, true)]
+    public void The_shutdown_before_a_backup_in_stop_mode_does_not_explain_a_later_stop(int seconds, bool explains)
+    {
+        var sighting = new GuestSighting("pve1", Readings.Start.AddHours(1), StartedAt: Readings.Start);
+        var task = new Jarvis.Proxmox.Wire.ClusterTask
+        {
+            Upid = "",
+            Type = "qmshutdown",
+            StartTime = Readings.Start.AddSeconds(seconds).ToUnixTimeSeconds(),
+        };
+
+        Assert.Equal(explains, GuestStopAnalyzer.ExplainsStop(task, isLastTask: true, sighting));
     }
 
     [Theory]

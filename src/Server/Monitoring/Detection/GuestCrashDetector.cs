@@ -58,7 +58,7 @@ internal sealed class GuestCrashDetector
     public LastKnownState? LastKnown => State is TrackedGuestState.Off && !_stoppedWithNode ? null : _lastRun;
 
     public GuestSighting? LastRunning =>
-        _lastRun is not null && _lastRunningAt is { } at ? new(_lastRun.Node, at) : null;
+        _lastRun is not null && _lastRunningAt is { } at ? new(_lastRun.Node, at, _lastRun.StartedAt) : null;
 
     /// <summary>The guest was down when the server stopped, and has not been rechecked since.</summary>
     public bool IsRestored { get; private set; }

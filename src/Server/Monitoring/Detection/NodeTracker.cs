@@ -19,6 +19,7 @@ internal sealed class NodeTracker(string name, bool wasUp, Alert? alert)
     private readonly LastKnownState _online = new($"node/{name}", name, null);
     private bool _wasUp = wasUp || alert is not null;
     private bool _isExpectedDown;
+    private bool _isDownForReboot;
     private int _missedPolls = alert is null ? 0 : MissedPollsBeforeAlert;
     private DateTimeOffset? _since;
     private TimeSpan? _reportingSince;
@@ -49,6 +50,7 @@ internal sealed class NodeTracker(string name, bool wasUp, Alert? alert)
         {
             _wasUp = true;
             _isExpectedDown = false;
+            _isDownForReboot = false;
             _missedPolls = 0;
             _since = null;
             _reportingSince ??= context.Elapsed;
@@ -69,8 +71,12 @@ internal sealed class NodeTracker(string name, bool wasUp, Alert? alert)
         }
 
         _since ??= context.Now;
-        var isPlanned = isDowntimePlanned();
-        _isExpectedDown |= isPlanned;
+        _isDownForReboot |= context.RebootingNodes.Contains(name);
+        // A node must return from a reboot, so its shutdown task is no excuse once the action has given up.
+        var isPlanned = _isDownForReboot
+            ? context.RebootingNodes.Contains(name) || context.FindMaintenance(_online.Target, name) is not null
+            : isDowntimePlanned();
+        _isExpectedDown = isPlanned || (_isExpectedDown && !_isDownForReboot);
         // A node stays intentionally off after its shutdown, but a running member of the cluster must report.
         if (isMember ? isPlanned : _isExpectedDown)
         {

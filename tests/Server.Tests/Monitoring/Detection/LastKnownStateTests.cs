@@ -114,7 +114,7 @@ public sealed class LastKnownStateTests
         harness.Evaluate();
 
         var probe = Assert.Single(harness.ProbeRequests);
-        Assert.Equal((101, new GuestSighting("pve1", LongAgo)), (probe.Guest.Vmid, probe.LastRunning));
+        Assert.Equal((101, new GuestSighting("pve1", LongAgo, LongAgo)), (probe.Guest.Vmid, probe.LastRunning));
     }
 
     [Theory]

@@ -32,8 +32,8 @@ internal sealed record GuestStopAnalysis(GuestStopCause Cause, string? Evidence,
     public static GuestStopAnalysis Unknown { get; } = new(GuestStopCause.Unknown, null, null);
 }
 
-/// <summary>The node on which a guest is last known to have been running, and when.</summary>
-internal sealed record GuestSighting(string Node, DateTimeOffset At);
+/// <summary>The node on which a guest is last known to have been running, when, and since when.</summary>
+internal sealed record GuestSighting(string Node, DateTimeOffset At, DateTimeOffset? StartedAt);
 
 /// <summary>
 /// Determines why a guest stopped. Neither a crash nor a shutdown from inside the guest leaves a task, so the node's
@@ -154,12 +154,16 @@ internal sealed partial class GuestStopAnalyzer(
     private static bool IsPowerTask(ClusterTask task) =>
         StopTaskTypes.Contains(task.Type) || ReplaceTaskTypes.Contains(task.Type) || StartTaskTypes.Contains(task.Type);
 
-    /// <summary>A stop that is the guest's last task counts whatever its time, because the node's clock may be wrong.</summary>
-    private static bool ExplainsStop(ClusterTask task, bool isLastTask, GuestSighting? lastRunning)
+    /// <summary>
+    /// A stop that is the guest's last task may precede the last sighting, because lists lag and clocks differ. It must
+    /// not precede the start: a backup in stop mode shuts a VM down with a task, and starts it again without one.
+    /// </summary>
+    internal static bool ExplainsStop(ClusterTask task, bool isLastTask, GuestSighting? lastRunning)
     {
         var isAfterSighting = !(task.StartTime < lastRunning?.At.ToUnixTimeSeconds());
+        var isAfterStart = !(task.StartTime < lastRunning?.StartedAt?.ToUnixTimeSeconds());
         return StopTaskTypes.Contains(task.Type)
-            ? isLastTask || isAfterSighting
+            ? (isLastTask && isAfterStart) || isAfterSighting
             : ReplaceTaskTypes.Contains(task.Type) && isAfterSighting;
     }
 
