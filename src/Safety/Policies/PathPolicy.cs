@@ -43,6 +43,10 @@ public sealed class PathPolicy(IReadOnlyList<string> roots, IReadOnlyList<string
     private static readonly string[] BlockedPaths =
     [
         "/etc/pve/priv",
+        // Proxmox stores the secrets of OpenID realms, and of SDN's DNS and IPAM plugins, outside priv.
+        "/etc/pve/domains.cfg",
+        "/etc/pve/sdn/dns.cfg",
+        "/etc/pve/sdn/ipams.cfg",
         "/etc/sudoers.d",
         "/etc/ssl/private",
         "/etc/wireguard",
