@@ -2,11 +2,13 @@
 # Builds, lints and tests the project. The last line of output is "N passed, N failed".
 set -euo pipefail
 root=$(cd "$(dirname "${BASH_SOURCE[0]}")" && pwd)
+caller_folder=$PWD
 cd "$root"
 
 usage() {
   cat <<'USAGE'
 Usage: ./test.sh [options] [PATTERN]
+       ./test.sh --cluster URL --token-file FILE --vmids FIRST-LAST [options] [PATTERN]
 
 Without options: build, lint, unit and integration tests, and the main browser journeys.
 
@@ -17,6 +19,16 @@ Without options: build, lint, unit and integration tests, and the main browser j
                Vitest file name, or Playwright file name or title; skips linting and
                searches the --full level, or with --long every test
   -h, --help   this text
+
+With --cluster, only the contract suite runs. It creates, changes and removes guests, so use a disposable cluster.
+
+  --cluster URL         a node of the cluster, such as https://192.0.2.10:8006
+  --token-file FILE     file with an administrator's API token, USER@REALM!NAME=SECRET
+  --vmids FIRST-LAST    at least 20 unused VMIDs for the suite's guests, such as 9000-9019
+  --fingerprint HEX     SHA-256 fingerprint of the node's certificate; without it, any certificate is trusted
+  --vm-template VMID    a Linux VM template with the guest agent, which the suite clones
+  --jarvis URL          test this running Jarvis instead of building one
+  --password-file FILE  file with the password of its user "admin" (with --jarvis)
 USAGE
 }
 
@@ -33,6 +45,8 @@ fail() {
 
 level=default
 pattern=
+# The contract suite reads its options from the environment.
+unset "${!CONTRACT_@}"
 while (($#)); do
   case $1 in
     -h | --help)
@@ -41,6 +55,13 @@ while (($#)); do
       ;;
     --full) [[ $level == long ]] || level=full ;;
     --long) level=long ;;
+    --cluster | --token-file | --vmids | --fingerprint | --vm-template | --jarvis | --password-file)
+      [[ -n ${2:-} ]] || misuse "$1 needs a value"
+      name=${1#--}
+      name=${name//-/_}
+      export "CONTRACT_${name^^}=$2"
+      shift
+      ;;
     -*) misuse "unknown option: $1" ;;
     *)
       [[ -z $pattern ]] || misuse "only one pattern is allowed, but got '$pattern' and '$1'"
@@ -50,6 +71,10 @@ while (($#)); do
   esac
   shift
 done
+if [[ -n ${!CONTRACT_*} ]]; then
+  source eng/test/contract-options.sh
+  check_contract_options
+fi
 if [[ ${JARVIS_LONG:-} == 1 ]]; then level=long; fi
 if [[ -n $pattern && $level == default ]]; then level=full; fi
 
@@ -106,6 +131,13 @@ run_other_suites() {
 
 trap 'stop_lanes; exit 130' INT TERM
 
+if [[ -n ${CONTRACT_CLUSTER:-} ]]; then
+  step "npm packages" npm_install web || finish
+  if [[ -z ${CONTRACT_JARVIS:-} ]]; then build_dotnet || finish; fi
+  run_contract_suite
+  finish
+fi
+
 step "Debian packages" install_debian_packages || true
 if [[ $level != default ]]; then step "third-party tools" install_test_tools || true; fi
 
@@ -133,6 +165,10 @@ run_dotnet_tests Server.Tests &
 lanes+=($!)
 run_other_suites &
 lanes+=($!)
+if [[ $level != default ]] && matches_pattern contract; then
+  pattern='' run_contract_suite &
+  lanes+=($!)
+fi
 case $level in
   default) run_playwright journeys ;;
   full) run_playwright package newcomer journeys e2e ;;

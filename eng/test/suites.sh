@@ -51,13 +51,26 @@ run_dotnet_tests() {
   record_suite "$name" "$started" "$code" "$((total - failed - skipped - not_run))" "$((failed + errors))" "$((skipped + not_run))"
 }
 
+# run_vitest_suite NAME ARGUMENT...
+run_vitest_suite() {
+  local name=$1 started=$SECONDS code=0 passed failed skipped
+  shift
+  (cd web && run_logged "$name" npx --no-install vitest run --passWithNoTests --reporter=json \
+    --outputFile.json="$results/$name.json" "$@" ${pattern:+"$pattern"}) || code=$?
+  if ((code != 0)); then tail -80 "$results/$name.log"; fi
+  read -r passed failed skipped < <(read_counts "$results/$name.json" numPassedTests numFailedTests numPendingTests+numTodoTests)
+  record_suite "$name" "$started" "$code" "$passed" "$failed" "$skipped"
+}
+
 run_vitest() {
-  local started=$SECONDS code=0 passed failed skipped
-  (cd web && run_logged vitest npx --no-install vitest run --passWithNoTests --reporter=default --reporter=json \
-    --outputFile.json="$results/vitest.json" ${pattern:+"$pattern"}) || code=$?
-  if ((code != 0)); then tail -80 "$results/vitest.log"; fi
-  read -r passed failed skipped < <(read_counts "$results/vitest.json" numPassedTests numFailedTests numPendingTests+numTodoTests)
-  record_suite vitest "$started" "$code" "$passed" "$failed" "$skipped"
+  run_vitest_suite vitest --reporter=default
+}
+
+# Against the cluster that the CONTRACT_… variables name, or against the simulator.
+run_contract_suite() {
+  if [[ -n ${CONTRACT_CLUSTER:-} ]]; then echo "Testing $CONTRACT_CLUSTER; each result is logged to $results/contract.log"; fi
+  NO_COLOR=1 run_vitest_suite contract --config vitest.contract.config.ts --reporter=verbose
+  if [[ -n ${CONTRACT_CLUSTER:-} ]]; then grep -E '^(Proxmox VE | +↓ )' "$results/contract.log" || true; fi
 }
 
 # run_playwright PROJECT...: projects of web/playwright.config.ts, which share the workers

@@ -34,6 +34,32 @@ public sealed class ScriptTests
     }
 
     [Theory]
+    [InlineData("--cluster", "--cluster needs a value")]
+    [InlineData("--vmids 9000-9019", "the options of the contract suite need --cluster")]
+    [InlineData("--cluster pve1", "--cluster must look like https://192.0.2.10:8006, not 'pve1'")]
+    [InlineData("--cluster https://127.0.0.1:9", "--cluster needs --token-file")]
+    [InlineData("--cluster https://127.0.0.1:9 --token-file /missing", "cannot read --token-file /missing")]
+    [InlineData(
+        "--cluster https://127.0.0.1:9 --token-file /dev/null",
+        "--cluster needs --vmids, a range of unused VMIDs such as 9000-9019"
+    )]
+    [InlineData(
+        "--cluster https://127.0.0.1:9 --token-file /dev/null --vmids 9000-9005",
+        "--vmids must be a range of at least 20 VMIDs from 100 to 99999999, such as 9000-9019, not '9000-9005'"
+    )]
+    [InlineData(
+        "--cluster https://127.0.0.1:9 --token-file /dev/null --vmids 9000-9019 --jarvis https://127.0.0.1:9",
+        "--jarvis and --password-file must be used together"
+    )]
+    [InlineData("--cluster https://127.0.0.1:9 --full", "--cluster cannot be combined with --full or --long")]
+    public async Task Test_script_rejects_invalid_contract_suite_arguments(string arguments, string reason)
+    {
+        var (code, error) = await RunAsync("test.sh", arguments);
+        Assert.Equal(2, code);
+        Assert.StartsWith($"test.sh: {reason}\n", error, StringComparison.Ordinal);
+    }
+
+    [Theory]
     [InlineData("run.sh", "v18.20.0")]
     [InlineData("run.sh", "v20.18.3")]
     [InlineData("test.sh", "v18.20.0")]

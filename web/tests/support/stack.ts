@@ -256,8 +256,8 @@ export class Server {
 
   private async waitUntilLive(child: ChildProcess): Promise<void> {
     for (;;) {
-      if (child.exitCode !== null) {
-        throw new Error(`the server stopped while starting (${child.exitCode})`)
+      if (child.exitCode !== null || child.signalCode !== null) {
+        throw new Error(`the server stopped while starting (${child.exitCode ?? child.signalCode})`)
       }
       try {
         if ((await fetch(`${this.url}/api/health/live`)).ok) {
