@@ -165,15 +165,14 @@ run_dotnet_tests Server.Tests &
 lanes+=($!)
 run_other_suites &
 lanes+=($!)
-if [[ $level != default ]] && matches_pattern contract; then
-  pattern='' run_contract_suite &
-  lanes+=($!)
-fi
 case $level in
   default) run_playwright journeys ;;
   full) run_playwright package newcomer journeys e2e ;;
 esac
 wait_for_lanes || record_error "a test suite was interrupted"
+
+# Alone, because it runs Jarvis in real time and with the product's own timeouts.
+if [[ $level != default ]] && matches_pattern contract; then pattern='' run_contract_suite; fi
 
 if [[ $level == long ]]; then
   # The long .NET tests keep dozens of threads busy, which would leave the browser too little CPU time.
