@@ -1,3 +1,4 @@
+using Jarvis.Server.Clusters.State;
 using Jarvis.Server.Monitoring.Detection;
 using Jarvis.Server.Monitoring.Remediation;
 using Jarvis.Server.Monitoring.Storage;
@@ -8,11 +9,17 @@ namespace Jarvis.Server.Monitoring.Alerts;
 /// Raises, updates and clears alerts to match the current conditions. It compares states, so a missed evaluation or a
 /// failed write loses nothing.
 /// </summary>
-internal sealed class AlertReconciler(AlertStore alerts, RunbookResolver runbookResolver, TimeProvider time)
+internal sealed class AlertReconciler(
+    AlertStore alerts,
+    LiveClusters clusters,
+    RunbookResolver runbookResolver,
+    TimeProvider time
+)
 {
     /// <param name="cluster">The cluster key.</param>
     /// <param name="kinds">
-    /// The alert kinds that were evaluated. Alerts of these kinds are cleared if they have no condition.
+    /// The alert kinds that were evaluated. Alerts of these kinds are cleared if they have no condition, unless their
+    /// node reports nothing.
     /// </param>
     /// <param name="conditions">The current conditions, one per kind and target.</param>
     /// <param name="cancellationToken">Cancels between two alerts.</param>
@@ -73,6 +80,7 @@ internal sealed class AlertReconciler(AlertStore alerts, RunbookResolver runbook
         foreach (
             var ended in active
                 .Values.Where(a => kinds.Contains(a.Kind) && !currentKeys.Contains((a.Kind, a.Target)))
+                .Where(a => !IsUnobservable(a))
                 .OrderBy(a => a.Cause is null ? 1 : 0)
                 .ToList()
         )
@@ -80,6 +88,15 @@ internal sealed class AlertReconciler(AlertStore alerts, RunbookResolver runbook
             await alerts.ClearAsync(ended.Id, GetClearedSummary(ended), cancellationToken);
         }
     }
+
+    /// <summary>
+    /// A node with stale statistics yields no conditions, which is not a recovery. The state tracker handles such a node
+    /// itself.
+    /// </summary>
+    private bool IsUnobservable(Alert alert) =>
+        alert.Node is not null
+        && !ClusterStateTracker.HandledKinds.Contains(alert.Kind)
+        && clusters.Find(alert.Cluster)?.Current.Node(alert.Node) is { Status: NodeStatus.Unknown, Missing: false };
 
     private Alert CreateAlert(string cluster, AlertCondition condition, string? cause) =>
         new()

@@ -90,6 +90,11 @@ internal sealed class ThresholdEvaluator(
             {
                 CheckNode(view, node, settings, context, conditions);
             }
+            else if (node.Status is NodeStatus.Unknown && !node.Missing)
+            {
+                // Its alerts stay, so the previous results must last until there is a new average.
+                _cpuSamples.Remove(node.Name);
+            }
             else
             {
                 _cpuSamples.Remove(node.Name);
@@ -431,6 +436,17 @@ internal sealed class ThresholdEvaluator(
         }
 
         var isUnknown = storage is { Missing: false, Status: StorageStatus.Unknown };
+        // An unresponsive storage often stalls its node's statistics. Its count must survive that.
+        if (
+            isUnknown
+            && view.Nodes.Any(n =>
+                n.Status is NodeStatus.Unknown && !n.Missing && n.Name == (storage.Node ?? storage.QueryNode)
+            )
+        )
+        {
+            return;
+        }
+
         // The storages of an unreachable or removed node are simply unknown. An online node that reports an unknown
         // status has lost the storage.
         if (

@@ -36,6 +36,23 @@ public sealed class StaleStatisticsTests
     }
 
     [Fact]
+    public async Task A_stall_does_not_clear_the_other_alerts_of_the_node()
+    {
+        await using var rig = await RemediationRig.StartAsync();
+        await rig.FaultAsync("node-load", "pve3", ("root", "97"));
+        await rig.WaitUntilAsync(() => rig.Alerts.Active.Count > 0, "the disk alert");
+        var disk = Assert.Single(rig.Alerts.Active);
+
+        await rig.FaultAsync("pvestatd-stalled", "pve3");
+        await rig.AdvanceAsync(TimeSpan.FromMinutes(2), 5);
+        Assert.Equal([AlertKinds.Disk, AlertKinds.NodeNotReporting], rig.Alerts.Active.Select(a => a.Kind).Order());
+
+        await rig.Tools.PostToProxmoxAsync("/nodes/pve3/services/pvestatd/restart");
+        await rig.WaitUntilAsync(() => rig.Alerts.Active.Count == 1, "the stale statistics alert to clear", 2);
+        Assert.Equal(disk.Id, Assert.Single(rig.Alerts.Active).Id);
+    }
+
+    [Fact]
     public void The_alert_lasts_through_a_short_recovery_and_a_server_restart()
     {
         var harness = new TrackerHarness();
