@@ -1,3 +1,5 @@
+using Jarvis.Server.Platform.Formatting;
+
 namespace Jarvis.Server.Monitoring.Incidents;
 
 /// <summary>The summaries of incident events that mention a fix. They say that a fix ran only if its call completed.</summary>
@@ -5,8 +7,8 @@ internal static class IncidentSummaries
 {
     public static string Verifying(string name, string tool, string outcome) =>
         outcome is RemediationAttempt.Completed
-            ? $"{name}: ran {tool}; checking whether it fixed the problem."
-            : $"{name}: it is unknown whether {tool} ran; checking whether the problem persists.";
+            ? $"{name}: ran “{ToolTitles.Format(tool)}”; checking whether it fixed the problem."
+            : $"{name}: it is unknown whether “{ToolTitles.Format(tool)}” ran; checking whether the problem persists.";
 
     /// <param name="name">The name of the incident's target.</param>
     /// <param name="resolution">How the incident ended, such as "Recovered".</param>

@@ -482,7 +482,7 @@ internal sealed class RemediationEngine(
         await UpdateAttemptAsync(
             incident,
             "incident.changed",
-            $"{incident.Name}: running {incident.Proposal!.Tool}.",
+            $"{incident.Name}: running “{ToolTitles.Format(incident.Proposal!.Tool)}”.",
             attempt,
             attempt with
             {

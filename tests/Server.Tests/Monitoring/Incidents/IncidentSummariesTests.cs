@@ -5,8 +5,8 @@ namespace Jarvis.Server.Tests.Monitoring.Incidents;
 public sealed class IncidentSummariesTests
 {
     [Theory]
-    [InlineData("done", "db: ran start_vm; checking whether it fixed the problem.")]
-    [InlineData("No response.", "db: it is unknown whether start_vm ran; checking whether the problem persists.")]
+    [InlineData("done", "db: ran “Start VM”; checking whether it fixed the problem.")]
+    [InlineData("No response.", "db: it is unknown whether “Start VM” ran; checking whether the problem persists.")]
     public void Verification_says_that_a_tool_ran_only_if_its_call_completed(string outcome, string expected) =>
         Assert.Equal(expected, IncidentSummaries.Verifying("db", "start_vm", outcome));
 

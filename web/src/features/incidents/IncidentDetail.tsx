@@ -98,7 +98,8 @@ function IncidentFacts({ incident }: { readonly incident: Incident }) {
   )
 }
 
-function Fixes({ incident: { id, cluster, proposal, blocked, offers } }: { readonly incident: Incident }) {
+function Fixes({ incident }: { readonly incident: Incident }) {
+  const { cluster, proposal, blocked, offers } = incident
   const showOffers = useHasRole('operator') && offers.length > 0
   if (proposal === null && blocked === null && !showOffers) {
     return null
@@ -112,7 +113,7 @@ function Fixes({ incident: { id, cluster, proposal, blocked, offers } }: { reado
             <p className="grow">
               <b>Proposed fix:</b> {proposal.inWords}
             </p>
-            <ReviewFixButton incidentId={id} />
+            <ReviewFixButton incident={incident} />
           </div>
         )}
         {showOffers && (

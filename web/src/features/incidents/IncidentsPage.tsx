@@ -87,7 +87,7 @@ function OpenIncident({ scope, incident }: { readonly scope: string; readonly in
       lead={proposal && `Proposed fix: ${proposal.inWords}`}
       note={blocked && `Automatic fix blocked: ${blocked}`}
     >
-      {proposal !== null && <ReviewFixButton incidentId={incident.id} />}
+      {proposal !== null && <ReviewFixButton incident={incident} />}
       <AlertControls collection="incidents" item={incident} />
     </ProblemRow>
   )

@@ -1,17 +1,19 @@
 import { useMutation, useQueryClient } from '@tanstack/react-query'
 import { ErrorMessage } from '../../components/ErrorMessage.tsx'
+import type { Incident } from '../../contract/rest.gen.ts'
 import { useHasRole, useIsScopedUser } from '../auth/store.ts'
 import { reviewFix } from './useOpenIncidents.ts'
 
-export function ReviewFixButton({ incidentId }: { readonly incidentId: string }) {
+export function ReviewFixButton({ incident: { id, state } }: { readonly incident: Incident }) {
   const isOperator = useHasRole('operator')
   const isScoped = useIsScopedUser()
   const client = useQueryClient()
   const review = useMutation({
-    mutationFn: () => reviewFix(incidentId),
+    mutationFn: () => reviewFix(id),
     onSuccess: () => client.invalidateQueries({ queryKey: ['incidents'] }),
   })
-  if (!isOperator || isScoped) {
+  const isApplied = state === 'acting' || state === 'verifying'
+  if (!isOperator || isScoped || isApplied) {
     return null
   }
   return (
