@@ -17,6 +17,9 @@ internal sealed record PageText(string Title, string Text, IReadOnlyList<PageLin
     /// Parsing slows down with nesting depth, so a page of only opening tags would otherwise take minutes.
     /// </summary>
     private const int MaxElements = 20_000;
+
+    /// <summary>A smaller page cannot be the cause of a delay; a busy machine or loading the parser can.</summary>
+    private const int MinElementsForTimeout = 1_000;
     private static readonly TimeSpan ParseTimeout = TimeSpan.FromSeconds(10);
     private static readonly FrozenSet<string> SkippedElements = FrozenSet.ToFrozenSet(
         ["script", "style", "noscript", "template", "svg", "iframe", "nav", "footer", "form", "button", "select"],
@@ -60,7 +63,10 @@ internal sealed record PageText(string Title, string Text, IReadOnlyList<PageLin
             {
                 OnCreated = (_, _) =>
                 {
-                    if (++elements > MaxElements || Stopwatch.GetElapsedTime(startedAt) > ParseTimeout)
+                    elements++;
+                    var isTooSlow =
+                        elements > MinElementsForTimeout && Stopwatch.GetElapsedTime(startedAt) > ParseTimeout;
+                    if (elements > MaxElements || isTooSlow)
                     {
                         throw new ReadFailedException(
                             $"Cannot read the page from {baseUri.Host}: it has too many elements."
