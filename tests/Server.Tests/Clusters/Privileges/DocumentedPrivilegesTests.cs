@@ -118,7 +118,7 @@ public sealed class DocumentedPrivilegesTests
             ("create_snapshot", """{"guest":104,"name":"one"}""", "VM.Snapshot on /vms/104"),
             ("delete_snapshot", """{"guest":102,"name":"before-upgrade"}""", "VM.Snapshot on /vms/102"),
             ("rollback_snapshot", """{"guest":102,"name":"before-upgrade"}""", "VM.Snapshot on /vms/102"),
-            ("update_guest", """{"guest":104,"cores":3}""", "VM.Config.CPU on /vms/104"),
+            ("update_guest", """{"guest":104,"cores":3}""", "VM.Config.* on /vms/104"),
             ("resize_disk", """{"guest":103,"disk":"rootfs","add_gib":1}""", "VM.Config.Disk on /vms/103"),
             ("migrate_guest", """{"guest":104,"target_node":"pve2"}""", "VM.Migrate on /vms/104"),
             ("migrate_guest", """{"guest":101,"target_node":"pve2"}""", "VM.Migrate on /vms/101"),
