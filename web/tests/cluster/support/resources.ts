@@ -62,7 +62,9 @@ export async function findResources(proxmox: ProxmoxApi): Promise<ClusterResourc
   const forImages = await proxmox.listStorages(node, 'images')
   const forContainers = await proxmox.listStorages(node, 'rootdir')
   const forBackups = await proxmox.listStorages(node, 'backup')
-  const vmStorage = required(prefer(forImages, FILE_STORAGES), node, 'a storage for VM disks')
+  // On a shared storage, a live migration does not have to copy the disk.
+  const sharedFirst = forImages.toSorted((a, b) => (b.shared ?? 0) - (a.shared ?? 0))
+  const vmStorage = required(prefer(sharedFirst, FILE_STORAGES), node, 'a storage for VM disks')
   const containerStorage = required(
     prefer(forContainers, SNAPSHOT_STORAGES),
     node,
