@@ -11,7 +11,7 @@ internal static class DisplayFormat
     public const int MaxListedProblems = 5;
 
     public static string Percent(double? fraction) =>
-        fraction is { } value
+        fraction is { } value && double.IsFinite(value)
             ? string.Create(CultureInfo.InvariantCulture, $"{value * 100:0}%")
             : "an unknown percentage";
 

@@ -70,8 +70,13 @@ internal sealed class StorageFormatter(Intent.ToolCalls intent)
         return $"{subject} {(threshold.IsUpperLimit ? "less" : "more")} than {DisplayFormat.Percent(threshold.Value)} full.";
     }
 
-    private static string DescribeStorage(JsonElement row)
+    internal static string DescribeStorage(JsonElement row)
     {
+        if (IsAvailableWithoutSize(row))
+        {
+            return $"{FormatStorageName(row)} is available, but reports no size.";
+        }
+
         var used = row.ReadNumber("usedBytes");
         var total = row.ReadNumber("totalBytes");
         return row.ReadString("status") is "available"
@@ -91,6 +96,11 @@ internal sealed class StorageFormatter(Intent.ToolCalls intent)
 
         static string FormatUsage(JsonElement row)
         {
+            if (IsAvailableWithoutSize(row))
+            {
+                return "(reports no size)";
+            }
+
             var used = row.ReadNumber("usedBytes");
             var total = row.ReadNumber("totalBytes");
             return row.ReadString("status") is "available"
@@ -98,6 +108,10 @@ internal sealed class StorageFormatter(Intent.ToolCalls intent)
                 : "(not available)";
         }
     }
+
+    /// <summary>A plain iSCSI target reports a size of 0.</summary>
+    private static bool IsAvailableWithoutSize(JsonElement row) =>
+        row.ReadString("status") is "available" && row.ReadNumber("totalBytes") is 0;
 
     private static double? GetUsedFraction(JsonElement row) =>
         row.ReadNumber("usedBytes") / row.ReadNumber("totalBytes");
