@@ -65,7 +65,7 @@ const GUEST_COUNT = `${GUESTS.toLocaleString('en')} guests`
 async function openGuests(page: Page) {
   await signIn(page, server.url, '/c/fleet/guests')
   await expect(liveIndicator(page)).toHaveText('Live', { timeout: 60_000 })
-  await expect(page.locator('.guest-count')).toContainText(GUEST_COUNT)
+  await expect(page.locator('.search-count')).toContainText(GUEST_COUNT)
   await page.waitForTimeout(3_000)
 }
 
@@ -164,7 +164,7 @@ test('filtering 5,000 guests takes under 100 ms', async ({ page }) => {
   const durations: number[] = []
   for (let sample = 0; sample < TABLE_SAMPLES; sample++) {
     const type = searches[sample % searches.length] ?? ''
-    durations.push(await timeInteraction(page, { selector: '.guest-search', type, changes: '.guest-count' }))
+    durations.push(await timeInteraction(page, { selector: '.search-input', type, changes: '.search-count' }))
   }
   expectP95('filtering', durations, 100)
 })
@@ -233,7 +233,7 @@ test('5,000 guests load without a long task', async ({ page }) => {
   const load = await measureMainThread(page, async () => {
     await page.reload()
     await page.locator(GUEST_LINK).first().waitFor()
-    await page.locator('.guest-count', { hasText: GUEST_COUNT }).waitFor()
+    await page.locator('.search-count', { hasText: GUEST_COUNT }).waitFor()
   })
   expectNoLongTask('loading the page', load)
 })

@@ -25,6 +25,38 @@ const ALLOWED_IMPORTS: Readonly<Record<string, readonly string[]>> = {
   contract: [],
 }
 
+/** A feature imports only features that are listed before it. Code that combines many features belongs in `app`. */
+const FEATURE_LAYERS = {
+  core: ['appearance', 'auth', 'events', 'clusters', 'safety', 'actions'],
+  settings: ['accounts', 'api-keys', 'oauth', 'memory', 'models', 'notifications', 'ssh'],
+  panels: [
+    'activity',
+    'changes',
+    'console',
+    'custom-runbooks',
+    'history',
+    'service-checks',
+    'terminal',
+    'tools',
+  ],
+  assistant: ['cameras', 'home', 'voice', 'chat', 'spending'],
+  operations: ['incidents', 'approvals', 'automation', 'backups', 'report'],
+  resources: ['storage', 'guests', 'nodes', 'capacity', 'files', 'updates', 'overview', 'wall'],
+}
+const features = Object.values(FEATURE_LAYERS).flat()
+
+/** Every relative import, including type-only, dynamic and style sheet imports. */
+const imports = sources.flatMap(([file, text]) =>
+  [...text.matchAll(/(?:from|import)\s*\(?\s*'(\.[^']+)'/g)].map(([, specifier = '']) => ({
+    file,
+    target: join(dirname(file), specifier),
+  })),
+)
+
+const formatImport = ({ file, target }: (typeof imports)[number]) => `${file} -> ${target}`
+
+const getFeatureRank = (file: string) => features.indexOf(file.split('/')[1] ?? '')
+
 const getFolder = (file: string) => file.split('/')[0] ?? ''
 
 const findFiles = (pattern: RegExp, allowedFiles?: RegExp) =>
@@ -32,14 +64,26 @@ const findFiles = (pattern: RegExp, allowedFiles?: RegExp) =>
 
 it('imports only from lower layers', () => {
   expect(sources.length).toBeGreaterThan(100)
-  const violations = sources.flatMap(([file, text]) => {
+  const violations = imports.filter(({ file, target }) => {
     const allowed = [getFolder(file), ...(ALLOWED_IMPORTS[getFolder(file)] ?? [])]
-    return [...text.matchAll(/(?:from|import)\s*\(?\s*'(\.[^']+)'/g)]
-      .map(([, specifier = '']) => join(dirname(file), specifier))
-      .filter((target) => !allowed.includes(getFolder(target)))
-      .map((target) => `${file} -> ${target}`)
+    return !allowed.includes(getFolder(target))
   })
-  expect(violations).toEqual([])
+  expect(violations.map(formatImport)).toEqual([])
+})
+
+it('lists each feature in one layer', () => {
+  expect(features.toSorted()).toEqual(readdirSync(join(SOURCE_ROOT, 'features')).toSorted())
+})
+
+it('imports only features that are listed earlier', () => {
+  const featureImports = imports.filter(
+    ({ file, target }) => getFolder(file) === 'features' && getFolder(target) === 'features',
+  )
+  expect(featureImports.length).toBeGreaterThan(100)
+  const violations = featureImports.filter(
+    ({ file, target }) => getFeatureRank(target) > getFeatureRank(file),
+  )
+  expect(violations.map(formatImport)).toEqual([])
 })
 
 it('gives each page a unique ID and unique paths', () => {

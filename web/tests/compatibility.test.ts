@@ -1,16 +1,16 @@
 import { screen } from '@testing-library/react'
 import { createElement } from 'react'
 import { afterEach, expect, it, vi } from 'vitest'
+import { guestTabs } from '../src/app/pages/guest/guestTabs.ts'
+import { sections } from '../src/app/pages/settings/sections.ts'
+import { steps } from '../src/app/pages/setup/steps.ts'
 import { allDestinations } from '../src/app/routing/destinations.ts'
 import { readFiltersFromUrl } from '../src/features/activity/events/feedUrlFilters.ts'
 import { useSessionStore } from '../src/features/auth/store.ts'
 import { automationTabs } from '../src/features/automation/tabs.ts'
 import { BACKUP_TABS } from '../src/features/backups/backupTabs.ts'
 import { getCurrentClusterKey } from '../src/features/clusters/store.ts'
-import { guestTabs } from '../src/features/guests/detail/guestTabs.ts'
 import { useTimeRangeStore } from '../src/features/history/timeRangeStore.ts'
-import { sections } from '../src/features/settings/sections.ts'
-import { steps } from '../src/features/setup/steps.ts'
 import { ToolDetail } from '../src/features/tools/ToolDetail.tsx'
 import { navigate } from '../src/lib/navigation.ts'
 import { renderWithProviders } from './support/render.tsx'
@@ -170,8 +170,8 @@ it('/tools/start_vm fills in its arguments from the query string', () => {
 })
 
 it.each([
-  ['/wall', async () => (await import('../src/features/wall/store.ts')).useWallStore],
-  ['/setup', async () => (await import('../src/features/setup/setupTokenStore.ts')).useSetupTokenStore],
+  ['/wall', async () => (await import('../src/features/auth/wallStore.ts')).useWallStore],
+  ['/setup', async () => (await import('../src/app/pages/setup/setupTokenStore.ts')).useSetupTokenStore],
 ])('%s#token reads the token when the page loads', async (path, loadStore) => {
   navigate(`${path}#throwaway-token`)
   vi.resetModules()

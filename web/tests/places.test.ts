@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest'
+import { sections } from '../src/app/pages/settings/sections.ts'
+import { steps } from '../src/app/pages/setup/steps.ts'
 import { pages } from '../src/app/routing/pages.ts'
-import { sections } from '../src/features/settings/sections.ts'
-import { steps } from '../src/features/setup/steps.ts'
 import places from './support/places.json'
 import { matchRoute } from './support/routes.ts'
 

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest'
+import { sections } from '../src/app/pages/settings/sections.ts'
 import { automationTabs } from '../src/features/automation/tabs.ts'
 import { BACKUP_TABS } from '../src/features/backups/backupTabs.ts'
-import { sections } from '../src/features/settings/sections.ts'
 import { matchRoute } from './support/routes.ts'
 import { serverLinks } from './support/serverLinks.ts'
 

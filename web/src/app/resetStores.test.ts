@@ -1,6 +1,6 @@
 import { QueryObserver } from '@tanstack/react-query'
 import { beforeEach, expect, it, vi } from 'vitest'
-import { setTaskProgress, useTaskProgressStore } from '../features/activity/tasks/progressStore.ts'
+import { setTaskProgress, useTaskProgressStore } from '../features/clusters/taskProgressStore.ts'
 import { queryClient } from '../lib/queryClient.ts'
 import { clearClusterData, resetStores } from './resetStores.ts'
 

@@ -3,7 +3,7 @@ import '../theme/index.css'
 import '../components/components.css'
 import './app.css'
 // Removes the one-time setup token from the URL before the router reads it.
-import '../features/setup/setupTokenStore.ts'
+import './pages/setup/setupTokenStore.ts'
 import { initTheme } from '../features/appearance/theme.ts'
 import { initSession } from '../features/auth/session.ts'
 import { onClusterRemoved } from '../lib/clusterRemoval.ts'

@@ -39,3 +39,20 @@ export function scopedPath(cluster: string, page: ScopedPage): string {
   }
   return page === 'overview' ? buildPath('c', cluster) : buildPath('c', cluster, page)
 }
+
+/** The `cluster` of alerts and incidents about backup servers, which belong to no cluster. */
+export const BACKUP_SERVER_CLUSTER = '_pbs'
+
+export const BACKUP_SERVERS_PATH = '/backups/servers'
+
+/** The path of a target's page, or of its cluster if the target has no page. */
+export function targetHref(cluster: string, target: string): string {
+  if (cluster === BACKUP_SERVER_CLUSTER) {
+    return BACKUP_SERVERS_PATH
+  }
+  const [kind = '', name = '', storage] = target.split('/')
+  if (kind === 'storage') {
+    return storagePath(cluster, storage === undefined ? { node: null, name } : { node: name, name: storage })
+  }
+  return kind === 'node' || kind === 'guest' ? buildPath('c', cluster, kind, name) : buildPath('c', cluster)
+}

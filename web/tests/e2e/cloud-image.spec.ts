@@ -53,7 +53,7 @@ test('a VM is created from a downloaded cloud image and gets a second disk', asy
   await submit('Create VM', 'Created VM cloudy')
   expect(await readConfig()).toMatchObject({ ciuser: 'ops', ipconfig0: 'ip=dhcp' })
 
-  await page.locator('.guest-search').fill('cloudy')
+  await page.locator('.search-input').fill('cloudy')
   await page.getByRole('button', { name: 'Actions for cloudy', exact: true }).click()
   await page.getByRole('menuitem', { name: 'Resize disk…' }).click()
   await dialog.getByRole('radio', { name: 'New disk' }).check()

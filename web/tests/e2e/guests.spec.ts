@@ -69,7 +69,7 @@ test('the table shows at least 20 guests at 1440×900 and fits a phone', async (
 
 test('filter, sort order, grouping and columns survive a reload', async ({ page }) => {
   await signIn(page, server.url, '/c/lab/guests')
-  await expect(page.locator('.guest-count')).toHaveText(/^7 guests, \d running, 1 template$/)
+  await expect(page.locator('.search-count')).toHaveText(/^7 guests, \d running, 1 template$/)
 
   await page.getByRole('searchbox', { name: 'Search guests' }).pressSequentially('prod')
   await page.getByRole('combobox', { name: 'Type' }).selectOption('vm')
@@ -84,7 +84,7 @@ test('filter, sort order, grouping and columns survive a reload', async ({ page 
   expect(query).toEqual({ q: 'prod', type: 'vm', sort: 'name', group: 'node' })
   await expect(guestTable(page).locator('.data-table-group')).toHaveText(['pve1 1', 'pve2 1'])
   await expect(guestTable(page).getByRole('columnheader', { name: 'Pool' })).toBeVisible()
-  await expect(page.locator('.guest-count')).toHaveText('2 of 7 guests, 2 running')
+  await expect(page.locator('.search-count')).toHaveText('2 of 7 guests, 2 running')
 
   await page.getByRole('button', { name: 'Clear filters' }).click()
   await expect(guestLinks(page)).toHaveCount(8)

@@ -30,7 +30,7 @@ test('a table of 5,000 guests renders only the visible rows, scrolls to the last
 }) => {
   await signIn(page, server.url, '/c/fleet/guests')
   await expect(liveIndicator(page)).toHaveText('Live')
-  const count = page.locator('.guest-count')
+  const count = page.locator('.search-count')
   await expect(count).toHaveText(/^5,000 guests/)
   const table = page.getByRole('table', { name: 'Guests' })
   const rows = table.locator('tbody tr[aria-rowindex]')

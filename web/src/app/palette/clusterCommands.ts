@@ -1,9 +1,9 @@
 import type { GuestView } from '../../contract/hubs.gen.ts'
 import { openActionDialog } from '../../features/actions/dialogStore.ts'
 import { getGuestPowerActions } from '../../features/actions/resourceActions.ts'
+import { runWithSsh } from '../../features/actions/ssh/availability.ts'
 import { startAction } from '../../features/actions/startAction.ts'
 import type { Cluster } from '../../features/clusters/clusterState.ts'
-import { runWithSsh } from '../../features/ssh/availability.ts'
 import { focusOrOpenTerminal } from '../../features/terminal/store.ts'
 import { createCommand, type PaletteEntry } from './paletteEntry.ts'
 

@@ -1,12 +1,12 @@
 import type { GuestView } from '../../contract/hubs.gen.ts'
 import { hasRole, type Role } from '../../features/auth/store.ts'
 import type { Cluster } from '../../features/clusters/clusterState.ts'
-import { sections } from '../../features/settings/sections.ts'
 import { fuzzySearch, tokenizeQuery } from '../../lib/fuzzy.ts'
 import { usePathname } from '../../lib/navigation.ts'
 import { guestPath, nodePath, scopedPath, storagePath } from '../../lib/paths.ts'
 import { buildPath, matchPath } from '../../lib/urlPath.ts'
 import { setOverlay } from '../overlayStore.ts'
+import { sections } from '../pages/settings/sections.ts'
 import { allDestinations, isScoped } from '../routing/destinations.ts'
 import {
   getClusterCommands,

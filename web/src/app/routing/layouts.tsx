@@ -2,13 +2,13 @@ import { Outlet } from '@tanstack/react-router'
 import { lazy, type ReactNode, Suspense, useDeferredValue } from 'react'
 import { LoginPage } from '../../features/auth/LoginPage.tsx'
 import { ServerUnreachable, SplashScreen } from '../../features/auth/SplashScreen.tsx'
-import { FirstRunGuard, SignedInGuard } from '../../features/auth/StartupGuards.tsx'
 import { useSessionStore } from '../../features/auth/store.ts'
+import { FirstRunGuard, SignedInGuard } from '../boot/StartupGuards.tsx'
 import { Shell } from '../shell/Shell.tsx'
 import { PageRoute } from './PageRoute.tsx'
 import { wallPage } from './pages.ts'
 
-const EnrollmentPage = lazy(() => import('../../features/second-factors/EnrollmentPage.tsx'))
+const EnrollmentPage = lazy(() => import('../../features/auth/second-factors/EnrollmentPage.tsx'))
 
 export function RootLayout() {
   const status = useSessionStore((session) => session.status)

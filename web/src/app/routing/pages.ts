@@ -44,13 +44,9 @@ export const pages: readonly PageDefinition[] = [
     ['/c/$cluster/guests', '/guests'],
     () => import('../../features/guests/GuestsPage.tsx'),
   ),
-  clusterPage(
-    'guest',
-    ['/c/$cluster/guest/$vmid/{-$tab}'],
-    () => import('../../features/guests/GuestPage.tsx'),
-  ),
+  clusterPage('guest', ['/c/$cluster/guest/$vmid/{-$tab}'], () => import('../pages/guest/GuestPage.tsx')),
   clusterPage('nodes', ['/c/$cluster/nodes', '/nodes'], () => import('../../features/nodes/NodesPage.tsx')),
-  clusterPage('node', ['/c/$cluster/node/$node/{-$tab}'], () => import('../../features/nodes/NodePage.tsx')),
+  clusterPage('node', ['/c/$cluster/node/$node/{-$tab}'], () => import('../pages/node/NodePage.tsx')),
   clusterPage(
     'backups',
     ['/c/$cluster/backups/{-$tab}', '/backups/{-$tab}'],
@@ -102,7 +98,7 @@ export const pages: readonly PageDefinition[] = [
     () => import('../../features/files/FilesPage.tsx'),
   ),
   clusterPage('replay', ['/c/$cluster/past/{-$at}'], () => import('../../features/history/ReplayPage.tsx')),
-  appPage('settings', '/settings/{-$section}', () => import('../../features/settings/SettingsPage.tsx')),
+  appPage('settings', '/settings/{-$section}', () => import('../pages/settings/SettingsPage.tsx')),
   appPage('audit', '/audit/{-$call}', () => import('../../features/activity/audit/AuditPage.tsx'), {
     role: 'admin',
   }),
@@ -130,7 +126,7 @@ export const pages: readonly PageDefinition[] = [
     layout: 'bare',
     role: 'viewer',
   }),
-  appPage('setup', '/setup/{-$step}', () => import('../../features/setup/SetupPage.tsx'), {
+  appPage('setup', '/setup/{-$step}', () => import('../pages/setup/SetupPage.tsx'), {
     layout: 'public',
   }),
   wallPage,

@@ -4,9 +4,9 @@ import 'sonner/dist/styles.css'
 import { StatusIcon } from '../../components/StatusIcon.tsx'
 import { statusAppearance } from '../../components/statusAppearance.ts'
 import { subscribeToolToasts } from '../../features/actions/toolToasts.tsx'
-import { useEventStore } from '../../features/activity/events/store.ts'
 import { subscribeVisitorToasts } from '../../features/cameras/visitorToasts.tsx'
 import { useClusterStore } from '../../features/clusters/store.ts'
+import { useEventStore } from '../../features/events/store.ts'
 import {
   type ActiveAlerts,
   type AlertToast,

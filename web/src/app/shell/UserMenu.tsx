@@ -4,9 +4,9 @@ import { Popover } from '../../components/Popover.tsx'
 import { Switch } from '../../components/Switch.tsx'
 import { openBreakGlassDialog } from '../../features/actions/store.ts'
 import { AppearanceControls } from '../../features/appearance/AppearanceControls.tsx'
-import { useGateStore } from '../../features/approvals/store.ts'
 import { signOut } from '../../features/auth/session.ts'
 import { useHasRole, useSessionStore } from '../../features/auth/store.ts'
+import { useGateStore } from '../../features/safety/store.ts'
 import {
   canNotify,
   setBrowserNotificationsEnabled,

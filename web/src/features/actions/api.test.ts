@@ -1,6 +1,6 @@
 import { afterEach, expect, it, vi } from 'vitest'
 import { mockFetch } from '../../../tests/support/mockFetch.ts'
-import { getApprovals } from './api.ts'
+import { getApprovals } from '../safety/api.ts'
 
 afterEach(() => vi.unstubAllGlobals())
 

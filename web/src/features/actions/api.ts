@@ -51,12 +51,6 @@ export const getRuns = (): Promise<readonly RunView[]> => request('/api/tools/ru
 export const cancelRun = (auditId: string): Promise<unknown> =>
   request(buildPath('api', 'tools', 'runs', auditId, 'cancel'), { method: 'POST' })
 
-/** Leaves out proposed fixes, which the dashboard lists from the health state. */
-export async function getApprovals(all = false): Promise<readonly ApprovalView[]> {
-  const listed: readonly ApprovalView[] = await request('/api/approvals', { query: { all } })
-  return listed.filter(({ id }) => !id.startsWith('fix-'))
-}
-
 export const getApproval = (id: string): Promise<ApprovalView> => request(buildPath('api', 'approvals', id))
 
 /** Returns null for a denial. */

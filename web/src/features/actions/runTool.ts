@@ -4,14 +4,14 @@ import { ApiError } from '../../lib/http.ts'
 import { randomId } from '../../lib/randomId.ts'
 import { getSessionEpoch } from '../../lib/sessionEpoch.ts'
 import { sleep } from '../../lib/sleep.ts'
-import { refreshGateState } from '../approvals/live.ts'
 import { hasRole, useSessionStore } from '../auth/store.ts'
-import { mentionsMissingSsh, openSshSetup } from '../ssh/availability.ts'
-import { formatToolName } from '../tools/formatTool.ts'
+import { refreshGateState } from '../safety/live.ts'
 import { cancelRun, decideApproval, executeToolCall, getRun, getRuns, planToolCall } from './api.ts'
 import { formatDenial } from './denialMessages.ts'
+import { formatToolName } from './formatTool.ts'
 import { invalidateCluster } from './invalidateCluster.ts'
 import { formatProgress, parseRunReport } from './runReport.ts'
+import { mentionsMissingSsh, openSshSetup } from './ssh/availability.ts'
 import {
   openApprovalDialog,
   setActionDialog,

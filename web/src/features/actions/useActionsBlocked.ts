@@ -1,5 +1,5 @@
 import { useConnectionStore } from '../../lib/connectionStore.ts'
-import { useKillSwitchActive } from '../approvals/store.ts'
+import { useKillSwitchActive } from '../safety/store.ts'
 
 /** The reason why no action can run at the moment, or null. */
 export function useActionsBlocked(): string | null {

@@ -1,5 +1,5 @@
 import { useQuery } from '@tanstack/react-query'
-import { getKeywordStatus } from '../settings/safety/api.ts'
+import { getKeywordStatus } from '../safety/api.ts'
 
 export const NO_PASSPHRASE =
   'No approval passphrase is set. An administrator can set one under Settings → Safety.'

@@ -3,13 +3,13 @@ import { afterEach, beforeEach, expect, it, vi } from 'vitest'
 import { mockFetch, problemResponse } from '../../../tests/support/mockFetch.ts'
 import { renderWithProviders } from '../../../tests/support/render.tsx'
 import { buildApproval, buildPlan } from '../../../tests/support/toolFixtures.ts'
+import ActionHost from '../../app/shell/ActionHost.tsx'
 import type { ApprovalView } from '../../contract/rest.gen.ts'
 import { useClockStore } from '../../lib/clockStore.ts'
-import ActionHost from '../actions/ActionHost.tsx'
 import { openApprovalDialog, useToolRunStore } from '../actions/store.ts'
 import { useSessionStore } from '../auth/store.ts'
-import { useGateStore } from './store.ts'
-import '../actions/DialogSwitch.tsx'
+import { useGateStore } from '../safety/store.ts'
+import '../../app/shell/DialogSwitch.tsx'
 
 const completed = { outcome: 'completed', verdict: 'ALLOW_LOGGED', auditId: 'run', why: null, approval: null }
 const gateRoutes = {

@@ -8,8 +8,8 @@ import type { ApprovalView } from '../../contract/rest.gen.ts'
 import { clusterFromView } from '../clusters/clusterState.ts'
 import { useHealthStore } from '../clusters/healthStore.ts'
 import { setCluster, useClusterStore } from '../clusters/store.ts'
+import { useGateStore } from '../safety/store.ts'
 import { ApprovalList } from './ApprovalList.tsx'
-import { useGateStore } from './store.ts'
 
 const fix = { incidentId: 'i1', problem: 'db (102) stopped.', action: 'Start db (102)', approvalId: 'p1' }
 

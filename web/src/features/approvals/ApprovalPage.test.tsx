@@ -3,8 +3,8 @@ import { afterEach, beforeEach, expect, it, vi } from 'vitest'
 import { mockFetch, problemResponse } from '../../../tests/support/mockFetch.ts'
 import { renderWithProviders } from '../../../tests/support/render.tsx'
 import { buildApproval } from '../../../tests/support/toolFixtures.ts'
+import { useGateStore } from '../safety/store.ts'
 import ApprovalPage from './ApprovalPage.tsx'
-import { useGateStore } from './store.ts'
 
 const runResponse = (outcome: string, overrides: object = {}) => ({
   status: 200,

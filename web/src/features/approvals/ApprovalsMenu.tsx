@@ -4,8 +4,8 @@ import { Popover } from '../../components/Popover.tsx'
 import { useClockStore } from '../../lib/clockStore.ts'
 import { useHasRole } from '../auth/store.ts'
 import { proposedFixes, useHealthStore } from '../clusters/healthStore.ts'
+import { selectOpenApprovals, useGateStore } from '../safety/store.ts'
 import { ApprovalList } from './ApprovalList.tsx'
-import { selectOpenApprovals, useGateStore } from './store.ts'
 
 /** The header button that counts pending approvals and proposed fixes, and opens their list. */
 export function ApprovalsMenu() {

@@ -4,9 +4,9 @@ import { ErrorMessage } from '../../components/ErrorMessage.tsx'
 import type { BreakGlassView } from '../../contract/rest.gen.ts'
 import { formatDuration, formatTime } from '../../lib/format.ts'
 import { useHasRole } from '../auth/store.ts'
-import { deleteBreakGlassSession } from './api.ts'
-import { refreshGateState } from './live.ts'
-import { useGateStore } from './store.ts'
+import { deleteBreakGlassSession } from '../safety/api.ts'
+import { refreshGateState } from '../safety/live.ts'
+import { useGateStore } from '../safety/store.ts'
 import { useSecondsLeft } from './useSecondsLeft.ts'
 
 /** Shows every user who is bypassing approvals, why, and until when. */

@@ -2,13 +2,13 @@ import { act, cleanup, fireEvent, screen, waitFor } from '@testing-library/react
 import { afterEach, beforeEach, expect, it, vi } from 'vitest'
 import { mockFetch, problemResponse } from '../../../tests/support/mockFetch.ts'
 import { renderWithProviders } from '../../../tests/support/render.tsx'
+import ActionHost from '../../app/shell/ActionHost.tsx'
 import { useClockStore } from '../../lib/clockStore.ts'
-import ActionHost from '../actions/ActionHost.tsx'
 import { openBreakGlassDialog, useToolRunStore } from '../actions/store.ts'
 import { useSessionStore } from '../auth/store.ts'
+import { useGateStore } from '../safety/store.ts'
 import { BreakGlassBanner } from './BreakGlassBanner.tsx'
-import { useGateStore } from './store.ts'
-import '../actions/DialogSwitch.tsx'
+import '../../app/shell/DialogSwitch.tsx'
 
 const gateRoutes = {
   'GET /api/monitor/killswitch': { status: 200, body: { active: false, by: null, at: null } },

@@ -5,9 +5,9 @@ import { Field } from '../../components/Field.tsx'
 import { Form } from '../../components/Form.tsx'
 import { TitledDialog } from '../../components/TitledDialog.tsx'
 import { describeError } from '../../lib/errors.ts'
-import { createBreakGlassSession } from './api.ts'
-import { refreshGateState } from './live.ts'
-import { useKillSwitchActive } from './store.ts'
+import { createBreakGlassSession } from '../safety/api.ts'
+import { refreshGateState } from '../safety/live.ts'
+import { useKillSwitchActive } from '../safety/store.ts'
 
 export function BreakGlassDialog({ onClose }: { readonly onClose: () => void }) {
   const [reason, setReason] = useState('')

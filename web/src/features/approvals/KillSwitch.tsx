@@ -6,9 +6,9 @@ import type { KillSwitchView } from '../../contract/rest.gen.ts'
 import { useLongPress } from '../../hooks/useLongPress.ts'
 import { formatTimestamp } from '../../lib/format.ts'
 import { useHasRole, useIsScopedUser, useSessionStore } from '../auth/store.ts'
-import { setKillSwitch } from './api.ts'
-import { refreshGateState } from './live.ts'
-import { useGateStore } from './store.ts'
+import { setKillSwitch } from '../safety/api.ts'
+import { refreshGateState } from '../safety/live.ts'
+import { useGateStore } from '../safety/store.ts'
 import './approvals.css'
 
 const HOLD_MS = 1_200

@@ -2,12 +2,12 @@ import { type FormEvent, lazy, Suspense, useId, useState } from 'react'
 import { StatusIcon } from '../../components/StatusIcon.tsx'
 import { Wordmark } from '../../components/Wordmark.tsx'
 import { ApiError } from '../../lib/http.ts'
-import type { PendingSignIn } from '../second-factors/SecondFactorForm.tsx'
 import { SsoSignIn } from './SsoSignIn.tsx'
+import type { PendingSignIn } from './second-factors/SecondFactorForm.tsx'
 import { signIn } from './session.ts'
 import { useSessionStore } from './store.ts'
 
-const SecondFactorForm = lazy(() => import('../second-factors/SecondFactorForm.tsx'))
+const SecondFactorForm = lazy(() => import('./second-factors/SecondFactorForm.tsx'))
 
 export function LoginPage() {
   const expired = useSessionStore((session) => session.expired)

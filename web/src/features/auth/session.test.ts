@@ -2,9 +2,9 @@ import { afterEach, beforeEach, expect, it, vi } from 'vitest'
 import type { SignInResponse } from '../../contract/rest.gen.ts'
 import { useConnectionStore } from '../../lib/connectionStore.ts'
 import { ApiError } from '../../lib/http.ts'
-import { useWallStore } from '../wall/store.ts'
 import { initSession, restoreSession } from './session.ts'
 import { useSessionStore } from './store.ts'
+import { useWallStore } from './wallStore.ts'
 
 const api = vi.hoisted(() => ({ refresh: vi.fn(), signInWithWallToken: vi.fn() }))
 const loadSubscriptions = vi.fn()
@@ -15,7 +15,7 @@ vi.mock('../../lib/tokens.ts', async (original) => ({
   refreshAccessToken: api.refresh,
   getSecondsUntilExpiry: () => 900,
 }))
-vi.mock('../wall/api.ts', () => ({ signInWithWallToken: api.signInWithWallToken }))
+vi.mock('./signInApi.ts', () => ({ signInWithWallToken: api.signInWithWallToken }))
 
 const signedIn: SignInResponse = {
   accessToken: 'a',

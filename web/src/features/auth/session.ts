@@ -15,12 +15,11 @@ import {
   type SecondFactor,
   storeAccessToken,
 } from '../../lib/tokens.ts'
-import { createAdmin } from '../setup/api.ts'
-import { signInWithWallToken } from '../wall/api.ts'
-import { useWallStore } from '../wall/store.ts'
+import { createAdmin, signInWithWallToken } from './signInApi.ts'
 import { useSessionStore } from './store.ts'
 import { broadcastToTabs, subscribeToTabs } from './tabSync.ts'
 import { clearOtherUsersDrafts } from './useDraft.ts'
+import { useWallStore } from './wallStore.ts'
 
 const REFRESH_MARGIN_SECONDS = 60
 const RETRY_DELAY_MS = 5_000

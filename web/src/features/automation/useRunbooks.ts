@@ -1,4 +1,4 @@
-import { useLiveQuery } from '../activity/events/useLiveQuery.ts'
+import { useLiveQuery } from '../events/useLiveQuery.ts'
 import { getRunbooks } from '../incidents/api.ts'
 
 export const useRunbooks = (cluster: string) =>

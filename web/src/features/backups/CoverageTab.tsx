@@ -3,6 +3,7 @@ import { useMemo, useState } from 'react'
 import { Badge } from '../../components/Badge.tsx'
 import { DataTable, type Sort } from '../../components/DataTable.tsx'
 import { QueryBoundary } from '../../components/QueryBoundary.tsx'
+import { SearchInput } from '../../components/SearchInput.tsx'
 import type { BackupCoverage, GuestBackupCoverage } from '../../contract/rest.gen.ts'
 import { useQueryParams } from '../../hooks/useQueryParams.ts'
 import { downloadCsv } from '../../lib/csv.ts'
@@ -10,7 +11,6 @@ import { formatCount, formatDate } from '../../lib/format.ts'
 import type { PageProps } from '../../lib/pageProps.ts'
 import { useHasRole } from '../auth/store.ts'
 import { useClusterStore } from '../clusters/store.ts'
-import { SearchInput } from '../guests/SearchInput.tsx'
 import { toCoverageCsvRows } from './backupCsv.ts'
 import { BACKUP_STATES } from './backupStates.ts'
 import { CalendarLegend } from './CalendarStrip.tsx'
@@ -111,7 +111,7 @@ function CoverageTable({
         }
         toolbarEnd={
           <>
-            <span className="guest-count" role="status">
+            <span className="search-count" role="status">
               {formatCount(rows.length, 'guest')}
             </span>
             <button type="button" className="btn" disabled={rows.length === 0} onClick={exportCsv}>

@@ -1,6 +1,6 @@
+import { Elapsed } from '../../components/Elapsed.tsx'
 import type { GuestBackupCoverage } from '../../contract/rest.gen.ts'
 import { formatTimestamp } from '../../lib/format.ts'
-import { Elapsed } from '../guests/Elapsed.tsx'
 import { BACKUP_STATES } from './backupStates.ts'
 
 /** The age of a guest's last backup, or the problem with it. */

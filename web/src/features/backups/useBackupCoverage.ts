@@ -1,6 +1,6 @@
 import { useQuery } from '@tanstack/react-query'
 import type { TaskView } from '../../contract/hubs.gen.ts'
-import { useRefetchOnTasks } from '../guests/useRefetchOnTasks.ts'
+import { useRefetchOnTasks } from '../clusters/useRefetchOnTasks.ts'
 import { getBackupCoverage } from './api.ts'
 
 const REFETCH_INTERVAL_MS = 60_000

@@ -3,7 +3,7 @@ import { Toaster } from 'sonner'
 import { afterEach, beforeEach, expect, it, vi } from 'vitest'
 import { mockFetch } from '../../../tests/support/mockFetch.ts'
 import type { EventView } from '../../contract/hubs.gen.ts'
-import { addEvents, useEventStore } from '../activity/events/store.ts'
+import { addEvents, useEventStore } from '../events/store.ts'
 import { subscribeVisitorToasts } from './visitorToasts.tsx'
 
 const thumbnail = '/api/cameras/events/1.5-a/thumbnail.jpg'

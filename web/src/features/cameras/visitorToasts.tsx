@@ -3,7 +3,7 @@ import { StatusIcon } from '../../components/StatusIcon.tsx'
 import { showBrowserNotification } from '../../lib/browserNotifications.ts'
 import { navigate } from '../../lib/navigation.ts'
 import { buildPath } from '../../lib/urlPath.ts'
-import { useEventStore } from '../activity/events/store.ts'
+import { useEventStore } from '../events/store.ts'
 import { useImageUrl } from './useImageUrl.ts'
 
 /** Older events, such as those replayed after a reconnect, are not shown. */

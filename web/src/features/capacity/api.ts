@@ -1,6 +1,6 @@
 import { queryOptions } from '@tanstack/react-query'
 import type { StorageOutlook } from '../../contract/rest.gen.ts'
-import { callReadOnlyTool } from '../tools/readApi.ts'
+import { callReadOnlyTool } from '../actions/readApi.ts'
 
 // Tool results are not part of the OpenAPI document, and they can omit null properties.
 

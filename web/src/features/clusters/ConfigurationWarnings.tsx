@@ -2,7 +2,7 @@ import { useQuery } from '@tanstack/react-query'
 import { Popover } from '../../components/Popover.tsx'
 import { StatusIcon } from '../../components/StatusIcon.tsx'
 import { formatCount } from '../../lib/format.ts'
-import { getConfigurationWarnings } from '../settings/safety/api.ts'
+import { getConfigurationWarnings } from './api.ts'
 import './configuration-warnings.css'
 
 const RELOAD_INTERVAL_MS = 30_000

@@ -1,6 +1,7 @@
 import type {
   ClusterListing,
   ClusterSettings,
+  ConfigurationWarningsView,
   ConnectionTestResponse,
   HealthPage,
   ProbeResponse,
@@ -79,3 +80,6 @@ export async function stopDemo(): Promise<void> {
 
 export const startDemo = (scenario: string): Promise<ClusterListing> =>
   request('/api/demo', { method: 'POST', body: { scenario }, timeoutMs: CONNECT_TIMEOUT_MS })
+
+export const getConfigurationWarnings = (): Promise<ConfigurationWarningsView> =>
+  request('/api/configuration/warnings')

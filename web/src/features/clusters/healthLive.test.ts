@@ -2,7 +2,7 @@ import { afterEach, expect, it, vi } from 'vitest'
 import { healthDetails } from '../../../tests/support/health.ts'
 import { mockFetch, problemResponse } from '../../../tests/support/mockFetch.ts'
 import type { EventView } from '../../contract/hubs.gen.ts'
-import { useEventStore } from '../activity/events/store.ts'
+import { useEventStore } from '../events/store.ts'
 import { loadHealth, subscribeToHealth } from './healthLive.ts'
 import { selectHealth, useHealthStore } from './healthStore.ts'
 

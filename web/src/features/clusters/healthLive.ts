@@ -1,7 +1,7 @@
 import { useConnectionStore } from '../../lib/connectionStore.ts'
 import { getSessionEpoch } from '../../lib/sessionEpoch.ts'
 import { sleep } from '../../lib/sleep.ts'
-import { useEventStore } from '../activity/events/store.ts'
+import { useEventStore } from '../events/store.ts'
 import { getClusterHealth } from './api.ts'
 import { useHealthStore } from './healthStore.ts'
 import { useClusterStore } from './store.ts'

@@ -2,9 +2,9 @@ import { describe, expect, it } from 'vitest'
 import { buildClusterView, buildGuest, clusterHeader } from '../../../tests/support/clusterFixtures.ts'
 import { healthDetails, healthProblem } from '../../../tests/support/health.ts'
 import type { ClusterView, TaskView } from '../../contract/hubs.gen.ts'
-import { formatTaskType } from '../activity/tasks/taskNames.ts'
 import { clusterFromView } from './clusterState.ts'
 import { summarizeHealth } from './healthStore.ts'
+import { formatTaskType } from './taskNames.ts'
 
 const buildCluster = (
   change: Partial<ClusterView> = {},

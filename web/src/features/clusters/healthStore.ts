@@ -8,12 +8,11 @@ import type {
 } from '../../contract/rest.gen.ts'
 import { createStore } from '../../lib/createStore.ts'
 import { formatCount, formatShortTime } from '../../lib/format.ts'
-import { scopedPath } from '../../lib/paths.ts'
+import { scopedPath, targetHref } from '../../lib/paths.ts'
 import { buildPath } from '../../lib/urlPath.ts'
-import { formatTaskType } from '../activity/tasks/taskNames.ts'
-import { targetHref } from '../incidents/incidentDisplay.ts'
 import type { Cluster } from './clusterState.ts'
 import type { LiveStatus } from './liveStatus.ts'
+import { formatTaskType } from './taskNames.ts'
 
 export interface HealthFinding {
   readonly level: 'critical' | 'warning' | 'notice'

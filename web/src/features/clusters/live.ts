@@ -3,10 +3,10 @@ import type { ClusterClient, ClusterHub, GuestView } from '../../contract/hubs.g
 import { notifyClusterRemoved } from '../../lib/clusterRemoval.ts'
 import { useConnectionStore } from '../../lib/connectionStore.ts'
 import { createHubClient } from '../../lib/realtime.ts'
-import { setTaskProgress } from '../activity/tasks/progressStore.ts'
 import { useClusterListStore } from './clusterListStore.ts'
 import { applyDelta, type Cluster, clusterFromView } from './clusterState.ts'
 import { markClusterUpdated, retainClusters, setCluster, useClusterStore } from './store.ts'
+import { setTaskProgress } from './taskProgressStore.ts'
 import { recordTrendSample } from './trendStore.ts'
 
 export async function subscribeToClusters(

@@ -1,7 +1,7 @@
 import { ApiError } from '../../lib/http.ts'
 import { fetchWithAuth, request, requestVoid } from '../../lib/request.ts'
 import { buildPath } from '../../lib/urlPath.ts'
-import { callReadOnlyTool } from '../tools/readApi.ts'
+import { callReadOnlyTool } from '../actions/readApi.ts'
 
 /** A directory or file on a node. */
 export interface FileLocation {

@@ -5,7 +5,7 @@ import { getSessionEpoch } from '../../lib/sessionEpoch.ts'
 import { sleep } from '../../lib/sleep.ts'
 import { runTool } from '../actions/runTool.ts'
 import { useToolRunStore } from '../actions/store.ts'
-import { useGateStore } from '../approvals/store.ts'
+import { useGateStore } from '../safety/store.ts'
 import { downloadFile, type FileLocation, isUploadExpected, uploadFileContent } from './api.ts'
 
 const POLL_INTERVAL_MS = 500

@@ -4,7 +4,7 @@ import { statusAppearance } from '../../components/statusAppearance.ts'
 import type { GuestView } from '../../contract/hubs.gen.ts'
 import { capitalize } from '../../lib/format.ts'
 import { useRunningAction } from '../actions/useRunningAction.ts'
-import { getGuestStatus } from './guestFacts.ts'
+import { getGuestStatus } from '../clusters/resources/guestFacts.ts'
 import { getHaltReason } from './haltReason.ts'
 import './guests.css'
 

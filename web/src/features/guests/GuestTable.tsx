@@ -9,9 +9,9 @@ import { formatDate } from '../../lib/format.ts'
 import { useHasRole } from '../auth/store.ts'
 import { UnavailableSources } from '../backups/UnavailableSources.tsx'
 import { useBackupCoverage } from '../backups/useBackupCoverage.ts'
+import { formatGuestCounts } from '../clusters/resources/guestFacts.ts'
 import { useScopedClusters } from '../clusters/useScopedClusters.ts'
 import { GuestsUnavailable, hasGuestList } from './GuestsUnavailable.tsx'
-import { formatGuestCounts } from './guestFacts.ts'
 import {
   filterGuests,
   formatSort,
@@ -122,7 +122,7 @@ export function GuestTable({ cluster, node }: Props) {
         toolbar={<GuestFilters rows={allRows} params={params} showNode={showNode} onChange={setParams} />}
         toolbarEnd={
           <>
-            <span className="guest-count" role="status">
+            <span className="search-count" role="status">
               {formatGuestCounts(shownCounts, allCounts)}
             </span>
             <button type="button" className="btn" disabled={rows.length === 0} onClick={exportCsv}>

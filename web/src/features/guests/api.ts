@@ -4,7 +4,6 @@ import type {
   PendingGuestConfig,
   ProxmoxLink,
   SnapshotView,
-  TaskLog,
 } from '../../contract/rest.gen.ts'
 import { request } from '../../lib/request.ts'
 import { buildPath } from '../../lib/urlPath.ts'
@@ -36,9 +35,3 @@ export const getGuestAddresses = (
 
 export const getProxmoxLink = (cluster: string, vmid: number): Promise<ProxmoxLink> =>
   request(buildPath('api', 'clusters', cluster, 'proxmox-link'), { query: { target: `guest/${vmid}` } })
-
-export const getTaskLog = (cluster: string, upid: string, start: number): Promise<TaskLog> =>
-  request(buildPath('api', 'clusters', cluster, 'tasks', upid, 'log'), {
-    query: { start, limit: 500 },
-    timeoutMs: TIMEOUT_MS,
-  })

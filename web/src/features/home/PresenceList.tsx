@@ -4,7 +4,7 @@ import { QueryBoundary } from '../../components/QueryBoundary.tsx'
 import { StatusIcon } from '../../components/StatusIcon.tsx'
 import type { PersonView } from '../../contract/rest.gen.ts'
 import { formatTimestamp } from '../../lib/format.ts'
-import { useOnEvent } from '../activity/events/useOnEvent.ts'
+import { useOnEvent } from '../events/useOnEvent.ts'
 import { getPresenceHistory } from './api.ts'
 import { presenceDisplay } from './stateDisplay.ts'
 

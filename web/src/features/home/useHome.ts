@@ -1,5 +1,5 @@
 import { useQuery } from '@tanstack/react-query'
-import { useOnEvent } from '../activity/events/useOnEvent.ts'
+import { useOnEvent } from '../events/useOnEvent.ts'
 import { getHome } from './api.ts'
 
 /** Temperatures change without an event. */

@@ -1,7 +1,7 @@
 import { Link } from '@tanstack/react-router'
 import { StatusIcon } from '../../components/StatusIcon.tsx'
 import type { MonitoredCluster } from '../../contract/rest.gen.ts'
-import { useLiveQuery } from '../activity/events/useLiveQuery.ts'
+import { useLiveQuery } from '../events/useLiveQuery.ts'
 import { getMonitorStatus } from './api.ts'
 import { AUTONOMY_LEVELS } from './incidentDisplay.ts'
 import { useClusterLabel } from './useClusterLabel.ts'

@@ -8,10 +8,10 @@ import { QueryBoundary } from '../../components/QueryBoundary.tsx'
 import { StatusIcon } from '../../components/StatusIcon.tsx'
 import { statusAppearance } from '../../components/statusAppearance.ts'
 import { formatTimestamp } from '../../lib/format.ts'
+import { targetHref } from '../../lib/paths.ts'
 import { useHealthStore } from '../clusters/healthStore.ts'
 import { getUncheckedItems } from './api.ts'
 import { groupUnchecked, type UncheckedGroup } from './groupUnchecked.ts'
-import { targetHref } from './incidentDisplay.ts'
 import { useClusterLabel } from './useClusterLabel.ts'
 
 const INITIAL_TARGETS = 10

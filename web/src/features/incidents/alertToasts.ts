@@ -1,6 +1,6 @@
 import type { EventView } from '../../contract/hubs.gen.ts'
+import { BACKUP_SERVER_CLUSTER, targetHref } from '../../lib/paths.ts'
 import { buildPath } from '../../lib/urlPath.ts'
-import { BACKUP_SERVER_CLUSTER, targetHref } from './incidentDisplay.ts'
 
 export interface AlertToast {
   /** Shared by problems of one kind in one cluster, so that their toasts replace each other. */

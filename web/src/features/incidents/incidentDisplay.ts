@@ -1,10 +1,6 @@
 import type { Incident, IncidentState } from '../../contract/rest.gen.ts'
-import { storagePath } from '../../lib/paths.ts'
+import { BACKUP_SERVER_CLUSTER, BACKUP_SERVERS_PATH } from '../../lib/paths.ts'
 import { buildPath } from '../../lib/urlPath.ts'
-
-/** The `cluster` of alerts and incidents about backup servers, which belong to no cluster. */
-export const BACKUP_SERVER_CLUSTER = '_pbs'
-const BACKUP_SERVERS_PATH = '/backups/servers'
 
 export const INCIDENT_STATE_LABELS: Readonly<Record<IncidentState, string>> = {
   open: 'Open',
@@ -30,15 +26,3 @@ export const AUTONOMY_LEVELS: readonly { readonly name: string; readonly descrip
 
 export const incidentPath = ({ cluster, id }: Pick<Incident, 'cluster' | 'id'>): string =>
   cluster === BACKUP_SERVER_CLUSTER ? BACKUP_SERVERS_PATH : buildPath('c', cluster, 'incidents', id)
-
-/** The path of a target's page, or of its cluster if the target has no page. */
-export function targetHref(cluster: string, target: string): string {
-  if (cluster === BACKUP_SERVER_CLUSTER) {
-    return BACKUP_SERVERS_PATH
-  }
-  const [kind = '', name = '', storage] = target.split('/')
-  if (kind === 'storage') {
-    return storagePath(cluster, storage === undefined ? { node: null, name } : { node: name, name: storage })
-  }
-  return kind === 'node' || kind === 'guest' ? buildPath('c', cluster, kind, name) : buildPath('c', cluster)
-}

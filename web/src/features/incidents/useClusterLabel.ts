@@ -1,5 +1,5 @@
+import { BACKUP_SERVER_CLUSTER } from '../../lib/paths.ts'
 import { useClusterStore } from '../clusters/store.ts'
-import { BACKUP_SERVER_CLUSTER } from './incidentDisplay.ts'
 
 /** The cluster's name if the page's `scope` covers several clusters, otherwise null. */
 export const useClusterLabel = (scope: string, cluster: string): string | null =>

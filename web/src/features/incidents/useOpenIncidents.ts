@@ -1,6 +1,6 @@
 import { getApproval } from '../actions/api.ts'
 import { openApprovalDialog } from '../actions/store.ts'
-import { useLiveQuery } from '../activity/events/useLiveQuery.ts'
+import { useLiveQuery } from '../events/useLiveQuery.ts'
 import { getIncidents, planFix } from './api.ts'
 
 /** The open incidents of a cluster, or of all clusters when `cluster` is empty. */

@@ -1,5 +1,5 @@
 import { ApiError } from '../../lib/http.ts'
-import { callReadOnlyTool } from '../tools/readApi.ts'
+import { callReadOnlyTool } from '../actions/readApi.ts'
 
 // Tool results are not part of the OpenAPI document, and they can omit null properties.
 

@@ -1,6 +1,6 @@
 import type { NodeView } from '../../contract/hubs.gen.ts'
 import type { Cluster } from '../clusters/clusterState.ts'
-import { compareByName, getResourceStatus } from './resourceStatus.ts'
+import { compareByName, getResourceStatus } from '../clusters/resources/resourceStatus.ts'
 
 export interface NodeRow {
   readonly cluster: string

@@ -5,8 +5,8 @@ import { OptionList } from '../../components/OptionList.tsx'
 import { ScopeFields } from '../../components/ScopeFields.tsx'
 import { Select } from '../../components/Select.tsx'
 import type { AccessScope, OAuthConsentView } from '../../contract/rest.gen.ts'
+import { ceilingOptions, expiryOptions, roleOptions } from '../api-keys/keyOptions.ts'
 import { useHasRole, useSessionStore } from '../auth/store.ts'
-import { ceilingOptions, expiryOptions, roleOptions } from '../settings/keys/keyOptions.ts'
 import { approveConsent } from './api.ts'
 
 interface Props {

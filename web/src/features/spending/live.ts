@@ -1,10 +1,10 @@
 import { queryClient } from '../../lib/queryClient.ts'
 import { getSessionEpoch } from '../../lib/sessionEpoch.ts'
 import { sleep } from '../../lib/sleep.ts'
-import { useEventStore } from '../activity/events/store.ts'
 import { hasRole, isScopedUser, useSessionStore } from '../auth/store.ts'
 import { useChatStore } from '../chat/store.ts'
-import { getSpending } from '../settings/models/api.ts'
+import { useEventStore } from '../events/store.ts'
+import { getSpending } from '../models/api.ts'
 import { useSpendStore } from './store.ts'
 
 /** Other users and API clients also spend, and no event reports that. */

@@ -2,10 +2,10 @@ import { useMutation } from '@tanstack/react-query'
 import { Badge, type BadgeTone } from '../../components/Badge.tsx'
 import { CommandSnippet } from '../../components/CommandSnippet.tsx'
 import { ErrorMessage } from '../../components/ErrorMessage.tsx'
+import { RowButton } from '../../components/RowButton.tsx'
 import { StatusIcon } from '../../components/StatusIcon.tsx'
 import type { SshHostView } from '../../contract/rest.gen.ts'
 import { formatTimestamp } from '../../lib/format.ts'
-import { RowButton } from '../settings/RowButton.tsx'
 import { testSshHost } from './api.ts'
 
 const stateBadges: Record<SshHostView['state'], { readonly label: string; readonly tone: BadgeTone }> = {

@@ -4,7 +4,7 @@ import { QueryBoundary } from '../../components/QueryBoundary.tsx'
 import { useClusterStore } from '../clusters/store.ts'
 import { getSshClusters, getSshHosts } from './api.ts'
 import { SshClusterSetup } from './SshClusterSetup.tsx'
-import '../settings/settings.css'
+import '../../components/settings.css'
 import './ssh.css'
 
 /** The SSH setup of one cluster, or of all. The settings, the wizard and the dialog all show it. */

@@ -1,7 +1,7 @@
 import { Page } from '../../components/Page.tsx'
 import type { PageProps } from '../../lib/pageProps.ts'
+import { AvailabilityNotices } from '../clusters/resources/AvailabilityNotices.tsx'
 import { useScopedClusters } from '../clusters/useScopedClusters.ts'
-import { AvailabilityNotices } from '../nodes/AvailabilityNotices.tsx'
 import { StorageTable } from './StorageTable.tsx'
 
 export default function StoragesPage({ cluster }: PageProps) {

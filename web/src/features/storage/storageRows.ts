@@ -2,7 +2,7 @@ import type { StorageView } from '../../contract/hubs.gen.ts'
 import type { StorageOutlook } from '../../contract/rest.gen.ts'
 import { safeRatio } from '../../lib/format.ts'
 import type { Cluster } from '../clusters/clusterState.ts'
-import { compareByName, getResourceStatus } from '../nodes/resourceStatus.ts'
+import { compareByName, getResourceStatus } from '../clusters/resources/resourceStatus.ts'
 
 export interface StorageRow {
   readonly cluster: string

@@ -1,6 +1,6 @@
 import { SquareTerminal } from 'lucide-react'
+import { runWithSsh } from '../actions/ssh/availability.ts'
 import { useHasRole, useIsScopedUser } from '../auth/store.ts'
-import { runWithSsh } from '../ssh/availability.ts'
 import { focusOrOpenTerminal } from './store.ts'
 
 interface Props {

@@ -1,6 +1,6 @@
 import { useMemo, useState } from 'react'
+import { runWithSsh } from '../actions/ssh/availability.ts'
 import { useCluster } from '../clusters/store.ts'
-import { runWithSsh } from '../ssh/availability.ts'
 import { openTerminal, useTerminalStore } from './store.ts'
 import { TerminalList } from './TerminalList.tsx'
 import './terminals-panel.css'

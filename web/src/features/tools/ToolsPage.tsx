@@ -10,9 +10,9 @@ import { formatCount } from '../../lib/format.ts'
 import { fuzzySearch } from '../../lib/fuzzy.ts'
 import type { PageProps } from '../../lib/pageProps.ts'
 import { buildPath } from '../../lib/urlPath.ts'
+import { formatToolName } from '../actions/formatTool.ts'
 import { TierBadge, tierMeanings } from '../actions/TierBadge.tsx'
 import { useTools } from '../actions/useTools.ts'
-import { formatToolName } from './formatTool.ts'
 import { ToolDetail } from './ToolDetail.tsx'
 
 const breadcrumb = [{ label: 'Settings', to: '/settings' }]

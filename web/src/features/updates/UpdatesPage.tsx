@@ -1,10 +1,10 @@
 import { Page } from '../../components/Page.tsx'
 import type { PageProps } from '../../lib/pageProps.ts'
+import { SshSetupBanner } from '../actions/ssh/SshRequired.tsx'
+import { AvailabilityNotices } from '../clusters/resources/AvailabilityNotices.tsx'
+import { compareByName, getResourceStatus } from '../clusters/resources/resourceStatus.ts'
 import { useScopedClusters } from '../clusters/useScopedClusters.ts'
-import { AvailabilityNotices } from '../nodes/AvailabilityNotices.tsx'
 import { NodeLayout } from '../nodes/NodeLayout.tsx'
-import { compareByName, getResourceStatus } from '../nodes/resourceStatus.ts'
-import { SshSetupBanner } from '../ssh/SshRequired.tsx'
 import { DeferredUpdatesPanel } from './DeferredUpdatesPanel.tsx'
 import { NodeUpdatesPanel } from './NodeUpdatesPanel.tsx'
 

@@ -1,4 +1,4 @@
-import { callReadOnlyTool } from '../tools/readApi.ts'
+import { callReadOnlyTool } from '../actions/readApi.ts'
 
 /** The result of `get_updates`. */
 export interface NodeUpdates {

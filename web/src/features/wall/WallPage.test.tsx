@@ -6,10 +6,10 @@ import { renderWithProviders } from '../../../tests/support/render.tsx'
 import { useConnectionStore } from '../../lib/connectionStore.ts'
 import { navigate, usePathname } from '../../lib/navigation.ts'
 import { useVersionStore } from '../../lib/versionStore.ts'
-import { useGateStore } from '../approvals/store.ts'
 import { useSessionStore } from '../auth/store.ts'
 import { clusterFromView } from '../clusters/clusterState.ts'
 import { markClusterUpdated, setCluster, useClusterStore } from '../clusters/store.ts'
+import { useGateStore } from '../safety/store.ts'
 import WallPage from './WallPage.tsx'
 
 const version = vi.hoisted(() => ({ reloadForNewVersion: vi.fn() }))

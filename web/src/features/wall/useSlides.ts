@@ -1,10 +1,10 @@
 import { useEffect, useMemo } from 'react'
 import { useClockStore } from '../../lib/clockStore.ts'
 import { useConnectionStore } from '../../lib/connectionStore.ts'
-import { loadEvents } from '../activity/events/live.ts'
-import { feedKey, useEventStore } from '../activity/events/store.ts'
 import { selectHealth, useHealthStore } from '../clusters/healthStore.ts'
 import type { ClusterStatus } from '../clusters/useClusterStatuses.ts'
+import { loadEvents } from '../events/live.ts'
+import { feedKey, useEventStore } from '../events/store.ts'
 import { buildSlides, type Slide } from './slides.ts'
 
 /** The slides of all clusters, in order. */

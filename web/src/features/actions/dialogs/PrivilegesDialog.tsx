@@ -2,7 +2,7 @@ import { CommandSnippet } from '../../../components/CommandSnippet.tsx'
 import { TitledDialog } from '../../../components/TitledDialog.tsx'
 import type { DeniedAction } from '../../../contract/rest.gen.ts'
 import { splitCommands } from '../../../lib/commands.ts'
-import { formatToolName } from '../../tools/formatTool.ts'
+import { formatToolName } from '../formatTool.ts'
 
 interface Props {
   readonly denials: readonly DeniedAction[]

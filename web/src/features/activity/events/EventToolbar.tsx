@@ -6,7 +6,7 @@ import { Toolbar } from '../../../components/Toolbar.tsx'
 import { type QueryParams, useQueryParams } from '../../../hooks/useQueryParams.ts'
 import { useClusterStore } from '../../clusters/store.ts'
 import { findTargetByName, suggestTargets } from '../../clusters/targetSearch.ts'
-import type { EventFilters, SeverityFilter } from './store.ts'
+import type { EventFilters, SeverityFilter } from '../../events/store.ts'
 
 interface Props {
   readonly cluster: string

@@ -2,8 +2,8 @@ import { cleanup, fireEvent, screen } from '@testing-library/react'
 import { afterEach, beforeEach, expect, it, vi } from 'vitest'
 import { mockFetch } from '../../../../tests/support/mockFetch.ts'
 import { renderWithProviders } from '../../../../tests/support/render.tsx'
+import { useEventStore } from '../../events/store.ts'
 import EventsPage from './EventsPage.tsx'
-import { useEventStore } from './store.ts'
 
 const page = { status: 200, body: { items: [], next: null, newest: 1 } }
 const first = '/api/events?limit=100&cluster=lab&general=true'

@@ -1,5 +1,5 @@
 import type { Severity } from '../../../contract/hubs.gen.ts'
-import type { EventFilters, SeverityFilter } from './store.ts'
+import type { EventFilters, SeverityFilter } from '../../events/store.ts'
 
 const SEVERITIES: readonly Severity[] = ['warning', 'error', 'critical']
 const PARAMETERS = ['kind', 'target', 'from', 'to'] as const

@@ -2,7 +2,7 @@ import { useInfiniteQuery } from '@tanstack/react-query'
 import { QueryBoundary } from '../../../components/QueryBoundary.tsx'
 import { TitledDialog } from '../../../components/TitledDialog.tsx'
 import { formatDuration, formatTimestamp } from '../../../lib/format.ts'
-import { getTaskLog } from '../../guests/api.ts'
+import { getTaskLog } from './api.ts'
 import { getTaskSeconds, TASK_STATE_LABELS, type TaskRow } from './taskRows.ts'
 
 interface Props {

@@ -4,7 +4,7 @@ import { StatusIcon } from '../../../components/StatusIcon.tsx'
 import { statusAppearance } from '../../../components/statusAppearance.ts'
 import { UsageBar } from '../../../components/UsageBar.tsx'
 import { formatDuration, formatTimestamp } from '../../../lib/format.ts'
-import { taskProgressKey, useTaskProgressStore } from './progressStore.ts'
+import { taskProgressKey, useTaskProgressStore } from '../../clusters/taskProgressStore.ts'
 import { getTaskSeconds, TASK_STATE_LABELS, type TaskRow } from './taskRows.ts'
 import './task-list.css'
 

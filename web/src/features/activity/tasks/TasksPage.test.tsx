@@ -6,7 +6,7 @@ import { renderWithProviders } from '../../../../tests/support/render.tsx'
 import type { TaskView } from '../../../contract/hubs.gen.ts'
 import { clusterFromView } from '../../clusters/clusterState.ts'
 import { setCluster, useClusterStore } from '../../clusters/store.ts'
-import { setTaskProgress, useTaskProgressStore } from './progressStore.ts'
+import { setTaskProgress, useTaskProgressStore } from '../../clusters/taskProgressStore.ts'
 import TasksPage from './TasksPage.tsx'
 
 const task = (vmid: string, startedAt: string, state: TaskView['state']): TaskView => ({

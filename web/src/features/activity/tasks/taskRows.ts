@@ -1,6 +1,6 @@
 import type { TaskState, TaskView } from '../../../contract/hubs.gen.ts'
 import type { Cluster } from '../../clusters/clusterState.ts'
-import { formatTaskType } from './taskNames.ts'
+import { formatTaskType } from '../../clusters/taskNames.ts'
 
 export interface TaskRow extends TaskView {
   readonly cluster: string

@@ -1,7 +1,7 @@
 import { Badge, type BadgeTone } from '../../../components/Badge.tsx'
 import type { ScheduleRunStatus } from '../../../contract/rest.gen.ts'
 import { capitalize } from '../../../lib/format.ts'
-import { formatToolName } from '../../tools/formatTool.ts'
+import { formatToolName } from '../../actions/formatTool.ts'
 
 export const SNAPSHOT_TOOL = 'create_scheduled_snapshot'
 export const EXPIRY_TOOL = 'expire_safety_snapshots'

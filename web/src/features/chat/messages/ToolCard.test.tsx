@@ -5,7 +5,7 @@ import { renderWithProviders } from '../../../../tests/support/render.tsx'
 import { buildApproval } from '../../../../tests/support/toolFixtures.ts'
 import type { ChatLine, ChatToolLine } from '../../../contract/rest.gen.ts'
 import { useClockStore } from '../../../lib/clockStore.ts'
-import { useGateStore } from '../../approvals/store.ts'
+import { useGateStore } from '../../safety/store.ts'
 import { ToolCard } from './ToolCard.tsx'
 import { applyToolOutcomes } from './transcript.ts'
 

@@ -4,7 +4,7 @@ import type { ApprovalState, ApprovalView } from '../../../contract/rest.gen.ts'
 import { useClockStore } from '../../../lib/clockStore.ts'
 import { describeError } from '../../../lib/errors.ts'
 import { getApproval } from '../../actions/api.ts'
-import { useGateStore } from '../../approvals/store.ts'
+import { useGateStore } from '../../safety/store.ts'
 
 export interface ApprovalStatus {
   /** Null if the request can no longer be decided, or the user may not decide it. */

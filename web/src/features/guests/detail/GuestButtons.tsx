@@ -1,10 +1,10 @@
 import { useQuery } from '@tanstack/react-query'
 import { ExternalLink } from 'lucide-react'
 import { GuestActions } from '../../actions/GuestActions.tsx'
+import { isRunning } from '../../clusters/resources/guestFacts.ts'
 import { ConsoleButton } from '../../console/ConsoleButton.tsx'
 import { OpenTerminalButton } from '../../terminal/OpenTerminalButton.tsx'
 import { getProxmoxLink } from '../api.ts'
-import { isRunning } from '../guestFacts.ts'
 import type { GuestProps } from './guestProps.ts'
 
 export function GuestButtons({ cluster, guest }: GuestProps) {

@@ -1,6 +1,7 @@
 import { Link } from '@tanstack/react-router'
 import { useMemo } from 'react'
 import { DescriptionList } from '../../../components/DescriptionList.tsx'
+import { Elapsed } from '../../../components/Elapsed.tsx'
 import { Panel } from '../../../components/Panel.tsx'
 import { QueryBoundary } from '../../../components/QueryBoundary.tsx'
 import { UsageBar } from '../../../components/UsageBar.tsx'
@@ -16,6 +17,7 @@ import {
 import { guestPath, nodePath } from '../../../lib/paths.ts'
 import { LastBackup } from '../../backups/LastBackup.tsx'
 import { useBackupCoverage } from '../../backups/useBackupCoverage.ts'
+import { getDiskUsed, isActive } from '../../clusters/resources/guestFacts.ts'
 import {
   cpuChart,
   diskChart,
@@ -25,9 +27,7 @@ import {
 } from '../../history/chartDefinitions.ts'
 import { MetricHistorySection } from '../../history/MetricHistorySection.tsx'
 import { getGuestConfig } from '../api.ts'
-import { Elapsed } from '../Elapsed.tsx'
 import { GuestTags } from '../GuestTags.tsx'
-import { getDiskUsed, isActive } from '../guestFacts.ts'
 import type { GuestProps } from './guestProps.ts'
 import { isPending } from './hardware.ts'
 import { SystemPanel } from './SystemPanel.tsx'

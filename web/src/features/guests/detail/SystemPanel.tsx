@@ -4,8 +4,8 @@ import { QueryBoundary } from '../../../components/QueryBoundary.tsx'
 import { UsageBar } from '../../../components/UsageBar.tsx'
 import type { GuestSystemInfo } from '../../../contract/rest.gen.ts'
 import { formatUsage, safeRatio } from '../../../lib/format.ts'
+import { isRunning } from '../../clusters/resources/guestFacts.ts'
 import { getGuestSystemInfo } from '../api.ts'
-import { isRunning } from '../guestFacts.ts'
 import type { GuestProps } from './guestProps.ts'
 
 const REFETCH_INTERVAL_MS = 60_000

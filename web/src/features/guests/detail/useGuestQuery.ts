@@ -1,6 +1,6 @@
 import { useQuery, useQueryClient } from '@tanstack/react-query'
 import { useOnToolRunFinished } from '../../actions/useOnToolRunFinished.ts'
-import { useRefetchOnTasks } from '../useRefetchOnTasks.ts'
+import { useRefetchOnTasks } from '../../clusters/useRefetchOnTasks.ts'
 
 /** Loads data of one guest, and loads it again after an action or a Proxmox task of that guest. */
 export function useGuestQuery<T>(

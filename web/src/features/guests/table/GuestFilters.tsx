@@ -1,10 +1,10 @@
 import { ListFilter } from 'lucide-react'
 import { useId, useMemo, useState } from 'react'
+import { SearchInput } from '../../../components/SearchInput.tsx'
 import { Select } from '../../../components/Select.tsx'
 import type { QueryParams } from '../../../hooks/useQueryParams.ts'
 import { capitalize } from '../../../lib/format.ts'
 import { BACKUP_STATES } from '../../backups/backupStates.ts'
-import { SearchInput } from '../SearchInput.tsx'
 import { getFilterOptions, NO_FILTER, readFilter } from './filterGuests.ts'
 import type { GuestRow } from './guestRows.ts'
 

@@ -1,7 +1,7 @@
 import { useMemo } from 'react'
 import { Notice } from '../../../components/Notice.tsx'
 import { formatCount } from '../../../lib/format.ts'
-import { getGuestStatus } from '../guestFacts.ts'
+import { getGuestStatus } from '../../clusters/resources/guestFacts.ts'
 import type { GuestRow } from './guestRows.ts'
 
 const MAX_NAMED_NODES = 3

@@ -9,7 +9,7 @@ import {
   UNKNOWN,
 } from '../../../lib/format.ts'
 import { guestPath } from '../../../lib/paths.ts'
-import { getDiskUsed, getGuestStatus, isActive, isRunning } from '../guestFacts.ts'
+import { getDiskUsed, getGuestStatus, isActive, isRunning } from '../../clusters/resources/guestFacts.ts'
 import type { GuestRow } from './guestRows.ts'
 import { useRequestAddress } from './useGuestAddresses.ts'
 

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest'
 import { buildClusterView, buildGuest } from '../../../../tests/support/clusterFixtures.ts'
 import { clusterFromView } from '../../clusters/clusterState.ts'
-import { formatGuestCounts } from '../guestFacts.ts'
+import { formatGuestCounts } from '../../clusters/resources/guestFacts.ts'
 import { filterGuests, type GuestFilter, getFilterOptions, NO_FILTER } from './filterGuests.ts'
 import { buildGuestRows, countRows, getGrouping } from './guestRows.ts'
 

@@ -1,6 +1,6 @@
 import type { Column, Sort } from '../../../components/table/columns.ts'
 import type { QueryParams } from '../../../hooks/useQueryParams.ts'
-import { getGuestStatus } from '../guestFacts.ts'
+import { getGuestStatus } from '../../clusters/resources/guestFacts.ts'
 import type { GuestRow } from './guestRows.ts'
 
 /** The filter's query parameters. An empty value matches every guest. */

@@ -1,4 +1,5 @@
 import type { Column } from '../../../components/DataTable.tsx'
+import { Elapsed } from '../../../components/Elapsed.tsx'
 import { PlainLink } from '../../../components/PlainLink.tsx'
 import { UsageBar } from '../../../components/UsageBar.tsx'
 import { formatBytes } from '../../../lib/format.ts'
@@ -6,11 +7,16 @@ import { nodePath } from '../../../lib/paths.ts'
 import { GuestActionMenu } from '../../actions/GuestActionMenu.tsx'
 import { getBackupTime } from '../../backups/backupStates.ts'
 import { LastBackup } from '../../backups/LastBackup.tsx'
+import {
+  formatGuestId,
+  getDiskUsed,
+  getGuestStatus,
+  isActive,
+  isRunning,
+} from '../../clusters/resources/guestFacts.ts'
 import { ConsoleButton } from '../../console/ConsoleButton.tsx'
-import { Elapsed } from '../Elapsed.tsx'
 import { GuestStatus } from '../GuestStatus.tsx'
 import { FirstGuestTag } from '../GuestTags.tsx'
-import { formatGuestId, getDiskUsed, getGuestStatus, isActive, isRunning } from '../guestFacts.ts'
 import {
   AddressCell,
   getCpuFraction,

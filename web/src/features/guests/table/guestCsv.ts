@@ -1,7 +1,12 @@
 import type { Column, Sort } from '../../../components/table/columns.ts'
 import { collator } from '../../../components/table/useSortedRows.ts'
 import type { CsvValue } from '../../../lib/csv.ts'
-import { formatGuestType, getDiskUsed, getGuestStatus, isActive } from '../guestFacts.ts'
+import {
+  formatGuestType,
+  getDiskUsed,
+  getGuestStatus,
+  isActive,
+} from '../../clusters/resources/guestFacts.ts'
 import type { GuestRow } from './guestRows.ts'
 
 const FIELDS: Readonly<Record<string, (row: GuestRow) => CsvValue>> = {

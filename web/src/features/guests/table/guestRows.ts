@@ -3,7 +3,7 @@ import type { GuestView } from '../../../contract/hubs.gen.ts'
 import type { GuestAddresses, GuestBackupCoverage } from '../../../contract/rest.gen.ts'
 import type { Cluster } from '../../clusters/clusterState.ts'
 import { countGuests } from '../../clusters/countGuests.ts'
-import { isRunning } from '../guestFacts.ts'
+import { isRunning } from '../../clusters/resources/guestFacts.ts'
 import { getHaltReason } from '../haltReason.ts'
 
 export interface GuestRow {

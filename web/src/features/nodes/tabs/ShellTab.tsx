@@ -1,12 +1,12 @@
 import { SquareTerminal } from 'lucide-react'
 import { EmptyState } from '../../../components/EmptyState.tsx'
 import { Panel } from '../../../components/Panel.tsx'
+import { runWithSsh } from '../../actions/ssh/availability.ts'
+import { SshSetupBanner } from '../../actions/ssh/SshRequired.tsx'
 import { useHasRole } from '../../auth/store.ts'
-import { runWithSsh } from '../../ssh/availability.ts'
-import { SshSetupBanner } from '../../ssh/SshRequired.tsx'
+import { getResourceStatus } from '../../clusters/resources/resourceStatus.ts'
 import { openTerminal, useTerminalStore } from '../../terminal/store.ts'
 import { TerminalList } from '../../terminal/TerminalList.tsx'
-import { getResourceStatus } from '../resourceStatus.ts'
 import type { NodeTabProps } from './tabProps.ts'
 
 export function ShellTab({ cluster, node }: NodeTabProps) {

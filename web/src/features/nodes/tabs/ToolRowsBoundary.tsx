@@ -4,8 +4,8 @@ import { EmptyState } from '../../../components/EmptyState.tsx'
 import { Notice } from '../../../components/Notice.tsx'
 import { QueryBoundary } from '../../../components/QueryBoundary.tsx'
 import { formatCount } from '../../../lib/format.ts'
+import { getResourceStatus } from '../../clusters/resources/resourceStatus.ts'
 import { getToolRows } from '../api.ts'
-import { getResourceStatus } from '../resourceStatus.ts'
 import type { NodeTabProps } from './tabProps.ts'
 
 const REFETCH_INTERVAL_MS = 60_000

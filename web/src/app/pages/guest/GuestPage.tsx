@@ -1,0 +1,105 @@
+import { NotFound } from '../../../components/NotFound.tsx'
+import { Notice } from '../../../components/Notice.tsx'
+import { Page } from '../../../components/Page.tsx'
+import { PageTabs } from '../../../components/PageTabs.tsx'
+import type { GuestView } from '../../../contract/hubs.gen.ts'
+import { formatGuestId } from '../../../features/clusters/resources/guestFacts.ts'
+import { useClusterStore } from '../../../features/clusters/store.ts'
+import { GuestButtons } from '../../../features/guests/detail/GuestButtons.tsx'
+import { GuestStatus } from '../../../features/guests/GuestStatus.tsx'
+import { GuestsUnavailable, hasGuestList } from '../../../features/guests/GuestsUnavailable.tsx'
+import { getHaltReason } from '../../../features/guests/haltReason.ts'
+import type { PageProps } from '../../../lib/pageProps.ts'
+import { guestPath, scopedPath } from '../../../lib/paths.ts'
+import { guestTabs } from './guestTabs.ts'
+import '../../../features/guests/detail/guest-page.css'
+
+export default function GuestPage({ cluster, params }: PageProps) {
+  const vmid = Number(params.vmid)
+  const guest = useClusterStore(({ clusters }) => clusters[cluster]?.guests.get(vmid))
+  const clusterName = useClusterStore(({ clusters }) => clusters[cluster]?.header.name)
+  const breadcrumb = [{ label: 'Guests', to: scopedPath(cluster, 'guests') }]
+  if (!guest) {
+    return (
+      <Page title={`Guest ${params.vmid}`} breadcrumb={breadcrumb}>
+        <UnknownGuest cluster={cluster} vmid={params.vmid ?? ''} />
+      </Page>
+    )
+  }
+
+  const path = guestPath(cluster, vmid)
+  const tab = guestTabs.find(({ id }) => id === (params.tab ?? ''))
+  return (
+    <Page
+      title={guest.name}
+      documentTitle={[tab?.id && tab.title, guest.name, clusterName].filter(Boolean).join(' · ')}
+      breadcrumb={breadcrumb}
+      status={
+        <>
+          <GuestStatus cluster={cluster} guest={guest} />
+          <span className="dim">
+            {formatGuestId(guest)} on {guest.node}
+          </span>
+        </>
+      }
+      actions={<GuestButtons cluster={cluster} guest={guest} />}
+    >
+      <StatusNotice guest={guest} />
+      <PageTabs
+        label="Guest sections"
+        tabs={guestTabs.map(({ id, title }) => ({
+          title,
+          href: id ? `${path}/${id}` : path,
+          current: id === tab?.id,
+        }))}
+      />
+      {tab ? (
+        <tab.Component key={path} cluster={cluster} guest={guest} />
+      ) : (
+        <NotFound subject="tab" href={path} linkLabel="the summary">
+          <p>The guest page has no tab “{params.tab}”.</p>
+        </NotFound>
+      )}
+    </Page>
+  )
+}
+
+function UnknownGuest({ cluster, vmid }: { readonly cluster: string; readonly vmid: string }) {
+  const state = useClusterStore(({ clusters }) => clusters[cluster] ?? null)
+  if (!state || !hasGuestList(state)) {
+    return <GuestsUnavailable cluster={state} />
+  }
+  return (
+    <NotFound subject="guest" href={scopedPath(cluster, 'overview')}>
+      <p>
+        {state.header.name} has no guest with ID {vmid}.
+      </p>
+    </NotFound>
+  )
+}
+
+function StatusNotice({ guest }: { readonly guest: GuestView }) {
+  if (guest.missing) {
+    return (
+      <Notice title="Proxmox no longer lists this guest" tone="warn" banner>
+        <p>This page shows its last known state.</p>
+      </Notice>
+    )
+  }
+  const halt = getHaltReason(guest)
+  if (halt) {
+    return (
+      <Notice title={`${guest.name} is halted: ${halt.cause}`} tone="bad" banner>
+        <p>{halt.fix}</p>
+      </Notice>
+    )
+  }
+  if (guest.status === 'unknown') {
+    return (
+      <Notice title="Status unknown" tone="warn" banner>
+        <p>Node {guest.node} is not reporting. The guest may still be running.</p>
+      </Notice>
+    )
+  }
+  return null
+}

@@ -1,0 +1,66 @@
+import type { ComponentType } from 'react'
+import { EmptyState } from '../../../components/EmptyState.tsx'
+import type { NodeView } from '../../../contract/hubs.gen.ts'
+import { CreateButtons } from '../../../features/actions/CreateButtons.tsx'
+import { getResourceStatus } from '../../../features/clusters/resources/resourceStatus.ts'
+import { GuestTable } from '../../../features/guests/GuestTable.tsx'
+import { NodeLayout } from '../../../features/nodes/NodeLayout.tsx'
+import { type NodeTab, nodeTabs } from '../../../features/nodes/nodeTabs.ts'
+import { CephTab } from '../../../features/nodes/tabs/CephTab.tsx'
+import { DisksTab } from '../../../features/nodes/tabs/DisksTab.tsx'
+import { NetworkTab } from '../../../features/nodes/tabs/NetworkTab.tsx'
+import { ServicesTab } from '../../../features/nodes/tabs/ServicesTab.tsx'
+import { ShellTab } from '../../../features/nodes/tabs/ShellTab.tsx'
+import { SummaryTab } from '../../../features/nodes/tabs/SummaryTab.tsx'
+import type { NodeTabProps } from '../../../features/nodes/tabs/tabProps.ts'
+import { ZfsTab } from '../../../features/nodes/tabs/ZfsTab.tsx'
+import { NodeUpdatesPanel } from '../../../features/updates/NodeUpdatesPanel.tsx'
+import type { PageProps } from '../../../lib/pageProps.ts'
+import { NodeChangesTab } from '../ChangesTabs.tsx'
+
+function GuestsTab({ cluster, node }: NodeTabProps) {
+  return (
+    <>
+      {getResourceStatus(node) === 'online' && (
+        <div className="inline">
+          <CreateButtons cluster={cluster} node={node.name} />
+        </div>
+      )}
+      <GuestTable cluster={cluster} node={node.name} />
+    </>
+  )
+}
+
+function UpdatesTab({ cluster, node }: NodeTabProps) {
+  return <NodeUpdatesPanel cluster={cluster} node={node} title="Updates" expanded />
+}
+
+/** The Files tab has its own route. */
+const tabComponents: Readonly<Partial<Record<NodeTab, ComponentType<NodeTabProps>>>> = {
+  summary: SummaryTab,
+  guests: GuestsTab,
+  disks: DisksTab,
+  zfs: ZfsTab,
+  ceph: CephTab,
+  network: NetworkTab,
+  services: ServicesTab,
+  updates: UpdatesTab,
+  changes: NodeChangesTab,
+  shell: ShellTab,
+}
+
+export default function NodePage({ cluster, params }: PageProps) {
+  const tab = nodeTabs.find(({ id }) => id === (params.tab ?? 'summary'))?.id ?? null
+  const Tab = tab && tabComponents[tab]
+  const renderTab = (node: NodeView) =>
+    Tab ? (
+      <Tab key={`${cluster}/${node.name}`} cluster={cluster} node={node} />
+    ) : (
+      <EmptyState title="Tab not found" />
+    )
+  return (
+    <NodeLayout cluster={cluster} name={params.node ?? ''} tab={tab}>
+      {renderTab}
+    </NodeLayout>
+  )
+}

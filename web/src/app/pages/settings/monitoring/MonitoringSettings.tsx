@@ -1,0 +1,18 @@
+import { Panel } from '../../../../components/Panel.tsx'
+import { AutonomyLevels } from './AutonomyLevels.tsx'
+import { MaintenanceWindows } from './MaintenanceWindows.tsx'
+import { ThresholdList } from './ThresholdList.tsx'
+
+export default function MonitoringSettings() {
+  return (
+    <>
+      <Panel title="Autonomy">
+        <AutonomyLevels />
+      </Panel>
+      <MaintenanceWindows />
+      <Panel title="Thresholds">
+        <ThresholdList />
+      </Panel>
+    </>
+  )
+}

@@ -1,0 +1,110 @@
+import { useMutation, useQuery, useQueryClient } from '@tanstack/react-query'
+import { useState } from 'react'
+import { ErrorMessage } from '../../../../components/ErrorMessage.tsx'
+import { QueryBoundary } from '../../../../components/QueryBoundary.tsx'
+import { RowButton } from '../../../../components/RowButton.tsx'
+import type { MeasureSettings, SettingsPage } from '../../../../contract/rest.gen.ts'
+import { useHasRole } from '../../../../features/auth/store.ts'
+import { getMonitorSettings, updateMonitorSettings } from '../../../../features/incidents/api.ts'
+import { ThresholdDialog } from './ThresholdDialog.tsx'
+import {
+  applyThresholdChange,
+  formatMeasureName,
+  formatThreshold,
+  type ThresholdChange,
+} from './thresholds.ts'
+
+const QUERY_KEY = ['monitorSettings']
+
+/** The alert thresholds and their overrides for single targets. */
+export function ThresholdList() {
+  const settings = useQuery({ queryKey: QUERY_KEY, queryFn: getMonitorSettings })
+  return (
+    <QueryBoundary subject="thresholds" query={settings} lines={8}>
+      {(page) => <Thresholds {...page} />}
+    </QueryBoundary>
+  )
+}
+
+function Thresholds({ measures, settings }: SettingsPage) {
+  const isAdmin = useHasRole('admin')
+  const client = useQueryClient()
+  const [edited, setEdited] = useState<MeasureSettings | null>(null)
+  const save = useMutation({
+    mutationFn: (change: ThresholdChange) => updateMonitorSettings(applyThresholdChange(settings, change)),
+    onSuccess: (page) => {
+      client.setQueryData(QUERY_KEY, page)
+      setEdited(null)
+    },
+  })
+  const edit = (measure: MeasureSettings | null) => {
+    save.reset()
+    setEdited(measure)
+  }
+  const overrides = Object.entries(settings.targets).flatMap(([target, thresholds]) =>
+    measures.flatMap((measure) => {
+      const threshold = thresholds[measure.name]
+      return threshold ? [{ target, measure, threshold }] : []
+    }),
+  )
+  return (
+    <>
+      <ul className="rows">
+        {measures.map((measure) => (
+          <li key={measure.name}>
+            <span className="row-main">
+              <b>{formatMeasureName(measure.name)}</b>
+              <span className="row-about">
+                {formatThreshold(measure.now, measure)}
+                {settings.limits[measure.name] && ' · Customized'}
+              </span>
+            </span>
+            {isAdmin && (
+              <RowButton
+                label="Edit"
+                subject={formatMeasureName(measure.name)}
+                onClick={() => edit(measure)}
+              />
+            )}
+          </li>
+        ))}
+      </ul>
+      {overrides.length > 0 && (
+        <>
+          <h3>Overrides</h3>
+          <ul className="rows">
+            {overrides.map(({ target, measure, threshold }) => (
+              <li key={`${target} ${measure.name}`}>
+                <span className="row-main">
+                  <b>{target}</b>
+                  <span className="row-about">
+                    {formatMeasureName(measure.name)} · {formatThreshold(threshold, measure)}
+                  </span>
+                </span>
+                {isAdmin && (
+                  <RowButton
+                    label="Remove override"
+                    subject={`of ${formatMeasureName(measure.name)} for ${target}`}
+                    disabled={save.isPending}
+                    onClick={() => save.mutate({ measure: measure.name, target, threshold: null })}
+                  />
+                )}
+              </li>
+            ))}
+          </ul>
+        </>
+      )}
+      {edited ? (
+        <ThresholdDialog
+          measure={edited}
+          busy={save.isPending}
+          error={save.error}
+          onSave={save.mutate}
+          onClose={() => edit(null)}
+        />
+      ) : (
+        <ErrorMessage error={save.error} />
+      )}
+    </>
+  )
+}

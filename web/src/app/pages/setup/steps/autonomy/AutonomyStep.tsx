@@ -1,0 +1,79 @@
+import { useMutation, useQuery } from '@tanstack/react-query'
+import { ErrorMessage } from '../../../../../components/ErrorMessage.tsx'
+import { QueryBoundary } from '../../../../../components/QueryBoundary.tsx'
+import { getMonitorStatus, updateAutonomy } from '../../../../../features/incidents/api.ts'
+import { AUTONOMY_LEVELS } from '../../../../../features/incidents/incidentDisplay.ts'
+import { OptionButton } from '../../OptionButton.tsx'
+import { StepButtons } from '../../StepButtons.tsx'
+import type { StepProps } from '../../step.ts'
+
+const levels = [
+  {
+    level: 2,
+    title: 'Ask me first',
+    description: 'Jarvis reports the problem and proposes a fix, which runs when you approve it.',
+  },
+  {
+    level: 3,
+    title: 'Fix automatically and notify me',
+    description:
+      'Jarvis restarts crashed guests, wakes nodes after a power loss and retries failed backups. Disruptive actions still need approval.',
+  },
+  { level: 1, title: 'Notify me only', description: 'Jarvis neither proposes nor applies fixes.' },
+]
+
+/** Sets the autonomy level of every cluster except the demo. */
+export default function AutonomyStep({ onDone, onBack }: StepProps) {
+  const query = useQuery({ queryKey: ['monitorStatus'], queryFn: () => getMonitorStatus() })
+  const realClusters = query.data?.clusters.filter(({ demo }) => !demo) ?? []
+  const hasRealClusters = realClusters.length > 0
+  const currentLevels = new Set(
+    realClusters.map(
+      ({ level }) => levels.find((option) => option.level === level)?.title ?? AUTONOMY_LEVELS[level]?.name,
+    ),
+  )
+  const save = useMutation({
+    mutationFn: async (level: number) => {
+      for (const { cluster } of realClusters) {
+        await updateAutonomy({ level, cluster })
+      }
+    },
+    onSuccess: () => {
+      void query.refetch()
+      onDone()
+    },
+  })
+  return (
+    <QueryBoundary subject="the monitoring status" query={query} lines={3}>
+      {({ clusters }) => (
+        <div className="stack">
+          <p>
+            {hasRealClusters
+              ? 'What should Jarvis do when a guest crashes or a node goes offline? You can change this later, also per guest.'
+              : 'In the demo, Jarvis fixes problems automatically. For a real cluster, it asks first by default.'}
+          </p>
+          {clusters.some(({ mayAct }) => mayAct === false) && (
+            <p className="dim">With a monitor-only API token, Jarvis only sends alerts at any level.</p>
+          )}
+          {hasRealClusters &&
+            levels.map(({ level, title, description }) => (
+              <OptionButton
+                key={level}
+                title={title}
+                description={description}
+                disabled={save.isPending}
+                onClick={() => save.mutate(level)}
+              />
+            ))}
+          {hasRealClusters && <p className="dim">Current setting: {[...currentLevels].join(', ')}</p>}
+          <ErrorMessage error={save.error} />
+          <StepButtons onBack={onBack}>
+            <button type="button" className="btn" onClick={onDone}>
+              {hasRealClusters ? 'Keep current' : 'Next'}
+            </button>
+          </StepButtons>
+        </div>
+      )}
+    </QueryBoundary>
+  )
+}

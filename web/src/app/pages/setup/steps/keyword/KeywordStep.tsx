@@ -1,0 +1,43 @@
+import { useQuery } from '@tanstack/react-query'
+import { QueryBoundary } from '../../../../../components/QueryBoundary.tsx'
+import { StatusIcon } from '../../../../../components/StatusIcon.tsx'
+import { getKeywordStatus } from '../../../../../features/safety/api.ts'
+import { PassphraseForm } from '../../../../../features/safety/settings/PassphraseForm.tsx'
+import type { StepProps } from '../../step.ts'
+
+/** Optionally sets the approval passphrase. */
+export default function KeywordStep({ onDone, onBack }: StepProps) {
+  const query = useQuery({ queryKey: ['keyword'], queryFn: getKeywordStatus })
+  return (
+    <QueryBoundary subject="the passphrase status" query={query} lines={3}>
+      {(status) => (
+        <div className="stack">
+          {status.set ? (
+            <p>
+              <StatusIcon shape="disc" tone="good" /> A passphrase is set. You can change it here or under
+              Settings → Safety.
+            </p>
+          ) : (
+            <p>
+              A passphrase is required to run shell commands on a node. Such actions are denied until one is
+              set. Other actions are not affected.
+            </p>
+          )}
+          <PassphraseForm
+            isSet={status.set}
+            onSaved={() => {
+              void query.refetch()
+              onDone()
+            }}
+            onBack={onBack}
+            extraActions={
+              <button type="button" className="btn" onClick={onDone}>
+                {status.set ? 'Keep current' : 'Skip passphrase'}
+              </button>
+            }
+          />
+        </div>
+      )}
+    </QueryBoundary>
+  )
+}

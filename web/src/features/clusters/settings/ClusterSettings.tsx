@@ -1,0 +1,104 @@
+import { useMutation, useQuery } from '@tanstack/react-query'
+import { EmptyState } from '../../../components/EmptyState.tsx'
+import { ErrorMessage } from '../../../components/ErrorMessage.tsx'
+import { Panel } from '../../../components/Panel.tsx'
+import { QueryBoundary } from '../../../components/QueryBoundary.tsx'
+import { RemoveDialog } from '../../../components/RemoveDialog.tsx'
+import type { ClusterListing } from '../../../contract/rest.gen.ts'
+import { useDraft } from '../../auth/useDraft.ts'
+import { canStartDemo, deleteCluster, getClusters, updateCluster } from '../api.ts'
+import { ConnectCluster } from '../connect/ConnectCluster.tsx'
+import { DemoClusterForm } from '../connect/DemoClusterForm.tsx'
+import { ClusterRow } from './ClusterRow.tsx'
+import { EditCluster } from './EditCluster.tsx'
+
+type Editor =
+  | { readonly kind: 'connect' | 'demo' }
+  | { readonly kind: 'edit' | 'remove'; readonly cluster: ClusterListing }
+
+export default function ClusterSettings() {
+  const clusters = useQuery({ queryKey: ['clusters'], queryFn: getClusters })
+  const [editor, setEditor] = useDraft<Editor | null>('clusters', null)
+  const togglePause = useMutation({
+    mutationFn: (cluster: ClusterListing) => updateCluster(cluster.key, { paused: !cluster.paused }),
+    onSettled: () => clusters.refetch(),
+  })
+  const close = () => setEditor(null)
+  const closeAndRefresh = () => {
+    close()
+    void clusters.refetch()
+  }
+  if (editor?.kind === 'connect') {
+    return (
+      <Panel title="Connect cluster">
+        <ConnectCluster onAdded={closeAndRefresh} onBack={close} />
+      </Panel>
+    )
+  }
+  if (editor?.kind === 'demo') {
+    return (
+      <Panel title="Demo cluster">
+        <DemoClusterForm onAdded={closeAndRefresh} onBack={close} />
+      </Panel>
+    )
+  }
+  return (
+    <Panel
+      title="Connected clusters"
+      actions={
+        <div className="inline">
+          {clusters.data && canStartDemo(clusters.data) && (
+            <button type="button" className="btn" onClick={() => setEditor({ kind: 'demo' })}>
+              Start demo
+            </button>
+          )}
+          <button type="button" className="btn btn-strong" onClick={() => setEditor({ kind: 'connect' })}>
+            Connect cluster
+          </button>
+        </div>
+      }
+    >
+      <QueryBoundary subject="clusters" query={clusters}>
+        {(list) =>
+          list.length === 0 ? (
+            <EmptyState title="No clusters">
+              Connect a Proxmox VE cluster, or start a simulated one.
+            </EmptyState>
+          ) : (
+            <ul className="rows" aria-label="Clusters">
+              {list.map((cluster) => (
+                <ClusterRow
+                  key={cluster.key}
+                  cluster={cluster}
+                  busy={togglePause.isPending}
+                  onTogglePause={() => togglePause.mutate(cluster)}
+                  onEdit={() => setEditor({ kind: 'edit', cluster })}
+                  onRemove={() => setEditor({ kind: 'remove', cluster })}
+                />
+              ))}
+            </ul>
+          )
+        }
+      </QueryBoundary>
+      <ErrorMessage error={togglePause.error} />
+      {editor?.kind === 'edit' && (
+        <EditCluster cluster={editor.cluster} onClose={close} onDone={closeAndRefresh} />
+      )}
+      {editor?.kind === 'remove' && (
+        <RemoveDialog
+          title={`Remove ${editor.cluster.name}?`}
+          confirmLabel="Remove cluster"
+          remove={() => deleteCluster(editor.cluster.key)}
+          onDone={closeAndRefresh}
+          onClose={close}
+        >
+          <p>
+            Jarvis stops monitoring the cluster and deletes its stored token, SSH key and metric history.
+            Events are kept, and nothing changes in Proxmox VE. To remove the SSH account from the nodes, turn
+            off SSH first.
+          </p>
+        </RemoveDialog>
+      )}
+    </Panel>
+  )
+}

@@ -1,0 +1,114 @@
+import { useMutation } from '@tanstack/react-query'
+import { useState } from 'react'
+import { Badge } from '../../components/Badge.tsx'
+import { EmptyState } from '../../components/EmptyState.tsx'
+import { Panel } from '../../components/Panel.tsx'
+import { QueryBoundary } from '../../components/QueryBoundary.tsx'
+import { ConfirmDialog } from '../../components/TitledDialog.tsx'
+import type { CustomRunbookView } from '../../contract/rest.gen.ts'
+import { formatTimestamp } from '../../lib/format.ts'
+import { useHasRole } from '../auth/store.ts'
+import { useLiveQuery } from '../events/useLiveQuery.ts'
+import { deleteRunbook, getCustomRunbooks } from './api.ts'
+import { RunbookEditorDialog } from './RunbookEditorDialog.tsx'
+import { formatSteps, NEW_RUNBOOK } from './runbookText.ts'
+import { useRefreshRunbooks } from './useRefreshRunbooks.ts'
+
+/** The user-written runbooks, which all clusters share. */
+export function CustomRunbooks() {
+  const isAdmin = useHasRole('admin')
+  const [isCreating, setCreating] = useState(false)
+  const runbooks = useLiveQuery({
+    queryKey: ['customRunbooks'],
+    queryFn: getCustomRunbooks,
+    cluster: '',
+    refreshOn: ['monitor.runbook'],
+  })
+  const createButton = (
+    <button type="button" className="btn btn-small" onClick={() => setCreating(true)}>
+      Create runbook…
+    </button>
+  )
+  return (
+    <Panel title="Custom runbooks" actions={isAdmin && createButton}>
+      <QueryBoundary subject="custom runbooks" query={runbooks} lines={2}>
+        {(items) =>
+          items.length === 0 ? (
+            <EmptyState title="No custom runbooks" />
+          ) : (
+            <ul>
+              {items.map((runbook) => (
+                <CustomRunbookRow key={runbook.name} runbook={runbook} canEdit={isAdmin} />
+              ))}
+            </ul>
+          )
+        }
+      </QueryBoundary>
+      {isCreating && (
+        <RunbookEditorDialog name={null} initialYaml={NEW_RUNBOOK} onClose={() => setCreating(false)} />
+      )}
+    </Panel>
+  )
+}
+
+function CustomRunbookRow({
+  runbook,
+  canEdit,
+}: {
+  readonly runbook: CustomRunbookView
+  readonly canEdit: boolean
+}) {
+  const { name, yaml, steps, errors, updatedBy, updatedAt } = runbook
+  const [dialog, setDialog] = useState<'edit' | 'delete' | null>(null)
+  const remove = useMutation({ mutationFn: () => deleteRunbook(name), onSuccess: useRefreshRunbooks() })
+  const closeDialog = () => setDialog(null)
+  return (
+    <li className="problem">
+      <div className="problem-text">
+        <p className="inline">
+          <b className="problem-title">{name}</b>
+          {errors.length > 0 && <Badge tone="bad">Invalid, does not run</Badge>}
+        </p>
+        <p>{errors[0] ? `Line ${errors[0].line}: ${errors[0].message}` : formatSteps(steps)}</p>
+        <p className="problem-meta">
+          Saved by {updatedBy} · {formatTimestamp(updatedAt)}
+        </p>
+        {!canEdit && (
+          <details>
+            <summary>YAML</summary>
+            <pre className="mono yaml-source">{yaml}</pre>
+          </details>
+        )}
+      </div>
+      {canEdit && (
+        <div className="inline">
+          <button type="button" className="btn" aria-label={`Edit ${name}`} onClick={() => setDialog('edit')}>
+            Edit…
+          </button>
+          <button
+            type="button"
+            className="btn"
+            aria-label={`Delete ${name}`}
+            onClick={() => setDialog('delete')}
+          >
+            Delete…
+          </button>
+        </div>
+      )}
+      {dialog === 'edit' && <RunbookEditorDialog name={name} initialYaml={yaml} onClose={closeDialog} />}
+      {dialog === 'delete' && (
+        <ConfirmDialog
+          title={`Delete ${name}?`}
+          confirmLabel="Delete runbook"
+          busyLabel="Deleting…"
+          busy={remove.isPending}
+          error={remove.error}
+          onConfirm={() => remove.mutate()}
+          onClose={closeDialog}
+        >
+          <p>The runbook is deleted for all clusters. A run in progress stops after its current step.</p>
+        </ConfirmDialog>
+      )}
+    </li>
+  )
+}

@@ -1,0 +1,63 @@
+import { useId, useRef } from 'react'
+import type { RunbookError } from '../../contract/rest.gen.ts'
+import { getLineRange } from './runbookText.ts'
+import './yamlEditor.css'
+
+/** Limits the rendering cost of a pasted file that is far too large to be a runbook. */
+const MAX_NUMBERED_LINES = 2000
+
+interface Props {
+  readonly value: string
+  readonly errors: readonly RunbookError[]
+  readonly onChange: (value: string) => void
+}
+
+/** A text area with line numbers, and a list of errors that select their line. */
+export function YamlEditor({ value, errors, onChange }: Props) {
+  const textarea = useRef<HTMLTextAreaElement>(null)
+  const gutter = useRef<HTMLDivElement>(null)
+  const errorsId = useId()
+  const lineCount = Math.min(value.split('\n').length, MAX_NUMBERED_LINES)
+  const lines = Array.from({ length: lineCount }, (_, index) => index + 1)
+  const selectLine = (line: number) => {
+    textarea.current?.focus({ preventScroll: true })
+    textarea.current?.setSelectionRange(...getLineRange(value, line))
+    gutter.current?.children[line - 1]?.scrollIntoView({ block: 'nearest' })
+  }
+  return (
+    <>
+      <div className="yaml-editor">
+        <div ref={gutter} className="yaml-lines" aria-hidden="true">
+          {lines.map((line) => (
+            <span key={line} className={errors.some((error) => error.line === line) ? 'text-bad' : undefined}>
+              {line}
+            </span>
+          ))}
+        </div>
+        <textarea
+          ref={textarea}
+          className="field"
+          aria-label="Runbook YAML"
+          aria-invalid={errors.length > 0}
+          aria-describedby={errorsId}
+          rows={lineCount + 1}
+          wrap="off"
+          spellCheck={false}
+          autoCapitalize="off"
+          value={value}
+          onChange={(event) => onChange(event.target.value)}
+        />
+      </div>
+      <div id={errorsId} role="status">
+        {errors.map(({ line, message }) => (
+          <p key={`${line} ${message}`} className="text-bad">
+            <button type="button" className="btn btn-small" onClick={() => selectLine(line)}>
+              Line {line}
+            </button>{' '}
+            {message}
+          </p>
+        ))}
+      </div>
+    </>
+  )
+}

@@ -1,0 +1,33 @@
+import type { CustomRunbookStep } from '../../contract/rest.gen.ts'
+
+export const NEW_RUNBOOK = `name: restart-on-high-memory
+description: Restarts a container that has been low on memory for ten minutes.
+trigger:
+  alert: memory
+  for: 10m
+  selector:
+    type: container
+    tags: [web]
+conditions:
+  - field: guest.lock
+    is: unlocked
+steps:
+  - tool: restart_container
+    args:
+      guest: \${guest}
+verify:
+  timeout: 5m
+  conditions:
+    - field: guest.status
+      is: running
+`
+
+export const formatSteps = (steps: readonly CustomRunbookStep[]): string =>
+  steps.map(({ tool, needsApproval }) => (needsApproval ? `${tool} (needs approval)` : tool)).join(' → ')
+
+/** Returns the start and end offsets of a line. Lines start at 1; a line past the end selects the last one. */
+export function getLineRange(text: string, line: number): readonly [number, number] {
+  const lines = text.split('\n').slice(0, line)
+  const end = lines.join('\n').length
+  return [end - (lines.at(-1)?.length ?? 0), end]
+}

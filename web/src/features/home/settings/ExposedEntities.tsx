@@ -1,0 +1,124 @@
+import { useMutation, useQuery } from '@tanstack/react-query'
+import { useState } from 'react'
+import { ErrorMessage } from '../../../components/ErrorMessage.tsx'
+import { Field } from '../../../components/Field.tsx'
+import { Panel } from '../../../components/Panel.tsx'
+import { QueryBoundary } from '../../../components/QueryBoundary.tsx'
+import { TitledDialog } from '../../../components/TitledDialog.tsx'
+import type { HomeEntityView, HomeSettings } from '../../../contract/rest.gen.ts'
+import { formatCount } from '../../../lib/format.ts'
+import { searchEntities, updateHomeSettings } from '../api.ts'
+
+interface Props {
+  readonly settings: HomeSettings
+  readonly onChange: () => void
+}
+
+export function ExposedEntities({ settings, onChange }: Props) {
+  const update = useMutation({ mutationFn: updateHomeSettings, onSuccess: onChange })
+  const [adding, setAdding] = useState(false)
+  const exposed = settings.entities
+  const save = (next: HomeSettings['entities']) => update.mutate({ ...settings, entities: next })
+  return (
+    <Panel title="Exposed entities">
+      <div className="stack">
+        <p>
+          Jarvis can see and control only these entities, by the names shown here. Unlocking a door always
+          needs confirmation.
+        </p>
+        <ul className="rows" aria-label="Exposed entities">
+          {exposed.map(({ id, name }) => (
+            <li key={id}>
+              <div className="row-main">
+                <b>{name}</b>
+                <span className="row-about">{id}</span>
+              </div>
+              <div className="row-buttons">
+                <button
+                  type="button"
+                  className="btn btn-danger"
+                  disabled={update.isPending}
+                  onClick={() => void save(exposed.filter((entity) => entity.id !== id))}
+                >
+                  Remove<span className="sr-only"> {name}</span>
+                </button>
+              </div>
+            </li>
+          ))}
+        </ul>
+        <div className="form-buttons">
+          <button type="button" className="btn" onClick={() => setAdding(true)}>
+            Expose entities
+          </button>
+        </div>
+        {!adding && <ErrorMessage error={update.error} />}
+        {adding && (
+          <TitledDialog title="Expose entities" onClose={() => setAdding(false)}>
+            <EntityPicker
+              exposedIds={exposed.map(({ id }) => id)}
+              busy={update.isPending}
+              onSelect={({ id, name }) => void save([...exposed, { id, name: name.slice(0, 60) }])}
+            />
+            <ErrorMessage error={update.error} />
+            <div className="dialog-actions">
+              <button type="button" className="btn" onClick={() => setAdding(false)}>
+                Done
+              </button>
+            </div>
+          </TitledDialog>
+        )}
+      </div>
+    </Panel>
+  )
+}
+
+interface EntityPickerProps {
+  readonly exposedIds: readonly string[]
+  readonly busy: boolean
+  readonly onSelect: (entity: HomeEntityView) => void
+}
+
+function EntityPicker({ exposedIds, busy, onSelect }: EntityPickerProps) {
+  const [text, setText] = useState('')
+  const query = useQuery({ queryKey: ['homeEntities', null, text], queryFn: () => searchEntities(text) })
+  return (
+    <>
+      <Field
+        label="Search"
+        value={text}
+        onChange={(event) => setText(event.target.value)}
+        placeholder="door, thermostat, light.kitchen"
+        maxLength={100}
+        autoComplete="off"
+      />
+      <QueryBoundary subject="entities" query={query} lines={3}>
+        {({ items, total }) => (
+          <>
+            <ul className="rows" aria-label="Available entities">
+              {items
+                .filter(({ id }) => !exposedIds.includes(id))
+                .map((entity) => (
+                  <li key={entity.id}>
+                    <div className="row-main">
+                      <b>{entity.name}</b>
+                      <span className="row-about">
+                        {entity.id} · {entity.state}
+                      </span>
+                    </div>
+                    <button type="button" className="btn" disabled={busy} onClick={() => onSelect(entity)}>
+                      Expose<span className="sr-only"> {entity.name}</span>
+                    </button>
+                  </li>
+                ))}
+            </ul>
+            {total > items.length && (
+              <p className="row-about">
+                {formatCount(total - items.length, 'more entity', 'more entities')}. Refine the search.
+              </p>
+            )}
+          </>
+        )}
+      </QueryBoundary>
+    </>
+  )
+}

@@ -1,0 +1,116 @@
+import { useMutation } from '@tanstack/react-query'
+import { useState } from 'react'
+import { ErrorMessage } from '../../../components/ErrorMessage.tsx'
+import { Field } from '../../../components/Field.tsx'
+import { Form } from '../../../components/Form.tsx'
+import { Panel } from '../../../components/Panel.tsx'
+import { StatusIcon } from '../../../components/StatusIcon.tsx'
+import { ConfirmDialog } from '../../../components/TitledDialog.tsx'
+import type { HomeSetupView } from '../../../contract/rest.gen.ts'
+import { connectHome, disconnectHome } from '../api.ts'
+
+interface Props {
+  readonly setup: HomeSetupView
+  readonly admin: boolean
+  readonly onChange: () => void
+}
+
+const linkIcons = {
+  none: { shape: 'ring', tone: 'off' },
+  connecting: { shape: 'ring', tone: 'off' },
+  online: { shape: 'disc', tone: 'good' },
+  offline: { shape: 'triangle', tone: 'warn' },
+} as const
+const linkLabels = {
+  none: 'Not connected.',
+  connecting: 'Connecting…',
+  online: 'Connected.',
+  offline: 'Home Assistant is unreachable.',
+} as const
+
+/** The version is unknown until Home Assistant responds. */
+const describeInstance = ({ name, version }: HomeSetupView['link']) =>
+  name && `${[name, version && `version ${version}`].filter(Boolean).join(', ')}.`
+
+/** The server tests the connection before saving it. */
+export function HomeAssistantConnection({ setup: { link, address }, admin, onChange }: Props) {
+  const [url, setUrl] = useState(link.simulated ? '' : (address ?? ''))
+  const [token, setToken] = useState('')
+  const [confirmingDisconnect, setConfirmingDisconnect] = useState(false)
+  const canDisconnect = address !== null && !link.simulated
+  const onSuccess = () => {
+    setToken('')
+    setConfirmingDisconnect(false)
+    onChange()
+  }
+  const connect = useMutation({ mutationFn: () => connectHome(url, token), onSuccess })
+  const disconnect = useMutation({ mutationFn: disconnectHome, onSuccess })
+  return (
+    <Panel title="Home Assistant">
+      <div className="stack">
+        <p role="status">
+          <StatusIcon {...linkIcons[link.state]} /> {linkLabels[link.state]} {describeInstance(link)}{' '}
+          {link.simulated && 'This is a simulation until you connect your own.'} {link.why}
+        </p>
+        {admin && (
+          <Form
+            submitLabel="Connect"
+            busyLabel="Connecting…"
+            busy={connect.isPending}
+            error={connect.error}
+            onSubmit={() => connect.mutate()}
+            extraActions={
+              canDisconnect && (
+                <button
+                  type="button"
+                  className="btn btn-danger"
+                  onClick={() => setConfirmingDisconnect(true)}
+                >
+                  Disconnect
+                </button>
+              )
+            }
+          >
+            <Field
+              label="Address"
+              value={url}
+              onChange={(event) => setUrl(event.target.value)}
+              className="mono"
+              placeholder="http://homeassistant.local:8123"
+              inputMode="url"
+              maxLength={300}
+              autoComplete="off"
+              autoCapitalize="none"
+              spellCheck={false}
+              required
+            />
+            <Field
+              label="Long-lived access token"
+              type="password"
+              value={token}
+              onChange={(event) => setToken(event.target.value)}
+              className="mono"
+              hint="Create it in Home Assistant under Profile → Security, preferably in a separate account for Jarvis."
+              maxLength={2_000}
+              autoComplete="off"
+              spellCheck={false}
+              required
+            />
+          </Form>
+        )}
+        {confirmingDisconnect && (
+          <ConfirmDialog
+            title="Disconnect Home Assistant?"
+            confirmLabel="Disconnect"
+            busy={disconnect.isPending}
+            onClose={() => setConfirmingDisconnect(false)}
+            onConfirm={() => disconnect.mutate()}
+          >
+            <p>This deletes the token and the list of exposed entities. Residents are kept.</p>
+            <ErrorMessage error={disconnect.error} />
+          </ConfirmDialog>
+        )}
+      </div>
+    </Panel>
+  )
+}

@@ -1,0 +1,61 @@
+import { IntegrationRow } from '../../components/IntegrationRow.tsx'
+import type { ModelView } from '../../contract/rest.gen.ts'
+import { formatMilliseconds } from '../../lib/format.ts'
+import { testModel } from './api.ts'
+
+interface Props {
+  readonly model: ModelView
+  readonly onEdit: () => void
+  readonly onRemove: () => void
+  readonly onTested: () => void
+}
+
+const formatPrice = ({ inputPerMillion, outputPerMillion }: ModelView) => {
+  if (inputPerMillion === null) {
+    return 'Price unknown'
+  }
+  return inputPerMillion === 0 && outputPerMillion === 0
+    ? 'Free'
+    : `$${inputPerMillion} input, $${outputPerMillion} output per million tokens`
+}
+
+const formatLimits = ({ thinking, dailyTokens, contextTokens, reportedContextTokens }: ModelView) => [
+  ...(thinking === 'off' ? ['Thinking off'] : []),
+  ...(dailyTokens ? [`Limited to ${dailyTokens.toLocaleString('en')} tokens per day`] : []),
+  ...(reportedContextTokens && contextTokens && reportedContextTokens < contextTokens
+    ? [`The server limits the context to ${reportedContextTokens.toLocaleString('en')} tokens`]
+    : []),
+]
+
+async function runTest(name: string) {
+  const result = await testModel(name)
+  return {
+    text: [`Responded in ${formatMilliseconds(result.milliseconds)}.`, ...result.warnings].join(' '),
+    hasWarnings: result.warnings.length > 0,
+  }
+}
+
+export const ModelRow = ({ model, onEdit, onRemove, onTested }: Props) => (
+  <IntegrationRow
+    name={model.name}
+    icon={
+      model.trouble
+        ? { shape: 'triangle', tone: 'warn', label: 'Unavailable' }
+        : { shape: 'disc', tone: 'good', label: 'Ready' }
+    }
+    tag={model.model}
+    description={[
+      formatPrice(model),
+      ...formatLimits(model),
+      model.configured ? 'Defined in the configuration' : 'Added in the dashboard',
+      ...(model.callsTools ? [] : ['No tool calling']),
+      ...(model.hideNames ? ['Names hidden'] : []),
+    ].join(' · ')}
+    lastError={model.trouble}
+    busyLabel="Testing…"
+    onTest={() => runTest(model.name)}
+    onEdit={model.configured ? undefined : onEdit}
+    onRemove={model.configured ? undefined : onRemove}
+    onTested={onTested}
+  />
+)

@@ -1,0 +1,112 @@
+import { useQuery } from '@tanstack/react-query'
+import { Panel } from '../../components/Panel.tsx'
+import { QueryBoundary } from '../../components/QueryBoundary.tsx'
+import { RemoveDialog } from '../../components/RemoveDialog.tsx'
+import { StatusIcon } from '../../components/StatusIcon.tsx'
+import { TitledDialog } from '../../components/TitledDialog.tsx'
+import type { ModelKind, ModelView } from '../../contract/rest.gen.ts'
+import { useDraft } from '../auth/useDraft.ts'
+import { deleteModel, getModels } from './api.ts'
+import { ModelForm } from './ModelForm.tsx'
+import { ModelRow } from './ModelRow.tsx'
+import { SpendingCapsForm } from './SpendingCapsForm.tsx'
+
+type ModelDialog =
+  | { readonly action: 'add'; readonly kind: ModelKind }
+  | { readonly action: 'edit' | 'remove'; readonly model: ModelView }
+
+const addLabels = { claude: 'Add Claude', openAi: 'Add OpenAI-compatible model' } as const
+
+export default function ModelSettings() {
+  const query = useQuery({ queryKey: ['models'], queryFn: getModels })
+  const [dialog, setDialog] = useDraft<ModelDialog | null>('models', null)
+  const refresh = () => void query.refetch()
+  const close = () => setDialog(null)
+  const closeAndRefresh = () => {
+    close()
+    refresh()
+  }
+  return (
+    <QueryBoundary subject="models" query={query}>
+      {({ models, caps, known }) => (
+        <>
+          <Panel title="Language models">
+            <p className="dim">
+              The assistant tries models in this order. It prefers a model with tool calling for cluster
+              questions, and a free model for small talk.
+            </p>
+            <ul className="rows" aria-label="Models">
+              {models.map((model) => (
+                <ModelRow
+                  key={model.name}
+                  model={model}
+                  onEdit={() => setDialog({ action: 'edit', model })}
+                  onRemove={() => setDialog({ action: 'remove', model })}
+                  onTested={refresh}
+                />
+              ))}
+              <li>
+                <div className="row-main">
+                  <b>
+                    <StatusIcon shape="disc" tone="good" label="Ready" /> Built-in assistant
+                  </b>
+                  <span className="row-about">
+                    Free · Always available · Handles common requests without a model
+                  </span>
+                </div>
+              </li>
+            </ul>
+            <div className="inline">
+              {models.every(({ kind }) => kind !== 'claude') && (
+                <button
+                  type="button"
+                  className="btn btn-strong"
+                  onClick={() => setDialog({ action: 'add', kind: 'claude' })}
+                >
+                  {addLabels.claude}
+                </button>
+              )}
+              <button
+                type="button"
+                className="btn"
+                onClick={() => setDialog({ action: 'add', kind: 'openAi' })}
+              >
+                {addLabels.openAi}
+              </button>
+            </div>
+          </Panel>
+          <Panel title="Spending caps" link={{ label: 'View spending', to: '/spend' }}>
+            <SpendingCapsForm key={`${caps.dailyUsd} ${caps.monthlyUsd}`} caps={caps} onDone={refresh} />
+          </Panel>
+          {dialog?.action === 'add' && (
+            <TitledDialog title={addLabels[dialog.kind]} onClose={close}>
+              <ModelForm kind={dialog.kind} known={known} onDone={closeAndRefresh} onCancel={close} />
+            </TitledDialog>
+          )}
+          {dialog?.action === 'edit' && (
+            <TitledDialog title={`Edit ${dialog.model.name}`} onClose={close}>
+              <ModelForm
+                kind={dialog.model.kind}
+                known={known}
+                existing={dialog.model}
+                onDone={closeAndRefresh}
+                onCancel={close}
+              />
+            </TitledDialog>
+          )}
+          {dialog?.action === 'remove' && (
+            <RemoveDialog
+              title={`Remove ${dialog.model.name}?`}
+              confirmLabel="Remove model"
+              remove={() => deleteModel(dialog.model.name)}
+              onDone={closeAndRefresh}
+              onClose={close}
+            >
+              <p>The model and its stored API key will be deleted. Its spending history is kept.</p>
+            </RemoveDialog>
+          )}
+        </>
+      )}
+    </QueryBoundary>
+  )
+}

@@ -1,0 +1,47 @@
+import { IntegrationRow } from '../../components/IntegrationRow.tsx'
+import type { ChannelView } from '../../contract/rest.gen.ts'
+import { formatMilliseconds, formatTimestamp } from '../../lib/format.ts'
+import { testChannel } from './api.ts'
+
+interface Props {
+  readonly channel: ChannelView
+  readonly title: string
+  readonly isAdmin: boolean
+  readonly onEdit: () => void
+  readonly onRemove: () => void
+  readonly onTested: () => void
+}
+
+const getStatusIcon = ({ last }: ChannelView) => {
+  if (last === null) {
+    return { shape: 'ring', tone: 'off', label: 'Not used yet' } as const
+  }
+  return last.taken
+    ? ({ shape: 'disc', tone: 'good', label: 'Working' } as const)
+    : ({ shape: 'triangle', tone: 'warn', label: 'Failing' } as const)
+}
+
+async function sendTest(id: number): Promise<string> {
+  const result = await testChannel(id)
+  return `Sent in ${formatMilliseconds(result.milliseconds)}. Response: ${result.said}`
+}
+
+export function ChannelRow({ channel, title, isAdmin, onEdit, onRemove, onTested }: Props) {
+  const { id, name, values, last } = channel
+  return (
+    <IntegrationRow
+      name={name}
+      icon={getStatusIcon(channel)}
+      tag={title}
+      description={[values.to ?? values.topic ?? values.chat, values.host ?? values.url]
+        .filter(Boolean)
+        .join(' · ')}
+      lastError={last && !last.taken ? `${formatTimestamp(last.at)}: ${last.said}` : null}
+      busyLabel="Sending…"
+      onTest={isAdmin ? async () => ({ text: await sendTest(id), hasWarnings: false }) : undefined}
+      onEdit={isAdmin ? onEdit : undefined}
+      onRemove={isAdmin ? onRemove : undefined}
+      onTested={onTested}
+    />
+  )
+}

@@ -1,0 +1,152 @@
+import { cleanup, fireEvent, screen, within } from '@testing-library/react'
+import { afterEach, beforeEach, expect, it, vi } from 'vitest'
+import { mockFetch, problemResponse } from '../../../tests/support/mockFetch.ts'
+import { renderWithProviders } from '../../../tests/support/render.tsx'
+import { useSessionStore } from '../auth/store.ts'
+import NotificationSettings from './NotificationSettings.tsx'
+
+const field = (id: string, label: string, overrides = {}) => ({
+  id,
+  label,
+  secret: false,
+  optional: false,
+  place: false,
+  hint: null,
+  example: null,
+  choices: null,
+  ...overrides,
+})
+const gotify = {
+  id: 3,
+  kind: 'gotify',
+  name: 'Phone',
+  values: { url: 'https://gotify.lan' },
+  secrets: ['token'],
+  last: { at: '2026-06-01T12:00:00Z', taken: false, said: 'HTTP 401 Unauthorized' },
+}
+const route = {
+  name: 'Everything',
+  atLeast: 'warning',
+  approvals: true,
+  digest: true,
+  visitors: true,
+  clusters: [],
+  tags: [],
+  channels: [],
+  firstOnly: false,
+  quietFrom: null,
+  quietTo: null,
+  criticalPasses: true,
+}
+const settings = {
+  address: null,
+  timeZone: null,
+  groupSeconds: 60,
+  reminderHours: 4,
+  digestAt: null,
+  heartbeatMinutes: 5,
+  routes: [route],
+}
+const view = (...channels: unknown[]) => ({
+  channels,
+  kinds: [
+    { kind: 'email', title: 'E-mail', fields: [field('host', 'Mail server')] },
+    {
+      kind: 'gotify',
+      title: 'Gotify',
+      fields: [field('url', 'Server'), field('token', 'Application token', { secret: true })],
+    },
+  ],
+  settings,
+  heartbeat: { isSet: false, last: null },
+  pushKey: 'BEl6',
+})
+const press = (name: string) => fireEvent.click(screen.getByRole('button', { name }))
+const type = (label: string, value: string) =>
+  fireEvent.change(screen.getByLabelText(label), { target: { value } })
+
+beforeEach(() => {
+  useSessionStore.setState({ role: 'admin' })
+})
+afterEach(() => {
+  cleanup()
+  vi.unstubAllGlobals()
+})
+
+it('edits a channel without asking for its saved secret', async () => {
+  const requests = mockFetch({
+    'GET /api/notifications': { status: 200, body: view(gotify) },
+    'GET /api/notifications/deliveries': { status: 200, body: [] },
+    'PUT /api/notifications/channels/3': { status: 200, body: view(gotify) },
+    'POST /api/notifications/channels/3/test': problemResponse(
+      422,
+      'CHANNEL_REFUSED',
+      'gotify.lan refused it.',
+    ),
+  })
+  renderWithProviders(<NotificationSettings />)
+  expect(await screen.findByText(/HTTP 401 Unauthorized/)).toBeTruthy()
+  press('Test Phone')
+  expect((await screen.findByRole('alert')).textContent).toContain('gotify.lan refused it.')
+  press('Edit Phone')
+  expect(screen.getByLabelText<HTMLInputElement>('Application token').required).toBe(false)
+  type('Display name', 'Old phone')
+  fireEvent.click(within(screen.getByRole('dialog')).getByRole('button', { name: 'Save' }))
+  await vi.waitFor(() => expect(screen.queryByRole('dialog')).toBeNull())
+  expect(requests.find(({ method }) => method === 'PUT')?.body).toEqual({
+    kind: 'gotify',
+    name: 'Old phone',
+    values: { url: 'https://gotify.lan' },
+    forget: [],
+  })
+})
+
+it('saves quiet hours and the channels in the order of selection', async () => {
+  const requests = mockFetch({
+    'GET /api/notifications': { status: 200, body: view(gotify, { ...gotify, id: 4, name: 'Mail' }) },
+    'GET /api/notifications/deliveries': { status: 200, body: [] },
+    'PUT /api/notifications/settings': { status: 200, body: view(gotify) },
+  })
+  renderWithProviders(<NotificationSettings />)
+  fireEvent.click(await screen.findByRole('button', { name: 'Edit Everything' }))
+  fireEvent.click(screen.getByRole('checkbox', { name: 'Mail' }))
+  fireEvent.click(screen.getByRole('checkbox', { name: 'Phone' }))
+  fireEvent.click(screen.getByRole('checkbox', { name: /first working channel/ }))
+  type('Quiet from', '22:00')
+  type('Quiet until', '07:00')
+  fireEvent.click(within(screen.getByRole('dialog')).getByRole('button', { name: 'Save' }))
+  await vi.waitFor(() => expect(screen.queryByRole('dialog')).toBeNull())
+  const changed = { channels: [4, 3], firstOnly: true, quietFrom: '22:00:00', quietTo: '07:00:00' }
+  expect(requests.find(({ method }) => method === 'PUT')?.body).toEqual({
+    ...settings,
+    routes: [{ ...route, ...changed }],
+  })
+})
+
+it('shows an operator the delivery log without edit buttons', async () => {
+  useSessionStore.setState({ role: 'operator' })
+  mockFetch({
+    'GET /api/notifications': { status: 200, body: view(gotify) },
+    'GET /api/notifications/deliveries': {
+      status: 200,
+      body: [
+        {
+          id: 1,
+          title: 'Critical: web crashed',
+          path: '/incidents/i1',
+          channel: 'Phone',
+          state: 'sent',
+          attempts: 2,
+          at: '2026-06-01T12:00:00Z',
+          dueAt: null,
+          said: 'HTTP 200',
+        },
+      ],
+    },
+  })
+  renderWithProviders(<NotificationSettings />)
+  const link = await screen.findByRole('link', { name: 'Critical: web crashed' })
+  expect(link.getAttribute('href')).toBe('/incidents/i1')
+  expect(screen.getByRole('img', { name: 'Sent' })).toBeTruthy()
+  expect(screen.queryByRole('button', { name: /Test|Edit|Remove|Add|Save/ })).toBeNull()
+})

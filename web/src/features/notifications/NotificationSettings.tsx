@@ -1,0 +1,32 @@
+import { useQuery } from '@tanstack/react-query'
+import { QueryBoundary } from '../../components/QueryBoundary.tsx'
+import { useHasRole } from '../auth/store.ts'
+import { getNotifications } from './api.ts'
+import { ChannelList } from './ChannelList.tsx'
+import { DeliveryLog } from './DeliveryLog.tsx'
+import { HeartbeatForm } from './HeartbeatForm.tsx'
+import { RouteList } from './RouteList.tsx'
+import { ScheduleForm } from './ScheduleForm.tsx'
+import './notification-settings.css'
+
+export default function NotificationSettings() {
+  const notifications = useQuery({ queryKey: ['notifications'], queryFn: getNotifications })
+  const isAdmin = useHasRole('admin')
+  return (
+    <QueryBoundary subject="notification settings" query={notifications}>
+      {(view) => (
+        <>
+          <ChannelList view={view} isAdmin={isAdmin} />
+          {isAdmin && (
+            <>
+              <RouteList view={view} />
+              <ScheduleForm key={JSON.stringify(view.settings)} settings={view.settings} />
+              <HeartbeatForm heartbeat={view.heartbeat} settings={view.settings} />
+            </>
+          )}
+          <DeliveryLog />
+        </>
+      )}
+    </QueryBoundary>
+  )
+}

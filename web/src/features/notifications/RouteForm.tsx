@@ -1,0 +1,124 @@
+import { useState } from 'react'
+import { Checkbox } from '../../components/Checkbox.tsx'
+import { Field } from '../../components/Field.tsx'
+import { Form } from '../../components/Form.tsx'
+import { Select } from '../../components/Select.tsx'
+import type { NotificationRoute, NotificationsView } from '../../contract/rest.gen.ts'
+import { toTimeOfDay } from './timeOfDay.ts'
+
+interface Props {
+  readonly view: NotificationsView
+  readonly initialRoute: NotificationRoute
+  readonly busy: boolean
+  readonly error: unknown
+  readonly onSave: (route: NotificationRoute) => void
+  readonly onCancel: () => void
+}
+
+const MESSAGE_TYPES = [
+  ['approvals', 'Approval requests'],
+  ['digest', 'Daily digest'],
+  ['visitors', 'Recognized visitors'],
+] as const
+
+const parseList = (text: string) => text.split(/[\s,;]+/).filter(Boolean)
+
+export function RouteForm({ view, initialRoute, busy, error, onSave, onCancel }: Props) {
+  const [route, setRoute] = useState(initialRoute)
+  const [clusters, setClusters] = useState(initialRoute.clusters.join(', '))
+  const [tags, setTags] = useState(initialRoute.tags.join(', '))
+  const updateRoute = (change: Partial<NotificationRoute>) =>
+    setRoute((current) => ({ ...current, ...change }))
+  const toggleChannel = (id: number, checked: boolean) =>
+    updateRoute({
+      channels: checked ? [...route.channels, id] : route.channels.filter((channelId) => channelId !== id),
+    })
+  return (
+    <Form
+      submitLabel="Save"
+      busyLabel="Saving…"
+      busy={busy}
+      error={error}
+      onSubmit={() => onSave({ ...route, clusters: parseList(clusters), tags: parseList(tags) })}
+      onCancel={onCancel}
+    >
+      <Field
+        label="Name"
+        value={route.name}
+        onChange={(event) => updateRoute({ name: event.target.value })}
+        maxLength={60}
+        required
+      />
+      <Select
+        label="Severity"
+        value={route.atLeast}
+        options={[
+          ['warning', 'Warning and critical'],
+          ['critical', 'Critical only'],
+        ]}
+        onChange={(atLeast) => updateRoute({ atLeast: atLeast === 'critical' ? 'critical' : 'warning' })}
+      />
+      {MESSAGE_TYPES.map(([id, label]) => (
+        <Checkbox
+          key={id}
+          label={label}
+          checked={route[id]}
+          onChange={(checked) => updateRoute({ [id]: checked })}
+        />
+      ))}
+      <div className="field-row">
+        <Field
+          label="Cluster IDs"
+          value={clusters}
+          onChange={(event) => setClusters(event.target.value)}
+          placeholder="All clusters"
+          hint="Comma-separated"
+        />
+        <Field
+          label="Guest tags"
+          value={tags}
+          onChange={(event) => setTags(event.target.value)}
+          placeholder="Any tag"
+          hint="Comma-separated"
+        />
+      </div>
+      <fieldset className="route-channels">
+        <legend>Channels</legend>
+        <p className="entry-hint">Channels are used in the order you select them. Select none to use all.</p>
+        {view.channels.map(({ id, name }) => {
+          const position = route.channels.indexOf(id) + 1
+          return (
+            <Checkbox
+              key={id}
+              label={position > 0 && route.channels.length > 1 ? `${name} (${position})` : name}
+              checked={position > 0}
+              onChange={(checked) => toggleChannel(id, checked)}
+            />
+          )
+        })}
+        <Checkbox
+          label="Use only the first working channel"
+          checked={route.firstOnly}
+          onChange={(firstOnly) => updateRoute({ firstOnly })}
+        />
+      </fieldset>
+      <div className="field-row">
+        {(['quietFrom', 'quietTo'] as const).map((end) => (
+          <Field
+            key={end}
+            label={end === 'quietFrom' ? 'Quiet from' : 'Quiet until'}
+            type="time"
+            value={route[end]?.slice(0, 5) ?? ''}
+            onChange={(event) => updateRoute({ [end]: toTimeOfDay(event.target.value) })}
+            required={route.quietFrom !== null || route.quietTo !== null}
+          />
+        ))}
+      </div>
+      <Checkbox
+        label="Send critical alerts during quiet hours"
+        checked={route.criticalPasses}
+        onChange={(criticalPasses) => updateRoute({ criticalPasses })}
+      />
+    </Form>
+  )
+}

@@ -1,0 +1,93 @@
+import { useState } from 'react'
+import { Checkbox } from '../../components/Checkbox.tsx'
+import { Field } from '../../components/Field.tsx'
+import { Form } from '../../components/Form.tsx'
+import { Panel } from '../../components/Panel.tsx'
+import type { NotificationSettings } from '../../contract/rest.gen.ts'
+import { toTimeOfDay } from './timeOfDay.ts'
+import { useSaveSettings } from './useSaveSettings.ts'
+
+interface Props {
+  readonly settings: NotificationSettings
+}
+
+/** Notification timing and the base URL of links in messages. */
+export function ScheduleForm({ settings }: Props) {
+  const save = useSaveSettings()
+  const [draft, setDraft] = useState(settings)
+  const updateDraft = (change: Partial<NotificationSettings>) =>
+    setDraft((current) => ({ ...current, ...change }))
+  const zone = Intl.DateTimeFormat().resolvedOptions().timeZone
+  return (
+    <Panel title="Schedule and links">
+      <Form
+        submitLabel="Save schedule"
+        busyLabel="Saving…"
+        busy={save.isPending}
+        canSubmit={JSON.stringify(draft) !== JSON.stringify(settings)}
+        error={save.error}
+        onSubmit={() => save.mutate(draft)}
+      >
+        <div className="field-row">
+          <Field
+            label="Daily digest time"
+            type="time"
+            value={draft.digestAt?.slice(0, 5) ?? ''}
+            onChange={(event) => updateDraft({ digestAt: toTimeOfDay(event.target.value) })}
+            hint="Leave empty to send no digest."
+          />
+          <Field
+            label="Time zone"
+            value={draft.timeZone ?? ''}
+            onChange={(event) => updateDraft({ timeZone: event.target.value || null })}
+            placeholder={zone}
+            hint={`Your browser uses ${zone}. Leave empty to use the server’s time zone.`}
+            maxLength={64}
+            autoComplete="off"
+            spellCheck={false}
+          />
+        </div>
+        <Checkbox
+          label="Send the weekly report by e-mail"
+          checked={draft.weeklyReport ?? false}
+          onChange={(weeklyReport) => updateDraft({ weeklyReport })}
+          hint="Every e-mail channel receives it on Mondays, at the digest time or at 08:00."
+        />
+        <div className="field-row">
+          <Field
+            label="Grouping delay (seconds)"
+            type="number"
+            min={0}
+            max={600}
+            value={draft.groupSeconds}
+            onChange={(event) => updateDraft({ groupSeconds: Number(event.target.value) })}
+            hint="Lets one e-mail report both a problem and its resolution."
+            required
+          />
+          <Field
+            label="Reminder interval (hours)"
+            type="number"
+            min={0}
+            max={168}
+            value={draft.reminderHours}
+            onChange={(event) => updateDraft({ reminderHours: Number(event.target.value) })}
+            hint="Repeat unacknowledged alerts (0 = never)"
+            required
+          />
+        </div>
+        <Field
+          label="Jarvis URL"
+          value={draft.address ?? ''}
+          onChange={(event) => updateDraft({ address: event.target.value || null })}
+          className="mono"
+          placeholder={location.origin}
+          hint="Used for links in messages. Enter a URL that your phone can reach."
+          inputMode="url"
+          autoComplete="off"
+          autoCapitalize="none"
+          spellCheck={false}
+        />
+      </Form>
+    </Panel>
+  )
+}

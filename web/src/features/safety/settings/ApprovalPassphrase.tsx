@@ -1,0 +1,106 @@
+import { useMutation, useQuery } from '@tanstack/react-query'
+import { useState } from 'react'
+import { CurrentPasswordField, isPasswordError } from '../../../components/CurrentPasswordField.tsx'
+import { Form } from '../../../components/Form.tsx'
+import { QueryBoundary } from '../../../components/QueryBoundary.tsx'
+import { StatusIcon } from '../../../components/StatusIcon.tsx'
+import { TitledDialog } from '../../../components/TitledDialog.tsx'
+import type { KeywordView } from '../../../contract/rest.gen.ts'
+import { formatTime } from '../../../lib/format.ts'
+import { useHasRole } from '../../auth/store.ts'
+import { getKeywordStatus, updateKeyword } from '../api.ts'
+import { PassphraseForm } from './PassphraseForm.tsx'
+
+/** The status of the passphrase for ORANGE actions. Administrators can set or remove it. */
+export function ApprovalPassphrase() {
+  const query = useQuery({ queryKey: ['keyword'], queryFn: getKeywordStatus })
+  const isAdmin = useHasRole('admin')
+  const [successMessage, setSuccessMessage] = useState<string | null>(null)
+  const [removing, setRemoving] = useState(false)
+  const reportSuccess = (message: string) => {
+    setSuccessMessage(message)
+    setRemoving(false)
+    void query.refetch()
+  }
+  return (
+    <QueryBoundary subject="the passphrase status" query={query} lines={2}>
+      {(status) => (
+        <>
+          <PassphraseStatus status={status} />
+          {isAdmin && (
+            <PassphraseForm
+              key={String(status.set)}
+              isSet={status.set}
+              onSaved={() => reportSuccess('Passphrase saved.')}
+              extraActions={
+                status.set && (
+                  <button type="button" className="btn btn-danger" onClick={() => setRemoving(true)}>
+                    Remove passphrase
+                  </button>
+                )
+              }
+            />
+          )}
+          {successMessage && (
+            <p role="status">
+              <StatusIcon shape="disc" tone="good" /> {successMessage}
+            </p>
+          )}
+          {!isAdmin && !status.set && <p className="dim">Ask an administrator to set it.</p>}
+          {removing && (
+            <RemovePassphraseDialog
+              onClose={() => setRemoving(false)}
+              onDone={() => reportSuccess('Passphrase removed.')}
+            />
+          )}
+        </>
+      )}
+    </QueryBoundary>
+  )
+}
+
+const PassphraseStatus = ({ status }: { status: KeywordView }) => (
+  <>
+    {status.set ? (
+      <p>
+        <StatusIcon shape="disc" tone="good" /> <b>A passphrase is set.</b> Users enter it to approve each
+        action that controls a host, such as a shell command.
+      </p>
+    ) : (
+      <p>
+        <StatusIcon shape="ring" tone="warn" /> <b>No passphrase is set.</b> Actions that control a host, such
+        as shell commands, are denied until one is set. Other actions are not affected.
+      </p>
+    )}
+    {status.lockedUntil !== null && (
+      <p>
+        <StatusIcon shape="triangle" tone="warn" /> Locked until {formatTime(status.lockedUntil)} after too
+        many failed attempts. Setting a new passphrase unlocks it.
+      </p>
+    )}
+  </>
+)
+
+function RemovePassphraseDialog({ onClose, onDone }: { onClose: () => void; onDone: () => void }) {
+  const [password, setPassword] = useState('')
+  const remove = useMutation({ mutationFn: () => updateKeyword(password, null), onSuccess: onDone })
+  const error = remove.error
+  return (
+    <TitledDialog title="Remove the approval passphrase?" onClose={onClose}>
+      <Form
+        submitLabel="Remove passphrase"
+        busyLabel="Removing…"
+        danger
+        busy={remove.isPending}
+        error={isPasswordError(error) ? null : error}
+        onSubmit={() => remove.mutate()}
+        onCancel={onClose}
+      >
+        <p>
+          Actions that need the passphrase, including pending ones, will be denied until a new one is set.
+        </p>
+        <CurrentPasswordField value={password} onChange={setPassword} error={error} />
+      </Form>
+    </TitledDialog>
+  )
+}

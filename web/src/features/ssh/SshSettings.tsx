@@ -1,0 +1,10 @@
+import { Panel } from '../../components/Panel.tsx'
+import { SshSetup } from './SshSetup.tsx'
+
+export default function SshSettings() {
+  return (
+    <Panel title="SSH access">
+      <SshSetup />
+    </Panel>
+  )
+}
