@@ -8,7 +8,7 @@ using Microsoft.Extensions.DependencyInjection;
 
 namespace Jarvis.Server.Tests.Auth;
 
-public sealed class AccessTests
+public sealed class AccessTests(SharedServers shared) : IClassFixture<SharedServers>
 {
     private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
 
@@ -22,7 +22,7 @@ public sealed class AccessTests
     [InlineData("/hubs/does-not-exist")]
     public async Task Everything_under_api_and_hubs_requires_sign_in(string path)
     {
-        await using var server = await TestServer.StartAsync();
+        var server = await shared.GetServerAsync();
         using var response = await server.SendAsync(HttpMethod.Get, path);
         await Problem.AssertAsync(HttpStatusCode.Unauthorized, "NOT_SIGNED_IN", response);
         Assert.Equal("Bearer", response.Headers.WwwAuthenticate.Single().Scheme);
@@ -31,7 +31,7 @@ public sealed class AccessTests
     [Fact]
     public async Task Anonymous_endpoints_match_the_expected_list()
     {
-        await using var server = await TestServer.StartAsync();
+        var server = await shared.GetServerAsync();
         var anonymous = server
             .Services.GetRequiredService<Microsoft.AspNetCore.Routing.EndpointDataSource>()
             .Endpoints.OfType<Microsoft.AspNetCore.Routing.RouteEndpoint>()
@@ -75,14 +75,12 @@ public sealed class AccessTests
     [InlineData(Role.Admin, "admin", HttpStatusCode.OK)]
     public async Task Role_satisfies_its_own_policy_and_lower_ones(Role role, string policy, HttpStatusCode expected)
     {
-        await using var server = await TestServer.StartAsync(configure: WithGuardedEndpoints);
-        await server.SignInAsync();
-        await server.AddAccountAsync("somebody", role, "some password");
-        var session = await server.SignInAsync("somebody", "some password");
+        var server = await shared.GetAsync(StartWithEveryRoleAsync);
+        var session = await server.SignInAsync(GetAccountName(role), "some password");
         using var response = await server.SendAsync(HttpMethod.Get, $"/api/test/{policy}", session.Access);
         if (expected == HttpStatusCode.OK)
         {
-            Assert.Equal($"somebody {role}", await response.Content.ReadAsStringAsync(Cancellation));
+            Assert.Equal($"{GetAccountName(role)} {role}", await response.Content.ReadAsStringAsync(Cancellation));
         }
         else
         {
@@ -93,7 +91,7 @@ public sealed class AccessTests
     [Fact]
     public async Task Hub_accepts_the_cookie_or_a_bearer_token()
     {
-        await using var server = await TestServer.StartAsync(configure: WithGuardedEndpoints);
+        var server = await shared.GetAsync(StartWithEveryRoleAsync);
         var session = await server.SignInAsync();
         using var byCookie = await server.SendAsync(HttpMethod.Get, "/hubs/test", cookie: session.HubCookie);
         using var byBearer = await server.SendAsync(HttpMethod.Get, "/hubs/test", session.Access);
@@ -122,7 +120,7 @@ public sealed class AccessTests
     [Fact]
     public async Task Token_in_the_query_string_is_not_accepted()
     {
-        await using var server = await TestServer.StartAsync(configure: WithGuardedEndpoints);
+        var server = await shared.GetAsync(StartWithEveryRoleAsync);
         var session = await server.SignInAsync();
         using var response = await server.SendAsync(HttpMethod.Get, $"/hubs/test?access_token={session.Access}");
         await Problem.AssertAsync(HttpStatusCode.Unauthorized, "NOT_SIGNED_IN", response);
@@ -139,9 +137,11 @@ public sealed class AccessTests
     [InlineData("http://screens.example:8080", true)]
     public async Task Only_same_origin_or_allowed_origins_can_upgrade_refresh_or_sign_out(string origin, bool allowed)
     {
-        await using var server = await TestServer.StartAsync(
-            [("Server:AllowedOrigins:0", "http://screens.example:8080")],
-            configure: WithGuardedEndpoints
+        var server = await shared.GetAsync(() =>
+            TestServer.StartAsync(
+                [("Server:AllowedOrigins:0", "http://screens.example:8080")],
+                configure: WithGuardedEndpoints
+            )
         );
         var session = await server.SignInAsync();
         var header = ("Origin", origin.Replace("{host}", server.Address.Authority, StringComparison.Ordinal));
@@ -189,7 +189,7 @@ public sealed class AccessTests
     [InlineData("same-origin", HttpStatusCode.OK)]
     public async Task Sec_fetch_site_header_is_checked_when_origin_is_missing(string site, HttpStatusCode expected)
     {
-        await using var server = await TestServer.StartAsync();
+        var server = await shared.GetServerAsync();
         var session = await server.SignInAsync();
         using var response = await server.SendAsync(
             HttpMethod.Post,
@@ -209,7 +209,7 @@ public sealed class AccessTests
     [InlineData("jarvis.lan", HttpStatusCode.OK)]
     public async Task Unknown_host_header_is_refused(string host, HttpStatusCode expected)
     {
-        await using var server = await TestServer.StartAsync([("Server:AllowedHosts:0", "jarvis.lan")]);
+        var server = await shared.GetAsync(() => TestServer.StartAsync([("Server:AllowedHosts:0", "jarvis.lan")]));
         using var response = await server.SendAsync(HttpMethod.Get, "/api/health/live", null, null, ("Host", host));
         if (expected == HttpStatusCode.OK)
         {
@@ -219,6 +219,20 @@ public sealed class AccessTests
         {
             await Problem.AssertAsync(expected, "HOST_REFUSED", response);
         }
+    }
+
+    private static string GetAccountName(Role role) => $"some-{role}".ToLowerInvariant();
+
+    private static async Task<TestServer> StartWithEveryRoleAsync()
+    {
+        var server = await TestServer.StartAsync(configure: WithGuardedEndpoints);
+        await server.SignInAsync();
+        foreach (var role in (Role[])[Role.Viewer, Role.Operator, Role.Admin])
+        {
+            await server.AddAccountAsync(GetAccountName(role), role, "some password");
+        }
+
+        return server;
     }
 
     private static void WithGuardedEndpoints(WebApplicationBuilder builder) =>

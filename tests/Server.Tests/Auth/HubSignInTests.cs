@@ -7,7 +7,7 @@ using Microsoft.Extensions.Hosting;
 
 namespace Jarvis.Server.Tests.Auth;
 
-public sealed class HubSignInTests
+public sealed class HubSignInTests(SharedServers shared) : IClassFixture<SharedServers>
 {
     private static readonly TimeSpan WaitTimeout = TestTimeout.Hang;
 
@@ -70,7 +70,7 @@ public sealed class HubSignInTests
         HttpStatusCode status
     )
     {
-        await using var server = await TestServer.StartAsync();
+        var server = await shared.GetServerAsync();
         var session = await server.SignInAsync();
         using var socket = new ClientWebSocket();
         socket.Options.CollectHttpResponseDetails = true;

@@ -7,7 +7,7 @@ using Microsoft.Extensions.DependencyInjection;
 
 namespace Jarvis.Server.Tests.Auth;
 
-public sealed class SessionTests
+public sealed class SessionTests(SharedServers shared) : IClassFixture<SharedServers>
 {
     private static readonly TimeSpan WaitTimeout = TestTimeout.Hang;
 
@@ -157,7 +157,7 @@ public sealed class SessionTests
     [InlineData(40)]
     public async Task Altered_refresh_token_is_refused_without_ending_the_session(int position)
     {
-        await using var server = await TestServer.StartAsync();
+        var server = await shared.GetServerAsync();
         var session = await server.SignInAsync();
         var bytes = System.Buffers.Text.Base64Url.DecodeFromChars(session.Refresh);
         bytes[position] ^= 1;
@@ -184,7 +184,7 @@ public sealed class SessionTests
     [InlineData("!!!!!!!!!!!!!!!!!!!!!!!!!!!!!!!!!!!!!!!!!!!!!!!!!!!!!!!!!!!!!!!!!!!!!!")]
     public async Task Malformed_refresh_cookie_is_refused(string garbage)
     {
-        await using var server = await TestServer.StartAsync();
+        var server = await shared.GetServerAsync();
         using var response = await server.SendAsync(
             HttpMethod.Post,
             "/api/auth/refresh",
@@ -325,7 +325,7 @@ public sealed class SessionTests
     [InlineData("other key")]
     public async Task Forged_access_token_is_refused(string forgery)
     {
-        await using var server = await TestServer.StartAsync();
+        var server = await shared.GetServerAsync();
         var session = await server.SignInAsync();
         var parts = session.Access.Split('.');
         var token = forgery switch

@@ -10,7 +10,7 @@ using Microsoft.Extensions.DependencyInjection;
 
 namespace Jarvis.Server.Tests.Auth;
 
-public sealed class SignInTests
+public sealed class SignInTests(SharedServers shared) : IClassFixture<SharedServers>
 {
     private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
 
@@ -50,7 +50,7 @@ public sealed class SignInTests
     [InlineData("ADMIN")]
     public async Task Username_is_case_insensitive(string user)
     {
-        await using var server = await TestServer.StartAsync();
+        var server = await shared.GetServerAsync();
         Assert.Equal("admin", (await server.SignInAsync(user)).Body.GetProperty("user").GetString());
     }
 
@@ -64,7 +64,7 @@ public sealed class SignInTests
     [InlineData("{\"user\":null,\"password\":null}", "VALIDATION_FAILED")]
     public async Task Malformed_sign_in_returns_a_specific_problem(string body, string code)
     {
-        await using var server = await TestServer.StartAsync();
+        var server = await shared.GetServerAsync();
         using var content = new StringContent(body, Encoding.UTF8, "application/json");
         using var response = await server.Http.PostAsync("/api/auth/login", content, Cancellation);
         await Problem.AssertAsync(HttpStatusCode.BadRequest, code, response);
@@ -73,7 +73,7 @@ public sealed class SignInTests
     [Fact]
     public async Task A_body_beyond_8_KiB_is_refused()
     {
-        await using var server = await TestServer.StartAsync();
+        var server = await shared.GetServerAsync();
         using var response = await server.LoginAsync("admin", new string('x', 9_000));
         await Problem.AssertAsync(HttpStatusCode.RequestEntityTooLarge, "TOO_LARGE", response);
     }

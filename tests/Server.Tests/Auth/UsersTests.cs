@@ -9,7 +9,7 @@ using Microsoft.Extensions.DependencyInjection.Extensions;
 
 namespace Jarvis.Server.Tests.Auth;
 
-public sealed class UsersTests
+public sealed class UsersTests(SharedServers shared) : IClassFixture<SharedServers>
 {
     private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
 
@@ -62,7 +62,7 @@ public sealed class UsersTests
         string field
     )
     {
-        await using var server = await TestServer.StartAsync();
+        var server = await shared.GetServerAsync();
         var admin = await server.SignInAsync();
         using var response = await server.SendAsync(
             HttpMethod.Post,

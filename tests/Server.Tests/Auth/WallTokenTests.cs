@@ -4,7 +4,7 @@ using System.Text.Json;
 
 namespace Jarvis.Server.Tests.Auth;
 
-public sealed class WallTokenTests
+public sealed class WallTokenTests(SharedServers shared) : IClassFixture<SharedServers>
 {
     private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
 
@@ -172,7 +172,7 @@ public sealed class WallTokenTests
     [InlineData("x", 4000)]
     public async Task Wall_token_needs_a_valid_name_and_lifetime(string name, int? days)
     {
-        await using var server = await TestServer.StartAsync();
+        var server = await shared.GetServerAsync();
         var admin = await server.SignInAsync();
         using var response = await server.SendAsync(HttpMethod.Post, "/api/wall", new { name, days }, admin.Access);
         await Problem.AssertAsync(HttpStatusCode.BadRequest, "VALIDATION_FAILED", response);

@@ -7,7 +7,7 @@ using Microsoft.Extensions.DependencyInjection;
 
 namespace Jarvis.Server.Tests.Clusters;
 
-public sealed class ClusterMonitoringTests
+public sealed class ClusterMonitoringTests(SharedServers shared) : IClassFixture<SharedServers>
 {
     private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
 
@@ -310,7 +310,7 @@ public sealed class ClusterMonitoringTests
     [InlineData(null, "node/pve1", "BAD_SCOPE")]
     public async Task An_invalid_subscription_returns_an_error_code(string? cluster, string scope, string code)
     {
-        await using var rig = await ClusterRig.StartAsync(1);
+        var rig = await shared.GetAsync(() => ClusterRig.StartAsync(1));
         var hubClient = await rig.ConnectAsync();
 
         await InvokeAsync(hubClient, "Subscribe", cluster, scope);

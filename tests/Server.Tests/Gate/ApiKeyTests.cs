@@ -8,7 +8,7 @@ using Jarvis.Server.Tests.Operations;
 
 namespace Jarvis.Server.Tests.Gate;
 
-public sealed class ApiKeyTests
+public sealed class ApiKeyTests(SharedServers shared) : IClassFixture<SharedServers>
 {
     private const string Start105 = """{"tool":"start_vm","args":{"guest":105}}""";
     private const string Stop104 = """{"tool":"stop_vm","args":{"guest":104}}""";
@@ -327,7 +327,7 @@ public sealed class ApiKeyTests
     )]
     public async Task Invalid_key_request_creates_no_key(string body)
     {
-        await using var server = await TestServer.StartAsync();
+        var server = await shared.GetServerAsync();
         var admin = (await server.SignInAsync()).Access;
         using var request = new HttpRequestMessage(HttpMethod.Post, "/api/keys")
         {

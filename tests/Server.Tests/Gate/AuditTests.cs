@@ -5,7 +5,7 @@ using Jarvis.Server.Tests.Operations;
 
 namespace Jarvis.Server.Tests.Gate;
 
-public sealed class AuditTests
+public sealed class AuditTests(SharedServers shared) : IClassFixture<SharedServers>
 {
     [Fact]
     public async Task Rows_can_be_filtered_by_actor_tool_verdict_time_and_text_and_paged()
@@ -59,7 +59,7 @@ public sealed class AuditTests
     [InlineData("?before=x")]
     public async Task Invalid_filter_is_refused(string query)
     {
-        await using var server = await TestServer.StartAsync();
+        var server = await shared.GetServerAsync();
         var admin = (await server.SignInAsync()).Access;
         foreach (var path in new[] { "/api/audit", "/api/audit/export", "/api/audit/actions" })
         {

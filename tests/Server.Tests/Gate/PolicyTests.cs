@@ -6,7 +6,7 @@ using Jarvis.Server.Tests.Operations;
 
 namespace Jarvis.Server.Tests.Gate;
 
-public sealed class PolicyTests
+public sealed class PolicyTests(SharedServers shared) : IClassFixture<SharedServers>
 {
     private const string Stop104 = """{"tool":"stop_vm","args":{"guest":104}}""";
 
@@ -85,7 +85,7 @@ public sealed class PolicyTests
     [InlineData("twoPersons", "null")]
     public async Task Invalid_policy_changes_nothing(string name, string value)
     {
-        await using var server = await TestServer.StartAsync();
+        var server = await shared.GetServerAsync();
         var admin = (await server.SignInAsync()).Access;
         var before = await KeywordTests.GetJsonAsync(server, "/api/policy", admin);
         var policy = JsonNode.Parse(before.GetProperty("policy").GetRawText())!.AsObject();

@@ -7,7 +7,7 @@ using Jarvis.Server.Tests.Operations;
 
 namespace Jarvis.Server.Tests.Gate;
 
-public sealed class ToolsApiTests
+public sealed class ToolsApiTests(SharedServers shared) : IClassFixture<SharedServers>
 {
     private const string Stop104 = """{"tool":"stop_vm","args":{"guest":104}}""";
 
@@ -187,7 +187,7 @@ public sealed class ToolsApiTests
     public async Task Smuggled_arguments_are_refused(string id, string body)
     {
         Assert.NotEmpty(id);
-        await using var rig = await ToolRig.StartAsync();
+        var rig = await shared.GetToolRigAsync();
         await rig.AssertDeniedAsync(HttpStatusCode.BadRequest, "DENY_ARGS", body);
     }
 
@@ -199,7 +199,7 @@ public sealed class ToolsApiTests
     public async Task Unknown_tool_is_refused_as_black(string id, string tool)
     {
         Assert.NotEmpty(id);
-        await using var rig = await ToolRig.StartAsync();
+        var rig = await shared.GetToolRigAsync();
         await rig.AssertDeniedAsync(
             HttpStatusCode.Forbidden,
             "DENY_BLACK",
@@ -218,7 +218,7 @@ public sealed class ToolsApiTests
     [InlineData("""{"tool":"stop_vm","args":{"guest":104 """)]
     public async Task Malformed_request_body_is_refused(string body)
     {
-        await using var rig = await ToolRig.StartAsync();
+        var rig = await shared.GetToolRigAsync();
         var before = await rig.GetGuestStatesAsync();
 
         var (status, response) = await rig.SendAsync(body);
@@ -242,7 +242,7 @@ public sealed class ToolsApiTests
     [Fact]
     public async Task A_dry_run_shows_the_plan_and_does_nothing()
     {
-        await using var rig = await ToolRig.StartAsync();
+        var rig = await shared.GetToolRigAsync();
         var before = await rig.GetGuestStatesAsync();
 
         var (status, response) = await rig.CallAsync("stop_vm", new { guest = "ci" }, dryRun: true);

@@ -3,7 +3,7 @@ using System.Text.Json;
 
 namespace Jarvis.Server.Tests.Operations;
 
-public sealed class BulkToolsTests
+public sealed class BulkToolsTests(SharedServers shared) : IClassFixture<SharedServers>
 {
     [Theory]
     [InlineData("start", """{"names":[105,"files"]}""", new[] { 105, 106 }, " running ")]
@@ -193,7 +193,7 @@ public sealed class BulkToolsTests
         string code
     )
     {
-        await using var rig = await ToolRig.StartAsync();
+        var rig = await shared.GetToolRigAsync();
         await rig.AssertDeniedAsync(status, code, body);
     }
 

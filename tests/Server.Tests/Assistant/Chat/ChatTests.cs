@@ -6,7 +6,7 @@ using Microsoft.Extensions.DependencyInjection;
 
 namespace Jarvis.Server.Tests.Assistant.Chat;
 
-public sealed class ChatTests
+public sealed class ChatTests(SharedServers shared) : IClassFixture<SharedServers>
 {
     [Fact]
     public async Task A_question_is_answered_from_cluster_state_and_changes_nothing()
@@ -32,7 +32,7 @@ public sealed class ChatTests
     [InlineData("restart nginx on web", "whole guests and nodes, not “nginx”")]
     public async Task The_answer_addresses_the_question(string question, string expected)
     {
-        await using var rig = await ToolRig.StartAsync();
+        var rig = await shared.GetToolRigAsync();
 
         Assert.Contains(
             expected,
@@ -166,7 +166,7 @@ public sealed class ChatTests
     [InlineData("""{"message":"hello","provider":"nobody"}""", "CHAT_PROVIDER")]
     public async Task Invalid_input_returns_400_with_an_error_code(string body, string code)
     {
-        await using var rig = await ToolRig.StartAsync();
+        var rig = await shared.GetToolRigAsync();
 
         var (status, answer) = await rig.SendAsync(body, path: "/api/chat");
 

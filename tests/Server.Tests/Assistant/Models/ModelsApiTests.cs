@@ -8,7 +8,7 @@ using Microsoft.Extensions.DependencyInjection;
 namespace Jarvis.Server.Tests.Assistant.Models;
 
 /// <summary>Models that are added in Settings, with fakes of both provider APIs on loopback.</summary>
-public sealed class ModelsApiTests
+public sealed class ModelsApiTests(SharedServers shared) : IClassFixture<SharedServers>
 {
     private const string WrongKey = "sk-wrong-0123456789";
     private static LlmReply Ok => new(new LlmBlock.Output("OK"));
@@ -207,9 +207,7 @@ public sealed class ModelsApiTests
     )]
     public async Task Invalid_settings_are_rejected_with_an_explanation(string body, string expected)
     {
-        await using var llm = await FakeLlm.StartAsync();
-        using var data = new TestFolder();
-        await using var server = await StartAsync(llm, data);
+        var (server, llm, _) = await shared.GetAsync(ServerWithModel.CreateAsync);
 
         var refused = await SendAsync(
             server,
@@ -371,4 +369,21 @@ public sealed class ModelsApiTests
                 .Where(f => f.Bytes.AsSpan().IndexOf(Encoding.UTF8.GetBytes(text)) >= 0)
                 .Select(f => f.File),
         ];
+
+    private sealed record ServerWithModel(TestServer Server, FakeLlm Llm, TestFolder Data) : IAsyncDisposable
+    {
+        public static async Task<ServerWithModel> CreateAsync()
+        {
+            var llm = await FakeLlm.StartAsync();
+            var data = new TestFolder();
+            return new(await StartAsync(llm, data), llm, data);
+        }
+
+        public async ValueTask DisposeAsync()
+        {
+            await Server.DisposeAsync();
+            await Llm.DisposeAsync();
+            Data.Dispose();
+        }
+    }
 }

@@ -9,7 +9,7 @@ using Microsoft.Extensions.DependencyInjection;
 
 namespace Jarvis.Server.Tests.Clusters.Queries;
 
-public sealed class LookupTests
+public sealed class LookupTests(SharedServers shared) : IClassFixture<SharedServers>
 {
     private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
 
@@ -202,7 +202,7 @@ public sealed class LookupTests
     [InlineData("tasks/UPID:pve1:00000001:00000001:65000000:vzdump:100:root@pam:/log?limit=0", 400, "LOG_RANGE")]
     public async Task Unknown_resources_and_invalid_parameters_return_error_codes(string path, int status, string code)
     {
-        await using var rig = await ClusterRig.StartAsync(1);
+        var rig = await shared.GetAsync(() => ClusterRig.StartAsync(1));
 
         using var response = await rig.RequestAsync(HttpMethod.Get, $"/api/clusters/lab1/{path}");
 

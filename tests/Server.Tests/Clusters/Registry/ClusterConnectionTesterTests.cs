@@ -6,7 +6,7 @@ using Jarvis.Simulator;
 
 namespace Jarvis.Server.Tests.Clusters.Registry;
 
-public sealed class ClusterConnectionTesterTests
+public sealed class ClusterConnectionTesterTests(SharedServers shared) : IClassFixture<SharedServers>
 {
     private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
 
@@ -36,7 +36,7 @@ public sealed class ClusterConnectionTesterTests
     [InlineData("[::1")]
     public async Task An_address_may_contain_only_a_host_and_a_port(string address)
     {
-        await using var rig = await ClusterRig.StartAsync();
+        var rig = await shared.GetAsync(() => ClusterRig.StartAsync());
 
         using var response = await rig.RequestAsync(HttpMethod.Post, "/api/clusters/probe", new { address });
 
@@ -152,7 +152,7 @@ public sealed class ClusterConnectionTesterTests
     [InlineData("00000000-0000-0000-0000-000000000000", "TOKEN_FORMAT")]
     public async Task An_invalid_token_is_rejected_without_being_echoed(string token, string code)
     {
-        await using var rig = await ClusterRig.StartAsync();
+        var rig = await shared.GetAsync(() => ClusterRig.StartAsync());
         var host = await rig.SimulateAsync(1);
 
         using var response = await rig.RequestAsync(
@@ -247,7 +247,7 @@ public sealed class ClusterConnectionTesterTests
     [InlineData("abcdefghijklmnopqrstuvwxyz0123456")]
     public async Task A_key_must_be_short_and_safe_for_URLs_and_file_names(string key)
     {
-        await using var rig = await ClusterRig.StartAsync();
+        var rig = await shared.GetAsync(() => ClusterRig.StartAsync());
         using var added = await rig.RequestAsync(
             HttpMethod.Post,
             "/api/clusters",

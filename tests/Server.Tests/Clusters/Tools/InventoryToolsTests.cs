@@ -5,13 +5,13 @@ using Jarvis.Server.Tests.Operations;
 
 namespace Jarvis.Server.Tests.Clusters.Tools;
 
-public sealed class InventoryToolsTests
+public sealed class InventoryToolsTests(SharedServers shared) : IClassFixture<SharedServers>
 {
     [Fact]
     [CoversTools("get_cluster_status", "get_node_status", "get_vms", "get_containers", "get_storage")]
     public async Task Inventory_is_read_from_the_snapshot_without_changing_the_cluster()
     {
-        await using var rig = await ToolRig.StartAsync();
+        var rig = await shared.GetToolRigAsync();
         var before = await rig.GetGuestStatesAsync();
 
         var status = Result(await rig.RunAsync("get_cluster_status", new { }))[0];
@@ -51,7 +51,7 @@ public sealed class InventoryToolsTests
     [CoversTools("get_guest_config", "get_snapshots")]
     public async Task Guest_details_are_read_by_VMID_or_name()
     {
-        await using var rig = await ToolRig.StartAsync();
+        var rig = await shared.GetToolRigAsync();
         var before = await rig.GetGuestStatesAsync();
 
         var config = Result(await rig.RunAsync("get_guest_config", new { guest = "db" }));
@@ -82,7 +82,7 @@ public sealed class InventoryToolsTests
     [InlineData("""{"tool":"get_vms","args":{"status":"asleep"}}""")]
     public async Task Invalid_arguments_are_refused(string body)
     {
-        await using var rig = await ToolRig.StartAsync();
+        var rig = await shared.GetToolRigAsync();
         await rig.AssertDeniedAsync(HttpStatusCode.BadRequest, "DENY_ARGS", body);
     }
 

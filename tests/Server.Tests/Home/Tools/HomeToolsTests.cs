@@ -6,7 +6,7 @@ using Jarvis.Server.Tests.Operations;
 
 namespace Jarvis.Server.Tests.Home.Tools;
 
-public sealed class HomeToolsTests
+public sealed class HomeToolsTests(SharedServers shared) : IClassFixture<SharedServers>
 {
     [Fact]
     public void The_thermostat_summary_names_both_the_mode_and_the_temperature() =>
@@ -310,7 +310,7 @@ public sealed class HomeToolsTests
     [InlineData("group_members", "light.porch, light.garage")]
     public async Task Service_fields_cannot_target_entities_other_than_the_authorized_one(string name, string value)
     {
-        await using var rig = await HomeRig.StartAsync();
+        var rig = await shared.GetAsync(() => HomeRig.StartAsync());
 
         var (status, refused) = await rig.Tools.CallAsync(
             "call_home_service",

@@ -2,7 +2,7 @@ using System.Net;
 
 namespace Jarvis.Server.Tests.Operations.Power;
 
-public sealed class PowerToolsTests
+public sealed class PowerToolsTests(SharedServers shared) : IClassFixture<SharedServers>
 {
     [Theory]
     [InlineData("start_vm", 105, "running")]
@@ -155,7 +155,7 @@ public sealed class PowerToolsTests
     [InlineData(102, true, "it will be powered off")]
     public async Task Plan_warns_if_a_shutdown_can_end_in_a_forced_stop(int vmid, bool force, string? expected)
     {
-        await using var rig = await ToolRig.StartAsync();
+        var rig = await shared.GetToolRigAsync();
         var warnings = await GetWarningsAsync(
             rig,
             "shutdown_vm",
@@ -196,7 +196,7 @@ public sealed class PowerToolsTests
     [InlineData("""{"tool":"resume_vm","args":{"guest":104}}""")]
     public async Task Actions_that_the_guest_state_does_not_allow_are_refused(string body)
     {
-        await using var rig = await ToolRig.StartAsync();
+        var rig = await shared.GetToolRigAsync();
         await rig.AssertDeniedAsync(HttpStatusCode.Conflict, "DENY_STATE", body);
     }
 }

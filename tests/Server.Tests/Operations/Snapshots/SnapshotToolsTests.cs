@@ -2,7 +2,7 @@ using System.Net;
 
 namespace Jarvis.Server.Tests.Operations.Snapshots;
 
-public sealed class SnapshotToolsTests
+public sealed class SnapshotToolsTests(SharedServers shared) : IClassFixture<SharedServers>
 {
     [Fact]
     [CoversTools("create_snapshot", "delete_snapshot")]
@@ -56,7 +56,7 @@ public sealed class SnapshotToolsTests
     [InlineData("""{"tool":"create_snapshot","args":{"guest":102,"name":"before-upgrade"}}""")]
     public async Task Missing_or_duplicate_snapshot_name_is_refused(string body)
     {
-        await using var rig = await ToolRig.StartAsync();
+        var rig = await shared.GetToolRigAsync();
         await rig.AssertDeniedAsync(HttpStatusCode.Conflict, "DENY_STATE", body);
     }
 }

@@ -8,7 +8,7 @@ using Microsoft.Extensions.DependencyInjection;
 namespace Jarvis.Server.Tests.Platform.Http;
 
 /// <summary>Security checks that run against every mapped route, including routes added later.</summary>
-public sealed partial class EveryRouteTests
+public sealed partial class EveryRouteTests(SharedServers shared) : IClassFixture<SharedServers>
 {
     private static readonly (string Key, string Value)[] HighRateLimits =
     [
@@ -50,7 +50,7 @@ public sealed partial class EveryRouteTests
         HttpStatusCode status
     )
     {
-        await using var server = await TestServer.StartAsync(HighRateLimits);
+        var server = await shared.GetAsync(() => TestServer.StartAsync(HighRateLimits));
         var access = (await server.SignInAsync()).Access;
         foreach (
             var (method, path) in Routes(server)

@@ -9,7 +9,7 @@ using Microsoft.Extensions.Diagnostics.HealthChecks;
 
 namespace Jarvis.Server.Tests.Platform.Http;
 
-public sealed class HttpResponseTests
+public sealed class HttpResponseTests(SharedServers shared) : IClassFixture<SharedServers>
 {
     private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
 
@@ -30,7 +30,7 @@ public sealed class HttpResponseTests
     [InlineData("DELETE", "/x", 405)]
     public async Task Every_kind_of_response_has_the_security_headers(string method, string path, int status)
     {
-        await using var server = await TestServer.StartAsync(configure: AddTestEndpoints);
+        var server = await shared.GetAsync(() => TestServer.StartAsync(configure: AddTestEndpoints));
         using var response = await server.SendAsync(new(method), path);
         Assert.Equal(status, (int)response.StatusCode);
         var policy = response.Headers.GetValues("Content-Security-Policy").Single();
@@ -73,7 +73,7 @@ public sealed class HttpResponseTests
     [Fact]
     public async Task A_client_that_does_not_accept_JSON_still_gets_problem_details()
     {
-        await using var server = await TestServer.StartAsync();
+        var server = await shared.GetServerAsync();
         using var response = await server.SendAsync(
             HttpMethod.Get,
             "/api/auth/me",
@@ -184,7 +184,7 @@ public sealed class HttpResponseTests
     [Fact]
     public async Task Metrics_are_open_to_loopback_but_not_to_forwarded_requests()
     {
-        await using var server = await TestServer.StartAsync();
+        var server = await shared.GetServerAsync();
         using var local = await server.SendAsync(HttpMethod.Get, "/metrics");
         var text = await local.Content.ReadAsStringAsync(Cancellation);
         Assert.Equal("text/plain", local.Content.Headers.ContentType?.MediaType);
@@ -212,7 +212,7 @@ public sealed class HttpResponseTests
     [Fact]
     public async Task The_OpenAPI_document_has_plain_integers_and_named_enum_values()
     {
-        await using var server = await TestServer.StartAsync();
+        var server = await shared.GetServerAsync();
         var document = await server.Http.GetFromJsonAsync<JsonElement>("/openapi/v1.json", Cancellation);
         var signedIn = document
             .GetProperty("components")
@@ -238,7 +238,7 @@ public sealed class HttpResponseTests
     [Fact]
     public async Task The_API_reference_loads_no_external_resources()
     {
-        await using var server = await TestServer.StartAsync();
+        var server = await shared.GetServerAsync();
         var page = await server.Http.GetStringAsync("/docs", Cancellation);
         Assert.DoesNotContain(
             "http",

@@ -3,7 +3,7 @@ using System.Net.Http.Json;
 
 namespace Jarvis.Server.Tests.Platform.Http;
 
-public sealed class ReverseProxyTests
+public sealed class ReverseProxyTests(SharedServers shared) : IClassFixture<SharedServers>
 {
     private static readonly (string, string)[] BehindProxy =
     [
@@ -42,7 +42,7 @@ public sealed class ReverseProxyTests
     [InlineData("Sec-Fetch-Site", "cross-site", 403)]
     public async Task Proxied_requests_still_get_host_and_origin_checks(string header, string value, int status)
     {
-        await using var server = await TestServer.StartAsync(BehindProxy);
+        var server = await shared.GetAsync(StartBehindProxyAsync);
         using var response = await server.SendAsync(
             HttpMethod.Get,
             "/api/health/live",
@@ -61,7 +61,7 @@ public sealed class ReverseProxyTests
     [InlineData("wss", "http://jarvis.test", 403)]
     public async Task A_forwarded_WebSocket_scheme_counts_as_its_HTTP_scheme(string scheme, string origin, int status)
     {
-        await using var server = await TestServer.StartAsync(BehindProxy);
+        var server = await shared.GetAsync(StartBehindProxyAsync);
         using var response = await server.SendAsync(
             HttpMethod.Get,
             "/api/health/live",
@@ -188,4 +188,6 @@ public sealed class ReverseProxyTests
             request.Headers.TryAddWithoutValidation(name, value);
         }
     }
+
+    private static Task<TestServer> StartBehindProxyAsync() => TestServer.StartAsync(BehindProxy);
 }

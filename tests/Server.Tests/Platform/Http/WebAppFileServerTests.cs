@@ -4,23 +4,11 @@ using System.Text;
 
 namespace Jarvis.Server.Tests.Platform.Http;
 
-public sealed class WebAppFileServerTests : IDisposable
+public sealed class WebAppFileServerTests(SharedServers shared) : IClassFixture<SharedServers>
 {
     private const string Script = "console.log('a script long enough to be worth compressing')";
-    private readonly TestFolder _web = new();
-
-    public WebAppFileServerTests()
-    {
-        Directory.CreateDirectory(_web.File("assets"));
-        File.WriteAllText(_web.File("index.html"), "<!doctype html><title>Jarvis</title>");
-        File.WriteAllText(_web.File("favicon.svg"), "<svg/>");
-        File.WriteAllText(_web.File(".secret"), "secret");
-        Write("assets/index-a1B2_c3D.js", Script);
-    }
 
     private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
-
-    public void Dispose() => _web.Dispose();
 
     [Theory]
     [InlineData("/")]
@@ -29,7 +17,7 @@ public sealed class WebAppFileServerTests : IDisposable
     [InlineData("/guests/100?tab=metrics")]
     public async Task The_index_page_is_served_for_every_deep_link_and_always_revalidated(string path)
     {
-        await using var server = await StartAsync();
+        var server = await shared.GetAsync(StartAsync);
         using var page = await server.SendAsync(HttpMethod.Get, path);
         Assert.Equal("<!doctype html><title>Jarvis</title>", await page.Content.ReadAsStringAsync(Cancellation));
         Assert.Equal("text/html; charset=utf-8", page.Content.Headers.ContentType?.ToString());
@@ -52,7 +40,7 @@ public sealed class WebAppFileServerTests : IDisposable
     [InlineData("/c/my.cluster/node/pve1.example.js")]
     public async Task A_deep_link_may_contain_a_dot(string path)
     {
-        await using var server = await StartAsync();
+        var server = await shared.GetAsync(StartAsync);
         using var page = await server.SendAsync(
             HttpMethod.Get,
             path,
@@ -76,7 +64,7 @@ public sealed class WebAppFileServerTests : IDisposable
     [InlineData("/.secret", "text/html")]
     public async Task The_index_page_is_not_served_for_assets_or_other_content_types(string path, string accepts)
     {
-        await using var server = await StartAsync();
+        var server = await shared.GetAsync(StartAsync);
         using var response = await server.SendAsync(HttpMethod.Get, path, null, null, ("Accept", accepts));
         await Problem.AssertAsync(HttpStatusCode.NotFound, "NOT_FOUND", response);
     }
@@ -84,9 +72,11 @@ public sealed class WebAppFileServerTests : IDisposable
     [Fact]
     public async Task A_changed_page_has_a_new_ETag()
     {
-        await using var server = await StartAsync();
+        using var web = new TestFolder();
+        WriteWebApp(web.Path);
+        await using var server = await TestServer.StartAsync([("Web:Root", web.Path)]);
         using var before = await server.SendAsync(HttpMethod.Get, "/");
-        await File.WriteAllTextAsync(_web.File("index.html"), "<!doctype html><title>Jarvis 2</title>", Cancellation);
+        await File.WriteAllTextAsync(web.File("index.html"), "<!doctype html><title>Jarvis 2</title>", Cancellation);
         using var after = await server.SendAsync(
             HttpMethod.Get,
             "/",
@@ -106,7 +96,7 @@ public sealed class WebAppFileServerTests : IDisposable
     [InlineData(null, null)]
     public async Task A_hashed_file_is_immutable_and_uses_the_best_accepted_encoding(string? accepts, string? encoding)
     {
-        await using var server = await StartAsync();
+        var server = await shared.GetAsync(StartAsync);
         using var response = await server.SendAsync(
             HttpMethod.Get,
             "/assets/index-a1B2_c3D.js",
@@ -135,7 +125,7 @@ public sealed class WebAppFileServerTests : IDisposable
     [Fact]
     public async Task A_file_without_a_hash_is_revalidated()
     {
-        await using var server = await StartAsync();
+        var server = await shared.GetAsync(StartAsync);
         using var response = await server.SendAsync(HttpMethod.Get, "/favicon.svg");
         Assert.Equal(
             ("image/svg+xml", "no-cache"),
@@ -151,7 +141,7 @@ public sealed class WebAppFileServerTests : IDisposable
     [InlineData("/assets/..%5c..%5cindex.js")]
     public async Task A_missing_hidden_or_outside_file_is_not_found(string path)
     {
-        await using var server = await StartAsync();
+        var server = await shared.GetAsync(StartAsync);
         using var response = await server.SendAsync(HttpMethod.Get, path);
         await Problem.AssertAsync(HttpStatusCode.NotFound, "NOT_FOUND", response);
     }
@@ -162,7 +152,7 @@ public sealed class WebAppFileServerTests : IDisposable
     [InlineData("/hubs/nothing")]
     public async Task Unknown_API_paths_return_JSON_instead_of_the_index_page(string path)
     {
-        await using var server = await StartAsync();
+        var server = await shared.GetAsync(StartAsync);
         var session = await server.SignInAsync();
         using var response = await server.SendAsync(
             HttpMethod.Get,
@@ -177,7 +167,7 @@ public sealed class WebAppFileServerTests : IDisposable
     [Fact]
     public async Task Only_GET_and_HEAD_are_allowed()
     {
-        await using var server = await StartAsync();
+        var server = await shared.GetAsync(StartAsync);
         using var response = await server.SendAsync(HttpMethod.Post, "/nodes");
         await Problem.AssertAsync(HttpStatusCode.MethodNotAllowed, "METHOD_NOT_ALLOWED", response);
         using var head = await server.SendAsync(HttpMethod.Head, "/");
@@ -195,18 +185,28 @@ public sealed class WebAppFileServerTests : IDisposable
         await server.SignInAsync();
     }
 
-    private Task<TestServer> StartAsync() => TestServer.StartAsync([("Web:Root", _web.Path)]);
+    private static Task<TestServer> StartAsync() =>
+        TestServer.StartAsync(configure: builder => WriteWebApp(builder.Configuration["Web:Root"]!));
 
-    private void Write(string name, string text)
+    private static void WriteWebApp(string root)
+    {
+        Directory.CreateDirectory(Path.Combine(root, "assets"));
+        File.WriteAllText(Path.Combine(root, "index.html"), "<!doctype html><title>Jarvis</title>");
+        File.WriteAllText(Path.Combine(root, "favicon.svg"), "<svg/>");
+        File.WriteAllText(Path.Combine(root, ".secret"), "secret");
+        WriteWithCompressedCopies(Path.Combine(root, "assets/index-a1B2_c3D.js"), Script);
+    }
+
+    private static void WriteWithCompressedCopies(string path, string text)
     {
         var bytes = Encoding.UTF8.GetBytes(text);
-        File.WriteAllBytes(_web.File(name), bytes);
-        using (var br = new BrotliStream(File.Create(_web.File(name + ".br")), CompressionLevel.SmallestSize))
+        File.WriteAllBytes(path, bytes);
+        using (var br = new BrotliStream(File.Create(path + ".br"), CompressionLevel.SmallestSize))
         {
             br.Write(bytes);
         }
 
-        using var gz = new GZipStream(File.Create(_web.File(name + ".gz")), CompressionLevel.SmallestSize);
+        using var gz = new GZipStream(File.Create(path + ".gz"), CompressionLevel.SmallestSize);
         gz.Write(bytes);
     }
 }
