@@ -4,47 +4,39 @@ import { json } from 'node:stream/consumers'
 import openapiTS, { astToString } from 'openapi-typescript'
 import ts from 'typescript'
 
-const SCHEMA_PREFIX = '#/components/schemas/'
-
 const { openapi, info, paths, components } = await json(process.stdin)
 const { schemas } = components
 
-/** Returns the names of the schemas that a part of the document refers to directly. */
-function findReferences(node) {
-  if (typeof node !== 'object' || node === null) {
-    return []
-  }
-  return node.$ref ? [node.$ref.slice(SCHEMA_PREFIX.length)] : Object.values(node).flatMap(findReferences)
-}
-
-// The web UI sends every property of a request, with null for no value.
-const operations = Object.values(paths).flatMap((path) => Object.values(path))
-const requestNames = new Set(operations.flatMap((operation) => findReferences(operation.requestBody)))
-for (const name of requestNames) {
-  const schema = schemas[name]
-  if (schema.properties) {
-    schema.required = Object.keys(schema.properties)
-  }
-  // The loop also visits the names that are added here.
-  for (const nested of findReferences(schema)) {
-    requestNames.add(nested)
+for (const operation of Object.values(paths).flatMap((path) => Object.values(path))) {
+  // The client throws an ApiError for every other status.
+  operation.responses = Object.fromEntries(Object.entries(operation.responses).filter(([status]) => status < 300))
+  for (const parameter of operation.parameters?.filter((parameter) => parameter.in === 'query') ?? []) {
+    // The server ignores the case of a query parameter. The document capitalizes those that bind to a record.
+    parameter.name = parameter.name[0].toLowerCase() + parameter.name.slice(1)
+    // The client omits a parameter that is null.
+    if (!parameter.required) {
+      parameter.schema = { anyOf: [parameter.schema, { type: 'null' }] }
+    }
   }
 }
 
 // A type that a hub also sends is an alias of its declaration in hubs.gen.ts.
 for (const name of process.argv.slice(2).filter((name) => name in schemas)) {
-  schemas[name] = { type: 'object', 'x-hub-type': name }
+  schemas[name] = { type: 'object', 'x-type': `Hubs.${name}` }
 }
+schemas.Stream = { type: 'object', 'x-type': 'Blob' }
 
 const declarations = await openapiTS(
-  { openapi, info, components: { schemas } },
+  { openapi, info, paths, components: { schemas } },
   {
+    // A request can omit a property that has a default.
+    defaultNonNullable: false,
     immutable: true,
     rootTypes: true,
     rootTypesNoSchemaPrefix: true,
     rootTypesKeepCasing: true,
     silent: true,
-    transform: (schema) => schema['x-hub-type'] && ts.factory.createTypeReferenceNode(`Hubs.${schema['x-hub-type']}`),
+    transform: (schema) => schema['x-type'] && ts.factory.createTypeReferenceNode(schema['x-type']),
   },
 )
 

@@ -1,6 +1,6 @@
 import { useEffect, useEffectEvent } from 'react'
-import type { OidcConfirmation } from '../contract/rest.gen.ts'
 import { useSsoPopup } from '../hooks/useSsoPopup.ts'
+import { confirmationFlow } from '../lib/sso.ts'
 import { ErrorMessage } from './ErrorMessage.tsx'
 import { StatusIcon } from './StatusIcon.tsx'
 
@@ -15,7 +15,7 @@ interface Props {
 
 /** Replaces the password field for a single sign-on user, who confirms with a fresh sign-in at the provider. */
 export function SsoConfirmation({ value, onChange, error, errorMessage }: Props) {
-  const popup = useSsoPopup<OidcConfirmation>('/api/auth/oidc/confirm', ({ proof }) => onChange(proof))
+  const popup = useSsoPopup(confirmationFlow, ({ proof }) => onChange(proof))
   const discardProof = useEffectEvent(() => onChange(''))
   const failed = Boolean(error)
   // A proof is valid once, and the failed request may have used it.

@@ -1,8 +1,8 @@
 import { useEffect, useRef, useState } from 'react'
-import { signInWithPopup } from '../lib/sso.ts'
+import { type SsoFlow, signInWithPopup } from '../lib/sso.ts'
 
 /** Runs a sign-in at the provider in a popup. Starting again, or unmounting, abandons the previous attempt. */
-export function useSsoPopup<T>(basePath: string, onResult: (result: T) => void) {
+export function useSsoPopup<T>(flow: SsoFlow<T>, onResult: (result: T) => void) {
   const attempt = useRef<AbortController | null>(null)
   const [waiting, setWaiting] = useState(false)
   const [error, setError] = useState<unknown>(null)
@@ -15,7 +15,7 @@ export function useSsoPopup<T>(basePath: string, onResult: (result: T) => void) 
     setWaiting(true)
     setError(null)
     try {
-      const result = await signInWithPopup<T>(basePath, signal)
+      const result = await signInWithPopup(flow, signal)
       if (!signal.aborted) {
         onResult(result)
       }

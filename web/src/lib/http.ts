@@ -1,7 +1,7 @@
 import type { ProblemDetails, SecondFactorPrompt } from '../contract/problem.ts'
 import { splitCommands } from './commands.ts'
 
-const TIMEOUT_MS = 15_000
+export const DEFAULT_TIMEOUT_MS = 15_000
 
 /** An error response from the server. The status is 0 if there was no response. */
 export class ApiError extends Error {
@@ -27,14 +27,11 @@ export class ApiError extends Error {
   }
 }
 
-export async function sendRequest(path: string, init: RequestInit = {}): Promise<Response> {
+/** Throws an `ApiError` unless the response is a success. */
+export async function sendRequest(request: Request): Promise<Response> {
   let response: Response
   try {
-    response = await fetch(path, {
-      credentials: 'same-origin',
-      signal: AbortSignal.timeout(TIMEOUT_MS),
-      ...init,
-    })
+    response = await fetch(request)
   } catch (cause) {
     const timedOut = cause instanceof DOMException && cause.name === 'TimeoutError'
     throw new ApiError(0, {

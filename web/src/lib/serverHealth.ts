@@ -1,4 +1,4 @@
 import type { HealthView } from '../contract/rest.gen.ts'
-import { request } from './request.ts'
+import { api } from './request.ts'
 
-export const getServerHealth = (): Promise<HealthView> => request('/api/health')
+export const getServerHealth = (): Promise<HealthView> => api.get('/api/health')

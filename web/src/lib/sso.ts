@@ -1,5 +1,5 @@
-import type { OidcAuthorization, OidcCallbackRequest } from '../contract/rest.gen.ts'
-import { request } from './request.ts'
+import type { OidcAuthorization, OidcCallbackRequest, OidcConfirmation } from '../contract/rest.gen.ts'
+import { api } from './request.ts'
 
 // public/sso.js uses the same three names.
 const REQUEST_KEY = 'jarvis.sso.request'
@@ -11,12 +11,21 @@ const RESPONSE_LIFETIME_MS = 60_000
 /** The server sends up to four requests to the provider, each with a timeout of 10 seconds. */
 export const PROVIDER_TIMEOUT_MS = 45_000
 
-const post = <T>(path: string, body?: OidcCallbackRequest): Promise<T> =>
-  request(path, { method: 'POST', body, timeoutMs: PROVIDER_TIMEOUT_MS })
+/** The two requests of a sign-in at the provider. */
+export interface SsoFlow<T> {
+  readonly start: () => Promise<OidcAuthorization>
+  readonly complete: (response: OidcCallbackRequest) => Promise<T>
+}
+
+/** Confirms the identity of the signed-in user. */
+export const confirmationFlow: SsoFlow<OidcConfirmation> = {
+  start: () => api.post('/api/auth/oidc/confirm/start', { timeoutMs: PROVIDER_TIMEOUT_MS }),
+  complete: (body) => api.post('/api/auth/oidc/confirm/callback', { body, timeoutMs: PROVIDER_TIMEOUT_MS }),
+}
 
 /** Leaves the dashboard for the provider's sign-in page. The browser returns to the current address. */
 export async function redirectToProvider(): Promise<void> {
-  const { url, state } = await post<OidcAuthorization>('/api/auth/oidc/start')
+  const { url, state } = await api.post('/api/auth/oidc/start', { timeoutMs: PROVIDER_TIMEOUT_MS })
   const returnTo = location.pathname + location.search + location.hash
   sessionStorage.setItem(REQUEST_KEY, JSON.stringify({ state, returnTo }))
   location.assign(url)
@@ -57,14 +66,14 @@ function waitForResponse(state: string, signal: AbortSignal): Promise<OidcCallba
  * Runs a sign-in in a popup, so that the current page keeps its state. Call it from a click handler. A closed popup
  * cannot be detected, so the caller ends the wait with `signal`.
  */
-export async function signInWithPopup<T>(basePath: string, signal: AbortSignal): Promise<T> {
+export async function signInWithPopup<T>(flow: SsoFlow<T>, signal: AbortSignal): Promise<T> {
   const popup = window.open('', '_blank', 'popup,width=520,height=720')
   if (!popup) {
     throw new Error('The browser blocked the sign-in window. Allow pop-ups for this site and try again.')
   }
   let authorization: OidcAuthorization
   try {
-    authorization = await post<OidcAuthorization>(`${basePath}/start`)
+    authorization = await flow.start()
     signal.throwIfAborted()
   } catch (error) {
     popup.close()
@@ -72,5 +81,5 @@ export async function signInWithPopup<T>(basePath: string, signal: AbortSignal):
   }
   const response = waitForResponse(authorization.state, signal)
   popup.location.href = authorization.url
-  return post(`${basePath}/callback`, await response)
+  return flow.complete(await response)
 }

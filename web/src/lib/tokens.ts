@@ -1,7 +1,6 @@
 import type { PasskeyResponse, SignInResponse } from '../contract/rest.gen.ts'
-import { ApiError, sendRequest } from './http.ts'
-
-const NO_CONTENT = 204
+import { anonymousApi } from './apiClient.ts'
+import { ApiError } from './http.ts'
 
 let access: { token: string; expiresAt: number; owner: string; sso: boolean } | null = null
 let refreshing: Promise<SignInResponse | null> | null = null
@@ -18,8 +17,7 @@ export function onTokenRefreshed(listener: (session: SignInResponse) => void): v
   refreshListener = listener
 }
 
-export async function storeAccessToken(response: Response): Promise<SignInResponse> {
-  const session = (await response.json()) as SignInResponse
+export function storeAccessToken(session: SignInResponse): SignInResponse {
   const { accessToken: token, expiresIn, user, wall } = session
   const sso = session.sso === true
   sessionEndReason = null
@@ -30,16 +28,10 @@ export async function storeAccessToken(response: Response): Promise<SignInRespon
 export type SecondFactor = { readonly code: string } | { readonly passkey: PasskeyResponse }
 
 export const login = async (user: string, password: string, factor?: SecondFactor): Promise<SignInResponse> =>
-  storeAccessToken(
-    await sendRequest('/api/auth/login', {
-      method: 'POST',
-      headers: { 'content-type': 'application/json' },
-      body: JSON.stringify({ user, password, ...factor }),
-    }),
-  )
+  storeAccessToken(await anonymousApi.post('/api/auth/login', { body: { user, password, ...factor } }))
 
 export async function logout(): Promise<void> {
-  await sendRequest('/api/auth/logout', { method: 'POST', headers: getAuthHeaders() })
+  await anonymousApi.post('/api/auth/logout', { headers: getAuthHeaders() })
   access = null
 }
 
@@ -54,8 +46,8 @@ export function refreshAccessToken(): Promise<SignInResponse | null> {
   refreshing ??= (async () => {
     try {
       const session = await withRefreshLock(async () => {
-        const response = await sendRequest('/api/auth/refresh', { method: 'POST' })
-        if (response.status !== NO_CONTENT) {
+        const response = await anonymousApi.post('/api/auth/refresh')
+        if (response) {
           return storeAccessToken(response)
         }
         access = null

@@ -5,8 +5,7 @@ import type {
   ToolCallResponse,
   ToolView,
 } from '../../contract/rest.gen.ts'
-import { request } from '../../lib/request.ts'
-import { buildPath } from '../../lib/urlPath.ts'
+import { api } from '../../lib/request.ts'
 
 /** The server responds within 15 s; a longer call continues in the background. */
 const TIMEOUT_MS = 30_000
@@ -16,11 +15,11 @@ export interface ToolCallRequest {
   readonly args: Readonly<Record<string, unknown>>
 }
 
-export const getTools = (): Promise<readonly ToolView[]> => request('/api/tools')
+export const getTools = (): Promise<readonly ToolView[]> => api.get('/api/tools')
 
 /** A dry run: returns the plan and the gate's verdict, and changes nothing. */
 export const planToolCall = ({ tool, args }: ToolCallRequest): Promise<ToolCallResponse> =>
-  request('/api/tools/execute', { method: 'POST', body: { tool, args, dryRun: true }, timeoutMs: TIMEOUT_MS })
+  api.post('/api/tools/execute', { body: { tool, args, dryRun: true }, timeoutMs: TIMEOUT_MS })
 
 interface ExecuteOptions {
   /** The user has seen the plan for these arguments. */
@@ -34,8 +33,7 @@ export const executeToolCall = (
   { tool, args }: ToolCallRequest,
   { confirmed, seen, idempotencyKey }: ExecuteOptions,
 ): Promise<ToolCallResponse> =>
-  request('/api/tools/execute', {
-    method: 'POST',
+  api.post('/api/tools/execute', {
     body: { tool, args, confirmed, ...(seen === null ? {} : { seen }) },
     timeoutMs: TIMEOUT_MS,
     idempotencyKey,
@@ -43,23 +41,24 @@ export const executeToolCall = (
   })
 
 export const getRun = (auditId: string): Promise<ToolCallResponse> =>
-  request(buildPath('api', 'tools', 'runs', auditId))
+  api.get('/api/tools/runs/{auditId}', { path: { auditId } })
 
 /** The calls in progress. Operators also see those of other users. */
-export const getRuns = (): Promise<readonly RunView[]> => request('/api/tools/runs')
+export const getRuns = (): Promise<readonly RunView[]> => api.get('/api/tools/runs')
 
 export const cancelRun = (auditId: string): Promise<unknown> =>
-  request(buildPath('api', 'tools', 'runs', auditId, 'cancel'), { method: 'POST' })
+  api.post('/api/tools/runs/{auditId}/cancel', { path: { auditId } })
 
-export const getApproval = (id: string): Promise<ApprovalView> => request(buildPath('api', 'approvals', id))
+export const getApproval = (id: string): Promise<ApprovalView> =>
+  api.get('/api/approvals/{id}', { path: { id } })
 
-/** Returns null for a denial. */
+/** Returns undefined for a denial. */
 export const decideApproval = (
   id: string,
-  decision: Partial<DecisionRequest>,
-): Promise<ToolCallResponse | null> =>
-  request(buildPath('api', 'approvals', id, 'decide'), {
-    method: 'POST',
+  decision: DecisionRequest,
+): Promise<ToolCallResponse | undefined> =>
+  api.post('/api/approvals/{id}/decide', {
+    path: { id },
     body: decision,
     timeoutMs: TIMEOUT_MS,
     respondAsync: true,

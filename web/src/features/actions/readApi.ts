@@ -1,6 +1,5 @@
-import type { ToolCallResponse } from '../../contract/rest.gen.ts'
 import { ApiError } from '../../lib/http.ts'
-import { request } from '../../lib/request.ts'
+import { api } from '../../lib/request.ts'
 import { getRun } from './api.ts'
 
 /** The server responds within 15 s; a longer read continues in the background. */
@@ -8,11 +7,7 @@ const TIMEOUT_MS = 30_000
 
 /** Runs a read-only tool and returns its result. */
 export async function callReadOnlyTool<T>(tool: string, args: Readonly<Record<string, unknown>>): Promise<T> {
-  let response = await request<ToolCallResponse>('/api/tools/execute', {
-    method: 'POST',
-    body: { tool, args },
-    timeoutMs: TIMEOUT_MS,
-  })
+  let response = await api.post('/api/tools/execute', { body: { tool, args }, timeoutMs: TIMEOUT_MS })
   while (response.outcome === 'running' && response.auditId !== null) {
     response = await getRun(response.auditId)
   }

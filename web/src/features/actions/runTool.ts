@@ -213,7 +213,7 @@ export async function submitToolCall(request: ToolRequest, confirmation: Confirm
 /** Approves, denies or edits a pending call. Throws a refusal, such as a wrong passphrase, and leaves the dialog open. */
 export async function submitApprovalDecision(
   approval: ApprovalView,
-  decision: Partial<DecisionRequest>,
+  decision: DecisionRequest,
 ): Promise<void> {
   const epoch = getSessionEpoch()
   try {

@@ -1,7 +1,6 @@
 import { useQuery } from '@tanstack/react-query'
 import type { DeniedAction, DeniedActions } from '../../contract/rest.gen.ts'
-import { request } from '../../lib/request.ts'
-import { buildPath } from '../../lib/urlPath.ts'
+import { api } from '../../lib/request.ts'
 import { useHasWholeClusters } from '../auth/store.ts'
 import { useClusterStore } from '../clusters/store.ts'
 
@@ -37,6 +36,11 @@ const scopeDenials: readonly DeniedAction[] = [
 /** These run over SSH and do not depend on the API token. */
 const sshTools = new Set(['refresh_container_updates', 'upgrade_container'])
 
+const getDeniedActions = (key: string, target: number | string): Promise<DeniedActions> =>
+  typeof target === 'number'
+    ? api.get('/api/clusters/{key}/guests/{vmid}/denied-actions', { path: { key, vmid: target } })
+    : api.get('/api/clusters/{key}/nodes/{node}/denied-actions', { path: { key, node: target } })
+
 /**
  * The actions on a guest (a VMID) or a node (a name) that the cluster's API token cannot perform.
  * Empty while loading and after an error: the gate checks every call anyway.
@@ -46,10 +50,7 @@ export function useDeniedActions(cluster: string, target: number | string | null
   const hasWholeClusters = useHasWholeClusters()
   const query = useQuery({
     queryKey: ['denied-actions', cluster, collection, target],
-    queryFn: () =>
-      request<DeniedActions>(
-        buildPath('api', 'clusters', cluster, collection, target ?? '', 'denied-actions'),
-      ),
+    queryFn: () => getDeniedActions(cluster, target ?? ''),
     enabled: cluster !== '' && target !== null,
     staleTime: STALE_TIME_MS,
     retry: false,

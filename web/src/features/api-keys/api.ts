@@ -1,11 +1,8 @@
 import type { ApiKeyRequest, ApiKeyView, NewApiKey } from '../../contract/rest.gen.ts'
-import { request, requestVoid } from '../../lib/request.ts'
-import { buildPath } from '../../lib/urlPath.ts'
+import { api } from '../../lib/request.ts'
 
-export const getApiKeys = (): Promise<readonly ApiKeyView[]> => request('/api/keys')
+export const getApiKeys = (): Promise<readonly ApiKeyView[]> => api.get('/api/keys')
 
-export const createApiKey = (key: ApiKeyRequest): Promise<NewApiKey> =>
-  request('/api/keys', { method: 'POST', body: key })
+export const createApiKey = (key: ApiKeyRequest): Promise<NewApiKey> => api.post('/api/keys', { body: key })
 
-export const deleteApiKey = (id: string): Promise<void> =>
-  requestVoid(buildPath('api', 'keys', id), { method: 'DELETE' })
+export const deleteApiKey = (id: string): Promise<void> => api.delete('/api/keys/{id}', { path: { id } })

@@ -33,7 +33,7 @@ interface Props {
 export function ApprovalDialog({ approval, onClose }: Props) {
   const [mode, setMode] = useState<Mode>('approve')
   const decide = useMutation({
-    mutationFn: (decision: Partial<DecisionRequest>) => submitApprovalDecision(approval, decision),
+    mutationFn: (decision: DecisionRequest) => submitApprovalDecision(approval, decision),
   })
   const secondsLeft = useSecondsLeft(approval.expiresAt)
   const isDecided = useGateStore(({ pendingApprovals }) =>
@@ -96,7 +96,7 @@ function ClosedNotice({ expired, onClose }: { readonly expired: boolean; readonl
 interface DecisionFormProps {
   readonly approval: ApprovalView
   readonly busy: boolean
-  readonly onDecide: (decision: Partial<DecisionRequest>) => void
+  readonly onDecide: (decision: DecisionRequest) => void
   readonly onMode: (mode: Mode) => void
 }
 

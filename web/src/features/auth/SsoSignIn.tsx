@@ -1,7 +1,6 @@
 import { useEffect, useState } from 'react'
 import { ErrorMessage } from '../../components/ErrorMessage.tsx'
-import type { OidcStatus } from '../../contract/rest.gen.ts'
-import { request } from '../../lib/request.ts'
+import { api } from '../../lib/request.ts'
 import { redirectToProvider, takeProviderResponse } from '../../lib/sso.ts'
 import { signInWithSso } from './session.ts'
 
@@ -13,7 +12,7 @@ export function SsoSignIn() {
 
   useEffect(() => {
     // If this fails, the password form still works and reports the cause.
-    request<OidcStatus>('/api/auth/oidc').then(
+    api.get('/api/auth/oidc').then(
       ({ name }) => setProviderName(name),
       () => {},
     )

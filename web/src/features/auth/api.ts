@@ -6,47 +6,42 @@ import type {
   UserView,
   WallTokenView,
 } from '../../contract/rest.gen.ts'
-import { request, requestVoid } from '../../lib/request.ts'
-import { buildPath } from '../../lib/urlPath.ts'
+import { api } from '../../lib/request.ts'
 
 export const getSessions = (all: boolean): Promise<readonly SessionView[]> =>
-  request('/api/auth/sessions', { query: { all: all ? true : null } })
+  api.get('/api/auth/sessions', { query: { all: all ? true : null } })
 
 export const revokeSession = (id: string): Promise<void> =>
-  requestVoid(buildPath('api', 'auth', 'sessions', id), { method: 'DELETE' })
+  api.delete('/api/auth/sessions/{id}', { path: { id } })
 
-export const revokeOtherSessions = (): Promise<void> =>
-  requestVoid('/api/auth/sessions', { method: 'DELETE' })
+export const revokeOtherSessions = (): Promise<void> => api.delete('/api/auth/sessions')
 
 export const changePassword = (current: string, next: string): Promise<void> =>
-  requestVoid('/api/auth/password', { method: 'POST', body: { current, next } })
+  api.post('/api/auth/password', { body: { current, next } })
 
 /** Re-authenticates before an action that requires a recent password check. */
 export const confirmPassword = (password: string): Promise<void> =>
-  requestVoid('/api/auth/confirm', { method: 'POST', body: { password } })
+  api.post('/api/auth/confirm', { body: { password } })
 
-export const getUsers = (): Promise<readonly UserView[]> => request('/api/users')
+export const getUsers = (): Promise<readonly UserView[]> => api.get('/api/users')
 
 export const createUser = (
   name: string,
   role: Role,
   password: string,
   scope: AccessScope | null,
-): Promise<UserView> =>
-  request('/api/users', { method: 'POST', body: { name, role, password, ...(scope && { scope }) } })
+): Promise<UserView> => api.post('/api/users', { body: { name, role, password, ...(scope && { scope }) } })
 
 export const updateUser = (
   name: string,
   change: { role?: Role; password?: string; scope?: AccessScope | null },
-): Promise<UserView> => request(buildPath('api', 'users', name), { method: 'PATCH', body: change })
+): Promise<UserView> => api.patch('/api/users/{name}', { path: { name }, body: change })
 
-export const deleteUser = (name: string): Promise<void> =>
-  requestVoid(buildPath('api', 'users', name), { method: 'DELETE' })
+export const deleteUser = (name: string): Promise<void> => api.delete('/api/users/{name}', { path: { name } })
 
-export const getWallTokens = (): Promise<readonly WallTokenView[]> => request('/api/wall')
+export const getWallTokens = (): Promise<readonly WallTokenView[]> => api.get('/api/wall')
 
 export const createWallToken = (name: string, days: number | null): Promise<NewWallToken> =>
-  request('/api/wall', { method: 'POST', body: days === null ? { name } : { name, days } })
+  api.post('/api/wall', { body: days === null ? { name } : { name, days } })
 
-export const deleteWallToken = (id: string): Promise<void> =>
-  requestVoid(buildPath('api', 'wall', id), { method: 'DELETE' })
+export const deleteWallToken = (id: string): Promise<void> => api.delete('/api/wall/{id}', { path: { id } })

@@ -1,6 +1,7 @@
 import type { OidcCallbackRequest, SignInResponse } from '../../contract/rest.gen.ts'
+import { anonymousApi } from '../../lib/apiClient.ts'
 import { useConnectionStore } from '../../lib/connectionStore.ts'
-import { ApiError, sendRequest } from '../../lib/http.ts'
+import { ApiError } from '../../lib/http.ts'
 import { navigate } from '../../lib/navigation.ts'
 import { sleep } from '../../lib/sleep.ts'
 import { PROVIDER_TIMEOUT_MS } from '../../lib/sso.ts'
@@ -272,12 +273,9 @@ export const signUp = (token: string, user: string, password: string): Promise<v
 /** Signs in with the response of the single sign-on provider. */
 export const signInWithSso = (response: OidcCallbackRequest): Promise<void> =>
   completeSignIn(
-    sendRequest('/api/auth/oidc/callback', {
-      method: 'POST',
-      headers: { 'content-type': 'application/json' },
-      body: JSON.stringify(response),
-      signal: AbortSignal.timeout(PROVIDER_TIMEOUT_MS),
-    }).then(storeAccessToken),
+    anonymousApi
+      .post('/api/auth/oidc/callback', { body: response, timeoutMs: PROVIDER_TIMEOUT_MS })
+      .then(storeAccessToken),
   )
 
 export async function signOut(): Promise<void> {

@@ -137,7 +137,7 @@ it('retries a playlist that the player rejects three times before it shows still
 it('stops loading video in a hidden tab', async () => {
   const signals: AbortSignal[] = []
   vi.stubGlobal('MediaSource', { isTypeSupported: () => true })
-  vi.stubGlobal('fetch', (_: string, { signal }: { readonly signal: AbortSignal }) => {
+  vi.stubGlobal('fetch', ({ signal }: Request) => {
     signals.push(signal)
     return new Promise(() => {})
   })

@@ -6,7 +6,7 @@ import type {
   DetectionView,
   FacesView,
 } from '../../contract/rest.gen.ts'
-import { fetchWithAuth, request, requestVoid } from '../../lib/request.ts'
+import { api, fetchMedia } from '../../lib/request.ts'
 
 /** Testing Frigate and its broker can take a while. */
 const CONNECT_TIMEOUT_MS = 45_000
@@ -29,10 +29,10 @@ export interface NvrDraft extends ServerConnection {
   readonly untried: boolean
 }
 
-export const getCameras = (): Promise<CamerasView> => request('/api/cameras')
+export const getCameras = (): Promise<CamerasView> => api.get('/api/cameras')
 
 export const getDetections = (filter: DetectionFilter, before: string | null): Promise<DetectionPage> =>
-  request('/api/cameras/events', { query: { ...filter, before } })
+  api.get('/api/cameras/events', { query: { ...filter, before } })
 
 /** Loads a detection again, because its signed image URLs expire after a few minutes. */
 export async function refreshDetection({ id, camera, label, at }: DetectionView): Promise<DetectionView> {
@@ -45,21 +45,21 @@ export async function refreshDetection({ id, camera, label, at }: DetectionView)
   return found
 }
 
-export const getFaces = (): Promise<FacesView> => request('/api/cameras/faces')
+export const getFaces = (): Promise<FacesView> => api.get('/api/cameras/faces')
 
 /** Opens an endless fragmented MP4 stream. */
 export const openLiveStream = (path: string, signal: AbortSignal): Promise<Response> =>
-  fetchWithAuth(path, { signal })
+  fetchMedia(path, signal)
 
 /** Loads an image that has no signed URL. */
-export const getImage = async (path: string): Promise<Blob> => (await fetchWithAuth(path, {})).blob()
+export const getImage = async (path: string): Promise<Blob> => (await fetchMedia(path)).blob()
 
-export const getCameraSettings = (): Promise<CameraSettingsView> => request('/api/cameras/settings')
+export const getCameraSettings = (): Promise<CameraSettingsView> => api.get('/api/cameras/settings')
 
 export const updateNvr = (nvr: NvrDraft): Promise<void> =>
-  requestVoid('/api/cameras/settings/nvr', { method: 'PUT', body: nvr, timeoutMs: CONNECT_TIMEOUT_MS })
+  api.put('/api/cameras/settings/nvr', { body: nvr, timeoutMs: CONNECT_TIMEOUT_MS })
 
-export const deleteNvr = (): Promise<void> => requestVoid('/api/cameras/settings/nvr', { method: 'DELETE' })
+export const deleteNvr = (): Promise<void> => api.delete('/api/cameras/settings/nvr')
 
 export const updateCameraRules = (rules: CameraRules): Promise<void> =>
-  requestVoid('/api/cameras/settings/rules', { method: 'PUT', body: rules })
+  api.put('/api/cameras/settings/rules', { body: rules })

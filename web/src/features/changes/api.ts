@@ -1,6 +1,5 @@
 import type { ChangeTimelineResponse } from '../../contract/rest.gen.ts'
-import { request } from '../../lib/request.ts'
-import { buildPath } from '../../lib/urlPath.ts'
+import { api } from '../../lib/request.ts'
 
 export type ChangeTarget = { readonly vmid: number } | { readonly node: string }
 
@@ -12,7 +11,8 @@ export const getChanges = (
   target: ChangeTarget,
   hours: number,
 ): Promise<ChangeTimelineResponse> =>
-  request(buildPath('api', 'clusters', cluster, 'changes'), {
+  api.get('/api/clusters/{key}/changes', {
+    path: { key: cluster },
     query: { ...target, hours, limit: 500 },
     timeoutMs: TIMEOUT_MS,
   })

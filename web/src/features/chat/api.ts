@@ -1,21 +1,21 @@
 import type { ChatConversation, ChatProvider, ChatSession } from '../../contract/rest.gen.ts'
-import { request, requestText, requestVoid } from '../../lib/request.ts'
-import { buildPath } from '../../lib/urlPath.ts'
-
-const conversationUrl = (id: string) => buildPath('api', 'chat', 'sessions', id)
+import { api } from '../../lib/request.ts'
 
 export const getConversations = (search: string): Promise<readonly ChatSession[]> =>
-  request('/api/chat/sessions', { query: { search: search === '' ? null : search } })
+  api.get('/api/chat/sessions', { query: { search: search === '' ? null : search } })
 
-export const getConversation = (id: string): Promise<ChatConversation> => request(conversationUrl(id))
+export const getConversation = (id: string): Promise<ChatConversation> =>
+  api.get('/api/chat/sessions/{id}', { path: { id } })
 
 export const deleteConversation = (id: string): Promise<void> =>
-  requestVoid(conversationUrl(id), { method: 'DELETE' })
+  api.delete('/api/chat/sessions/{id}', { path: { id } })
 
 export const renameConversation = (id: string, title: string): Promise<void> =>
-  requestVoid(conversationUrl(id), { method: 'PATCH', body: { title } })
+  api.patch('/api/chat/sessions/{id}', { path: { id }, body: { title } })
 
 export const exportConversation = (id: string): Promise<string> =>
-  requestText(`${conversationUrl(id)}/export`, { query: { format: 'markdown' } })
+  api
+    .send('get', '/api/chat/sessions/{id}/export', { path: { id }, query: { format: 'markdown' } })
+    .then((response) => response.text())
 
-export const getChatProviders = (): Promise<readonly ChatProvider[]> => request('/api/chat/providers')
+export const getChatProviders = (): Promise<readonly ChatProvider[]> => api.get('/api/chat/providers')

@@ -7,8 +7,7 @@ import type {
   ProbeResponse,
 } from '../../contract/rest.gen.ts'
 import { ApiError } from '../../lib/http.ts'
-import { request, requestVoid } from '../../lib/request.ts'
-import { buildPath } from '../../lib/urlPath.ts'
+import { api } from '../../lib/request.ts'
 
 /** The server contacts the nodes in turn, each with its own timeout. */
 const CONNECT_TIMEOUT_MS = 60_000
@@ -34,27 +33,27 @@ export interface ClusterUpdate {
   readonly sameCluster?: boolean
 }
 
-export const getClusters = (): Promise<readonly ClusterListing[]> => request('/api/clusters')
+export const getClusters = (): Promise<readonly ClusterListing[]> => api.get('/api/clusters')
 
-export const getClusterHealth = (): Promise<HealthPage> => request('/api/monitor/health')
+export const getClusterHealth = (): Promise<HealthPage> => api.get('/api/monitor/health')
 
 export const getClusterSettings = (key: string): Promise<ClusterSettings> =>
-  request(buildPath('api', 'clusters', key, 'settings'))
+  api.get('/api/clusters/{key}/settings', { path: { key } })
 
 export const probeCluster = (address: string): Promise<ProbeResponse> =>
-  request('/api/clusters/probe', { method: 'POST', body: { address }, timeoutMs: CONNECT_TIMEOUT_MS })
+  api.post('/api/clusters/probe', { body: { address }, timeoutMs: CONNECT_TIMEOUT_MS })
 
 export const testClusterConnection = (credentials: ClusterCredentials): Promise<ConnectionTestResponse> =>
-  request('/api/clusters/test', { method: 'POST', body: credentials, timeoutMs: CONNECT_TIMEOUT_MS })
+  api.post('/api/clusters/test', { body: credentials, timeoutMs: CONNECT_TIMEOUT_MS })
 
 export const addCluster = (cluster: NewCluster): Promise<ClusterListing> =>
-  request('/api/clusters', { method: 'POST', body: cluster, timeoutMs: CONNECT_TIMEOUT_MS })
+  api.post('/api/clusters', { body: cluster, timeoutMs: CONNECT_TIMEOUT_MS })
 
 export const updateCluster = (key: string, change: ClusterUpdate): Promise<ClusterSettings> =>
-  request(buildPath('api', 'clusters', key), { method: 'PATCH', body: change, timeoutMs: CONNECT_TIMEOUT_MS })
+  api.patch('/api/clusters/{key}', { path: { key }, body: change, timeoutMs: CONNECT_TIMEOUT_MS })
 
 export const deleteCluster = (key: string): Promise<void> =>
-  requestVoid(buildPath('api', 'clusters', key), { method: 'DELETE' })
+  api.delete('/api/clusters/{key}', { path: { key } })
 
 const DEMO_KEY = 'demo'
 
@@ -79,7 +78,7 @@ export async function stopDemo(): Promise<void> {
 }
 
 export const startDemo = (scenario: string): Promise<ClusterListing> =>
-  request('/api/demo', { method: 'POST', body: { scenario }, timeoutMs: CONNECT_TIMEOUT_MS })
+  api.post('/api/demo', { body: { scenario }, timeoutMs: CONNECT_TIMEOUT_MS })
 
 export const getConfigurationWarnings = (): Promise<ConfigurationWarningsView> =>
-  request('/api/configuration/warnings')
+  api.get('/api/configuration/warnings')

@@ -1,22 +1,21 @@
 import type { CustomRunbookView, RunbookDraft, RunbookPreview } from '../../contract/rest.gen.ts'
-import { request, requestVoid } from '../../lib/request.ts'
-import { buildPath } from '../../lib/urlPath.ts'
+import { api } from '../../lib/request.ts'
 
-export const getCustomRunbooks = (): Promise<readonly CustomRunbookView[]> => request('/api/custom-runbooks')
+export const getCustomRunbooks = (): Promise<readonly CustomRunbookView[]> => api.get('/api/custom-runbooks')
 
 export const createRunbook = (yaml: string): Promise<CustomRunbookView> =>
-  request('/api/custom-runbooks', { method: 'POST', body: { yaml } })
+  api.post('/api/custom-runbooks', { body: { yaml } })
 
 export const updateRunbook = (name: string, yaml: string): Promise<CustomRunbookView> =>
-  request(buildPath('api', 'custom-runbooks', name), { method: 'PUT', body: { yaml } })
+  api.put('/api/custom-runbooks/{name}', { path: { name }, body: { yaml } })
 
 export const deleteRunbook = (name: string): Promise<void> =>
-  requestVoid(buildPath('api', 'custom-runbooks', name), { method: 'DELETE' })
+  api.delete('/api/custom-runbooks/{name}', { path: { name } })
 
 /** Validates the text and matches it against past incidents. Changes nothing. */
 export const previewRunbook = (yaml: string): Promise<RunbookPreview> =>
-  request('/api/custom-runbooks/preview', { method: 'POST', body: { yaml } })
+  api.post('/api/custom-runbooks/preview', { body: { yaml } })
 
 /** A null incident selects the recently resolved ones. */
 export const getRunbookDrafts = (incident: string | null): Promise<readonly RunbookDraft[]> =>
-  request('/api/custom-runbooks/drafts', { query: { incident } })
+  api.get('/api/custom-runbooks/drafts', { query: { incident } })

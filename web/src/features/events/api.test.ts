@@ -1,4 +1,5 @@
 import { afterEach, beforeEach, expect, it, vi } from 'vitest'
+import { getRelativeUrl } from '../../../tests/support/mockFetch.ts'
 import { ApiError } from '../../lib/http.ts'
 import { login, refreshAccessToken } from '../../lib/tokens.ts'
 import { getMetrics } from '../history/api.ts'
@@ -17,8 +18,9 @@ const unauthorized = () =>
 beforeEach(async () => {
   requests.length = 0
   responses = { '/api/auth/login': [session('first')] }
-  vi.stubGlobal('fetch', (url: string, init: RequestInit) => {
-    requests.push({ url, token: new Headers(init.headers).get('authorization') })
+  vi.stubGlobal('fetch', (request: Request) => {
+    const url = getRelativeUrl(request)
+    requests.push({ url, token: request.headers.get('authorization') })
     const respond = responses[url.split('?')[0] ?? '']?.shift()
     return respond ? Promise.resolve(respond()) : Promise.reject(new TypeError('connection refused'))
   })

@@ -1,6 +1,6 @@
 import type { Severity } from '../../contract/hubs.gen.ts'
 import type { EventPageView } from '../../contract/rest.gen.ts'
-import { request } from '../../lib/request.ts'
+import { api } from '../../lib/request.ts'
 
 /** A null `cluster` selects all clusters. */
 export const getEvents = (
@@ -9,6 +9,6 @@ export const getEvents = (
   before: number | null,
   filters: Readonly<Partial<Record<'type' | 'node' | 'target' | 'from' | 'to', string | null>>> = {},
 ): Promise<EventPageView> =>
-  request('/api/events', {
+  api.get('/api/events', {
     query: { limit: 100, cluster, general: cluster === null ? null : true, severity, before, ...filters },
   })

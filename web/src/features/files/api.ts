@@ -1,6 +1,5 @@
 import { ApiError } from '../../lib/http.ts'
-import { fetchWithAuth, request, requestVoid } from '../../lib/request.ts'
-import { buildPath } from '../../lib/urlPath.ts'
+import { api } from '../../lib/request.ts'
 import { callReadOnlyTool } from '../actions/readApi.ts'
 
 /** A directory or file on a node. */
@@ -81,7 +80,7 @@ export async function downloadFile(
   onProgress: (fraction: number) => void,
   signal: AbortSignal,
 ): Promise<Blob> {
-  const { headers, body } = await fetchWithAuth('/api/files/export', { method: 'POST', body: file, signal })
+  const { headers, body } = await api.send('post', '/api/files/export', { body: file, signal })
   const size = Number(headers.get('content-length'))
   let receivedBytes = 0
   const counted = body?.pipeThrough(
@@ -101,10 +100,9 @@ export async function downloadFile(
   }
 }
 
-const uploadPath = (id: string) => buildPath('api', 'files', 'uploads', id)
-
 /** Whether an approved call is waiting for this upload. */
-export const isUploadExpected = (id: string): Promise<boolean> => request(uploadPath(id))
+export const isUploadExpected = (id: string): Promise<boolean> =>
+  api.get('/api/files/uploads/{id}', { path: { id } })
 
 export const uploadFileContent = (id: string, file: File): Promise<void> =>
-  requestVoid(uploadPath(id), { method: 'PUT', file, signal: new AbortController().signal })
+  api.put('/api/files/uploads/{id}', { path: { id }, body: file, signal: new AbortController().signal })

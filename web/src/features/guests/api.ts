@@ -5,33 +5,36 @@ import type {
   ProxmoxLink,
   SnapshotView,
 } from '../../contract/rest.gen.ts'
-import { request } from '../../lib/request.ts'
-import { buildPath } from '../../lib/urlPath.ts'
+import { api } from '../../lib/request.ts'
 
 /** The server forwards these requests to Proxmox. */
 const TIMEOUT_MS = 60_000
 
-const getGuestResource = <T>(cluster: string, vmid: number, resource: string): Promise<T> =>
-  request(buildPath('api', 'clusters', cluster, 'guests', vmid, resource), { timeoutMs: TIMEOUT_MS })
-
 export const getGuestConfig = (cluster: string, vmid: number): Promise<PendingGuestConfig> =>
-  getGuestResource(cluster, vmid, 'pending')
+  api.get('/api/clusters/{key}/guests/{vmid}/pending', {
+    path: { key: cluster, vmid },
+    timeoutMs: TIMEOUT_MS,
+  })
 
 export const getGuestSystemInfo = (cluster: string, vmid: number): Promise<GuestSystemInfo> =>
-  getGuestResource(cluster, vmid, 'system')
+  api.get('/api/clusters/{key}/guests/{vmid}/system', { path: { key: cluster, vmid }, timeoutMs: TIMEOUT_MS })
 
 export const getGuestSnapshots = (cluster: string, vmid: number): Promise<readonly SnapshotView[]> =>
-  getGuestResource(cluster, vmid, 'snapshots')
+  api.get('/api/clusters/{key}/guests/{vmid}/snapshots', {
+    path: { key: cluster, vmid },
+    timeoutMs: TIMEOUT_MS,
+  })
 
 /** Without `vmids`, returns the addresses of all running guests. */
 export const getGuestAddresses = (
   cluster: string,
   vmids: readonly number[] | null,
 ): Promise<GuestAddressList> =>
-  request(buildPath('api', 'clusters', cluster, 'guest-addresses'), {
+  api.get('/api/clusters/{key}/guest-addresses', {
+    path: { key: cluster },
     query: { vmids: vmids?.join(',') ?? null },
     timeoutMs: TIMEOUT_MS,
   })
 
 export const getProxmoxLink = (cluster: string, vmid: number): Promise<ProxmoxLink> =>
-  request(buildPath('api', 'clusters', cluster, 'proxmox-link'), { query: { target: `guest/${vmid}` } })
+  api.get('/api/clusters/{key}/proxmox-link', { path: { key: cluster }, query: { target: `guest/${vmid}` } })

@@ -1,9 +1,14 @@
+import { defaultPathSerializer } from 'openapi-fetch'
 import type { HistoricalClusterState, MetricsResponse } from '../../contract/rest.gen.ts'
-import { request } from '../../lib/request.ts'
-import { buildPath } from '../../lib/urlPath.ts'
+import { api } from '../../lib/request.ts'
 
 export const getMetrics = (cluster: string, target: string, range: string): Promise<MetricsResponse> =>
-  request(buildPath('api', 'clusters', cluster, 'metrics', ...target.split('/')), { query: { range } })
+  api.get('/api/clusters/{key}/metrics/{target}', {
+    path: { key: cluster, target },
+    query: { range },
+    // The target, such as `guest/104`, spans several segments.
+    pathSerializer: (url, values) => defaultPathSerializer(url, values).replaceAll('%2F', '/'),
+  })
 
 export const getClusterStateAt = (cluster: string, time: string): Promise<HistoricalClusterState> =>
-  request(buildPath('api', 'clusters', cluster, 'at'), { query: { time } })
+  api.get('/api/clusters/{key}/at', { path: { key: cluster }, query: { time } })

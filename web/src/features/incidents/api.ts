@@ -22,20 +22,19 @@ import type {
   UncheckedPage,
   WindowRequest,
 } from '../../contract/rest.gen.ts'
-import { request, requestVoid } from '../../lib/request.ts'
-import { buildPath } from '../../lib/urlPath.ts'
+import { api } from '../../lib/request.ts'
 
-export const getMonitorStatus = (): Promise<MonitorStatus> => request('/api/monitor/status')
+export const getMonitorStatus = (): Promise<MonitorStatus> => api.get('/api/monitor/status')
 
-export const getUncheckedItems = (): Promise<UncheckedPage> => request('/api/monitor/unchecked')
+export const getUncheckedItems = (): Promise<UncheckedPage> => api.get('/api/monitor/unchecked')
 
 /** A null level removes a runbook's or tag's override. */
-export const updateAutonomy = (change: Partial<AutonomyRequest>): Promise<AutonomyRules> =>
-  request('/api/monitor/autonomy', { method: 'PUT', body: change })
+export const updateAutonomy = (change: AutonomyRequest): Promise<AutonomyRules> =>
+  api.put('/api/monitor/autonomy', { body: change })
 
 /** The active alerts. In all lists, an empty `cluster` selects all clusters. */
 export const getAlerts = (cluster: string): Promise<AlertPage> =>
-  request('/api/alerts', { query: { cluster: cluster || null, active: true, limit: 200 } })
+  api.get('/api/alerts', { query: { cluster: cluster || null, active: true, limit: 200 } })
 
 /** Newest first. `before` is the previous page's `next`. */
 export const getIncidents = (
@@ -43,17 +42,17 @@ export const getIncidents = (
   state: 'open' | 'resolved',
   before: string | null = null,
 ): Promise<IncidentPage> =>
-  request('/api/incidents', {
+  api.get('/api/incidents', {
     query: { cluster: cluster || null, state, before, limit: state === 'open' ? 200 : 30 },
   })
 
 export const getIncident = (id: string): Promise<IncidentDetails> =>
-  request(buildPath('api', 'incidents', id))
+  api.get('/api/incidents/{id}', { path: { id } })
 
 export type ProblemCollection = 'alerts' | 'incidents'
 
 export const acknowledgeItem = (collection: ProblemCollection, id: string): Promise<Alert | Incident> =>
-  request(buildPath('api', collection, id, 'acknowledge'), { method: 'POST' })
+  api.post(`/api/${collection}/{id}/acknowledge`, { path: { id } })
 
 /** Suppresses notifications. Null ends the silence. */
 export const silenceItem = (
@@ -61,38 +60,38 @@ export const silenceItem = (
   id: string,
   minutes: number | null,
 ): Promise<Alert | Incident> =>
-  request(buildPath('api', collection, id, 'silence'), { method: 'POST', body: { minutes } })
+  api.post(`/api/${collection}/{id}/silence`, { path: { id }, body: { minutes } })
 
 /** Plans the fix on the current state and requests approval. */
 export const planFix = (id: string): Promise<PlannedFix> =>
-  request(buildPath('api', 'incidents', id, 'plan'), { method: 'POST' })
+  api.post('/api/incidents/{id}/plan', { path: { id } })
 
 export const getRunbooks = (cluster: string): Promise<readonly RunbookView[]> =>
-  request('/api/runbooks', { query: { cluster } })
+  api.get('/api/runbooks', { query: { cluster } })
 
 export const setRunbookEnabled = (name: string, cluster: string, enabled: boolean): Promise<void> =>
-  requestVoid(buildPath('api', 'runbooks', name), { method: 'PUT', body: { enabled, cluster } })
+  api.put('/api/runbooks/{name}', { path: { name }, body: { enabled, cluster } })
 
 /** Plans a run without changing anything. */
 export const dryRunRunbook = (name: string, cluster: string, target: string): Promise<RunbookPlan> =>
-  request(buildPath('api', 'runbooks', name, 'dry-run'), { method: 'POST', body: { target, cluster } })
+  api.post('/api/runbooks/{name}/dry-run', { path: { name }, body: { target, cluster } })
 
 export const runRunbook = (name: string, cluster: string, target: string): Promise<RunbookStarted> =>
-  request(buildPath('api', 'runbooks', name, 'run'), { method: 'POST', body: { target, cluster } })
+  api.post('/api/runbooks/{name}/run', { path: { name }, body: { target, cluster } })
 
 export const getMaintenanceWindows = (): Promise<readonly MaintenanceWindow[]> =>
-  request('/api/monitor/windows')
+  api.get('/api/monitor/windows')
 
-export const createMaintenanceWindow = (window: Partial<WindowRequest>): Promise<MaintenanceWindow> =>
-  request('/api/monitor/windows', { method: 'POST', body: window })
+export const createMaintenanceWindow = (window: WindowRequest): Promise<MaintenanceWindow> =>
+  api.post('/api/monitor/windows', { body: window })
 
 export const endMaintenanceWindow = (id: string): Promise<void> =>
-  requestVoid(buildPath('api', 'monitor', 'windows', id), { method: 'DELETE' })
+  api.delete('/api/monitor/windows/{id}', { path: { id } })
 
-export const getMonitorSettings = (): Promise<SettingsPage> => request('/api/monitor/settings')
+export const getMonitorSettings = (): Promise<SettingsPage> => api.get('/api/monitor/settings')
 
 export const updateMonitorSettings = (settings: MonitorSettings): Promise<SettingsPage> =>
-  request('/api/monitor/settings', { method: 'PUT', body: settings })
+  api.put('/api/monitor/settings', { body: settings })
 
 /** The alerts that a threshold would have raised in the last 30 days. */
 export const replayThreshold = (
@@ -101,20 +100,19 @@ export const replayThreshold = (
   measure: string,
   limit: AlertThreshold | null,
 ): Promise<ThresholdReplayResult> =>
-  request('/api/monitor/replay', { method: 'POST', body: { cluster, target, measure, limit, days: 30 } })
+  api.post('/api/monitor/replay', { body: { cluster, target, measure, limit, days: 30 } })
 
 export const getFindings = (cluster: string): Promise<FindingPage> =>
-  request('/api/findings', { query: { cluster: cluster || null } })
+  api.get('/api/findings', { query: { cluster: cluster || null } })
 
 /** Dismissing a finding requires a reason. */
 export const decideFinding = (
   id: string,
   state: 'accepted' | 'dismissed',
   reason: string | null,
-): Promise<Finding> =>
-  request(buildPath('api', 'findings', id, 'decide'), { method: 'POST', body: { state, reason } })
+): Promise<Finding> => api.post('/api/findings/{id}/decide', { path: { id }, body: { state, reason } })
 
-export const runHealthCheck = (): Promise<void> => requestVoid('/api/findings/round', { method: 'POST' })
+export const runHealthCheck = (): Promise<void> => api.post('/api/findings/round')
 
 export const getLatestDigest = (): Promise<EventPageView> =>
-  request('/api/events', { query: { type: 'digest.ready', limit: 1 } })
+  api.get('/api/events', { query: { type: 'digest.ready', limit: 1 } })

@@ -1,23 +1,21 @@
-import type { MemoryEntry, MemoryPage, MemoryTier } from '../../contract/rest.gen.ts'
-import { request, requestText, requestVoid } from '../../lib/request.ts'
-import { buildPath } from '../../lib/urlPath.ts'
-
-const memoryUrl = (id: number, ...rest: readonly string[]) => buildPath('api', 'memory', String(id), ...rest)
+import type { ClearMemoriesResponse, MemoryEntry, MemoryPage, MemoryTier } from '../../contract/rest.gen.ts'
+import { api } from '../../lib/request.ts'
 
 export const getMemories = (tier: MemoryTier | null, search: string): Promise<MemoryPage> =>
-  request('/api/memory', { query: { tier, search: search === '' ? null : search } })
+  api.get('/api/memory', { query: { tier, search: search === '' ? null : search } })
 
 export const acceptMemory = (id: number): Promise<void> =>
-  requestVoid(memoryUrl(id, 'accept'), { method: 'POST' })
+  api.post('/api/memory/{id}/accept', { path: { id } })
 
 export const updateMemory = (id: number, text: string): Promise<MemoryEntry> =>
-  request(memoryUrl(id), { method: 'PATCH', body: { text } })
+  api.patch('/api/memory/{id}', { path: { id }, body: { text } })
 
-export const deleteMemory = (id: number): Promise<void> => requestVoid(memoryUrl(id), { method: 'DELETE' })
+export const deleteMemory = (id: number): Promise<void> => api.delete('/api/memory/{id}', { path: { id } })
 
 export const restoreMemory = (id: number): Promise<void> =>
-  requestVoid(memoryUrl(id, 'restore'), { method: 'POST' })
+  api.post('/api/memory/{id}/restore', { path: { id } })
 
-export const deleteAllMemories = (): Promise<void> => requestVoid('/api/memory', { method: 'DELETE' })
+export const deleteAllMemories = (): Promise<ClearMemoriesResponse> => api.delete('/api/memory')
 
-export const exportMemories = (): Promise<string> => requestText('/api/memory/export', {})
+export const exportMemories = (): Promise<string> =>
+  api.send('get', '/api/memory/export').then((response) => response.text())

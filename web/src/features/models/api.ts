@@ -5,8 +5,7 @@ import type {
   ModelTestResult,
   SpendView,
 } from '../../contract/rest.gen.ts'
-import { request } from '../../lib/request.ts'
-import { buildPath } from '../../lib/urlPath.ts'
+import { api } from '../../lib/request.ts'
 
 /** Covers the server's default timeouts for loading a model and for three test requests. */
 const TEST_TIMEOUT_MS = 660_000
@@ -14,29 +13,29 @@ const LIST_TIMEOUT_MS = 20_000
 
 type Optional<T> = { readonly [K in keyof T]?: NonNullable<T[K]> }
 
-export type ModelDraft = Optional<ModelRequest> & Pick<ModelRequest, 'model'>
+export type ModelDraft = Optional<ModelRequest> & Pick<ModelRequest, 'kind' | 'model'>
 
-export const getModels = (): Promise<ModelsView> => request('/api/models')
+export const getModels = (): Promise<ModelsView> => api.get('/api/models')
 
 export const getAvailableModels = (
   provider: Pick<ModelDraft, 'kind' | 'name' | 'address' | 'key'>,
 ): Promise<AvailableModels> =>
-  request('/api/models/available', { method: 'POST', body: provider, timeoutMs: LIST_TIMEOUT_MS })
+  api.post('/api/models/available', { body: provider, timeoutMs: LIST_TIMEOUT_MS })
 
 export const addModel = (model: ModelDraft): Promise<ModelsView> =>
-  request('/api/models', { method: 'POST', body: model, timeoutMs: TEST_TIMEOUT_MS })
+  api.post('/api/models', { body: model, timeoutMs: TEST_TIMEOUT_MS })
 
 export const updateModel = (name: string, model: ModelDraft): Promise<ModelsView> =>
-  request(buildPath('api', 'models', name), { method: 'PUT', body: model, timeoutMs: TEST_TIMEOUT_MS })
+  api.put('/api/models/{name}', { path: { name }, body: model, timeoutMs: TEST_TIMEOUT_MS })
 
 export const deleteModel = (name: string): Promise<ModelsView> =>
-  request(buildPath('api', 'models', name), { method: 'DELETE' })
+  api.delete('/api/models/{name}', { path: { name } })
 
 export const testModel = (name: string): Promise<ModelTestResult> =>
-  request(buildPath('api', 'models', name, 'test'), { method: 'POST', timeoutMs: TEST_TIMEOUT_MS })
+  api.post('/api/models/{name}/test', { path: { name }, timeoutMs: TEST_TIMEOUT_MS })
 
 export const updateSpendingCaps = (caps: { readonly dailyUsd?: number; readonly monthlyUsd?: number }) =>
-  request<ModelsView>('/api/spend/caps', { method: 'PUT', body: caps })
+  api.put('/api/spend/caps', { body: caps })
 
 /** Spending in the last 30 days, and the remaining budget. */
-export const getSpending = (): Promise<SpendView> => request('/api/spend')
+export const getSpending = (): Promise<SpendView> => api.get('/api/spend')

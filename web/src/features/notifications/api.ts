@@ -4,8 +4,7 @@ import type {
   NotificationSettings,
   NotificationsView,
 } from '../../contract/rest.gen.ts'
-import { request } from '../../lib/request.ts'
-import { buildPath } from '../../lib/urlPath.ts'
+import { api } from '../../lib/request.ts'
 
 /** A mail or chat service can take a long time to reject a message. */
 const TEST_TIMEOUT_MS = 45_000
@@ -17,27 +16,24 @@ export interface ChannelDraft {
   readonly forget?: readonly string[]
 }
 
-export const getNotifications = (): Promise<NotificationsView> => request('/api/notifications')
+export const getNotifications = (): Promise<NotificationsView> => api.get('/api/notifications')
 
-export const getDeliveries = (): Promise<readonly DeliveryView[]> => request('/api/notifications/deliveries')
+export const getDeliveries = (): Promise<readonly DeliveryView[]> => api.get('/api/notifications/deliveries')
 
 /** Creates a channel if `id` is null, otherwise updates it. */
 export const saveChannel = (id: number | null, channel: ChannelDraft): Promise<NotificationsView> =>
   id === null
-    ? request('/api/notifications/channels', { method: 'POST', body: channel })
-    : request(buildPath('api', 'notifications', 'channels', String(id)), { method: 'PUT', body: channel })
+    ? api.post('/api/notifications/channels', { body: channel })
+    : api.put('/api/notifications/channels/{id}', { path: { id }, body: channel })
 
 export const deleteChannel = (id: number): Promise<NotificationsView> =>
-  request(buildPath('api', 'notifications', 'channels', String(id)), { method: 'DELETE' })
+  api.delete('/api/notifications/channels/{id}', { path: { id } })
 
 export const testChannel = (id: number): Promise<ChannelTestResult> =>
-  request(buildPath('api', 'notifications', 'channels', String(id), 'test'), {
-    method: 'POST',
-    timeoutMs: TEST_TIMEOUT_MS,
-  })
+  api.post('/api/notifications/channels/{id}/test', { path: { id }, timeoutMs: TEST_TIMEOUT_MS })
 
 export const updateNotificationSettings = (settings: NotificationSettings): Promise<NotificationsView> =>
-  request('/api/notifications/settings', { method: 'PUT', body: settings })
+  api.put('/api/notifications/settings', { body: settings })
 
 export const updateHeartbeat = (address: string | null): Promise<NotificationsView> =>
-  request('/api/notifications/heartbeat', { method: 'PUT', body: { address } })
+  api.put('/api/notifications/heartbeat', { body: { address } })

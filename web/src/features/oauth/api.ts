@@ -7,25 +7,24 @@ import type {
   OAuthGrantView,
   OAuthRedirect,
 } from '../../contract/rest.gen.ts'
-import { request, requestVoid } from '../../lib/request.ts'
-import { buildPath } from '../../lib/urlPath.ts'
+import { api } from '../../lib/request.ts'
 
-/** `search` is the query string of the app's authorization request, with its `?`. */
+/** `search` is the query string of the app's authorization request, with its `?`. It is passed on unchanged. */
 export const getConsent = (search: string): Promise<OAuthConsentView> =>
-  request(`/api/oauth/consent${search}`)
+  api.get('/api/oauth/consent', { querySerializer: () => search })
 
 export const approveConsent = (search: string, consent: OAuthConsentRequest): Promise<OAuthRedirect> =>
-  request(`/api/oauth/consent${search}`, { method: 'POST', body: consent })
+  api.post('/api/oauth/consent', { querySerializer: () => search, body: consent })
 
-export const getGrants = (): Promise<readonly OAuthGrantView[]> => request('/api/oauth/grants')
+export const getGrants = (): Promise<readonly OAuthGrantView[]> => api.get('/api/oauth/grants')
 
 export const revokeGrant = (id: string): Promise<void> =>
-  requestVoid(buildPath('api', 'oauth', 'grants', id), { method: 'DELETE' })
+  api.delete('/api/oauth/grants/{id}', { path: { id } })
 
-export const getClients = (): Promise<readonly OAuthClientView[]> => request('/api/oauth/clients')
+export const getClients = (): Promise<readonly OAuthClientView[]> => api.get('/api/oauth/clients')
 
 export const addClient = (client: OAuthClientRequest): Promise<NewOAuthClient> =>
-  request('/api/oauth/clients', { method: 'POST', body: client })
+  api.post('/api/oauth/clients', { body: client })
 
 export const deleteClient = (id: string): Promise<void> =>
-  requestVoid(buildPath('api', 'oauth', 'clients', id), { method: 'DELETE' })
+  api.delete('/api/oauth/clients/{id}', { path: { id } })

@@ -1,7 +1,6 @@
 import type { WeeklyReport, WeeklyReportRecipients } from '../../contract/rest.gen.ts'
-import { request } from '../../lib/request.ts'
+import { api } from '../../lib/request.ts'
 
-export const getWeeklyReport = (): Promise<WeeklyReport> => request('/api/findings/report')
+export const getWeeklyReport = (): Promise<WeeklyReport> => api.get('/api/findings/report')
 
-export const sendWeeklyReport = (): Promise<WeeklyReportRecipients> =>
-  request('/api/findings/report/send', { method: 'POST' })
+export const sendWeeklyReport = (): Promise<WeeklyReportRecipients> => api.post('/api/findings/report/send')

@@ -5,8 +5,7 @@ import type {
   ServiceCheckList,
   ServiceCheckSettings,
 } from '../../contract/rest.gen.ts'
-import { request, requestVoid } from '../../lib/request.ts'
-import { buildPath } from '../../lib/urlPath.ts'
+import { api } from '../../lib/request.ts'
 
 /** A run can wait for a scheduled run of the same check, and each can take 30 s. */
 const RUN_TIMEOUT_MS = 65_000
@@ -15,19 +14,19 @@ export const SERVICE_CHECKS_KEY = 'service-checks'
 
 /** An empty `cluster` means all clusters. */
 export const getServiceChecks = (cluster: string, vmid: number | null): Promise<ServiceCheckList> =>
-  request('/api/service-checks', { query: { cluster: cluster || null, vmid } })
+  api.get('/api/service-checks', { query: { cluster: cluster || null, vmid } })
 
 export const getServiceCheckHistory = (id: string): Promise<ServiceCheckHistory> =>
-  request(buildPath('api', 'service-checks', id, 'history'))
+  api.get('/api/service-checks/{id}/history', { path: { id } })
 
 export const createServiceCheck = (body: CreateServiceCheckRequest): Promise<ServiceCheckItem> =>
-  request('/api/service-checks', { method: 'POST', body })
+  api.post('/api/service-checks', { body })
 
 export const updateServiceCheck = (id: string, body: ServiceCheckSettings): Promise<ServiceCheckItem> =>
-  request(buildPath('api', 'service-checks', id), { method: 'PUT', body })
+  api.put('/api/service-checks/{id}', { path: { id }, body })
 
 export const runServiceCheck = (id: string): Promise<ServiceCheckItem> =>
-  request(buildPath('api', 'service-checks', id, 'run'), { method: 'POST', timeoutMs: RUN_TIMEOUT_MS })
+  api.post('/api/service-checks/{id}/run', { path: { id }, timeoutMs: RUN_TIMEOUT_MS })
 
 export const deleteServiceCheck = (id: string): Promise<void> =>
-  requestVoid(buildPath('api', 'service-checks', id), { method: 'DELETE' })
+  api.delete('/api/service-checks/{id}', { path: { id } })

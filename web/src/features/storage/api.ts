@@ -1,7 +1,6 @@
 import { queryOptions } from '@tanstack/react-query'
-import type { StorageOutlookList, VolumePage } from '../../contract/rest.gen.ts'
-import { request } from '../../lib/request.ts'
-import { buildPath } from '../../lib/urlPath.ts'
+import type { VolumePage } from '../../contract/rest.gen.ts'
+import { api } from '../../lib/request.ts'
 
 const CONTENT_TIMEOUT_MS = 60_000
 const OUTLOOK_REFETCH_INTERVAL_MS = 60_000
@@ -11,7 +10,8 @@ export const getStorageContent = (
   storage: string,
   node: string | null,
 ): Promise<VolumePage> =>
-  request(buildPath('api', 'clusters', cluster, 'storages', storage, 'content'), {
+  api.get('/api/clusters/{key}/storages/{storage}/content', {
+    path: { key: cluster, storage },
     query: { node },
     timeoutMs: CONTENT_TIMEOUT_MS,
   })
@@ -20,6 +20,6 @@ export const getStorageContent = (
 export const storageOutlookQuery = (cluster: string, statusKey: string) =>
   queryOptions({
     queryKey: ['storageOutlook', cluster, statusKey],
-    queryFn: () => request<StorageOutlookList>(buildPath('api', 'clusters', cluster, 'storages')),
+    queryFn: () => api.get('/api/clusters/{key}/storages', { path: { key: cluster } }),
     refetchInterval: OUTLOOK_REFETCH_INTERVAL_MS,
   })

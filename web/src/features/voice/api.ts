@@ -1,7 +1,8 @@
 import type { Challenge, VoiceView } from '../../contract/rest.gen.ts'
-import { request } from '../../lib/request.ts'
+import { api } from '../../lib/request.ts'
 
-export const getVoiceStatus = (): Promise<VoiceView> => request('/api/voice')
+export const getVoiceStatus = (): Promise<VoiceView> => api.get('/api/voice')
 
 /** Resolves to null if no spoken approval is pending. */
-export const getVoiceChallenge = (): Promise<Challenge | null> => request('/api/voice/challenge')
+export const getVoiceChallenge = async (): Promise<Challenge | null> =>
+  (await api.get('/api/voice/challenge')) ?? null

@@ -1,6 +1,6 @@
 import type { SetupState } from '../../../contract/rest.gen.ts'
-import { request, requestVoid } from '../../../lib/request.ts'
+import { api } from '../../../lib/request.ts'
 
-export const getSetupState = (): Promise<SetupState> => request('/api/setup')
+export const getSetupState = (): Promise<SetupState> => api.get('/api/setup')
 
-export const finishSetup = (): Promise<void> => requestVoid('/api/setup/finish', { method: 'POST' })
+export const finishSetup = (): Promise<void> => api.post('/api/setup/finish')

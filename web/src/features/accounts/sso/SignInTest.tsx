@@ -5,10 +5,11 @@ import { Panel } from '../../../components/Panel.tsx'
 import { describeScope } from '../../../components/ScopeFields.tsx'
 import type { OidcSignInTest } from '../../../contract/rest.gen.ts'
 import { useSsoPopup } from '../../../hooks/useSsoPopup.ts'
+import { signInTestFlow } from './api.ts'
 
 export function SignInTest() {
   const [result, setResult] = useState<OidcSignInTest | null>(null)
-  const popup = useSsoPopup<OidcSignInTest>('/api/oidc/test', setResult)
+  const popup = useSsoPopup(signInTestFlow, setResult)
   return (
     <Panel title="Sign-in test">
       <div className="stack">

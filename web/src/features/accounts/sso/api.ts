@@ -1,15 +1,25 @@
-import type { OidcConnectionTest, OidcSettingsRequest, OidcSettingsView } from '../../../contract/rest.gen.ts'
-import { request, requestVoid } from '../../../lib/request.ts'
-import { PROVIDER_TIMEOUT_MS } from '../../../lib/sso.ts'
+import type {
+  OidcConnectionTest,
+  OidcSettingsRequest,
+  OidcSettingsView,
+  OidcSignInTest,
+} from '../../../contract/rest.gen.ts'
+import { api } from '../../../lib/request.ts'
+import { PROVIDER_TIMEOUT_MS, type SsoFlow } from '../../../lib/sso.ts'
 
 export const SSO_QUERY_KEY = ['sso']
 
-export const getSsoSettings = (): Promise<OidcSettingsView> => request('/api/oidc')
+export const getSsoSettings = (): Promise<OidcSettingsView> => api.get('/api/oidc')
 
 export const saveSsoSettings = (body: OidcSettingsRequest): Promise<OidcSettingsView> =>
-  request('/api/oidc', { method: 'PUT', body })
+  api.put('/api/oidc', { body })
 
-export const removeSsoSettings = (): Promise<void> => requestVoid('/api/oidc', { method: 'DELETE' })
+export const removeSsoSettings = (): Promise<void> => api.delete('/api/oidc')
 
 export const testSsoConnection = (body: OidcSettingsRequest): Promise<OidcConnectionTest> =>
-  request('/api/oidc/test', { method: 'POST', body, timeoutMs: PROVIDER_TIMEOUT_MS })
+  api.post('/api/oidc/test', { body, timeoutMs: PROVIDER_TIMEOUT_MS })
+
+export const signInTestFlow: SsoFlow<OidcSignInTest> = {
+  start: () => api.post('/api/oidc/test/start', { timeoutMs: PROVIDER_TIMEOUT_MS }),
+  complete: (body) => api.post('/api/oidc/test/callback', { body, timeoutMs: PROVIDER_TIMEOUT_MS }),
+}

@@ -1,49 +1,66 @@
-import { useQuery } from '@tanstack/react-query'
-import type {
-  BackupList,
-  DownloadableTemplates,
-  GuestConfig,
-  MigrationTargets,
-  ProvisioningChoices,
-  SnapshotView,
-} from '../../../contract/rest.gen.ts'
-import { request } from '../../../lib/request.ts'
-import { buildPath } from '../../../lib/urlPath.ts'
+import { skipToken, useQuery } from '@tanstack/react-query'
+import { api } from '../../../lib/request.ts'
 
 const TIMEOUT_MS = 60_000
 
 /** A dialog must start from current values, so its data is not cached after it closes. */
-function useDialogQuery<T>(
+function useDialogQuery<Id extends string | number, T>(
   cluster: string,
-  collection: string,
-  id: string | number | undefined,
   resource: string,
+  id: Id | undefined,
+  load: (id: Id) => Promise<T>,
 ) {
   return useQuery({
-    queryKey: ['dialog', cluster, collection, id, resource],
-    queryFn: () =>
-      request<T>(buildPath('api', 'clusters', cluster, collection, id ?? '', resource), {
-        timeoutMs: TIMEOUT_MS,
-      }),
-    enabled: id !== undefined,
+    queryKey: ['dialog', cluster, resource, id],
+    queryFn: id === undefined ? skipToken : () => load(id),
     gcTime: 0,
   })
 }
 
 export const useGuestConfig = (cluster: string, vmid: number) =>
-  useDialogQuery<GuestConfig>(cluster, 'guests', vmid, 'config')
+  useDialogQuery(cluster, 'config', vmid, (vmid) =>
+    api.get('/api/clusters/{key}/guests/{vmid}/config', {
+      path: { key: cluster, vmid },
+      timeoutMs: TIMEOUT_MS,
+    }),
+  )
 
 export const useSnapshots = (cluster: string, vmid: number) =>
-  useDialogQuery<readonly SnapshotView[]>(cluster, 'guests', vmid, 'snapshots')
+  useDialogQuery(cluster, 'snapshots', vmid, (vmid) =>
+    api.get('/api/clusters/{key}/guests/{vmid}/snapshots', {
+      path: { key: cluster, vmid },
+      timeoutMs: TIMEOUT_MS,
+    }),
+  )
 
 export const useBackups = (cluster: string, vmid: number | undefined) =>
-  useDialogQuery<BackupList>(cluster, 'guests', vmid, 'backups')
+  useDialogQuery(cluster, 'backups', vmid, (vmid) =>
+    api.get('/api/clusters/{key}/guests/{vmid}/backups', {
+      path: { key: cluster, vmid },
+      timeoutMs: TIMEOUT_MS,
+    }),
+  )
 
 export const useMigrationTargets = (cluster: string, vmid: number) =>
-  useDialogQuery<MigrationTargets>(cluster, 'guests', vmid, 'migration-targets')
+  useDialogQuery(cluster, 'migration-targets', vmid, (vmid) =>
+    api.get('/api/clusters/{key}/guests/{vmid}/migration-targets', {
+      path: { key: cluster, vmid },
+      timeoutMs: TIMEOUT_MS,
+    }),
+  )
 
 export const useProvisioningOptions = (cluster: string, node: string | undefined) =>
-  useDialogQuery<ProvisioningChoices>(cluster, 'nodes', node, 'provisioning-options')
+  useDialogQuery(cluster, 'provisioning-options', node, (node) =>
+    api.get('/api/clusters/{key}/nodes/{node}/provisioning-options', {
+      path: { key: cluster, node },
+      timeoutMs: TIMEOUT_MS,
+    }),
+  )
 
 export const useDownloadableTemplates = (cluster: string, node: string | undefined) =>
-  useDialogQuery<DownloadableTemplates>(cluster, 'nodes', node, 'downloadable-templates')
+  useDialogQuery(cluster, 'downloadable-templates', node, (node) =>
+    api.get('/api/clusters/{key}/nodes/{node}/downloadable-templates', {
+      path: { key: cluster, node },
+      timeoutMs: TIMEOUT_MS,
+    }),
+  )

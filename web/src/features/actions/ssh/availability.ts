@@ -1,12 +1,12 @@
 import { queryOptions, useQuery } from '@tanstack/react-query'
 import type { SshNodeAvailability } from '../../../contract/rest.gen.ts'
 import { queryClient } from '../../../lib/queryClient.ts'
-import { request } from '../../../lib/request.ts'
+import { api } from '../../../lib/request.ts'
 import { setActionDialog } from '../store.ts'
 
 const availabilityQuery = queryOptions({
   queryKey: ['sshAvailability'],
-  queryFn: () => request<readonly SshNodeAvailability[]>('/api/ssh/availability'),
+  queryFn: () => api.get('/api/ssh/availability'),
   retry: false,
   meta: { keepAfterAction: true },
 })

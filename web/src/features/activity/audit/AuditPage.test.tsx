@@ -1,6 +1,6 @@
 import { act, cleanup, fireEvent, screen } from '@testing-library/react'
 import { afterEach, beforeEach, expect, it, vi } from 'vitest'
-import { mockFetch } from '../../../../tests/support/mockFetch.ts'
+import { getRelativeUrl, mockFetch } from '../../../../tests/support/mockFetch.ts'
 import { renderWithProviders } from '../../../../tests/support/render.tsx'
 import { buildAuditRow, buildTool } from '../../../../tests/support/toolFixtures.ts'
 import type { AuditAction } from '../../../contract/rest.gen.ts'
@@ -112,8 +112,10 @@ it('exports all matching entries, including those not loaded', async () => {
   const lines = '{"seq":9}\n{"seq":1}\n'
   renderPage({ 'GET /api/audit/actions?text=db&limit=100': page([9], 9) })
   const mockedFetch = fetch
-  vi.stubGlobal('fetch', (url: string, init: RequestInit) =>
-    url === '/api/audit/export?text=db' ? Promise.resolve(new Response(lines)) : mockedFetch(url, init),
+  vi.stubGlobal('fetch', (request: Request) =>
+    getRelativeUrl(request) === '/api/audit/export?text=db'
+      ? Promise.resolve(new Response(lines))
+      : mockedFetch(request),
   )
   await settle()
   choose('Search details', 'db')

@@ -1,11 +1,5 @@
-import type {
-  AuditActionPage,
-  AuditActionResult,
-  AuditPage,
-  AuditVerification,
-} from '../../../contract/rest.gen.ts'
-import { request, requestText } from '../../../lib/request.ts'
-import { buildPath } from '../../../lib/urlPath.ts'
+import type { AuditActionPage, AuditPage, AuditVerification } from '../../../contract/rest.gen.ts'
+import { api } from '../../../lib/request.ts'
 
 /** Export and verification read the whole log. */
 const FULL_SCAN_TIMEOUT_MS = 120_000
@@ -23,8 +17,14 @@ export interface AuditFilter {
   readonly until: string
 }
 
-const toQuery = (filter: AuditFilter & { readonly result?: AuditActionResult }) =>
-  Object.fromEntries(Object.entries(filter).map(([name, value]) => [name, value || null]))
+const toQuery = ({ actor, tool, verdict, text, from, until }: AuditFilter) => ({
+  actor: actor || null,
+  tool: tool || null,
+  verdict: verdict || null,
+  text: text || null,
+  from: from || null,
+  until: until || null,
+})
 
 /** Newest first. `before` is the previous page's `next`. */
 export function getAuditActions(
@@ -33,17 +33,20 @@ export function getAuditActions(
   before: number | null,
 ): Promise<AuditActionPage> {
   // An action has the verdict of its first entry, so a later denial is found by the action's result.
-  const query = toQuery(filter.verdict === 'DENIED' ? { ...filter, verdict: '', result: 'denied' } : filter)
-  const reads = includeReads || filter.verdict === 'ALLOW' ? 'true' : null
-  return request('/api/audit/actions', { query: { ...query, reads, before, limit: 100 } })
+  const query =
+    filter.verdict === 'DENIED' ? { ...toQuery(filter), verdict: null, result: 'denied' } : toQuery(filter)
+  const reads = includeReads || filter.verdict === 'ALLOW' ? true : null
+  return api.get('/api/audit/actions', { query: { ...query, reads, before, limit: 100 } })
 }
 
 export const getAuditEntriesForCall = (call: string): Promise<AuditPage> =>
-  request(buildPath('api', 'audit', call))
+  api.get('/api/audit/{auditId}', { path: { auditId: call } })
 
 /** Returns the matching entries as JSON Lines. */
 export const exportAudit = (filter: AuditFilter): Promise<string> =>
-  requestText('/api/audit/export', { query: toQuery(filter), timeoutMs: FULL_SCAN_TIMEOUT_MS })
+  api
+    .send('get', '/api/audit/export', { query: toQuery(filter), timeoutMs: FULL_SCAN_TIMEOUT_MS })
+    .then((response) => response.text())
 
 export const verifyAudit = (): Promise<AuditVerification> =>
-  request('/api/audit/verify', { timeoutMs: FULL_SCAN_TIMEOUT_MS })
+  api.get('/api/audit/verify', { timeoutMs: FULL_SCAN_TIMEOUT_MS })

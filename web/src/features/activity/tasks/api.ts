@@ -1,12 +1,12 @@
 import type { TaskLog } from '../../../contract/rest.gen.ts'
-import { request } from '../../../lib/request.ts'
-import { buildPath } from '../../../lib/urlPath.ts'
+import { api } from '../../../lib/request.ts'
 
 /** The server forwards the request to Proxmox. */
 const TIMEOUT_MS = 60_000
 
 export const getTaskLog = (cluster: string, upid: string, start: number): Promise<TaskLog> =>
-  request(buildPath('api', 'clusters', cluster, 'tasks', upid, 'log'), {
+  api.get('/api/clusters/{key}/tasks/{upid}/log', {
+    path: { key: cluster, upid },
     query: { start, limit: 500 },
     timeoutMs: TIMEOUT_MS,
   })

@@ -8,7 +8,7 @@ import { QueryBoundary } from '../../../components/QueryBoundary.tsx'
 import type { RestoreDrill, RestoreDrillList, RestoreDrillResult } from '../../../contract/rest.gen.ts'
 import { formatDuration } from '../../../lib/format.ts'
 import type { PageProps } from '../../../lib/pageProps.ts'
-import { request } from '../../../lib/request.ts'
+import { api } from '../../../lib/request.ts'
 import { buildPath } from '../../../lib/urlPath.ts'
 import { ActionButton } from '../../actions/ActionButton.tsx'
 import { useHasRole, useHasWholeClusters } from '../../auth/store.ts'
@@ -27,7 +27,7 @@ const RESULTS: Readonly<Record<RestoreDrillResult, { readonly label: string; rea
 }
 
 const getDrills = (cluster: string): Promise<RestoreDrillList> =>
-  request('/api/backups/drills', { query: { cluster: cluster || null } })
+  api.get('/api/backups/drills', { query: { cluster: cluster || null } })
 
 function Details({ drill }: { readonly drill: RestoreDrill }) {
   const { message, result, cleanup, cleanupMessage, temporaryVmid } = drill

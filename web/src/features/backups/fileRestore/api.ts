@@ -1,6 +1,5 @@
 import type { BackupDirectory } from '../../../contract/rest.gen.ts'
-import { fetchWithAuth, request } from '../../../lib/request.ts'
-import { buildPath } from '../../../lib/urlPath.ts'
+import { api } from '../../../lib/request.ts'
 
 /** Proxmox may have to boot a temporary VM to read a disk image. */
 const LIST_TIMEOUT_MS = 60_000
@@ -16,7 +15,8 @@ export interface BackupLocation {
 export const isPbsBackup = (volume: string): boolean => /^[^:]+:backup\/(vm|ct)\/\d+\//.test(volume)
 
 export const listBackupFiles = ({ cluster, volume, path }: BackupLocation): Promise<BackupDirectory> =>
-  request(buildPath('api', 'clusters', cluster, 'backup-files'), {
+  api.get('/api/clusters/{key}/backup-files', {
+    path: { key: cluster },
     query: { volume, path },
     timeoutMs: LIST_TIMEOUT_MS,
   })
@@ -25,7 +25,8 @@ export async function downloadBackupFile(
   { cluster, volume, path }: BackupLocation,
   signal: AbortSignal,
 ): Promise<Blob> {
-  const response = await fetchWithAuth(buildPath('api', 'clusters', cluster, 'backup-files', 'content'), {
+  const response = await api.send('get', '/api/clusters/{key}/backup-files/content', {
+    path: { key: cluster },
     query: { volume, path },
     signal,
   })

@@ -6,8 +6,7 @@ import type {
   PbsServerView,
   PbsSnapshotPage,
 } from '../../../contract/rest.gen.ts'
-import { request, requestVoid } from '../../../lib/request.ts'
-import { buildPath } from '../../../lib/urlPath.ts'
+import { api } from '../../../lib/request.ts'
 
 /** The prefix of all query keys. Backup servers belong to no cluster, so every finished action refreshes them. */
 export const PBS_QUERY_KEY = ['pbs', ''] as const
@@ -15,27 +14,26 @@ export const PBS_QUERY_KEY = ['pbs', ''] as const
 /** These requests wait for the backup server. */
 const timeoutMs = 45_000
 
-export const getServers = (): Promise<PbsServerList> => request('/api/pbs', { timeoutMs })
+export const getServers = (): Promise<PbsServerList> => api.get('/api/pbs', { timeoutMs })
 
 export const refreshServer = (key: string): Promise<PbsServerView> =>
-  request(buildPath('api', 'pbs', key, 'refresh'), { method: 'POST', timeoutMs })
+  api.post('/api/pbs/{key}/refresh', { path: { key }, timeoutMs })
 
 export const getSnapshots = (
   key: string,
   query: { datastore: string; ns: string; search: string; failed: boolean },
-): Promise<PbsSnapshotPage> => request(buildPath('api', 'pbs', key, 'snapshots'), { query })
+): Promise<PbsSnapshotPage> => api.get('/api/pbs/{key}/snapshots', { path: { key }, query })
 
 export const probeServer = (address: string): Promise<PbsProbeResponse> =>
-  request('/api/pbs/probe', { method: 'POST', body: { address }, timeoutMs })
+  api.post('/api/pbs/probe', { body: { address }, timeoutMs })
 
 export const getServerSettings = (key: string): Promise<PbsServerSettings> =>
-  request(buildPath('api', 'pbs', key, 'settings'))
+  api.get('/api/pbs/{key}/settings', { path: { key } })
 
 /** Adds a server if `key` is undefined. */
 export const saveServer = (key: string | undefined, body: PbsServerRequest): Promise<PbsServerView> =>
   key === undefined
-    ? request('/api/pbs', { method: 'POST', body, timeoutMs })
-    : request(buildPath('api', 'pbs', key), { method: 'PUT', body, timeoutMs })
+    ? api.post('/api/pbs', { body, timeoutMs })
+    : api.put('/api/pbs/{key}', { path: { key }, body, timeoutMs })
 
-export const removeServer = (key: string): Promise<void> =>
-  requestVoid(buildPath('api', 'pbs', key), { method: 'DELETE' })
+export const removeServer = (key: string): Promise<void> => api.delete('/api/pbs/{key}', { path: { key } })

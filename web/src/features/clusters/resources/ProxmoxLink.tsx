@@ -1,15 +1,12 @@
 import { useQuery } from '@tanstack/react-query'
 import { ExternalLink } from 'lucide-react'
-import type { ProxmoxLink as LinkResponse } from '../../../contract/rest.gen.ts'
-import { request } from '../../../lib/request.ts'
-import { buildPath } from '../../../lib/urlPath.ts'
+import { api } from '../../../lib/request.ts'
 
 /** Links to `node/NAME` or `storage/ID` in the Proxmox web UI. The demo has none. */
 export function ProxmoxLink({ cluster, target }: { readonly cluster: string; readonly target: string }) {
   const { data } = useQuery({
     queryKey: ['proxmoxLink', cluster, target],
-    queryFn: () =>
-      request<LinkResponse>(buildPath('api', 'clusters', cluster, 'proxmox-link'), { query: { target } }),
+    queryFn: () => api.get('/api/clusters/{key}/proxmox-link', { path: { key: cluster }, query: { target } }),
     meta: { keepAfterAction: true },
   })
   if (!data?.url) {

@@ -1,10 +1,9 @@
 import type { InvestigationResponse } from '../../../contract/rest.gen.ts'
-import { request } from '../../../lib/request.ts'
-import { buildPath } from '../../../lib/urlPath.ts'
+import { api } from '../../../lib/request.ts'
 
 export const getInvestigation = (incidentId: string): Promise<InvestigationResponse> =>
-  request(buildPath('api', 'incidents', incidentId, 'investigation'))
+  api.get('/api/incidents/{id}/investigation', { path: { id: incidentId } })
 
 /** Joins the running investigation, if there is one. */
 export const startInvestigation = (incidentId: string): Promise<InvestigationResponse> =>
-  request(buildPath('api', 'incidents', incidentId, 'investigation'), { method: 'POST' })
+  api.post('/api/incidents/{id}/investigation', { path: { id: incidentId } })

@@ -47,7 +47,7 @@ function ClusterAutonomy({
     }),
   )
   const update = useMutation({
-    mutationFn: (change: Partial<AutonomyRequest>) => updateAutonomy({ cluster, ...change }),
+    mutationFn: (change: AutonomyRequest) => updateAutonomy({ cluster, ...change }),
     onSuccess: () => client.invalidateQueries({ queryKey: ['monitorStatus'] }),
   })
   return (
