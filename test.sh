@@ -12,12 +12,13 @@ Usage: ./test.sh [options] [PATTERN]
 
 Without options: build, lint, unit and integration tests, and the main browser journeys.
 
+  --quick      while editing: only the unit tests, without servers, browser, analyzers or linting
   --full       also the other browser tests, accessibility, the first start from a clean clone,
                the journey from the built package, and the tests against real third-party programs
   --long       also soak, chaos, kill loops, gate patches, and full counts instead of samples
   PATTERN      only the tests that contain this text in their .NET namespace, class or method,
                Vitest file name, or Playwright file name or title; skips linting and
-               searches the --full level, or with --long every test
+               searches the --full level, unless --quick or --long is given
   -h, --help   this text
 
 With --cluster, only the contract suite runs. It creates, changes and removes guests, so use a disposable cluster.
@@ -44,6 +45,7 @@ fail() {
 }
 
 level=default
+quick=
 pattern=
 # The contract suite reads its options from the environment.
 unset "${!CONTRACT_@}"
@@ -53,6 +55,7 @@ while (($#)); do
       usage
       exit 0
       ;;
+    --quick) quick=yes ;;
     --full) [[ $level == long ]] || level=full ;;
     --long) level=long ;;
     --cluster | --token-file | --vmids | --fingerprint | --vm-template | --jarvis | --password-file)
@@ -71,6 +74,11 @@ while (($#)); do
   esac
   shift
 done
+if [[ -n $quick ]]; then
+  [[ $level == default && -z ${!CONTRACT_*} ]] || misuse "--quick cannot be combined with --full, --long or --cluster"
+  level=quick
+  unset JARVIS_LONG
+fi
 if [[ -n ${!CONTRACT_*} ]]; then
   source eng/test/contract-options.sh
   check_contract_options
@@ -93,10 +101,15 @@ export DOTNET_TieredPGO=0
 # a method only after 256 calls (the value is hexadecimal).
 export DOTNET_EnableWriteXorExecute=0 DOTNET_TC_CallCountThreshold=100
 if [[ $level == long ]]; then export JARVIS_LONG=1; fi
+if [[ $level == quick ]]; then export JARVIS_QUICK=1; else unset JARVIS_QUICK; fi
 
 results="$root/artifacts/test-results"
 rm -rf "$results"
 mkdir -p "$results"
+
+includes_full_level() {
+  [[ $level == full || $level == long ]]
+}
 
 source eng/test/report.sh
 source eng/test/install.sh
@@ -105,17 +118,21 @@ source eng/test/temp.sh
 
 # Several lanes run side by side throughout, so that no core waits for a single-threaded step.
 build_dotnet() {
+  local options=()
+  if [[ $level == quick ]]; then
+    options=(-p:RunAnalyzers=false "-p:CustomAfterMicrosoftCommonTargets=$root/eng/test/quick.targets")
+  fi
   step "dotnet restore" dotnet restore Jarvis.slnx --locked-mode -v quiet &&
-    step "dotnet build" dotnet build Jarvis.slnx --no-restore -v quiet -clp:ErrorsOnly -warnaserror
+    step "dotnet build" dotnet build Jarvis.slnx --no-restore -v quiet -clp:ErrorsOnly -warnaserror "${options[@]}"
 }
 
 build_web() {
-  step "npm packages" install_npm_packages &&
-    step "web build" npm --prefix web run --silent build -- --logLevel warn
+  step "npm packages" install_npm_packages || return 1
+  if [[ $level != quick ]]; then step "web build" npm --prefix web run --silent build -- --logLevel warn; fi
 }
 
 check_without_dotnet_build() {
-  if [[ -z $pattern ]]; then
+  if [[ -z $pattern && $level != quick ]]; then
     step "lint" eng/lint.sh || true
   fi
   run_vitest
@@ -139,7 +156,7 @@ if [[ -n ${CONTRACT_CLUSTER:-} ]]; then
 fi
 
 step "Debian packages" install_debian_packages || true
-if [[ $level != default ]]; then step "third-party tools" install_test_tools || true; fi
+if includes_full_level; then step "third-party tools" install_test_tools || true; fi
 
 build_dotnet &
 lanes+=($!)
@@ -159,7 +176,7 @@ if [[ -z $built ]]; then
 fi
 
 # The kill loops and the soak test of --long need a real disk.
-if [[ $level != long ]]; then use_memory_temp_folder; fi
+if [[ $level != long ]]; then use_temp_folder; fi
 
 run_dotnet_tests Server.Tests &
 lanes+=($!)
@@ -172,7 +189,7 @@ esac
 wait_for_lanes || record_error "a test suite was interrupted"
 
 # Alone, because it runs Jarvis in real time and with the product's own timeouts.
-if [[ $level != default ]] && matches_pattern contract; then pattern='' run_contract_suite; fi
+if includes_full_level && matches_pattern contract; then pattern='' run_contract_suite; fi
 
 if [[ $level == long ]]; then
   # The long .NET tests keep dozens of threads busy, which would leave the browser too little CPU time.
@@ -186,4 +203,5 @@ if [[ $level == long ]]; then
   wait_for_lanes || record_error "the soak test was interrupted"
 fi
 
+if [[ -z $pattern ]]; then print_slowest_classes; fi
 finish

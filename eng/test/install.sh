@@ -1,6 +1,5 @@
 # shellcheck shell=bash
 # Sourced by test.sh: installs what the tests need, and skips what is already installed.
-: "${level:?}"
 
 install_debian_packages() {
   local package missing=() as_root=()
@@ -8,7 +7,7 @@ install_debian_packages() {
     libpocketsphinx3 pocketsphinx-en-us espeak-ng flite libopus0)
   # Starts faster than the full browser, but older Debian releases do not have it.
   if apt-cache show chromium-headless-shell >/dev/null 2>&1; then needed+=(chromium-headless-shell); fi
-  if [[ $level != default ]]; then
+  if includes_full_level; then
     needed+=(fence-agents ansible python3-proxmoxer python3-requests)
     needed+=(tigervnc-standalone-server tigervnc-tools xterm)
     # RHVoice is in Debian's non-free component. Where that is not enabled, its tests are skipped.
@@ -39,7 +38,7 @@ npm_install() {
 
 install_npm_packages() {
   npm_install web && npm_install models && npm_install eng/openapi || return 1
-  if [[ $level != default ]]; then npm_install tests/McpHost && npm_install tests/Tokenizer; fi
+  if includes_full_level; then npm_install tests/McpHost && npm_install tests/Tokenizer; fi
 }
 
 # Third-party programs that the --full level runs on loopback. A test whose program is missing is skipped with the reason.

@@ -1,7 +1,7 @@
 # shellcheck shell=bash
 # Sourced by test.sh: runs steps in parallel lanes and adds up their results.
 # Lanes are separate processes, so results are collected in files below $results.
-: "${results:?}" "${pattern?}"
+: "${results:?}" "${level:?}" "${pattern?}"
 
 # The process ids of the lanes that run in the background.
 lanes=()
@@ -65,16 +65,23 @@ record_suite() {
     record_error "$name timed out"
   elif ((failed == 0 && code != 0)); then
     record_error "$name exited with code $code"
-  elif ((passed + failed == 0)) && [[ -z $pattern ]]; then
+  elif ((passed + failed == 0)) && [[ -z $pattern && $level != quick ]]; then
     record_error "$name ran no tests"
   fi
+}
+
+print_slowest_classes() {
+  node eng/test/slowest-classes.mjs "$results" || record_error "cannot read the .trx files in $results"
 }
 
 finish() {
   local passed failed skipped
   read -r passed failed skipped < <(awk '{ p += $1; f += $2; s += $3 } END { print p + 0, f + 0, s + 0 }' "$results/counts")
+  local searched=test
+  # A quick run selects its tests by skipping the others.
+  if [[ $level == quick ]]; then skipped=0 searched="quick test"; fi
   if ((passed + failed + skipped == 0)) && [[ -n $pattern && ! -s $results/errors ]]; then
-    record_error "no test matches '$pattern'"
+    record_error "no $searched matches '$pattern'"
   fi
 
   echo

@@ -4,7 +4,7 @@
 
 # Only there to end a suite that hangs.
 case $level in
-  default) suite_timeout=2400 ;;
+  quick | default) suite_timeout=2400 ;;
   full) suite_timeout=5400 ;;
   *) suite_timeout=10800 ;;
 esac
@@ -32,7 +32,7 @@ read_counts() {
 
 run_dotnet_tests() {
   local name=$1 log="$results/$1.log" started=$SECONDS code=0 filters=() total errors failed skipped not_run
-  if [[ $level == default ]]; then filters+=(-trait- Level=Full); fi
+  if ! includes_full_level; then filters+=(-trait- Level=Full); fi
   if [[ $level != long ]]; then filters+=(-trait- Level=Long); fi
   if [[ -n $pattern ]]; then filters+=(-method "*${pattern// /_}*"); fi
 

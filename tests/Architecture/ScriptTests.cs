@@ -60,6 +60,62 @@ public sealed class ScriptTests
     }
 
     [Theory]
+    [InlineData("--quick --full")]
+    [InlineData("--long --quick")]
+    [InlineData("--quick --cluster https://127.0.0.1:9")]
+    public async Task A_quick_run_cannot_be_combined_with_another_level(string arguments)
+    {
+        var (code, error) = await RunAsync("test.sh", arguments);
+        Assert.Equal(2, code);
+        Assert.StartsWith(
+            "test.sh: --quick cannot be combined with --full, --long or --cluster\n",
+            error,
+            StringComparison.Ordinal
+        );
+    }
+
+    [Theory]
+    [InlineData("--quick", 0, "5 passed, 0 failed")]
+    [InlineData("--quick Sample", 0, "5 passed, 0 failed")]
+    [InlineData("--quick Missing", 1, "error: no quick test matches 'Missing'\n0 passed, 1 failed")]
+    public async Task A_quick_run_omits_the_analyzers_the_browser_and_the_skipped_tests(
+        string arguments,
+        int expectedCode,
+        string ending
+    )
+    {
+        var (code, output, calls) = await RunTestScriptWithStubsAsync(arguments);
+
+        Assert.EndsWith($"\n{ending}\n", output, StringComparison.Ordinal);
+        Assert.Equal(expectedCode, code);
+        Assert.Matches("dotnet build .* -p:RunAnalyzers=false", calls);
+        Assert.Matches("Jarvis.Server.Tests .* -trait- Level=Full .* quick=1", calls);
+        Assert.Contains("vitest run", calls, StringComparison.Ordinal);
+        Assert.DoesNotMatch("playwright|lint.sh|silent build|contract", calls);
+    }
+
+    [Fact]
+    public async Task A_default_run_lists_the_slowest_classes_before_the_totals()
+    {
+        var (code, output, calls) = await RunTestScriptWithStubsAsync("");
+
+        Assert.EndsWith(
+            """
+            Seconds  Tests  Class
+                 65      2  SlowTests
+                  3      1  FastTests
+
+            6 passed, 0 failed, 4 skipped
+
+            """,
+            output,
+            StringComparison.Ordinal
+        );
+        Assert.Equal(0, code);
+        Assert.DoesNotMatch("RunAnalyzers|quick=1", calls);
+    }
+
+    [Theory]
     [InlineData("run.sh", "v18.20.0")]
     [InlineData("run.sh", "v20.18.3")]
     [InlineData("test.sh", "v18.20.0")]
@@ -144,6 +200,75 @@ public sealed class ScriptTests
                 $"{savedScenario}|{temporaryScenario}",
                 await File.ReadAllTextAsync(Path.Combine(root, "told"), Cancellation)
             );
+        }
+        finally
+        {
+            Directory.Delete(root, recursive: true);
+        }
+    }
+
+    /// <summary>Runs a copy of test.sh in which every tool except Node is a stub that records its arguments.</summary>
+    private static async Task<(int Code, string Output, string Calls)> RunTestScriptWithStubsAsync(string arguments)
+    {
+        const string Trx = """
+            <TestRun><Results>
+            <UnitTestResult testName="a" testId="1" duration="00:00:03.0000000" />
+            <UnitTestResult testName="b(text: &quot;a > b&quot;)" testId="2" duration="00:01:00.2500000" />
+            <UnitTestResult testName="c" testId="3" duration="00:00:04.7500000" />
+            </Results><TestDefinitions>
+            <UnitTest name="c" id="3"><TestMethod className="SlowTests" /></UnitTest>
+            <UnitTest name="a" id="1"><TestMethod className="FastTests" /></UnitTest>
+            <UnitTest name="b" id="2"><TestMethod className="SlowTests" /></UnitTest>
+            </TestDefinitions></TestRun>
+            """;
+        const string DotnetSuite = """
+            passed=3; [[ $* != *Missing* ]] || passed=0
+            cp results.trx artifacts/test-results/
+            echo "Jarvis.Server.Tests  Total: $((passed + 4)), Errors: 0, Failed: 0, Skipped: 4, Not Run: 0"
+            """;
+        const string WebSuites = """
+            [[ $* != *Missing* ]] || exit 0
+            echo '{"numPassedTests":2}' >../artifacts/test-results/vitest.json
+            echo '{"stats":{"expected":1}}' >../artifacts/test-results/browser.json
+            """;
+        var root = Directory.CreateTempSubdirectory("jarvis-test-script-").FullName;
+        try
+        {
+            var scripts = Directory.GetFiles(Repository.FullPath("eng/test")).Select(Repository.RelativePath);
+            foreach (var script in scripts.Append("test.sh"))
+            {
+                await WriteAsync(root, script, Repository.Text(script));
+            }
+
+            foreach (var folder in (string[])["web", "models", "eng/openapi"])
+            {
+                await WriteAsync(root, $"{folder}/package.json", "");
+                await WriteAsync(root, $"{folder}/package-lock.json", "");
+                Directory.CreateDirectory(Path.Combine(root, folder, "node_modules"));
+            }
+
+            await WriteAsync(root, "tests/Server.Tests/Server.Tests.csproj", "");
+            await WriteAsync(root, "results.trx", Trx);
+            var record = $"echo \"${{0##*/}} $* quick=${{JARVIS_QUICK:-}}\" >>'{root}/calls'";
+            foreach (var stub in (string[])["bin/dotnet", "bin/npm", "bin/dpkg", "bin/apt-cache", "eng/lint.sh"])
+            {
+                await WriteExecutableAsync(root, stub, record);
+            }
+
+            await WriteExecutableAsync(root, "bin/npx", $"{record}\n{WebSuites}");
+            await WriteExecutableAsync(
+                root,
+                "artifacts/bin/Server.Tests/debug/Jarvis.Server.Tests",
+                $"{record}\n{DotnetSuite}"
+            );
+            await WriteExecutableAsync(root, "run", $"bash '{root}/test.sh' \"$@\" >&2");
+
+            var (code, output) = await RunAsync(
+                Path.Combine(root, "run"),
+                arguments,
+                binFolder: Path.Combine(root, "bin")
+            );
+            return (code, output, await File.ReadAllTextAsync(Path.Combine(root, "calls"), Cancellation));
         }
         finally
         {

@@ -12,6 +12,7 @@ internal static class Bench
     /// <summary>Runs a benchmark command and returns the JSON line that it prints.</summary>
     public static async Task<JsonElement> RunAsync(params string[] args)
     {
+        QuickRun.SkipServerTest();
         var cancellationToken = TestContext.Current.CancellationToken;
         using var bench = Process.Start(
             new ProcessStartInfo(GetExecutablePath(), args)

@@ -61,6 +61,7 @@ internal sealed class TestServer : IAsyncDisposable
         TestClock? time = null
     )
     {
+        QuickRun.SkipServerTest();
         var folder = new TestFolder();
         time ??= new TestClock(now ?? new(2026, 6, 1, 12, 0, 0, TimeSpan.Zero));
         List<string> args =

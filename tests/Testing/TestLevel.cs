@@ -1,6 +1,6 @@
 namespace Jarvis.Testing;
 
-/// <summary>Values for <c>[Trait(TestLevel.Name, …)]</c>. A test without the trait runs in every <c>./test.sh</c>.</summary>
+/// <summary>Values for <c>[Trait(TestLevel.Name, …)]</c>. A test without the trait runs at the default level.</summary>
 internal static class TestLevel
 {
     public const string Name = "Level";

@@ -38,6 +38,7 @@ internal sealed class Mosquitto : IAsyncDisposable
 
     public static async Task<Mosquitto> StartAsync(bool encrypted = true)
     {
+        QuickRun.SkipServerTest();
         using var key = ECDsa.Create(ECCurve.NamedCurves.nistP256);
         using var certificate = new CertificateRequest("CN=broker", key, HashAlgorithmName.SHA256).CreateSelfSigned(
             TimeProvider.System.GetUtcNow().AddDays(-1),

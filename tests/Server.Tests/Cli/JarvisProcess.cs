@@ -14,6 +14,7 @@ internal sealed class JarvisProcess : IDisposable
 
     public JarvisProcess(string[] args, params (string Name, string Value)[] environment)
     {
+        QuickRun.SkipServerTest();
         string[] prefix = Environment.IsPrivilegedProcess ? ["setpriv", "--bounding-set=-all", "--inh-caps=-all"] : [];
         string[] command = [.. prefix, "dotnet", typeof(CliCommands).Assembly.Location, .. args];
         var start = new ProcessStartInfo(command[0], command[1..])

@@ -38,6 +38,7 @@ internal sealed class Sshd : IAsyncDisposable
 
     public static async Task<Sshd> StartAsync()
     {
+        QuickRun.SkipServerTest();
         Assert.SkipUnless(IsInstalled, "apt-get install openssh-server");
         var server = new Sshd();
         Directory.CreateDirectory(server.StubFolder);

@@ -18,6 +18,7 @@ internal sealed class ExternalReceiver : IAsyncDisposable
 
     private ExternalReceiver(ProcessStartInfo start, Func<string, JsonElement> parse)
     {
+        QuickRun.SkipServerTest();
         (start.RedirectStandardOutput, start.RedirectStandardError) = (true, true);
         _process = Process.Start(start)!;
         _process.OutputDataReceived += (_, line) =>

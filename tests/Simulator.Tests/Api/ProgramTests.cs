@@ -8,6 +8,7 @@ public sealed class ProgramTests
     [Fact]
     public async Task The_program_prints_one_ready_line_and_stops_on_sigterm()
     {
+        QuickRun.SkipServerTest();
         using var process = Start("--scenario", "three-nodes", "--listen", "127.0.0.1:0", "--admin-port", "0");
         using var deadline = CancellationTokenSource.CreateLinkedTokenSource(Rig.TestCancellation);
         deadline.CancelAfter(TestTimeout.Hang);

@@ -207,6 +207,7 @@ public sealed class CommandLineCompatibilityTests : IDisposable
     [Fact]
     public async Task Simulator_takes_every_released_flag_and_reports_its_addresses()
     {
+        QuickRun.SkipServerTest();
         const string Flags =
             "--scenario fleet --nodes 1 --guests 1 --listen 127.0.0.1:0 --admin-port 0 --user root@pam "
             + "--password throwaway --token root@pam!test=00000000-0000-4000-8000-000000000001 --seed=2 --speed 2 "

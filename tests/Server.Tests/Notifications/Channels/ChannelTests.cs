@@ -208,6 +208,7 @@ public sealed class ChannelTests
     [Fact]
     public async Task An_MQTT_broker_acknowledges_a_message_and_rejects_a_wrong_password()
     {
+        QuickRun.SkipServerTest();
         using var folder = new TestFolder();
         var port = Loopback.FreePort();
         await Process
