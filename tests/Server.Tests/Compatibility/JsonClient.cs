@@ -10,8 +10,20 @@ internal sealed class JsonClient(HttpClient http, string? token = null)
 
     public JsonClient WithToken(JsonNode? bearer) => new(http, bearer?.ToString());
 
-    public async Task<JsonClient> SignInAsync(string user, string password) =>
-        WithToken((await PostAsync("/api/auth/login", new { user, password }))["accessToken"]);
+    public async Task<JsonClient> SignInAsync(string user, string password, string? code = null) =>
+        WithToken(
+            (
+                await PostAsync(
+                    "/api/auth/login",
+                    new
+                    {
+                        user,
+                        password,
+                        code,
+                    }
+                )
+            )["accessToken"]
+        );
 
     public async Task<HttpResponseMessage> SendAsync(
         HttpMethod method,

@@ -12,13 +12,20 @@ internal sealed class SoftwareAuthenticator(string origin) : IDisposable
     private const byte UserVerified = 0x04;
     private const byte HasCredentialData = 0x40;
     private readonly ECDsa _key = ECDsa.Create(ECCurve.NamedCurves.nistP256);
-    private readonly byte[] _id = RandomNumberGenerator.GetBytes(16);
+    private byte[] _id = RandomNumberGenerator.GetBytes(16);
 
     public string Origin { get; set; } = origin;
     public bool VerifiesUser { get; set; } = true;
 
     /// <summary>Zero, as with synced passkeys, so that the counter does not hide a replayed challenge.</summary>
     public byte SignCount { get; set; }
+
+    /// <summary>Replaces the credential with one that was created elsewhere.</summary>
+    public void Import(byte[] id, byte[] pkcs8PrivateKey)
+    {
+        _id = id;
+        _key.ImportPkcs8PrivateKey(pkcs8PrivateKey, out _);
+    }
 
     public string Create(string optionsJson)
     {

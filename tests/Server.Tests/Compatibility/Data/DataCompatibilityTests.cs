@@ -24,6 +24,7 @@ public sealed class DataCompatibilityTests : IDisposable
 
     [Theory]
     [InlineData("bfa64d9")]
+    [InlineData("73268ed3")]
     public async Task A_released_data_folder_opens_with_all_its_data(string release)
     {
         var data = new ReleasedData(release);
@@ -34,6 +35,7 @@ public sealed class DataCompatibilityTests : IDisposable
 
     [Theory]
     [InlineData("bfa64d9")]
+    [InlineData("73268ed3")]
     public async Task A_released_backup_restores_with_all_its_data(string release)
     {
         var data = new ReleasedData(release);
@@ -46,14 +48,23 @@ public sealed class DataCompatibilityTests : IDisposable
     {
         var expected = data.ReadExpected();
         var secrets = new StoredSecrets(DataFolder, expected);
-        var time = new TestClock(expected["now"]!.GetValue<DateTimeOffset>());
+        var hasFormat2Data = data.Format >= 2;
+        var writtenAt = expected["now"]!.GetValue<DateTimeOffset>();
+        var time = new TestClock(hasFormat2Data ? RestartChecks.GetStartTime(expected) : writtenAt);
+        data.ExtractSimulatorCertificates(_folder.File("simulator"));
+        using var backupServerCertificate = X509Certificate2.CreateFromPemFile(
+            _folder.File("simulator/pve1.pem"),
+            _folder.File("simulator/pve1.key")
+        );
+        using var identityProvider = hasFormat2Data ? new IdentityProviderMock(expected["singleSignOn"]!, time) : null;
         var mockAddress = new Uri($"{expected["mockAddress"]}");
         await using var mock = await RecordingService.StartAsync(
             IPEndPoint.Parse(mockAddress.Authority),
             expected["smtpPort"]!.GetValue<int>(),
-            expected["mqttPort"]!.GetValue<int>()
+            expected["mqttPort"]!.GetValue<int>(),
+            hasFormat2Data ? (expected["pbsPort"]!.GetValue<int>(), backupServerCertificate) : null
         );
-        data.ExtractSimulatorCertificates(_folder.File("simulator"));
+        mock.IdentityProvider = identityProvider;
         await using var proxmox = await SimulatorHost.StartAsync(
             new()
             {
@@ -66,6 +77,13 @@ public sealed class DataCompatibilityTests : IDisposable
             time,
             Cancellation
         );
+
+        var restart = hasFormat2Data ? new RestartChecks(expected, proxmox, time) : null;
+        if (restart is not null)
+        {
+            await restart.PrepareClusterAsync();
+            time.SetUtcNow(writtenAt);
+        }
 
         await File.WriteAllTextAsync(_folder.File("ssh-key"), "never used to connect", Cancellation);
 
@@ -87,7 +105,9 @@ public sealed class DataCompatibilityTests : IDisposable
         var users = new Dictionary<string, JsonClient>();
         foreach (var (name, password) in expected["passwords"]!.AsObject())
         {
-            users[name] = await new JsonClient(server.Http).SignInAsync(name, $"{password}");
+            var factors = expected["secondFactors"];
+            var code = $"{factors?["user"]}" == name ? $"{factors!["totpCode"]}" : null;
+            users[name] = await new JsonClient(server.Http).SignInAsync(name, $"{password}", code);
         }
 
         var admin = users["admin"];
@@ -98,6 +118,15 @@ public sealed class DataCompatibilityTests : IDisposable
         await VerifyRecordsAsync(expected, users);
         await VerifyHistoryAsync(expected["history"]!, admin);
         await VerifyTokensAsync(expected, new(server.Http));
+        await JsonClient.ReadTextAsync(
+            await admin.SendAsync(HttpMethod.Put, "/api/monitor/killswitch", new { active = false })
+        );
+        if (restart is not null)
+        {
+            await new AccessChecks(expected, server.Http).VerifyAsync();
+            await restart.VerifyAsync(admin);
+        }
+
         await VerifySafetyStateAsync(expected, admin);
         await VerifyOutgoingSecretsAsync(expected, admin, mock, time);
         await VerifyFilesAsync(expected, admin);
@@ -154,9 +183,6 @@ public sealed class DataCompatibilityTests : IDisposable
     private static async Task VerifySafetyStateAsync(JsonNode expected, JsonClient admin)
     {
         const string Execute = "/api/tools/execute";
-        await JsonClient.ReadTextAsync(
-            await admin.SendAsync(HttpMethod.Put, "/api/monitor/killswitch", new { active = false })
-        );
 
         // A used idempotency key never runs a second call. It returns the first result, or a conflict if the tools
         // have changed since.

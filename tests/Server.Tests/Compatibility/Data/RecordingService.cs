@@ -2,6 +2,7 @@ using System.Buffers;
 using System.Collections.Concurrent;
 using System.Net;
 using System.Net.WebSockets;
+using System.Security.Cryptography.X509Certificates;
 using System.Text;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Connections;
@@ -16,11 +17,17 @@ internal sealed class RecordingService : IAsyncDisposable
     private readonly ConcurrentQueue<string> _requests = new();
     private readonly WebApplication _app;
 
-    private RecordingService(IPEndPoint http, int? smtpPort, int? mqttPort)
+    private RecordingService(
+        IPEndPoint http,
+        int? smtpPort,
+        int? mqttPort,
+        (int Port, X509Certificate2 Certificate)? https
+    )
     {
         var builder = WebApplication.CreateEmptyBuilder(new());
         builder
             .WebHost.UseKestrelCore()
+            .UseKestrelHttpsConfiguration()
             .ConfigureKestrel(kestrel =>
             {
                 kestrel.Listen(http);
@@ -33,6 +40,11 @@ internal sealed class RecordingService : IAsyncDisposable
                 {
                     kestrel.Listen(http.Address, mqtt, listen => listen.Run(HandleMqttAsync));
                 }
+
+                if (https is { } tls)
+                {
+                    kestrel.Listen(http.Address, tls.Port, listen => listen.UseHttps(tls.Certificate));
+                }
             });
         _app = builder.Build();
         _app.UseWebSockets();
@@ -41,13 +53,21 @@ internal sealed class RecordingService : IAsyncDisposable
 
     public string HttpAddress => _app.Urls.First();
 
+    /// <summary>Answers the requests below its path, which are not recorded.</summary>
+    public IdentityProviderMock? IdentityProvider { get; set; }
+
     /// <summary>The stored data fixes the addresses, so this waits while another test run is using them.</summary>
-    public static async Task<RecordingService> StartAsync(IPEndPoint http, int? smtpPort = null, int? mqttPort = null)
+    public static async Task<RecordingService> StartAsync(
+        IPEndPoint http,
+        int? smtpPort = null,
+        int? mqttPort = null,
+        (int Port, X509Certificate2 Certificate)? https = null
+    )
     {
         RecordingService? service = null;
         await Polling.UntilAsync($"{http} to be free", async () =>
         {
-            service = new(http, smtpPort, mqttPort);
+            service = new(http, smtpPort, mqttPort, https);
             try
             {
                 await service._app.StartAsync(TestContext.Current.CancellationToken);
@@ -101,6 +121,12 @@ internal sealed class RecordingService : IAsyncDisposable
 
     private async Task HandleAsync(HttpContext context)
     {
+        if (IdentityProvider is { } provider && context.Request.Path.StartsWithSegments(provider.Path))
+        {
+            await provider.HandleAsync(context);
+            return;
+        }
+
         var cancellation = context.RequestAborted;
         if (context.WebSockets.IsWebSocketRequest)
         {

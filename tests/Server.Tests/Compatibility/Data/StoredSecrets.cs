@@ -4,7 +4,7 @@ using Jarvis.Server.Tests.Cli;
 
 namespace Jarvis.Server.Tests.Compatibility.Data;
 
-/// <summary>Every secret in a released data folder, collected before the first start encrypts them.</summary>
+/// <summary>The secrets in a released data folder, collected before the first start.</summary>
 internal sealed class StoredSecrets
 {
     private readonly string _folder;
@@ -14,20 +14,20 @@ internal sealed class StoredSecrets
     {
         _folder = folder;
         var sent = expected["outgoing"]!.AsArray().Select(call => call!["sends"]![0]);
+        JsonNode?[] signIn = [expected["singleSignOn"]?["clientSecret"], expected["secondFactors"]?["totpSecret"]];
         string[] texts =
         [
-            .. sent.Concat(expected["sentUnprompted"]!.AsArray()).Select(secret => $"{secret}"),
+            .. sent.Concat(expected["sentUnprompted"]!.AsArray())
+                .Concat(signIn)
+                .OfType<JsonNode>()
+                .Select(secret => $"{secret}"),
             $"{expected["proxmox"]!["token"]}".Split('=')[1],
-            File.ReadAllText(Path.Combine(folder, "notifications/push.secret")).Split('.')[1],
-            // The second line of base64 has the end of the private key.
-            File.ReadAllLines(Path.Combine(folder, "tls/ca.key"))[2],
-            File.ReadAllLines(Path.Combine(folder, "tls/server.key"))[2],
         ];
-        _secrets = [.. texts.Select(Encoding.UTF8.GetBytes), File.ReadAllBytes(Path.Combine(folder, "signing.key"))];
-
-        // The search must be able to find each of them.
-        var files = TestFolder.Read(folder).ToList();
-        Assert.All(_secrets, secret => Assert.Contains(files, file => file.Bytes.AsSpan().IndexOf(secret) >= 0));
+        _secrets = [.. texts.Select(Encoding.UTF8.GetBytes)];
+        if (!File.Exists(Path.Combine(folder, "secrets.key")))
+        {
+            AddPlainTextKeys();
+        }
     }
 
     /// <summary>Searches the data folder, the log, an encrypted backup and the output of the backup command.</summary>
@@ -54,5 +54,23 @@ internal sealed class StoredSecrets
             .Append((File: "log", Bytes: Encoding.UTF8.GetBytes(string.Join('\n', log.All) + run.Output)));
         var leaks = places.Where(place => _secrets.Exists(secret => place.Bytes.AsSpan().IndexOf(secret) >= 0));
         Assert.Empty(leaks.Select(place => place.File));
+    }
+
+    /// <summary>Format 1 stores its secrets in plain text, including the keys that the server generated.</summary>
+    private void AddPlainTextKeys()
+    {
+        string[] texts =
+        [
+            File.ReadAllText(Path.Combine(_folder, "notifications/push.secret")).Split('.')[1],
+            // The second line of base64 has the end of the private key.
+            File.ReadAllLines(Path.Combine(_folder, "tls/ca.key"))[2],
+            File.ReadAllLines(Path.Combine(_folder, "tls/server.key"))[2],
+        ];
+        _secrets.AddRange(texts.Select(Encoding.UTF8.GetBytes));
+        _secrets.Add(File.ReadAllBytes(Path.Combine(_folder, "signing.key")));
+
+        // The search must be able to find each of them.
+        var files = TestFolder.Read(_folder).ToList();
+        Assert.All(_secrets, secret => Assert.Contains(files, file => file.Bytes.AsSpan().IndexOf(secret) >= 0));
     }
 }

@@ -1,0 +1,137 @@
+import { get } from './api.mjs'
+import { until } from './clock.mjs'
+import { CHANGES } from './clusters.mjs'
+import { select } from './select.mjs'
+
+/** What the release itself returns for the stored data. */
+export async function readBack(auditId, pastMoment) {
+  const reads = []
+  async function read(url, fields, user = 'admin') {
+    const body = await get(url, user)
+    const expected = fields ? select(body, fields.split(' ')) : body
+    if (Object.keys(expected.items ?? expected).length === 0) {
+      throw new Error(`${url} returned nothing to compare.`)
+    }
+    reads.push({ user, path: url, expected })
+    return body
+  }
+  await read('/api/users', 'name role scope createdAt passwordAt')
+  await read('/api/auth/sessions?all=true', 'id user startedAt address agent wall')
+  await read('/api/wall', 'id name createdAt expiresAt')
+  await read('/api/keys', 'id name owner role ceiling grants scope createdAt expiresAt')
+  await read('/api/auth/factors', undefined, 'olga')
+  await read('/api/auth/factor-policy')
+  await read('/api/oidc', 'settings hasClientSecret')
+  await read('/api/oauth/clients')
+  await read('/api/oauth/grants')
+  await read('/api/setup', 'needsAdmin offered')
+  await read('/api/clusters', 'key paused origin')
+  await read('/api/clusters/lab/settings', 'key name origin paused endpoints fingerprints tokenId')
+  await read(`/api/clusters/lab/at?time=${pastMoment}`, 'cluster quorate nodes guestsByStatus guests')
+  await read('/api/ssh/hosts', 'cluster node accepted acceptedBy acceptedAt')
+  await read(
+    '/api/events?limit=500',
+    'items. id at type severity source actor cluster node target summary data correlation',
+  )
+  await read('/api/audit?limit=200', 'items')
+  await read(`/api/tools/runs/${auditId}`, 'outcome verdict auditId upid')
+  await read(
+    '/api/approvals?all=true',
+    'id state tool tier actor person channel askedAt expiresAt decidedAt decidedBy reason auditId run why~ ' +
+      'keywordRequired twoPersons plan. arguments summary~ undo~ warnings~ changes. what~ before~ after~ ' +
+      'targets. text~ effect',
+  )
+  await read('/api/policy', 'policy by at')
+  await read('/api/keyword', 'set')
+  await read('/api/monitor/killswitch')
+  await read('/api/monitor/settings', 'settings')
+  await read('/api/monitor/status', 'clusters. cluster level chosen rules')
+  await read('/api/monitor/windows', 'id cluster target from until reason by repeat')
+  await read(
+    '/api/alerts',
+    'items. id kind cluster target raisedAt acknowledgedBy clearedAt silencedUntil why. what~ seen~',
+  )
+  const incidentFields =
+    'id state kind cluster target node name~ severity summary~ alerts openedAt resolvedAt acknowledgedBy ' +
+    'silencedUntil quiet runbook approval blocked~ proposal. offers. tool arguments inWords~ ' +
+    'attempts. at auditId key outcome~ endedAt evidence. what~ seen~'
+  for (const { id } of (await read('/api/incidents?cluster=lab', `items. ${incidentFields}`)).items) {
+    await read(`/api/incidents/${id}`, `incident. ${incidentFields} events. type source actor correlation`)
+    const investigation = `/api/incidents/${id}/investigation`
+    if ((await get(investigation)).investigation) {
+      await read(investigation)
+    }
+  }
+  await read('/api/custom-runbooks', 'name yaml updatedAt updatedBy errors steps')
+  for (const { id, enabled } of (await read('/api/service-checks', 'items. id cluster vmid settings'))
+    .items) {
+    if (enabled) {
+      await read(`/api/service-checks/${id}/history`, 'changes hours. start')
+    }
+  }
+  await read(
+    '/api/schedules',
+    'items. id cluster tool args schedule timeZone paused nextRunAt createdAt createdBy approvedBy',
+  )
+  await read('/api/schedules/runs')
+  await read('/api/guest-updates?cluster=lab')
+  await read('/api/rolling-updates?cluster=lab')
+  await read('/api/backups/drills?cluster=lab')
+  for (const { key } of (await read('/api/pbs', 'items. key name address')).items) {
+    await read(`/api/pbs/${key}/settings`, 'name address fingerprint tokenId mayBeOffline')
+  }
+  const [{ versions }] = await read('/api/host-config/nodes?cluster=lab', 'cluster node versions')
+  await read(`/api/host-config/versions/${versions[0].id}/changes?against=${versions[1].id}`)
+  // The other entries come from the simulator's task list.
+  const changes = (await get(CHANGES)).entries.filter(({ diff }) => diff)
+  const expected = { entries: select(changes, ['id', 'kind', 'vmid', 'settings', 'diff']) }
+  reads.push({ user: 'admin', path: CHANGES, expected })
+  await read('/api/notifications', 'channels. id kind name values secrets settings pushKey heartbeat. isSet')
+  await until('all deliveries', async () =>
+    (await get('/api/notifications/deliveries')).every(
+      ({ state }) => !['waiting', 'sending'].includes(state),
+    ),
+  )
+  await read('/api/notifications/deliveries', 'id channel at state attempts dueAt path title~ said~')
+  await read(
+    '/api/models',
+    'models. name kind address model contextTokens maxOutputTokens callsTools inputPerMillion outputPerMillion hasKey hideNames caps',
+  )
+  await read('/api/spend', 'dailyCap monthlyCap lines')
+  await read('/api/home/settings', 'address settings')
+  await read('/api/home/presence')
+  await read('/api/cameras/settings', 'nvr rules')
+  await read('/api/memory?search=drawer', 'items. id text')
+  for (const user of ['admin', 'olga']) {
+    await read('/api/memory/export', undefined, user)
+    for (const { id } of await read('/api/chat/sessions', undefined, user)) {
+      await read(`/api/chat/sessions/${id}`, 'id lines', user)
+    }
+  }
+  return reads
+}
+
+/** The last complete samples of a guest, which only history.db can supply at this resolution. */
+export async function readHistory() {
+  const url = '/api/clusters/lab/metrics/guest/101?range=hour'
+  const { times, series } = await get(url)
+  const samples = times
+    .map((time, index) => ({ time, value: series.cpu[index] }))
+    .filter(({ value }) => value !== null)
+  return { path: url, series: 'cpu', samples: samples.slice(-8, -3) }
+}
+
+/** The alerts whose cause lasts in the tests. The server rebuilds its monitoring state from them. */
+export async function readOpenAlerts() {
+  const kinds = ['backup-failed', 'guest-crashed', 'service-down', 'pbs-unavailable']
+  const alerts = (await get('/api/alerts?active=true')).items.filter(({ kind }) => kinds.includes(kind))
+  return select(alerts, ['id', 'kind', 'cluster', 'target', 'severity', 'raisedAt'])
+}
+
+/** The incidents that propose a fix while the kill switch is off. */
+export async function readProposals() {
+  const incidents = (await get('/api/incidents?cluster=lab')).items.filter(
+    ({ state }) => state === 'proposed',
+  )
+  return select(incidents, ['id', 'state', 'alerts', 'proposal.', 'tool', 'arguments'])
+}
