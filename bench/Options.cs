@@ -9,7 +9,8 @@ internal sealed record Options
 
     public bool List { get; private init; }
 
-    public string? Only { get; private init; }
+    /// <summary>The names of scenarios or figures, or null for the scenarios that have a bound.</summary>
+    public IReadOnlyList<string>? Only { get; private init; }
 
     /// <summary>Uses the build output of this configuration instead of the published programs.</summary>
     public string? Built { get; private init; }
@@ -40,7 +41,7 @@ internal sealed record Options
                     options = options with { Soak = true };
                     break;
                 case "--only" when value is not null:
-                    options = options with { Only = value };
+                    options = options with { Only = value.Split(',') };
                     i++;
                     break;
                 case "--built" when value is "debug" or "release":
@@ -66,8 +67,7 @@ internal sealed record Options
         {
             { Check: true, Quick: true } or { Check: true, Only: not null } or { Check: true, Built: not null } => (
                 null,
-                "--check runs all scenarios on the published programs and cannot be combined with --quick, "
-                    + "--only or --built"
+                "--check measures the published programs and cannot be combined with --quick, --only or --built"
             ),
             { Soak: true, Check: true } or { Soak: true, Only: not null } => (
                 null,

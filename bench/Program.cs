@@ -1,35 +1,14 @@
 using System.Runtime.InteropServices;
 using Jarvis.Bench;
-using Jarvis.Bench.Backups;
 using Jarvis.Bench.Chat;
-using Jarvis.Bench.EventStore;
-using Jarvis.Bench.Files;
-using Jarvis.Bench.Gate;
-using Jarvis.Bench.History;
 using Jarvis.Bench.Reporting;
 using Jarvis.Bench.Scenarios;
 using Jarvis.Bench.Ssh;
 using Jarvis.Bench.Voice;
 
-if (args is ["event-store", .. var eventStoreArgs])
+if (await CrashTests.RunAsync(args, CancellationToken.None) is { } exitCode)
 {
-    return await EventStoreBench.RunAsync(eventStoreArgs, CancellationToken.None);
-}
-if (args is ["drill", "kill"])
-{
-    return await DrillCrashTest.RunAsync(CancellationToken.None);
-}
-if (args is ["schedule", "kill"])
-{
-    return await ScheduleCrashTest.RunAsync(CancellationToken.None);
-}
-if (args is ["gate", .. var gateArgs])
-{
-    return await GateBench.RunAsync(gateArgs, CancellationToken.None);
-}
-if (args is ["history", .. var historyArgs])
-{
-    return await HistoryBench.RunAsync(historyArgs, CancellationToken.None);
+    return exitCode;
 }
 
 var (options, error) = Options.Parse(args);
@@ -60,42 +39,49 @@ IReadOnlyList<Scenario> scenarios =
 [
     .. StartupBench.Scenarios,
     .. ClusterStateBench.Scenarios,
-    .. PollCycleBench.Scenarios,
-    .. PbsRefreshBench.Scenarios,
-    .. MonitorEvaluationBench.Scenarios,
     .. ResponsivenessBench.Scenarios,
     .. HealthAuditBench.Scenarios,
-    .. ProcessingTimeBench.Scenarios,
+    .. HostileInputBench.Scenarios,
     .. AlertLatencyBench.Scenarios,
     .. CameraEventBench.Scenarios,
     .. ServiceCheckBench.Scenarios,
     .. ExternalBench.Scenarios,
-    .. GateBench.Scenarios,
     .. ChatBench.Scenarios,
     .. BackupCoverageBench.Scenarios,
-    .. FilesBench.Scenarios,
     .. SshBench.Scenarios,
     .. VoiceBench.Scenarios,
     .. SpokenActionBench.Scenarios,
     .. LoadMatrixBench.Scenarios,
 ];
 var bounds = Bound.Read(Path.Combine(Rig.Root, "bench", "bounds.tsv"));
-var selected = scenarios.Where(s => options.Only is not { } filter || s.Matches(filter)).ToList();
-if (options.List || selected.Count == 0)
+var unmatched = scenarios.SelectMany(s => s.Figures).ToHashSet();
+unmatched.SymmetricExceptWith(bounds.Select(b => b.Name));
+if (unmatched.Count > 0)
+{
+    Console.Error.WriteLine($"bench: the scenarios and bench/bounds.tsv differ in {string.Join(", ", unmatched)}.");
+    return 2;
+}
+
+var boundedFigures = bounds.Where(b => b.Limit is not null).Select(b => b.Name).ToHashSet();
+var defaultScenarios = scenarios.Where(s => boundedFigures.Overlaps(s.Figures)).ToList();
+var unknownFilter = options.Only?.FirstOrDefault(filter => !scenarios.Any(s => s.Matches(filter)));
+if (options.List || unknownFilter is not null)
 {
     if (!options.List)
     {
-        Console.Error.WriteLine($"bench: no scenario or figure matches {options.Only}. Available scenarios:");
+        Console.Error.WriteLine($"bench: no scenario or figure matches {unknownFilter}. Available scenarios:");
     }
 
-    foreach (var scenario in scenarios)
+    foreach (var scenario in scenarios.OrderByDescending(defaultScenarios.Contains))
     {
-        Console.WriteLine($"{scenario.Name, -16} {string.Join(' ', scenario.Figures)}");
+        var when = defaultScenarios.Contains(scenario) ? "default" : "on request";
+        Console.WriteLine($"{scenario.Name, -16} {when, -11} {string.Join(' ', scenario.Figures)}");
     }
 
     return options.List ? 0 : 2;
 }
 
+var selected = options.Only is { } filters ? [.. scenarios.Where(s => filters.Any(s.Matches))] : defaultScenarios;
 List<Figure> figures = [];
 List<string> failures = [];
 
@@ -129,9 +115,9 @@ foreach (var scenarioGroup in selected.GroupBy(s => s.Name.Split('.')[0]))
     );
 }
 
-var report = new Report(bounds, figures);
-var expected = options.Check ? bounds.Select(b => b.Name) : selected.SelectMany(s => s.Figures);
-failures.AddRange(report.Failures(expected.ToHashSet()));
+var expected = selected.SelectMany(s => s.Figures).ToHashSet();
+var report = new Report([.. bounds.Where(b => expected.Contains(b.Name))], figures);
+failures.AddRange(report.Failures());
 if (options.Check)
 {
     var date = TimeProvider

@@ -7,10 +7,11 @@ usage() {
   cat <<'USAGE'
 Usage: bench/run.sh [options]
 
-Prints each figure with its bound from bench/bounds.tsv, and fails if a figure exceeds its bound.
+Runs the scenarios that have a bound in bench/bounds.tsv, and fails if a figure exceeds its bound. That takes about
+12 minutes after the build.
 
-  --check         run all scenarios at full length and write docs/performance.md
-  --only NAME     measure one scenario or figure; see --list
+  --check         also write docs/performance.md
+  --only NAMES    measure these scenarios or figures instead, separated by commas; see --list
                   --only browser runs the timed Playwright specs in web/bench, which define their own bounds
   --quick         observe each configuration for 40 s instead of 2 min, with three repetitions instead of five
   --soak          run the soak test instead: one simulated day with faults, in ten minutes
@@ -67,7 +68,7 @@ fi
 export DOTNET_CLI_TELEMETRY_OPTOUT=1 DOTNET_NOLOGO=1 MSBUILDDISABLENODEREUSE=1
 cd "$root"
 bench="$root/artifacts/bin/Bench/release/Jarvis.Bench"
-if [[ $build == yes ]]; then
+if [[ $build == yes && $mode != list ]]; then
   mkdir -p artifacts/locks artifacts/bench
   # Build the web UI first, because publishing the server includes it.
   (
@@ -79,7 +80,9 @@ if [[ $build == yes ]]; then
     dotnet publish "src/$program/$program.csproj" -c Release -r linux-x64 --self-contained false -p:PublishReadyToRun=true -p:RunAnalyzers=false \
       -o "artifacts/bench/${program,,}" -v quiet -clp:ErrorsOnly
   done
-  [[ $lighthouse == yes || $only == browser ]] || dotnet build bench/Bench.csproj -c Release -p:RunAnalyzers=false -v quiet -clp:ErrorsOnly
+fi
+if [[ $build == yes && $lighthouse != yes && $only != browser ]]; then
+  dotnet build bench/Bench.csproj -c Release -p:RunAnalyzers=false -v quiet -clp:ErrorsOnly
 fi
 
 if [[ $lighthouse == yes ]]; then
@@ -90,26 +93,13 @@ if [[ $lighthouse == yes ]]; then
 fi
 ((${#phone[@]} == 0)) || { echo "bench/run.sh: --phone requires --lighthouse" >&2; exit 2; }
 
-run_browser_benchmarks() {
-  (cd web && JARVIS_CONFIGURATION=published npx --no-install playwright test --config=bench)
-}
-
 if [[ $only == browser ]]; then
-  run_browser_benchmarks
-  exit
+  cd web
+  JARVIS_CONFIGURATION=published exec npx --no-install playwright test --config=bench
 fi
 if [[ $mode == list ]]; then
   "$bench" "${arguments[@]}"
-  printf '%-16s %s\n' browser 'the Playwright specs in web/bench'
+  printf '%-16s %-11s %s\n' browser 'on request' 'the Playwright specs in web/bench'
   exit
 fi
-if [[ $mode == soak || -n $only ]]; then
-  exec "$bench" "${arguments[@]}"
-fi
-
-# Exit code 1 means that a figure exceeded its bound; the browser benchmarks still run.
-status=0
-"$bench" "${arguments[@]+"${arguments[@]}"}" || status=$?
-((status <= 1)) || exit "$status"
-run_browser_benchmarks || status=1
-exit "$status"
+exec "$bench" "${arguments[@]+"${arguments[@]}"}"

@@ -23,14 +23,7 @@ internal static class ChatBench
     private const int QuestionsPerSession = 7;
     private const string Compatible = "Scripted";
     private const string Claude = "Claude";
-    private static readonly string[] FigureSuffixes =
-    [
-        "first-p99",
-        "first-p50",
-        "piece-p99",
-        "through-p99",
-        "direct-p99",
-    ];
+    private static readonly string[] FigureSuffixes = ["first-p99", "first-p50", "piece-p99"];
     private static readonly TimeSpan StartJitter = TimeSpan.FromSeconds(4);
     private static readonly TimeSpan MemoryChangeInterval = TimeSpan.FromSeconds(2);
     private static readonly string ModelFolder = Path.Combine(
@@ -138,16 +131,6 @@ internal static class ChatBench
                 $"{variant.Name}-piece-p99",
                 viaServer.Later.Percentile(0.99),
                 "later chunks, which are sent at most every 16 ms"
-            ),
-            new(
-                $"{variant.Name}-through-p99",
-                viaServer.First.Percentile(0.99),
-                "total time to the first chunk through the server"
-            ),
-            new(
-                $"{variant.Name}-direct-p99",
-                direct.First.Percentile(0.99),
-                "total time to the first chunk directly from the model"
             ),
         ];
     }

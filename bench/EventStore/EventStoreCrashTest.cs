@@ -1,7 +1,13 @@
 using System.Diagnostics;
+using System.Diagnostics.Metrics;
 using System.Globalization;
 using System.Text.Json;
 using Jarvis.Bench.Harness;
+using Jarvis.Server.Events;
+using Jarvis.Server.Platform.Persistence;
+using Microsoft.Extensions.DependencyInjection;
+using Microsoft.Extensions.Logging.Abstractions;
+using EventLog = Jarvis.Server.Events.EventLog;
 
 namespace Jarvis.Bench.EventStore;
 
@@ -22,9 +28,9 @@ internal static class EventStoreCrashTest
             for (var round = 0; round < rounds; round++)
             {
                 var acknowledgedIds = await WriteUntilKilledAsync(folder, 2000 + round * 500, cancellationToken);
-                using var log = EventStoreBench.Open(folder);
+                using var log = Open(folder);
                 await log.StartAsync(cancellationToken);
-                await log.AppendAsync(EventStoreBench.CreateEvent(0), cancellationToken);
+                await log.AppendAsync(CreateEvent(0), cancellationToken);
                 acknowledged += acknowledgedIds.Count;
                 lost += await CountMissingAsync(log, acknowledgedIds, cancellationToken);
                 var verified = await log.VerifyAsync(cancellationToken);
@@ -60,7 +66,7 @@ internal static class EventStoreCrashTest
     /// <summary>Prints each id once it is acknowledged, until it is killed.</summary>
     public static async Task WriteAsync(string folder, CancellationToken cancellationToken)
     {
-        using var log = EventStoreBench.Open(folder);
+        using var log = Open(folder);
         await log.StartAsync(cancellationToken);
         await Task.WhenAll(
             Enumerable
@@ -71,7 +77,7 @@ internal static class EventStoreCrashTest
                         {
                             for (long n = 0; ; n++)
                             {
-                                var id = await log.AppendAsync(EventStoreBench.CreateEvent(n), cancellationToken);
+                                var id = await log.AppendAsync(CreateEvent(n), cancellationToken);
                                 lock (Console.Out)
                                 {
                                     Console.Out.WriteLine(id.ToString(CultureInfo.InvariantCulture));
@@ -141,4 +147,32 @@ internal static class EventStoreCrashTest
 
         return missing;
     }
+
+    private static EventLog Open(string folder) =>
+        new(
+            new DataFolder(folder),
+            new EventsOptions(),
+            new(new ServiceCollection().AddMetrics().BuildServiceProvider().GetRequiredService<IMeterFactory>()),
+            TimeProvider.System,
+            NullLogger<EventLog>.Instance
+        );
+
+    private static NewEvent CreateEvent(long n) =>
+        new()
+        {
+            Type = (n % 4) switch
+            {
+                0 => "guest.started",
+                1 => "guest.stopped",
+                2 => "guest.changed",
+                _ => "task.ended",
+            },
+            Severity = n % 50 == 0 ? Severity.Warning : Severity.Info,
+            Source = Source.Monitor,
+            Cluster = "bench",
+            Node = $"pve{n % 40}",
+            Target = $"guest/{100 + n % 2000}",
+            Summary = $"Guest {100 + n % 2000} changed from stopped to running on pve{n % 40}.",
+            Data = JsonElement.Parse("""{"from":"stopped","to":"running","name":"web-01"}"""),
+        };
 }

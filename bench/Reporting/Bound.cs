@@ -2,40 +2,32 @@ using System.Globalization;
 
 namespace Jarvis.Bench.Reporting;
 
-/// <summary>The limit for a figure. A figure without a limit is only reported for comparison.</summary>
-internal sealed record Bound(string Name, string Unit, double? Limit, bool IsMinimum, string Source, string Description)
+/// <summary>The unit, description and upper limit of a figure. A figure without a limit is only reported.</summary>
+internal sealed record Bound(string Name, string Unit, double? Limit, string Pulse, string Description)
 {
-    public bool IsMetBy(double value) =>
-        !double.IsNaN(value) && (Limit is not { } limit || (IsMinimum ? value >= limit : value <= limit));
+    private const string Empty = "-";
 
-    public string Text =>
-        Limit is { } limit ? (IsMinimum ? "≥ " : "≤ ") + limit.ToString("#,0.###", CultureInfo.InvariantCulture) : "";
+    public string Text => Limit is { } limit ? "≤ " + limit.ToString("#,0.###", CultureInfo.InvariantCulture) : "";
 
-    /// <summary>
-    /// Reads the tab-separated table: name, unit, bound, direction (max, min or -), Pulse's figure and description.
-    /// </summary>
+    public bool IsMetBy(double value) => Limit is null || value <= Limit;
+
+    /// <summary>Reads the tab-separated table: name, unit, bound, Pulse's figure and description.</summary>
     public static IReadOnlyList<Bound> Read(string path) =>
-        [
-            .. from line in File.ReadLines(path).Skip(1)
-            where line.Length > 0
-            let cells = line.Split('\t')
-            select cells.Length == 6
-                ? new Bound(
-                    cells[0],
-                    cells[1],
-                    ParseLimit(cells[2]),
-                    ParseDirection(cells[3]) == "min",
-                    cells[4],
-                    cells[5]
-                )
-                : throw new InvalidDataException($"{path}: expected 6 columns but found {cells.Length}: {line}"),
-        ];
+        [.. File.ReadLines(path).Skip(1).Where(line => line.Length > 0).Select(Parse)];
 
-    private static double? ParseLimit(string cell) =>
-        cell == "-" ? null : double.Parse(cell, CultureInfo.InvariantCulture);
+    private static Bound Parse(string line)
+    {
+        if (line.Split('\t') is not [var name, var unit, var limit, var pulse, var description])
+        {
+            throw new InvalidDataException($"A row of the bounds table must have 5 columns: {line}");
+        }
 
-    private static string ParseDirection(string cell) =>
-        cell is "max" or "min" or "-"
-            ? cell
-            : throw new InvalidDataException($"The direction must be max, min or -, not '{cell}'.");
+        return new(
+            name,
+            unit,
+            limit == Empty ? null : double.Parse(limit, CultureInfo.InvariantCulture),
+            pulse == Empty ? "" : pulse,
+            description
+        );
+    }
 }

@@ -1,17 +1,14 @@
 using System.Collections.Concurrent;
 using System.Globalization;
 using System.Net.Http.Json;
-using System.Text.Json;
 using System.Text.Json.Nodes;
 using Jarvis.Bench.Harness;
 using Jarvis.Bench.Reporting;
-using Microsoft.AspNetCore.Http.Connections;
-using Microsoft.AspNetCore.SignalR.Client;
 
 namespace Jarvis.Bench.Scenarios;
 
 /// <summary>
-/// Measures the time from the Proxmox response that shows a stopped guest to the browser toast and to the hub alert.
+/// Measures the time from the Proxmox response that shows a stopped guest to the toast in the browser.
 /// Includes finding the stop's cause, the event log and the hub.
 /// </summary>
 internal static class AlertLatencyBench
@@ -20,8 +17,7 @@ internal static class AlertLatencyBench
     private const int GuestsPerRound = 6;
     private static readonly TimeSpan RoundTimeout = TimeSpan.FromSeconds(40);
 
-    public static IEnumerable<Scenario> Scenarios =>
-        [new("toast", ["toast-p99", "toast-p50", "alert-p99", "alert-p50"], RunAsync)];
+    public static IEnumerable<Scenario> Scenarios => [new("toast", ["toast-max", "toast-p50"], RunAsync)];
 
     private static async Task<IReadOnlyList<Figure>> RunAsync(Rig rig, CancellationToken cancellationToken)
     {
@@ -36,33 +32,14 @@ internal static class AlertLatencyBench
             result.EnsureSuccessStatusCode();
         }
 
-        var (state, stopped, raised) = (
-            new HubState(),
-            new ConcurrentDictionary<string, DateTimeOffset>(),
-            new ConcurrentDictionary<string, DateTimeOffset>()
-        );
+        var state = new HubState();
+        var stopped = new ConcurrentDictionary<string, DateTimeOffset>();
         await using var client = await DashboardClient.OpenAsync(
             server,
             true,
             a => RecordStoppedGuests(a, state, stopped),
             cancellationToken
         );
-        await using var hub = new HubConnectionBuilder()
-            .WithUrl(new Uri(server.Address, "/hubs/events"), o =>
-            {
-                o.Headers["Cookie"] = server.Cookie!;
-                o.Headers["Origin"] = server.Address.GetLeftPart(UriPartial.Authority);
-                (o.SkipNegotiation, o.Transports) = (true, HttpTransportType.WebSockets);
-            })
-            .Build();
-        hub.On<JsonElement>("Happened", storedEvent =>
-        {
-            if (storedEvent.GetProperty("type").GetString() == "alert.raised")
-            {
-                raised.TryAdd(storedEvent.GetProperty("target").GetString()!, TimeProvider.System.GetUtcNow());
-            }
-        });
-        await hub.StartAsync(cancellationToken);
         await using var page = ChildProcess.Start(
             "/usr/bin/env",
             ["node", Path.Combine(Rig.Root, "bench", "toast-page.mjs")],
@@ -72,10 +49,9 @@ internal static class AlertLatencyBench
         await Rig.PauseAsync(rig.WarmUp, cancellationToken);
 
         var guests = state.RunningGuests("vm");
-        List<double> alertLatencies = [];
         List<double> toastLatencies = [];
         // The first round is a warm-up.
-        for (var round = 0; round <= rig.Repetitions * 3; round++)
+        for (var round = 0; round <= rig.Repetitions; round++)
         {
             var targets = guests.Skip(round * GuestsPerRound).Take(GuestsPerRound).Select(g => $"guest/{g}").ToList();
             foreach (var target in targets)
@@ -85,7 +61,7 @@ internal static class AlertLatencyBench
 
             using var timeout = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken);
             timeout.CancelAfter(RoundTimeout);
-            while (!targets.All(t => raised.ContainsKey(t) && stopped.ContainsKey(t)))
+            while (!targets.All(stopped.ContainsKey))
             {
                 await Rig.PauseAsync(TimeSpan.FromMilliseconds(50), timeout.Token);
             }
@@ -103,24 +79,13 @@ internal static class AlertLatencyBench
                 continue;
             }
 
-            alertLatencies.AddRange(targets.Select(t => (raised[t] - stopped[t]).TotalMilliseconds));
             toastLatencies.Add((result.Value - targets.Min(t => stopped[t])).TotalMilliseconds);
         }
 
         return
         [
-            new(
-                "toast-p99",
-                toastLatencies.Percentile(0.99),
-                $"{toastLatencies.Count} rounds of {GuestsPerRound} guests"
-            ),
+            new("toast-max", toastLatencies.Max(), $"{toastLatencies.Count} rounds of {GuestsPerRound} guests"),
             new("toast-p50", toastLatencies.Median()),
-            new(
-                "alert-p99",
-                alertLatencies.Percentile(0.99),
-                $"{alertLatencies.Count} guests, {GuestsPerRound} at a time"
-            ),
-            new("alert-p50", alertLatencies.Median()),
         ];
     }
 

@@ -31,6 +31,13 @@ internal static class BackupCoverageBench
     {
         var small = await MeasureAsync(rig, 20, cancellationToken);
         var large = await MeasureAsync(rig, 2_000, cancellationToken);
+        if (large.Calls > small.Calls)
+        {
+            throw new InvalidOperationException(
+                $"A refresh takes {large.Calls} backup server calls for 2,000 guests, but {small.Calls} for 20."
+            );
+        }
+
         return
         [
             new(
@@ -38,7 +45,7 @@ internal static class BackupCoverageBench
                 large.Milliseconds.Percentile(0.95),
                 $"{large.Milliseconds[0]:0} ms for the first request after a refresh"
             ),
-            new("coverage.pbs-calls", large.Calls - small.Calls, $"{large.Calls} calls per refresh"),
+            new("coverage.pbs-calls", large.Calls),
         ];
     }
 

@@ -18,7 +18,7 @@ internal static class ClusterStateBench
                 StateSizeAsync
             ),
             new("first-state", ["first-state-2000"], FirstStateAsync),
-            new("fan-out", ["fan-out-p99", "fan-out-spread"], FanOutAsync),
+            new("fan-out", ["fan-out-p99"], FanOutAsync),
         ];
 
     private static async Task<IReadOnlyList<Figure>> StateSizeAsync(Rig rig, CancellationToken cancellationToken)
@@ -121,10 +121,9 @@ internal static class ClusterStateBench
 
         var since = Stopwatch.GetTimestamp();
         var clock = TimeProvider.System.GetUtcNow();
-        await Rig.PauseAsync(rig.MeasurementWindow, cancellationToken);
+        await Rig.PauseAsync(TimeSpan.FromMinutes(1), cancellationToken);
         dashboards.ThrowIfDisconnected();
         List<double> latencies = [];
-        List<double> spreads = [];
         foreach (
             var published in dashboards
                 .GetMessages("Delta", since)
@@ -156,7 +155,6 @@ internal static class ClusterStateBench
             latencies.AddRange(
                 arrivals.Select(d => (clock - observed + Stopwatch.GetElapsedTime(since, d.At)).TotalMilliseconds)
             );
-            spreads.Add(Stopwatch.GetElapsedTime(arrivals.Min(d => d.At), arrivals.Max(d => d.At)).TotalMilliseconds);
         }
 
         return
@@ -166,7 +164,6 @@ internal static class ClusterStateBench
                 latencies.Percentile(0.99),
                 $"{latencies.Count} deliveries, from the Proxmox response to the last byte"
             ),
-            new("fan-out-spread", spreads.Median(), "first to last client"),
         ];
     }
 

@@ -10,7 +10,7 @@ internal static class ExternalBench
 {
     public static IEnumerable<Scenario> Scenarios =>
         [
-            new("events", ["events-rate", "events-lost", "events-chain"], EventsAsync),
+            new("events", ["events-lost"], EventsAsync),
             new("page", ["page-gzip", "page-fonts", "page-paint"], PageAsync),
         ];
 
@@ -25,51 +25,29 @@ internal static class ExternalBench
 
     private static async Task<IReadOnlyList<Figure>> EventsAsync(Rig rig, CancellationToken cancellationToken)
     {
-        var rate = await EventStoreAsync(
-            ["rate", "--seconds", rig.Quick ? "10" : "60"],
-            TimeSpan.FromMinutes(5),
-            cancellationToken
-        );
-        var kill = await EventStoreAsync(
-            ["kill", "--rounds", rig.Quick ? "5" : "20"],
-            TimeSpan.FromMinutes(10),
-            cancellationToken
-        );
-        var brokenChains = rate["verified"]!.GetValue<bool>() ? 0 : 1;
-        return
-        [
-            new(
-                "events-rate",
-                rate["eventsPerSecond"]!.GetValue<double>(),
-                $"over {rate["seconds"]} s, {rate["bytesPerEvent"]} bytes written per event"
-            ),
-            new(
-                "events-lost",
-                kill["lost"]!.GetValue<double>(),
-                $"of {kill["acknowledged"]} acknowledged in {kill["rounds"]} rounds"
-            ),
-            new(
-                "events-chain",
-                kill["brokenChains"]!.GetValue<double>() + brokenChains,
-                $"{rate["verifiedRows"]} and {kill["rows"]} rows verified"
-            ),
-        ];
-    }
-
-    private static async Task<JsonNode> EventStoreAsync(
-        string[] arguments,
-        TimeSpan timeout,
-        CancellationToken cancellationToken
-    )
-    {
         var self = Environment.ProcessPath
             ?? throw new InvalidOperationException("Cannot determine the path of the benchmark executable.");
         await using var childProcess = ChildProcess.Start(
             self,
-            ["event-store", .. arguments],
+            ["event-store", "kill", "--rounds", rig.Quick ? "5" : "20"],
             new Dictionary<string, string>()
         );
-        return JsonNode.Parse(await childProcess.FirstLine.WaitAsync(timeout, cancellationToken))!;
+        var result = JsonNode.Parse(
+            await childProcess.FirstLine.WaitAsync(TimeSpan.FromMinutes(10), cancellationToken)
+        )!;
+        if (result["brokenChains"]!.GetValue<double>() > 0)
+        {
+            throw new InvalidDataException($"A kill broke the event log's hash chain: {result.ToJsonString()}");
+        }
+
+        return
+        [
+            new(
+                "events-lost",
+                result["lost"]!.GetValue<double>(),
+                $"of {result["acknowledged"]} acknowledged in {result["rounds"]} rounds"
+            ),
+        ];
     }
 
     private static async Task<IReadOnlyList<Figure>> PageAsync(Rig rig, CancellationToken cancellationToken)

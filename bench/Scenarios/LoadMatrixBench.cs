@@ -7,15 +7,15 @@ namespace Jarvis.Bench.Scenarios;
 /// <summary>Measures the cost of monitoring by cluster size and number of dashboard clients.</summary>
 internal static class LoadMatrixBench
 {
-    private static readonly (int Nodes, int Guests)[] Sizes = [(3, 30), (10, 500), (40, 2_000), (100, 5_000)];
-    private static readonly int[] ClientCounts = [0, 1, 25];
-
     /// <summary>Starts one process at a time. Starting all cells at once exceeds the start timeout on two cores.</summary>
     private static readonly SemaphoreSlim StartQueue = new(1, 1);
 
     public static IEnumerable<Scenario> Scenarios =>
         [
-            .. from size in Sizes from clients in ClientCounts select Cell("matrix", size.Nodes, size.Guests, clients),
+            Cell("matrix", nodes: 3, guests: 30, clients: 25),
+            Cell("matrix", nodes: 10, guests: 500, clients: 0),
+            Cell("matrix", nodes: 10, guests: 500, clients: 25),
+            Cell("matrix", nodes: 100, guests: 5_000, clients: 25),
             // A group of its own: scenarios in one group run concurrently, and this one would disturb the others.
             Cell("large", nodes: 250, guests: 50_000, clients: 1),
         ];
@@ -26,7 +26,7 @@ internal static class LoadMatrixBench
         List<string> figures = ["calls", "cadence", "cpu", "private", "rss"];
         if (clients > 0)
         {
-            figures.AddRange(["snapshot", "delta"]);
+            figures.Add("delta");
         }
 
         return new($"{group}.{cell}", [.. figures.Select(figure => $"{figure}.{cell}")], (rig, cancellationToken) =>
@@ -87,14 +87,6 @@ internal static class LoadMatrixBench
         if (count > 0)
         {
             var deltas = clients.GetMessages("Delta", since).ToList();
-            figures.Add(
-                new(
-                    $"snapshot.{cell}",
-                    clients.GetMessages("Guests").Concat(clients.GetMessages("Snapshot")).Sum(s => s.Bytes)
-                        / 1000.0
-                        / clients.GetMessages("Snapshot").Count()
-                )
-            );
             figures.Add(
                 new(
                     $"delta.{cell}",

@@ -6,7 +6,7 @@ using Jarvis.Bench.Reporting;
 
 namespace Jarvis.Bench.Scenarios;
 
-/// <summary>How long a user of the homelab scenario waits for alerts, a health check, an action's result and guest pages.</summary>
+/// <summary>How long a user of the homelab scenario waits for alerts, a health check and an action's result.</summary>
 internal static class ResponsivenessBench
 {
     private const int GuestTabs = 60;
@@ -25,13 +25,7 @@ internal static class ResponsivenessBench
     ];
 
     public static IEnumerable<Scenario> Scenarios =>
-        [
-            new(
-                "homelab",
-                ["homelab-first-alerts", "homelab-health-check", "homelab-action-shown", "homelab-tabs-failed"],
-                RunAsync
-            ),
-        ];
+        [new("homelab", ["homelab-first-alerts", "homelab-health-check", "homelab-action-shown"], RunAsync)];
 
     private static async Task<IReadOnlyList<Figure>> RunAsync(Rig rig, CancellationToken cancellationToken)
     {
@@ -53,12 +47,19 @@ internal static class ResponsivenessBench
         await server.SignInAsync(cancellationToken);
         var firstAlerts = await MeasureLastNewAlertAsync(server.Http, started, cancellationToken);
 
+        var healthCheck = await MeasureHealthCheckAsync(server.Http, cancellationToken);
+        var actionShown = await MeasureActionAsync(server.Http, cancellationToken);
+        var failedTabs = await CountFailedTabsAsync(server.Http, cancellationToken);
+        if (failedTabs > 0)
+        {
+            throw new InvalidOperationException($"{failedTabs} of {GuestTabs} guest tabs failed to load.");
+        }
+
         return
         [
             new("homelab-first-alerts", firstAlerts.TotalSeconds),
-            new("homelab-health-check", await MeasureHealthCheckAsync(server.Http, cancellationToken)),
-            new("homelab-action-shown", await MeasureActionAsync(server.Http, cancellationToken)),
-            new("homelab-tabs-failed", await CountFailedTabsAsync(server.Http, cancellationToken)),
+            new("homelab-health-check", healthCheck),
+            new("homelab-action-shown", actionShown),
         ];
     }
 

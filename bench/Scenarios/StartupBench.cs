@@ -11,7 +11,7 @@ internal static class StartupBench
 
     private static async Task<IReadOnlyList<Figure>> StartAsync(Rig rig, CancellationToken cancellationToken)
     {
-        await using var simulator = await SimulatorProcess.StartFleetAsync(rig, 3, 30, cancellationToken);
+        await using var simulator = await SimulatorProcess.StartFleetAsync(rig, 10, 500, cancellationToken);
         List<double> seconds = [];
         for (var i = 0; i < rig.Repetitions; i++)
         {

@@ -1,11 +1,9 @@
 using System.Diagnostics;
 using System.Globalization;
 using System.Net.Http.Json;
-using System.Text.Json;
 using System.Text.Json.Nodes;
 using Jarvis.Bench.Harness;
 using Jarvis.Bench.Reporting;
-using Jarvis.Bench.Scenarios;
 
 namespace Jarvis.Bench.Ssh;
 
@@ -24,13 +22,7 @@ internal static class SshBench
             new("ssh-commands", ["ssh-commands"], CommandsAsync),
             new(
                 "terminal",
-                [
-                    "terminal-rate",
-                    "terminal-page-rate",
-                    "terminal-echo-p50",
-                    "terminal-flood-p99",
-                    "terminal-flood-memory",
-                ],
+                ["terminal-rate", "terminal-echo-p50", "terminal-flood-p99", "terminal-flood-memory"],
                 TerminalAsync
             ),
         ];
@@ -87,28 +79,6 @@ internal static class SshBench
                     rates.Add((terminal.Bytes - before) / 1e6 / Stopwatch.GetElapsedTime(started).TotalSeconds);
                 }
 
-                var pageSettings = JsonSerializer.Serialize(
-                    new
-                    {
-                        cluster = Cluster,
-                        node,
-                        megabytes = Megabytes,
-                        rounds = rig.Repetitions,
-                    }
-                );
-                await using var page = ChildProcess.Start(
-                    "/usr/bin/env",
-                    ["node", Path.Combine(Rig.Root, "bench", "terminal-page.mjs")],
-                    new Dictionary<string, string>(ExternalBench.GetSignInVariables(server))
-                    {
-                        ["JARVIS_TERMINAL"] = pageSettings,
-                    }
-                );
-                var pageRates = JsonSerializer.Deserialize<List<double>>(
-                    await page.FirstLine.WaitAsync(TimeSpan.FromMinutes(3), cancellationToken)
-                )!;
-                await page.DisposeAsync();
-
                 var keys = rig.Quick ? 500 : 2_000;
                 await using var openSsh = new OpenSshShell(sshd, cancellationToken);
                 await using var hubTerminal = await HubTerminal.OpenAsync(server, Cluster, node, cancellationToken);
@@ -131,11 +101,6 @@ internal static class SshBench
                 return
                 [
                     new("terminal-rate", rates.Median(), $"{Megabytes} MB"),
-                    new(
-                        "terminal-page-rate",
-                        pageRates.Median(),
-                        $"{Megabytes} MB, received by the SignalR client in an otherwise idle page"
-                    ),
                     new(
                         "terminal-echo-p50",
                         hubEchoes.Median() - baselineEchoes.Median(),

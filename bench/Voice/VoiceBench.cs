@@ -1,10 +1,8 @@
 using System.Collections.Concurrent;
 using System.Globalization;
 using System.Net.Http.Json;
-using System.Text.Json.Nodes;
 using Jarvis.Bench.Harness;
 using Jarvis.Bench.Reporting;
-using Jarvis.Bench.Scenarios;
 using Jarvis.Server.Tests.Voice;
 using Jarvis.Server.Voice.Audio;
 using Jarvis.Server.Voice.Synthesis;
@@ -40,7 +38,6 @@ internal static class VoiceBench
         [
             new("answering", ["voice.first", "voice.four", "voice.memory"], MeasureLatencyAsync),
             new("hearing", ["voice.errors", "voice.strangers"], MeasureRecognitionAsync),
-            new("sounding", ["voice.page"], MeasurePlaybackAsync),
         ];
 
     private static async Task<IReadOnlyList<Figure>> MeasureLatencyAsync(Rig rig, CancellationToken cancellationToken)
@@ -194,30 +191,6 @@ internal static class VoiceBench
                     + $"clips with fan noise"
             ),
             new("voice.strangers", falseAccepts.Count, $"of {nonCommands}{string.Concat(falseAccepts)}"),
-        ];
-    }
-
-    private static async Task<IReadOnlyList<Figure>> MeasurePlaybackAsync(Rig rig, CancellationToken cancellationToken)
-    {
-        await using var server = await ServerProcess.StartDemoAsync(rig, cancellationToken);
-        await using var childProcess = ChildProcess.Start(
-            "/usr/bin/env",
-            ["node", Path.Combine(Rig.Root, "bench", "voice-page.mjs")],
-            ExternalBench.GetSignInVariables(server)
-        );
-        var latencies = JsonNode.Parse(
-            await childProcess.FirstLine.WaitAsync(TimeSpan.FromSeconds(90), cancellationToken)
-        )!["milliseconds"]!
-            .AsArray()
-            .Select(m => m!.GetValue<double>())
-            .ToList();
-        return
-        [
-            new(
-                "voice.page",
-                latencies.Median(),
-                string.Create(CultureInfo.InvariantCulture, $"slowest {latencies.Max():0} ms of {latencies.Count}")
-            ),
         ];
     }
 }

@@ -1,19 +1,14 @@
 using System.ComponentModel;
 using System.Diagnostics;
 using System.Text;
-using Jarvis.Bench.Harness;
 using Jarvis.Bench.Reporting;
 using Jarvis.Safety;
-using Jarvis.Server.Assistant.Intents;
-using Jarvis.Server.Assistant.Intents.Parsing;
 using Jarvis.Server.Assistant.Loop;
-using Jarvis.Server.Clusters.Polling;
-using Jarvis.Server.Clusters.State;
 
 namespace Jarvis.Bench.Scenarios;
 
-/// <summary>How long single operations take on very large or hostile input.</summary>
-internal static class ProcessingTimeBench
+/// <summary>How long single operations take on oversized or deeply nested input.</summary>
+internal static class HostileInputBench
 {
     private static readonly string[] ShellFragments =
     [
@@ -31,20 +26,8 @@ internal static class ProcessingTimeBench
         "> ",
     ];
 
-    private static readonly string[] Phrases =
-    [
-        "cluster status",
-        "what is wrong",
-        "which guests use the most memory",
-        "start jellyfin and windows-11",
-        "when was postgres last backed up?",
-    ];
-
     public static IEnumerable<Scenario> Scenarios =>
-        [
-            new("hostile-input", ["hostile-arguments", "hostile-commands", "hostile-answer"], HostileInputAsync),
-            new("large-cluster", ["simulator-resources-5000", "simulator-step-5000", "intent-5000"], LargeClusterAsync),
-        ];
+        [new("hostile-input", ["hostile-arguments", "hostile-commands", "hostile-answer"], HostileInputAsync)];
 
     private static async Task<IReadOnlyList<Figure>> HostileInputAsync(Rig rig, CancellationToken cancellationToken)
     {
@@ -117,45 +100,6 @@ internal static class ProcessingTimeBench
         {
             folder.Delete(recursive: true);
         }
-    }
-
-    private static async Task<IReadOnlyList<Figure>> LargeClusterAsync(Rig rig, CancellationToken cancellationToken)
-    {
-        await using var fleet = await Fleet.StartAsync(rig, cancellationToken);
-        List<double> reads = [];
-        List<double> steps = [];
-        for (var i = 0; i < 12; i++)
-        {
-            var started = Stopwatch.GetTimestamp();
-            await fleet.AdvanceAsync(cancellationToken);
-            await fleet.ReadAsync(cancellationToken);
-            steps.Add(Stopwatch.GetElapsedTime(started).TotalMilliseconds);
-
-            started = Stopwatch.GetTimestamp();
-            await fleet.ReadAsync(cancellationToken);
-            reads.Add(Stopwatch.GetElapsedTime(started).TotalMilliseconds);
-        }
-
-        var reading = await fleet.ReadAsync(cancellationToken);
-        var empty = new LiveCluster(new("bench", "bench", false, ClusterOrigin.Configuration), 10).Current.View;
-        var view = new SnapshotBuilder().Build(empty, reading);
-        var intents = view
-            .Guests.Take(100)
-            .Select(guest => $"restart {guest.Name}")
-            .Concat(Phrases)
-            .Select(phrase =>
-                Milliseconds(() =>
-                    IntentParser.Parse(new(phrase, [view]), DialogueContext.Empty, reading.At, HomeEntityNames.None)
-                )
-            )
-            .ToList();
-
-        return
-        [
-            new("simulator-resources-5000", reads.Min()),
-            new("simulator-step-5000", steps.Median()),
-            new("intent-5000", intents.Median()),
-        ];
     }
 
     private static string Repeat(string text, int count) => string.Concat(Enumerable.Repeat(text, count));
