@@ -21,6 +21,6 @@ export default defineConfig({
     // The main features. A journey needs no program other than Chromium and does not depend on another test.
     { ...e2e, name: 'journeys', grep: journey },
     { ...e2e, name: 'e2e', grepInvert: journey },
-    { name: 'shots', testDir: 'tests/pictures', workers: 1, use: { launchOptions: fullChromium } },
+    { name: 'shots', testDir: 'tests/screenshots', workers: 1, use: { launchOptions: fullChromium } },
   ],
 })

@@ -13,7 +13,7 @@ import { admin, namesOf, root, startServer } from './stack.mjs'
 const LOOKS = 3
 const phone = process.argv.includes('--phone')
 const only = process.argv.slice(2).find((word) => !word.startsWith('--')) ?? ''
-const places = JSON.parse(readFileSync(join(root, 'web/tests/support/places.json'), 'utf8'))
+const routes = JSON.parse(readFileSync(join(root, 'web/tests/support/pageRoutes.json'), 'utf8'))
 
 const points = (category) => Math.round((category?.score ?? 0) * 100)
 const shortOf = (row, mobile) => [
@@ -111,7 +111,7 @@ try {
     }
     return found
   }
-  const chosen = places.filter(({ name }) => name.includes(only))
+  const chosen = routes.filter(({ name }) => name.includes(only))
   const desktop = phone ? [] : await measure(chosen, false)
   const mobile = await measure(chosen.filter(({ name }) => ['Sign-in', 'Overview'].includes(name)), true)
   failed = desktop.some((row) => shortOf(row, false).length > 0) || mobile.some((row) => shortOf(row, true).length > 0)

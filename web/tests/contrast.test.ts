@@ -39,17 +39,17 @@ function contrast(a: Color, b: Color): number {
 }
 
 const TEXT_TOKENS = ['text', 'soft', 'dim', 'red', 'orange', 'green', 'cyan', 'amber', 'accent']
-const BACKGROUND_TOKENS = ['ground', 'surface', 'raised', 'lifted']
+const BACKGROUND_TOKENS = ['background', 'surface', 'raised', 'elevated']
 
 /** Each background as it is, with the accent tint of selected items, and with the tint of banners. */
 function getBackgrounds(tokens: Tokens): readonly (readonly [string, Color])[] {
-  const [accent, ground] = [parseColor(tokens, 'accent'), parseColor(tokens, 'ground')]
+  const [accent, pageBackground] = [parseColor(tokens, 'accent'), parseColor(tokens, 'background')]
   const plain = BACKGROUND_TOKENS.map((name) => [name, parseColor(tokens, name)] as const)
   return [
     ...plain,
     ...plain.map(([name, under]) => [`${name} washed`, mix(accent, under, 0.08)] as const),
-    ['warning banner', mix(parseColor(tokens, 'amber'), ground, 0.1)],
-    ['error banner', mix(parseColor(tokens, 'red'), ground, 0.12)],
+    ['warning banner', mix(parseColor(tokens, 'amber'), pageBackground, 0.1)],
+    ['error banner', mix(parseColor(tokens, 'red'), pageBackground, 0.12)],
   ]
 }
 

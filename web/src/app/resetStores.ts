@@ -8,7 +8,7 @@ import { useTaskProgressStore } from '../features/clusters/taskProgressStore.ts'
 import { useTrendStore } from '../features/clusters/trendStore.ts'
 import { useEventStore } from '../features/events/store.ts'
 import { useGateStore } from '../features/safety/store.ts'
-import { useSpendStore } from '../features/spending/store.ts'
+import { useSpendingStore } from '../features/spending/store.ts'
 import { queryClient } from '../lib/queryClient.ts'
 import { advanceSessionEpoch } from '../lib/sessionEpoch.ts'
 import { useAssistantStore, useOverlayStore } from './overlayStore.ts'
@@ -28,7 +28,7 @@ export function resetStores(): void {
   reset(useEventStore)
   reset(useGateStore)
   reset(useHealthStore)
-  reset(useSpendStore)
+  reset(useSpendingStore)
   reset(useToolRunStore)
   reset(useOverlayStore)
   reset(useAssistantStore)

@@ -17,7 +17,7 @@ export function CameraSnapshot({ src, alt, refreshKey }: Props) {
   return (
     // Not lazy-loaded: the signature could expire before the image scrolls into view.
     <img
-      className="still"
+      className="camera-image"
       src={image.refreshKey === undefined ? image.src : `${image.src}&at=${image.refreshKey}`}
       alt={alt}
       onError={() => setImage((current) => ({ ...current, failed: true }))}

@@ -42,8 +42,8 @@ export function IntegrationRow(props: Props) {
           <StatusIcon {...icon} /> {name}
         </b>
         {tag && <Badge>{tag}</Badge>}
-        <span className="row-about">{description}</span>
-        {lastError && !test.error && <span className="row-about text-warn">{lastError}</span>}
+        <span className="row-description">{description}</span>
+        {lastError && !test.error && <span className="row-description text-warn">{lastError}</span>}
       </div>
       {onTest && (
         <div className="row-buttons">

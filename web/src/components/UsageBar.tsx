@@ -36,7 +36,7 @@ export function UsageBar({
       aria-label={`${label}: ${figure}`}
       data-tone={known ? getTone(fraction, warningThreshold, criticalThreshold) : 'unknown'}
     >
-      {showLabel && <span className="usage-label cut">{label}</span>}
+      {showLabel && <span className="usage-label truncate">{label}</span>}
       <span className="usage-track">
         {known && <span style={{ width: `${Math.min(1, Math.max(0, fraction)) * 100}%` }} />}
       </span>

@@ -13,7 +13,7 @@ export interface HubClient<Server, Client> {
     method: K,
     ...args: Methods<Server>[K]
   ): Server[K] extends (...args: never[]) => infer R ? R : never
-  keepConnected(signal: AbortSignal, callbacks: ConnectionCallbacks): Promise<void>
+  maintainConnection(signal: AbortSignal, callbacks: ConnectionCallbacks): Promise<void>
 }
 
 export interface ConnectionCallbacks {
@@ -63,7 +63,7 @@ export function createHubClient<Server, Client>(
     }
   }
 
-  async function keepConnected(signal: AbortSignal, callbacks: ConnectionCallbacks): Promise<void> {
+  async function maintainConnection(signal: AbortSignal, callbacks: ConnectionCallbacks): Promise<void> {
     let failures = 0
     let unauthorized = false
     signal.addEventListener('abort', () => {
@@ -104,7 +104,7 @@ export function createHubClient<Server, Client>(
         }),
       ),
     invoke: (method, ...args) => connection.invoke(method, ...args) as never,
-    keepConnected,
+    maintainConnection,
   }
 }
 

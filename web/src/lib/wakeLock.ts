@@ -1,5 +1,5 @@
 /** Keeps the display on while the page is visible, if the browser supports it. Returns a function that stops it. */
-export function keepScreenAwake(): () => void {
+export function holdWakeLock(): () => void {
   let stopped = false
   let lock: WakeLockSentinel | null = null
   const acquire = async () => {

@@ -10,7 +10,7 @@ const container = new Guest('settings-lxc')
 async function runHealthCheck(): Promise<FindingPage> {
   const read = () => jarvis.request<FindingPage>('GET', `/api/findings?cluster=${setup.jarvis.cluster}`)
   // A health check that is already running may have read the cluster before the guests existed.
-  for (let round = 0; round < 2; round++) {
+  for (let attempt = 0; attempt < 2; attempt++) {
     const before = (await read()).roundAt
     await expect.poll(() => jarvis.request('POST', '/api/findings/round')).toBeNull()
     await expect.poll(async () => (await read()).roundAt).not.toBe(before)

@@ -52,7 +52,7 @@ async function expectClipPlayback(page: Page) {
 test('shows a visitor toast that links to the camera', async ({ page }) => {
   const errors = collectPageErrors(page)
   await signIn(page, server.url, '/cameras')
-  await expectImagesLoaded(page, '.still-grid')
+  await expectImagesLoaded(page, '.snapshot-grid')
   await checkAccessibility(page, 'the cameras')
   const toast = page
     .locator('[data-sonner-toast]')
@@ -93,7 +93,7 @@ test('plays live video and falls back to still images', async ({ page }) => {
   ).toBeVisible()
   await expect
     .poll(() =>
-      page.getByAltText('Garden, live').evaluate((picture) => (picture as HTMLImageElement).naturalWidth),
+      page.getByAltText('Garden, live').evaluate((image) => (image as HTMLImageElement).naturalWidth),
     )
     .toBeGreaterThan(800)
   expect(errors).toEqual([])
@@ -144,7 +144,7 @@ test('filters events by object and lists known faces', async ({ page }) => {
   await page.getByRole('link', { name: 'Faces' }).click()
   const known = page.getByRole('region', { name: 'Known people', exact: true })
   await expect(known.getByText('Anna')).toBeVisible()
-  await expectImagesLoaded(page, '.cameras-part')
+  await expectImagesLoaded(page, '.cameras-section')
   await checkAccessibility(page, 'faces')
   expect(errors).toEqual([])
 })
@@ -184,11 +184,11 @@ test('keeps a chat snapshot after a reload', async ({ page }) => {
   await signIn(page, server.url, '/chat')
   await page.getByLabel('Message').fill('take a picture of the garden')
   await page.getByLabel('Message').press('Enter')
-  const picture = page.getByRole('log').getByRole('img', { name: 'Garden' })
+  const image = page.getByRole('log').getByRole('img', { name: 'Garden' })
   // Each snapshot contains a timestamp, so a new snapshot would differ.
   const readPixels = async () => {
     await expectImagesLoaded(page, '[role=log] figure')
-    return picture.evaluate((image) => {
+    return image.evaluate((image) => {
       const canvas = document.createElement('canvas')
       const { naturalWidth: width, naturalHeight: height } = image as HTMLImageElement
       Object.assign(canvas, { width, height })

@@ -135,7 +135,7 @@ test('shows a toast for a failure and removes it after the recovery', async ({ p
   const [actual, expected] = await toast.evaluate((box) => {
     const actual = getComputedStyle(box).backgroundColor
     const sample = document.body.appendChild(document.createElement('i'))
-    sample.style.background = 'var(--lifted)'
+    sample.style.background = 'var(--elevated)'
     const expected = getComputedStyle(sample).backgroundColor
     sample.remove()
     return [actual, expected]

@@ -1,5 +1,5 @@
 import type { ClusterView } from '../../src/contract/hubs.gen.ts'
-import rows from './places.json' with { type: 'json' }
+import rows from './pageRoutes.json' with { type: 'json' }
 import type { Server } from './stack.ts'
 
 export interface PageRoute {
@@ -9,7 +9,7 @@ export interface PageRoute {
   readonly as: string
 }
 
-/** A path for every page. places.test.ts checks the list against the router. */
+/** A path for every page. pageRoutes.test.ts checks the list against the router. */
 export const pageRoutes: readonly PageRoute[] = rows
 
 /** Returns a function that fills a path’s placeholders with names from the cluster. */

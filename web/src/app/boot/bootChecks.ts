@@ -90,14 +90,14 @@ async function waitForConnection(startedAt: number, signal: AbortSignal): Promis
 
 function reportClusters(startedAt: number): void {
   for (const cluster of Object.values(useClusterStore.getState().clusters)) {
-    const { name, observedAt, blindSince, trouble } = cluster.header
+    const { name, observedAt, blindSince: unreachableSince, trouble: error } = cluster.header
     const id = `cluster ${cluster.key}`
     const durationMs = Date.now() - startedAt
     if (useBootStore.getState().checks.some((check) => check.id === id && check.state === 'good')) {
       continue
     }
-    if (blindSince !== null) {
-      setBootCheck({ id, name, state: 'bad', message: trouble ?? 'Proxmox is unreachable', durationMs })
+    if (unreachableSince !== null) {
+      setBootCheck({ id, name, state: 'bad', message: error ?? 'Proxmox is unreachable', durationMs })
     } else if (observedAt === null) {
       setBootCheck({ id, name, state: 'running', message: 'Loading…', durationMs: null })
     } else {

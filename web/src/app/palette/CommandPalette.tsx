@@ -143,8 +143,8 @@ const ResultRow = ({ entry, index, active }: ResultRowProps) => (
     ) : (
       <StatusIcon {...statusAppearance(entry.status)} label={entry.status} />
     )}
-    <span className="palette-title cut">{entry.title}</span>
-    <span className="palette-detail cut">{entry.detail}</span>
+    <span className="palette-title truncate">{entry.title}</span>
+    <span className="palette-detail truncate">{entry.detail}</span>
     <span className="palette-kind">{capitalize(entry.kind)}</span>
   </div>
 )

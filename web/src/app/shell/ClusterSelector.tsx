@@ -22,7 +22,7 @@ export function ClusterSelector() {
   const clusters = useClusterListStore(({ list }) => list) ?? []
   const page = usePathname(({ path }) => getScopedPage(path)) ?? 'overview'
   if (clusters.length < 2) {
-    return <span className="cluster-name cut">{clusters[0]?.name}</span>
+    return <span className="cluster-name truncate">{clusters[0]?.name}</span>
   }
   const name = scope === '' ? ALL_CLUSTERS : (clusters.find(({ key }) => key === scope)?.name ?? scope)
   const options = [
@@ -36,7 +36,7 @@ export function ClusterSelector() {
       trigger={
         <>
           <ScopeIcon cluster={scope} />
-          <span className="cut">{name}</span>
+          <span className="truncate">{name}</span>
           <ChevronsUpDown size={14} />
         </>
       }

@@ -18,7 +18,7 @@ export default function DialogSwitch({ dialog }: { readonly dialog: ActionDialog
         <ConfirmationDialog
           request={dialog.request}
           plan={dialog.plan}
-          seen={dialog.seen}
+          planDigest={dialog.planDigest}
           onClose={onClose}
         />
       )

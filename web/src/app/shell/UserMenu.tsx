@@ -28,7 +28,7 @@ export function UserMenu() {
     >
       <div className="stack">
         <p className="inline">
-          <strong className="grow cut">{user}</strong> <Badge>Role: {capitalize(role)}</Badge>
+          <strong className="grow truncate">{user}</strong> <Badge>Role: {capitalize(role)}</Badge>
         </p>
         <div>
           <Link className="menu-item" to="/settings/account">

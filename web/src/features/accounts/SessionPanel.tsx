@@ -44,7 +44,7 @@ export function SessionPanel({ allUsers }: { readonly allUsers: boolean }) {
                   {allUsers && <b>{session.user}</b>}
                   <b>{session.wall ? 'Wall display' : formatUserAgent(session.agent)}</b>
                   {session.current && <Badge tone="accent">This session</Badge>}
-                  <span className="row-about">
+                  <span className="row-description">
                     {session.address || 'Unknown address'} · Last active {formatTimestamp(session.seenAt)} ·
                     Signed in {formatTimestamp(session.startedAt)}
                   </span>

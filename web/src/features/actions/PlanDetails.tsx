@@ -18,9 +18,9 @@ export function PlanDetails({ plan }: { readonly plan: ShownPlan }) {
             </tr>
           </thead>
           <tbody>
-            {changes.map(({ what, before, after }) => (
-              <tr key={what}>
-                <th scope="row">{what}</th>
+            {changes.map(({ what: label, before, after }) => (
+              <tr key={label}>
+                <th scope="row">{label}</th>
                 <td>
                   {before !== null && <span className="dim">{before} → </span>}
                   {after ?? 'none'}

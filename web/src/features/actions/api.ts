@@ -25,16 +25,16 @@ interface ExecuteOptions {
   /** The user has seen the plan for these arguments. */
   readonly confirmed: boolean
   /** The digest of that plan's targets. The gate refuses the call if they have changed since. */
-  readonly seen: string | null
+  readonly planDigest: string | null
   readonly idempotencyKey: string
 }
 
 export const executeToolCall = (
   { tool, args }: ToolCallRequest,
-  { confirmed, seen, idempotencyKey }: ExecuteOptions,
+  { confirmed, planDigest, idempotencyKey }: ExecuteOptions,
 ): Promise<ToolCallResponse> =>
   api.post('/api/tools/execute', {
-    body: { tool, args, confirmed, ...(seen === null ? {} : { seen }) },
+    body: { tool, args, confirmed, ...(planDigest === null ? {} : { seen: planDigest }) },
     timeoutMs: TIMEOUT_MS,
     idempotencyKey,
     respondAsync: true,

@@ -87,14 +87,14 @@ export function parseRunReport(value: unknown): RunReport {
     ...warnings,
     previous && `Previous values: ${previous}.`,
     steps.length > 0 && summarizeSteps(steps),
-    ...phases.map(({ what, told }) => `${what}: ${told}`),
+    ...phases.map(({ what: label, told: message }) => `${label}: ${message}`),
   ].filter(Boolean)
   return {
     summary: sentences.join(' ') || null,
     hasWarning:
       warnings.length > 0 ||
       steps.some(({ outcome }) => outcome !== 'done') ||
-      phases.some(({ told }) => told.startsWith('Skipped')),
+      phases.some(({ told: message }) => message.startsWith('Skipped')),
     steps,
     undo: undo ?? undefined,
   }

@@ -28,7 +28,7 @@ const neverAborted = new AbortController().signal
 type RunStatus = Pick<ToolCallResponse, 'outcome' | 'auditId'> & Partial<ToolCallResponse>
 
 /** The plan that the user has seen for exactly these arguments. Null for a call that needs no confirmation. */
-export type Confirmation = { readonly seen: string | null } | null
+export type Confirmation = { readonly planDigest: string | null } | null
 
 function createRun({ title, tool, args }: ToolRequest): ToolRun {
   const { password: _, ...publicArgs } = args
@@ -140,7 +140,7 @@ async function sendCall(
   try {
     const options = {
       confirmed: confirmation !== null,
-      seen: confirmation?.seen ?? null,
+      planDigest: confirmation?.planDigest ?? null,
       idempotencyKey: run.id,
     }
     status = await executeToolCall(request, options)
@@ -187,9 +187,9 @@ export async function runTool(request: ToolRequest): Promise<void> {
   if (getSessionEpoch() !== epoch) {
     return
   }
-  const { verdict, plan, seen, why: reason } = preview
+  const { verdict, plan, seen: planDigest, why: reason } = preview
   if (verdict.startsWith('NEEDS') && plan) {
-    setActionDialog({ kind: 'confirm', request, plan, seen })
+    setActionDialog({ kind: 'confirm', request, plan, planDigest })
   } else if (verdict.startsWith('ALLOW')) {
     await sendAndFollow(request, null)
   } else {
@@ -198,8 +198,8 @@ export async function runTool(request: ToolRequest): Promise<void> {
 }
 
 /** Runs a tool whose plan the user has confirmed. */
-export const runConfirmedTool = (request: ToolRequest, seen: string | null): Promise<void> =>
-  sendAndFollow(request, { seen })
+export const runConfirmedTool = (request: ToolRequest, planDigest: string | null): Promise<void> =>
+  sendAndFollow(request, { planDigest })
 
 /** Starts a dialog's call and follows it in a toast. Throws a refusal, so that the dialog can show it. */
 export async function submitToolCall(request: ToolRequest, confirmation: Confirmation): Promise<void> {

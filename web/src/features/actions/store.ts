@@ -84,7 +84,7 @@ export type ActionDialogState =
       readonly kind: 'confirm'
       readonly request: ToolRequest
       readonly plan: ShownPlan
-      readonly seen: string | null
+      readonly planDigest: string | null
     }
   | { readonly kind: 'approval'; readonly approval: ApprovalView }
   | { readonly kind: 'privileges'; readonly denials: readonly DeniedAction[] }

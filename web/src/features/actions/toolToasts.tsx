@@ -70,12 +70,12 @@ function getDuration(run: ToolRun): number {
   return isError(run) || isWarning(run) || run.message || run.undo ? LONG_DURATION_MS : SHORT_DURATION_MS
 }
 
-function formatStep({ vmid, name, outcome, target, told }: GuestStep): string {
+function formatStep({ vmid, name, outcome, target, told: message }: GuestStep): string {
   const text = `${name} (${vmid}): ${formatStepOutcome(outcome)}`
   if (outcome === 'done') {
     return target ? `${text}, now on ${target}` : text
   }
-  return told ? `${text}: ${told}` : text
+  return message ? `${text}: ${message}` : text
 }
 
 function SnapshotOffer({ run }: { readonly run: ToolRun }) {

@@ -84,10 +84,10 @@ function ApiKeyRow({ apiKey, onRevoke }: { apiKey: ApiKeyView; onRevoke: () => v
         <span className="dim">
           Ceiling: <TierBadge tier={apiKey.ceiling} />
         </span>
-        <span className="row-about">{describeApiKey(apiKey, currentMinute)}</span>
-        {apiKey.scope && <span className="row-about">Scope: {describeScope(apiKey.scope)}</span>}
+        <span className="row-description">{describeApiKey(apiKey, currentMinute)}</span>
+        {apiKey.scope && <span className="row-description">Scope: {describeScope(apiKey.scope)}</span>}
         {apiKey.grants.map((grant) => (
-          <span key={JSON.stringify(grant)} className="row-about">
+          <span key={JSON.stringify(grant)} className="row-description">
             Grant: {formatGrant(grant, (key) => clusters[key]?.header.name ?? key)}
           </span>
         ))}

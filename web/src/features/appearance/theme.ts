@@ -30,7 +30,7 @@ export function initTheme(): void {
     const { mode, accent, scheme, density } = useLayoutStore.getState()
     const resolvedScheme = resolveScheme(scheme, useSystemSchemeStore.getState().light)
     Object.assign(document.documentElement.dataset, { mode, accent, density, scheme: resolvedScheme })
-    const background = getComputedStyle(document.documentElement).getPropertyValue('--ground').trim()
+    const background = getComputedStyle(document.documentElement).getPropertyValue('--background').trim()
     document.querySelector('meta[name="theme-color"]')?.setAttribute('content', background)
   }
   apply()

@@ -100,7 +100,12 @@ interface DecisionFormProps {
   readonly onMode: (mode: Mode) => void
 }
 
-function ApproveForm({ approval: { id, seen, keywordRequired }, busy, onDecide, onMode }: DecisionFormProps) {
+function ApproveForm({
+  approval: { id, seen: planDigest, keywordRequired: needsPassphrase },
+  busy,
+  onDecide,
+  onMode,
+}: DecisionFormProps) {
   const [passphrase, setPassphrase] = useState('')
   // Approve comes last, so that it never has the initial focus.
   return (
@@ -108,11 +113,11 @@ function ApproveForm({ approval: { id, seen, keywordRequired }, busy, onDecide, 
       className="stack"
       onSubmit={(event) => {
         event.preventDefault()
-        onDecide({ decision: 'approve', seen, ...(keywordRequired && { keyword: passphrase }) })
+        onDecide({ decision: 'approve', seen: planDigest, ...(needsPassphrase && { keyword: passphrase }) })
         setPassphrase('')
       }}
     >
-      {keywordRequired && (
+      {needsPassphrase && (
         <Field
           label="Approval passphrase"
           type="password"
@@ -122,11 +127,11 @@ function ApproveForm({ approval: { id, seen, keywordRequired }, busy, onDecide, 
           onChange={(event) => setPassphrase(event.target.value)}
         />
       )}
-      {keywordRequired && (
+      {needsPassphrase && (
         <PasskeyApproval
-          approval={{ id, seen }}
+          approval={{ id, seen: planDigest }}
           disabled={busy}
-          onSigned={(passkey) => onDecide({ decision: 'approve', seen, passkey })}
+          onSigned={(passkey) => onDecide({ decision: 'approve', seen: planDigest, passkey })}
         />
       )}
       <div className="dialog-actions">
@@ -139,7 +144,7 @@ function ApproveForm({ approval: { id, seen, keywordRequired }, busy, onDecide, 
         <button
           type="submit"
           className="btn btn-danger"
-          disabled={busy || (keywordRequired && passphrase === '')}
+          disabled={busy || (needsPassphrase && passphrase === '')}
         >
           {busy ? 'Approving…' : 'Approve'}
         </button>

@@ -107,16 +107,16 @@ function RunResult({ auditId }: { readonly auditId: string }) {
   return error && `Cannot load the result: ${describeError(error).message}`
 }
 
-function describeRun({ outcome, why, progress, result }: ToolCallResponse): string {
+function describeRun({ outcome, why: reason, progress, result }: ToolCallResponse): string {
   const withDetail = (text: string, detail: string | null) => (detail ? `${text}: ${detail}` : `${text}.`)
   switch (outcome) {
     case 'completed':
       return ['Done.', parseRunReport(result).summary].filter(Boolean).join(' ')
     case 'failed':
-      return withDetail('Failed', why)
+      return withDetail('Failed', reason)
     case 'running':
       return withDetail('Running', progress && formatProgress(progress))
     default:
-      return withDetail('The result is unknown', why)
+      return withDetail('The result is unknown', reason)
   }
 }

@@ -68,7 +68,7 @@ function startSession(response: SignInResponse): void {
     signOutReason: null,
     error: null,
   })
-  void keepTokenFresh(signal)
+  void refreshTokenPeriodically(signal)
   if (!response.enrollmentRequired) {
     void connectHubs(signal)
   }
@@ -144,7 +144,7 @@ async function ensureSession(unauthorized: boolean): Promise<boolean> {
   return false
 }
 
-async function keepTokenFresh(signal: AbortSignal): Promise<void> {
+async function refreshTokenPeriodically(signal: AbortSignal): Promise<void> {
   while (!signal.aborted) {
     await sleep(Math.max(getSecondsUntilExpiry() - REFRESH_MARGIN_SECONDS, 5) * 1_000, signal)
     if (signal.aborted) {

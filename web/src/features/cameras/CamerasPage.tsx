@@ -32,12 +32,12 @@ const getCameraStatus = ({ enabled, online }: CameraView) => {
   return online ? 'online' : 'offline'
 }
 
-export default function CamerasPage({ params: { what } }: PageProps) {
+export default function CamerasPage({ params: { tab } }: PageProps) {
   const query = useCameras()
   const tabs = [
-    { title: 'Live', href: '/cameras', current: what !== EVENTS_TAB && what !== FACES_TAB },
-    { title: 'Events', href: `/cameras/${EVENTS_TAB}`, current: what === EVENTS_TAB },
-    { title: 'Faces', href: `/cameras/${FACES_TAB}`, current: what === FACES_TAB },
+    { title: 'Live', href: '/cameras', current: tab !== EVENTS_TAB && tab !== FACES_TAB },
+    { title: 'Events', href: `/cameras/${EVENTS_TAB}`, current: tab === EVENTS_TAB },
+    { title: 'Faces', href: `/cameras/${FACES_TAB}`, current: tab === FACES_TAB },
   ]
   return (
     <Page title="Cameras">
@@ -51,10 +51,10 @@ export default function CamerasPage({ params: { what } }: PageProps) {
                   <p>{view.trouble}</p>
                 </Notice>
               )}
-              {what === EVENTS_TAB && <DetectionList cameras={view.cameras} />}
-              {what === FACES_TAB && <FaceList cameras={view.cameras} />}
-              {what !== EVENTS_TAB && what !== FACES_TAB && (
-                <LiveCameras view={view} selectedName={what ?? null} />
+              {tab === EVENTS_TAB && <DetectionList cameras={view.cameras} />}
+              {tab === FACES_TAB && <FaceList cameras={view.cameras} />}
+              {tab !== EVENTS_TAB && tab !== FACES_TAB && (
+                <LiveCameras view={view} selectedName={tab ?? null} />
               )}
             </>
           ) : (
@@ -118,16 +118,18 @@ function LiveCameras({
     )
   }
   return (
-    <ul className="still-grid" aria-label="Cameras">
+    <ul className="snapshot-grid" aria-label="Cameras">
       {view.cameras.map((item) => (
         <li key={item.name}>
-          <Link className="still-tile" to={buildPath('cameras', item.name)}>
+          <Link className="snapshot-tile" to={buildPath('cameras', item.name)}>
             {item.enabled && item.online !== false ? (
               <CameraSnapshot src={item.still} refreshKey={tick} alt="" />
             ) : (
-              <span className="still cameras-dark">{item.enabled ? 'No signal' : 'Disabled'}</span>
+              <span className="camera-image cameras-placeholder">
+                {item.enabled ? 'No signal' : 'Disabled'}
+              </span>
             )}
-            <span className="still-name">
+            <span className="snapshot-name">
               <StatusIcon {...statusAppearance(getCameraStatus(item))} label={getCameraStatus(item)} />{' '}
               {item.title}
             </span>

@@ -25,17 +25,17 @@ export function DetectionCard({ detection, cameras }: Props) {
   const cameraTitle = getCameraTitle(cameras, detection.camera)
   return (
     <li>
-      <button type="button" className="still-tile cameras-event" onClick={() => setOpen(true)}>
+      <button type="button" className="snapshot-tile cameras-event" onClick={() => setOpen(true)}>
         <CameraSnapshot src={detection.thumbnail} alt="" />
-        <span className="still-name">{title}</span>
-        <span className="cameras-where">
+        <span className="snapshot-name">{title}</span>
+        <span className="cameras-caption">
           {cameraTitle} · <time dateTime={detection.at}>{formatTimestamp(detection.at)}</time>
           {detection.endedAt === null && ' · in progress'}
         </span>
       </button>
       {open && (
         <TitledDialog title={`${title}, ${cameraTitle}`} onClose={() => setOpen(false)}>
-          <div className="cameras-whole">
+          <div className="cameras-full-image">
             <Recording detection={detection} alt={`${title} at ${cameraTitle}`} />
             <p>
               {formatTimestamp(detection.at)}
@@ -65,7 +65,7 @@ function Recording({ detection, alt }: { readonly detection: DetectionView; read
       {({ thumbnail, snapshot, clip }) =>
         clip !== null ? (
           // biome-ignore lint/a11y/useMediaCaption: camera clips have no captions
-          <video className="still" src={clip} poster={snapshot ?? thumbnail} controls />
+          <video className="camera-image" src={clip} poster={snapshot ?? thumbnail} controls />
         ) : (
           <CameraSnapshot src={snapshot ?? thumbnail} alt={alt} />
         )

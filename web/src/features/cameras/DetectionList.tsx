@@ -30,7 +30,7 @@ export function DetectionList({ cameras }: { readonly cameras: readonly CameraVi
     gcTime: SIGNED_URL_CACHE_MS,
   })
   return (
-    <section className="cameras-part" aria-label="Events">
+    <section className="cameras-section" aria-label="Events">
       <div className="cameras-filters">
         <Select
           label="Camera"
@@ -58,7 +58,7 @@ export function DetectionList({ cameras }: { readonly cameras: readonly CameraVi
           items.length === 0 ? (
             <p className="dim">No events</p>
           ) : (
-            <ul className="still-grid cameras-small" aria-label="Events, newest first">
+            <ul className="snapshot-grid cameras-small" aria-label="Events, newest first">
               {items.map((item) => (
                 <DetectionCard key={item.id} detection={item} cameras={cameras} />
               ))}
@@ -90,14 +90,14 @@ export function CameraDetections({ camera }: { readonly camera: CameraView }) {
   })
   useOnEvent(null, ['camera.person', 'camera.face'], () => void query.refetch())
   return (
-    <section className="cameras-part" aria-labelledby="recent-events">
+    <section className="cameras-section" aria-labelledby="recent-events">
       <h2 id="recent-events">Recent events</h2>
       <QueryBoundary subject="recent events" query={query} lines={3}>
         {({ items }) =>
           items.length === 0 ? (
             <p className="dim">No recent events</p>
           ) : (
-            <ul className="still-grid cameras-small" aria-labelledby="recent-events">
+            <ul className="snapshot-grid cameras-small" aria-labelledby="recent-events">
               {items.slice(0, MAX_RECENT_EVENTS).map((item) => (
                 <DetectionCard key={item.id} detection={item} cameras={[camera]} />
               ))}

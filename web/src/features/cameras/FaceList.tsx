@@ -11,24 +11,24 @@ export function FaceList({ cameras }: { readonly cameras: readonly CameraView[] 
   const query = useQuery({ queryKey: ['faces'], queryFn: getFaces, gcTime: 0 })
   return (
     <QueryBoundary subject="faces" query={query} lines={6}>
-      {({ kept, known, unknown }) =>
-        kept ? (
+      {({ kept: isEnabled, known, unknown }) =>
+        isEnabled ? (
           <>
-            <section className="cameras-part" aria-labelledby="cameras-known">
+            <section className="cameras-section" aria-labelledby="cameras-known">
               <h2 id="cameras-known">Known people</h2>
               {known.length === 0 && (
                 <p className="dim">No known faces. Add them in Frigate’s Face Library.</p>
               )}
-              <ul className="still-grid cameras-small">
+              <ul className="snapshot-grid cameras-small">
                 {known.map((face) => (
                   <KnownFace key={face.name} face={face} cameras={cameras} />
                 ))}
               </ul>
             </section>
-            <section className="cameras-part" aria-labelledby="cameras-unknown">
+            <section className="cameras-section" aria-labelledby="cameras-unknown">
               <h2 id="cameras-unknown">Unknown people</h2>
               {unknown.length === 0 && <p className="dim">No recent unknown people</p>}
-              <ul className="still-grid cameras-small">
+              <ul className="snapshot-grid cameras-small">
                 {unknown.map((detection) => (
                   <DetectionCard key={detection.id} detection={detection} cameras={cameras} />
                 ))}
@@ -44,22 +44,22 @@ export function FaceList({ cameras }: { readonly cameras: readonly CameraView[] 
 }
 
 const KnownFace = ({
-  face: { name, pictures, last },
+  face: { name, pictures: imageCount, last },
   cameras,
 }: {
   readonly face: FaceView
   readonly cameras: readonly CameraView[]
 }) => (
-  <li className="still-tile">
+  <li className="snapshot-tile">
     {last ? (
       <CameraSnapshot src={last.thumbnail} alt="" />
     ) : (
-      <span className="still cameras-dark">No recent detections</span>
+      <span className="camera-image cameras-placeholder">No recent detections</span>
     )}
-    <span className="still-name">{name}</span>
-    <span className="cameras-where">
+    <span className="snapshot-name">{name}</span>
+    <span className="cameras-caption">
       {last ? `${getCameraTitle(cameras, last.camera)} · ${formatTimestamp(last.at)}` : ''}
-      {pictures !== null && !last && formatCount(pictures, 'training image')}
+      {imageCount !== null && !last && formatCount(imageCount, 'training image')}
     </span>
   </li>
 )

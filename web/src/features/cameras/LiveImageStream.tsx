@@ -27,7 +27,7 @@ export function LiveImageStream({ camera: { live, title } }: { readonly camera: 
     <div className="live-view">
       <img
         ref={image}
-        className="still"
+        className="camera-image"
         alt={`${title}, live`}
         onError={() => setFailed(true)}
         hidden={failed}

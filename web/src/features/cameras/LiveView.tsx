@@ -98,7 +98,7 @@ function LiveVideo({ camera: { title, still, playlist }, url, hidden, onEnd }: P
     <div className="live-view" data-hidden={hidden} aria-hidden={hidden}>
       <video
         ref={element}
-        className="still"
+        className="camera-image"
         aria-label={`${title}, live`}
         poster={still}
         onPlaying={() => onEnd(null)}

@@ -45,7 +45,7 @@ it('shows a visitor with a thumbnail and adds the name later', async () => {
   )
   expect(await screen.findByText('An unknown person is at the camera Front door.')).toBeTruthy()
   await waitFor(() =>
-    expect(document.querySelector('.toast-picture')?.getAttribute('src')).toBe('blob:picture'),
+    expect(document.querySelector('.toast-image')?.getAttribute('src')).toBe('blob:picture'),
   )
 
   act(() => addEvents([buildEvent('camera.face', 'Anna was recognised.', { name: 'Anna' })]))

@@ -23,7 +23,7 @@ interface Visitor {
 
 function Thumbnail({ path }: { readonly path: string }) {
   const url = useImageUrl(path)
-  return url === null ? null : <img className="toast-picture" src={url} alt="" />
+  return url === null ? null : <img className="toast-image" src={url} alt="" />
 }
 
 function show(id: string, text: string, { camera, known, thumbnail }: Visitor): void {

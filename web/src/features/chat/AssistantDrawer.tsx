@@ -88,7 +88,7 @@ export default function AssistantDrawer({ context, onClose }: Props) {
       >
         {pageContext && isIncluded && (
           <p className="assistant-context">
-            <span className="cut">
+            <span className="truncate">
               Context: <b>{contextLabel}</b>
             </span>
             <button
@@ -104,7 +104,7 @@ export default function AssistantDrawer({ context, onClose }: Props) {
         {pageContext && !isIncluded && (
           <p className="assistant-context" data-removed>
             <button type="button" className="btn btn-bare btn-small" onClick={toggleContext}>
-              <Plus size={14} /> <span className="cut">Add context: {contextLabel}</span>
+              <Plus size={14} /> <span className="truncate">Add context: {contextLabel}</span>
             </button>
           </p>
         )}

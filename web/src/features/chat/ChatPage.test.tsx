@@ -23,7 +23,7 @@ vi.mock('../../lib/realtime.ts', () => ({
       hub.handlers[name] = handler
     },
     invoke: hub.invoke,
-    keepConnected: (signal: AbortSignal, { onConnected }: { onConnected: () => void }) => {
+    maintainConnection: (signal: AbortSignal, { onConnected }: { onConnected: () => void }) => {
       hub.onConnected = onConnected
       onConnected()
       return new Promise((resolve) => signal.addEventListener('abort', resolve))

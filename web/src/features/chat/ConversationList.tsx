@@ -47,7 +47,7 @@ export function ConversationList({ selectedId, onSelect }: Props) {
   const renderItem = (conversation: ChatSession) => (
     <li key={conversation.id}>
       <Link
-        className="cut"
+        className="truncate"
         to={buildPath('chat', conversation.id)}
         title={conversation.title}
         onClick={onSelect}

@@ -42,7 +42,7 @@ export async function subscribeToChat(
   })
   client.on('Failed', () => {})
   hub = client
-  await client.keepConnected(signal, {
+  await client.maintainConnection(signal, {
     beforeConnect,
     onConnected: handleConnected,
     onDisconnected: () => useChatStore.setState({ connected: false }),

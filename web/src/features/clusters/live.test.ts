@@ -21,7 +21,7 @@ vi.mock('../../lib/realtime.ts', () => ({
   createHubClient: () => ({
     on: (method: string, handler: (...args: never[]) => void) => hub.handlers.set(method, handler),
     invoke: hub.invoke,
-    keepConnected: () => new Promise(() => {}),
+    maintainConnection: () => new Promise(() => {}),
   }),
 }))
 

@@ -88,7 +88,7 @@ export async function subscribeToClusters(
       resync()
     }
   })
-  hub.on('Heartbeat', (key, sequence, _serverTime, blindSince) => {
+  hub.on('Heartbeat', (key, sequence, _serverTime, unreachableSince) => {
     const current = useClusterStore.getState().clusters[key]
     if (!current) {
       return resync()
@@ -103,8 +103,8 @@ export async function subscribeToClusters(
       laggingAt.delete(key)
     }
     markClusterUpdated(key)
-    if (current.header.blindSince !== blindSince) {
-      setCluster({ ...current, header: { ...current.header, blindSince } })
+    if (current.header.blindSince !== unreachableSince) {
+      setCluster({ ...current, header: { ...current.header, blindSince: unreachableSince } })
     }
   })
   hub.on('TaskProgress', (key, upid, percent, line) => setTaskProgress(key, upid, { percent, line }))
@@ -113,7 +113,7 @@ export async function subscribeToClusters(
     useConnectionStore.setState({ error: message })
   })
 
-  await hub.keepConnected(signal, {
+  await hub.maintainConnection(signal, {
     beforeConnect,
     onConnected: () => {
       resyncRequested = false

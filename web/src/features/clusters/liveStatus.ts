@@ -28,11 +28,11 @@ export function computeLiveStatus(
   if (connection === 'connecting' || !cluster) {
     return 'connecting'
   }
-  const { blindSince, observedAt, cadenceSeconds } = cluster.header
+  const { blindSince: unreachableSince, observedAt, cadenceSeconds } = cluster.header
   if (silenceMs > MISSED_CADENCES * Math.max(cadenceSeconds, 10) * 1_000) {
     return 'stale'
   }
-  if (blindSince !== null) {
+  if (unreachableSince !== null) {
     return 'unreachable'
   }
   return observedAt === null ? 'waiting' : 'live'

@@ -16,7 +16,7 @@ vi.mock('../../lib/realtime.ts', () => ({
   createHubClient: () => ({
     on: (method: string, handler: (...args: never[]) => void) => hub.handlers.set(method, handler),
     invoke: hub.call,
-    keepConnected: (_signal: AbortSignal, callbacks: { onConnected(): void }) => {
+    maintainConnection: (_signal: AbortSignal, callbacks: { onConnected(): void }) => {
       hub.connected = callbacks.onConnected
       return new Promise(() => {})
     },

@@ -81,7 +81,7 @@ export async function subscribeToEvents(
     }
   })
   hub.on('Failed', (_code, message) => useConnectionStore.setState({ error: message }))
-  await hub.keepConnected(signal, { beforeConnect, onConnected: startCatchUp, onDisconnected: () => {} })
+  await hub.maintainConnection(signal, { beforeConnect, onConnected: startCatchUp, onDisconnected: () => {} })
 }
 
 function toQuery({ kind, target, from, to }: EventFilters) {

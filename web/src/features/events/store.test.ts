@@ -63,10 +63,10 @@ it('filters by type, target and time', () => {
     { ...event(2, 'east'), type: 'node.online', node: 'pve1', at: '2026-01-31T11:59:59Z' },
     event(3, 'west'),
   ])
-  const seen = feeds.map((filters) =>
+  const matches = feeds.map((filters) =>
     useEventStore.getState().feeds[feedKey('east', null, filters)]?.items.map(({ id }) => id),
   )
-  expect(seen).toEqual([[1], [], [1], [2, 1], [1], [], [3, 2, 1]])
+  expect(matches).toEqual([[1], [], [1], [2, 1], [1], [], [3, 2, 1]])
 })
 
 it('deduplicates replayed events and tracks the newest id', () => {

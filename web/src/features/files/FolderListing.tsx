@@ -186,7 +186,7 @@ function EntryTable({
 }: Props & { readonly listing: DirectoryListing }) {
   const download = useFileDownload()
   const isOperator = useHasRole('operator')
-  const { entries, leftOut, thereIsMore, notRead } = listing
+  const { entries, leftOut: omittedCount, thereIsMore: hasMore, notRead: readError } = listing
   const columns = useMemo(
     () => createColumns({ cluster, node, path }, isOperator, download.start),
     [cluster, node, path, isOperator, download.start],
@@ -201,13 +201,13 @@ function EntryTable({
         getRowId={(entry) => entry.name}
         empty="No files"
       />
-      {(leftOut > 0 || thereIsMore) && (
+      {(omittedCount > 0 || hasMore) && (
         <p className="dim">
-          {thereIsMore ? 'More entries' : formatCount(leftOut, 'more entry')} not shown. Search by name to
+          {hasMore ? 'More entries' : formatCount(omittedCount, 'more entry')} not shown. Search by name to
           find a file.
         </p>
       )}
-      {notRead && <p className="text-warn">The listing is incomplete: {notRead}</p>}
+      {readError && <p className="text-warn">The listing is incomplete: {readError}</p>}
     </>
   )
 }

@@ -33,7 +33,7 @@ export function GuestStatus({ cluster, guest }: { readonly cluster: string; read
   return (
     <span className="guest-status" title={lock ?? label}>
       <StatusIcon shape={shape} tone={tone} />
-      <span className="cut">{label}</span>
+      <span className="truncate">{label}</span>
       {lock && <Lock size={12} role="img" aria-label={lock} />}
     </span>
   )

@@ -7,7 +7,7 @@ export function FirstGuestTag({ tags }: { readonly tags: readonly string[] }) {
   }
   return (
     <span className="guest-tags-cell" title={tags.join(', ')}>
-      <span className="tag cut">{tags[0]}</span>
+      <span className="tag truncate">{tags[0]}</span>
       {tags.length > 1 && (
         <>
           <span aria-hidden="true">+{tags.length - 1}</span>

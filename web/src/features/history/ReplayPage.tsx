@@ -95,7 +95,16 @@ function HistoricalState({
   readonly state: HistoricalClusterState
   readonly outdated: boolean
 }) {
-  const { cluster, nodes, guests, guestsByStatus, quorate, blindSince, gaps, guestsNotShown } = state
+  const {
+    cluster,
+    nodes,
+    guests,
+    guestsByStatus,
+    quorate,
+    blindSince: unreachableSince,
+    gaps,
+    guestsNotShown,
+  } = state
   const nodeNames = [...new Set([...Object.keys(nodes), ...guests.map(({ node }) => node ?? '')])].sort(
     (a, b) => a.localeCompare(b, 'en', { numeric: true }),
   )
@@ -106,7 +115,9 @@ function HistoricalState({
     <div className="stack replay-state" aria-busy={outdated}>
       <p className="inline" role="status">
         {quorate === false && <Badge tone="bad">No quorum</Badge>}
-        {blindSince !== null && <Badge tone="bad">Unreachable since {formatTimestamp(blindSince)}</Badge>}
+        {unreachableSince !== null && (
+          <Badge tone="bad">Unreachable since {formatTimestamp(unreachableSince)}</Badge>
+        )}
         Guests: {counts.length > 0 ? counts.join(', ') : 'no data'}
       </p>
       {gaps.map((gap) => (
@@ -144,7 +155,7 @@ const Status = ({ status }: { readonly status: string }) => (
 
 const GuestRow = ({ cluster, guest }: { readonly cluster: string; readonly guest: HistoricalGuestState }) => (
   <li>
-    <Link className="link cut" to={guestPath(cluster, guest.vmid)}>
+    <Link className="link truncate" to={guestPath(cluster, guest.vmid)}>
       {guest.name === null ? guest.vmid : `${guest.name} (${guest.vmid})`}
     </Link>
     <Status status={guest.status} />

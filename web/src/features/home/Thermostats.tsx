@@ -47,7 +47,7 @@ function Thermostat({ thermostat, unit, live }: { thermostat: ThermostatView; un
     <li>
       <span className="home-name">{name}</span>
       <span>
-        <b className="home-warmth">{formatTemperature(current, unit)}</b>{' '}
+        <b className="home-temperature">{formatTemperature(current, unit)}</b>{' '}
         <span className="dim">{describeActivity(thermostat, unit)}</span>
       </span>
       {live && canOperate && (

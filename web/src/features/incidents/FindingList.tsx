@@ -117,9 +117,9 @@ function Report({ scope, report }: { readonly scope: string; readonly report: He
     <div>
       <p>{report.words}</p>
       <p className="problem-meta">{details.filter(Boolean).join(' · ')}</p>
-      {notChecked.map(({ what, reason }) => (
-        <p key={what} className="problem-meta">
-          Cannot check {what}: {reason}
+      {notChecked.map(({ what: label, reason }) => (
+        <p key={label} className="problem-meta">
+          Cannot check {label}: {reason}
         </p>
       ))}
     </div>

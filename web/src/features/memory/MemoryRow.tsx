@@ -55,7 +55,7 @@ export function MemoryRow({ memory, onChanged, onDeleted }: Props) {
               <StatusIcon shape="triangle" tone="warn" /> Untrusted
             </span>
           )}
-          <span className="memory-about">{describeOrigin(memory)}</span>
+          <span className="memory-details">{describeOrigin(memory)}</span>
         </div>
       ) : (
         <form

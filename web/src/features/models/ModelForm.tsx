@@ -66,11 +66,11 @@ export function ModelForm({ kind, known, existing = null, children, prepare, onD
         onChange={(hide) => update({ hide })}
       />
       {children}
-      {(draft.untried || describeError(save.error).code === 'MODEL_SILENT') && (
+      {(draft.skipTest || describeError(save.error).code === 'MODEL_SILENT') && (
         <Checkbox
           label="Save even though the test failed"
-          checked={draft.untried}
-          onChange={(untried) => update({ untried })}
+          checked={draft.skipTest}
+          onChange={(skipTest) => update({ skipTest })}
         />
       )}
     </Form>

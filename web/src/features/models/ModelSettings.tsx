@@ -50,7 +50,7 @@ export default function ModelSettings() {
                   <b>
                     <StatusIcon shape="disc" tone="good" label="Ready" /> Built-in assistant
                   </b>
-                  <span className="row-about">
+                  <span className="row-description">
                     Free · Always available · Handles common requests without a model
                   </span>
                 </div>

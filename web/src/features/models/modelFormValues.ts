@@ -18,7 +18,7 @@ export interface ModelFormValues {
   readonly input: string
   readonly output: string
   /** Saves the model even if its test fails. */
-  readonly untried: boolean
+  readonly skipTest: boolean
 }
 
 const toInput = (value: number | null | undefined) => (value == null ? '' : String(value))
@@ -42,7 +42,7 @@ export const createModelFormValues = (
   free: !existing?.inputPerMillion && !existing?.outputPerMillion && !existing?.dailyTokens,
   input: toInput(existing?.inputPerMillion),
   output: toInput(existing?.outputPerMillion),
-  untried: false,
+  skipTest: false,
 })
 
 /** The fields that change when a listed model is chosen. A price entered for another model is cleared. */
@@ -85,6 +85,6 @@ export function toModelRequest(draft: ModelFormValues, hasKnownPrice: boolean): 
     ...(draft.outputLimit === '' ? {} : { maxOutputTokens: Number(draft.outputLimit) }),
     ...(draft.thinks ? {} : { thinking: 'off' as const }),
     ...(draft.hide ? { hideNames: true } : {}),
-    ...(draft.untried ? { untried: true } : {}),
+    ...(draft.skipTest ? { untried: true } : {}),
   }
 }

@@ -54,12 +54,12 @@ function DeliveryRow({ delivery }: { readonly delivery: DeliveryView }) {
             title
           )}
         </b>
-        <span className="row-about">
+        <span className="row-description">
           {STATE_ICONS[state].label} · {formatTimestamp(at)} · {channel ?? 'Removed channel'}
           {attempts > 1 && ` · ${formatCount(attempts, 'attempt')}`}
           {dueAt && ` · Next attempt: ${formatTimestamp(dueAt)}`}
         </span>
-        {response && <span className="row-about">{response}</span>}
+        {response && <span className="row-description">{response}</span>}
       </div>
     </li>
   )

@@ -62,7 +62,7 @@ export function RouteList({ view }: { readonly view: NotificationsView }) {
           <li key={route.name}>
             <div className="row-main">
               <b>{route.name}</b>
-              <span className="row-about">{describeRoute(route, view)}</span>
+              <span className="row-description">{describeRoute(route, view)}</span>
             </div>
             <div className="row-buttons">
               <RowButton

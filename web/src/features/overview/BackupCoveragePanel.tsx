@@ -102,7 +102,7 @@ function GuestRow({
   return (
     <li className="coverage-guest">
       <div className="overview-name">
-        <Link className="link cut" to={buildPath('c', cluster, 'guest', vmid, 'backups')}>
+        <Link className="link truncate" to={buildPath('c', cluster, 'guest', vmid, 'backups')}>
           {name}
         </Link>
         {logUrl === null ? (

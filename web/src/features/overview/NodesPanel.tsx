@@ -72,13 +72,13 @@ function NodeRow({ row, showCluster }: { readonly row: Row<NodeView>; readonly s
       <div className="overview-name">
         <StatusIcon {...statusAppearance(status)} />
         <Link
-          className="link cut"
+          className="link truncate"
           to={nodePath(cluster.key, node.name)}
           aria-label={`${node.name}, ${status}`}
         >
           {node.name}
         </Link>
-        <span className="overview-detail cut">
+        <span className="overview-detail truncate">
           {showCluster && `${cluster.name} · `}
           {status === 'online' ? `${running} of ${guests} running` : guests}
         </span>

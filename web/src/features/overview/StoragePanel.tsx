@@ -54,10 +54,10 @@ function StorageRow({ row, showCluster }: { readonly row: Row<StorageView>; read
   return (
     <li className="overview-row" data-stale={cluster.live !== 'live'}>
       <div className="overview-name">
-        <Link className="link cut" to={storagePath(cluster.key, storage)}>
+        <Link className="link truncate" to={storagePath(cluster.key, storage)}>
           {storage.name}
         </Link>
-        <span className="overview-detail cut">{details.filter(Boolean).join(' · ')}</span>
+        <span className="overview-detail truncate">{details.filter(Boolean).join(' · ')}</span>
       </div>
       {available ? (
         <UsageBar label="Usage" fraction={safeRatio(used, total)} />

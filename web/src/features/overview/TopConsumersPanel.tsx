@@ -36,10 +36,10 @@ export function TopConsumersPanel({ scope, clusters }: PanelProps) {
             data-stale={cluster.live !== 'live'}
           >
             <div className="overview-name">
-              <Link className="link cut" to={guestPath(cluster.key, guest.vmid)}>
+              <Link className="link truncate" to={guestPath(cluster.key, guest.vmid)}>
                 {guest.name}
               </Link>
-              <span className="overview-detail cut">
+              <span className="overview-detail truncate">
                 {guest.vmid} · {clusters.length > 1 ? cluster.name : guest.node}
               </span>
             </div>

@@ -29,9 +29,9 @@ export function ClusterReport({ report }: { readonly report: WeeklyClusterReport
         <FindingGroup key={group.kind} group={group} />
       ))}
       <ListSection title="Not checked">
-        {notChecked.map(({ what, reason }) => (
-          <li key={what}>
-            {what}: {reason}
+        {notChecked.map(({ what: label, reason }) => (
+          <li key={label}>
+            {label}: {reason}
           </li>
         ))}
       </ListSection>
@@ -74,7 +74,9 @@ function FindingGroup({ group }: { readonly group: WeeklyFindingGroup }) {
           <li key={id}>
             {isNew && <strong>New: </strong>}
             {summary}{' '}
-            <span className="dim">{evidence.map(({ what, seen }) => `${what}: ${seen}`).join('; ')}</span>
+            <span className="dim">
+              {evidence.map(({ what: label, seen: value }) => `${label}: ${value}`).join('; ')}
+            </span>
           </li>
         ))}
         {unlistedCount > 0 && <li>and {unlistedCount} more</li>}

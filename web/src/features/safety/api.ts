@@ -26,11 +26,11 @@ export async function getApprovals(all = false): Promise<readonly ApprovalView[]
   return listed.filter(({ id }) => !id.startsWith('fix-'))
 }
 
-export const getKeywordStatus = (): Promise<KeywordView> => api.get('/api/keyword')
+export const getPassphraseStatus = (): Promise<KeywordView> => api.get('/api/keyword')
 
 /** Sets the approval passphrase. Null removes it. */
-export const updateKeyword = (password: string, keyword: string | null): Promise<KeywordView> =>
-  api.put('/api/keyword', { body: { password, keyword } })
+export const updatePassphrase = (password: string, passphrase: string | null): Promise<KeywordView> =>
+  api.put('/api/keyword', { body: { password, keyword: passphrase } })
 
 export const getPolicy = (): Promise<PolicyView> => api.get('/api/policy')
 

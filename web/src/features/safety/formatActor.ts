@@ -6,12 +6,12 @@ const channelNames: Readonly<Record<string, string>> = { rest: 'the dashboard or
 /** Names the user or runbook that requested an approval. A runbook's actor is `runbook:NAME:INCIDENT`. */
 export function formatRequester({
   actor,
-  person,
+  person: user,
   channel,
 }: Pick<ApprovalView, 'actor' | 'person' | 'channel'>): string {
   const [kind, name = ''] = actor.split(':')
   if (kind === 'runbook') {
     return `Requested by runbook “${capitalize(name.replaceAll('-', ' '))}”`
   }
-  return `Requested by ${person ?? actor} via ${channelNames[channel] ?? channel}`
+  return `Requested by ${user ?? actor} via ${channelNames[channel] ?? channel}`
 }

@@ -14,7 +14,7 @@ import { useHasRole } from '../auth/store.ts'
 import { useConversations } from '../chat/useConversations.ts'
 import { getSpending } from '../models/api.ts'
 import { DailySpendingChart } from './DailySpendingChart.tsx'
-import { getSpendLevel, NEAR_CAP_FRACTION } from './store.ts'
+import { getSpendingLevel, NEAR_CAP_FRACTION } from './store.ts'
 import { type SpendingTotal, sumBy, sumByDay } from './totals.ts'
 import './spending.css'
 
@@ -99,7 +99,7 @@ function SpendingReport({ spend }: { readonly spend: SpendView }) {
       </EmptyState>
     )
   }
-  const capReached = getSpendLevel(spend) === 'over'
+  const capReached = getSpendingLevel(spend) === 'over'
   return (
     <>
       <div className="spending-summary">

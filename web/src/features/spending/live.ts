@@ -5,7 +5,7 @@ import { hasRole, isScopedUser, useSessionStore } from '../auth/store.ts'
 import { useChatStore } from '../chat/store.ts'
 import { useEventStore } from '../events/store.ts'
 import { getSpending } from '../models/api.ts'
-import { useSpendStore } from './store.ts'
+import { useSpendingStore } from './store.ts'
 
 /** Other users and API clients also spend, and no event reports that. */
 const REFRESH_INTERVAL_MS = 60_000
@@ -19,7 +19,7 @@ async function refreshSpending(): Promise<void> {
   try {
     const spend = await getSpending()
     if (getSessionEpoch() === epoch) {
-      useSpendStore.setState({ spend })
+      useSpendingStore.setState({ spend })
       queryClient.setQueryData(['spending'], spend)
     }
   } catch {

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { getSpendLevel } from './store.ts'
+import { getSpendingLevel } from './store.ts'
 
 const caps = { dailyCap: 100, monthlyCap: 1_000 }
 
@@ -11,5 +11,5 @@ it.each([
   [100, 100, 'over'],
   [0, 1_000, 'over'],
 ] as const)('%s today and %s this month is %s', (today, thisMonth, level) => {
-  expect(getSpendLevel({ ...caps, today, thisMonth })).toBe(level)
+  expect(getSpendingLevel({ ...caps, today, thisMonth })).toBe(level)
 })

@@ -2,21 +2,21 @@ import type { SpendView } from '../../contract/rest.gen.ts'
 import { createStore } from '../../lib/createStore.ts'
 
 /** Null until it is loaded, and for users who may not see it. */
-export const useSpendStore = createStore<{ readonly spend: SpendView | null }>('spending', () => ({
+export const useSpendingStore = createStore<{ readonly spend: SpendView | null }>('spending', () => ({
   spend: null,
 }))
 
-export type SpendLevel = 'normal' | 'near' | 'over'
+export type SpendingLevel = 'normal' | 'near' | 'over'
 
 export const NEAR_CAP_FRACTION = 0.8
 
 /** Rates spending against whichever cap is closer. */
-export function getSpendLevel({
+export function getSpendingLevel({
   today,
   thisMonth,
   dailyCap,
   monthlyCap,
-}: Pick<SpendView, 'today' | 'thisMonth' | 'dailyCap' | 'monthlyCap'>): SpendLevel {
+}: Pick<SpendView, 'today' | 'thisMonth' | 'dailyCap' | 'monthlyCap'>): SpendingLevel {
   if (today >= dailyCap || thisMonth >= monthlyCap) {
     return 'over'
   }

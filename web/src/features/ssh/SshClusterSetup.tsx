@@ -33,7 +33,8 @@ export function SshClusterSetup({ setup, hosts, onChange }: Props) {
   }
   const locked = needsReauthentication(change.error)
   const error = locked ? null : change.error
-  const isComplete = hosts.length > 0 && hosts.every(({ state, trouble }) => state === 'ready' && !trouble)
+  const isComplete =
+    hosts.length > 0 && hosts.every(({ state, trouble: error }) => state === 'ready' && !error)
   return (
     <section className="stack ssh-cluster" aria-label={`SSH for ${name}`}>
       <h3>{name}</h3>

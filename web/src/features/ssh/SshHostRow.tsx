@@ -32,16 +32,16 @@ export function SshHostRow({ host, onVerify, onChange }: Props) {
       <div className="row-main">
         <b>{host.node}</b>
         <Badge tone={badge.tone}>{badge.label}</Badge>
-        <span className="row-about">{describeHost(host)}</span>
-        {host.trouble && !host.offered && <span className="row-about text-warn">{host.trouble}</span>}
+        <span className="row-description">{describeHost(host)}</span>
+        {host.trouble && !host.offered && <span className="row-description text-warn">{host.trouble}</span>}
         {host.user === 'root' && host.setUpLine && (
-          <span className="row-about">
+          <span className="row-description">
             <StatusIcon shape="triangle" tone="warn" /> Jarvis connects as root, so the node does not restrict
             its commands. The setup command creates the user jarvis with only the permissions that it needs.
           </span>
         )}
         {host.offered && (
-          <span className="row-about">
+          <span className="row-description">
             Host key: <code className="mono">{host.offered.fingerprint}</code>
           </span>
         )}

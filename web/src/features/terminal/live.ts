@@ -206,7 +206,7 @@ async function connect(
     }
   })
   updateTerminal(key, { state: 'opening' })
-  await hub.keepConnected(connection.lifetime.signal, {
+  await hub.maintainConnection(connection.lifetime.signal, {
     beforeConnect: beforeConnect,
     onConnected: () => {
       connection.hub = hub

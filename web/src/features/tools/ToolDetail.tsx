@@ -81,7 +81,7 @@ function ToolForm({ tool }: { readonly tool: ToolView }) {
     mutationFn: (mode: 'dryRun' | 'read') =>
       mode === 'dryRun'
         ? planToolCall(request)
-        : executeToolCall(request, { confirmed: false, seen: null, idempotencyKey: randomId() }),
+        : executeToolCall(request, { confirmed: false, planDigest: null, idempotencyKey: randomId() }),
   })
   const response = call.data
   const dryRunButton = (

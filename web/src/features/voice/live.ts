@@ -235,7 +235,7 @@ function getOrCreateHub(): HubClient<VoiceHub, VoiceClient> | null {
     }
     useVoiceStore.setState({ error: message, reading: null })
   })
-  void hub.keepConnected(session.signal, {
+  void hub.maintainConnection(session.signal, {
     beforeConnect: session.beforeConnect,
     onConnected: () => {
       useVoiceStore.setState({ connected: true })

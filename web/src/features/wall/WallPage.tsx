@@ -10,7 +10,7 @@ import { useClockStore } from '../../lib/clockStore.ts'
 import { navigate } from '../../lib/navigation.ts'
 import { reloadForNewVersion } from '../../lib/versionLive.ts'
 import { useVersionStore } from '../../lib/versionStore.ts'
-import { keepScreenAwake } from '../../lib/wakeLock.ts'
+import { holdWakeLock } from '../../lib/wakeLock.ts'
 import { BreakGlassBanner } from '../approvals/BreakGlassBanner.tsx'
 import { useSessionStore } from '../auth/store.ts'
 import { useWallStore } from '../auth/wallStore.ts'
@@ -80,7 +80,7 @@ function useAutomaticUpdate(): void {
 }
 
 function Display() {
-  useEffect(() => keepScreenAwake(), [])
+  useEffect(() => holdWakeLock(), [])
   useExitOnEscape()
   useAutomaticUpdate()
   const clusters = useClusterStatuses('')

@@ -41,7 +41,7 @@ export default function WallSettings() {
                   <li key={token.id}>
                     <div className="row-main">
                       <b>{token.name}</b>
-                      <span className="row-about">
+                      <span className="row-description">
                         Created {formatTimestamp(token.createdAt)} ·{' '}
                         {formatTokenLifetime(token, tokens.dataUpdatedAt)}
                       </span>

@@ -94,10 +94,10 @@ async function setPassphrase(
   if ((await jarvis.request<{ set: boolean }>('GET', '/api/keyword')).set) {
     return null
   }
-  const keyword = randomUUID()
-  await jarvis.request('PUT', '/api/keyword', { password, keyword })
+  const passphrase = randomUUID()
+  await jarvis.request('PUT', '/api/keyword', { password, keyword: passphrase })
   cleanup.push(() => jarvis.request('PUT', '/api/keyword', { password, keyword: null }))
-  return keyword
+  return passphrase
 }
 
 async function prepare(cleanup: CleanupSteps): Promise<ContractSetup> {

@@ -109,12 +109,12 @@ const UserRow = ({ user, busy, onOpenDialog, onRoleChange }: UserRowProps) => (
     <div className="row-main">
       <b>{user.name}</b>
       {user.you && <Badge tone="accent">You</Badge>}
-      <span className="row-about">
+      <span className="row-description">
         {user.seenAt === null ? 'Never signed in' : `Last active ${formatTimestamp(user.seenAt)}`} ·{' '}
         {formatCount(user.sessions, 'session')} ·{' '}
         {user.sso ? 'Single sign-on' : `Password set ${formatTimestamp(user.passwordAt)}`}
       </span>
-      {user.scope && <span className="row-about">Scope: {describeScope(user.scope)}</span>}
+      {user.scope && <span className="row-description">Scope: {describeScope(user.scope)}</span>}
     </div>
     <div className="row-buttons">
       <Select

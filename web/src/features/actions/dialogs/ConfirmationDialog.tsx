@@ -11,19 +11,19 @@ import { NO_PASSPHRASE, usePassphraseMissing } from '../usePassphraseMissing.ts'
 interface Props {
   readonly request: ToolRequest
   readonly plan: ShownPlan
-  readonly seen: string | null
+  readonly planDigest: string | null
   readonly onClose: () => void
 }
 
 /** Shows the plan of an action that has no dialog of its own. */
-export function ConfirmationDialog({ request, plan, seen, onClose }: Props) {
+export function ConfirmationDialog({ request, plan, planDigest, onClose }: Props) {
   const killSwitchActive = useKillSwitchActive()
   const needsPassphrase = plan.tier === 'orange'
   const isPassphraseMissing = usePassphraseMissing(needsPassphrase)
   const isBlocked = killSwitchActive || isPassphraseMissing
   const confirm = () => {
     onClose()
-    void runConfirmedTool(request, seen)
+    void runConfirmedTool(request, planDigest)
   }
   return (
     <TitledDialog title={`${request.title.replace(/[.?]$/, '')}?`} onClose={onClose}>

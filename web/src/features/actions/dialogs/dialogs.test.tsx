@@ -20,14 +20,14 @@ vi.mock('../../../hooks/useDebouncedValue.ts', () => ({ useDebouncedValue: (valu
 const EXECUTE = 'POST /api/tools/execute'
 const GUEST = 'GET /api/clusters/lab/guests/100'
 const ok = (body: unknown) => ({ status: 200, body })
-const planned = (seen: string, verdict = 'NEEDS_HUMAN') =>
+const planned = (planDigest: string, verdict = 'NEEDS_HUMAN') =>
   ok({
     outcome: 'planned',
     verdict,
-    seen,
+    seen: planDigest,
     plan: buildPlan({
       tool: 'update_guest',
-      summary: `Plan ${seen}`,
+      summary: `Plan ${planDigest}`,
       warnings: ['A safety snapshot is taken first.'],
     }),
   })
@@ -167,6 +167,14 @@ it('shows a server error at its field, or for the dialog when no field matches',
   await enter('Tags', 'a')
   expect((await screen.findByRole('alert')).textContent).toBe('Bad guest.')
   expect(button('Save').disabled).toBe(true)
+})
+
+it('shows a next step instead of the verdict when a refusal has no reason', async () => {
+  open(edit, { [EXECUTE]: planned('a', 'DENY_STATE') })
+  await enter('Tags', 'a')
+  const alert = await screen.findByRole('alert')
+  expect(alert.textContent).toContain('ask an administrator')
+  expect(alert.textContent).not.toContain('DENY_STATE')
 })
 
 it('stays open with a new plan when the target changed before submitting', async () => {

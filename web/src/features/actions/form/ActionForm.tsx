@@ -56,7 +56,7 @@ function getRefusal(error: Error | null, preview: ToolCallResponse | undefined):
     return null
   }
   const { text, commands } = splitCommands(
-    preview.why ?? `The safety gate refused this action (${preview.verdict}).`,
+    preview.why ?? 'This action is not allowed. Check the values and try again, or ask an administrator.',
   )
   return { message: text, commands, argument: getArgument(preview) }
 }
@@ -75,7 +75,7 @@ export function ActionForm({ form, request, submitLabel, danger, onClose, childr
   const [errorShownAtField, setErrorShownAtField] = useState(false)
   const submit = useMutation({
     mutationFn: ({ call, plan }: { readonly call: ToolRequest; readonly plan: ToolCallResponse }) =>
-      submitToolCall(call, plan.verdict.startsWith('NEEDS') ? { seen: plan.seen } : null),
+      submitToolCall(call, plan.verdict.startsWith('NEEDS') ? { planDigest: plan.seen } : null),
     onSuccess: onClose,
     // The target may have changed, so the user needs to see a new plan before trying again.
     onError: () => void refetch(),

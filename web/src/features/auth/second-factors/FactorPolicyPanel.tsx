@@ -66,7 +66,7 @@ export function FactorPolicyPanel() {
                   <li key={user}>
                     <div className="row-main">
                       <b>{user}</b>
-                      <span className="row-about">Has a second factor</span>
+                      <span className="row-description">Has a second factor</span>
                     </div>
                     <RowButton
                       label="Reset factors"

@@ -11,10 +11,10 @@ interface Props {
 }
 
 /** Offers a passkey in place of the approval passphrase, if the user has one and may use it. */
-export function PasskeyApproval({ approval: { id, seen }, disabled, onSigned }: Props) {
+export function PasskeyApproval({ approval: { id, seen: planDigest }, disabled, onSigned }: Props) {
   const factors = useQuery(factorsQuery).data
   const sign = useMutation({
-    mutationFn: async () => signWithPasskey(await createApprovalChallenge(id, seen)),
+    mutationFn: async () => signWithPasskey(await createApprovalChallenge(id, planDigest)),
   })
   if (!factors?.passkeyApproval || factors.passkeys.length === 0) {
     return null

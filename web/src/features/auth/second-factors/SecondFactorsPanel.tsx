@@ -86,7 +86,7 @@ function FactorList({ factors, onOpenDialog }: FactorListProps) {
         <li key={id}>
           <div className="row-main">
             <b>{name}</b>
-            <span className="row-about">
+            <span className="row-description">
               Passkey for {host} · Added {formatTimestamp(createdAt)} ·{' '}
               {lastUsedAt === null ? 'Never used' : `Last used ${formatTimestamp(lastUsedAt)}`}
             </span>
@@ -109,7 +109,7 @@ function FactorList({ factors, onOpenDialog }: FactorListProps) {
         <li>
           <div className="row-main">
             <b>Authenticator app</b>
-            <span className="row-about">Six-digit codes (TOTP)</span>
+            <span className="row-description">Six-digit codes (TOTP)</span>
           </div>
           <RowButton
             label="Remove"

@@ -46,5 +46,5 @@ export const setFactorPolicy = (policy: SecondFactorPolicyRequest): Promise<void
 export const resetFactors = (user: string, password: string): Promise<void> =>
   api.post('/api/auth/users/{name}/reset-factors', { path: { name: user }, body: { password } })
 
-export const createApprovalChallenge = (approvalId: string, seen: string): Promise<PasskeyChallenge> =>
-  api.post('/api/approvals/{id}/passkey-challenge', { path: { id: approvalId }, body: { seen } })
+export const createApprovalChallenge = (approvalId: string, planDigest: string): Promise<PasskeyChallenge> =>
+  api.post('/api/approvals/{id}/passkey-challenge', { path: { id: approvalId }, body: { seen: planDigest } })

@@ -64,11 +64,11 @@ function withOneTarget(schema: JsonSchema, usesSelector: boolean): JsonSchema {
 
 /** Throws a refusal, so that the form can show it. Otherwise opens the plan for confirmation. */
 async function showPlan(request: ToolRequest): Promise<void> {
-  const { verdict, plan, seen, why: reason } = await planToolCall(request)
+  const { verdict, plan, seen: planDigest, why: reason } = await planToolCall(request)
   if (!verdict.startsWith('NEEDS') || !plan) {
     throw new Error(formatDenial(verdict, reason ?? ''))
   }
-  setActionDialog({ kind: 'confirm', request, plan, seen })
+  setActionDialog({ kind: 'confirm', request, plan, planDigest })
 }
 
 export function CreateScheduleDialog(props: Props) {

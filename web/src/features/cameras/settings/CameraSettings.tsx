@@ -57,7 +57,7 @@ function FrigateConnection({ view, onChange }: Props) {
           <li>
             <div className="row-main">
               <b>{nvr.address}</b>
-              <span className="row-about">
+              <span className="row-description">
                 {nvr.broker === null && 'Polling for events every 5 seconds.'}
                 {nvr.broker && isBrokerConnected && (
                   <>

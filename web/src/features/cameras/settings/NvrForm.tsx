@@ -46,12 +46,12 @@ export function NvrForm({ saved, onDone, onCancel }: Props) {
   const [nvr, setNvr] = useState(toDraft(saved))
   const [broker, setBroker] = useState(toDraft(saved?.broker))
   const [topic, setTopic] = useState(saved?.broker?.topic ?? 'frigate')
-  const [untried, setUntried] = useState(false)
+  const [skipTest, setSkipTest] = useState(false)
   const send = () =>
     save.mutate({
       ...toConnection(nvr),
       broker: broker.address.trim() ? { ...toConnection(broker), topic } : null,
-      untried,
+      untried: skipTest,
     })
   return (
     <Form
@@ -96,8 +96,8 @@ export function NvrForm({ saved, onDone, onCancel }: Props) {
       {describeError(save.error).code === 'CAMERAS_SILENT' && (
         <Checkbox
           label="Save even though the test failed"
-          checked={untried}
-          onChange={(checked) => setUntried(checked)}
+          checked={skipTest}
+          onChange={(checked) => setSkipTest(checked)}
         />
       )}
     </Form>

@@ -32,7 +32,7 @@ export function RunProgress({ auditId, action }: Props) {
   return (
     // The conversation is a live region, so screen readers would announce this line every second.
     <p className="chat-tool-row" aria-live="off">
-      <span className="chat-progress mono dim cut">
+      <span className="chat-progress mono dim truncate">
         {error ? `Progress is unavailable: ${describeError(error).message}` : progress}
       </span>
       <button

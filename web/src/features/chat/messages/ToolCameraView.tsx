@@ -26,8 +26,8 @@ function Snapshot({ auditId, title }: { readonly auditId: string; readonly title
   const url = useImageUrl(`/api/cameras/pictures/${auditId}.jpg`)
   return (
     url !== null && (
-      <figure className="chat-picture">
-        <img className="still" src={url} alt={title} />
+      <figure className="chat-image">
+        <img className="camera-image" src={url} alt={title} />
         <figcaption>{title}, at the time of the request</figcaption>
       </figure>
     )
@@ -37,7 +37,7 @@ function Snapshot({ auditId, title }: { readonly auditId: string; readonly title
 function LiveFeed({ callId, camera }: { readonly callId: string; readonly camera: CameraView }) {
   return (
     useIsLatestLiveFeed(callId) && (
-      <figure className="chat-picture">
+      <figure className="chat-image">
         <LiveView camera={camera} />
         <figcaption>{camera.title}, live</figcaption>
       </figure>

@@ -68,7 +68,7 @@ export function ToolCard({ tool, progress }: Props) {
           <StatusIcon shape={shape} tone={tone} />
           <b>{formatToolName(name)}</b>
           {tier !== null && tier !== 'green' && <TierBadge tier={tier} />}
-          <span className="chat-tool-arguments cut">{formatToolArguments(args)}</span>
+          <span className="chat-tool-arguments truncate">{formatToolArguments(args)}</span>
           <span className="chat-tool-status">{status === null ? (progress ?? label) : label}</span>
           {milliseconds !== null && !isPending && (
             <span className="chat-tool-duration dim">{formatElapsed(milliseconds)}</span>

@@ -36,7 +36,7 @@ export function ClusterRow({ cluster, busy, onTogglePause, onEdit, onRemove }: P
           </Link>
         </b>
         <Badge>{cluster.key}</Badge>
-        <span className="row-about">
+        <span className="row-description">
           {[label, originLabels[cluster.origin], counts].filter(Boolean).join(' · ')}
         </span>
       </div>

@@ -29,7 +29,7 @@ const COLUMNS: readonly Column<BackupView>[] = [
     cell: ({ at, volume, bytes, storage }) => (
       <>
         <span title={volume}>{at === null ? 'Unknown' : formatBackupTime(at)}</span>
-        <span className="guest-phone-details cut">
+        <span className="guest-phone-details truncate">
           {formatBytes(bytes)} · {storage}
         </span>
       </>
@@ -120,10 +120,10 @@ export function GuestBackupsTab({ cluster, guest }: GuestProps) {
   return (
     <Panel title="Backups" actions={actions} flush>
       <QueryBoundary subject="backups" query={backups}>
-        {({ unread }) => (
+        {({ unread: unavailable }) => (
           <>
             <UnavailableSources
-              sources={unread.map(({ storage, why }) => ({ cluster, storage, reason: why }))}
+              sources={unavailable.map(({ storage, why: reason }) => ({ cluster, storage, reason: reason }))}
             />
             <DataTable
               label={`Backups of ${guest.name}`}
@@ -131,7 +131,7 @@ export function GuestBackupsTab({ cluster, guest }: GuestProps) {
               columns={columns}
               getRowId={getRowId}
               defaultSort={NEWEST_FIRST}
-              empty={unread.length === 0 ? 'No backups' : 'No backups on the readable storages'}
+              empty={unavailable.length === 0 ? 'No backups' : 'No backups on the readable storages'}
             />
           </>
         )}

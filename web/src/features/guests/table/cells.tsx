@@ -48,7 +48,7 @@ export function NameCell({ row }: Props) {
       >
         {guest.name}
       </PlainLink>
-      <span className="guest-phone-details cut">
+      <span className="guest-phone-details truncate">
         {guest.vmid}
         {isActive(guest) ? load : ` · ${guest.node}`}
       </span>

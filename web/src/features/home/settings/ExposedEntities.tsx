@@ -31,7 +31,7 @@ export function ExposedEntities({ settings, onChange }: Props) {
             <li key={id}>
               <div className="row-main">
                 <b>{name}</b>
-                <span className="row-about">{id}</span>
+                <span className="row-description">{id}</span>
               </div>
               <div className="row-buttons">
                 <button
@@ -101,7 +101,7 @@ function EntityPicker({ exposedIds, busy, onSelect }: EntityPickerProps) {
                   <li key={entity.id}>
                     <div className="row-main">
                       <b>{entity.name}</b>
-                      <span className="row-about">
+                      <span className="row-description">
                         {entity.id} · {entity.state}
                       </span>
                     </div>
@@ -112,7 +112,7 @@ function EntityPicker({ exposedIds, busy, onSelect }: EntityPickerProps) {
                 ))}
             </ul>
             {total > items.length && (
-              <p className="row-about">
+              <p className="row-description">
                 {formatCount(total - items.length, 'more entity', 'more entities')}. Refine the search.
               </p>
             )}

@@ -50,7 +50,9 @@ export function ResidentList({ settings, onChange }: Props) {
             <li key={person.name}>
               <div className="row-main">
                 <b>{person.name}</b>
-                <span className="row-about">{[person.entity, person.phone].filter(Boolean).join(' · ')}</span>
+                <span className="row-description">
+                  {[person.entity, person.phone].filter(Boolean).join(' · ')}
+                </span>
               </div>
               <div className="row-buttons">
                 <button

@@ -5,7 +5,7 @@ import { capitalize, formatTimestamp } from '../../../lib/format.ts'
 export function DiagnosisSection({ diagnosis }: { readonly diagnosis: DiagnosisResult }) {
   const { summary, nextStep, evidence, checked } = diagnosis
   const read = checked.filter(({ error }) => error === null).map(({ name }) => name)
-  const unread = checked.filter(({ error }) => error !== null)
+  const failedChecks = checked.filter(({ error }) => error !== null)
   return (
     <div className="stack">
       <h3>Diagnosis</h3>
@@ -23,7 +23,7 @@ export function DiagnosisSection({ diagnosis }: { readonly diagnosis: DiagnosisR
         <b>Next step:</b> {nextStep}
       </p>
       {read.length > 0 && <p className="dim">Checked: {read.join(', ')}</p>}
-      {unread.map(({ name, error }) => (
+      {failedChecks.map(({ name, error }) => (
         <p key={name} className="text-warn">
           Not checked: {name}. {error}
         </p>

@@ -70,13 +70,13 @@ function UnscopedPanel({ incident }: Props) {
 }
 
 /** An incident can outlive its investigation, and then has only the summary. */
-function NoFindings({ incident: { guess } }: Props) {
-  if (guess === null) {
+function NoFindings({ incident: { guess: suggestedCause } }: Props) {
+  if (suggestedCause === null) {
     return <p className="dim">Not investigated yet</p>
   }
   return (
     <p>
-      <b>Possible cause (suggested by a language model):</b> {guess}
+      <b>Possible cause (suggested by a language model):</b> {suggestedCause}
     </p>
   )
 }

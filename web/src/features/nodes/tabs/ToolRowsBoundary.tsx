@@ -42,21 +42,21 @@ export function ToolRowsBoundary<T>({
   }
   return (
     <QueryBoundary query={query} subject={subject}>
-      {({ items, notShown, unread }) => (
+      {({ items, notShown, unread: unavailable }) => (
         <>
-          {unread.length > 0 && (
+          {unavailable.length > 0 && (
             <Notice
               title={items.length === 0 ? `Cannot load ${subject}` : 'Some data could not be loaded'}
               tone="warn"
             >
-              {unread.map(({ what, why }) => (
-                <p key={what}>
-                  {what}: {why}
+              {unavailable.map(({ what: source, why: reason }) => (
+                <p key={source}>
+                  {source}: {reason}
                 </p>
               ))}
             </Notice>
           )}
-          {items.length === 0 && unread.length === 0 && <EmptyState title={`No ${subject}`} />}
+          {items.length === 0 && unavailable.length === 0 && <EmptyState title={`No ${subject}`} />}
           {items.length > 0 && children(items)}
           {notShown > 0 && <p className="dim">{formatCount(notShown, 'more row')} not shown</p>}
         </>

@@ -73,12 +73,12 @@ function GrantRow({ grant, onRevoke }: { grant: OAuthGrantView; onRevoke: () => 
         <span className="dim">
           Ceiling: <TierBadge tier={grant.ceiling} />
         </span>
-        {grant.scope && <span className="row-about">{describeScope(grant.scope)}</span>}
-        <span className="row-about">
+        {grant.scope && <span className="row-description">{describeScope(grant.scope)}</span>}
+        <span className="row-description">
           Connected by {grant.owner} through {grant.redirectHost}, {formatTimestamp(grant.createdAt)} ·{' '}
           {formatTokenLifetime(grant, currentMinute)}
         </span>
-        <span className="row-about">
+        <span className="row-description">
           Name in the audit log: <code>{grant.name}</code>
         </span>
       </div>

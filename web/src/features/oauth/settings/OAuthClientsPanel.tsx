@@ -66,11 +66,11 @@ const ClientRow = ({ client, onDelete }: { client: OAuthClientView; onDelete: ()
     <div className="row-main">
       <b>{client.name}</b>
       {!client.requirePkce && <Badge tone="warn">PKCE optional</Badge>}
-      <span className="row-about">
+      <span className="row-description">
         {client.createdBy === null ? 'Self-registered' : `Added by ${client.createdBy}`},{' '}
         {formatTimestamp(client.createdAt)} · Client ID <code>{client.id}</code>
       </span>
-      <span className="row-about">Redirects to {client.redirectUris.join(', ')}</span>
+      <span className="row-description">Redirects to {client.redirectUris.join(', ')}</span>
     </div>
     <RowButton label="Delete" subject={client.name} danger onClick={onDelete} />
   </li>

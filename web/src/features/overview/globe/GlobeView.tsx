@@ -20,8 +20,8 @@ function getTotals(clusters: readonly ClusterStatus[], sectors: readonly NodeSec
   const { total, templates } = countGuests(states.flatMap(({ guests }) => [...guests.values()]))
   const { running } = countGuests(liveStates.flatMap(({ guests }) => [...guests.values()]))
   const online = sectors.filter(({ state }) => state === 'online').length
-  const formatShare = (part: number, whole: number) =>
-    liveStates.length === 0 || whole === 0 ? UNKNOWN : `${part}/${whole}`
+  const formatShare = (part: number, total: number) =>
+    liveStates.length === 0 || total === 0 ? UNKNOWN : `${part}/${total}`
   return {
     nodes: formatShare(online, sectors.length),
     guests: formatShare(running, total),

@@ -11,7 +11,7 @@ export interface ProblemRow {
 
 /** The task named in the incident's evidence, otherwise the latest failed backup of its guest or node. */
 function findFailedBackup(incident: Incident, cluster: Cluster | null): string | undefined {
-  const fromEvidence = incident.evidence.find(({ what }) => what === 'task')?.seen
+  const fromEvidence = incident.evidence.find(({ what: label }) => label === 'task')?.seen
   if (fromEvidence !== undefined) {
     return fromEvidence
   }

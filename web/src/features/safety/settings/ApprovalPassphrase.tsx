@@ -8,12 +8,12 @@ import { TitledDialog } from '../../../components/TitledDialog.tsx'
 import type { KeywordView } from '../../../contract/rest.gen.ts'
 import { formatTime } from '../../../lib/format.ts'
 import { useHasRole } from '../../auth/store.ts'
-import { getKeywordStatus, updateKeyword } from '../api.ts'
+import { getPassphraseStatus, updatePassphrase } from '../api.ts'
 import { PassphraseForm } from './PassphraseForm.tsx'
 
 /** The status of the passphrase for ORANGE actions. Administrators can set or remove it. */
 export function ApprovalPassphrase() {
-  const query = useQuery({ queryKey: ['keyword'], queryFn: getKeywordStatus })
+  const query = useQuery({ queryKey: ['passphrase'], queryFn: getPassphraseStatus })
   const isAdmin = useHasRole('admin')
   const [successMessage, setSuccessMessage] = useState<string | null>(null)
   const [removing, setRemoving] = useState(false)
@@ -83,7 +83,7 @@ const PassphraseStatus = ({ status }: { status: KeywordView }) => (
 
 function RemovePassphraseDialog({ onClose, onDone }: { onClose: () => void; onDone: () => void }) {
   const [password, setPassword] = useState('')
-  const remove = useMutation({ mutationFn: () => updateKeyword(password, null), onSuccess: onDone })
+  const remove = useMutation({ mutationFn: () => updatePassphrase(password, null), onSuccess: onDone })
   const error = remove.error
   return (
     <TitledDialog title="Remove the approval passphrase?" onClose={onClose}>

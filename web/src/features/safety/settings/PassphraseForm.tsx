@@ -5,7 +5,7 @@ import { CurrentPasswordField, isPasswordError } from '../../../components/Curre
 import { Field } from '../../../components/Field.tsx'
 import { Form } from '../../../components/Form.tsx'
 import { messageForCode } from '../../../lib/messageForCode.ts'
-import { updateKeyword } from '../api.ts'
+import { updatePassphrase } from '../api.ts'
 
 interface Props {
   readonly isSet: boolean
@@ -20,7 +20,7 @@ export function PassphraseForm({ isSet, onSaved, onBack, extraActions }: Props) 
   const [visible, setVisible] = useState(false)
   const [password, setPassword] = useState('')
   const save = useMutation({
-    mutationFn: () => updateKeyword(password, passphrase),
+    mutationFn: () => updatePassphrase(password, passphrase),
     onSuccess: () => {
       setPassphrase('')
       setPassword('')

@@ -52,7 +52,7 @@ export function TargetRuleList({ list, title, description, view, onChanged }: Pr
               <div className="row-main">
                 <b>{formatTargets(rule)}</b>
                 <Badge>{source}</Badge>
-                {source === 'Runs Jarvis' && <span className="row-about">{rule.why}</span>}
+                {source === 'Runs Jarvis' && <span className="row-description">{rule.why}</span>}
               </div>
             </li>
           ))}
@@ -60,7 +60,7 @@ export function TargetRuleList({ list, title, description, view, onChanged }: Pr
             <li key={getRuleKey(rule)}>
               <div className="row-main">
                 <b>{formatTargets(rule)}</b>
-                {list === 'protected' && <span className="row-about">{rule.why}</span>}
+                {list === 'protected' && <span className="row-description">{rule.why}</span>}
               </div>
               {isAdmin && (
                 <RowButton

@@ -69,14 +69,14 @@ it('adds a rule once and changes only the given list', () => {
 })
 
 it('lists the guest that runs Jarvis as a read-only protected target', () => {
-  const [own, one, two] = [rule({ id: '1' }), rule({ id: '2' }), rule({ id: '3' })]
+  const [jarvisTargets, one, two] = [rule({ id: '1' }), rule({ id: '2' }), rule({ id: '3' })]
   const view = {
-    own: [own],
+    own: [jarvisTargets],
     configuredProtected: [one],
     configuredTwoPersons: [two],
   } as unknown as PolicyView
   expect(getReadOnlyRules(view, 'protected')).toEqual([
-    [own, 'Runs Jarvis'],
+    [jarvisTargets, 'Runs Jarvis'],
     [one, 'Configuration'],
   ])
   expect(getReadOnlyRules(view, 'twoPersons')).toEqual([[two, 'Configuration']])

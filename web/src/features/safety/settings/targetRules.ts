@@ -17,12 +17,13 @@ export interface RuleDraft {
   readonly value: string
   /** Empty for all clusters. */
   readonly cluster: string
+  /** The reason. Drafts are stored in the browser under this name. */
   readonly why: string
 }
 
 export const emptyRuleDraft: RuleDraft = { kind: 'guest', by: 'id', value: '', cluster: '', why: '' }
 
-export function toTargetRule({ kind, by, value, cluster, why }: RuleDraft): TargetRule {
+export function toTargetRule({ kind, by, value, cluster, why: reason }: RuleDraft): TargetRule {
   const matchField = getMatchFields(kind).includes(by) ? by : 'name'
   const valueFor = (field: MatchField) => (field === matchField ? value.trim() : null)
   return {
@@ -32,7 +33,7 @@ export function toTargetRule({ kind, by, value, cluster, why }: RuleDraft): Targ
     name: valueFor('name'),
     tag: valueFor('tag'),
     pool: valueFor('pool'),
-    why: why.trim() || 'it is listed in the settings',
+    why: reason.trim() || 'it is listed in the settings',
   }
 }
 
@@ -70,12 +71,12 @@ export const withoutRule =
 
 /** The rules that cannot be edited in the dashboard, each with its source. */
 export const getReadOnlyRules = (
-  { configuredProtected, configuredTwoPersons, own }: PolicyView,
+  { configuredProtected, configuredTwoPersons: configuredSecondApprover, own: jarvisTargets }: PolicyView,
   list: RuleListName,
 ): readonly (readonly [TargetRule, 'Runs Jarvis' | 'Configuration'])[] => {
-  const configured = list === 'protected' ? configuredProtected : configuredTwoPersons
+  const configured = list === 'protected' ? configuredProtected : configuredSecondApprover
   return [
-    ...(list === 'protected' ? own.map((rule) => [rule, 'Runs Jarvis'] as const) : []),
+    ...(list === 'protected' ? jarvisTargets.map((rule) => [rule, 'Runs Jarvis'] as const) : []),
     ...configured.map((rule) => [rule, 'Configuration'] as const),
   ]
 }

@@ -139,8 +139,8 @@ const ComponentRow = ({ part }: { readonly part: VoicePart }) => (
       <b>
         <StatusIcon {...getStatusIcon(part)} /> {part.name}
       </b>
-      <span className="row-about">{part.does}</span>
-      {part.lastError && <span className="row-about">The last request failed: {part.lastError}</span>}
+      <span className="row-description">{part.does}</span>
+      {part.lastError && <span className="row-description">The last request failed: {part.lastError}</span>}
       {part.install !== null && <CommandSnippet commands={[part.install]} />}
     </div>
   </li>

@@ -27,7 +27,7 @@ export default function AboutSettings() {
                         <StatusIcon {...statusAppearance(check.status)} label={check.status} />{' '}
                         {capitalize(check.name)}
                       </b>
-                      <span className="row-about">{check.description ?? check.status}</span>
+                      <span className="row-description">{check.description ?? check.status}</span>
                     </div>
                     <span className="mono dim">{formatMilliseconds(check.milliseconds)}</span>
                   </li>

@@ -67,7 +67,7 @@ export function MaintenanceWindows() {
                   <b>
                     {cluster}: {target === 'cluster' ? 'entire cluster' : target}
                   </b>
-                  <span className="row-about">
+                  <span className="row-description">
                     {repeat && formatRepeat(repeat)}
                     From {formatTimestamp(from)} until{' '}
                     {until === null ? 'ended manually' : formatTimestamp(until)} ·{' '}

@@ -54,7 +54,7 @@ function Thresholds({ measures, settings }: SettingsPage) {
           <li key={measure.name}>
             <span className="row-main">
               <b>{formatMeasureName(measure.name)}</b>
-              <span className="row-about">
+              <span className="row-description">
                 {formatThreshold(measure.now, measure)}
                 {settings.limits[measure.name] && ' · Customized'}
               </span>
@@ -77,7 +77,7 @@ function Thresholds({ measures, settings }: SettingsPage) {
               <li key={`${target} ${measure.name}`}>
                 <span className="row-main">
                   <b>{target}</b>
-                  <span className="row-about">
+                  <span className="row-description">
                     {formatMeasureName(measure.name)} · {formatThreshold(threshold, measure)}
                   </span>
                 </span>

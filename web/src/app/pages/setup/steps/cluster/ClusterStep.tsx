@@ -34,7 +34,7 @@ export default function ClusterStep({ onDone, onBack }: StepProps) {
   if (form === 'demo') {
     return <DemoClusterForm onAdded={onAdded} onBack={closeForm} />
   }
-  const keepDescription = 'You can add clusters later under Settings → Clusters.'
+  const description = 'You can add clusters later under Settings → Clusters.'
   return (
     <QueryBoundary subject="clusters" query={query}>
       {(listings) => (
@@ -45,7 +45,7 @@ export default function ClusterStep({ onDone, onBack }: StepProps) {
               <p>Jarvis is monitoring {listings.map(({ name }) => name).join(', ')}.</p>
               <OptionButton
                 title={hasRealClusters ? 'Keep current' : 'Keep the demo'}
-                description={keepDescription}
+                description={description}
                 onClick={onDone}
               />
             </>

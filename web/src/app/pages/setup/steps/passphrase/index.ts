@@ -5,5 +5,5 @@ export default defineStep({
   id: 'keyword',
   order: 20,
   title: 'Approval passphrase',
-  view: lazy(() => import('./KeywordStep.tsx')),
+  view: lazy(() => import('./PassphraseStep.tsx')),
 })

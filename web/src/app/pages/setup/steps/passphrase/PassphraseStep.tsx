@@ -1,13 +1,13 @@
 import { useQuery } from '@tanstack/react-query'
 import { QueryBoundary } from '../../../../../components/QueryBoundary.tsx'
 import { StatusIcon } from '../../../../../components/StatusIcon.tsx'
-import { getKeywordStatus } from '../../../../../features/safety/api.ts'
+import { getPassphraseStatus } from '../../../../../features/safety/api.ts'
 import { PassphraseForm } from '../../../../../features/safety/settings/PassphraseForm.tsx'
 import type { StepProps } from '../../step.ts'
 
 /** Optionally sets the approval passphrase. */
-export default function KeywordStep({ onDone, onBack }: StepProps) {
-  const query = useQuery({ queryKey: ['keyword'], queryFn: getKeywordStatus })
+export default function PassphraseStep({ onDone, onBack }: StepProps) {
+  const query = useQuery({ queryKey: ['passphrase'], queryFn: getPassphraseStatus })
   return (
     <QueryBoundary subject="the passphrase status" query={query} lines={3}>
       {(status) => (

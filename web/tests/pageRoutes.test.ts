@@ -2,11 +2,11 @@ import { expect, it } from 'vitest'
 import { sections } from '../src/app/pages/settings/sections.ts'
 import { steps } from '../src/app/pages/setup/steps.ts'
 import { pages } from '../src/app/routing/pages.ts'
-import places from './support/places.json'
+import routes from './support/pageRoutes.json'
 import { matchRoute } from './support/routes.ts'
 
 // axe and Lighthouse visit these paths, so a page without a row would never be checked.
-const paths = places.map(({ path }) => path.replaceAll(/[{}]/g, ''))
+const paths = routes.map(({ path }) => path.replaceAll(/[{}]/g, ''))
 
 it('lists every page', () => {
   const listed = new Set(paths.map((path) => matchRoute(path).pageId))
