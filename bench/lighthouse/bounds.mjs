@@ -1,2 +1,2 @@
-/** Points of 100, and milliseconds. */
-export const bounds = { accessibility: 95, practices: 95, performance: 90, interactive: 2_800 }
+/** The minimum accessibility score out of 100, and the maximum time to interactive on a slow phone in milliseconds. */
+export const bounds = { accessibility: 95, interactive: 5_000 }

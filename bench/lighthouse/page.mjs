@@ -25,7 +25,7 @@ results worse, so a page that misses a bound is measured up to three times and t
 
 ## Desktop
 
-Scores out of 100. Bounds: accessibility ≥ ${bounds.accessibility}, best practices ≥ ${bounds.practices}, performance ≥ ${bounds.performance}.
+Scores out of 100. Bound: accessibility ≥ ${bounds.accessibility}.
 
 ${table(
   ['Page', 'Accessibility', 'Best practices', 'Performance', 'First contentful paint', 'Largest contentful paint', 'Total blocking time', 'Layout shift'],
@@ -44,7 +44,7 @@ ${table(
 
 ## 5,000 guests
 
-Read from Chromium's trace by \`web/bench/fleet.spec.ts\`, which defines the bounds. A long task takes 50 ms or more.
+Read from Chromium's trace by \`web/bench/fleet.spec.ts\`, which bounds only the time to open a page.
 \`bench/run.sh --only browser\` runs the browser benchmarks without Lighthouse.
 
 ${table(['Measurement', 'Result', 'Bound'], fleet)}

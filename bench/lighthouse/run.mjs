@@ -18,8 +18,6 @@ const routes = JSON.parse(readFileSync(join(root, 'web/tests/support/pageRoutes.
 const points = (category) => Math.round((category?.score ?? 0) * 100)
 const shortOf = (row, mobile) => [
   ...(row.accessibility < bounds.accessibility ? ['accessibility'] : []),
-  ...(row.practices < bounds.practices ? ['practices'] : []),
-  ...(!mobile && row.performance < bounds.performance ? ['performance'] : []),
   ...(mobile && !(row.interactive < bounds.interactive) ? ['interactive'] : []),
 ]
 

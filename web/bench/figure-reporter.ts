@@ -8,7 +8,7 @@ export default class FigureReporter implements Reporter {
     for (const { type, description } of result.annotations) {
       if (type === 'figure' && description) {
         const [name, value, bound] = description.split('\t')
-        this.lines.push(`  ${name}: ${value} (bound ${bound ?? 'none'})\n`)
+        this.lines.push(`  ${name}: ${value} (bound ${bound})\n`)
       }
     }
   }

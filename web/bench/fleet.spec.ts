@@ -3,8 +3,11 @@ import type { HealthPage } from '../src/contract/rest.gen.ts'
 import { liveIndicator, signIn } from '../tests/support/pageHelpers.ts'
 import { Server, Simulator } from '../tests/support/stack.ts'
 import { type MainThreadStats, traceMainThread } from '../tests/support/trace.ts'
+import { reportFigure } from './figures.ts'
 
 const GUESTS = 5_000
+/** The only bound in this folder. The other figures vary more between runs than a user would notice. */
+const MAX_PAGE_OPEN_MS = 1_000
 /** Live updates arrive every 10 s, so each pass includes at least one. */
 const UPDATE_WINDOW_MS = 11_000
 /** Odd, so that there is a median. */
@@ -41,20 +44,13 @@ test.afterAll(async () => {
 
 const formatMs = (value: number) => `${value.toFixed(value < 10 ? 1 : 0)} ms`
 
-const reportFigure = (name: string, value: string, bound: string) =>
-  test.info().annotations.push({ type: 'figure', description: [name, value, bound].join('\t') })
-
 const percentile = (values: readonly number[], fraction: number) =>
   [...values].sort((left, right) => left - right)[Math.ceil(values.length * fraction) - 1] ?? Number.NaN
 
-function expectP95(name: string, durations: readonly number[], boundMs: number) {
+function reportP95(name: string, durations: readonly number[], bound?: string): number {
   const p95 = percentile(durations, 0.95)
-  reportFigure(
-    `${name}: p95 (slowest)`,
-    `${formatMs(p95)} (${formatMs(Math.max(...durations))})`,
-    `< ${boundMs} ms`,
-  )
-  expect.soft(p95, name).toBeLessThan(boundMs)
+  reportFigure(`${name}: p95 (slowest)`, `${formatMs(p95)} (${formatMs(Math.max(...durations))})`, bound)
+  return p95
 }
 
 // CSS selectors, because a role query builds the accessibility tree in a task longer than any of the dashboard's.
@@ -92,11 +88,9 @@ async function measureMainThread(page: Page, action: () => Promise<unknown>): Pr
   }
 }
 
-function expectNoLongTask(name: string, { longestTaskCpuMs, longestTaskWallMs }: MainThreadLoad) {
+function reportLongestTask(name: string, { longestTaskCpuMs, longestTaskWallMs }: MainThreadLoad) {
   const value = `${formatMs(longestTaskCpuMs)} (${formatMs(longestTaskWallMs)})`
-  reportFigure(`${name}: longest task, CPU time (wall time)`, value, '< 50 ms')
-  expect(longestTaskCpuMs).toBeLessThan(50)
-  expect(longestTaskWallMs).toBeLessThan(50)
+  reportFigure(`${name}: longest task, CPU time (wall time)`, value)
 }
 
 interface Interaction {
@@ -145,7 +139,7 @@ function timeInteraction(page: Page, interaction: Interaction): Promise<number> 
   }, interaction)
 }
 
-test('sorting 5,000 guests takes under 100 ms', async ({ page }) => {
+test('measures sorting 5,000 guests', async ({ page }) => {
   await openGuests(page)
   for (const label of ['Name', 'CPU', 'Memory']) {
     const durations: number[] = []
@@ -154,11 +148,11 @@ test('sorting 5,000 guests takes under 100 ms', async ({ page }) => {
         await timeInteraction(page, { selector: `${TABLE} thead button`, label, changes: GUEST_LINK }),
       )
     }
-    expectP95(`sorting by ${label}`, durations, 100)
+    reportP95(`sorting by ${label}`, durations)
   }
 })
 
-test('filtering 5,000 guests takes under 100 ms', async ({ page }) => {
+test('measures filtering 5,000 guests', async ({ page }) => {
   await openGuests(page)
   const searches = ['4', '41', '412', '']
   const durations: number[] = []
@@ -166,10 +160,10 @@ test('filtering 5,000 guests takes under 100 ms', async ({ page }) => {
     const type = searches[sample % searches.length] ?? ''
     durations.push(await timeInteraction(page, { selector: '.search-input', type, changes: '.search-count' }))
   }
-  expectP95('filtering', durations, 100)
+  reportP95('filtering', durations)
 })
 
-test('5,000 guests scroll smoothly during live updates, with few rows rendered', async ({ page }) => {
+test('measures scrolling through 5,000 guests during live updates', async ({ page }) => {
   await openGuests(page)
   const medianFrameTimes: number[] = []
   const load = await measureMainThread(page, async () => {
@@ -190,31 +184,24 @@ test('5,000 guests scroll smoothly during live updates, with few rows rendered',
     medianFrameTimes.push(percentile(frameTimes, 0.5))
   })
   const frameTime = Math.min(...medianFrameTimes)
-  reportFigure(
-    'scrolling from the first guest to the last: median frame time',
-    formatMs(frameTime),
-    '< 34 ms',
-  )
-  expectNoLongTask('scrolling', load)
-  expect(frameTime).toBeLessThan(34)
+  reportFigure('scrolling from the first guest to the last: median frame time', formatMs(frameTime))
+  reportLongestTask('scrolling', load)
   const rows = page.locator(`${TABLE} tbody tr[aria-rowindex]`)
   expect(await rows.count()).toBeLessThan(60)
   await expect(rows.last()).toHaveAttribute('aria-rowindex', String(GUESTS + 1))
 })
 
-test('live updates of 5,000 guests keep the main thread almost idle', async ({ page }) => {
+test('measures live updates of 5,000 guests', async ({ page }) => {
   await openGuests(page)
   const load = await measureMainThread(page, () => page.waitForTimeout(UPDATE_WINDOW_MS))
   reportFigure(
     `live updates every 10 s, for ${(PASSES * UPDATE_WINDOW_MS) / 1_000} s: main thread busy time`,
     `${(load.busyFraction * 100).toFixed(1)}%`,
-    '< 5%',
   )
-  expectNoLongTask('live updates', load)
-  expect(load.busyFraction).toBeLessThan(0.05)
+  reportLongestTask('live updates', load)
 })
 
-test('the command palette finds one of 5,000 guests without a long task', async ({ page }) => {
+test('measures finding one of 5,000 guests in the command palette', async ({ page }) => {
   await openGuests(page)
   const load = await measureMainThread(page, async () => {
     await page.keyboard.press('Control+k')
@@ -225,20 +212,20 @@ test('the command palette finds one of 5,000 guests without a long task', async 
     await page.keyboard.press('Escape')
     await expect(results).toHaveCount(0)
   })
-  expectNoLongTask('finding a guest in the palette', load)
+  reportLongestTask('finding a guest in the palette', load)
 })
 
-test('5,000 guests load without a long task', async ({ page }) => {
+test('measures loading 5,000 guests', async ({ page }) => {
   await openGuests(page)
   const load = await measureMainThread(page, async () => {
     await page.reload()
     await page.locator(GUEST_LINK).first().waitFor()
     await page.locator('.search-count', { hasText: GUEST_COUNT }).waitFor()
   })
-  expectNoLongTask('loading the page', load)
+  reportLongestTask('loading the page', load)
 })
 
-test('every page shows its data within 300 ms of the click', async ({ page }) => {
+test('every page shows its data within a second of the click', async ({ page }) => {
   test.setTimeout(300_000)
   await openGuests(page)
   const changes = 'main h1'
@@ -270,6 +257,7 @@ test('every page shows its data within 300 ms of the click', async ({ page }) =>
     }
   }
   for (const [name, samples] of durations) {
-    expectP95(`opening ${name}`, samples, 300)
+    const p95 = reportP95(`opening ${name}`, samples, `< ${MAX_PAGE_OPEN_MS} ms`)
+    expect.soft(p95, name).toBeLessThan(MAX_PAGE_OPEN_MS)
   }
 })

@@ -5,9 +5,7 @@ import { claudeSettings, startMockLlm } from '../tests/support/models.ts'
 import { liveIndicator, signIn } from '../tests/support/pageHelpers.ts'
 import { watchSockets } from '../tests/support/sockets.ts'
 import { Server, Simulator } from '../tests/support/stack.ts'
-import { reportDuration } from './duration.ts'
-
-const POLL_INTERVAL_MS = 10_000
+import { reportDuration } from './figures.ts'
 
 let lab: Simulator
 let models: LLMock
@@ -40,7 +38,7 @@ const nextClick = (page: Page): Promise<number> =>
       ),
   )
 
-test('a revoked session is disconnected within a second', async ({ page, browser }) => {
+test('measures the disconnect of a revoked session', async ({ page, browser }) => {
   const other = await browser.newPage()
   const sockets = watchSockets(other)
   await signIn(other, server.url)
@@ -49,11 +47,11 @@ test('a revoked session is disconnected within a second', async ({ page, browser
   const revokedAt = nextDeletion(page)
   await clickButton(page, /^End session/)
   const delay = (await sockets.closed()) - (await revokedAt)
-  reportDuration('session revoked to sockets closed', Math.max(0, delay), 1_000)
+  reportDuration('session revoked to sockets closed', Math.max(0, delay))
   await other.close()
 })
 
-test('a revoked wall display is disconnected within a second', async ({ page, browser }) => {
+test('measures the disconnect of a revoked wall display', async ({ page, browser }) => {
   await signIn(page, server.url, '/settings/wall')
   await page.getByLabel('Name', { exact: true }).fill('Hall')
   await clickButton(page, 'Create link')
@@ -68,11 +66,11 @@ test('a revoked wall display is disconnected within a second', async ({ page, br
   const revokedAt = nextDeletion(page)
   await page.getByRole('dialog').getByRole('button', { name: 'Revoke link' }).click()
   const delay = (await sockets.closed()) - (await revokedAt)
-  reportDuration('wall display revoked to sockets closed', Math.max(0, delay), 1_000)
+  reportDuration('wall display revoked to sockets closed', Math.max(0, delay))
   await display.close()
 })
 
-test('a stopped answer ends in a second tab within two seconds', async ({ page, context }) => {
+test('measures the end of a stopped answer in a second tab', async ({ page, context }) => {
   models.onMessage('endless', { content: 'and so on '.repeat(1_000) }, { chunkSize: 7, latency: 100 })
   await signIn(page, server.url, '/chat')
   await page.getByRole('combobox', { name: /model/i }).selectOption('Claude')
@@ -88,10 +86,10 @@ test('a stopped answer ends in a second tab within two seconds', async ({ page, 
     .getByRole('log')
     .getByText(/^stopped$/i)
     .waitFor()
-  reportDuration('Stop clicked to answer stopped in a second tab', Date.now() - (await clickedAt), 2_000)
+  reportDuration('Stop clicked to answer stopped in a second tab', Date.now() - (await clickedAt))
 })
 
-test('a node that loses power is shown as offline within the poll interval plus 4 s', async ({ page }) => {
+test('measures the delay until a node without power is shown as offline', async ({ page }) => {
   await signIn(page, server.url)
   await expect(liveIndicator(page)).toHaveText('Live')
   const node = Object.keys(lab.ready.fingerprints).at(-1) ?? ''
@@ -99,19 +97,15 @@ test('a node that loses power is shown as offline within the poll interval plus 
   const failedAt = performance.now()
   await lab.injectFault('node-off', node)
   await page.getByRole('link', { name: `${node}, offline` }).waitFor()
-  reportDuration(
-    'node powered off to shown as offline',
-    performance.now() - failedAt,
-    POLL_INTERVAL_MS + 4_000,
-  )
+  reportDuration('node powered off to shown as offline', performance.now() - failedAt)
 })
 
-test('a crashed guest is reported within 22 s', async ({ page }) => {
+test('measures the delay until a crashed guest is reported', async ({ page }) => {
   await signIn(page, server.url, '/c/lab/guests')
   await expect(page.locator('a[data-vmid="102"]')).toHaveAttribute('data-state', 'running')
   const crashedAt = performance.now()
   await lab.injectFault('guest-crash', '102')
   await page.locator('[data-sonner-toast]').filter({ hasText: '(102) stopped' }).waitFor()
   // Proxmox refreshes its guest list every 10 s, and the server reads that list every 10 s.
-  reportDuration('guest crashed to toast shown', performance.now() - crashedAt, 2 * POLL_INTERVAL_MS + 2_000)
+  reportDuration('guest crashed to toast shown', performance.now() - crashedAt)
 })

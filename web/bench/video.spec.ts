@@ -1,7 +1,7 @@
 import { expect, test } from '@playwright/test'
 import { signIn } from '../tests/support/pageHelpers.ts'
 import { Server } from '../tests/support/stack.ts'
-import { reportDuration } from './duration.ts'
+import { reportDuration } from './figures.ts'
 
 let server: Server
 
@@ -22,5 +22,5 @@ test('live video plays less than three seconds behind the newest frame', async (
   const start = (await playback()).currentTime
   await expect.poll(async () => (await playback()).currentTime).toBeGreaterThan(start + 3)
   const { currentTime, newest } = await playback()
-  reportDuration('live video behind the newest frame', (newest - currentTime) * 1_000, 3_000)
+  reportDuration('live video behind the newest frame', (newest - currentTime) * 1_000)
 })

@@ -8,7 +8,7 @@ import { HeaderCell } from './table/HeaderCell.tsx'
 import { useRowSelection } from './table/useRowSelection.ts'
 import { collator, useSortedRows } from './table/useSortedRows.ts'
 import { useVisibleColumns } from './table/useVisibleColumns.ts'
-import { type RowOptions, VirtualBody } from './table/VirtualBody.tsx'
+import { type MeasureRow, VirtualBody } from './table/VirtualBody.tsx'
 import './table/data-table.css'
 
 export type { Column, Sort }
@@ -30,11 +30,6 @@ interface Props<T> {
   readonly toolbar?: ReactNode
   readonly toolbarEnd?: ReactNode
   readonly groupBy?: ((row: T) => string) | undefined
-  /**
-   * Makes a long table reuse its rows for other data, and show only row headers during very fast scrolling.
-   * Only for rows of equal height whose cells keep no state about their row.
-   */
-  readonly recycleRows?: boolean | undefined
   readonly selection?: ReadonlySet<string> | undefined
   readonly onSelectionChange?: ((ids: Set<string>) => void) | undefined
   /** Names a row's checkbox. */
@@ -112,21 +107,10 @@ function Table<T extends object>(props: TableProps<T>) {
   )
   const { selectRow, selectRows } = useRowSelection(ids, selection, props.onSelectionChange)
   const selectedCount = selection?.size ? ids.filter((id) => selection.has(id)).length : 0
-  const isLong = rows.length > MAX_UNVIRTUALIZED_ROWS
-  // A table that reuses its rows stays virtual when a filter shortens it, because switching creates every row again.
-  const [staysVirtual, setStaysVirtual] = useState(false)
-  if (isLong && props.recycleRows && !staysVirtual) {
-    setStaysVirtual(true)
-  }
-  const virtual = isLong || staysVirtual
+  const virtual = rows.length > MAX_UNVIRTUALIZED_ROWS
   const columnCount = visibleColumns.length + (selection ? 1 : 0)
 
-  const getLineId = (position: number) => {
-    const line = lines[position]
-    return line && 'row' in line ? `row:${getRowId(line.row)}` : `group:${line?.group}`
-  }
-
-  const renderRow = (position: number, { key, preview = false, measure }: RowOptions) => {
+  const renderRow = (position: number, measure?: MeasureRow) => {
     const line = lines[position]
     const index = virtual ? position : undefined
     if (!line) {
@@ -150,13 +134,12 @@ function Table<T extends object>(props: TableProps<T>) {
     const id = getRowId(line.row)
     return (
       <DataRow
-        key={key}
+        key={`row:${id}`}
         id={id}
         row={line.row}
         columns={visibleColumns}
         tone={props.rowTone?.(line.row)}
         index={index}
-        preview={preview}
         measure={measure}
         label={props.getRowLabel?.(line.row) ?? id}
         selected={selection?.has(id)}
@@ -194,15 +177,9 @@ function Table<T extends object>(props: TableProps<T>) {
         </tr>
       </thead>
       {virtual ? (
-        <VirtualBody
-          count={lines.length}
-          columnCount={columnCount}
-          getId={getLineId}
-          recycleRows={props.recycleRows ?? false}
-          renderRow={renderRow}
-        />
+        <VirtualBody count={lines.length} columnCount={columnCount} renderRow={renderRow} />
       ) : (
-        <tbody>{lines.map((_, position) => renderRow(position, { key: getLineId(position) }))}</tbody>
+        <tbody>{lines.map((_, position) => renderRow(position))}</tbody>
       )}
     </table>
   )

@@ -3,8 +3,6 @@ import { type ReactNode, type SyntheticEvent, useRef, useState } from 'react'
 import { flushSync } from 'react-dom'
 
 interface Props {
-  /** Identifies what the menu acts on. A change closes the menu. */
-  readonly targetId: string
   readonly label: string
   /** A `Menu` with the same label and the default button. */
   readonly children: ReactNode
@@ -13,19 +11,16 @@ interface Props {
 const ICON = <Ellipsis size={16} />
 
 /** Shows a plain button in place of a menu until it is first opened, because a menu is slow to mount. */
-export function LazyMenu({ targetId, label, children }: Props) {
+export function LazyMenu({ label, children }: Props) {
   const container = useRef<HTMLSpanElement>(null)
-  const [activeId, setActiveId] = useState<string | null>(null)
-  if (activeId !== null && activeId !== targetId) {
-    setActiveId(null)
-  }
+  const [isActive, setIsActive] = useState(false)
 
   // The menu's own button receives a copy of the event, so it opens as it does for that mouse button or key.
   const activate = (event: SyntheticEvent, copy: Event) => {
     event.preventDefault()
     event.stopPropagation()
     const hadFocus = document.activeElement === event.currentTarget
-    flushSync(() => setActiveId(targetId))
+    flushSync(() => setIsActive(true))
     const trigger = container.current?.querySelector('button')
     if (hadFocus) {
       trigger?.focus()
@@ -35,7 +30,7 @@ export function LazyMenu({ targetId, label, children }: Props) {
 
   return (
     <span ref={container}>
-      {activeId === targetId ? (
+      {isActive ? (
         children
       ) : (
         <button

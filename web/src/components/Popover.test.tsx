@@ -1,6 +1,5 @@
 import { cleanup, fireEvent, render, screen, waitFor } from '@testing-library/react'
 import { afterEach, expect, it } from 'vitest'
-import './ActivePopover.tsx'
 import { Popover } from './Popover.tsx'
 
 afterEach(cleanup)

@@ -1,39 +1,35 @@
-import { type ComponentType, useEffect, useState } from 'react'
-import type { PopoverProps } from './ActivePopover.tsx'
+import { Popover as BasePopover } from '@base-ui/react/popover'
+import { type MouseEvent, type ReactNode, useState } from 'react'
 
-let loaded: ComponentType<PopoverProps> | null = null
-
-/** Loads the popover library, which is kept out of the first load. A failure is retried on the next click. */
-async function preloadPopover(): Promise<void> {
-  loaded ??= await import('./ActivePopover.tsx').then(
-    (module) => module.ActivePopover,
-    () => null,
-  )
+interface Props {
+  readonly label: string
+  /** The content of the button. */
+  readonly trigger: ReactNode
+  /** The class of the button. */
+  readonly className?: string | undefined
+  readonly children: ReactNode
 }
 
 /** A button that opens a floating panel. A click on a link or on `[data-close]` closes the panel. */
-export function Popover({ className = 'chip', ...props }: PopoverProps) {
-  const [Active, setActive] = useState<typeof loaded>(null)
-  useEffect(() => void preloadPopover(), [])
-  if (Active) {
-    return <Active className={className} {...props} />
-  }
-  const open = async () => {
-    if (!loaded) {
-      await preloadPopover()
+export function Popover({ label, trigger, className = 'chip', children }: Props) {
+  const [open, setOpen] = useState(false)
+  const closeOnSelection = ({ target }: MouseEvent) => {
+    if (target instanceof Element && target.closest('a[href], [data-close]')) {
+      setOpen(false)
     }
-    setActive(() => loaded)
   }
   return (
-    <button
-      type="button"
-      className={className}
-      aria-label={props.label}
-      aria-haspopup="dialog"
-      aria-expanded={false}
-      onClick={() => void open()}
-    >
-      {props.trigger}
-    </button>
+    <BasePopover.Root open={open} onOpenChange={setOpen}>
+      <BasePopover.Trigger className={className} aria-label={label}>
+        {trigger}
+      </BasePopover.Trigger>
+      <BasePopover.Portal>
+        <BasePopover.Positioner className="floating" align="end" sideOffset={6} collisionPadding={12}>
+          <BasePopover.Popup className="popover-sheet" aria-label={label} onClick={closeOnSelection}>
+            {children}
+          </BasePopover.Popup>
+        </BasePopover.Positioner>
+      </BasePopover.Portal>
+    </BasePopover.Root>
   )
 }

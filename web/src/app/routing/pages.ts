@@ -114,7 +114,7 @@ export const pages: readonly PageDefinition[] = [
     role: 'viewer',
   }),
   appPage('home', '/home', () => import('../../features/home/HomePage.tsx')),
-  appPage('cameras', '/cameras/{-$tab}', () => import('../../features/cameras/CamerasPage.tsx')),
+  appPage('cameras', '/cameras/{-$selection}', () => import('../../features/cameras/CamerasPage.tsx')),
   appPage('tools', '/tools/{-$tool}', () => import('../../features/tools/ToolsPage.tsx')),
   appPage(
     'console',

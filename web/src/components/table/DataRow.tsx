@@ -9,8 +9,6 @@ interface Props<T> {
   /** The position in a virtualized table. */
   readonly index: number | undefined
   readonly measure: ((element: HTMLTableRowElement | null) => void) | undefined
-  /** Renders only the row header. */
-  readonly preview: boolean
   readonly label: string
   /** Undefined if the table has no selection. */
   readonly selected: boolean | undefined
@@ -22,12 +20,8 @@ function renderCell<T>({ cell, value }: Column<T>, row: T): ReactNode {
 }
 
 // Separate from the row, so the cells do not render again when only the row's position or selection changes.
-const Cells = memo(function Cells<T>({
-  row,
-  columns,
-  preview,
-}: Pick<Props<T>, 'row' | 'columns' | 'preview'>) {
-  const renderColumn = (column: Column<T>) => {
+const Cells = memo(function Cells<T>({ row, columns }: Pick<Props<T>, 'row' | 'columns'>) {
+  return columns.map((column) => {
     const Cell = column.rowHeader ? 'th' : 'td'
     return (
       <Cell
@@ -39,23 +33,11 @@ const Cells = memo(function Cells<T>({
         {renderCell(column, row)}
       </Cell>
     )
-  }
-  const header = preview ? columns.find((column) => column.rowHeader) : undefined
-  if (!header) {
-    return columns.map(renderColumn)
-  }
-  const before = columns.indexOf(header)
-  const after = columns.length - before - 1
-  // The header keeps its key, so it keeps the focus when the other cells arrive.
-  return [
-    before > 0 && <td key="preview:before" colSpan={before} />,
-    renderColumn(header),
-    after > 0 && <td key="preview:after" colSpan={after} />,
-  ]
-}) as <T>(props: Pick<Props<T>, 'row' | 'columns' | 'preview'>) => ReactNode
+  })
+}) as <T>(props: Pick<Props<T>, 'row' | 'columns'>) => ReactNode
 
 export const DataRow = memo(function DataRow<T>(props: Props<T>) {
-  const { id, row, columns, tone, index, preview, measure, label, selected, onSelect } = props
+  const { id, row, columns, tone, index, measure, label, selected, onSelect } = props
   // A new function for each position makes the virtualizer measure a row again after it moves.
   const ref = useCallback(
     (element: HTMLTableRowElement | null) => {
@@ -70,7 +52,6 @@ export const DataRow = memo(function DataRow<T>(props: Props<T>) {
       ref={ref}
       data-index={index}
       aria-rowindex={index === undefined ? undefined : index + 2}
-      aria-busy={preview || undefined}
       data-tone={tone}
       data-selected={selected || undefined}
     >
@@ -86,7 +67,7 @@ export const DataRow = memo(function DataRow<T>(props: Props<T>) {
           />
         </td>
       )}
-      <Cells row={row} columns={columns} preview={preview} />
+      <Cells row={row} columns={columns} />
     </tr>
   )
 }) as <T>(props: Props<T>) => ReactNode

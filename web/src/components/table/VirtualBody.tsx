@@ -1,25 +1,18 @@
 import { useWindowVirtualizer } from '@tanstack/react-virtual'
 import { type ReactNode, useDeferredValue, useLayoutEffect, useRef, useState } from 'react'
-import { useRowSlots } from './useRowSlots.ts'
 
 const ROW_HEIGHT = 30
 
-export interface RowOptions {
-  readonly key: string | number
-  readonly preview?: boolean | undefined
-  readonly measure?: ((element: HTMLTableRowElement | null) => void) | undefined
-}
+export type MeasureRow = (element: HTMLTableRowElement | null) => void
 
 interface Props {
   readonly count: number
   readonly columnCount: number
-  readonly getId: (index: number) => string
-  readonly recycleRows: boolean
-  readonly renderRow: (index: number, options: RowOptions) => ReactNode
+  readonly renderRow: (index: number, measure: MeasureRow) => ReactNode
 }
 
 /** A table body that renders only the rows near the window's viewport. */
-export function VirtualBody({ count, columnCount, getId, recycleRows, renderRow }: Props) {
+export function VirtualBody({ count, columnCount, renderRow }: Props) {
   const body = useRef<HTMLTableSectionElement>(null)
   const [scrollMargin, setScrollMargin] = useState(0)
   // Content above the table can change its height at any time.
@@ -45,23 +38,12 @@ export function VirtualBody({ count, columnCount, getId, recycleRows, renderRow 
   // The first rows render in the background, so that opening a page does not block input.
   const showRows = useDeferredValue(true, false)
   const items = showRows ? virtualizer.getVirtualItems() : []
-  const slots = useRowSlots(
-    recycleRows ? items.map((item) => getId(item.index)) : [],
-    body,
-    virtualizer.isScrolling,
-  )
   const start = (items[0]?.start ?? scrollMargin) - scrollMargin
   const end = (items.at(-1)?.end ?? scrollMargin) - scrollMargin
   return (
     <tbody ref={body}>
       <Spacer height={start} columnCount={columnCount} />
-      {items.map(({ index }, position) =>
-        renderRow(index, {
-          key: slots[position]?.key ?? getId(index),
-          preview: slots[position]?.preview,
-          measure: virtualizer.measureElement,
-        }),
-      )}
+      {items.map(({ index }) => renderRow(index, virtualizer.measureElement))}
       <Spacer height={virtualizer.getTotalSize() - end} columnCount={columnCount} />
     </tbody>
   )

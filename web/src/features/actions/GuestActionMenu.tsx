@@ -20,7 +20,7 @@ export function GuestActionMenu({ cluster, guest }: Props) {
     return null
   }
   return (
-    <LazyMenu targetId={`${cluster}/${guest.vmid}`} label={getLabel(guest)}>
+    <LazyMenu label={getLabel(guest)}>
       <ActiveMenu cluster={cluster} guest={guest} />
     </LazyMenu>
   )

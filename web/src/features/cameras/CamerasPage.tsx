@@ -32,12 +32,12 @@ const getCameraStatus = ({ enabled, online }: CameraView) => {
   return online ? 'online' : 'offline'
 }
 
-export default function CamerasPage({ params: { tab } }: PageProps) {
+export default function CamerasPage({ params: { selection } }: PageProps) {
   const query = useCameras()
   const tabs = [
-    { title: 'Live', href: '/cameras', current: tab !== EVENTS_TAB && tab !== FACES_TAB },
-    { title: 'Events', href: `/cameras/${EVENTS_TAB}`, current: tab === EVENTS_TAB },
-    { title: 'Faces', href: `/cameras/${FACES_TAB}`, current: tab === FACES_TAB },
+    { title: 'Live', href: '/cameras', current: selection !== EVENTS_TAB && selection !== FACES_TAB },
+    { title: 'Events', href: `/cameras/${EVENTS_TAB}`, current: selection === EVENTS_TAB },
+    { title: 'Faces', href: `/cameras/${FACES_TAB}`, current: selection === FACES_TAB },
   ]
   return (
     <Page title="Cameras">
@@ -51,10 +51,10 @@ export default function CamerasPage({ params: { tab } }: PageProps) {
                   <p>{view.trouble}</p>
                 </Notice>
               )}
-              {tab === EVENTS_TAB && <DetectionList cameras={view.cameras} />}
-              {tab === FACES_TAB && <FaceList cameras={view.cameras} />}
-              {tab !== EVENTS_TAB && tab !== FACES_TAB && (
-                <LiveCameras view={view} selectedName={tab ?? null} />
+              {selection === EVENTS_TAB && <DetectionList cameras={view.cameras} />}
+              {selection === FACES_TAB && <FaceList cameras={view.cameras} />}
+              {selection !== EVENTS_TAB && selection !== FACES_TAB && (
+                <LiveCameras view={view} selectedName={selection ?? null} />
               )}
             </>
           ) : (

@@ -112,7 +112,6 @@ export function GuestTable({ cluster, node }: Props) {
         getRowLabel={getRowLabel}
         rowTone={getRowTone}
         groupBy={groupBy}
-        recycleRows
         sort={sort}
         onSortChange={(next) => setParams({ sort: formatSort(next) })}
         selection={isOperator ? selection : undefined}
