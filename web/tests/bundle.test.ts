@@ -2,13 +2,15 @@
 import { resolve } from 'node:path'
 import { gzipSync } from 'node:zlib'
 import { build, type Rollup } from 'vite'
-import { beforeAll, expect, it } from 'vitest'
+import { beforeAll, expect, it, vi } from 'vitest'
 
 /** The `page-gzip` bound in bench/bounds.tsv. */
 const MAX_FIRST_LOAD_BYTES = 300_000
 const files = new Map<string, Rollup.OutputChunk | Rollup.OutputAsset>()
 
 beforeAll(async () => {
+  // Vitest sets NODE_ENV to `test`, which would bundle the larger development builds of the libraries.
+  vi.stubEnv('NODE_ENV', 'production')
   const root = resolve(import.meta.dirname, '..')
   const built = await build({ root, mode: 'production', logLevel: 'silent', build: { write: false } })
   for (const file of (built as Rollup.RollupOutput).output) {
@@ -51,6 +53,12 @@ const modulesOf = (name: string): readonly string[] => {
   const file = files.get(name)
   return file?.type === 'chunk' ? file.moduleIds : []
 }
+
+it('measures the production build of React', () => {
+  const modules = [...firstLoad()].flatMap(modulesOf).join('\n')
+  expect(modules).toMatch(/react-dom-client\.production/)
+  expect(modules).not.toMatch(/\.development\./)
+})
 
 it('includes the overview and the hub clients in the first load, in few files', () => {
   const names = [...firstLoad()]
