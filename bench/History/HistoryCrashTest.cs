@@ -4,6 +4,7 @@ using System.Text.Json;
 using Jarvis.Bench.Harness;
 using Jarvis.Server.Clusters.History;
 using Jarvis.Server.Platform.Persistence;
+using Jarvis.Server.Platform.Workers;
 using Microsoft.Extensions.Logging.Abstractions;
 
 namespace Jarvis.Bench.History;
@@ -54,7 +55,7 @@ internal static class HistoryCrashTest
     public static async Task WriteAsync(string folder, CancellationToken cancellationToken)
     {
         var time = new ManualClock(StartTime);
-        using var history = new MetricHistory(new DataFolder(folder), time, NullLogger<MetricHistory>.Instance);
+        using var history = new MetricHistory(new DataFolder(folder), time, NullLogger<MetricHistory>.Instance, new(time, NullLogger<WorkerSupervisor>.Instance));
         await history.StartAsync(cancellationToken);
         await history.FlushAsync(cancellationToken);
         for (var tick = 0; ; tick++)
@@ -108,7 +109,7 @@ internal static class HistoryCrashTest
     )
     {
         var time = new ManualClock(StartTime.AddSeconds(ticks * 10L));
-        using var history = new MetricHistory(new DataFolder(folder), time, NullLogger<MetricHistory>.Instance);
+        using var history = new MetricHistory(new DataFolder(folder), time, NullLogger<MetricHistory>.Instance, new(time, NullLogger<WorkerSupervisor>.Instance));
         await history.StartAsync(cancellationToken);
         await history.FlushAsync(cancellationToken);
         long missing = 0,

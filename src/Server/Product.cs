@@ -3,27 +3,25 @@ using Jarvis.Server.Assistant.Hubs;
 using Jarvis.Server.Assistant.Memory;
 using Jarvis.Server.Assistant.Providers;
 using Jarvis.Server.Assistant.Spending;
-using Jarvis.Server.Assistant.Tools;
 using Jarvis.Server.Auth;
 using Jarvis.Server.Auth.Hubs;
 using Jarvis.Server.Automation.GuestUpdates;
 using Jarvis.Server.Automation.RollingUpdates;
 using Jarvis.Server.Automation.Schedules;
-using Jarvis.Server.Automation.Tools;
 using Jarvis.Server.Backups;
 using Jarvis.Server.Backups.Drills;
 using Jarvis.Server.Backups.FileRestore;
 using Jarvis.Server.Backups.HostConfig;
+using Jarvis.Server.Backups.Inventory;
 using Jarvis.Server.Backups.Pbs;
 using Jarvis.Server.Cameras;
+using Jarvis.Server.Capacity;
 using Jarvis.Server.Clusters;
 using Jarvis.Server.Clusters.Hubs;
-using Jarvis.Server.Composition;
 using Jarvis.Server.Demo;
 using Jarvis.Server.Events;
 using Jarvis.Server.Events.Hubs;
 using Jarvis.Server.Gate;
-using Jarvis.Server.Gate.Scopes;
 using Jarvis.Server.Home;
 using Jarvis.Server.Hosts;
 using Jarvis.Server.Hosts.Hubs;
@@ -37,7 +35,6 @@ using Jarvis.Server.Monitoring;
 using Jarvis.Server.Monitoring.HealthChecks.Reports;
 using Jarvis.Server.Notifications;
 using Jarvis.Server.Operations;
-using Jarvis.Server.Operations.Backups.Drills;
 using Jarvis.Server.Operations.Pickers;
 using Jarvis.Server.Platform.Hosting;
 using Jarvis.Server.Platform.Persistence;
@@ -45,6 +42,7 @@ using Jarvis.Server.Platform.Realtime;
 using Jarvis.Server.Setup;
 using Jarvis.Server.Voice;
 using Jarvis.Server.Voice.Hubs;
+using Jarvis.Server.WebAccess;
 
 namespace Jarvis.Server;
 
@@ -120,7 +118,9 @@ internal static class Product
         app.MapMemory();
         app.MapMonitoring();
         app.MapInvestigationApi();
+        app.MapStorageOutlookApi();
         app.MapBackups();
+        app.MapGuestBackupsApi();
         app.MapPbs();
         app.MapNotifications();
         app.MapWeeklyReportApi();
@@ -154,8 +154,7 @@ internal static class Product
         builder.AddHostConfig();
         builder.AddWebTools();
         builder.AddHostTools();
-        builder.AddUpdateTools();
-        builder.AddTools();
+        builder.AddOperations();
         builder.AddGate();
         builder.AddRestoreDrills();
         builder.AddRollingUpdates();
@@ -166,6 +165,7 @@ internal static class Product
         builder.AddInvestigation();
         builder.AddMonitoring();
         builder.AddDiagnosis();
+        builder.AddCapacity();
         builder.AddBackups();
         builder.AddPbs();
         builder.AddNotifications();
@@ -187,6 +187,5 @@ internal static class Product
         builder.Services.AddExceptionHandler<StorageExceptionHandler>();
         builder.Services.AddSingleton<DemoShell>().AddHostedService(s => s.GetRequiredService<DemoShell>());
         builder.Services.AddSingleton<DemoNvr>();
-        builder.AddAdapters();
     }
 }

@@ -1,4 +1,8 @@
 using System.Text.RegularExpressions;
+using Jarvis.Server.Events;
+using Jarvis.Server.Platform.Tools;
+using Jarvis.Server.Platform.Workers;
+using Microsoft.Extensions.Hosting;
 using static Jarvis.Architecture.DependencyRules;
 
 namespace Jarvis.Architecture;
@@ -10,53 +14,80 @@ public sealed partial class DependencyTests
 
     private static readonly IReadOnlyList<Dependency> Dependencies = CodeGraph.Read(Assemblies.Server);
 
-    private static readonly IReadOnlyList<(string Source, string Target, Dependency Dependency)> ModuleDependencies =
-    [
-        .. from dependency in Dependencies
-        where dependency.Target.StartsWith(Root, StringComparison.Ordinal)
-        let source = GetModule(dependency.Source)
-        let target = GetModule(dependency.Target)
-        where source is not null && target is not null && source != target
-        select (source, target, dependency),
-    ];
 
     [Fact]
-    public void Every_server_namespace_has_a_dependency_rule() =>
+    public void Every_server_folder_is_in_one_layer() =>
+        Assert.Equal(
+            Repository.CSharp("src/Server").Select(file => file.Split('/')).Where(parts => parts.Length > 3).Select(parts => parts[2]).Distinct().Order(),
+            Layers.SelectMany(layer => layer).Except(["Migrations"]).Order());
+
+    [Fact]
+    public void The_architecture_page_shows_the_layers() =>
+        Assert.Equal(
+            Layers.Reverse().Select(layer => string.Join(", ", layer)),
+            LayerRow.Matches(Repository.Text("ARCHITECTURE.md")).GroupBy(row => row.Groups["layer"].Value, row => row.Groups["folder"].Value).Select(layer => string.Join(", ", layer)));
+
+    [Fact]
+    public void A_folder_uses_only_lower_layers() =>
         Expect.None(
-            from module in Assemblies.Server.GetTypes().Select(t => GetModule($"{t.Namespace}.Type")).Distinct()
-            where module is not null && !AllowedDependencies.ContainsKey(module)
-            select $"{module} is not in DependencyRules.AllowedDependencies"
+            from dependency in Dependencies
+            let source = GetFolder(dependency.Source)
+            let target = GetFolder(dependency.Target)
+            where source is not null && target is not null && source != target
+            where GetLayer(target) >= GetLayer(source)
+            select Describe(dependency)
         );
 
     [Fact]
-    public void Modules_use_only_their_allowed_dependencies() =>
+    public void Closed_features_are_not_used_from_outside() =>
         Expect.None(
-            from use in ModuleDependencies
-            where !SharedModules.Contains(use.Target)
-            where !AllowedDependencies.GetValueOrDefault(use.Source, []).Contains(use.Target)
-            where
-                !AllowedTypes
-                    .GetValueOrDefault(use.Source, [])
-                    .Any(type => use.Dependency.Target == $"Jarvis.Server.{type}")
-            select Describe(use.Dependency)
+            from rule in ClosedNamespaces
+            from dependency in FindUses(Root + rule.Key)
+            where GetFolder(dependency.Source) is not null && !IsListed(dependency.Source, [rule.Key, .. rule.Value])
+            where !IsListed(dependency.Target, OpenTypes)
+            select Describe(dependency)
         );
 
     [Fact]
-    public void No_module_uses_the_upper_layer() =>
+    public void No_tool_class_uses_accounts_or_approvals() =>
         Expect.None(
-            from use in ModuleDependencies
-            where UpperLayer.Contains(use.Target)
-            select Describe(use.Dependency)
+            from dependency in Dependencies
+            where IsListed(dependency.Target, ClosedToTools)
+            where ToolDiscovery.ToolClasses.Any(type => type.FullName == dependency.Source)
+            select Describe(dependency)
+        );
+
+    // Nothing works without the event log's writer, so its failure ends the process for the service manager to restart.
+    [Fact]
+    public void Every_background_service_but_the_event_log_is_a_worker() =>
+        Assert.Equal([typeof(EventLog), typeof(Worker)], Assemblies.Server.GetTypes().Where(type => type.BaseType == typeof(BackgroundService)).OrderBy(type => type.Name));
+
+    [Fact]
+    public void Only_event_consumers_subscribe_to_the_event_log() =>
+        Expect.None(
+            from file in Repository.CSharp("src/Server")
+            where Repository.Text(file).Contains("vents.SubscribeAsync", StringComparison.Ordinal)
+            where file != "src/Server/Events/EventConsumer.cs"
+            select file
         );
 
     [Fact]
-    public void External_libraries_are_used_only_by_the_allowed_modules() =>
+    public void Targets_are_built_and_parsed_only_by_ResourceRef() =>
+        Expect.None(
+            from file in Repository.CSharp("src/Server")
+            // The second file builds the IDs of Proxmox's own resource tree.
+            where Path.GetFileName(file) is not ("ResourceRef.cs" or "ProxmoxLinkApi.cs")
+            from match in TargetLiteral.Matches(Repository.Text(file))
+            select $"{file}: {match.Value}"
+        );
+
+
+    [Fact]
+    public void External_libraries_are_used_only_where_they_are_allowed() =>
         Expect.None(
             from rule in LibraryUsers
             from dependency in FindUses(rule.Key)
-            let source = GetModule(dependency.Source)
-            where source is not null && !rule.Value.Contains(source)
-            where !SharedLibraryTypes.Contains(dependency.Target)
+            where GetFolder(dependency.Source) is not null && !IsListed(dependency.Source, rule.Value)
             select Describe(dependency)
         );
 
@@ -87,13 +118,6 @@ public sealed partial class DependencyTests
             )
         );
 
-    [Fact]
-    public void Only_the_demo_references_the_simulator() =>
-        Expect.None(
-            from dependency in FindUses("Jarvis.Simulator")
-            where GetModule(dependency.Source) != "Demo"
-            select Describe(dependency)
-        );
 
     [Theory]
     [InlineData("src/Proxmox/Proxmox.csproj")]
@@ -115,16 +139,6 @@ public sealed partial class DependencyTests
             select $"{file}: {declared} should be {expected}"
         );
 
-    [Theory]
-    [InlineData("Jarvis.Server.Product", null)]
-    [InlineData("Jarvis.Server.Hosts.Ssh.Example", "Hosts")]
-    [InlineData("Jarvis.Server.Hosts.Terminals.Example", "Hosts.Terminals")]
-    [InlineData("Jarvis.Server.Hosts.Hubs.Example", "Hubs")]
-    [InlineData("Jarvis.Server.Hosts.Tools.Example", "Tools")]
-    [InlineData("Jarvis.Server.Operations.Power.Example", "Tools")]
-    [InlineData("Jarvis.Server.Unlisted.Example", "Unlisted")]
-    public void A_type_belongs_to_the_module_of_its_namespace(string type, string? expected) =>
-        Assert.Equal(expected, GetModule(type));
 
     [Theory]
     [InlineData(typeof(Uri))]
@@ -138,29 +152,11 @@ public sealed partial class DependencyTests
             CodeGraph.Read(typeof(CodeGraphProbe).Assembly)
         );
 
+
     /// <summary>Returns null for the composition root and for types outside the server.</summary>
-    private static string? GetModule(string type)
-    {
-        if (!type.StartsWith(Root, StringComparison.Ordinal))
-        {
-            return null;
-        }
+    private static string? GetFolder(string type) => type.Split('.') is ["Jarvis", "Server", var folder, _, ..] ? folder : null;
 
-        var name = type[Root.Length..];
-        if (ModuleOverrides.TryGetValue(name, out var module))
-        {
-            return module;
-        }
-
-        var folders = name.Split('.')[..^1];
-        return folders switch
-        {
-            [] => null,
-            ["Operations", ..] or [_, "Tools", ..] => "Tools",
-            [_, "Hubs", ..] => "Hubs",
-            _ => AllowedDependencies.Keys.Where(key => IsInNamespace(name, key)).MaxBy(key => key.Length) ?? folders[0],
-        };
-    }
+    private static int GetLayer(string folder) => Array.FindIndex(Layers, layer => layer.Contains(folder));
 
     private static string GetExpectedNamespace(string file)
     {
@@ -190,4 +186,10 @@ public sealed partial class DependencyTests
 
     [GeneratedRegex("<ProjectReference")]
     private static partial Regex ProjectReference { get; }
+
+    [GeneratedRegex(@"^\| (?<layer>\d+) \| `(?<folder>\w+)`", RegexOptions.Multiline)]
+    private static partial Regex LayerRow { get; }
+
+    [GeneratedRegex("\"(guest|node|storage)/[{\"]")]
+    private static partial Regex TargetLiteral { get; }
 }

@@ -3,7 +3,7 @@ using System.Reflection;
 using System.Runtime.CompilerServices;
 using System.Text;
 using Jarvis.Safety;
-using Jarvis.Server.Operations;
+using Jarvis.Server.Platform.Tools;
 
 namespace Jarvis.Architecture;
 

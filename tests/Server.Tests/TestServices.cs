@@ -21,14 +21,13 @@ internal static class TestServices
     /// </summary>
     public static void RemoveMonitor(WebApplicationBuilder builder)
     {
-        builder.Services.Remove(builder.Services.Single(s => s.ImplementationType == typeof(ConfigTrackingWorker)));
-        builder.Services.Remove(
-            builder.Services.Single(service =>
-                service.ServiceType == typeof(IHostedService)
-                && service.ImplementationFactory?.Method.ReturnType == typeof(ClusterMonitor)
-            )
-        );
+        RemoveWorker<ConfigTrackingWorker>(builder);
+        RemoveWorker<ClusterMonitor>(builder);
     }
+
+    /// <summary>Keeps a worker from starting. It can still be resolved.</summary>
+    public static void RemoveWorker<TWorker>(WebApplicationBuilder builder) =>
+        builder.Services.Remove(builder.Services.Single(service => service.ServiceType == typeof(IHostedService) && service.ImplementationFactory?.Method.ReturnType == typeof(TWorker)));
 
     /// <summary>Hashes passwords and the approval passphrase with few iterations.</summary>
     public static void UseCheapHashes(WebApplicationBuilder builder)

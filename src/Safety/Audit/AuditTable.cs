@@ -123,6 +123,20 @@ internal sealed class AuditTable
             ApprovalTable.ToUnixMilliseconds(moment)
         );
 
+    /// <summary>Deletes up to <paramref name="limit"/> payloads of older read-only runs, and returns their number.</summary>
+    public int DeleteReadPayloadsBefore(DateTimeOffset moment, int limit) =>
+        _sql.Execute(
+            """
+            DELETE FROM payloads WHERE seq IN (
+                SELECT seq FROM payloads CROSS JOIN audit USING (seq) WHERE at < $0 AND tier = $1 AND part IN ($2, $3) LIMIT $4)
+            """,
+            ApprovalTable.ToUnixMilliseconds(moment),
+            (int)Tier.Green,
+            (int)AuditPart.Intent,
+            (int)AuditPart.Outcome,
+            limit
+        );
+
     /// <summary>Returns the matching rows below a sequence number, newest first.</summary>
     public static List<AuditRow> ReadPage(SafetyStore store, long before, int limit, AuditFilter filter)
     {

@@ -109,4 +109,11 @@ public sealed class AuditTrail
     /// </summary>
     public int DeleteTextsBefore(DateTimeOffset moment) =>
         _context.Store.Write(transaction => transaction.Audit.DeletePayloadsBefore(moment));
+
+    /// <summary>
+    /// Like <see cref="DeleteTextsBefore"/>, but only for read-only calls that ran, and for at most
+    /// <paramref name="limit"/> rows. Changes, refusals and decisions keep their payloads.
+    /// </summary>
+    public int DeleteReadTextsBefore(DateTimeOffset moment, int limit) =>
+        _context.Store.Write(transaction => transaction.Audit.DeleteReadPayloadsBefore(moment, limit));
 }

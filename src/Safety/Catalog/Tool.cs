@@ -32,6 +32,7 @@ public sealed class Tool
         Unrecorded = attribute.Unrecorded;
         SnapshotFirst = attribute.SnapshotFirst;
         MinRole = attribute.MinRole;
+        Scope = attribute.Scope;
         Timeout = TimeSpan.FromSeconds(attribute.TimeoutSeconds);
         _body = body;
         _plan = plan;
@@ -44,6 +45,7 @@ public sealed class Tool
     public string Description { get; }
     public Tier Tier { get; }
     public Role MinRole { get; }
+    public ScopeAccess Scope { get; }
     public bool Outside { get; }
     public bool Sends { get; }
     public bool ClusterWide { get; }

@@ -30,6 +30,9 @@ public sealed class ToolAttribute(Tier tier) : Attribute
     /// <summary>The lowest role that can call the tool. Tools above GREEN need the operator role in any case.</summary>
     public Role MinRole { get; set; }
 
+    /// <summary>Which callers with a scope can use the tool. By default, none can.</summary>
+    public ScopeAccess Scope { get; set; }
+
     public int TimeoutSeconds { get; set; } = 60;
 
     /// <summary>

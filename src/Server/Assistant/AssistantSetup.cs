@@ -6,6 +6,7 @@ using Jarvis.Server.Assistant.Memory;
 using Jarvis.Server.Assistant.Models;
 using Jarvis.Server.Assistant.Prompting;
 using Jarvis.Server.Platform.Persistence;
+using Jarvis.Server.Platform.Workers;
 
 namespace Jarvis.Server.Assistant;
 
@@ -21,7 +22,7 @@ internal static class AssistantSetup
             .AddSingleton<ChatOrchestrator>()
             .AddSingleton<ChatMessageInterpreter>()
             .AddSingleton<DialogueContextStore>()
-            .AddSingleton<GateTurnFactory>()
+            .AddSingleton<GateTurnFactory>().AddSingleton<HomeDeviceDirectory>()
             .AddSingleton<AgentTurnFactory>()
             .AddSingleton<ChatTurnRunner>()
             .AddSingleton<ChatRecorder>()
@@ -42,21 +43,20 @@ internal static class AssistantSetup
         builder
             .Services.AddSingleton<ChatRunRegistry>()
             .AddHostedService(s => s.GetRequiredService<ChatRunRegistry>())
-            .AddHostedService<MemoryExtractionWorker>()
-            .AddHostedService<IncidentMemoryWorker>();
+            .AddWorker<MemoryExtractionWorker>()
+            .AddWorker<IncidentMemoryWorker>();
         builder
-            .Services.AddSingleton<ChatOutcomeReporter>()
-            .AddHostedService(s => s.GetRequiredService<ChatOutcomeReporter>());
+            .Services
+            .AddWorker<ChatOutcomeReporter>();
         builder
             .Services.AddSingleton<QueuedCallStore>()
             .AddSingleton<ActiveRequests>()
             .AddSingleton<ActionWaits>()
             .AddSingleton<ActionSequenceFactory>()
-            .AddSingleton<BackgroundActionService>()
-            .AddHostedService(s => s.GetRequiredService<BackgroundActionService>());
+            .AddWorker<BackgroundActionService>();
         builder
-            .Services.AddSingleton<ConversationSummarizer>()
-            .AddHostedService(s => s.GetRequiredService<ConversationSummarizer>());
+            .Services
+            .AddWorker<ConversationSummarizer>();
         builder
             .Services.AddSingleton<ModelConfigService>()
             .AddSingleton<ModelTester>()

@@ -5,6 +5,7 @@ using Jarvis.Server.Auth.Accounts;
 using Jarvis.Server.Auth.SecondFactors;
 using Jarvis.Server.Auth.Sessions;
 using Jarvis.Server.Auth.WallDisplays;
+using Jarvis.Server.Platform.Callers;
 using Jarvis.Server.Platform.Http;
 using Microsoft.AspNetCore.Http.HttpResults;
 using Microsoft.AspNetCore.Mvc;
@@ -32,17 +33,17 @@ internal static class AuthApi
             .AddEndpointFilter(DatabaseErrorFilter.InvokeAsync)
             .ProducesProblem(401)
             .ProducesProblem(429);
-        auth.MapPost("/password", PasswordAsync)
+        auth.MapPost("/password", PasswordAsync).AllowScoped()
             .RequireAuthorization(Policies.Viewer)
             .AddEndpointFilter(DatabaseErrorFilter.InvokeAsync)
             .ProducesProblem(403)
             .ProducesProblem(429);
-        auth.MapPost("/confirm", ConfirmAsync)
+        auth.MapPost("/confirm", ConfirmAsync).AllowScoped()
             .RequireAuthorization(Policies.Viewer)
             .AddEndpointFilter(DatabaseErrorFilter.InvokeAsync)
             .ProducesProblem(403)
             .ProducesProblem(429);
-        auth.MapGet("/me", Me).RequireAuthorization(Policies.Viewer);
+        auth.MapGet("/me", Me).AllowScoped().RequireAuthorization(Policies.Viewer);
     }
 
     private static async Task<Results<Ok<SignInResponse>, ProblemHttpResult>> LoginAsync(

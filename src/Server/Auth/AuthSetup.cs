@@ -6,6 +6,7 @@ using Jarvis.Server.Auth.Sessions;
 using Jarvis.Server.Auth.WallDisplays;
 using Jarvis.Server.Platform.Persistence;
 using Jarvis.Server.Platform.Secrets;
+using Jarvis.Server.Platform.Workers;
 using Microsoft.AspNetCore.Authentication;
 using Microsoft.AspNetCore.Authorization;
 using Microsoft.AspNetCore.Identity;
@@ -59,7 +60,7 @@ public static class AuthSetup
         services.AddSingleton(_ => new OperatorConsole(Console.Out)).AddSingleton<EmergencyCode>();
         services.Configure<PasswordHasherOptions>(o => o.IterationCount = PasswordIterations);
         services.TryAddSingleton<IPasswordHasher<Account>, PasswordHasher<Account>>();
-        services.AddHostedService<SessionCleanupWorker>().AddHostedService<PasswordResetWatcher>();
+        services.AddWorker<SessionCleanupWorker>().AddWorker<PasswordResetWatcher>();
         services.AddHealthChecks().AddCheck<AccountsHealthCheck>("accounts");
         services.ConfigureHttpJsonOptions(o => o.SerializerOptions.TypeInfoResolverChain.Insert(0, AuthJson.Default));
 

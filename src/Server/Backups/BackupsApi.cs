@@ -1,7 +1,10 @@
+using Jarvis.Safety;
+using Jarvis.Server.Backups.Coverage;
 using Jarvis.Server.Backups.Jobs;
 using Jarvis.Server.Clusters.Queries;
 using Jarvis.Server.Clusters.State;
 using Jarvis.Server.Monitoring.Alerts;
+using Jarvis.Server.Platform.Callers;
 using Microsoft.AspNetCore.Http.HttpResults;
 
 namespace Jarvis.Server.Backups;
@@ -11,14 +14,14 @@ internal static class BackupsApi
 {
     public static void MapBackups(this IEndpointRouteBuilder app)
     {
-        app.MapGet("/api/backups/coverage", GetCoverageAsync)
+        app.MapGet("/api/backups/coverage", GetCoverageAsync).AllowScoped()
             .WithTags("Backups")
             .RequireAuthorization("viewer")
             .AddEndpointFilter(AlertsApi.HandleStoreErrorsAsync)
             .ProducesProblem(404)
             .ProducesProblem(503)
             .WithSummary("Lists the backup state of every guest, worst first.");
-        app.MapGet("/api/backups/jobs", GetJobsAsync)
+        app.MapGet("/api/backups/jobs", GetJobsAsync).AllowScoped(ScopeAccess.WholeClusters)
             .WithTags("Backups")
             .RequireAuthorization("viewer")
             .ProducesProblem(404)

@@ -1,5 +1,8 @@
+using Jarvis.Server.Backups.Alerts;
 using Jarvis.Server.Backups.Coverage;
+using Jarvis.Server.Backups.Inventory;
 using Jarvis.Server.Backups.Jobs;
+using Jarvis.Server.Platform.Telemetry;
 
 namespace Jarvis.Server.Backups;
 
@@ -7,6 +10,8 @@ internal static class BackupsSetup
 {
     public static IHostApplicationBuilder AddBackups(this IHostApplicationBuilder builder)
     {
+        builder.Services.AddSingleton<BackupLister>().AddSingleton<BackupDataReader>().AddSingleton<BackupStatusReader>().AddSingleton<BackupVolumeReader>();
+        builder.Services.AddSingleton<MonitoredBackups>().AddSingleton<IGaugeSource, BackupGaugeSource>();
         builder.Services.AddSingleton<BackupCoverageService>();
         builder.Services.AddSingleton<BackupConfigReader>();
         builder.Services.AddSingleton<CoverageSourceReader>();

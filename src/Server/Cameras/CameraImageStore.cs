@@ -2,6 +2,7 @@ using System.Data.Common;
 using System.Text.Json;
 using Jarvis.Server.Platform.Inputs;
 using Jarvis.Server.Platform.Persistence;
+using Jarvis.Server.Platform.Workers;
 using Microsoft.EntityFrameworkCore;
 
 namespace Jarvis.Server.Cameras;
@@ -10,18 +11,18 @@ namespace Jarvis.Server.Cameras;
 /// Stores the images that tool calls captured, keyed by the call's audit ID, so that a conversation can show them
 /// again. They have the same retention as face events.
 /// </summary>
-internal sealed partial class CameraImageStore(
+internal sealed class CameraImageStore(
     AppDb db,
     CameraSettingsStore settings,
     TimeProvider time,
-    ILogger<CameraImageStore> log
-) : BackgroundService
+     WorkerSupervisor supervisor) : PeriodicWorker(supervisor, "camera image cleanup")
 {
     private const string Root = "/api/cameras/pictures/";
     private const string Extension = ".jpg";
     private const int MaxImages = 500;
     private static readonly TimeSpan Retention = TimeSpan.FromDays(30);
-    private static readonly TimeSpan CleanupInterval = TimeSpan.FromHours(1);
+
+    private volatile bool _hasImages;
 
     /// <summary>Saves an image and returns its URL path on this server.</summary>
     /// <exception cref="DbException">The image cannot be saved.</exception>
@@ -42,6 +43,8 @@ internal sealed partial class CameraImageStore(
             },
             cancellationToken
         );
+        _hasImages = true;
+        Wake();
         return Root + id + Extension;
     }
 
@@ -86,26 +89,20 @@ internal sealed partial class CameraImageStore(
         }
     }
 
-    protected override async Task ExecuteAsync(CancellationToken stoppingToken)
+    protected override TimeSpan Period => TimeSpan.FromHours(1);
+
+    protected override TimeSpan FirstDelay => TimeSpan.Zero;
+
+    protected override bool IsIdle => !_hasImages;
+
+    protected override async Task TickAsync(CancellationToken cancellationToken)
     {
-        using var timer = new PeriodicTimer(CleanupInterval, time);
-        do
-        {
-            try
+        var cutoff = time.GetUtcNow() - Retention;
+        await db.WriteAsync(context =>
             {
-                var cutoff = time.GetUtcNow() - Retention;
-                await db.WriteAsync(
-                    context => context.Set<CameraImageEntity>().Where(e => e.At < cutoff).ExecuteDelete(),
-                    stoppingToken
-                );
-            }
-            catch (DbException e)
-            {
-                LogCleanupFailed(e.Message);
-            }
-        } while (await timer.WaitForNextTickAsync(stoppingToken));
+                context.Set<CameraImageEntity>().Where(e => e.At < cutoff).ExecuteDelete();
+                _hasImages = context.Set<CameraImageEntity>().Any();
+            }, cancellationToken);
     }
 
-    [LoggerMessage(Level = LogLevel.Warning, Message = "Could not delete expired camera images: {Reason}")]
-    private partial void LogCleanupFailed(string reason);
 }

@@ -6,7 +6,9 @@ using Jarvis.Server.Cameras.Frigate;
 using Jarvis.Server.Cameras.Streaming;
 using Jarvis.Server.Cameras.Visitors;
 using Jarvis.Server.Events;
+using Jarvis.Server.Notifications.Routing;
 using Jarvis.Server.Platform.Inputs;
+using Jarvis.Server.Platform.Workers;
 
 namespace Jarvis.Server.Cameras;
 
@@ -20,8 +22,7 @@ internal sealed partial class CameraMonitor(
     VisitorAlertDebouncer debouncer,
     EventLog events,
     TimeProvider time,
-    ILogger<CameraMonitor> log
-) : BackgroundService
+    ILogger<CameraMonitor> log, WorkerSupervisor supervisor) : Worker(supervisor, "cameras"), ISimulatedSource
 {
     private const int ChecksPerConfigRefresh = 10;
     private const int FailuresUntilOffline = 2;
@@ -53,7 +54,9 @@ internal sealed partial class CameraMonitor(
 
     public CameraSystemStatus Status => _status;
 
-    protected override async Task ExecuteAsync(CancellationToken stoppingToken)
+    public bool IsSimulated(NewEvent source) => Status.IsSimulated && SimulatedSources.IsAbout(source, "camera");
+
+    protected override async Task WorkAsync(CancellationToken stoppingToken)
     {
         _historyRestored = RestoreHistoryAsync(stoppingToken);
         // Visitors who arrived during a server restart are still reported.

@@ -146,7 +146,7 @@ internal sealed class CameraQueryService(
         );
     }
 
-    public static DetectionView ToView(FrigateDetection detection, ClaimsPrincipal user, ICameraViewerAccess viewers) =>
+    public static DetectionView ToView(FrigateDetection detection, ClaimsPrincipal user, CameraViewerAccess viewers) =>
         new(
             detection.Id,
             detection.Camera,

@@ -57,7 +57,7 @@ internal static class CamerasApi
     private static async Task<Results<Ok<CamerasView>, ProblemHttpResult>> GetCamerasAsync(
         CameraQueryService queryService,
         CameraSettingsStore store,
-        ICameraViewerAccess viewers,
+        CameraViewerAccess viewers,
         ClaimsPrincipal user,
         CancellationToken cancellationToken
     )
@@ -81,7 +81,7 @@ internal static class CamerasApi
         string? name,
         DateTimeOffset? before,
         CameraQueryService queryService,
-        ICameraViewerAccess viewers,
+        CameraViewerAccess viewers,
         ClaimsPrincipal user,
         CancellationToken cancellationToken
     ) =>
@@ -106,7 +106,7 @@ internal static class CamerasApi
 
     private static async Task<Results<Ok<FacesView>, ProblemHttpResult>> GetFacesAsync(
         CameraQueryService queryService,
-        ICameraViewerAccess viewers,
+        CameraViewerAccess viewers,
         ClaimsPrincipal user,
         CancellationToken cancellationToken
     ) =>
@@ -121,7 +121,7 @@ internal static class CamerasApi
         CameraQueryService queryService,
         CameraSettingsStore store,
         CameraSecrets secrets,
-        ICameraViewerAccess viewers,
+        CameraViewerAccess viewers,
         ClaimsPrincipal user,
         CancellationToken cancellationToken
     ) =>
@@ -203,7 +203,7 @@ internal static class CamerasApi
         CameraSystemStatus status,
         CameraRules rules,
         ClaimsPrincipal user,
-        ICameraViewerAccess viewers
+        CameraViewerAccess viewers
     ) =>
         [
             .. status.Cameras.Select(c => new CameraView(

@@ -2,6 +2,8 @@ using Jarvis.Server.Cameras.Frigate;
 using Jarvis.Server.Cameras.Streaming;
 using Jarvis.Server.Cameras.Visitors;
 using Jarvis.Server.Events;
+using Jarvis.Server.Notifications.Routing;
+using Jarvis.Server.Platform.Workers;
 
 namespace Jarvis.Server.Cameras;
 
@@ -21,14 +23,14 @@ internal static class CamerasSetup
             .AddSingleton<MjpegStreamRegistry>()
             .AddSingleton<LiveVideoRegistry>()
             .AddSingleton<HlsStreamRegistry>()
-            .AddSingleton<ClipCache>()
+            .AddSingleton<ClipCache>().AddSingleton<CameraViewerAccess>().AddSingleton<ISimulatedSource>(s => s.GetRequiredService<CameraMonitor>())
             .AddSingleton<CameraMediaEndpoints>()
             .AddSingleton<CameraSettingsService>()
             .AddSingleton<CameraQueryService>();
         builder
-            .Services.AddSingleton<CameraImageStore>()
-            .AddHostedService(s => s.GetRequiredService<CameraImageStore>());
-        builder.Services.AddSingleton<CameraMonitor>().AddHostedService(s => s.GetRequiredService<CameraMonitor>());
+            .Services
+            .AddWorker<CameraImageStore>();
+        builder.Services.AddWorker<CameraMonitor>();
         builder.Services.ConfigureHttpJsonOptions(o =>
             o.SerializerOptions.TypeInfoResolverChain.Insert(0, CamerasJson.Default)
         );

@@ -1,15 +1,17 @@
+using Jarvis.Server.Clusters.Actions;
 using Jarvis.Server.Clusters.History;
 using Jarvis.Server.Clusters.Polling;
 using Jarvis.Server.Clusters.Privileges;
 using Jarvis.Server.Clusters.Queries;
-using Jarvis.Server.Clusters.Queries.Backups;
 using Jarvis.Server.Clusters.Queries.Checks;
 using Jarvis.Server.Clusters.Queries.Guests;
+using Jarvis.Server.Clusters.Queries.Hardware;
 using Jarvis.Server.Clusters.Registry;
 using Jarvis.Server.Clusters.State;
 using Jarvis.Server.Demo;
 using Jarvis.Server.Platform.Callers;
 using Jarvis.Server.Platform.Persistence;
+using Jarvis.Server.Platform.Workers;
 using Microsoft.Extensions.Options;
 
 namespace Jarvis.Server.Clusters;
@@ -50,42 +52,30 @@ internal static class ClusterSetup
             .Services.AddSingleton<ClusterMeters>()
             .AddSingleton<ClusterClients>()
             .AddSingleton<ClusterStateHistory>()
-            .AddSingleton<ChangeRecorder>()
+            .AddClusterData<ChangeRecorder>()
             .AddSingleton<PollerSupervisor>();
         builder
             .Services.AddSingleton<ClusterResponseWriter>()
             .AddSingleton<LookupService>()
-            .AddSingleton<BackupLister>()
-            .AddSingleton<BackupStatusReader>()
             .AddSingleton<GuestSystemReader>()
             .AddSingleton<GuestAddressCache>()
             .AddSingleton<MetricsReader>()
             .AddSingleton<LiveStateReader>()
-            .AddSingleton<GuestStopAnalyzer>()
-            .AddSingleton<GuestAgentTracker>()
             .AddSingleton<CheckPacing>()
             .AddSingleton<GuestFileSystems>()
             .AddSingleton(_ => LocalMachine.Read())
             .AddSingleton<SelfLocator>()
-            .AddSingleton<BackupVolumeReader>()
             .AddSingleton<HaReplicaReader>()
-            .AddSingleton<HealthDataReader>()
             .AddSingleton<CephLocator>()
-            .AddSingleton<CephNooutLog>()
-            .AddSingleton<UncheckedItems>()
-            .AddSingleton<SafetySnapshotService>()
-            .AddSingleton<ManagedSnapshotStore>()
-            .AddSingleton<IClusterTable>(s => s.GetRequiredService<ManagedSnapshotStore>())
+            .AddSingleton<UncheckedItems>().AddSingleton<BackgroundReader>()
             .AddSingleton<WriteAccess>();
-        builder
-            .Services.AddSingleton<TemperaturePoller>()
-            .AddHostedService(s => s.GetRequiredService<TemperaturePoller>());
         builder
             .Services.AddSingleton<ClusterRepository>()
             .AddSingleton<ClusterActivator>()
             .AddSingleton<ConnectionChangeVerifier>()
-            .AddSingleton<ClusterRegistry>()
-            .AddHostedService<ClusterLoader>();
+            .AddSingleton<ClusterCleanup>().AddSingleton<ClusterRegistry>()
+            .AddWorker<ClusterLoader>();
+        builder.Services.AddSingleton<TargetResolver>().AddSingleton<TargetRefresher>().AddSingleton<ProxmoxTaskRunner>().AddSingleton<FanOutQuery>();
         builder.Services.AddHealthChecks().AddCheck<ClusterHealthCheck>("clusters");
         builder.Services.ConfigureHttpJsonOptions(o =>
         {

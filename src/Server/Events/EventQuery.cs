@@ -1,3 +1,5 @@
+using Jarvis.Server.Platform.Workers;
+
 namespace Jarvis.Server.Events;
 
 /// <summary>A filter for events, which are returned newest first. Unset properties match all events.</summary>
@@ -79,7 +81,7 @@ public sealed record EventLogHealth
 }
 
 /// <summary>The event log cannot be written or read.</summary>
-public sealed class EventLogUnavailableException(string reason, Exception? inner = null) : Exception(reason, inner);
+public sealed class EventLogUnavailableException(string reason, Exception? inner = null) : Exception(reason, inner), IStoreOutage;
 
 /// <summary>
 /// A subscriber fell too far behind and must resume with

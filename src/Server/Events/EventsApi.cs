@@ -1,6 +1,7 @@
 using System.Security.Claims;
 using System.Text.Json;
 using System.Text.Json.Serialization;
+using Jarvis.Server.Platform.Callers;
 using Jarvis.Server.Platform.Http;
 using Microsoft.AspNetCore.Http.HttpResults;
 
@@ -57,7 +58,7 @@ public static class EventsApi
     /// </summary>
     public static RouteGroupBuilder MapEvents(this RouteGroupBuilder group, string adminPolicy = "admin")
     {
-        group.MapGet("/events", ReadAsync).WithName("ReadEvents").WithSummary("Events, newest first");
+        group.MapGet("/events", ReadAsync).AllowScoped().WithName("ReadEvents").WithSummary("Events, newest first");
         group
             .MapGet("/events/verify", VerifyAsync)
             .WithName("VerifyEvents")

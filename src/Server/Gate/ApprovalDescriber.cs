@@ -1,5 +1,6 @@
 using System.Collections.Frozen;
 using Jarvis.Safety;
+using Jarvis.Server.Clusters.State;
 using Jarvis.Server.Events;
 using Jarvis.Server.Platform.Formatting;
 
@@ -92,7 +93,7 @@ internal static class ApprovalDescriber
         }
 
         var name = PlainText.Shown(state.Name, 100);
-        return state.Target.Kind is Kind.Guest ? $"{name} ({state.Target.Id})" : name;
+        return state.Target.Kind is Kind.Guest ? ResourceRef.FormatGuest(name, state.Target.Id) : name;
     }
 
     private static string DescribeRequester(Approval approval) =>
@@ -126,7 +127,7 @@ internal static class ApprovalDescriber
         // A file or service is on a node.
         var isOnNode = targets.All(state => state.Target.Kind is Kind.Path or Kind.Service);
         return isOnNode && targets.Select(state => state.Node).Distinct().ToList() is [{ } node]
-            ? $"node/{node}"
+            ? ResourceRef.Node(node)
             : null;
     }
 }

@@ -2,6 +2,7 @@ using Jarvis.Safety;
 using Jarvis.Server.Clusters.State;
 using Jarvis.Server.Gate.Targets;
 using Jarvis.Server.Platform.Configuration;
+using Jarvis.Server.Platform.Workers;
 
 namespace Jarvis.Server.Gate;
 
@@ -10,35 +11,33 @@ internal sealed partial class ConfigurationWarningService(
     SettingsWarnings settings,
     SafetyKernel kernel,
     LiveClusters clusters,
-    TimeProvider time,
-    ILogger<ConfigurationWarningService> log
-) : BackgroundService
+    ILogger<ConfigurationWarningService> log, WorkerSupervisor supervisor) : PeriodicWorker(supervisor, "configuration warnings")
 {
     private const string PolicySource = "Settings → Safety";
     private static readonly TimeSpan StartupInterval = TimeSpan.FromSeconds(5);
     private static readonly TimeSpan Interval = TimeSpan.FromMinutes(1);
 
+    private IReadOnlyList<string> _logged = [];
+    private bool _isStarted;
+
     public IReadOnlyList<string> GetWarnings() => [.. settings.Messages, .. FindUnmatchedRules()];
 
-    protected override async Task ExecuteAsync(CancellationToken stoppingToken)
+    protected override TimeSpan Period => _isStarted ? Interval : StartupInterval;
+
+    protected override TimeSpan FirstDelay => TimeSpan.Zero;
+
+    protected override Task TickAsync(CancellationToken cancellationToken)
     {
-        using var timer = new PeriodicTimer(StartupInterval, time);
-        IReadOnlyList<string> logged = [];
-        do
+        _isStarted |= clusters.All.Count > 0 && !IsWaitingForFirstPoll();
+        var warnings = GetWarnings();
+        foreach (var warning in warnings.Except(_logged))
         {
-            if (clusters.All.Count > 0 && !IsWaitingForFirstPoll() && timer.Period != Interval)
-            {
-                timer.Period = Interval;
-            }
+            LogConfigurationWarning(warning);
+        }
 
-            var warnings = GetWarnings();
-            foreach (var warning in warnings.Except(logged))
-            {
-                LogConfigurationWarning(warning);
-            }
+        _logged = warnings;
 
-            logged = warnings;
-        } while (await timer.WaitForNextTickAsync(stoppingToken));
+        return Task.CompletedTask;
     }
 
     private bool IsWaitingForFirstPoll() =>

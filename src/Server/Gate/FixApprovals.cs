@@ -12,7 +12,7 @@ namespace Jarvis.Server.Gate;
 /// request, so the gate judges and audits it like any other.
 /// </summary>
 internal sealed class FixApprovals(
-    IProposedFixSource source,
+    ProposedFixSource source,
     SafetyKernel kernel,
     TwoPersonRules twoPersonRules,
     TimeProvider time

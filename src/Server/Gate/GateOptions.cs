@@ -34,6 +34,13 @@ public sealed partial class GateOptions : IValidatableObject
     [Range(1, 120)]
     public int PlanSeconds { get; set; } = 10;
 
+    /// <summary>
+    /// Days for which the audit log keeps the arguments and results of read-only calls; 0 keeps them forever. Their rows
+    /// stay, and so does the text of all changes, refusals and decisions.
+    /// </summary>
+    [Range(0, 3650)]
+    public int AuditReadTextDays { get; set; }
+
     /// <summary>Guests that are never stopped, changed or removed, by VMID or exact name.</summary>
     public List<string> ProtectedGuests { get; set; } = [];
 

@@ -4,6 +4,8 @@ using Jarvis.Server.Gate.OAuth;
 using Jarvis.Server.Gate.Targets;
 using Jarvis.Server.Platform.Callers;
 using Jarvis.Server.Platform.Persistence;
+using Jarvis.Server.Platform.Tools;
+using Jarvis.Server.Platform.Workers;
 using Microsoft.Extensions.Options;
 
 namespace Jarvis.Server.Gate;
@@ -24,13 +26,20 @@ internal static class GateSetup
             .AddSingleton<TargetStateProvider>()
             .AddSingleton<ImpactAnalyzer>()
             .AddSingleton<SafetyEventPublisher>()
-            .AddSingleton<FixApprovals>()
+            .AddSingleton<ProposedFixSource>().AddSingleton<FixApprovals>()
             .AddSingleton<TwoPersonRules>()
             .AddSingleton<ApiKeyCallerFactory>()
             .AddSingleton<KeywordStatusService>()
             .AddSingleton(services => services.GetRequiredService<SafetyKernel>().KeyTurns);
-        builder.Services.AddSingleton(services =>
-            SafetyOptionsMapper.Map(services.GetRequiredService<IOptions<GateOptions>>().Value)
+        foreach (var toolClass in ToolDiscovery.ToolClasses)
+        {
+            builder.Services.AddSingleton(toolClass);
+        }
+
+        builder.Services.AddSingleton(s =>
+            ToolCatalogue.Of(s.GetRequiredService<PathPolicy>(), ToolDiscovery.ToolClasses.Select(s.GetRequiredService))
+        );
+        builder.Services.AddSingleton(services => SafetyOptionsMapper.Map(services.GetRequiredService<IOptions<GateOptions>>().Value)
         );
         builder.Services.AddSingleton(services =>
         {
@@ -39,14 +48,14 @@ internal static class GateSetup
             var folder = services.GetRequiredService<DataFolder>();
             var guard = services.GetRequiredService<StorageGuard>();
             TryCreateFolder(folder);
-            return new SafetyKernel(
-                services.GetRequiredService<ToolCatalogue>(),
+            var catalog = services.GetRequiredService<ToolCatalogue>();
+return new SafetyKernel(catalog,
                 new()
                 {
                     Find = targets.FindAsync,
                     RoleOf = callers.GetCurrentRoleAsync,
                     ScopeOf = callers.GetCurrentScopeAsync,
-                    AllowsScoped = ScopedTools.Allows,
+                    AllowsScoped = (tool, scope) => catalog.Find(tool)?.Scope.Allows(scope) is true,
                     Foresee = services.GetRequiredService<ImpactAnalyzer>().AnalyzeAsync,
                     Snapshot = targets.SnapshotAsync,
                     Reconcile = (run, cancellationToken) =>
@@ -63,11 +72,10 @@ internal static class GateSetup
             );
         });
         builder
-            .Services.AddHostedService<RunReconciliationWorker>()
-            .AddHostedService<KeywordResetWatcher>()
-            .AddHostedService<SelfProtectionWorker>()
-            .AddSingleton<ConfigurationWarningService>()
-            .AddHostedService(services => services.GetRequiredService<ConfigurationWarningService>());
+            .Services.AddWorker<RunReconciliationWorker>()
+            .AddWorker<KeywordResetWatcher>()
+            .AddWorker<SelfProtectionWorker>().AddWorker<AuditRetentionWorker>()
+            .AddWorker<ConfigurationWarningService>();
         builder.Services.AddSingleton(new SchemaTarget(DataFiles.Safety, "safety", SafetyKernel.StoreVersion));
         builder.Services.AddOAuthServer();
         builder.Services.AddHealthChecks().AddCheck<GateHealthCheck>("safety");

@@ -1,5 +1,6 @@
 using Jarvis.Safety;
 using Jarvis.Server.Platform.Persistence;
+using Jarvis.Server.Platform.Workers;
 
 namespace Jarvis.Server.Gate;
 
@@ -10,20 +11,21 @@ namespace Jarvis.Server.Gate;
 internal sealed partial class KeywordResetWatcher(
     DataFolder folder,
     SafetyKernel kernel,
-    ILogger<KeywordResetWatcher> log
-) : BackgroundService
+    ILogger<KeywordResetWatcher> log, WorkerSupervisor supervisor) : PeriodicWorker(supervisor, "passphrase resets")
 {
     internal const string SignalFileName = "keyword-reset";
-    private static readonly TimeSpan PollInterval = TimeSpan.FromSeconds(1);
 
-    protected override async Task ExecuteAsync(CancellationToken stoppingToken)
+    protected override TimeSpan Period => TimeSpan.FromSeconds(1);
+
+    protected override TimeSpan FirstDelay => TimeSpan.Zero;
+
+    // Not the demo clock, because the user who ran the command waits in real time.
+    protected override TimeProvider Clock => TimeProvider.System;
+
+    protected override Task TickAsync(CancellationToken cancellationToken)
     {
-        // Use the system clock rather than the demo clock, because the user who ran the command waits in real time.
-        using var timer = new PeriodicTimer(PollInterval, TimeProvider.System);
-        do
-        {
-            ProcessSignalFile();
-        } while (await timer.WaitForNextTickAsync(stoppingToken));
+        ProcessSignalFile();
+        return Task.CompletedTask;
     }
 
     internal void ProcessSignalFile()

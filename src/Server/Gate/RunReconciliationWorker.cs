@@ -1,32 +1,16 @@
 using Jarvis.Safety;
+using Jarvis.Server.Platform.Workers;
 
 namespace Jarvis.Server.Gate;
 
 /// <summary>Periodically determines the outcome of runs whose completion was not observed.</summary>
-internal sealed partial class RunReconciliationWorker(
+internal sealed class RunReconciliationWorker(
     SafetyKernel kernel,
-    TimeProvider time,
-    ILogger<RunReconciliationWorker> log
-) : BackgroundService
+     WorkerSupervisor supervisor) : PeriodicWorker(supervisor, "outcomes of unfinished actions")
 {
-    private static readonly TimeSpan Interval = TimeSpan.FromSeconds(30);
 
-    protected override async Task ExecuteAsync(CancellationToken stoppingToken)
-    {
-        using var timer = new PeriodicTimer(Interval, time);
-        while (await timer.WaitForNextTickAsync(stoppingToken))
-        {
-            try
-            {
-                await kernel.ReconcileAsync(stoppingToken);
-            }
-            catch (Exception e) when (!stoppingToken.IsCancellationRequested)
-            {
-                LogFailed(e.Message);
-            }
-        }
-    }
+    protected override TimeSpan Period => TimeSpan.FromSeconds(30);
 
-    [LoggerMessage(Level = LogLevel.Warning, Message = "Could not determine the outcome of unfinished runs: {Reason}")]
-    private partial void LogFailed(string reason);
+    protected override async Task TickAsync(CancellationToken cancellationToken) => await kernel.ReconcileAsync(cancellationToken);
+
 }

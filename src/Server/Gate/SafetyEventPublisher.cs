@@ -81,8 +81,8 @@ internal sealed partial class SafetyEventPublisher(EventLog events, ILogger<Safe
             _ => null,
         };
 
-    [LoggerMessage(Level = LogLevel.Warning, Message = "{What}")]
-    private partial void LogUnrecorded(string what);
+    [LoggerMessage(Level = LogLevel.Warning, Message = "{Summary}")]
+    private partial void LogUnrecorded(string summary);
 
     [LoggerMessage(
         Level = LogLevel.Critical,

@@ -22,6 +22,8 @@ internal sealed class HomeSettingsStore(AppDb db, DataFolder folder, HomeSecrets
     private const string TokenKey = "home-assistant";
     private volatile StoredSettings? _stored;
 
+    public event Action? Saved;
+
     /// <summary>The effective settings. Nothing is exposed before <see cref="LoadAsync"/> has run.</summary>
     public HomeSettings Settings =>
         _stored switch
@@ -128,6 +130,7 @@ internal sealed class HomeSettingsStore(AppDb db, DataFolder folder, HomeSecrets
         };
         await db.WriteAsync(context => context.Upsert(row), CancellationToken.None);
         _stored = storedSettings;
+        Saved?.Invoke();
     }
 
     private static StoredSettings ToSettings(HomeSettingsEntity row) =>

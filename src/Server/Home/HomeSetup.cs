@@ -1,6 +1,8 @@
 using Jarvis.Server.Events;
 using Jarvis.Server.Home.HomeAssistant;
 using Jarvis.Server.Home.Presence;
+using Jarvis.Server.Notifications.Routing;
+using Jarvis.Server.Platform.Workers;
 
 namespace Jarvis.Server.Home;
 
@@ -16,15 +18,14 @@ internal static class HomeSetup
             .AddSingleton<HomeSettingsStore>()
             .AddSingleton<HomeAssistantClient>()
             .AddSingleton<HomeDeviceController>()
-            .AddSingleton<HomeSettingsService>();
+            .AddSingleton<HomeSettingsService>().AddSingleton<ISimulatedSource>(s => s.GetRequiredService<HomeAssistantStateWorker>());
         builder
-            .Services.AddSingleton<HomeAssistantStateWorker>()
-            .AddHostedService(s => s.GetRequiredService<HomeAssistantStateWorker>());
+            .Services
+            .AddWorker<HomeAssistantStateWorker>();
         builder
             .Services.AddSingleton<PresenceStore>()
             .AddSingleton<PhoneScanner>()
-            .AddSingleton<PresenceTracker>()
-            .AddHostedService(s => s.GetRequiredService<PresenceTracker>());
+            .AddWorker<PresenceTracker>();
         builder.Services.ConfigureHttpJsonOptions(o =>
             o.SerializerOptions.TypeInfoResolverChain.Insert(0, HomeJson.Default)
         );

@@ -2,7 +2,9 @@ using Jarvis.Safety;
 using Jarvis.Server.Hosts.Commands;
 using Jarvis.Server.Hosts.Files;
 using Jarvis.Server.Hosts.Ssh;
+using Jarvis.Server.Hosts.Temperatures;
 using Jarvis.Server.Platform.Persistence;
+using Jarvis.Server.Platform.Workers;
 using Microsoft.Extensions.Options;
 
 namespace Jarvis.Server.Hosts;
@@ -15,7 +17,7 @@ internal static class SshSetup
         builder.Services.AddSingleton(s => new SshHostResolver(
             s.GetRequiredService<IConfiguration>().GetSection(SshHostOptions.Section[..^2]).Get<List<SshHostOptions>>()
                 ?? [],
-            s.GetRequiredService<ISimulatedHosts>(),
+            s.GetRequiredService<SimulatedHosts>(),
             s.GetRequiredService<SshAccessStore>(),
             s.GetRequiredService<INodeDirectory>()
         ));
@@ -30,20 +32,19 @@ internal static class SshSetup
             return new PathPolicy(files.Roots, files.Closed);
         });
         builder
-            .Services.AddSingleton<HostKeyStore>()
-            .AddSingleton<IClusterTable>(s => s.GetRequiredService<HostKeyStore>())
-            .AddSingleton<SshAccessStore>()
-            .AddSingleton<SshAccessService>()
+            .Services.AddClusterData<HostKeyStore>()
+            .AddSingleton<SshAccessStore>().AddSingleton<INodeDirectory, ClusterNodeDirectory>().AddSingleton<SimulatedHosts>()
+            .AddClusterData<SshAccessService>()
             .AddSingleton<SshClientFactory>()
             .AddSingleton<SshCommandRunner>()
             .AddSingleton<DetachedCommandRunner>()
             .AddSingleton<RemoteFileReader>()
             .AddSingleton<FileTransferService>()
             .AddSingleton<UploadBroker>()
-            .AddSingleton<SshHostService>();
+            .AddSingleton<SshHostService>().AddWorker<TemperaturePoller>();
         builder
-            .Services.AddSingleton<SshConnectionPool>()
-            .AddHostedService(s => s.GetRequiredService<SshConnectionPool>());
+            .Services
+            .AddWorker<SshConnectionPool>();
         builder.Services.ConfigureHttpJsonOptions(o =>
             o.SerializerOptions.TypeInfoResolverChain.Insert(0, SshJson.Default)
         );

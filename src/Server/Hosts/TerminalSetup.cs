@@ -1,4 +1,5 @@
 using Jarvis.Server.Hosts.Terminals;
+using Jarvis.Server.Platform.Workers;
 
 namespace Jarvis.Server.Hosts;
 
@@ -15,8 +16,8 @@ internal static class TerminalSetup
         builder.Services.AddSingleton<GuestConsoleConnector>().AddSingleton<TerminalConnector>();
         builder.Services.AddSingleton<GraphicalConsoleService>();
         builder
-            .Services.AddSingleton<TerminalSessionRegistry>()
-            .AddHostedService(s => s.GetRequiredService<TerminalSessionRegistry>());
+            .Services
+            .AddWorker<TerminalSessionRegistry>();
         return builder;
     }
 }

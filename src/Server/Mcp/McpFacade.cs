@@ -2,8 +2,7 @@ using System.Runtime.InteropServices;
 using System.Text.Json;
 using System.Text.Json.Nodes;
 using Jarvis.Safety;
-using Jarvis.Server.Platform.Callers;
-using Jarvis.Server.Platform.ToolSchemas;
+using Jarvis.Server.Platform.Tools;
 using ModelContextProtocol.Protocol;
 using ModelContextProtocol.Server;
 using Tool = ModelContextProtocol.Protocol.Tool;
@@ -58,7 +57,7 @@ internal static class McpFacade
         // Operators keep the tools for administrators in their list, which is part of the recorded API.
         && (client.Role >= Safety.Role.Operator || (tool.Tier is Tier.Green && tool.MinRole is Safety.Role.Viewer))
         && (client.Scope is null || client.Scope.Contains(tool.Name))
-        && ScopedTools.Allows(tool.Name, client.Access);
+        && tool.Scope.Allows(client.Access);
 
     private static CallToolResult Search(McpToolCallHandler handler, Caller.McpClient client, string query)
     {

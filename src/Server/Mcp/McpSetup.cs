@@ -1,5 +1,7 @@
 using System.Text.Json;
 using Jarvis.Safety;
+using Jarvis.Server.Auth.Sessions;
+using Jarvis.Server.Platform.Callers;
 using Microsoft.AspNetCore.Authentication;
 using ModelContextProtocol;
 using ModelContextProtocol.AspNetCore;
@@ -21,6 +23,8 @@ public static partial class McpSetup
     {
         var services = builder.Services;
         services.AddScoped<McpRequestContext>();
+        services.AddSingleton<IMcpTokenValidator, McpTokenValidator>();
+        services.PostConfigure<AuthenticationSchemeOptions>(SessionAuthenticationHandler.Scheme, McpTokenValidator.ForwardAccessTokens);
         services.AddSingleton<McpPendingCalls>();
         services.AddSingleton<McpToolCallHandler>();
         new AuthenticationBuilder(services).AddScheme<AuthenticationSchemeOptions, McpAuthenticationHandler>(
@@ -186,7 +190,7 @@ public static partial class McpSetup
         app.MapGet(MetadataPath, static (HttpRequest request) => TypedResults.Ok(DescribeResource(request)))
             .AllowAnonymous()
             .ExcludeFromDescription();
-        McpEndpointRouteBuilderExtensions.MapMcp(app, Path).RequireAuthorization(Policy);
+        McpEndpointRouteBuilderExtensions.MapMcp(app, Path).RequireAuthorization(Policy).AllowScoped();
         return app;
     }
 

@@ -1,6 +1,7 @@
 using System.Text.Json;
 using Jarvis.Safety;
-using Jarvis.Server.Platform.ToolSchemas;
+using Jarvis.Server.Cameras;
+using Jarvis.Server.Platform.Tools;
 using ModelContextProtocol.Protocol;
 using ModelContextProtocol.Server;
 
@@ -13,7 +14,7 @@ internal sealed class McpToolCallHandler(
     SafetyKernel kernel,
     KeyTurns turns,
     McpPendingCalls pendingCalls,
-    IToolImageSource images,
+    CameraImageStore images,
     TimeProvider time
 )
 {
@@ -64,7 +65,7 @@ internal sealed class McpToolCallHandler(
         await progress.CompleteAsync();
         var definition = Catalogue.Find(tool);
         var (image, withheld) = outcome is ToolOutcome.Completed { Output: { IsJson: true } output }
-            ? await images.FindAsync(JsonElement.Parse(output.Text), cancellationToken)
+            ? await images.GetForToolResultAsync(JsonElement.Parse(output.Text), cancellationToken)
             : default;
         // An image is untrusted: someone could hold written instructions in front of the camera.
         if (image is not null)

@@ -1189,7 +1189,7 @@ namespace Jarvis.Server.Migrations
                     b.ToTable("cluster_snapshots", (string)null);
                 });
 
-            modelBuilder.Entity("Jarvis.Server.Clusters.Queries.Guests.ManagedSnapshotEntity", b =>
+            modelBuilder.Entity("Jarvis.Server.Operations.Snapshots.ManagedSnapshotEntity", b =>
                 {
                     b.Property<long>("Id")
                         .ValueGeneratedOnAdd()

@@ -8,7 +8,9 @@ namespace Jarvis.Server.Monitoring;
 
 [JsonSourceGenerationOptions(JsonSerializerDefaults.Web, DefaultIgnoreCondition = JsonIgnoreCondition.WhenWritingNull)]
 [JsonSerializable(typeof(Alert))]
+[JsonSerializable(typeof(AlertEventData))]
 [JsonSerializable(typeof(Incident))]
+[JsonSerializable(typeof(IncidentEventData))]
 [JsonSerializable(typeof(MonitorSettings))]
 [JsonSerializable(typeof(AlertPage))]
 [JsonSerializable(typeof(UncheckedPage))]

@@ -1,7 +1,7 @@
 using Jarvis.Server.Clusters.State;
 using Jarvis.Server.Events;
 using Jarvis.Server.Monitoring.Alerts;
-using Jarvis.Server.Monitoring.Capacity;
+using Jarvis.Server.Monitoring.Checks;
 using Jarvis.Server.Monitoring.Detection;
 using Jarvis.Server.Monitoring.HealthChecks;
 using Jarvis.Server.Monitoring.Incidents;
@@ -9,8 +9,10 @@ using Jarvis.Server.Monitoring.Remediation;
 using Jarvis.Server.Monitoring.Runbooks;
 using Jarvis.Server.Monitoring.Runbooks.Custom;
 using Jarvis.Server.Monitoring.ServiceChecks;
+using Jarvis.Server.Platform.Hosting;
 using Jarvis.Server.Platform.Persistence;
 using Jarvis.Server.Platform.Telemetry;
+using Jarvis.Server.Platform.Workers;
 
 namespace Jarvis.Server.Monitoring;
 
@@ -31,36 +33,32 @@ internal static class MonitoringSetup
                 ?? []
         ));
         builder
-            .Services.AddSingleton<AlertStore>()
+            .Services.AddSingleton<AlertStore>().AddClusterData<MonitorSettingsStore>().AddSingleton<GuestStopAnalyzer>().AddSingleton<GuestAgentTracker>().AddSingleton<HealthDataReader>()
             .AddSingleton<IncidentStore>()
             .AddSingleton<AlertReconciler>()
             .AddSingleton<ThresholdReplayer>()
-            .AddSingleton<StorageOutlookService>()
             .AddSingleton<FirstCheckTracker>()
             .AddSingleton<IHealthSource, HealthSource>()
             .AddSingleton<IGaugeSource, ResourceGaugeSource>()
-            .AddSingleton<LastKnownStateStore>()
-            .AddSingleton<IClusterTable>(s => s.GetRequiredService<LastKnownStateStore>())
+            .AddClusterData<LastKnownStateStore>()
             .AddSingleton<MonitorStateRegistry>()
             .AddSingleton<EvaluationContextFactory>()
-            .AddSingleton<MonitorErrorHandler>()
             .AddSingleton<StatusEvaluator>()
             .AddSingleton<CheckRunner>()
             .AddSingleton<MonitorCleanup>()
-            .AddSingleton<ClusterMonitor>()
-            .AddHostedService(s => s.GetRequiredService<ClusterMonitor>());
+            .AddWorker<ClusterMonitor>();
         builder
             .Services.AddSingleton<HealthScanReporter>()
-            .AddSingleton<HealthScanWorker>()
-            .AddHostedService(s => s.GetRequiredService<HealthScanWorker>());
-        builder.AddRemediation();
+            .AddWorker<HealthScanWorker>();
+        foreach (var step in ServerTypes.GetSubclasses<IHealthScanStep>())
+{
+builder.Services.AddSingleton(typeof(IHealthScanStep), step);
+}
+
+builder.AddRemediation();
         builder.AddServiceChecks();
         builder.Services.AddHealthChecks().AddCheck<MonitoringHealthCheck>("monitoring");
-        builder.Services.ConfigureHttpJsonOptions(o =>
-        {
-            o.SerializerOptions.TypeInfoResolverChain.Insert(0, MonitoringJson.Default);
-            o.SerializerOptions.TypeInfoResolverChain.Insert(0, CapacityJson.Default);
-        });
+        builder.Services.ConfigureHttpJsonOptions(o => o.SerializerOptions.TypeInfoResolverChain.Insert(0, MonitoringJson.Default));
         return builder;
     }
 
@@ -73,6 +71,5 @@ internal static class MonitoringSetup
         app.MapRunbooksApi();
         app.MapServiceChecksApi();
         app.MapCustomRunbooksApi();
-        app.MapStorageOutlookApi();
     }
 }

@@ -3,6 +3,8 @@ using Jarvis.Server.Monitoring.Remediation;
 using Jarvis.Server.Monitoring.Runbooks;
 using Jarvis.Server.Monitoring.Runbooks.Custom;
 using Jarvis.Server.Platform.Hosting;
+using Jarvis.Server.Platform.Persistence;
+using Jarvis.Server.Platform.Workers;
 
 namespace Jarvis.Server.Monitoring;
 
@@ -17,7 +19,7 @@ internal static class RemediationSetup
         }
 
         builder
-            .Services.AddSingleton<RemediationRuleStore>()
+            .Services.AddClusterData<RemediationRuleStore>()
             .AddCustomRunbooks()
             .AddSingleton<RunbookToolInvoker>()
             .AddSingleton<RunbookResolver>()
@@ -27,8 +29,8 @@ internal static class RemediationSetup
             .AddSingleton<FixProposalService>()
             .AddSingleton<IAutonomySetupStatus, AutonomySetupStatus>();
         builder
-            .Services.AddSingleton<IncidentReconciler>()
-            .AddHostedService(s => s.GetRequiredService<IncidentReconciler>());
+            .Services
+            .AddWorker<IncidentReconciler>();
         builder.Services.ConfigureHttpJsonOptions(o =>
             o.SerializerOptions.TypeInfoResolverChain.Insert(0, RemediationJson.Default)
         );

@@ -7,11 +7,12 @@ using Jarvis.Server.Notifications.Outbox;
 using Jarvis.Server.Notifications.Routing;
 using Jarvis.Server.Platform.Inputs;
 using Jarvis.Server.Platform.Scheduling;
+using Jarvis.Server.Platform.Workers;
 
 namespace Jarvis.Server.Notifications;
 
 /// <summary>Sends scheduled notifications: reminders, the daily digest, the weekly report and the heartbeat.</summary>
-internal sealed partial class NotificationScheduler(
+internal sealed class NotificationScheduler(
     NotificationEventConsumer consumer,
     NotificationOutbox outbox,
     ChannelStore store,
@@ -22,10 +23,9 @@ internal sealed partial class NotificationScheduler(
     EventsOptions eventOptions,
     LiveClusters clusters,
     IHealthSource health,
-    ISimulatedSources demo,
+    SimulatedSources demo,
     TimeProvider time,
-    ILogger<NotificationScheduler> log
-) : BackgroundService
+     WorkerSupervisor supervisor) : PeriodicWorker(supervisor, "reminders and reports")
 {
     public static readonly TimeSpan TickInterval = TimeSpan.FromMinutes(1);
     private const int MaxListed = 20;
@@ -33,42 +33,33 @@ internal sealed partial class NotificationScheduler(
     private static readonly TimeSpan Day = TimeSpan.FromDays(1);
     private static readonly TimeSpan MaxDigestDelay = TimeSpan.FromHours(3);
 
-    protected override async Task ExecuteAsync(CancellationToken stoppingToken)
+    protected override TimeSpan Period => TickInterval;
+
+    protected override async Task TickAsync(CancellationToken cancellationToken)
     {
-        using var timer = new PeriodicTimer(TickInterval, time);
-        while (await timer.WaitForNextTickAsync(stoppingToken))
-        {
-            try
-            {
-                var settings = await store.ReadSettingsAsync(stoppingToken);
+                var settings = await store.ReadSettingsAsync(cancellationToken);
                 // A missing heartbeat raises the external alarm, so do not send one while the event log is unavailable.
                 if (events.Health.Available)
                 {
-                    await heartbeat.SendIfDueAsync(TimeSpan.FromMinutes(settings.HeartbeatMinutes), stoppingToken);
+                    await heartbeat.SendIfDueAsync(TimeSpan.FromMinutes(settings.HeartbeatMinutes), cancellationToken);
                 }
 
-                await consumer.EnqueueAsync(a => a.AddReminders(), null, stoppingToken);
-                await reminderStore.PublishDueAsync(stoppingToken);
+                await consumer.EnqueueAsync(a => a.AddReminders(), null, cancellationToken);
+                await reminderStore.PublishDueAsync(cancellationToken);
                 if (settings.DigestAt is { } at)
                 {
-                    await CreateDigestIfDueAsync(at, NotificationRouter.GetTimeZone(settings), stoppingToken);
+                    await CreateDigestIfDueAsync(at, NotificationRouter.GetTimeZone(settings), cancellationToken);
                 }
 
                 if (time.GetUtcNow().Minute == 0)
                 {
                     await outbox.ApplyRetentionAsync(
                         Math.Min(RetentionDays, eventOptions.KeepNamesDays) * Day,
-                        stoppingToken
+                        cancellationToken
                     );
                 }
 
-                await weeklyReport.SendIfDueAsync(settings, stoppingToken);
-            }
-            catch (Exception e) when (!stoppingToken.IsCancellationRequested)
-            {
-                LogFailed(e.Message);
-            }
-        }
+                await weeklyReport.SendIfDueAsync(settings, cancellationToken);
     }
 
     /// <summary>Creates the daily digest, unless the event log already contains today's.</summary>
@@ -220,8 +211,6 @@ internal sealed partial class NotificationScheduler(
         return states.All(state => state.Level is HealthLevel.Healthy) ? "all is well" : "health is unknown";
     }
 
-    [LoggerMessage(Level = LogLevel.Warning, Message = "Reminders and the digest are delayed: {Reason}")]
-    private partial void LogFailed(string reason);
 }
 
 /// <summary>The text of the daily digest and its incident counts.</summary>

@@ -6,7 +6,6 @@ using System.Text.Json.Serialization;
 using Jarvis.Server.Events;
 using Jarvis.Server.Notifications.Channels;
 using Jarvis.Server.Notifications.Outbox;
-using Jarvis.Server.Notifications.Routing;
 using Jarvis.Server.Platform.Http;
 using Microsoft.AspNetCore.Http.HttpResults;
 using Microsoft.AspNetCore.Mvc;
@@ -184,8 +183,6 @@ internal static class NotificationsApi
 [JsonSerializable(typeof(HeartbeatRequest))]
 [JsonSerializable(typeof(ChannelTestResult))]
 [JsonSerializable(typeof(Notification))]
-[JsonSerializable(typeof(AlertEventData))]
-[JsonSerializable(typeof(IncidentEventData))]
 [JsonSerializable(typeof(ApprovalEventData))]
 [JsonSerializable(typeof(DigestView))]
 [JsonSerializable(typeof(Dictionary<string, string>))]

@@ -1,6 +1,8 @@
 using Jarvis.Server.Notifications.Channels;
 using Jarvis.Server.Notifications.Outbox;
+using Jarvis.Server.Notifications.Routing;
 using Jarvis.Server.Platform.Hosting;
+using Jarvis.Server.Platform.Workers;
 
 namespace Jarvis.Server.Notifications;
 
@@ -22,16 +24,15 @@ internal static class NotificationsSetup
             .AddSingleton<ChannelStore>()
             .AddSingleton<NotificationOutbox>()
             .AddSingleton<ChannelSender>()
-            .AddSingleton<Heartbeat>()
+            .AddSingleton<Heartbeat>().AddSingleton<SimulatedSources>()
             .AddSingleton<ReminderStore>()
             .AddSingleton<WeeklyReportMailer>()
             .AddSingleton<NotificationConfigService>();
         builder
             .Services.AddSingleton<MessagePublisher>()
-            .AddSingleton<NotificationEventConsumer>()
-            .AddHostedService(s => s.GetRequiredService<NotificationEventConsumer>())
-            .AddHostedService<OutboxDispatcher>()
-            .AddHostedService<NotificationScheduler>();
+            .AddWorker<NotificationEventConsumer>()
+            .AddWorker<OutboxDispatcher>()
+            .AddWorker<NotificationScheduler>();
         builder.Services.ConfigureHttpJsonOptions(o =>
             o.SerializerOptions.TypeInfoResolverChain.Insert(0, NotificationsJson.Default)
         );

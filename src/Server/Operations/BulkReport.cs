@@ -1,4 +1,6 @@
 using Jarvis.Safety;
+using Jarvis.Server.Clusters.Actions;
+using Jarvis.Server.Clusters.State;
 
 namespace Jarvis.Server.Operations;
 
@@ -17,8 +19,8 @@ public sealed record BulkReport(IReadOnlyList<BulkStep> Guests)
 
     private static string DescribeStep(BulkStep step) =>
         step.Outcome is BulkStep.Failed or BulkStep.Unknown
-            ? $"{step.Name} ({step.Vmid}): {step.Told}"
-            : $"{step.Name} ({step.Vmid})";
+            ? $"{ResourceRef.FormatGuest(step.Name, step.Vmid)}: {step.Told}"
+            : ResourceRef.FormatGuest(step.Name, step.Vmid);
 }
 
 /// <summary>The outcome for one guest. <c>Told</c> is the UPID of its task, or the error message.</summary>

@@ -1,5 +1,6 @@
 using System.Text.Json;
 using System.Text.Json.Nodes;
+using Jarvis.Server.Clusters.Actions;
 
 namespace Jarvis.Server.Operations;
 

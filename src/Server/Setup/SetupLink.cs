@@ -6,7 +6,9 @@ using System.Security.Cryptography;
 using System.Text;
 using Jarvis.Server.Auth;
 using Jarvis.Server.Auth.Accounts;
+using Jarvis.Server.Platform.Hosting;
 using Jarvis.Server.Platform.Http;
+using Jarvis.Server.Platform.Workers;
 using Microsoft.AspNetCore.Hosting.Server;
 using Microsoft.AspNetCore.Hosting.Server.Features;
 using Microsoft.Extensions.Options;
@@ -17,20 +19,18 @@ namespace Jarvis.Server.Setup;
 /// The one-time link for creating the first administrator. A new link is printed at each start until an account exists,
 /// and is kept only in memory.
 /// </summary>
-public sealed partial class SetupLink(
+internal sealed partial class SetupLink(
     AccountStore accounts,
     AdminPasswordFile adminPassword,
     OperatorConsole console,
     IServer server,
     IOptions<ServerOptions> serverOptions,
     IHostApplicationLifetime lifetime,
-    TimeProvider time,
-    ILogger<SetupLink> log
-) : BackgroundService
+    ILogger<SetupLink> log, WorkerSupervisor supervisor) : PeriodicWorker(supervisor, "setup link")
 {
     private const int TokenBytes = 32;
-    private static readonly TimeSpan RetryInterval = TimeSpan.FromSeconds(5);
     private volatile byte[]? _token;
+    private bool _isDone;
 
     /// <summary>The reason why the database is unavailable, or null if it is available.</summary>
     public string? DatabaseError => accounts.DatabaseError;
@@ -60,22 +60,22 @@ public sealed partial class SetupLink(
     /// <summary>Invalidates the link after use.</summary>
     public void Invalidate() => _token = null;
 
-    protected override async Task ExecuteAsync(CancellationToken stoppingToken)
-    {
-        if (adminPassword.File is not null)
-        {
-            return;
-        }
+    protected override TimeSpan Period => TimeSpan.FromSeconds(5);
 
-        var started = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);
-        await using var registration = lifetime.ApplicationStarted.Register(() => started.TrySetResult());
-        await started.Task.WaitAsync(stoppingToken);
-        using var timer = new PeriodicTimer(RetryInterval, time);
-        while (!await TryPrintAsync(stoppingToken))
+    protected override TimeSpan FirstDelay => TimeSpan.Zero;
+
+    protected override bool IsIdle => _isDone;
+
+    protected override async Task WorkAsync(CancellationToken stoppingToken)
+    {
+        if (adminPassword.File is null)
         {
-            await timer.WaitForNextTickAsync(stoppingToken);
+            await lifetime.WaitUntilStartedAsync(stoppingToken);
+            await base.WorkAsync(stoppingToken);
         }
     }
+
+    protected override async Task TickAsync(CancellationToken cancellationToken) => _isDone = _isDone || await TryPrintAsync(cancellationToken);
 
     // Returns false if the database is unavailable, so that it is unknown whether an account exists.
     private async Task<bool> TryPrintAsync(CancellationToken cancellationToken)

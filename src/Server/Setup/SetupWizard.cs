@@ -8,7 +8,7 @@ using Microsoft.Extensions.Options;
 namespace Jarvis.Server.Setup;
 
 /// <summary>Reports the progress of the first-run setup wizard and records its completion.</summary>
-public sealed class SetupWizard(
+internal sealed class SetupWizard(
     SetupLink link,
     SetupStore store,
     IEnumerable<SetupStep> steps,

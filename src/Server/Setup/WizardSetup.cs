@@ -1,4 +1,5 @@
 using Jarvis.Server.Platform.Hosting;
+using Jarvis.Server.Platform.Workers;
 
 namespace Jarvis.Server.Setup;
 
@@ -9,7 +10,7 @@ public static class WizardSetup
         var services = builder.Services;
         services.AddOptions<SetupOptions>().BindConfiguration("Setup");
         services.AddSingleton<SetupStore>().AddSingleton<SetupWizard>();
-        services.AddSingleton<SetupLink>().AddHostedService(s => s.GetRequiredService<SetupLink>());
+        services.AddWorker<SetupLink>();
         foreach (var step in ServerTypes.GetSubclasses<SetupStep>())
         {
             services.AddSingleton(typeof(SetupStep), step);

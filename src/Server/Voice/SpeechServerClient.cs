@@ -4,6 +4,7 @@ using System.Text.Json.Nodes;
 using Jarvis.Server.Assistant.Providers;
 using Jarvis.Server.Assistant.Spending;
 using Jarvis.Server.Platform.Http;
+using Jarvis.Server.Platform.Secrets;
 using Jarvis.Server.Voice.Sessions;
 
 namespace Jarvis.Server.Voice;

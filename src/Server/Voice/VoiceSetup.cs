@@ -19,7 +19,7 @@ internal static class VoiceSetup
         builder
             .Services.AddSingleton(s => new SpeechRecognizerPool(
                 () => s.GetRequiredService<LiveClusters>().All.Select(c => c.Current.View),
-                s.GetRequiredService<IHomeDeviceDirectory>().GetNames,
+                s.GetRequiredService<HomeDeviceDirectory>().GetNames,
                 s.GetRequiredService<TimeProvider>()
             ))
             .AddSingleton<VoiceChallengeService>()

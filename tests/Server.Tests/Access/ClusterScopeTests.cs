@@ -1,6 +1,5 @@
 using System.Net;
 using Jarvis.Safety;
-using Jarvis.Server.Gate.Scopes;
 using Jarvis.Server.Platform.Callers;
 using Jarvis.Server.Tests.Operations;
 using Microsoft.AspNetCore.Authorization;
@@ -30,8 +29,8 @@ public sealed class ClusterScopeTests
         var endpoints = fixture.Server.Services.GetRequiredService<EndpointDataSource>().Endpoints;
         var routes =
             from endpoint in endpoints.OfType<RouteEndpoint>()
-            where endpoint.Metadata.GetMetadata<IAllowAnonymous>() is null && ScopedRoutes.Allows(endpoint, Scope)
-            from name in ScopedRoutes.GetNames(endpoint)
+            where endpoint.Metadata.GetMetadata<IAllowAnonymous>() is null && endpoint.AllowsScope(Scope)
+            from name in RouteNames.Get(endpoint)
             where name is not "POST /mcp"
             from path in requests.ExpandPath("/" + endpoint.RoutePattern.RawText!.Trim('/'))
             from query in queries
@@ -70,7 +69,7 @@ public sealed class ClusterScopeTests
         Assert.Contains(HiddenPrefix, unrestricted.ToString(), StringComparison.Ordinal);
 
         var tools = fixture.Server.Services.GetRequiredService<ToolCatalogue>().Tools;
-        foreach (var tool in tools.Where(t => ScopedTools.Allows(t.Name, Scope)))
+        foreach (var tool in tools.Where(t => t.Scope.Allows(Scope)))
         {
             // Web tools are only planned, because tests must not reach the internet.
             var runs = tool.Tier is Tier.Green && tool.Name is not ("web_search" or "open_url");

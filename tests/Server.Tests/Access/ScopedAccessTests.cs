@@ -6,7 +6,6 @@ using Jarvis.Safety;
 using Jarvis.Server.Clusters.Hubs;
 using Jarvis.Server.Events;
 using Jarvis.Server.Events.Hubs;
-using Jarvis.Server.Gate.Scopes;
 using Jarvis.Server.Platform.Callers;
 using Jarvis.Server.Tests.Auth;
 using Jarvis.Server.Tests.Gate;
@@ -44,7 +43,7 @@ public sealed partial class ScopedAccessTests(ScopeFixture fixture) : IClassFixt
         var routes = (
             from endpoint in Endpoints
             where endpoint.Metadata.GetMetadata<IAllowAnonymous>() is null
-            from name in ScopedRoutes.GetNames(endpoint)
+            from name in RouteNames.Get(endpoint)
             select (Name: name, Endpoint: endpoint)
         ).ToList();
         var coverage = ScopeCoverage.Require(
@@ -53,8 +52,8 @@ public sealed partial class ScopedAccessTests(ScopeFixture fixture) : IClassFixt
                 (
                     r.Name,
                     ScopeCoverage.Describe(
-                        ScopedRoutes.Allows(r.Endpoint, Pool),
-                        ScopedRoutes.Allows(r.Endpoint, WholeCluster)
+                        r.Endpoint.AllowsScope(Pool),
+                        r.Endpoint.AllowsScope(WholeCluster)
                     )
                 )
             )
@@ -103,7 +102,7 @@ public sealed partial class ScopedAccessTests(ScopeFixture fixture) : IClassFixt
             tools.Select(t =>
                 (
                     t.Name,
-                    ScopeCoverage.Describe(ScopedTools.Allows(t.Name, Pool), ScopedTools.Allows(t.Name, WholeCluster))
+                    ScopeCoverage.Describe(t.Scope.Allows(Pool), t.Scope.Allows(WholeCluster))
                 )
             )
         );

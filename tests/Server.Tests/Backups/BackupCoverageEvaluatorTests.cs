@@ -1,7 +1,5 @@
-using Jarvis.Server.Backups;
 using Jarvis.Server.Backups.Coverage;
-using Jarvis.Server.Clusters.Queries.Backups;
-using Jarvis.Server.Clusters.Queries.Checks;
+using Jarvis.Server.Backups.Inventory;
 using Jarvis.Server.Clusters.State;
 using Jarvis.Server.Monitoring.HealthChecks;
 using static Jarvis.Server.Tests.Clusters.Readings;

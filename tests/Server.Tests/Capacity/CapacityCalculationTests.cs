@@ -1,6 +1,5 @@
-using Jarvis.Server.Capacity.Tools;
+using Jarvis.Server.Capacity;
 using Jarvis.Server.Clusters.State;
-using Jarvis.Server.Monitoring.Capacity;
 
 namespace Jarvis.Server.Tests.Capacity;
 

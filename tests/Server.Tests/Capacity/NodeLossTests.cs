@@ -1,5 +1,5 @@
 using Jarvis.Proxmox;
-using Jarvis.Server.Capacity.Tools;
+using Jarvis.Server.Capacity;
 
 namespace Jarvis.Server.Tests.Capacity;
 

@@ -1,6 +1,6 @@
 using Jarvis.Proxmox;
 using Jarvis.Proxmox.Wire;
-using Jarvis.Server.Capacity.Tools;
+using Jarvis.Server.Capacity;
 using Jarvis.Server.Clusters.Queries;
 using Jarvis.Server.Clusters.State;
 using Jarvis.Simulator.Engine;

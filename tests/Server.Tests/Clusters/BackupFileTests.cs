@@ -1,5 +1,5 @@
 using Jarvis.Proxmox.Wire;
-using Jarvis.Server.Clusters.Queries.Backups;
+using Jarvis.Server.Backups.Inventory;
 
 namespace Jarvis.Server.Tests.Clusters;
 

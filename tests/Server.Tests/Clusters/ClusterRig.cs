@@ -3,7 +3,6 @@ using System.Net.Http.Json;
 using System.Text.Json;
 using System.Threading.Channels;
 using Jarvis.Server.Clusters.State;
-using Jarvis.Server.Composition;
 using Jarvis.Server.Platform.Realtime;
 using Jarvis.Simulator;
 using MessagePack;

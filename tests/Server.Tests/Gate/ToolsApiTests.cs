@@ -252,7 +252,7 @@ public sealed class ToolsApiTests(SharedServers shared) : IClassFixture<SharedSe
             (status, response.GetProperty("outcome").GetString(), response.GetProperty("verdict").GetString())
         );
         Assert.Contains(
-            "VM 104 (ci) on pve3",
+            "ci (104) on pve3",
             response.GetProperty("plan").GetProperty("summary").GetString(),
             StringComparison.Ordinal
         );

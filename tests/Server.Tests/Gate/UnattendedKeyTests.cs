@@ -1,10 +1,10 @@
 using System.Net;
 using Jarvis.Safety;
+using Jarvis.Server.Clusters.Actions;
 using Jarvis.Server.Clusters.Tools;
 using Jarvis.Server.Events;
 using Jarvis.Server.Gate;
 using Jarvis.Server.Notifications.Routing;
-using Jarvis.Server.Operations;
 using Jarvis.Server.Tests.Events;
 using Jarvis.Server.Tests.Operations;
 using Microsoft.Extensions.Logging.Abstractions;

@@ -1,13 +1,13 @@
 using System.Net;
 using System.Text.Json;
-using Jarvis.Server.Clusters.History;
 using Jarvis.Server.Clusters.Privileges;
 using Jarvis.Server.Clusters.Queries.Checks;
 using Jarvis.Server.Clusters.Queries.Guests;
 using Jarvis.Server.Clusters.State;
 using Jarvis.Server.Monitoring.Alerts;
+using Jarvis.Server.Monitoring.Checks;
 using Jarvis.Server.Monitoring.Detection;
-using Jarvis.Server.Monitoring.Detection.Periodic;
+using Jarvis.Server.Platform.Hosting;
 using Jarvis.Server.Tests.Clusters;
 using Jarvis.Server.Tests.Operations;
 using Jarvis.Simulator;
@@ -73,11 +73,11 @@ internal sealed class CheckHarness(ClusterRig rig, LiveCluster cluster, Simulato
 
     /// <summary>Runs the five-minute checks.</summary>
     public Task<IReadOnlyList<AlertCondition>> RunRoutineAsync() =>
-        RunAsync(checks => checks.RunRoutineAsync(Cancellation));
+        RunAsync(CheckTier.Routine);
 
     /// <summary>Runs the half-hourly checks.</summary>
     public Task<IReadOnlyList<AlertCondition>> RunBackgroundAsync() =>
-        RunAsync(checks => checks.RunBackgroundAsync(new(), Cancellation));
+        RunAsync(CheckTier.Background);
 
     public async Task ReadFileSystemsAsync()
     {
@@ -115,20 +115,12 @@ internal sealed class CheckHarness(ClusterRig rig, LiveCluster cluster, Simulato
 
     public ValueTask DisposeAsync() => rig.DisposeAsync();
 
-    private async Task<IReadOnlyList<AlertCondition>> RunAsync(Func<PeriodicChecks, Task> run)
+    private async Task<IReadOnlyList<AlertCondition>> RunAsync(CheckTier tier)
     {
         // Exempt from pauses and the polling budget, which would wait for the fake clock.
         Get<CheckPacing>().BeginBurst(cluster);
-        _checks ??= new(
-            cluster,
-            [],
-            Get<HealthDataReader>(),
-            Get<MetricHistory>(),
-            Get<GuestFileSystems>(),
-            includeHardDisks: false,
-            rig.Server.Time
-        );
-        await run(_checks);
+        _checks ??= new(cluster, ServerTypes.CreateAll<IAlertCheck>(rig.Server.Services), [], Get<CheckPacing>(), rig.Server.Time);
+        Assert.Empty(await _checks.RunAsync(tier, new(), Cancellation));
         return _checks.Conditions;
     }
 }

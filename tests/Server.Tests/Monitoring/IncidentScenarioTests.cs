@@ -1,7 +1,7 @@
 using System.Net;
-using Jarvis.Server.Clusters.Queries.Guests;
 using Jarvis.Server.Clusters.State;
 using Jarvis.Server.Monitoring.Alerts;
+using Jarvis.Server.Monitoring.Detection;
 using Jarvis.Server.Monitoring.Incidents;
 using Jarvis.Server.Tests.Notifications;
 using Microsoft.Extensions.DependencyInjection;

@@ -2,7 +2,8 @@ using System.IO.Compression;
 using System.Runtime.CompilerServices;
 using System.Text.Json.Nodes;
 using System.Text.RegularExpressions;
-using Jarvis.Server.Clusters.Queries.Backups;
+using Jarvis.Server.Backups.Alerts;
+using Jarvis.Server.Backups.Inventory;
 using Jarvis.Server.Clusters.State;
 using Jarvis.Server.Monitoring.Alerts;
 using Jarvis.Server.Platform.Telemetry;
@@ -87,9 +88,6 @@ public sealed partial class ResourceGaugeTests
             jarvis_guest_network_receive_bytes_per_second{{{WebLabels}}} 1
             jarvis_guest_network_transmit_bytes_per_second{{{WebLabels}}} 2
             jarvis_guest_start_time_seconds{{{WebLabels}}} 1799999940
-            jarvis_guest_backups{{{WebLabels}}} 1
-            jarvis_guest_last_backup_timestamp_seconds{{{WebLabels}}} 1799996400
-            jarvis_guest_backup_age_seconds{{{WebLabels}}} 3600
             jarvis_guest_alerts{{{WebLabels}},severity="warning"} 1
             jarvis_guest_alerts{{{WebLabels}},severity="critical"} 0
             jarvis_storage_info{{{storage}},type="nfs",shared="1"} 1
@@ -104,6 +102,9 @@ public sealed partial class ResourceGaugeTests
             jarvis_metrics_omitted_resources{cluster="lab",type="guest"} 0
             jarvis_metrics_omitted_resources{cluster="lab",type="storage"} 0
             jarvis_metrics_omitted_resources{cluster="lab",type="alert"} 0
+            jarvis_guest_backups{{{WebLabels}}} 1
+            jarvis_guest_last_backup_timestamp_seconds{{{WebLabels}}} 1799996400
+            jarvis_guest_backup_age_seconds{{{WebLabels}}} 3600
             """;
 
         Assert.Equal(expected.Split('\n'), await ScrapeAsync(CreateInputs(Web)));
@@ -167,7 +168,7 @@ public sealed partial class ResourceGaugeTests
 
         Assert.Equal(2_500, lines.Count(line => line.StartsWith("jarvis_guest_up{", StringComparison.Ordinal)));
         Assert.Contains("jarvis_metrics_omitted_resources{cluster=\"lab\",type=\"guest\"} 3", lines);
-        Assert.Equal("lab", Assert.Single(new ResourceGauges([inputs], 2_500, Now).TruncatedClusters));
+        Assert.Equal("lab", Assert.Single(new ResourceGauges([new(inputs.View, inputs.Alerts, inputs.AlertsAreComplete)], 2_500).TruncatedClusters));
     }
 
     [Fact]
@@ -229,18 +230,18 @@ public sealed partial class ResourceGaugeTests
     private static string GetDashboardPath([CallerFilePath] string file = "") =>
         Path.Combine(Path.GetDirectoryName(file)!, "../../../contrib/grafana/jarvis.json");
 
-    private static async Task<string[]> ScrapeAsync(ClusterGaugeInputs inputs, int maxResources = 10)
+    private static async Task<string[]> ScrapeAsync(GaugeInputs inputs, int maxResources = 10)
     {
         using var page = new StringWriter();
         await PrometheusText.WriteAsync(
-            new ResourceGauges([inputs], maxResources, Now).GetFamilies(),
+            [.. new ResourceGauges([new(inputs.View, inputs.Alerts, inputs.AlertsAreComplete)], maxResources).GetFamilies(), .. BackupGaugeSource.GetFamilies([(inputs.View, inputs.Backups)], maxResources, Now)],
             page,
             Cancellation
         );
         return [.. page.ToString().Split('\n', StringSplitOptions.RemoveEmptyEntries).Where(line => line[0] != '#')];
     }
 
-    private static ClusterGaugeInputs CreateInputs(params GuestView[] guests)
+    private static GaugeInputs CreateInputs(params GuestView[] guests)
     {
         var empty = new LiveCluster(new("lab", "lab", false, ClusterOrigin.Configuration), 10).Current.View;
         var node = new NodeView
@@ -302,4 +303,6 @@ public sealed partial class ResourceGaugeTests
 
     [GeneratedRegex(@"(?<name>jarvis_\w+)(\{((?<label>\w+)[=!~]+""[^""]*"",?)*\})?")]
     private static partial Regex Selector { get; }
+
+    private sealed record GaugeInputs(ClusterView View, IReadOnlyList<Alert> Alerts, bool AlertsAreComplete, BackupInventory? Backups);
 }

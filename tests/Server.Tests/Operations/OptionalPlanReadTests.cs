@@ -1,4 +1,4 @@
-using Jarvis.Server.Operations;
+using Jarvis.Server.Clusters.Actions;
 
 namespace Jarvis.Server.Tests.Operations;
 

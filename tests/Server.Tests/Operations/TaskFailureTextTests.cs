@@ -1,5 +1,5 @@
 using Jarvis.Proxmox;
-using Jarvis.Server.Operations;
+using Jarvis.Server.Clusters.Actions;
 
 namespace Jarvis.Server.Tests.Operations;
 

@@ -584,6 +584,45 @@ export interface paths {
         readonly patch?: never;
         readonly trace?: never;
     };
+    readonly "/api/clusters/{key}/guests/{vmid}/backups": {
+        readonly parameters: {
+            readonly query?: never;
+            readonly header?: never;
+            readonly path?: never;
+            readonly cookie?: never;
+        };
+        /** A guest's backups on all readable storages, newest first. */
+        readonly get: {
+            readonly parameters: {
+                readonly query?: never;
+                readonly header?: never;
+                readonly path: {
+                    readonly key: string;
+                    readonly vmid: number;
+                };
+                readonly cookie?: never;
+            };
+            readonly requestBody?: never;
+            readonly responses: {
+                /** @description OK */
+                readonly 200: {
+                    headers: {
+                        readonly [name: string]: unknown;
+                    };
+                    content: {
+                        readonly "application/json": components["schemas"]["BackupList"];
+                    };
+                };
+            };
+        };
+        readonly put?: never;
+        readonly post?: never;
+        readonly delete?: never;
+        readonly options?: never;
+        readonly head?: never;
+        readonly patch?: never;
+        readonly trace?: never;
+    };
     readonly "/api/spend": {
         readonly parameters: {
             readonly query?: never;
@@ -2341,10 +2380,12 @@ export interface paths {
         };
         readonly put?: never;
         readonly post?: never;
-        /** Removes a cluster and deletes its token, SSH key and metric history. */
+        /** Removes a cluster and deletes its data. Each alsoDelete selects optional data to delete. */
         readonly delete: {
             readonly parameters: {
-                readonly query?: never;
+                readonly query: {
+                    readonly alsoDelete: readonly string[];
+                };
                 readonly header?: never;
                 readonly path: {
                     readonly key: string;
@@ -2748,6 +2789,44 @@ export interface paths {
         readonly patch?: never;
         readonly trace?: never;
     };
+    readonly "/api/clusters/{key}/removal": {
+        readonly parameters: {
+            readonly query?: never;
+            readonly header?: never;
+            readonly path?: never;
+            readonly cookie?: never;
+        };
+        /** Lists what the removal of a cluster deletes and keeps. */
+        readonly get: {
+            readonly parameters: {
+                readonly query?: never;
+                readonly header?: never;
+                readonly path: {
+                    readonly key: string;
+                };
+                readonly cookie?: never;
+            };
+            readonly requestBody?: never;
+            readonly responses: {
+                /** @description OK */
+                readonly 200: {
+                    headers: {
+                        readonly [name: string]: unknown;
+                    };
+                    content: {
+                        readonly "application/json": components["schemas"]["ClusterRemoval"];
+                    };
+                };
+            };
+        };
+        readonly put?: never;
+        readonly post?: never;
+        readonly delete?: never;
+        readonly options?: never;
+        readonly head?: never;
+        readonly patch?: never;
+        readonly trace?: never;
+    };
     readonly "/api/clusters/{key}/guests/{vmid}/config": {
         readonly parameters: {
             readonly query?: never;
@@ -2814,45 +2893,6 @@ export interface paths {
                     };
                     content: {
                         readonly "application/json": readonly components["schemas"]["SnapshotView"][];
-                    };
-                };
-            };
-        };
-        readonly put?: never;
-        readonly post?: never;
-        readonly delete?: never;
-        readonly options?: never;
-        readonly head?: never;
-        readonly patch?: never;
-        readonly trace?: never;
-    };
-    readonly "/api/clusters/{key}/guests/{vmid}/backups": {
-        readonly parameters: {
-            readonly query?: never;
-            readonly header?: never;
-            readonly path?: never;
-            readonly cookie?: never;
-        };
-        /** A guest's backups on all readable storages, newest first. */
-        readonly get: {
-            readonly parameters: {
-                readonly query?: never;
-                readonly header?: never;
-                readonly path: {
-                    readonly key: string;
-                    readonly vmid: number;
-                };
-                readonly cookie?: never;
-            };
-            readonly requestBody?: never;
-            readonly responses: {
-                /** @description OK */
-                readonly 200: {
-                    headers: {
-                        readonly [name: string]: unknown;
-                    };
-                    content: {
-                        readonly "application/json": components["schemas"]["BackupList"];
                     };
                 };
             };
@@ -9161,6 +9201,7 @@ export interface components {
             readonly summary: string;
             /** @description The measurements and facts that raised the alert. */
             readonly why: readonly components["schemas"]["Evidence"][];
+            readonly facts?: null | components["schemas"]["JsonElement"];
             /** Format: date-time */
             readonly raisedAt: string;
             /** Format: date-time */
@@ -9949,6 +9990,15 @@ export interface components {
             readonly origin: components["schemas"]["ClusterOrigin"];
         };
         readonly ClusterOrigin: Hubs.ClusterOrigin;
+        /** @description What the removal of a cluster does with its data. */
+        readonly ClusterRemoval: {
+            /** @description What is always deleted. */
+            readonly deleted: readonly string[];
+            /** @description What is kept unless the request for the removal has its option. */
+            readonly optional: readonly components["schemas"]["RemovalOption"][];
+            /** @description What is never deleted with a cluster. */
+            readonly kept: readonly string[];
+        };
         /**
          * @description A cluster in the REST API. CPU is a fraction, sizes are in bytes and uptime is in seconds. Null means unknown.
          *     `BlindSince` is the time since which the cluster has been unreachable. `Trouble` is the current error, or
@@ -10871,6 +10921,8 @@ export interface components {
             readonly quiet: boolean;
             /** @description The facts collected by the monitor, without a language model. */
             readonly evidence: readonly components["schemas"]["Evidence"][];
+            /** @description Whether the guest agent responded before the problem. Null before the diagnosis, and in data formats 1 and 2. */
+            readonly hadGuestAgent?: null | boolean;
             /** @description The cause that the diagnosis found without a language model. */
             readonly likelyCause: null | string;
             /** @description The cause and confidence from a language model's investigation. It is always labeled as model output. */
@@ -12069,6 +12121,11 @@ export interface components {
             readonly key: null | string;
             /** Format: date-time */
             readonly endedAt: null | string;
+        };
+        /** @description `Id` is a value of the parameter `alsoDelete`. */
+        readonly RemovalOption: {
+            readonly id: string;
+            readonly description: string;
         };
         /** @description Thresholds to test against the history of one target. Omitted values default to the target's current thresholds. */
         readonly ReplayRequest: {
@@ -13524,6 +13581,7 @@ export type ClaimStatus = components['schemas']['ClaimStatus'];
 export type ClearMemoriesResponse = components['schemas']['ClearMemoriesResponse'];
 export type ClusterListing = components['schemas']['ClusterListing'];
 export type ClusterOrigin = components['schemas']['ClusterOrigin'];
+export type ClusterRemoval = components['schemas']['ClusterRemoval'];
 export type ClusterResponse = components['schemas']['ClusterResponse'];
 export type ClusterSettings = components['schemas']['ClusterSettings'];
 export type ConfigEntry = components['schemas']['ConfigEntry'];
@@ -13730,6 +13788,7 @@ export type ProvisioningChoices = components['schemas']['ProvisioningChoices'];
 export type ProxmoxLink = components['schemas']['ProxmoxLink'];
 export type RecoveryCodesResponse = components['schemas']['RecoveryCodesResponse'];
 export type RemediationAttempt = components['schemas']['RemediationAttempt'];
+export type RemovalOption = components['schemas']['RemovalOption'];
 export type ReplayRequest = components['schemas']['ReplayRequest'];
 export type Resident = components['schemas']['Resident'];
 export type ResidentInput = components['schemas']['ResidentInput'];

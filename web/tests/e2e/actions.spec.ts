@@ -52,7 +52,7 @@ test.describe('on a shared cluster', () => {
     await signIn(page, server.url, '/c/lab/guest/104')
     const stop = page.getByRole('group', { name: 'Actions for ci' }).getByRole('button', { name: 'Stop' })
     await stop.click()
-    await expect(dialog(page)).toContainText('Force stop VM 104 (ci) on pve3.')
+    await expect(dialog(page)).toContainText('Force stop ci (104) on pve3.')
     await expect(dialog(page)).toContainText('Unsaved data will be lost.')
     await checkAccessibility(page, 'a confirmation')
     await dialog(page).getByRole('button', { name: 'Cancel' }).click()

@@ -28,7 +28,7 @@ test('updates a guest without a service check and reports it as not verified', a
   const dialog = page.getByRole('dialog')
   await dialog.getByRole('checkbox', { name: 'ci (104)' }).check()
   await expect(dialog).toContainText('discards everything written to its disks since the snapshot')
-  await expect(dialog).toContainText('No service check exists for VM 104 (ci)')
+  await expect(dialog).toContainText('No service check exists for ci (104)')
   await checkAccessibility(page, 'guest update dialog')
   await dialog.getByRole('button', { name: 'Update guests' }).click()
   await dialog.getByLabel('Approval passphrase').fill(passphrase)

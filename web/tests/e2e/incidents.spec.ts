@@ -134,7 +134,7 @@ test('replays the cluster before a crash and previews a runbook', async ({ page 
   await page.getByRole('button', { name: 'Preview run: Restart crashed VM' }).click()
   const runbook = page.getByRole('dialog', { name: 'Restart crashed VM' })
   await runbook.getByLabel('Target').selectOption('guest/102')
-  await expect(runbook).toContainText('Start VM 102 (db) on pve2.')
+  await expect(runbook).toContainText('Start db (102) on pve2.')
   expect(await getGuestStatus(102)).toBe('stopped')
 })
 

@@ -32,7 +32,7 @@ test('a tool is found and dry-run, and a denied request appears in the verified 
   await page.getByRole('link', { name: 'Stop VM' }).click()
   await page.getByRole('textbox', { name: 'Guest', exact: true }).fill('104')
   await page.getByRole('button', { name: 'Dry run' }).click()
-  await expect(page.getByText('Force stop VM 104 (ci) on pve3.')).toBeVisible()
+  await expect(page.getByText('Force stop ci (104) on pve3.')).toBeVisible()
   await checkAccessibility(page, 'a dry run')
   await page.getByRole('textbox', { name: 'Guest', exact: true }).fill('nobody')
   await page.getByRole('button', { name: 'Dry run' }).click()

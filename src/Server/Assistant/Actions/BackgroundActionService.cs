@@ -2,6 +2,7 @@ using Jarvis.Safety;
 using Jarvis.Server.Assistant.Chat;
 using Jarvis.Server.Assistant.Loop;
 using Jarvis.Server.Assistant.Memory;
+using Jarvis.Server.Platform.Workers;
 using Microsoft.Extensions.AI;
 
 namespace Jarvis.Server.Assistant.Actions;
@@ -20,8 +21,7 @@ internal sealed partial class BackgroundActionService(
     ActionHistoryRecorder actionHistory,
     SafetyKernel kernel,
     TimeProvider time,
-    ILogger<BackgroundActionService> log
-) : BackgroundService
+    ILogger<BackgroundActionService> log, WorkerSupervisor supervisor) : Worker(supervisor, "recovery of chat actions")
 {
     /// <summary>How often a model may continue one request. Stops a model that would start actions forever.</summary>
     private const int MaxResumes = 10;
@@ -56,7 +56,7 @@ internal sealed partial class BackgroundActionService(
     }
 
     /// <summary>Reports the calls that were queued when the server last stopped. They are never started after a restart.</summary>
-    protected override async Task ExecuteAsync(CancellationToken stoppingToken)
+    protected override async Task WorkAsync(CancellationToken stoppingToken)
     {
         const string Reason = "The server restarted before this step started.";
         try

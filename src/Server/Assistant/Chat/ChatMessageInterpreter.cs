@@ -22,7 +22,7 @@ internal sealed class ChatMessageInterpreter(
     LastActionFinder lastActionFinder,
     ApprovalWithdrawalService withdrawals,
     ActiveRequests activeRequests,
-    IHomeDeviceDirectory homeDevices,
+    HomeDeviceDirectory homeDevices,
     TimeProvider time
 )
 {

@@ -7,6 +7,7 @@ using Jarvis.Server.Assistant.Memory;
 using Jarvis.Server.Assistant.Providers;
 using Jarvis.Server.Events;
 using Jarvis.Server.Platform.Callers;
+using Jarvis.Server.Platform.Workers;
 using Microsoft.Extensions.AI;
 
 namespace Jarvis.Server.Assistant.Chat;
@@ -25,8 +26,7 @@ internal sealed partial class ChatOutcomeReporter(
     ICallerResolver callerResolver,
     ActionHistoryRecorder actionHistory,
     TimeProvider time,
-    ILogger<ChatOutcomeReporter> log
-) : BackgroundService
+    ILogger<ChatOutcomeReporter> log, WorkerSupervisor supervisor) : EventConsumer(events, supervisor, "chat action outcomes")
 {
     private const int MaxTracked = 1_000;
     private const int MaxOutputLength = 4_000;
@@ -104,40 +104,27 @@ internal sealed partial class ChatOutcomeReporter(
         Announce(session, text);
     }
 
-    protected override async Task ExecuteAsync(CancellationToken stoppingToken)
+    public override Task StartAsync(CancellationToken cancellationToken)
     {
         turnRunner.CallPending += Track;
-        while (!stoppingToken.IsCancellationRequested)
-        {
-            try
-            {
-                await ResumeTrackingAsync(stoppingToken);
-                await foreach (var row in events.SubscribeAsync(stoppingToken))
-                {
-                    if (row.Event is { Type: "approval.decided", Correlation: { } id })
-                    {
-                        OnDecided(id);
-                    }
-                }
-            }
-            catch (OperationCanceledException) when (stoppingToken.IsCancellationRequested)
-            {
-                return;
-            }
-            catch (Exception e)
-            {
-                LogSubscriptionFailed(e);
-            }
+        return base.StartAsync(cancellationToken);
+    }
 
-            await Task.Delay(RetryDelay, time, stoppingToken).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+    protected override Task HandleAsync(EventRow row, CancellationToken cancellationToken)
+    {
+        if (row.Event is { Type: "approval.decided", Correlation: { } id })
+        {
+            OnDecided(id);
         }
+
+        return Task.CompletedTask;
     }
 
     /// <summary>
     /// Resumes tracking of calls that were running or awaiting approval when the server stopped or the event
     /// subscription failed.
     /// </summary>
-    private async Task ResumeTrackingAsync(CancellationToken cancellationToken)
+    protected override async Task CatchUpAsync(CancellationToken cancellationToken)
     {
         foreach (
             var (session, userName, call) in await conversationStore.GetPendingCallsAsync(
@@ -469,8 +456,6 @@ internal sealed partial class ChatOutcomeReporter(
     /// <summary>The conversation to which an outcome is posted.</summary>
     private sealed record Destination(string Session, string UserName, string Channel);
 
-    [LoggerMessage(Level = LogLevel.Warning, Message = "Cannot follow approval decisions for conversations. Retrying.")]
-    private partial void LogSubscriptionFailed(Exception e);
 
     [LoggerMessage(Level = LogLevel.Warning, Message = "Cannot post the outcome of {Call} to its conversation.")]
     private partial void LogPostFailed(string call, Exception e);

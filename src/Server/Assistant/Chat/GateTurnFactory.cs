@@ -9,7 +9,7 @@ using Jarvis.Server.Clusters.State;
 namespace Jarvis.Server.Assistant.Chat;
 
 /// <summary>Creates the safety gate's context for a chat message, which records what the user requested.</summary>
-internal sealed class GateTurnFactory(LiveClusters clusters, IHomeDeviceDirectory homeDevices)
+internal sealed class GateTurnFactory(LiveClusters clusters, HomeDeviceDirectory homeDevices)
 {
     /// <summary>The source of untrusted text that an earlier turn has read.</summary>
     public const string EarlierTurnsSource = "the conversation so far";

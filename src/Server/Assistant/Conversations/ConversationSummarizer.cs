@@ -2,6 +2,7 @@ using System.Threading.Channels;
 using Jarvis.Server.Assistant.Loop;
 using Jarvis.Server.Assistant.Prompting;
 using Jarvis.Server.Assistant.Providers;
+using Jarvis.Server.Platform.Workers;
 using Microsoft.Extensions.AI;
 
 namespace Jarvis.Server.Assistant.Conversations;
@@ -14,8 +15,7 @@ internal sealed partial class ConversationSummarizer(
     ConversationStore conversationStore,
     SystemPromptBuilder prompt,
     ToolDeclarations declarations,
-    ILogger<ConversationSummarizer> log
-) : BackgroundService
+    ILogger<ConversationSummarizer> log, WorkerSupervisor supervisor) : Worker(supervisor, "conversation summaries")
 {
     private const double BackgroundThreshold = 0.7;
     private const int MaxQueued = 100;
@@ -73,7 +73,7 @@ internal sealed partial class ConversationSummarizer(
         }
     }
 
-    protected override async Task ExecuteAsync(CancellationToken stoppingToken)
+    protected override async Task WorkAsync(CancellationToken stoppingToken)
     {
         await foreach (var job in _queue.Reader.ReadAllAsync(stoppingToken))
         {

@@ -3,7 +3,7 @@ using System.Text.Json;
 using Jarvis.Safety;
 using Jarvis.Server.Assistant.Prompting;
 using Jarvis.Server.Assistant.Providers;
-using Jarvis.Server.Platform.ToolSchemas;
+using Jarvis.Server.Platform.Tools;
 using Microsoft.Extensions.AI;
 
 namespace Jarvis.Server.Assistant.Loop;

@@ -154,7 +154,7 @@ internal sealed partial class ActionHistoryRecorder(
     private string FormatGuest(string nameOrId) =>
         int.TryParse(nameOrId, NumberStyles.None, CultureInfo.InvariantCulture, out var vmid)
         && clusters.All.Select(c => c.Current.Guest(vmid)).FirstOrDefault(g => g is not null) is { } guest
-            ? $"{guest.Name} ({vmid})"
+            ? ResourceRef.FormatGuest(guest.Name, vmid)
             : nameOrId;
 
     [LoggerMessage(Level = LogLevel.Warning, Message = "Cannot save a memory of the {Tool} call: {Reason}")]

@@ -1,6 +1,7 @@
 using Jarvis.Server.Assistant.Conversations;
 using Jarvis.Server.Events;
 using Jarvis.Server.Platform.Callers;
+using Jarvis.Server.Platform.Workers;
 using AmbientScope = Jarvis.Safety.AmbientScope;
 
 namespace Jarvis.Server.Assistant.Memory;
@@ -9,53 +10,27 @@ namespace Jarvis.Server.Assistant.Memory;
 /// Saves resolved incidents as memories for every recent chat user, so that the assistant can recall them for similar
 /// questions.
 /// </summary>
-internal sealed partial class IncidentMemoryWorker(
+internal sealed class IncidentMemoryWorker(
     EventLog events,
     ConversationStore conversationStore,
     MemoryStore memoryStore,
     ICallerResolver callerResolver,
     TimeProvider time,
-    ILogger<IncidentMemoryWorker> log
-) : BackgroundService
+     WorkerSupervisor supervisor) : EventConsumer(events, supervisor, "incident memories")
 {
     /// <summary>The source that is shown for these memories.</summary>
     internal const string Source = "An incident";
 
-    private static readonly TimeSpan RetryDelay = TimeSpan.FromSeconds(2);
     private static readonly TimeSpan ActiveUserWindow = TimeSpan.FromDays(30);
 
-    protected override async Task ExecuteAsync(CancellationToken stoppingToken)
-    {
-        while (!stoppingToken.IsCancellationRequested)
-        {
-            try
-            {
-                await foreach (var row in events.SubscribeAsync(stoppingToken))
-                {
-                    if (row.Event is { Type: "incident.resolved" } resolved)
-                    {
-                        await RecordAsync(resolved, stoppingToken);
-                    }
-                }
-            }
-            catch (OperationCanceledException) when (stoppingToken.IsCancellationRequested)
-            {
-                return;
-            }
-            catch (Exception e)
-            {
-                LogFailed(e);
-            }
-
-            await Task.Delay(RetryDelay, time, stoppingToken).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
-        }
-    }
+    protected override Task HandleAsync(EventRow row, CancellationToken cancellationToken) =>
+        row.Event.Type is "incident.resolved" ? RecordAsync(row.Event, cancellationToken) : Task.CompletedTask;
 
     /// <summary>Records the problem and its resolution.</summary>
     private async Task RecordAsync(NewEvent resolved, CancellationToken cancellationToken)
     {
         var opened = (
-            await events.ReadAsync(
+            await Events.ReadAsync(
                 new()
                 {
                     Type = "incident.opened",
@@ -83,7 +58,7 @@ internal sealed partial class IncidentMemoryWorker(
         {
             var user = await callerResolver.ResolveByNameAsync(userName, cancellationToken);
             using var scope = AmbientScope.Enter(user?.Access);
-            if (user is null || !events.Visibility.CanSee(resolved.Cluster, resolved.Target))
+            if (user is null || !Events.Visibility.CanSee(resolved.Cluster, resolved.Target))
             {
                 continue;
             }
@@ -95,6 +70,4 @@ internal sealed partial class IncidentMemoryWorker(
         }
     }
 
-    [LoggerMessage(Level = LogLevel.Warning, Message = "Cannot save resolved incidents as memories. Retrying.")]
-    private partial void LogFailed(Exception e);
 }

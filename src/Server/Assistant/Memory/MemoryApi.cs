@@ -41,28 +41,28 @@ internal static class MemoryApi
             .WithMetadata(new RequestSizeLimitAttribute(16 * 1024))
             .ProducesProblem(403);
         memory
-            .MapGet("", ListAsync)
+            .MapGet("", ListAsync).AllowScoped()
             .ProducesProblem(400)
             .WithSummary(
                 "Lists the current user's memories, proposals first and then newest first. "
                     + "With search, returns the best matches."
             );
-        memory.MapGet("/export", ExportAsync).WithSummary("Exports the current user's memories as a JSON file.");
-        memory.MapPost("/{id:long}/accept", AcceptAsync).ProducesProblem(404).WithSummary("Accepts a proposed memory.");
+        memory.MapGet("/export", ExportAsync).AllowScoped().WithSummary("Exports the current user's memories as a JSON file.");
+        memory.MapPost("/{id:long}/accept", AcceptAsync).AllowScoped().ProducesProblem(404).WithSummary("Accepts a proposed memory.");
         memory
-            .MapPost("/{id:long}/restore", RestoreAsync)
+            .MapPost("/{id:long}/restore", RestoreAsync).AllowScoped()
             .ProducesProblem(404)
             .WithSummary("Restores a memory that was deleted within the last day.");
         memory
-            .MapPatch("/{id:long}", EditAsync)
+            .MapPatch("/{id:long}", EditAsync).AllowScoped()
             .ProducesProblem(400)
             .ProducesProblem(404)
             .WithSummary("Replaces the text of a memory.");
         memory
-            .MapDelete("/{id:long}", ForgetAsync)
+            .MapDelete("/{id:long}", ForgetAsync).AllowScoped()
             .ProducesProblem(404)
             .WithSummary("Deletes a memory. It can be restored for one day.");
-        memory.MapDelete("", ClearAsync).WithSummary("Permanently deletes all of the current user's memories.");
+        memory.MapDelete("", ClearAsync).AllowScoped().WithSummary("Permanently deletes all of the current user's memories.");
     }
 
     private static async ValueTask<object?> RequireUserAsync(

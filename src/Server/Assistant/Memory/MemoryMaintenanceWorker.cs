@@ -1,37 +1,21 @@
 using System.Data.Common;
+using Jarvis.Server.Platform.Workers;
 
 namespace Jarvis.Server.Assistant.Memory;
 
 /// <summary>Deletes expired memories and computes missing embeddings every hour.</summary>
-internal sealed partial class MemoryMaintenanceWorker(
+internal sealed class MemoryMaintenanceWorker(
     MemoryStore memoryStore,
     MemorySearch search,
-    TimeProvider time,
-    ILogger<MemoryMaintenanceWorker> log
-) : BackgroundService
+     WorkerSupervisor supervisor) : PeriodicWorker(supervisor, "memory cleanup")
 {
-    private static readonly TimeSpan Interval = TimeSpan.FromHours(1);
 
-    protected override async Task ExecuteAsync(CancellationToken stoppingToken)
+    protected override TimeSpan Period => TimeSpan.FromHours(1);
+
+    protected override async Task TickAsync(CancellationToken cancellationToken)
     {
-        using var timer = new PeriodicTimer(Interval, time);
-        while (await timer.WaitForNextTickAsync(stoppingToken))
-        {
-            try
-            {
-                await memoryStore.ExpireAsync(stoppingToken);
-                await search.UpdateEmbeddingsAsync(stoppingToken);
-            }
-            catch (Exception e) when (e is DbException or IOException)
-            {
-                LogFailed(e.Message);
-            }
-        }
+        await memoryStore.ExpireAsync(cancellationToken);
+        await search.UpdateEmbeddingsAsync(cancellationToken);
     }
 
-    [LoggerMessage(
-        Level = LogLevel.Warning,
-        Message = "Memory cleanup failed and will be retried in an hour: {Reason}"
-    )]
-    private partial void LogFailed(string reason);
 }

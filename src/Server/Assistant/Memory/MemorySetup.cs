@@ -1,4 +1,5 @@
 using Jarvis.Server.Platform.Persistence;
+using Jarvis.Server.Platform.Workers;
 using Microsoft.Extensions.AI;
 using Microsoft.Extensions.Options;
 
@@ -25,7 +26,7 @@ internal static class MemorySetup
             .AddSingleton<IEmbeddingGenerator<string, Embedding<float>>>(CreateEmbeddingGenerator)
             .AddSingleton<EmbeddingService>()
             .AddSingleton<MemorySearch>()
-            .AddHostedService<MemoryMaintenanceWorker>();
+            .AddWorker<MemoryMaintenanceWorker>();
         builder.Services.ConfigureHttpJsonOptions(o =>
             o.SerializerOptions.TypeInfoResolverChain.Insert(0, MemoryJson.Default)
         );

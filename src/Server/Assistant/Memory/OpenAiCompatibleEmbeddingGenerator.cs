@@ -4,6 +4,7 @@ using System.Text.Json;
 using System.Text.Json.Nodes;
 using Jarvis.Server.Assistant.Models;
 using Jarvis.Server.Assistant.Providers;
+using Jarvis.Server.Platform.Secrets;
 using Microsoft.Extensions.AI;
 using static Jarvis.Server.Assistant.Providers.JsonFields;
 

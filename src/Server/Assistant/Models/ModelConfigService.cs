@@ -7,6 +7,7 @@ using Jarvis.Server.Assistant.Spending;
 using Jarvis.Server.Events;
 using Jarvis.Server.Platform.Http;
 using Jarvis.Server.Platform.Persistence;
+using Jarvis.Server.Platform.Secrets;
 
 namespace Jarvis.Server.Assistant.Models;
 

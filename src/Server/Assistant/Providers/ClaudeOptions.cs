@@ -1,4 +1,5 @@
 using System.ComponentModel.DataAnnotations;
+using Jarvis.Server.Platform.Secrets;
 
 namespace Jarvis.Server.Assistant.Providers;
 

@@ -1,6 +1,7 @@
 using Jarvis.Server.Assistant.Models;
 using Jarvis.Server.Assistant.Providers.Middleware;
 using Jarvis.Server.Assistant.Spending;
+using Jarvis.Server.Platform.Secrets;
 using Microsoft.Extensions.AI;
 
 namespace Jarvis.Server.Assistant.Providers;

@@ -1,6 +1,7 @@
 using System.Data.Common;
 using Jarvis.Server.Assistant.Models;
 using Jarvis.Server.Assistant.Spending;
+using Jarvis.Server.Platform.Secrets;
 using Microsoft.Extensions.Options;
 
 namespace Jarvis.Server.Assistant.Providers;

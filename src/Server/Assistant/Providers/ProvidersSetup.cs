@@ -2,6 +2,7 @@ using Jarvis.Server.Assistant.Models;
 using Jarvis.Server.Assistant.Providers.Middleware;
 using Jarvis.Server.Assistant.Providers.Pseudonymization;
 using Jarvis.Server.Assistant.Spending;
+using Jarvis.Server.Platform.Secrets;
 using Microsoft.Extensions.Options;
 
 namespace Jarvis.Server.Assistant.Providers;

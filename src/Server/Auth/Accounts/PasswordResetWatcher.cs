@@ -1,6 +1,7 @@
 using Jarvis.Server.Auth.Sessions;
 using Jarvis.Server.Events;
 using Jarvis.Server.Platform.Persistence;
+using Jarvis.Server.Platform.Workers;
 
 namespace Jarvis.Server.Auth.Accounts;
 
@@ -9,20 +10,15 @@ internal sealed partial class PasswordResetWatcher(
     DataFolder folder,
     SessionService sessionService,
     EventLog events,
-    ILogger<PasswordResetWatcher> log
-) : BackgroundService
+    ILogger<PasswordResetWatcher> log, WorkerSupervisor supervisor) : PeriodicWorker(supervisor, "password resets")
 {
-    private static readonly TimeSpan PollInterval = TimeSpan.FromSeconds(1);
 
-    protected override async Task ExecuteAsync(CancellationToken stoppingToken)
-    {
-        // Use the system clock rather than the demo clock, because the user who ran the command waits in real time.
-        using var timer = new PeriodicTimer(PollInterval, TimeProvider.System);
-        while (await timer.WaitForNextTickAsync(stoppingToken))
-        {
-            await ProcessSignalFileAsync(stoppingToken);
-        }
-    }
+    protected override TimeSpan Period => TimeSpan.FromSeconds(1);
+
+    // Not the demo clock, because the user who ran the command waits in real time.
+    protected override TimeProvider Clock => TimeProvider.System;
+
+    protected override Task TickAsync(CancellationToken cancellationToken) => ProcessSignalFileAsync(cancellationToken);
 
     internal async Task ProcessSignalFileAsync(CancellationToken cancellationToken)
     {

@@ -1,3 +1,5 @@
+using System.Reflection;
+using Jarvis.Safety;
 using Jarvis.Server.Platform.Callers;
 using Microsoft.AspNetCore.SignalR;
 using AccessScope = Jarvis.Safety.AccessScope;
@@ -20,7 +22,7 @@ internal sealed class ScopeHubFilter : IHubFilter
     )
     {
         var scope = GetScope(invocationContext.Context);
-        if (scope is not null && !invocationContext.HubMethod.IsDefined(typeof(AllowScopedAttribute), inherit: false))
+        if (scope is not null && invocationContext.HubMethod.GetCustomAttribute<AllowScopedAttribute>(inherit: false)?.Access.Allows(scope) is not true)
         {
             throw new HubException("This is not available to an account with a limited scope.");
         }

@@ -1,40 +1,33 @@
 using System.Data.Common;
 using Jarvis.Server.Auth.Accounts;
+using Jarvis.Server.Platform.Hosting;
+using Jarvis.Server.Platform.Workers;
 
 namespace Jarvis.Server.Auth.Sessions;
 
 /// <summary>Creates the administrator account after startup, then periodically ends expired sessions.</summary>
-internal sealed partial class SessionCleanupWorker(
+internal sealed class SessionCleanupWorker(
     PasswordAuthenticator authenticator,
     SessionService sessionService,
     IHostApplicationLifetime lifetime,
-    TimeProvider time,
-    ILogger<SessionCleanupWorker> log
-) : BackgroundService
+     WorkerSupervisor supervisor) : PeriodicWorker(supervisor, "session cleanup")
 {
-    private static readonly TimeSpan Interval = TimeSpan.FromSeconds(30);
 
-    protected override async Task ExecuteAsync(CancellationToken stoppingToken)
+    protected override TimeSpan Period => TimeSpan.FromSeconds(30);
+
+    protected override TimeSpan FirstDelay => TimeSpan.Zero;
+
+    protected override async Task WorkAsync(CancellationToken stoppingToken)
     {
-        var started = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);
-        await using var registration = lifetime.ApplicationStarted.Register(() => started.TrySetResult());
-        await started.Task.WaitAsync(stoppingToken);
+        await lifetime.WaitUntilStartedAsync(stoppingToken);
         authenticator.PrepareForEmergency();
-        using var timer = new PeriodicTimer(Interval, time);
-        do
-        {
-            try
-            {
-                await authenticator.EnsureAdminAsync(stoppingToken);
-                await sessionService.EndExpiredAsync(stoppingToken);
-            }
-            catch (DbException e)
-            {
-                LogFailed(e.Message);
-            }
-        } while (await timer.WaitForNextTickAsync(stoppingToken));
+        await base.WorkAsync(stoppingToken);
     }
 
-    [LoggerMessage(Level = LogLevel.Warning, Message = "Account and session maintenance failed: {Reason}")]
-    private partial void LogFailed(string reason);
+    protected override async Task TickAsync(CancellationToken cancellationToken)
+    {
+        await authenticator.EnsureAdminAsync(cancellationToken);
+        await sessionService.EndExpiredAsync(cancellationToken);
+    }
+
 }

@@ -1,5 +1,6 @@
 using Jarvis.Server.Auth.Accounts;
 using Jarvis.Server.Events;
+using Jarvis.Server.Platform.Callers;
 using Microsoft.AspNetCore.Http.HttpResults;
 
 namespace Jarvis.Server.Auth.Sessions;
@@ -10,9 +11,9 @@ internal static class SessionsApi
     public static void MapSessionsApi(this IEndpointRouteBuilder app)
     {
         var sessions = app.MapGroup("/api/auth/sessions").WithTags("auth").RequireAuthorization(Policies.Viewer);
-        sessions.MapGet("/", ListAsync).ProducesProblem(403);
-        sessions.MapDelete("/{id:guid}", EndAsync).ProducesProblem(404);
-        sessions.MapDelete("/", EndOthersAsync);
+        sessions.MapGet("/", ListAsync).AllowScoped().ProducesProblem(403);
+        sessions.MapDelete("/{id:guid}", EndAsync).AllowScoped().ProducesProblem(404);
+        sessions.MapDelete("/", EndOthersAsync).AllowScoped();
     }
 
     private static async Task<Results<Ok<IReadOnlyList<SessionView>>, ForbidHttpResult>> ListAsync(

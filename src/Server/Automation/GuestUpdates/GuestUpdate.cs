@@ -1,4 +1,5 @@
 using System.Text.Json.Serialization;
+using Jarvis.Server.Clusters.State;
 using Jarvis.Server.Events;
 
 namespace Jarvis.Server.Automation.GuestUpdates;
@@ -46,7 +47,7 @@ public sealed record GuestUpdate
             Message = message,
         };
 
-    internal string Describe() => $"{Name} ({Vmid}): {Message}";
+    internal string Describe() => $"{ResourceRef.FormatGuest(Name, Vmid)}: {Message}";
 
     /// <summary>Describes how far an update got before its run ended.</summary>
     internal GuestUpdate MarkInterrupted()

@@ -1,9 +1,10 @@
+using Jarvis.Server.Platform.Persistence;
 using Microsoft.EntityFrameworkCore;
 using Microsoft.EntityFrameworkCore.Metadata.Builders;
 
 namespace Jarvis.Server.Automation.GuestUpdates;
 
-internal sealed class GuestUpdateEntity
+internal sealed class GuestUpdateEntity : IClusterOwned
 {
     public required Guid Id { get; set; }
     public required string AuditId { get; set; }

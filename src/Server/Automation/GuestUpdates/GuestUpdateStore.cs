@@ -9,7 +9,7 @@ namespace Jarvis.Server.Automation.GuestUpdates;
 /// Stores the latest guest updates of each cluster. Every method throws <see cref="DbException"/> while the database is
 /// unavailable.
 /// </summary>
-internal sealed class GuestUpdateStore(AppDb db) : IClusterTable
+internal sealed class GuestUpdateStore(AppDb db)
 {
     private const int MaxPerCluster = 500;
 
@@ -51,8 +51,6 @@ internal sealed class GuestUpdateStore(AppDb db) : IClusterTable
             CancellationToken.None
         );
 
-    public void DeleteCluster(AppDbContext context, string key) =>
-        context.Set<GuestUpdateEntity>().Where(e => e.Cluster == key).ExecuteDelete();
 
     private static List<GuestUpdate> Parse(List<string> documents) =>
         documents.ConvertAll(d => JsonSerializer.Deserialize(d, GuestUpdatesJson.Default.GuestUpdate)!);

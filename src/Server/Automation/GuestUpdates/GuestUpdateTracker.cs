@@ -59,7 +59,7 @@ internal sealed partial class GuestUpdateTracker(
                 Source = Source.System,
                 Summary = summary.Length <= MaxSummaryLength ? summary : $"{summary[..MaxSummaryLength]}…",
                 Cluster = update.Cluster,
-                Target = $"guest/{update.Vmid}",
+                Target = ResourceRef.Guest(update.Vmid),
                 Correlation = update.AuditId,
             }
         );

@@ -8,12 +8,11 @@ internal static class GuestUpdatesSetup
     public static IHostApplicationBuilder AddGuestUpdates(this IHostApplicationBuilder builder)
     {
         builder
-            .Services.AddSingleton<GuestUpdateStore>()
+            .Services.AddSingleton<GuestUpdateStore>().AddClusterTable<GuestUpdateEntity>("Guest update history")
             .AddSingleton<GuestUpdateTracker>()
-            .AddSingleton<GuestUpdateGuard>()
+            .AddSingleton<GuestUpdateGuard>().AddSingleton<GuestUpdatePlanner>().AddSingleton<GuestAptRunner>().AddSingleton<GuestUpdateSteps>().AddSingleton<GuestUpdater>()
             .AddSingleton<GuestUpdateVerifier>()
-            .AddSingleton<IRunReconciler, GuestUpdateReconciler>()
-            .AddSingleton<IClusterTable>(services => services.GetRequiredService<GuestUpdateStore>());
+            .AddSingleton<IRunReconciler, GuestUpdateReconciler>();
         builder.Services.ConfigureHttpJsonOptions(o =>
             o.SerializerOptions.TypeInfoResolverChain.Insert(0, GuestUpdatesJson.Default)
         );

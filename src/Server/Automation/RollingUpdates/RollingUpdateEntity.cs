@@ -1,9 +1,10 @@
+using Jarvis.Server.Platform.Persistence;
 using Microsoft.EntityFrameworkCore;
 using Microsoft.EntityFrameworkCore.Metadata.Builders;
 
 namespace Jarvis.Server.Automation.RollingUpdates;
 
-internal sealed class RollingUpdateEntity
+internal sealed class RollingUpdateEntity : IClusterOwned
 {
     public required Guid Id { get; set; }
     public required string Cluster { get; set; }

@@ -1,4 +1,5 @@
 using Jarvis.Safety;
+using Jarvis.Server.Clusters.State;
 using Jarvis.Server.Gate;
 using Jarvis.Server.Gate.Targets;
 
@@ -73,7 +74,7 @@ internal sealed class RollingUpdateGuard(
                 Why = $"it has the tag {ProtectedTag}",
             },
         ];
-        var label = state.Target.Kind is Kind.Guest ? $"{state.Name} ({state.Target.Id})" : state.Name;
+        var label = state.Target.Kind is Kind.Guest ? ResourceRef.FormatGuest(state.Name, state.Target.Id) : state.Name;
         return Array.Find(rules, rule => rule.Fits(state)) is { } match ? $"{label} is protected: {match.Why}." : null;
     }
 }

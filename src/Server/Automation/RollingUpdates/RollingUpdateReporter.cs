@@ -1,6 +1,6 @@
-using Jarvis.Server.Clusters.Queries.Checks;
 using Jarvis.Server.Clusters.State;
 using Jarvis.Server.Events;
+using Jarvis.Server.Operations.Nodes;
 
 namespace Jarvis.Server.Automation.RollingUpdates;
 
@@ -31,7 +31,7 @@ internal sealed class RollingUpdateReporter(EventLog events, CephNooutLog nooutL
                 .MigratedGuests.Select(cluster.Current.Guest)
                 .OfType<GuestView>()
                 .Where(g => !g.Missing && g.Node != node.Name)
-                .Select(g => $"{g.Name} ({g.Vmid}) on {g.Node}")
+                .Select(g => $"{g.DisplayName} on {g.Node}")
                 .ToList()
             : [];
         string?[] sentences =

@@ -9,7 +9,7 @@ namespace Jarvis.Server.Automation.RollingUpdates;
 /// Stores the latest rolling updates of each cluster. Every method throws <see cref="DbException"/> while the database
 /// is unavailable.
 /// </summary>
-internal sealed class RollingUpdateStore(AppDb db) : IClusterTable
+internal sealed class RollingUpdateStore(AppDb db)
 {
     public const int MaxPerCluster = 20;
 
@@ -48,8 +48,6 @@ internal sealed class RollingUpdateStore(AppDb db) : IClusterTable
             CancellationToken.None
         );
 
-    public void DeleteCluster(AppDbContext context, string key) =>
-        context.Set<RollingUpdateEntity>().Where(e => e.Cluster == key).ExecuteDelete();
 
     private static IQueryable<RollingUpdateEntity> Query(AppDbContext context, string cluster) =>
         context.Set<RollingUpdateEntity>().Where(e => e.Cluster == cluster).OrderByDescending(e => e.StartedAt);

@@ -9,13 +9,12 @@ internal static class RollingUpdatesSetup
     public static IHostApplicationBuilder AddRollingUpdates(this IHostApplicationBuilder builder)
     {
         builder
-            .Services.AddSingleton<RollingUpdateStore>()
+            .Services.AddSingleton<RollingUpdateStore>().AddClusterTable<RollingUpdateEntity>("Rolling update history")
             .AddSingleton<RollingUpdateTracker>()
             .AddSingleton<RollingUpdateReporter>()
-            .AddSingleton<RollingUpdateGuard>()
+            .AddSingleton<RollingUpdateGuard>().AddSingleton<RollingUpdateChecks>().AddSingleton<RollingUpdatePlanner>().AddSingleton<RollingUpdateSteps>().AddSingleton<RollingUpdateRunner>()
             .AddSingleton<Func<SafetyKernel>>(services => services.GetRequiredService<SafetyKernel>)
-            .AddSingleton<IRunReconciler, RollingUpdateReconciler>()
-            .AddSingleton<IClusterTable>(services => services.GetRequiredService<RollingUpdateStore>());
+            .AddSingleton<IRunReconciler, RollingUpdateReconciler>();
         builder.Services.ConfigureHttpJsonOptions(o =>
             o.SerializerOptions.TypeInfoResolverChain.Insert(0, RollingUpdatesJson.Default)
         );

@@ -1,10 +1,11 @@
+using Jarvis.Server.Platform.Persistence;
 using Microsoft.EntityFrameworkCore;
 using Microsoft.EntityFrameworkCore.Metadata.Builders;
 
 namespace Jarvis.Server.Automation.Schedules;
 
 /// <summary>A schedule and its standing approval.</summary>
-internal sealed class ScheduleEntity
+internal sealed class ScheduleEntity : IClusterOwned
 {
     public required string Id { get; set; }
 

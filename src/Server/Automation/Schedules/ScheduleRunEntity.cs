@@ -1,10 +1,11 @@
+using Jarvis.Server.Platform.Persistence;
 using Microsoft.EntityFrameworkCore;
 using Microsoft.EntityFrameworkCore.Metadata.Builders;
 
 namespace Jarvis.Server.Automation.Schedules;
 
 /// <summary>A run of a schedule. It outlives the schedule.</summary>
-internal sealed class ScheduleRunEntity
+internal sealed class ScheduleRunEntity : IClusterOwned
 {
     public long Id { get; set; }
     public required string ScheduleId { get; set; }

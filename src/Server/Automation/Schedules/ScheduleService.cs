@@ -1,6 +1,7 @@
 using System.Security.Cryptography;
 using System.Text.Json;
 using Jarvis.Safety;
+using Jarvis.Server.Clusters.State;
 using Jarvis.Server.Events;
 using Jarvis.Server.Platform.Http;
 
@@ -151,7 +152,7 @@ internal sealed class ScheduleService(ScheduleStore store, EventLog events, Time
         var names = targets
             .Take(MaxTargetNames)
             .Select(t => t.State)
-            .Select(s => s.Target.Kind is Kind.Guest ? $"{s.Name} ({s.Target.Id})" : s.Target.Id);
+            .Select(s => s.Target.Kind is Kind.Guest ? ResourceRef.FormatGuest(s.Name, s.Target.Id) : s.Target.Id);
         var more = targets.Count > MaxTargetNames ? $" and {targets.Count - MaxTargetNames} more" : "";
         return PlainText.Shown(string.Join(", ", names), 300) + more;
     }

@@ -4,13 +4,16 @@ using Microsoft.EntityFrameworkCore;
 namespace Jarvis.Server.Automation.Schedules;
 
 /// <summary>Stores schedules and their runs.</summary>
-internal sealed class ScheduleStore(AppDb db) : IClusterTable
+internal sealed class ScheduleStore(AppDb db)
 {
     public const int MaxSchedules = 200;
     private const int MaxRunsPerSchedule = 100;
     private const int MaxRuns = 20_000;
     private static readonly TimeSpan Retention = TimeSpan.FromDays(400);
     private long _version;
+
+    /// <summary>Raised when <see cref="Version"/> has changed.</summary>
+    public event Action? Changed;
 
     /// <summary>Changes after every write that can make a run due earlier.</summary>
     public long Version => Interlocked.Read(ref _version);
@@ -42,7 +45,7 @@ internal sealed class ScheduleStore(AppDb db) : IClusterTable
             },
             cancellationToken
         );
-        Interlocked.Increment(ref _version);
+        OnChanged();
         return added;
     }
 
@@ -58,7 +61,7 @@ internal sealed class ScheduleStore(AppDb db) : IClusterTable
                     .ExecuteUpdate(e => e.SetProperty(s => s.NextRunAt, nextRunAt).SetProperty(s => s.Paused, paused)),
             cancellationToken
         );
-        Interlocked.Increment(ref _version);
+        OnChanged();
     }
 
     public Task DeleteAsync(string id, CancellationToken cancellationToken) =>
@@ -158,11 +161,6 @@ internal sealed class ScheduleStore(AppDb db) : IClusterTable
             cancellationToken
         );
 
-    public void DeleteCluster(AppDbContext context, string key)
-    {
-        context.Set<ScheduleEntity>().Where(e => e.Cluster == key).ExecuteDelete();
-        context.Set<ScheduleRunEntity>().Where(e => e.Cluster == key).ExecuteDelete();
-    }
 
     private static void ApplyRetention(AppDbContext context, string scheduleId, DateTimeOffset cutoff)
     {
@@ -174,5 +172,11 @@ internal sealed class ScheduleStore(AppDb db) : IClusterTable
             .Skip(MaxRunsPerSchedule)
             .ExecuteDelete();
         finished.OrderByDescending(e => e.Id).Skip(MaxRuns).ExecuteDelete();
+    }
+
+    private void OnChanged()
+    {
+        Interlocked.Increment(ref _version);
+        Changed?.Invoke();
     }
 }

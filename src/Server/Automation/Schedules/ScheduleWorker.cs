@@ -1,47 +1,33 @@
 using Jarvis.Server.Clusters.State;
+using Jarvis.Server.Platform.Workers;
 
 namespace Jarvis.Server.Automation.Schedules;
 
 /// <summary>Starts due runs and records missed ones. Reads the database only after a change or when a run is due.</summary>
-internal sealed partial class ScheduleWorker(
+internal sealed class ScheduleWorker(
     ScheduleStore store,
     ScheduleRunner runner,
     LiveClusters clusters,
     TimeProvider time,
-    ILogger<ScheduleWorker> log
-) : BackgroundService
+     WorkerSupervisor supervisor) : PeriodicWorker(supervisor, "schedules")
 {
-    private static readonly TimeSpan TickInterval = TimeSpan.FromSeconds(10);
 
     private readonly Dictionary<string, Task> _running = new(StringComparer.Ordinal);
     private long? _version;
     private DateTimeOffset? _nextDue;
     private bool _isRecovered;
-    private bool _isFailing;
 
-    protected override async Task ExecuteAsync(CancellationToken stoppingToken)
+    protected override TimeSpan Period => TimeSpan.FromSeconds(10);
+
+    protected override bool IsIdle => _version == store.Version && _nextDue is null;
+
+    public override Task StartAsync(CancellationToken cancellationToken)
     {
-        using var timer = new PeriodicTimer(TickInterval, time);
-        while (await timer.WaitForNextTickAsync(stoppingToken))
-        {
-            try
-            {
-                await TickAsync(stoppingToken);
-                _isFailing = false;
-            }
-            catch (Exception e) when (!stoppingToken.IsCancellationRequested)
-            {
-                if (!_isFailing)
-                {
-                    LogFailed(e.Message);
-                }
-
-                _isFailing = true;
-            }
-        }
+        store.Changed += Wake;
+        return base.StartAsync(cancellationToken);
     }
 
-    private async Task TickAsync(CancellationToken cancellationToken)
+    protected override async Task TickAsync(CancellationToken cancellationToken)
     {
         var version = store.Version;
         var now = time.GetUtcNow();
@@ -145,6 +131,4 @@ internal sealed partial class ScheduleWorker(
             };
     }
 
-    [LoggerMessage(Level = LogLevel.Warning, Message = "Could not start due schedules: {Reason}")]
-    private partial void LogFailed(string reason);
 }

@@ -1,4 +1,5 @@
 using Jarvis.Server.Platform.Persistence;
+using Jarvis.Server.Platform.Workers;
 
 namespace Jarvis.Server.Automation.Schedules;
 
@@ -9,11 +10,10 @@ internal static class SchedulesSetup
     {
         builder
             .Services.AddSingleton<GuestSnapshotLock>()
-            .AddSingleton<ScheduleStore>()
-            .AddSingleton<IClusterTable>(services => services.GetRequiredService<ScheduleStore>())
+            .AddSingleton<ScheduleStore>().AddClusterTable<ScheduleEntity>("Schedules and their runs").AddClusterTable<ScheduleRunEntity>(description: null)
             .AddSingleton<ScheduleService>()
             .AddSingleton<ScheduleRunner>()
-            .AddHostedService<ScheduleWorker>();
+            .AddWorker<ScheduleWorker>();
         builder.Services.ConfigureHttpJsonOptions(o =>
             o.SerializerOptions.TypeInfoResolverChain.Insert(0, SchedulesJson.Default)
         );

@@ -1,4 +1,4 @@
-using Jarvis.Server.Clusters.Queries.Backups;
+using Jarvis.Server.Backups.Inventory;
 
 namespace Jarvis.Server.Backups.Coverage;
 

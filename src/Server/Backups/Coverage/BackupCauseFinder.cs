@@ -1,4 +1,4 @@
-using Jarvis.Server.Clusters.Queries.Backups;
+using Jarvis.Server.Backups.Inventory;
 using Jarvis.Server.Clusters.State;
 
 namespace Jarvis.Server.Backups.Coverage;

@@ -1,7 +1,7 @@
 using System.Runtime.CompilerServices;
 using Jarvis.Proxmox;
+using Jarvis.Server.Backups.Inventory;
 using Jarvis.Server.Clusters.Queries;
-using Jarvis.Server.Clusters.Queries.Backups;
 using Jarvis.Server.Clusters.State;
 using AmbientScope = Jarvis.Safety.AmbientScope;
 

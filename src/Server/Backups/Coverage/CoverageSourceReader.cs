@@ -1,5 +1,5 @@
+using Jarvis.Server.Backups.Inventory;
 using Jarvis.Server.Backups.Pbs;
-using Jarvis.Server.Clusters.Queries.Backups;
 using Jarvis.Server.Clusters.State;
 using AmbientScope = Jarvis.Safety.AmbientScope;
 

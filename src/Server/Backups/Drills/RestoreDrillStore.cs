@@ -6,11 +6,13 @@ using Microsoft.EntityFrameworkCore;
 namespace Jarvis.Server.Backups.Drills;
 
 /// <summary>Stores restore drills. Every method throws <see cref="DbException"/> while the database is unavailable.</summary>
-internal sealed class RestoreDrillStore(AppDb db) : IRestoreTestHistory
+internal sealed class RestoreDrillStore(AppDb db) : IRestoreTestHistory, IClusterData
 {
     private const int MaxPerGuest = 20;
     private const int MaxListed = 500;
     private static readonly TimeSpan Retention = TimeSpan.FromDays(400);
+
+    string IClusterData.Description => "Restore drill results";
 
     /// <summary>Adds a drill and applies retention. A guest's newest passed drill does not count toward its limit.</summary>
     public Task AddAsync(RestoreDrillEntity drill, CancellationToken cancellationToken) =>
@@ -94,14 +96,7 @@ internal sealed class RestoreDrillStore(AppDb db) : IRestoreTestHistory
             cancellationToken
         );
 
-    /// <summary>Keeps pending drills, so that their guests are removed if the cluster is added again.</summary>
-    public Task DeleteClusterAsync(string cluster, CancellationToken cancellationToken) =>
-        db.WriteAsync(
-            context =>
-                context
-                    .Set<RestoreDrillEntity>()
-                    .Where(e => e.Cluster == cluster && e.Cleanup != RestoreDrillCleanup.Pending)
-                    .ExecuteDelete(),
-            cancellationToken
-        );
+    /// <summary>Keeps a drill whose guest still exists, so that the guest is removed if the cluster is added again.</summary>
+    public void DeleteRows(AppDbContext context, string key) =>
+        context.Set<RestoreDrillEntity>().Where(e => e.Cluster == key && e.Cleanup != RestoreDrillCleanup.Pending).ExecuteDelete();
 }

@@ -1,3 +1,4 @@
+using Jarvis.Server.Clusters.State;
 using Jarvis.Server.Events;
 
 namespace Jarvis.Server.Backups.HostConfig;
@@ -14,7 +15,7 @@ internal static class HostConfigEvents
             Actor = user,
             Cluster = cluster,
             Node = node,
-            Target = $"node/{node}",
+            Target = ResourceRef.Node(node),
             Summary = summary,
         };
 }

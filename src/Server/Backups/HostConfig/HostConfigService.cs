@@ -4,6 +4,7 @@ using Jarvis.Server.Events;
 using Jarvis.Server.Hosts.ConfigFiles;
 using Jarvis.Server.Hosts.Ssh;
 using Jarvis.Server.Platform.Http;
+using Jarvis.Server.Platform.Persistence;
 using Jarvis.Server.Platform.Scheduling;
 
 namespace Jarvis.Server.Backups.HostConfig;
@@ -17,11 +18,16 @@ internal sealed class HostConfigService(
     LiveClusters clusters,
     EventLog events,
     TimeProvider time
-) : IDisposable
+) : IDisposable, IClusterData
 {
     private static readonly TimeSpan Interval = TimeSpan.FromDays(1);
     private readonly ConcurrentDictionary<(string Cluster, string Node), string> _errors = new();
     private readonly SemaphoreSlim _backupLock = new(1, 1);
+
+    string IClusterData.Description => "Host configuration backups";
+
+    // They are needed to rebuild a cluster that has failed.
+    string IClusterData.Option => "host-config-backups";
 
     public void Dispose() => _backupLock.Dispose();
 
@@ -133,4 +139,9 @@ internal sealed class HostConfigService(
             _backupLock.Release();
         }
     }
+
+    public void DeleteRows(AppDbContext context, string key) => HostConfigStore.Delete(context, key, null);
+
+    // Also waits for a running backup, and deletes its version.
+    public Task OnDeletedAsync(string key) => DeleteAsync(key, null, CancellationToken.None);
 }

@@ -1,4 +1,6 @@
 using Jarvis.Server.Hosts.ConfigFiles;
+using Jarvis.Server.Platform.Persistence;
+using Jarvis.Server.Platform.Workers;
 
 namespace Jarvis.Server.Backups.HostConfig;
 
@@ -9,8 +11,8 @@ internal static class HostConfigSetup
         builder
             .Services.AddSingleton<HostConfigReader>()
             .AddSingleton<HostConfigStore>()
-            .AddSingleton<HostConfigService>()
-            .AddHostedService<HostConfigWorker>();
+            .AddClusterData<HostConfigService>()
+            .AddWorker<HostConfigWorker>();
         builder.Services.ConfigureHttpJsonOptions(o =>
             o.SerializerOptions.TypeInfoResolverChain.Insert(0, HostConfigJson.Default)
         );

@@ -103,16 +103,13 @@ internal sealed class HostConfigStore(AppDb db, SecretProtector protector, TimeP
         return new(ToVersion(row), Changed: true);
     }
 
+    /// <inheritdoc cref="Delete"/>
+    public Task DeleteAsync(string cluster, string? node, CancellationToken cancellationToken) =>
+        db.WriteAsync(context => Delete(context, cluster, node), cancellationToken);
+
     /// <summary>Deletes the versions of a node, or of a whole cluster if <paramref name="node"/> is null.</summary>
-    public Task<int> DeleteAsync(string cluster, string? node, CancellationToken cancellationToken) =>
-        db.WriteAsync(
-            context =>
-                context
-                    .Set<HostConfigEntity>()
-                    .Where(e => e.Cluster == cluster && (node == null || e.Node == node))
-                    .ExecuteDelete(),
-            cancellationToken
-        );
+    public static void Delete(AppDbContext context, string cluster, string? node) =>
+        context.Set<HostConfigEntity>().Where(e => e.Cluster == cluster && (node == null || e.Node == node)).ExecuteDelete();
 
     private static IQueryable<HostConfigEntity> NewestFirst(AppDbContext context, string cluster, string node) =>
         context.Set<HostConfigEntity>().Where(e => e.Cluster == cluster && e.Node == node).OrderByDescending(e => e.Id);

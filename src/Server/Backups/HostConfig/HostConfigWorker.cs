@@ -1,49 +1,29 @@
 using Jarvis.Server.Clusters.State;
+using Jarvis.Server.Hosts.Ssh;
+using Jarvis.Server.Platform.Workers;
 
 namespace Jarvis.Server.Backups.HostConfig;
 
-/// <summary>Runs the daily configuration backups, and deletes the backups of a cluster when it is removed.</summary>
-internal sealed partial class HostConfigWorker(
+/// <summary>Runs the daily configuration backups.</summary>
+internal sealed class HostConfigWorker(
     HostConfigService backups,
-    LiveClusters clusters,
-    TimeProvider time,
-    ILogger<HostConfigWorker> log
-) : BackgroundService
+    LiveClusters clusters, SshHostResolver hosts, SshAccessStore accessStore,
+     WorkerSupervisor supervisor) : PeriodicWorker(supervisor, "host configuration backups")
 {
     internal static readonly TimeSpan CheckInterval = TimeSpan.FromHours(1);
 
-    protected override async Task ExecuteAsync(CancellationToken stoppingToken)
-    {
-        var previous = clusters.All;
-        using var subscription = clusters.Subscribe(current =>
-        {
-            foreach (var key in previous.Select(c => c.Key).Except(current.Select(c => c.Key), StringComparer.Ordinal))
-            {
-                _ = RunAsync(() => backups.DeleteAsync(key, null, stoppingToken));
-            }
+    protected override TimeSpan Period => CheckInterval;
 
-            previous = current;
-        });
-        using var timer = new PeriodicTimer(CheckInterval, time);
-        while (await timer.WaitForNextTickAsync(stoppingToken))
-        {
-            await RunAsync(() => backups.BackUpDueNodesAsync(stoppingToken));
-        }
+    protected override bool IsIdle => !hosts.IsSetUp;
+
+    protected override async Task WorkAsync(CancellationToken stoppingToken)
+    {
+        using var subscription = clusters.Subscribe(_ => Wake());
+        accessStore.Saved += Wake;
+        await base.WorkAsync(stoppingToken);
     }
 
-    private async Task RunAsync(Func<Task> action)
-    {
-        try
-        {
-            await action();
-        }
-        catch (Exception e) when (e is not OperationCanceledException)
-        {
-            // An exception that left this worker would stop the server.
-            LogFailed(e.Message);
-        }
-    }
+    protected override Task TickAsync(CancellationToken cancellationToken) => backups.BackUpDueNodesAsync(cancellationToken);
 
-    [LoggerMessage(Level = LogLevel.Warning, Message = "Cannot update the host configuration backups: {Reason}")]
-    private partial void LogFailed(string reason);
+
 }

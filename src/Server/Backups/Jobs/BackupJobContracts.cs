@@ -1,3 +1,5 @@
+using Jarvis.Server.Backups.Coverage;
+
 namespace Jarvis.Server.Backups.Jobs;
 
 /// <summary>The backup jobs of the clusters that could be read, and the clusters that could not.</summary>

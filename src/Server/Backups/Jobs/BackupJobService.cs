@@ -1,7 +1,8 @@
 using Jarvis.Proxmox.Wire;
+using Jarvis.Server.Backups.Coverage;
+using Jarvis.Server.Backups.Inventory;
 using Jarvis.Server.Clusters;
 using Jarvis.Server.Clusters.Queries;
-using Jarvis.Server.Clusters.Queries.Backups;
 using Jarvis.Server.Clusters.State;
 
 namespace Jarvis.Server.Backups.Jobs;

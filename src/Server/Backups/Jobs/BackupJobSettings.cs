@@ -2,7 +2,7 @@ using System.Collections.Immutable;
 using System.Globalization;
 using Jarvis.Proxmox;
 using Jarvis.Proxmox.Wire;
-using Jarvis.Server.Clusters.Queries.Backups;
+using Jarvis.Server.Backups.Inventory;
 using Jarvis.Server.Clusters.State;
 
 namespace Jarvis.Server.Backups.Jobs;

@@ -7,6 +7,11 @@ using Jarvis.Server.Platform.Formatting;
 namespace Jarvis.Server.Backups.Pbs;
 
 /// <summary>Derives the alert conditions of one server. An alert stays active while its subject is unknown.</summary>
+[AlertKind(UnavailableKind, "has an unavailable backup server or datastore")]
+[AlertKind(JobFailedKind, "has a failed backup server job")]
+[AlertKind(JobOverdueKind, "has an overdue backup server job")]
+[AlertKind(DatastoreFullKind, "has a datastore that is nearly full")]
+[AlertKind(DatastoreForecastKind, "has a datastore that is forecast to run out of space")]
 internal sealed class PbsAlertConditions(
     PbsServerState server,
     bool mayBeOffline,
@@ -14,15 +19,13 @@ internal sealed class PbsAlertConditions(
     MonitorSettings settings
 )
 {
-    public static IReadOnlySet<string> Kinds { get; } =
-        FrozenSet.Create(
-            StringComparer.Ordinal,
-            AlertKinds.PbsUnavailable,
-            AlertKinds.PbsJobFailed,
-            AlertKinds.PbsJobOverdue,
-            AlertKinds.PbsDatastoreFull,
-            AlertKinds.PbsDatastoreForecast
-        );
+    public const string UnavailableKind = "pbs-unavailable";
+    public const string JobFailedKind = "pbs-job-failed";
+    public const string JobOverdueKind = "pbs-job-overdue";
+    public const string DatastoreFullKind = "pbs-datastore-full";
+    public const string DatastoreForecastKind = "pbs-datastore-forecast";
+
+    public static IReadOnlySet<string> Kinds { get; } = AlertCatalog.GetDeclaredKinds(typeof(PbsAlertConditions));
 
     private string ServerTarget => $"pbs/{server.Key}";
 
@@ -60,12 +63,12 @@ internal sealed class PbsAlertConditions(
         [
             .. active
                 .Where(a => isTarget(a.Target))
-                .Select(a => new AlertCondition(a.Kind, a.Target, null, a.Name, a.Severity, a.Summary, a.Why)),
+                .Select(AlertCondition.From),
         ];
 
     private AlertCondition CreateUnavailable(string target, string summary, string error) =>
         new(
-            AlertKinds.PbsUnavailable,
+            UnavailableKind,
             target,
             null,
             server.Name,
@@ -93,22 +96,22 @@ internal sealed class PbsAlertConditions(
 
         if (store.UsedFraction * 100 is not { } percent)
         {
-            return [.. conditions, .. KeepAlerts(t => t == target).Where(c => c.Kind != AlertKinds.PbsUnavailable)];
+            return [.. conditions, .. KeepAlerts(t => t == target).Where(c => c.Kind != UnavailableKind)];
         }
 
         var usage = string.Create(CultureInfo.InvariantCulture, $"{percent:0} %");
-        if (GetSeverity(Measure.Storage, AlertKinds.PbsDatastoreFull, target, percent) is { } fullSeverity)
+        if (GetSeverity(Measure.Storage, DatastoreFullKind, target, percent) is { } fullSeverity)
         {
-            AddThresholdCondition(AlertKinds.PbsDatastoreFull, fullSeverity, $"Datastore {name} is {usage} full.");
+            AddThresholdCondition(DatastoreFullKind, fullSeverity, $"Datastore {name} is {usage} full.");
         }
 
         if (
             (store.EstimatedFullAt - server.CheckedAt)?.TotalDays is { } days
-            && GetSeverity(Measure.StorageDaysLeft, AlertKinds.PbsDatastoreForecast, target, days) is { } severity
+            && GetSeverity(Measure.StorageDaysLeft, DatastoreForecastKind, target, days) is { } severity
         )
         {
             var summary = $"Datastore {name} is forecast to be full in {Plural.Format(Math.Ceiling(days), "day")}.";
-            AddThresholdCondition(AlertKinds.PbsDatastoreForecast, severity, summary);
+            AddThresholdCondition(DatastoreForecastKind, severity, summary);
         }
 
         return conditions;
@@ -135,18 +138,18 @@ internal sealed class PbsAlertConditions(
         return job.Status switch
         {
             PbsJobStatus.Failed => Create(
-                AlertKinds.PbsJobFailed,
+                JobFailedKind,
                 $"The {name} failed.",
                 new("error", job.LastResult ?? "", "OK", job.LastRunAt)
             ),
             PbsJobStatus.Unknown => Create(
-                AlertKinds.PbsJobFailed,
+                JobFailedKind,
                 $"The {name} ended without a result.",
                 new("result", "unknown", "OK", job.LastRunAt)
             ),
             // A server that has just woken up has not yet started the jobs that it missed.
             PbsJobStatus.Overdue when server.IsRepeated => Create(
-                AlertKinds.PbsJobOverdue,
+                JobOverdueKind,
                 $"The {name} is overdue.",
                 new(
                     "due",
@@ -156,7 +159,7 @@ internal sealed class PbsAlertConditions(
                 )
             ),
             PbsJobStatus.Overdue => KeepAlerts(t => t == target),
-            PbsJobStatus.Running => KeepAlerts(t => t == target).FindAll(c => c.Kind == AlertKinds.PbsJobFailed),
+            PbsJobStatus.Running => KeepAlerts(t => t == target).FindAll(c => c.Kind == JobFailedKind),
             _ => [],
         };
 

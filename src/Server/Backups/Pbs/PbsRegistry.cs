@@ -1,5 +1,9 @@
 using System.Collections.Immutable;
+using System.Data.Common;
 using Jarvis.Server.Demo;
+using Jarvis.Server.Events;
+using Jarvis.Server.Monitoring.Alerts;
+using Jarvis.Server.Notifications.Routing;
 
 namespace Jarvis.Server.Backups.Pbs;
 
@@ -8,7 +12,7 @@ namespace Jarvis.Server.Backups.Pbs;
 /// unavailable.
 /// </summary>
 internal sealed class PbsRegistry(PbsServerStore store, DemoSimulator demo, TimeProvider time)
-    : IPbsStateSource,
+    : IPbsStateSource, ISimulatedSource,
         IDisposable
 {
     public const string DemoKey = "demo";
@@ -18,6 +22,11 @@ internal sealed class PbsRegistry(PbsServerStore store, DemoSimulator demo, Time
 
     /// <summary>Raised after a refresh, and after a connection is added, changed or removed.</summary>
     public event Action? Changed;
+
+    /// <summary>Whether the connections are loaded and there are none.</summary>
+    public bool IsEmpty => Volatile.Read(ref _connections) is { Count: 0 };
+
+    public bool IsSimulated(NewEvent source) => source.Cluster is Alert.BackupServerCluster && source.Target?.Split('/') is [_, DemoKey, ..];
 
     public async Task<IReadOnlyList<PbsServerState>> GetAllAsync(CancellationToken cancellationToken)
     {

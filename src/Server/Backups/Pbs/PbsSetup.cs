@@ -1,3 +1,6 @@
+using Jarvis.Server.Notifications.Routing;
+using Jarvis.Server.Platform.Workers;
+
 namespace Jarvis.Server.Backups.Pbs;
 
 internal static class PbsSetup
@@ -8,9 +11,9 @@ internal static class PbsSetup
             .Services.AddSingleton<PbsServerStore>()
             .AddSingleton<PbsRegistry>()
             .AddSingleton<IPbsStateSource>(services => services.GetRequiredService<PbsRegistry>())
-            .AddSingleton<PbsConnectionTester>()
+            .AddSingleton<ISimulatedSource>(services => services.GetRequiredService<PbsRegistry>()).AddSingleton<PbsConnectionTester>()
             .AddSingleton<PbsConnectionService>()
-            .AddHostedService<PbsMonitor>();
+            .AddWorker<PbsMonitor>();
         builder.Services.ConfigureHttpJsonOptions(o =>
             o.SerializerOptions.TypeInfoResolverChain.Insert(0, PbsApiJson.Default)
         );

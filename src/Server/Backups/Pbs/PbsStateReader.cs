@@ -1,7 +1,7 @@
 using System.Globalization;
 using Jarvis.Proxmox;
 using Jarvis.Proxmox.Wire;
-using Jarvis.Server.Clusters.Queries.Backups;
+using Jarvis.Server.Backups.Inventory;
 
 namespace Jarvis.Server.Backups.Pbs;
 

@@ -1,9 +1,10 @@
 using System.Data.Common;
+using Jarvis.Server.Demo;
 
 namespace Jarvis.Server.Cameras.Frigate;
 
 /// <summary>Provides the connection to the configured Frigate server, or else to the demo's.</summary>
-internal sealed class NvrConnectionProvider(CameraSettingsStore store, CameraSecrets secrets, ISimulatedNvr simulated)
+internal sealed class NvrConnectionProvider(CameraSettingsStore store, CameraSecrets secrets, DemoNvr simulated)
     : IDisposable
 {
     private readonly SemaphoreSlim _gate = new(1, 1);
@@ -38,7 +39,7 @@ internal sealed class NvrConnectionProvider(CameraSettingsStore store, CameraSec
                     )
                 );
             }
-            else if (await simulated.FindAsync(cancellationToken) is { } address)
+            else if (await simulated.GetAddressAsync(cancellationToken) is { } address)
             {
                 if (_connection is not { Simulated: true } demo || demo.Settings.Address != address)
                 {

@@ -17,7 +17,7 @@ internal sealed class CameraMediaEndpoints(
     HlsStreamRegistry streams,
     CameraImageStore imageStore,
     ClipCache clips,
-    ICameraViewerAccess viewers,
+    CameraViewerAccess viewers,
     IHostApplicationLifetime lifetime,
     TimeProvider time
 )

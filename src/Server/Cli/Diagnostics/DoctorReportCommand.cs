@@ -2,9 +2,9 @@ using System.Data.Common;
 using System.Globalization;
 using System.Security.Cryptography;
 using System.Text;
+using Jarvis.Server.Cli.Reports;
 using Jarvis.Server.Clusters;
 using Jarvis.Server.Clusters.Registry;
-using Jarvis.Server.Clusters.Reports;
 using Jarvis.Server.Platform.Formatting;
 using Jarvis.Server.Platform.Secrets;
 

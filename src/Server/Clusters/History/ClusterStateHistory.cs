@@ -286,7 +286,7 @@ internal sealed partial class ClusterStateHistory(
             );
             foreach (var row in result.Items)
             {
-                if (row.Event.Target?.Split('/', 2) is [_, var name])
+                if (ResourceRef.Parse(row.Event.Target).Id is { } name)
                 {
                     last.TryAdd(name, (row, StateChangeData.Read(row.Event.Data)));
                 }

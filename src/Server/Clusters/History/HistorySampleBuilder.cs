@@ -6,7 +6,6 @@ namespace Jarvis.Server.Clusters.History;
 internal sealed class HistorySampleBuilder
 {
     private readonly Dictionary<int, string> _guestTargets = [];
-    private readonly Dictionary<string, string> _otherTargets = new(StringComparer.Ordinal);
     private readonly List<HistoryPoint> _points = [];
 
     /// <summary>The result is valid until the next call.</summary>
@@ -17,7 +16,7 @@ internal sealed class HistorySampleBuilder
         {
             if (node.Status is NodeStatus.Online)
             {
-                _points.Add(new(GetTargetName("node/", node.Name), node.Cpu, node.Memory, node.RootUsed));
+                _points.Add(new(node.Ref, node.Cpu, node.Memory, node.RootUsed));
             }
         }
 
@@ -30,7 +29,7 @@ internal sealed class HistorySampleBuilder
 
             if (!_guestTargets.TryGetValue(guest.Vmid, out var target))
             {
-                _guestTargets[guest.Vmid] = target = $"guest/{guest.Vmid}";
+                _guestTargets[guest.Vmid] = target = guest.Ref;
             }
 
             _points.Add(
@@ -53,7 +52,7 @@ internal sealed class HistorySampleBuilder
         {
             if (storage.Used is { } used)
             {
-                _points.Add(new(GetTargetName("storage/", storage.Id), Disk: used));
+                _points.Add(new(storage.Ref, Disk: used));
             }
         }
 
@@ -61,13 +60,4 @@ internal sealed class HistorySampleBuilder
         return new(view.Key, view.Header.ObservedAt ?? default, _points);
     }
 
-    private string GetTargetName(string prefix, string name)
-    {
-        if (!_otherTargets.TryGetValue(name, out var target) || !target.StartsWith(prefix, StringComparison.Ordinal))
-        {
-            _otherTargets[name] = target = prefix + name;
-        }
-
-        return target;
-    }
 }

@@ -1,3 +1,5 @@
+using Jarvis.Server.Platform.Workers;
+
 namespace Jarvis.Server.Clusters.History;
 
 public static class HistorySetup
@@ -5,8 +7,7 @@ public static class HistorySetup
     /// <summary>Registers the metric history. Its file is opened in the background.</summary>
     public static IHostApplicationBuilder AddMetricHistory(this IHostApplicationBuilder builder)
     {
-        builder.Services.AddSingleton<MetricHistory>();
-        builder.Services.AddHostedService(services => services.GetRequiredService<MetricHistory>());
+        builder.Services.AddWorker<MetricHistory>();
         return builder;
     }
 }

@@ -1,6 +1,7 @@
 using System.Data.Common;
 using System.Threading.Channels;
 using Jarvis.Server.Platform.Persistence;
+using Jarvis.Server.Platform.Workers;
 
 namespace Jarvis.Server.Clusters.History;
 
@@ -8,12 +9,11 @@ namespace Jarvis.Server.Clusters.History;
 /// Stores metrics over time: every 10 s for 2 hours, every minute for 2 days, and every 15 minutes for 90 days. Data is
 /// written once a minute, so a killed process loses at most the current minute.
 /// </summary>
-public sealed partial class MetricHistory(
+internal sealed partial class MetricHistory(
     DataFolder folder,
     TimeProvider time,
-    ILogger<MetricHistory> log,
-    StorageGuard? guard = null
-) : BackgroundService
+    ILogger<MetricHistory> log, WorkerSupervisor supervisor,
+    StorageGuard? guard = null) : Worker(supervisor, "metric history")
 {
     private const int MaxPendingMinutes = 4;
     private static readonly TimeSpan MaxClockSkew = TimeSpan.FromDays(1);
@@ -210,7 +210,7 @@ public sealed partial class MetricHistory(
         await done.Task.WaitAsync(cancellationToken);
     }
 
-    protected override async Task ExecuteAsync(CancellationToken stoppingToken)
+    protected override async Task WorkAsync(CancellationToken stoppingToken)
     {
         await Task.Yield();
         WritePending();

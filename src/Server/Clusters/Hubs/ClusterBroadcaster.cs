@@ -2,6 +2,7 @@ using System.Collections.Concurrent;
 using Jarvis.Server.Clusters.Polling;
 using Jarvis.Server.Clusters.State;
 using Jarvis.Server.Platform.Realtime;
+using Jarvis.Server.Platform.Workers;
 using Microsoft.AspNetCore.SignalR;
 using Microsoft.Extensions.Options;
 using AmbientScope = Jarvis.Safety.AmbientScope;
@@ -18,10 +19,8 @@ internal sealed partial class ClusterBroadcaster(
     IOptions<HubsOptions> options,
     HubMetrics meters,
     TimeProvider clock,
-    ILogger<ClusterBroadcaster> logger
-) : BackgroundService
+    ILogger<ClusterBroadcaster> logger, WorkerSupervisor supervisor) : PeriodicWorker(supervisor, "dashboard updates")
 {
-    private static readonly TimeSpan HeartbeatInterval = TimeSpan.FromSeconds(10);
 
     private readonly ConnectionLimiter _limiter = new(options.Value);
     private readonly ConcurrentDictionary<string, ClusterHubConnection> _connections = new(StringComparer.Ordinal);
@@ -49,6 +48,7 @@ internal sealed partial class ClusterBroadcaster(
             context.ConnectionAborted
         );
         _connections[context.ConnectionId] = connection;
+        Wake();
         meters.ClusterClientConnected();
         UpdateTaskSubscriptions();
         _ = PumpAsync(connection, context);
@@ -66,33 +66,36 @@ internal sealed partial class ClusterBroadcaster(
         UpdateTaskSubscriptions();
     }
 
-    protected override async Task ExecuteAsync(CancellationToken stoppingToken)
+    protected override TimeSpan Period => TimeSpan.FromSeconds(10);
+
+    protected override bool IsIdle => _connections.IsEmpty;
+
+    protected override async Task WorkAsync(CancellationToken stoppingToken)
     {
         using var listSubscription = clusters.Subscribe(_ => OnClusterListChanged());
         OnClusterListChanged();
         try
         {
-            using var timer = new PeriodicTimer(HeartbeatInterval, clock);
-            while (await timer.WaitForNextTickAsync(stoppingToken))
-            {
-                var now = clock.GetUtcNow();
-                foreach (var cluster in clusters.All)
-                {
-                    foreach (var connection in _connections.Values)
-                    {
-                        connection.EnqueueHeartbeat(cluster, now);
-                    }
-                }
-            }
-        }
-        catch (OperationCanceledException) when (stoppingToken.IsCancellationRequested)
-        {
-            // The server is stopping.
+            await base.WorkAsync(stoppingToken);
         }
         finally
         {
             SyncSubscriptions(_changeSubscriptions, () => [], c => c.Subscribe(Publish));
         }
+    }
+
+    protected override Task TickAsync(CancellationToken cancellationToken)
+    {
+        var now = clock.GetUtcNow();
+        foreach (var cluster in clusters.All)
+        {
+            foreach (var connection in _connections.Values)
+            {
+                connection.EnqueueHeartbeat(cluster, now);
+            }
+        }
+
+        return Task.CompletedTask;
     }
 
     private void Publish(ClusterChange change)

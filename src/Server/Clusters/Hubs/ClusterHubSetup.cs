@@ -1,4 +1,5 @@
 using Jarvis.Server.Platform.Realtime;
+using Jarvis.Server.Platform.Workers;
 
 namespace Jarvis.Server.Clusters.Hubs;
 
@@ -6,8 +7,8 @@ internal static class ClusterHubSetup
 {
     public static void AddClusterHub(this IHostApplicationBuilder builder) =>
         builder
-            .Services.AddSingleton<ClusterBroadcaster>()
-            .AddHostedService(s => s.GetRequiredService<ClusterBroadcaster>());
+            .Services
+            .AddWorker<ClusterBroadcaster>();
 
     public static void MapClusterHub(this WebApplication app) => app.MapWebSocketHub<ClusterHub>("/hubs/cluster");
 }

@@ -143,7 +143,7 @@ internal static class ChangeEventFactory
                 yield return newEvent with
                 {
                     Node = node.Name,
-                    Target = $"node/{node.Name}",
+                    Target = node.Ref,
                     Data = new StateChangeData(StateBaseline.FormatStatus(node.Status, node.Missing)).ToData(),
                 };
             }
@@ -160,7 +160,7 @@ internal static class ChangeEventFactory
                 yield return newEvent with
                 {
                     Node = guest.Node,
-                    Target = $"guest/{guest.Vmid}",
+                    Target = guest.Ref,
                     Data = new StateChangeData(StateBaseline.FormatStatus(guest), guest.Node, guest.Name).ToData(),
                 };
             }
@@ -177,7 +177,7 @@ internal static class ChangeEventFactory
                 ) with
                 {
                     Node = removed.Node,
-                    Target = $"guest/{vmid}",
+                    Target = ResourceRef.Guest(vmid),
                     Data = new StateChangeData("gone").ToData(),
                 };
             }
@@ -363,7 +363,7 @@ internal static class ChangeEventFactory
                 yield return newEvent with
                 {
                     Node = storage.Node,
-                    Target = $"storage/{storage.Id}",
+                    Target = storage.Ref,
                     Data = new StateChangeData(StateBaseline.FormatStatus(storage.Status, storage.Missing)).ToData(),
                 };
             }

@@ -2,6 +2,7 @@ using Jarvis.Server.Clusters.History;
 using Jarvis.Server.Clusters.Queries.Guests;
 using Jarvis.Server.Clusters.State;
 using Jarvis.Server.Events;
+using Jarvis.Server.Platform.Persistence;
 
 namespace Jarvis.Server.Clusters.Polling;
 
@@ -14,13 +15,17 @@ internal sealed class ChangeRecorder(
     ClusterStateHistory stateHistory,
     GuestFileSystems fileSystems,
     TimeProvider clock
-)
+) : IClusterData
 {
     private static readonly TimeSpan FailureReportInterval = TimeSpan.FromMinutes(5);
 
     private readonly Dictionary<(string Cluster, string Subject), FailureStreak> _failures = [];
     private readonly HistorySampleBuilder _samples = new();
     private readonly Lock _lock = new();
+
+    string IClusterData.Description => "Metric history";
+
+    bool IClusterData.IsDeletedOnAdd => true;
 
     public void Record(ClusterChange change, bool hasNewMetrics)
     {
@@ -85,18 +90,18 @@ internal sealed class ChangeRecorder(
         }
     }
 
-    /// <summary>Deletes the data of a removed cluster, except for its events.</summary>
-    public void RemoveCluster(string cluster)
+    public Task OnDeletedAsync(string key)
     {
         lock (_lock)
         {
-            foreach (var key in _failures.Keys.Where(k => k.Cluster == cluster).ToList())
+            foreach (var failure in _failures.Keys.Where(k => k.Cluster == key).ToList())
             {
-                _failures.Remove(key);
+                _failures.Remove(failure);
             }
         }
 
-        history.DeleteCluster(cluster);
+        history.DeleteCluster(key);
+        return Task.CompletedTask;
     }
 
     private static NewEvent CreateFailureEvent(string cluster, string summary) =>

@@ -18,7 +18,6 @@ internal sealed partial class ClusterPoller(
     ClusterConnection connection,
     Action? onEndpointsLearned,
     ChangeRecorder recorder,
-    TemperaturePoller temperaturePoller,
     TimeProvider clock,
     ILogger logger
 )
@@ -398,7 +397,7 @@ internal sealed partial class ClusterPoller(
             }
         );
         _newDetails.Clear();
-        next = temperaturePoller.ApplyTo(WithoutStaleDetails(next));
+        next = cluster.Temperatures.ApplyTo(WithoutStaleDetails(next), clock.GetUtcNow());
         if (connection.Options.NodeDetails)
         {
             next = _arcSizes.ApplyTo(next);

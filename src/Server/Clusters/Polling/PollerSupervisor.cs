@@ -7,7 +7,6 @@ namespace Jarvis.Server.Clusters.Polling;
 internal sealed partial class PollerSupervisor(
     ClusterClients clients,
     ChangeRecorder recorder,
-    TemperaturePoller temperaturePoller,
     TimeProvider clock,
     ILogger<PollerSupervisor> logger
 )
@@ -35,7 +34,6 @@ internal sealed partial class PollerSupervisor(
             connection,
             onEndpointsLearned,
             recorder,
-            temperaturePoller,
             clock,
             logger
         );

@@ -4,10 +4,12 @@ using Jarvis.Server.Clusters.History;
 using Jarvis.Server.Clusters.Registry;
 using Jarvis.Server.Clusters.State;
 using Jarvis.Server.Events;
+using Jarvis.Server.Platform.Callers;
 using Jarvis.Server.Platform.Http;
 using Microsoft.AspNetCore.Http.HttpResults;
 using Microsoft.AspNetCore.Http.Json;
 using Microsoft.Extensions.Options;
+using ScopeAccess = Jarvis.Safety.ScopeAccess;
 
 namespace Jarvis.Server.Clusters.Queries;
 
@@ -20,19 +22,19 @@ internal static class ClusterApi
     public static RouteGroupBuilder MapClusterApi(this IEndpointRouteBuilder app)
     {
         var api = app.MapGroup("/api").WithTags("Cluster").RequireAuthorization("viewer");
-        api.MapGet("/clusters", ListClusters).WithSummary("Lists the clusters that this server monitors.");
+        api.MapGet("/clusters", ListClusters).AllowScoped().WithSummary("Lists the clusters that this server monitors.");
         foreach (var prefix in (string[])["", "/clusters/{key}"])
         {
             var summarySuffix = prefix.Length > 0 ? " of the cluster with this key" : "";
-            api.MapGet(prefix + (summarySuffix.Length > 0 ? "" : "/cluster"), GetCluster)
+            api.MapGet(prefix + (summarySuffix.Length > 0 ? "" : "/cluster"), GetCluster).AllowScoped()
                 .Produces<ClusterResponse>()
                 .WithSummary($"The full state{summarySuffix}.");
-            api.MapGet(prefix + (summarySuffix.Length > 0 ? "/at" : "/cluster/at"), GetClusterAt)
+            api.MapGet(prefix + (summarySuffix.Length > 0 ? "/at" : "/cluster/at"), GetClusterAt).AllowScoped(ScopeAccess.WholeClusters)
                 .WithSummary($"The state{summarySuffix} at a past time, as far as it was recorded.");
-            api.MapGet(prefix + "/nodes/{node}", GetNode).WithSummary($"One node{summarySuffix}.");
-            api.MapGet(prefix + "/guests/{vmid:int}", GetGuest).WithSummary($"One guest{summarySuffix}.");
-            api.MapGet(prefix + "/observer", GetApiUsage).WithSummary($"Proxmox API usage{summarySuffix}.");
-            api.MapGet(prefix + "/metrics/{**target}", GetMetrics)
+            api.MapGet(prefix + "/nodes/{node}", GetNode).AllowScoped().WithSummary($"One node{summarySuffix}.");
+            api.MapGet(prefix + "/guests/{vmid:int}", GetGuest).AllowScoped().WithSummary($"One guest{summarySuffix}.");
+            api.MapGet(prefix + "/observer", GetApiUsage).AllowScoped(ScopeAccess.WholeClusters).WithSummary($"Proxmox API usage{summarySuffix}.");
+            api.MapGet(prefix + "/metrics/{**target}", GetMetrics).AllowScoped()
                 .WithSummary($"History of node/NAME, guest/VMID or storage/ID{summarySuffix}.");
         }
 

@@ -1,8 +1,8 @@
 using System.Security.Claims;
 using Jarvis.Proxmox;
 using Jarvis.Proxmox.Wire;
-using Jarvis.Server.Clusters.Queries.Backups;
 using Jarvis.Server.Clusters.State;
+using Jarvis.Server.Platform.Callers;
 using Jarvis.Server.Platform.Http;
 using Microsoft.AspNetCore.Http.HttpResults;
 
@@ -20,13 +20,11 @@ internal static class LookupApi
     public static void MapLookupApi(this IEndpointRouteBuilder app)
     {
         var api = app.MapGroup("/api/clusters/{key}").WithTags("Cluster").RequireAuthorization("viewer");
-        api.MapGet("/guests/{vmid:int}/config", GetConfigAsync).WithSummary("A guest's settings.");
-        api.MapGet("/guests/{vmid:int}/snapshots", GetSnapshotsAsync).WithSummary("A guest's snapshots.");
-        api.MapGet("/guests/{vmid:int}/backups", GetBackupsAsync)
-            .WithSummary("A guest's backups on all readable storages, newest first.");
-        api.MapGet("/storages/{storage}/content", GetStorageContentAsync)
+        api.MapGet("/guests/{vmid:int}/config", GetConfigAsync).AllowScoped().WithSummary("A guest's settings.");
+        api.MapGet("/guests/{vmid:int}/snapshots", GetSnapshotsAsync).AllowScoped().WithSummary("A guest's snapshots.");
+        api.MapGet("/storages/{storage}/content", GetStorageContentAsync).AllowScoped()
             .WithSummary("The volumes on a storage, newest first.");
-        api.MapGet("/tasks/{upid}/log", GetTaskLogAsync).WithSummary("The log of a task.");
+        api.MapGet("/tasks/{upid}/log", GetTaskLogAsync).AllowScoped().WithSummary("The log of a task.");
     }
 
     private static async Task<Results<Ok<GuestConfig>, ProblemHttpResult>> GetConfigAsync(
@@ -95,32 +93,6 @@ internal static class LookupApi
         return ToHttpResult(LookupRedaction.Apply(result, user));
     }
 
-    private static async Task<Results<Ok<BackupList>, ProblemHttpResult>> GetBackupsAsync(
-        string key,
-        int vmid,
-        LiveClusters clusters,
-        BackupLister backupLister,
-        ClaimsPrincipal user,
-        CancellationToken cancellationToken
-    )
-    {
-        if (FindGuest(clusters, key, vmid, out var cluster, out var problem) is null)
-        {
-            return problem!;
-        }
-
-        var result = await backupLister.ReadAsync(cluster!, vmid, null, cancellationToken);
-        if (result.Value is not { } files)
-        {
-            return result.Error!.ToProblem();
-        }
-
-        var backups = new BackupList(
-            [.. files.Items.Select(f => ToBackupView(f.Storage, f.Volume))],
-            files.UnreadableStorages
-        );
-        return TypedResults.Ok(LookupRedaction.Apply(backups, user));
-    }
 
     private static async Task<Results<Ok<VolumePage>, ProblemHttpResult>> GetStorageContentAsync(
         string key,
@@ -297,8 +269,6 @@ internal static class LookupApi
                 )),
         ];
 
-    private static BackupView ToBackupView(string storage, StorageVolume volume) =>
-        new(volume.VolId, storage, FromUnixTime(volume.CTime), volume.Size, volume.Notes, volume.Protected is true);
 
     private static VolumePage ToVolumePage(IReadOnlyList<StorageVolume> rows) =>
         new(
@@ -342,6 +312,6 @@ internal static class LookupApi
         return clean.Length > MaxLineLength ? clean[..MaxLineLength] : clean;
     }
 
-    private static DateTimeOffset? FromUnixTime(long? seconds) =>
+    internal static DateTimeOffset? FromUnixTime(long? seconds) =>
         seconds is > 0 and <= TimestampLimits.MaxUnixSeconds ? DateTimeOffset.FromUnixTimeSeconds(seconds.Value) : null;
 }

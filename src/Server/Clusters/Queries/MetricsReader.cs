@@ -31,14 +31,11 @@ internal sealed class MetricsReader(MetricHistory history, LookupService lookupS
 
     /// <summary>Returns null if the cluster has the target, otherwise an error message.</summary>
     public static string? ValidateTarget(ClusterSnapshot snapshot, string target) =>
-        target.Split('/', 2) switch
-        {
-            ["node", var name] => snapshot.Node(name) is null ? $"There is no node '{name}'." : null,
-            ["guest", var id] => int.TryParse(id, NumberStyles.None, CultureInfo.InvariantCulture, out var vmid)
-            && snapshot.Guest(vmid) is not null
-                ? null
-                : $"There is no guest '{id}'.",
-            ["storage", var id] => snapshot.Storage(id) is null ? $"There is no storage '{id}'." : null,
+        ResourceRef.Parse(target) switch {
+{ NodeName: { } name } => snapshot.Node(name) is null ? $"There is no node '{name}'." : null,
+            { Vmid: { } vmid } when snapshot.Guest(vmid) is not null => null,
+{ Kind: ResourceKind.Guest, Id: var id } => $"There is no guest '{id}'.",
+            { StorageId: { } id } => snapshot.Storage(id) is null ? $"There is no storage '{id}'." : null,
             _ => "The target must be node/NAME, guest/VMID or storage/ID.",
         };
 
@@ -125,12 +122,13 @@ internal sealed class MetricsReader(MetricHistory history, LookupService lookupS
     {
         var timeframe = Enum.Parse<RrdSpan>(range, ignoreCase: true);
         var snapshot = cluster.Current;
-        switch (target.Split('/', 2))
-        {
-            case ["node", var name]:
-                return client => client.GetNodeRrdAsync(name, timeframe, RrdFold.Average, CancellationToken.None);
-            case ["guest", var id]:
-                var guest = snapshot.Guest(int.Parse(id, CultureInfo.InvariantCulture))!;
+        var resource = ResourceRef.Parse(target);
+switch (resource.Kind)
+{
+case ResourceKind.Node:
+                return client => client.GetNodeRrdAsync(resource.Id!, timeframe, RrdFold.Average, CancellationToken.None);
+            case ResourceKind.Guest:
+var guest = snapshot.Guest(resource.Vmid!.Value)!;
                 return client =>
                     client.GetGuestRrdAsync(
                         guest.Node,
@@ -141,7 +139,7 @@ internal sealed class MetricsReader(MetricHistory history, LookupService lookupS
                         CancellationToken.None
                     );
             default:
-                var storage = snapshot.Storage(target["storage/".Length..])!;
+                var storage = snapshot.Storage(resource.StorageId!)!;
                 // A shared storage may be restricted to some nodes, and only those have its history.
                 var node = storage.Node
                     ?? snapshot
@@ -215,8 +213,7 @@ internal sealed class MetricsReader(MetricHistory history, LookupService lookupS
         [.. points.Where(p => points[^1].Time - p.Time <= range.TotalSeconds)];
 
     private static bool IsVm(ClusterSnapshot snapshot, string target) =>
-        target.Split('/', 2) is ["guest", var id]
-        && snapshot.Guest(int.Parse(id, CultureInfo.InvariantCulture)) is { Type: GuestType.Vm };
+        ResourceRef.Parse(target).Vmid is { } vmid && snapshot.Guest(vmid) is { Type: GuestType.Vm };
 
     private static string GetSeriesName(Metric metric) => char.ToLowerInvariant($"{metric}"[0]) + $"{metric}"[1..];
 }

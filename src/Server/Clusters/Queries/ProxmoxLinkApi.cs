@@ -1,6 +1,7 @@
 using System.Globalization;
 using Jarvis.Server.Clusters.Registry;
 using Jarvis.Server.Clusters.State;
+using Jarvis.Server.Platform.Callers;
 using Jarvis.Server.Platform.Http;
 using Microsoft.AspNetCore.Http.HttpResults;
 
@@ -13,7 +14,7 @@ public sealed record ProxmoxLink(string? Url);
 internal static class ProxmoxLinkApi
 {
     public static void MapProxmoxLinkApi(this IEndpointRouteBuilder app) =>
-        app.MapGet("/api/clusters/{key}/proxmox-link", GetLink)
+        app.MapGet("/api/clusters/{key}/proxmox-link", GetLink).AllowScoped()
             .WithTags("Cluster")
             .RequireAuthorization("viewer")
             .ProducesProblem(404)
@@ -54,13 +55,10 @@ internal static class ProxmoxLinkApi
 
     /// <summary>Returns the target's ID in Proxmox's resource tree.</summary>
     private static string? FindResourceId(ClusterSnapshot snapshot, string target) =>
-        target.Split('/', 2) switch
-        {
-            ["guest", var id]
-                when int.TryParse(id, NumberStyles.None, CultureInfo.InvariantCulture, out var vmid)
-                    && snapshot.Guest(vmid) is { } guest => $"{(guest.Type is GuestType.Vm ? "qemu" : "lxc")}/{vmid}",
-            ["node", var name] when snapshot.Node(name) is not null => $"node/{name}",
-            ["storage", var id] when snapshot.Storage(id) is { } storage =>
+        ResourceRef.Parse(target) switch {
+{ Vmid: { } vmid } when snapshot.Guest(vmid) is { } guest => $"{(guest.Type is GuestType.Vm ? "qemu" : "lxc")}/{vmid}",
+            { NodeName: { } name } when snapshot.Node(name) is not null => $"node/{name}",
+            { StorageId: { } id } when snapshot.Storage(id) is { } storage =>
                 $"storage/{storage.Node ?? storage.QueryNode}/{storage.Name}",
             _ => null,
         };

@@ -2,6 +2,7 @@ using System.Data.Common;
 using Jarvis.Server.Clusters.Polling;
 using Jarvis.Server.Clusters.State;
 using Jarvis.Server.Demo;
+using Jarvis.Server.Platform.Workers;
 using Microsoft.Extensions.Options;
 
 namespace Jarvis.Server.Clusters.Registry;
@@ -17,11 +18,8 @@ internal sealed partial class ClusterLoader(
     ClusterStore store,
     TokenFiles tokens,
     IOptions<DemoOptions> demoOptions,
-    TimeProvider clock,
-    ILogger<ClusterLoader> log
-) : BackgroundService
+    ILogger<ClusterLoader> log, WorkerSupervisor supervisor) : PeriodicWorker(supervisor, "loading of clusters")
 {
-    private static readonly TimeSpan LoadRetryInterval = TimeSpan.FromSeconds(5);
 
     private bool _loaded;
 
@@ -50,16 +48,13 @@ internal sealed partial class ClusterLoader(
         await repository.WithLockAsync(pollers.StopAllAsync, cancellationToken);
     }
 
+    protected override TimeSpan Period => TimeSpan.FromSeconds(5);
+
+    protected override bool IsIdle => _loaded;
+
     /// <summary>Retries loading the stored clusters until the database is readable.</summary>
-    protected override async Task ExecuteAsync(CancellationToken stoppingToken)
-    {
-        await Task.Yield();
-        using var timer = new PeriodicTimer(LoadRetryInterval, clock);
-        while (!_loaded && await timer.WaitForNextTickAsync(stoppingToken))
-        {
-            await repository.WithLockAsync(() => TryLoadAsync(stoppingToken), stoppingToken);
-        }
-    }
+    protected override Task TickAsync(CancellationToken cancellationToken) =>
+        _loaded ? Task.CompletedTask : repository.WithLockAsync(() => TryLoadAsync(cancellationToken), cancellationToken);
 
     private async Task TryLoadAsync(CancellationToken cancellationToken)
     {

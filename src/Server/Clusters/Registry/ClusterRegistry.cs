@@ -1,8 +1,6 @@
-using Jarvis.Server.Clusters.Polling;
 using Jarvis.Server.Clusters.State;
 using Jarvis.Server.Demo;
 using Jarvis.Server.Events;
-using Jarvis.Server.Hosts.Ssh;
 using Jarvis.Server.Platform.Http;
 
 namespace Jarvis.Server.Clusters.Registry;
@@ -15,8 +13,7 @@ internal sealed class ClusterRegistry(
     ClusterConnectionTester connectionTester,
     ConnectionChangeVerifier changeVerifier,
     TokenFiles tokens,
-    ChangeRecorder recorder,
-    SshAccessService sshAccess,
+    ClusterCleanup cleanup,
     EventLog events
 )
 {
@@ -65,9 +62,7 @@ internal sealed class ClusterRegistry(
                     return repository.ToApiError(e);
                 }
 
-                // An earlier cluster with this key may have left its SSH key behind, if it was in the configuration.
-                await sshAccess.RemoveClusterAsync(cluster.Key);
-                return CompleteAdd(cluster, cluster.ToOptions(tokens), actor);
+                return await CompleteAddAsync(cluster, cluster.ToOptions(tokens), actor);
             },
             cancellationToken
         );
@@ -100,7 +95,7 @@ internal sealed class ClusterRegistry(
         {
             var options = await activator.StartDemoAsync(cluster, cancellationToken);
             await repository.SaveAsync(cluster);
-            return CompleteAdd(cluster, options, actor);
+            return await CompleteAddAsync(cluster, options, actor);
         }
         catch (Exception e) when (ClusterRepository.IsStorageException(e))
         {
@@ -148,8 +143,8 @@ internal sealed class ClusterRegistry(
             cancellationToken
         );
 
-    /// <summary>Returns null on success.</summary>
-    public Task<ApiError?> RemoveAsync(string key, string actor, CancellationToken cancellationToken) =>
+    /// <summary>Returns null on success. <paramref name="options"/> selects optional data to delete.</summary>
+    public Task<ApiError?> RemoveAsync(string key, IReadOnlyList<string> options, string actor, CancellationToken cancellationToken) =>
         repository.WithLockAsync<ApiError?>(
             async () =>
             {
@@ -163,9 +158,15 @@ internal sealed class ClusterRegistry(
                     return ConfiguredClusterError(key);
                 }
 
-                try
-                {
-                    await repository.RemoveAsync(stored, () => activator.StopPollingAsync(cluster));
+                if (cleanup.Validate(options) is { } invalid)
+{
+return invalid;
+}
+
+var data = cleanup.Select(options);
+try
+{
+await repository.RemoveAsync(stored, data, () => activator.StopPollingAsync(cluster));
                 }
                 catch (Exception e) when (ClusterRepository.IsStorageException(e))
                 {
@@ -173,14 +174,14 @@ internal sealed class ClusterRegistry(
                 }
 
                 activator.Unregister(cluster);
-                recorder.RemoveCluster(key);
-                await sshAccess.RemoveClusterAsync(key);
+                await cleanup.DeleteAsync(key, data);
                 if (stored.Scenario is not null)
                 {
                     await activator.StopDemoAsync();
                 }
 
-                PostEvent("cluster.removed", cluster, actor, $"Removed cluster {cluster.Entry.Name}.");
+                var optional = data.Where(item => item.Option is not null).Select(item => $" Also deleted: {item.Description}.");
+PostEvent("cluster.removed", cluster, actor, $"Removed cluster {cluster.Entry.Name}.{string.Concat(optional)}");
                 return null;
             },
             cancellationToken
@@ -212,11 +213,9 @@ internal sealed class ClusterRegistry(
         return null;
     }
 
-    private ApiResult<LiveCluster> CompleteAdd(StoredCluster stored, ClusterOptions options, string actor)
+    private async Task<ApiResult<LiveCluster>> CompleteAddAsync(StoredCluster stored, ClusterOptions options, string actor)
     {
-        // Removal also deletes the history, but if the server was killed at that moment, the new cluster would inherit
-        // the old metrics.
-        recorder.RemoveCluster(stored.Key);
+        await cleanup.PrepareForAddAsync(stored.Key);
         var cluster = activator.Register(stored, options);
         PostEvent("cluster.added", cluster, actor, $"Added cluster {stored.Name}.");
         return cluster;

@@ -153,6 +153,7 @@ public sealed record DemoRequest
 
 [JsonSourceGenerationOptions(System.Text.Json.JsonSerializerDefaults.Web, UseStringEnumConverter = true)]
 [JsonSerializable(typeof(ClusterSettings))]
+[JsonSerializable(typeof(ClusterRemoval))]
 [JsonSerializable(typeof(ProbeRequest))]
 [JsonSerializable(typeof(ProbeResponse))]
 [JsonSerializable(typeof(ConnectionTestRequest))]

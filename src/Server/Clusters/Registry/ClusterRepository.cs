@@ -91,11 +91,12 @@ internal sealed partial class ClusterRepository(
 
     /// <summary>Deletes a cluster and its token.</summary>
     /// <param name="cluster">The cluster to delete.</param>
+    /// <param name="data">The data whose rows are deleted in the same transaction.</param>
     /// <param name="stopPollingAsync">Runs before the token is deleted, because the poller reads the token file.</param>
-    public async Task RemoveAsync(StoredCluster cluster, Func<Task> stopPollingAsync)
+    public async Task RemoveAsync(StoredCluster cluster, IReadOnlyList<IClusterData> data, Func<Task> stopPollingAsync)
     {
         using var changeLock = await folder.LockForChangeAsync(CancellationToken.None);
-        await store.RemoveAsync(cluster.Key, CancellationToken.None);
+        await store.RemoveAsync(cluster.Key, data, CancellationToken.None);
         _stored.Remove(cluster.Key);
         await stopPollingAsync();
         if (cluster.Scenario is null)

@@ -47,7 +47,7 @@ internal sealed record StoredCluster
 /// Stores added clusters and the paused state of all clusters. Every method throws <see cref="DbException"/> while
 /// the database is unavailable.
 /// </summary>
-internal sealed class ClusterStore(AppDb db, TimeProvider clock, IEnumerable<IClusterTable> clusterTables)
+internal sealed class ClusterStore(AppDb db, TimeProvider clock)
 {
     /// <summary>Why the database is unavailable; null if it is available.</summary>
     public string? UnavailableReason => db.UnavailableReason;
@@ -101,13 +101,13 @@ internal sealed class ClusterStore(AppDb db, TimeProvider clock, IEnumerable<ICl
             cancellationToken
         );
 
-    public Task RemoveAsync(string key, CancellationToken cancellationToken) =>
+    public Task RemoveAsync(string key, IReadOnlyList<IClusterData> data, CancellationToken cancellationToken) =>
         db.WriteAsync(
             context =>
             {
-                foreach (var table in clusterTables)
+                foreach (var item in data)
                 {
-                    table.DeleteCluster(context, key);
+                    item.DeleteRows(context, key);
                 }
 
                 context.Set<ClusterEntity>().Where(e => e.Key == key).ExecuteDelete();

@@ -112,6 +112,8 @@ public sealed record NodeView
 
     /// <summary>Used memory less the ZFS cache, which shrinks when guests need the memory.</summary>
     internal long? MemoryWithoutArc() => Memory is { } used ? Math.Max(0, used - (ArcSize ?? 0)) : null;
+
+    internal ResourceRef Ref => ResourceRef.Node(Name);
 }
 
 public enum GuestType
@@ -182,6 +184,11 @@ public sealed record GuestView
 
     /// <summary>Whether the guest is stopped or hibernated, or was when its status was last known.</summary>
     internal bool WasLastSeenOff() => (LastKnownStatus ?? Status) is GuestStatus.Stopped or GuestStatus.Suspended;
+
+    internal ResourceRef Ref => ResourceRef.Guest(Vmid);
+
+    /// <summary>For example "immich (111)".</summary>
+    internal string DisplayName => ResourceRef.FormatGuest(Name, Vmid);
 }
 
 public enum StorageStatus
@@ -223,6 +230,8 @@ public sealed record StorageView
 
         return Node is null || Node == node ? Status : null;
     }
+
+    internal ResourceRef Ref => ResourceRef.Storage(Id);
 }
 
 internal sealed record StorageOnNode(string Node, StorageStatus Status);

@@ -99,6 +99,8 @@ public sealed class LiveCluster
 
     internal NodeAddresses NodeAddresses { get; } = new();
 
+    internal NodeTemperatures Temperatures { get; } = new();
+
     internal TemporaryGuests TemporaryGuests { get; } = new();
 
     internal PlannedReboots PlannedReboots { get; } = new();

@@ -2,8 +2,9 @@ using System.ComponentModel;
 using Jarvis.Proxmox;
 using Jarvis.Proxmox.Wire;
 using Jarvis.Safety;
-using Jarvis.Server.Clusters.Queries.Checks;
-using Jarvis.Server.Operations;
+using Jarvis.Server.Clusters.Actions;
+using Jarvis.Server.Clusters.Queries.Hardware;
+using Jarvis.Server.Platform.Tools;
 
 namespace Jarvis.Server.Clusters.Tools;
 
@@ -11,7 +12,7 @@ namespace Jarvis.Server.Clusters.Tools;
 internal sealed class ClusterServiceTools(FanOutQuery fanOut, TargetResolver resolver, CephLocator ceph)
 {
     [
-        Tool(Tier.Green, Outside = false),
+        Tool(Tier.Green, Outside = false, Scope = ScopeAccess.WholeClusters),
         Description(
             "Ceph status: health and problems, monitors, placement groups, space, pools, and OSDs that "
                 + "are down or out. With a node, lists all its OSDs."
@@ -38,7 +39,7 @@ internal sealed class ClusterServiceTools(FanOutQuery fanOut, TargetResolver res
         );
 
     [
-        Tool(Tier.Green, Outside = false),
+        Tool(Tier.Green, Outside = false, Scope = ScopeAccess.WholeClusters),
         Description(
             "High availability (HA) status: quorum, the manager, each node's local manager, and the "
                 + "managed guests, those with problems first."
@@ -93,7 +94,7 @@ internal sealed class ClusterServiceTools(FanOutQuery fanOut, TargetResolver res
         );
 
     [
-        Tool(Tier.Green, Outside = true),
+        Tool(Tier.Green, Outside = true, Scope = ScopeAccess.WholeClusters),
         Description(
             "The replication jobs on one or all nodes: last run, next run and failure count, failing jobs first."
         )

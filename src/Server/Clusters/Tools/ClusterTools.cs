@@ -2,8 +2,9 @@ using System.ComponentModel;
 using System.ComponentModel.DataAnnotations;
 using System.Text.Json;
 using Jarvis.Safety;
+using Jarvis.Server.Clusters.Actions;
 using Jarvis.Server.Clusters.State;
-using Jarvis.Server.Operations;
+using Jarvis.Server.Platform.Tools;
 
 namespace Jarvis.Server.Clusters.Tools;
 
@@ -11,21 +12,21 @@ namespace Jarvis.Server.Clusters.Tools;
 internal sealed class ClusterTools(TargetResolver resolver, IHealthSource health)
 {
     [
-        Tool(Tier.Green, Outside = false),
+        Tool(Tier.Green, Outside = false, Scope = ScopeAccess.AnyScope),
         Description("Status of each cluster: nodes, quorum, version, guests by status, and problems.")
     ]
     public IReadOnlyList<ClusterSummary> GetClusterStatus(ClusterKey? cluster = null) =>
         [.. resolver.GetClusters(cluster).Select(c => ClusterSummary.Create(c.Current.View, health.GetHealth(c)))];
 
     [
-        Tool(Tier.Green, Outside = false),
+        Tool(Tier.Green, Outside = false, Scope = ScopeAccess.AnyScope),
         Description("Status of a node: CPU, memory, root file system, load, kernel and Proxmox version.")
     ]
     public NodeView GetNodeStatus([Description("node name")] NodeName node, ClusterKey? cluster = null) =>
         resolver.GetNode(node, cluster).Node;
 
     [
-        Tool(Tier.Green, Outside = false),
+        Tool(Tier.Green, Outside = false, Scope = ScopeAccess.AnyScope),
         Description("Lists virtual machines, optionally filtered by node, status, tag or pool.")
     ]
     public CountedRows<GuestRow> GetVms(
@@ -37,7 +38,7 @@ internal sealed class ClusterTools(TargetResolver resolver, IHealthSource health
     ) => ListGuests(GuestType.Vm, node, status, tag, pool, cluster);
 
     [
-        Tool(Tier.Green, Outside = false),
+        Tool(Tier.Green, Outside = false, Scope = ScopeAccess.AnyScope),
         Description("Lists containers, optionally filtered by node, status, tag or pool.")
     ]
     public CountedRows<GuestRow> GetContainers(
@@ -49,7 +50,7 @@ internal sealed class ClusterTools(TargetResolver resolver, IHealthSource health
     ) => ListGuests(GuestType.Container, node, status, tag, pool, cluster);
 
     [
-        Tool(Tier.Green, Outside = false),
+        Tool(Tier.Green, Outside = false, Scope = ScopeAccess.AnyScope),
         Description("Lists storages with their type and usage. A shared storage appears once.")
     ]
     public Rows<StorageRow> GetStorage(NodeName? node = null, ClusterKey? cluster = null) =>

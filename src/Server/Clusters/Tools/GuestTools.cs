@@ -1,8 +1,8 @@
 using System.ComponentModel;
 using System.Net;
 using Jarvis.Safety;
+using Jarvis.Server.Clusters.Actions;
 using Jarvis.Server.Clusters.Queries.Guests;
-using Jarvis.Server.Operations;
 
 namespace Jarvis.Server.Clusters.Tools;
 
@@ -14,7 +14,7 @@ internal sealed class GuestTools(TargetResolver resolver, TimeProvider time)
     private static readonly TimeSpan GuestAgentTimeout = TimeSpan.FromSeconds(12);
 
     [
-        Tool(Tier.Green, Outside = true),
+        Tool(Tier.Green, Outside = true, Scope = ScopeAccess.AnyScope),
         Description(
             "A guest's Proxmox configuration: cores, memory, disks, networks, boot order, notes. Passwords are masked."
         )
@@ -48,7 +48,7 @@ internal sealed class GuestTools(TargetResolver resolver, TimeProvider time)
     }
 
     [
-        Tool(Tier.Green, Outside = true),
+        Tool(Tier.Green, Outside = true, Scope = ScopeAccess.AnyScope),
         Description(
             "A guest's current status from its node: state, lock, uptime, CPU and memory usage, and IP "
                 + "addresses and file systems if available."
@@ -180,7 +180,7 @@ internal sealed class GuestTools(TargetResolver resolver, TimeProvider time)
         bool HasGuestText = false
     );
 
-    [Tool(Tier.Green, Outside = true), Description("Lists a guest's snapshots, oldest first.")]
+    [Tool(Tier.Green, Outside = true, Scope = ScopeAccess.AnyScope), Description("Lists a guest's snapshots, oldest first.")]
     public async Task<IReadOnlyList<SnapshotRow>> GetSnapshotsAsync(
         [Target(Kind.Guest, Effect = Effect.Reads)] GuestRef guest,
         ClusterKey? cluster = null,

@@ -2,8 +2,9 @@ using System.ComponentModel;
 using Jarvis.Proxmox;
 using Jarvis.Proxmox.Wire;
 using Jarvis.Safety;
-using Jarvis.Server.Clusters.Queries.Checks;
-using Jarvis.Server.Operations;
+using Jarvis.Server.Clusters.Actions;
+using Jarvis.Server.Clusters.Queries.Hardware;
+using Jarvis.Server.Platform.Tools;
 
 namespace Jarvis.Server.Clusters.Tools;
 
@@ -14,7 +15,7 @@ internal sealed class HardwareTools(FanOutQuery fanOut, TimeProvider time)
     private const int MaxConcurrentSmartReads = 4;
 
     [
-        Tool(Tier.Green, Outside = false),
+        Tool(Tier.Green, Outside = false, Scope = ScopeAccess.WholeClusters),
         Description(
             "The disks of a node, worst first: model, size, usage, SMART health, SMART warnings such as "
                 + "pending sectors (null if unreadable), and remaining life."
@@ -44,7 +45,7 @@ internal sealed class HardwareTools(FanOutQuery fanOut, TimeProvider time)
         );
 
     [
-        Tool(Tier.Green, Outside = false),
+        Tool(Tier.Green, Outside = false, Scope = ScopeAccess.WholeClusters),
         Description(
             "The ZFS pools of one or all nodes, worst first: health, space, last scrub, errors and failed devices."
         )
@@ -109,7 +110,7 @@ internal sealed class HardwareTools(FanOutQuery fanOut, TimeProvider time)
         );
 
     [
-        Tool(Tier.Green, Outside = false),
+        Tool(Tier.Green, Outside = false, Scope = ScopeAccess.WholeClusters),
         Description(
             "The configured network interfaces of one or all nodes: bridges, bonds, VLANs, addresses, and which are up."
         )
@@ -153,7 +154,7 @@ internal sealed class HardwareTools(FanOutQuery fanOut, TimeProvider time)
         );
 
     [
-        Tool(Tier.Green, Outside = false),
+        Tool(Tier.Green, Outside = false, Scope = ScopeAccess.WholeClusters),
         Description("The TLS certificates of a node and when they expire, soonest first.")
     ]
     public Task<Rows<CertificateRow>> GetCertificatesAsync(

@@ -1,9 +1,10 @@
 using System.ComponentModel;
 using System.ComponentModel.DataAnnotations;
 using Jarvis.Safety;
+using Jarvis.Server.Clusters.Actions;
 using Jarvis.Server.Clusters.History;
 using Jarvis.Server.Clusters.Queries;
-using Jarvis.Server.Operations;
+using Jarvis.Server.Platform.Tools;
 
 namespace Jarvis.Server.Clusters.Tools;
 
@@ -11,7 +12,7 @@ namespace Jarvis.Server.Clusters.Tools;
 internal sealed class MetricsTools(TargetResolver resolver, MetricsReader metricsReader)
 {
     [
-        Tool(Tier.Green, Outside = false),
+        Tool(Tier.Green, Outside = false, Scope = ScopeAccess.AnyScope),
         Description(
             "History of a node, guest or storage metric: minimum, mean, maximum, 95th percentile and "
                 + "trend. The result includes the API path of the full series."

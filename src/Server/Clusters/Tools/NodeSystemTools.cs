@@ -2,7 +2,8 @@ using System.ComponentModel;
 using System.ComponentModel.DataAnnotations;
 using System.Text.RegularExpressions;
 using Jarvis.Safety;
-using Jarvis.Server.Operations;
+using Jarvis.Server.Clusters.Actions;
+using Jarvis.Server.Platform.Tools;
 
 namespace Jarvis.Server.Clusters.Tools;
 
@@ -14,7 +15,7 @@ internal sealed partial class NodeSystemTools(FanOutQuery fanOut, TimeProvider t
     private const int MaxTotalLength = 40_000;
 
     [
-        Tool(Tier.Green, Outside = false),
+        Tool(Tier.Green, Outside = false, Scope = ScopeAccess.WholeClusters),
         Description("Lists a node's available package updates as of its last refresh, likely security fixes first.")
     ]
     public Task<NodeUpdates> GetUpdatesAsync(
@@ -53,7 +54,7 @@ internal sealed partial class NodeSystemTools(FanOutQuery fanOut, TimeProvider t
         );
 
     [
-        Tool(Tier.Green, Outside = false),
+        Tool(Tier.Green, Outside = false, Scope = ScopeAccess.WholeClusters),
         Description(
             "Lists a node's system services known to Proxmox, or one of them. "
                 + "Failed services come first, then enabled ones that are not running."
@@ -105,7 +106,7 @@ internal sealed partial class NodeSystemTools(FanOutQuery fanOut, TimeProvider t
         );
 
     [
-        Tool(Tier.Green, Outside = true),
+        Tool(Tier.Green, Outside = true, Scope = ScopeAccess.WholeClusters),
         Description("The latest lines of a node's journal, oldest first. With a unit, covers at most the last 7 days.")
     ]
     public Task<JournalExcerpt> GetJournalAsync(

@@ -1,12 +1,14 @@
+using System.Collections.Concurrent;
 using System.ComponentModel;
 using System.ComponentModel.DataAnnotations;
 using System.Net;
 using Jarvis.Safety;
+using Jarvis.Server.Clusters.Actions;
 using Jarvis.Server.Clusters.Queries;
 using Jarvis.Server.Clusters.Queries.Guests;
 using Jarvis.Server.Clusters.State;
-using Jarvis.Server.Operations;
 using Jarvis.Server.Platform.Formatting;
+using Jarvis.Server.Platform.Tools;
 
 namespace Jarvis.Server.Clusters.Tools;
 
@@ -18,7 +20,7 @@ internal sealed class ResourceTools(TargetResolver resolver)
     private const int MaxParallelReads = 4;
 
     [
-        Tool(Tier.Green, Outside = false),
+        Tool(Tier.Green, Outside = false, Scope = ScopeAccess.AnyScope),
         Description("Overview of all cluster resources, or of one type: nodes, guests, storages, pools.")
     ]
     public async Task<CountedRows<ResourceRow>> GetClusterResourcesAsync(
@@ -149,7 +151,7 @@ internal sealed class ResourceTools(TargetResolver resolver)
     }
 
     [
-        Tool(Tier.Green, Outside = false),
+        Tool(Tier.Green, Outside = false, Scope = ScopeAccess.AnyScope),
         Description(
             "Finds nodes, guests and storages by name, VMID, tag or IP address. Includes fuzzy matches, best first."
         )

@@ -3,8 +3,9 @@ using System.ComponentModel.DataAnnotations;
 using Jarvis.Proxmox;
 using Jarvis.Proxmox.Wire;
 using Jarvis.Safety;
+using Jarvis.Server.Clusters.Actions;
 using Jarvis.Server.Clusters.State;
-using Jarvis.Server.Operations;
+using Jarvis.Server.Platform.Tools;
 
 namespace Jarvis.Server.Clusters.Tools;
 
@@ -12,7 +13,7 @@ namespace Jarvis.Server.Clusters.Tools;
 internal sealed class TaskTools(FanOutQuery fanOut, LiveClusters clusters)
 {
     [
-        Tool(Tier.Green, Outside = true),
+        Tool(Tier.Green, Outside = true, Scope = ScopeAccess.AnyScope),
         Description(
             "Lists recent Proxmox tasks, including running ones. Can filter by node, by guest, or to failed tasks."
         )
@@ -54,7 +55,7 @@ internal sealed class TaskTools(FanOutQuery fanOut, LiveClusters clusters)
         return new(newest, limitReached || visible.Count > newest.Count, rows.Unread);
     }
 
-    [Tool(Tier.Green, Outside = true), Description("The last lines of a task's log, and its exit status.")]
+    [Tool(Tier.Green, Outside = true, Scope = ScopeAccess.AnyScope), Description("The last lines of a task's log, and its exit status.")]
     public Task<TaskLogExcerpt> GetTaskLogAsync(
         TaskId upid,
         [Range(1, 500)] int limit = 100,

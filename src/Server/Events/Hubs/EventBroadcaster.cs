@@ -1,6 +1,7 @@
 using System.Collections.Concurrent;
 using System.Threading.Channels;
 using Jarvis.Server.Platform.Realtime;
+using Jarvis.Server.Platform.Workers;
 using Microsoft.AspNetCore.SignalR;
 using Microsoft.Extensions.Options;
 
@@ -15,12 +16,9 @@ internal sealed partial class EventBroadcaster(
     IHubContext<EventsHub, IEventsClient> hub,
     IOptions<HubsOptions> options,
     HubMetrics meters,
-    TimeProvider time,
-    ILogger<EventBroadcaster> logger
-) : BackgroundService
+    ILogger<EventBroadcaster> logger, WorkerSupervisor supervisor) : EventConsumer(events, supervisor, "event broadcast")
 {
     private const int QueueLength = 256;
-    internal static readonly TimeSpan RetryDelay = TimeSpan.FromSeconds(2);
 
     private readonly ConnectionLimiter _limiter = new(options.Value);
     private readonly ConcurrentDictionary<string, Channel<EventRow>> _queues = new(StringComparer.Ordinal);
@@ -64,55 +62,16 @@ internal sealed partial class EventBroadcaster(
         }
     }
 
-    protected override Task ExecuteAsync(CancellationToken stoppingToken) =>
-        ForwardAsync(events.SubscribeAsync, stoppingToken);
-
-    /// <summary>Forwards events until cancelled, and resubscribes whenever the subscription ends or fails.</summary>
-    internal async Task ForwardAsync(
-        Func<CancellationToken, IAsyncEnumerable<EventRow>> subscribe,
-        CancellationToken stoppingToken
-    )
+    protected override Task HandleAsync(EventRow row, CancellationToken cancellationToken)
     {
-        var isFailing = false;
-        while (!stoppingToken.IsCancellationRequested)
+        foreach (var (_, queue) in _queues)
         {
-            try
-            {
-                await foreach (var row in subscribe(stoppingToken))
-                {
-                    isFailing = false;
-                    if (_queues.IsEmpty)
-                    {
-                        continue;
-                    }
-
-                    foreach (var queue in _queues.Values)
-                    {
-                        queue.Writer.TryWrite(row);
-                    }
-                }
-            }
-            catch (OperationCanceledException) when (stoppingToken.IsCancellationRequested)
-            {
-                return;
-            }
-            catch (SubscriberLaggedException lagged)
-            {
-                LogLagged(lagged.Message);
-            }
-            catch (Exception failure)
-            {
-                if (!isFailing)
-                {
-                    LogSubscriptionFailed(failure, failure.Message);
-                }
-
-                isFailing = true;
-                await Task.Delay(RetryDelay, time, stoppingToken)
-                    .ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
-            }
+            queue.Writer.TryWrite(row);
         }
+
+        return Task.CompletedTask;
     }
+
 
     private async Task PumpAsync(Channel<EventRow> queue, HubCallerContext context)
     {
@@ -123,7 +82,7 @@ internal sealed partial class EventBroadcaster(
             await foreach (var row in queue.Reader.ReadAllAsync(context.ConnectionAborted))
             {
                 // This loop runs in the scope of the connection's user.
-                if (events.Visibility.Filter(row) is { } inScope && audience.Filter(inScope) is { } visible)
+                if (Events.Visibility.Filter(row) is { } inScope && audience.Filter(inScope) is { } visible)
                 {
                     await client.Happened(EventView.From(visible));
                 }
@@ -140,14 +99,7 @@ internal sealed partial class EventBroadcaster(
         }
     }
 
-    [LoggerMessage(
-        Level = LogLevel.Warning,
-        Message = "Events arrived faster than they could be broadcast. Clients will replay what they missed: {Reason}"
-    )]
-    private partial void LogLagged(string reason);
 
-    [LoggerMessage(Level = LogLevel.Error, Message = "Cannot broadcast events. Retrying: {Reason}")]
-    private partial void LogSubscriptionFailed(Exception failure, string reason);
 
     [LoggerMessage(Level = LogLevel.Error, Message = "Cannot send events to connection {ConnectionId}. It was closed.")]
     private partial void LogConnectionFailed(Exception failure, string connectionId);

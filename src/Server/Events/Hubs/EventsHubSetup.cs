@@ -1,4 +1,5 @@
 using Jarvis.Server.Platform.Realtime;
+using Jarvis.Server.Platform.Workers;
 
 namespace Jarvis.Server.Events.Hubs;
 
@@ -6,8 +7,8 @@ internal static class EventsHubSetup
 {
     public static void AddEventsHub(this IHostApplicationBuilder builder) =>
         builder
-            .Services.AddSingleton<EventBroadcaster>()
-            .AddHostedService(s => s.GetRequiredService<EventBroadcaster>());
+            .Services
+            .AddWorker<EventBroadcaster>();
 
     public static void MapEventsHub(this WebApplication app) => app.MapWebSocketHub<EventsHub>("/hubs/events");
 }

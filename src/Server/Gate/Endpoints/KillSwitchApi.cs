@@ -1,6 +1,7 @@
 using Jarvis.Safety;
 using Jarvis.Safety.Ledger;
 using Jarvis.Server.Auth;
+using Jarvis.Server.Platform.Callers;
 using Microsoft.AspNetCore.Http.HttpResults;
 
 namespace Jarvis.Server.Gate.Endpoints;
@@ -12,7 +13,7 @@ internal static class KillSwitchApi
     {
         var monitor = app.MapGroup("/api/monitor").WithTags("Safety");
         monitor
-            .MapGet("/killswitch", Get)
+            .MapGet("/killswitch", Get).AllowScoped()
             .RequireAuthorization("viewer")
             .WithSummary("Returns the state of the kill switch.");
         monitor

@@ -4,7 +4,7 @@ using Jarvis.Server.Auth;
 using Jarvis.Server.Auth.ApiKeys;
 using Jarvis.Server.Platform.Callers;
 using Jarvis.Server.Platform.Http;
-using Jarvis.Server.Platform.ToolSchemas;
+using Jarvis.Server.Platform.Tools;
 using Microsoft.AspNetCore.Http.HttpResults;
 using Microsoft.AspNetCore.Mvc;
 
@@ -20,9 +20,9 @@ internal static class ToolsApi
     public static void MapToolsApi(this IEndpointRouteBuilder app)
     {
         var tools = app.MapGroup("/api/tools").WithTags("Tools").RequireAuthorization("viewer");
-        tools.MapGet("", List).AllowApiKeys().WithSummary("Lists all tools with their parameters and risk tiers.");
+        tools.MapGet("", List).AllowScoped().AllowApiKeys().WithSummary("Lists all tools with their parameters and risk tiers.");
         tools
-            .MapPost("/execute", ExecuteAsync)
+            .MapPost("/execute", ExecuteAsync).AllowScoped()
             .AllowApiKeys()
             .WithMetadata(new RequestSizeLimitAttribute(MaxBodyBytes))
             .Accepts<ExecuteBody>("application/json")
@@ -32,31 +32,31 @@ internal static class ToolsApi
             .ProducesProblem(429)
             .WithSummary("Evaluates a tool call and runs it if it is allowed.");
         tools
-            .MapGet("/runs", ListRunsAsync)
+            .MapGet("/runs", ListRunsAsync).AllowScoped()
             .AllowApiKeys()
             .AddEndpointFilter(VerdictResults.HandleStoreUnavailableAsync)
             .ProducesProblem(503)
             .WithSummary("Lists running calls. Operators see all calls; other callers see their own.");
         tools
-            .MapGet("/runs/{auditId}", GetRunAsync)
+            .MapGet("/runs/{auditId}", GetRunAsync).AllowScoped()
             .AllowApiKeys()
             .ProducesProblem(404)
             .WithSummary("Returns the status or outcome of a run.");
         tools
-            .MapGet("/output/{handle}", GetOutputAsync)
+            .MapGet("/output/{handle}", GetOutputAsync).AllowScoped()
             .AllowApiKeys()
             .Produces<string>(contentType: "text/plain")
             .ProducesProblem(404)
             .WithSummary("Returns another part of a truncated result. Results are kept for 15 minutes.");
         tools
-            .MapPost("/runs/{auditId}/cancel", CancelAsync)
+            .MapPost("/runs/{auditId}/cancel", CancelAsync).AllowScoped()
             .AllowApiKeys()
             .ProducesProblem(404)
             .WithSummary("Requests cancellation of a run.");
     }
 
     private static IReadOnlyList<ToolView> List(ToolCatalogue catalog) =>
-        [.. catalog.Tools.Where(tool => ScopedTools.Allows(tool.Name, AmbientScope.Current)).Select(ToolView.From)];
+        [.. catalog.Tools.Where(tool => tool.Scope.Allows(AmbientScope.Current)).Select(ToolView.From)];
 
     private static async Task<
         Results<Ok<ToolCallResponse>, Accepted<ToolCallResponse>, ProblemHttpResult>

@@ -1,7 +1,7 @@
 using System.Globalization;
 using Jarvis.Safety;
+using Jarvis.Server.Backups.Inventory;
 using Jarvis.Server.Clusters.Queries;
-using Jarvis.Server.Clusters.Queries.Backups;
 using Jarvis.Server.Clusters.Queries.Guests;
 using Jarvis.Server.Clusters.State;
 

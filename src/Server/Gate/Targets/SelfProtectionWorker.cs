@@ -3,6 +3,7 @@ using Jarvis.Safety;
 using Jarvis.Server.Clusters.Queries;
 using Jarvis.Server.Clusters.State;
 using Jarvis.Server.Events;
+using Jarvis.Server.Platform.Workers;
 
 namespace Jarvis.Server.Gate.Targets;
 
@@ -15,18 +16,17 @@ internal sealed partial class SelfProtectionWorker(
     SafetyKernel kernel,
     EventLog events,
     TimeProvider time,
-    ILogger<SelfProtectionWorker> log
-) : BackgroundService
+    ILogger<SelfProtectionWorker> log, WorkerSupervisor supervisor) : PeriodicWorker(supervisor, "self-protection")
 {
-    private static readonly TimeSpan Interval = TimeSpan.FromSeconds(5);
     private static readonly TimeSpan RetryInterval = TimeSpan.FromMinutes(10);
     private readonly Dictionary<LiveCluster, (DateTimeOffset NextLook, TargetRule? Own)> _results = [];
 
-    protected override async Task ExecuteAsync(CancellationToken stoppingToken)
+    protected override TimeSpan Period => TimeSpan.FromSeconds(5);
+
+    protected override TimeSpan FirstDelay => TimeSpan.Zero;
+
+    protected override async Task TickAsync(CancellationToken cancellationToken)
     {
-        using var timer = new PeriodicTimer(Interval, time);
-        do
-        {
             foreach (var removedCluster in _results.Keys.Except(clusters.All).ToList())
             {
                 _results.Remove(removedCluster);
@@ -41,14 +41,13 @@ internal sealed partial class SelfProtectionWorker(
             {
                 if (!_results.TryGetValue(cluster, out var last) || last.NextLook <= time.GetUtcNow())
                 {
-                    await LocateAsync(cluster, stoppingToken);
+                    await LocateAsync(cluster, cancellationToken);
                 }
 
                 ApplyRules();
             }
 
             ApplyRules();
-        } while (await timer.WaitForNextTickAsync(stoppingToken));
     }
 
     private void ApplyRules()

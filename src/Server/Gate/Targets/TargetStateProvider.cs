@@ -1,8 +1,9 @@
 using Jarvis.Safety;
-using Jarvis.Server.Clusters.Queries.Backups;
+using Jarvis.Server.Backups.Inventory;
 using Jarvis.Server.Clusters.Queries.Guests;
 using Jarvis.Server.Clusters.State;
 using Jarvis.Server.Home;
+using Jarvis.Server.Operations.Snapshots;
 
 namespace Jarvis.Server.Gate.Targets;
 
@@ -173,8 +174,8 @@ internal sealed class TargetStateProvider(
             return new(RunState.Unknown, "A guest is still migrating.");
         }
 
-        var migrated = guests.Where(g => g.Node != node.Id).Select(g => $"{g.Name} ({g.Vmid}) on {g.Node}").ToList();
-        var stopped = guests.Where(g => g.Status is GuestStatus.Stopped).Select(g => $"{g.Name} ({g.Vmid})").ToList();
+        var migrated = guests.Where(g => g.Node != node.Id).Select(g => $"{g.DisplayName} on {g.Node}").ToList();
+        var stopped = guests.Where(g => g.Status is GuestStatus.Stopped).Select(g => g.DisplayName).ToList();
         return new(
             RunState.Failed,
             string.Join(

@@ -2,6 +2,8 @@ using System.Collections.Immutable;
 using System.Text.Json;
 using Jarvis.Server.Demo;
 using Jarvis.Server.Events;
+using Jarvis.Server.Notifications.Routing;
+using Jarvis.Server.Platform.Workers;
 
 namespace Jarvis.Server.Home.HomeAssistant;
 
@@ -39,8 +41,7 @@ internal sealed partial class HomeAssistantStateWorker(
     DemoSimulator demo,
     EventLog events,
     TimeProvider time,
-    ILogger<HomeAssistantStateWorker> log
-) : BackgroundService
+    ILogger<HomeAssistantStateWorker> log, WorkerSupervisor supervisor) : Worker(supervisor, "Home Assistant connection"), ISimulatedSource
 {
     private static readonly TimeSpan ConnectTimeout = TimeSpan.FromSeconds(30);
     private static readonly TimeSpan MaxRetryDelay = TimeSpan.FromMinutes(1);
@@ -54,6 +55,8 @@ internal sealed partial class HomeAssistantStateWorker(
     /// <summary>The current snapshot. Never returns data from a previously connected instance.</summary>
     public HomeSnapshot Current =>
         _current is var snapshot && snapshot.Address == store.Address ? snapshot : CreateInitialSnapshot();
+
+    public bool IsSimulated(NewEvent source) => Current.Link.Simulated && SimulatedSources.IsAbout(source, "home");
 
     /// <summary>Restarts the session after the connection settings have changed.</summary>
     public void Restart() => Interlocked.Exchange(ref _restart, new()).Cancel();
@@ -92,8 +95,10 @@ internal sealed partial class HomeAssistantStateWorker(
         _restart.Dispose();
     }
 
-    protected override async Task ExecuteAsync(CancellationToken stoppingToken)
+    protected override async Task WorkAsync(CancellationToken stoppingToken)
     {
+        // A restart of the worker must not subscribe twice.
+        demo.Changed -= Restart;
         demo.Changed += Restart;
         var retryDelay = TimeSpan.FromSeconds(1);
         while (!stoppingToken.IsCancellationRequested)

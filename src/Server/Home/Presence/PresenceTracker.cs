@@ -1,7 +1,9 @@
 using System.Text.Json;
 using Jarvis.Server.Cameras;
+using Jarvis.Server.Demo;
 using Jarvis.Server.Events;
 using Jarvis.Server.Home.HomeAssistant;
+using Jarvis.Server.Platform.Workers;
 
 namespace Jarvis.Server.Home.Presence;
 
@@ -9,16 +11,15 @@ namespace Jarvis.Server.Home.Presence;
 /// Tracks arrivals and departures from Home Assistant entities, phones on the network and faces recognized at an
 /// entrance.
 /// </summary>
-internal sealed partial class PresenceTracker(
+internal sealed class PresenceTracker(
     HomeAssistantStateWorker stateWorker,
     HomeSettingsStore store,
     PresenceStore history,
     PhoneScanner phoneScanner,
     CameraSettingsStore cameraSettings,
-    EventLog events,
+    EventLog events, DemoSimulator demo,
     TimeProvider time,
-    ILogger<PresenceTracker> log
-) : BackgroundService
+     WorkerSupervisor supervisor) : PeriodicWorker(supervisor, "presence detection")
 {
     private const string FaceEventType = "camera.face";
     internal static readonly TimeSpan UpdateInterval = TimeSpan.FromSeconds(5);
@@ -34,28 +35,23 @@ internal sealed partial class PresenceTracker(
     /// <summary>All residents, in the order of the settings.</summary>
     public IReadOnlyList<PersonView> People => _people;
 
-    protected override async Task ExecuteAsync(CancellationToken stoppingToken)
-    {
-        using var timer = new PeriodicTimer(UpdateInterval, time);
-        var isFailing = false;
-        do
-        {
-            try
-            {
-                await store.LoadAsync(stoppingToken);
-                await UpdateAsync(store.Settings.Presence, stoppingToken);
-                isFailing = false;
-            }
-            catch (Exception e) when (!stoppingToken.IsCancellationRequested)
-            {
-                if (!isFailing)
-                {
-                    LogFailed(e.Message);
-                }
+    protected override TimeSpan Period => UpdateInterval;
 
-                isFailing = true;
-            }
-        } while (await timer.WaitForNextTickAsync(stoppingToken));
+    protected override TimeSpan FirstDelay => TimeSpan.Zero;
+
+    protected override bool IsIdle => !store.Settings.Presence.On && _people.Length == 0 && _statuses is { Count: 0 };
+
+    public override Task StartAsync(CancellationToken cancellationToken)
+    {
+        store.Saved += Wake;
+        demo.Changed += Wake;
+        return base.StartAsync(cancellationToken);
+    }
+
+    protected override async Task TickAsync(CancellationToken cancellationToken)
+    {
+        await store.LoadAsync(cancellationToken);
+        await UpdateAsync(store.Settings.Presence, cancellationToken);
     }
 
     private async Task UpdateAsync(PresenceSettings settings, CancellationToken cancellationToken)
@@ -246,6 +242,4 @@ internal sealed partial class PresenceTracker(
         );
     }
 
-    [LoggerMessage(Level = LogLevel.Warning, Message = "Could not update presence: {Reason}")]
-    private partial void LogFailed(string reason);
 }

@@ -1,4 +1,5 @@
 using System.Collections.Concurrent;
+using Jarvis.Server.Clusters.State;
 using Jarvis.Server.Events;
 using Jarvis.Server.Platform.Persistence;
 using Microsoft.EntityFrameworkCore;
@@ -14,9 +15,11 @@ internal sealed record PinnedKey(HostKey Key, string By, DateTimeOffset At);
 /// <summary>
 /// Stores the host keys that administrators have accepted. No other key is trusted, not even on first use.
 /// </summary>
-internal sealed class HostKeyStore(AppDb db, EventLog events, TimeProvider time) : IClusterTable
+internal sealed class HostKeyStore(AppDb db, EventLog events, TimeProvider time) : IClusterData
 {
     private readonly ConcurrentDictionary<(string Cluster, string Node), HostKey> _offered = new();
+
+    string IClusterData.Description => "SSH host keys";
 
     public Task<PinnedKey?> FindAsync(SshHost host, CancellationToken cancellationToken) =>
         host.Demo is { } demoHost
@@ -57,7 +60,7 @@ internal sealed class HostKeyStore(AppDb db, EventLog events, TimeProvider time)
                     Source = Source.System,
                     Cluster = host.Cluster,
                     Node = host.Node,
-                    Target = $"node/{host.Node}",
+                    Target = ResourceRef.Node(host.Node),
                     Summary =
                         $"The SSH host key of {host.Node} changed: it is {presented.Fingerprint} instead of "
                         + $"{pinned.Key.Fingerprint}. Commands on this node are blocked. "
@@ -69,7 +72,7 @@ internal sealed class HostKeyStore(AppDb db, EventLog events, TimeProvider time)
         return false;
     }
 
-    public void DeleteCluster(AppDbContext context, string key)
+    public void DeleteRows(AppDbContext context, string key)
     {
         context.Set<HostKeyEntity>().Where(e => e.Cluster == key).ExecuteDelete();
         foreach (var id in _offered.Keys.Where(id => id.Cluster == key))
@@ -108,7 +111,7 @@ internal sealed class HostKeyStore(AppDb db, EventLog events, TimeProvider time)
                 Actor = userName,
                 Cluster = host.Cluster,
                 Node = host.Node,
-                Target = $"node/{host.Node}",
+                Target = ResourceRef.Node(host.Node),
                 Summary = $"{userName} accepted the SSH host key {key.Fingerprint} of {host.Node}",
             }
         );

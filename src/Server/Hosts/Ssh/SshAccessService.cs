@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using Jarvis.Server.Clusters.State;
 using Jarvis.Server.Events;
 using Jarvis.Server.Platform.Http;
 using Jarvis.Server.Platform.Persistence;
@@ -14,9 +15,13 @@ internal sealed partial class SshAccessService(
     DataFolder folder,
     EventLog events,
     ILogger<SshAccessService> log
-)
+) : IClusterData
 {
     public IReadOnlyList<SshClusterView> List() => [.. nodes.GetClusters().Select(c => CreateView(c.Key, c.Name))];
+
+    string IClusterData.Description => "SSH key";
+
+    bool IClusterData.IsDeletedOnAdd => true;
 
     public IReadOnlyList<SshNodeAvailability> ListAvailability() =>
         [
@@ -106,16 +111,16 @@ internal sealed partial class SshAccessService(
     }
 
     /// <summary>Deletes the key of a cluster that no longer exists.</summary>
-    public async Task RemoveClusterAsync(string cluster)
+    public async Task OnDeletedAsync(string key)
     {
         try
         {
             using var changeLock = await folder.LockForChangeAsync(CancellationToken.None);
-            DeleteKey(cluster);
+            DeleteKey(key);
         }
         catch (Exception e) when (e is IOException or UnauthorizedAccessException)
         {
-            LogKeyNotDeleted(cluster, e.Message);
+            LogKeyNotDeleted(key, e.Message);
         }
     }
 
@@ -229,7 +234,7 @@ internal sealed partial class SshAccessService(
                 Actor = userName,
                 Cluster = cluster,
                 Node = node,
-                Target = node is null ? null : $"node/{node}",
+                Target = node is null ? null : ResourceRef.Node(node),
                 Summary = summary,
             }
         );

@@ -30,6 +30,9 @@ internal sealed class SshAccessStore(SecretProtector protector)
     private readonly AccessFiles _files = new(protector);
     private readonly ConcurrentDictionary<string, SshAccess?> _cache = new(StringComparer.Ordinal);
 
+    /// <summary>Raised after the access to a cluster was saved.</summary>
+    public event Action? Saved;
+
     /// <summary>Returns null if SSH is not set up for the cluster, or its file is unreadable.</summary>
     public SshAccess? Find(string cluster) => Load(cluster).Access;
 
@@ -58,6 +61,7 @@ internal sealed class SshAccessStore(SecretProtector protector)
         var file = new SshAccessFile(access.Key.ExportSeed(), access.Port, access.Addresses, access.EnabledNodes);
         _files.Write(cluster, JsonSerializer.Serialize(file, SshAccessFileJson.Default.SshAccessFile));
         _cache[cluster] = access;
+        Saved?.Invoke();
     }
 
     /// <summary>Deletes and revokes the key. Returns false if there was none.</summary>

@@ -1,11 +1,11 @@
 using System.Collections.Concurrent;
+using Jarvis.Server.Platform.Workers;
 
 namespace Jarvis.Server.Hosts.Ssh;
 
 /// <summary>Holds the connections to all hosts. A failure of one does not affect the others.</summary>
-internal sealed class SshConnectionPool(SshClientFactory clients, TimeProvider time) : BackgroundService
+internal sealed class SshConnectionPool(SshClientFactory clients, TimeProvider time, WorkerSupervisor supervisor) : PeriodicWorker(supervisor, "SSH connection cleanup")
 {
-    private static readonly TimeSpan IdleCheckInterval = TimeSpan.FromMinutes(1);
     private readonly ConcurrentDictionary<(SshHost Host, SshPurpose Purpose), SshConnection> _connections = new();
 
     /// <exception cref="SshFailedException">The connection failed, or too many callers are waiting.</exception>
@@ -18,13 +18,13 @@ internal sealed class SshConnectionPool(SshClientFactory clients, TimeProvider t
             );
         }
 
-        return _connections
-            .GetOrAdd(
+        var connection = _connections.GetOrAdd(
                 (host, purpose),
                 static (key, state) => new(key.Host, key.Purpose, state.clients, state.time),
                 (clients, time)
-            )
-            .AcquireAsync(cancellationToken);
+            );
+        Wake();
+        return connection.AcquireAsync(cancellationToken);
     }
 
     public SshConnection? Find(SshHost host, SshPurpose purpose) => _connections.GetValueOrDefault((host, purpose));
@@ -56,15 +56,17 @@ internal sealed class SshConnectionPool(SshClientFactory clients, TimeProvider t
         }
     }
 
-    protected override async Task ExecuteAsync(CancellationToken stoppingToken)
+    protected override TimeSpan Period => TimeSpan.FromMinutes(1);
+
+    protected override bool IsIdle => _connections.IsEmpty;
+
+    protected override Task TickAsync(CancellationToken cancellationToken)
     {
-        using var timer = new PeriodicTimer(IdleCheckInterval, time);
-        while (await timer.WaitForNextTickAsync(stoppingToken))
+        foreach (var connection in _connections.Values)
         {
-            foreach (var connection in _connections.Values)
-            {
-                connection.CloseIfIdle();
-            }
+            connection.CloseIfIdle();
         }
+
+        return Task.CompletedTask;
     }
 }

@@ -37,13 +37,18 @@ internal sealed record DemoHostInfo(HostKey Key, string Account, string? Termina
 /// <summary>Resolves nodes to their SSH settings.</summary>
 internal sealed class SshHostResolver(
     IReadOnlyList<SshHostOptions> configured,
-    ISimulatedHosts simulated,
+    SimulatedHosts simulated,
     SshAccessStore accessStore,
     INodeDirectory nodes
 )
 {
     /// <summary>The account that a generated key signs in to. Tests replace it with the account that runs them.</summary>
     public string GeneratedKeyUser { get; set; } = ClusterSetupCommand.User;
+
+    /// <summary>Whether SSH is set up for any node. A key that cannot be read now counts too.</summary>
+    public bool IsSetUp =>
+        configured.Count > 0
+        || nodes.GetClusters().Any(cluster => IsSimulated(cluster.Key) || accessStore.Load(cluster.Key) is not (null, null));
 
     /// <summary>Says that SSH is not set up for a node, and what to do about it.</summary>
     public static string DescribeNotSetUp(string node) =>

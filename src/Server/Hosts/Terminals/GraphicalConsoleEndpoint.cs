@@ -1,6 +1,7 @@
 using System.Globalization;
 using Jarvis.Server.Auth;
 using Jarvis.Server.Auth.Accounts;
+using Jarvis.Server.Platform.Callers;
 using Jarvis.Server.Platform.Http;
 
 namespace Jarvis.Server.Hosts.Terminals;
@@ -21,7 +22,7 @@ internal static class GraphicalConsoleEndpoint
         pipeline.Run(ServeAsync);
 
         // A WebSocket starts with GET over HTTP/1.1 and with CONNECT over HTTP/2.
-        app.Map("/hubs/console/{cluster}/{vmid:int}", pipeline.Build()).RequireAuthorization(Policies.Operator);
+        app.Map("/hubs/console/{cluster}/{vmid:int}", pipeline.Build()).AllowScoped().RequireAuthorization(Policies.Operator);
     }
 
     private static async Task ServeAsync(HttpContext context)

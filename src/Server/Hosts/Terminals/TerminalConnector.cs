@@ -71,7 +71,7 @@ internal sealed class TerminalConnector(
     {
         var (target, refusal) = Resolve(clusterKey, string.Create(CultureInfo.InvariantCulture, $"console/{vmid}"));
         return target is not null && clusters.Find(clusterKey)?.Current.Guest(vmid) is { } guest
-            ? (target with { Title = $"{guest.Name} ({vmid})" }, null)
+            ? (target with { Title = ResourceRef.FormatGuest(guest.Name, vmid) }, null)
             : (target, refusal);
     }
 
@@ -137,7 +137,7 @@ internal sealed class TerminalConnector(
                 clusterKey,
                 guest.Node,
                 guest.Vmid,
-                $"{guest.Name} ({guest.Vmid}){(isConsole ? " console" : "")}",
+                $"{guest.DisplayName}{(isConsole ? " console" : "")}",
                 isConsole
             ),
             null

@@ -2,6 +2,7 @@ using System.Collections.Concurrent;
 using System.Runtime.CompilerServices;
 using System.Threading.Channels;
 using Jarvis.Server.Auth;
+using Jarvis.Server.Clusters.State;
 using Jarvis.Server.Hosts.Ssh;
 
 namespace Jarvis.Server.Hosts.Terminals;
@@ -12,8 +13,8 @@ public sealed record TerminalTarget(string Cluster, string Node, int? Vmid, stri
     /// <summary>The target in the format that events use.</summary>
     internal string Target =>
         Vmid is { } vmid
-            ? string.Create(System.Globalization.CultureInfo.InvariantCulture, $"guest/{vmid}")
-            : $"node/{Node}";
+            ? ResourceRef.Guest(vmid)
+            : ResourceRef.Node(Node);
 }
 
 /// <summary>An event that a terminal sends to its client.</summary>

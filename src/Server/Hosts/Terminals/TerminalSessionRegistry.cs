@@ -7,6 +7,7 @@ using Jarvis.Server.Auth.Sessions;
 using Jarvis.Server.Events;
 using Jarvis.Server.Hosts.Ssh;
 using Jarvis.Server.Platform.Persistence;
+using Jarvis.Server.Platform.Workers;
 using Microsoft.Extensions.Options;
 
 namespace Jarvis.Server.Hosts.Terminals;
@@ -20,11 +21,9 @@ internal sealed class TerminalSessionRegistry(
     EventLog events,
     DataFolder data,
     IOptions<TerminalOptions> options,
-    TimeProvider time
-) : BackgroundService
+    TimeProvider time, WorkerSupervisor supervisor) : PeriodicWorker(supervisor, "terminal timeouts")
 {
     public const int MaxColumns = 1_000;
-    private static readonly TimeSpan CheckInterval = TimeSpan.FromSeconds(5);
 
     /// <summary>How long a terminal waits for its client to reconnect.</summary>
     internal static readonly TimeSpan ReattachTimeout = TimeSpan.FromSeconds(60);
@@ -128,11 +127,12 @@ internal sealed class TerminalSessionRegistry(
         await base.StopAsync(cancellationToken);
     }
 
-    protected override async Task ExecuteAsync(CancellationToken stoppingToken)
+    protected override TimeSpan Period => TimeSpan.FromSeconds(5);
+
+    protected override bool IsIdle => _terminals.IsEmpty;
+
+    protected override Task TickAsync(CancellationToken cancellationToken)
     {
-        using var timer = new PeriodicTimer(CheckInterval, time);
-        while (await timer.WaitForNextTickAsync(stoppingToken))
-        {
             foreach (var session in _terminals.Values)
             {
                 session.CloseIfDisconnected();
@@ -152,7 +152,8 @@ internal sealed class TerminalSessionRegistry(
                     session.Close($"No input or output for {options.Value.IdleMinutes} minutes.");
                 }
             }
-        }
+
+        return Task.CompletedTask;
     }
 
     /// <summary>
@@ -235,6 +236,7 @@ internal sealed class TerminalSessionRegistry(
                 time
             );
             _terminals[id] = terminal;
+            Wake();
             terminal.Start();
             _ = TrackUntilClosedAsync(terminal, session, clientAddress, startedAt);
             return (terminal, null);

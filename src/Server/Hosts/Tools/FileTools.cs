@@ -4,9 +4,9 @@ using System.ComponentModel.DataAnnotations;
 using System.Globalization;
 using System.Text;
 using Jarvis.Safety;
-using Jarvis.Server.Assistant.Tools;
 using Jarvis.Server.Hosts.Files;
-using Jarvis.Server.Operations;
+using Jarvis.Server.Platform.Tools;
+using Jarvis.Server.WebAccess;
 
 namespace Jarvis.Server.Hosts.Tools;
 

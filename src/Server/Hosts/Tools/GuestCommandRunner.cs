@@ -2,7 +2,7 @@ using System.Globalization;
 using Jarvis.Proxmox;
 using Jarvis.Proxmox.Wire;
 using Jarvis.Safety;
-using Jarvis.Server.Operations;
+using Jarvis.Server.Clusters.Actions;
 
 namespace Jarvis.Server.Hosts.Tools;
 

@@ -1,5 +1,3 @@
-using Jarvis.Server.Monitoring.ServiceChecks.Probes;
-
 namespace Jarvis.Server.Hosts.Tools;
 
 /// <summary>Registers the services that the tools for commands on nodes and guests share.</summary>
@@ -8,7 +6,6 @@ internal static class HostToolsSetup
     public static IHostApplicationBuilder AddHostTools(this IHostApplicationBuilder builder)
     {
         builder.Services.AddSingleton<GuestCommandRunner>();
-        builder.Services.AddSingleton<IGuestProbeShell, GuestProbeShell>();
         builder.Services.AddSingleton<NodeShellService>();
         return builder;
     }

@@ -1,9 +1,9 @@
 using System.Globalization;
 using Jarvis.Safety;
+using Jarvis.Server.Clusters.Actions;
 using Jarvis.Server.Clusters.State;
 using Jarvis.Server.Hosts.Commands;
 using Jarvis.Server.Hosts.Ssh;
-using Jarvis.Server.Operations;
 
 namespace Jarvis.Server.Hosts.Tools;
 

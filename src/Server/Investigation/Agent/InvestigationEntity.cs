@@ -1,10 +1,11 @@
+using Jarvis.Server.Platform.Persistence;
 using Microsoft.EntityFrameworkCore;
 using Microsoft.EntityFrameworkCore.Metadata.Builders;
 
 namespace Jarvis.Server.Investigation.Agent;
 
 /// <summary>The latest investigation of an incident.</summary>
-internal sealed class InvestigationEntity
+internal sealed class InvestigationEntity : IClusterOwned
 {
     public required string Incident { get; set; }
     public required string Cluster { get; set; }

@@ -1,4 +1,6 @@
 using Jarvis.Server.Monitoring.Incidents;
+using Jarvis.Server.Platform.Persistence;
+using Jarvis.Server.Platform.Workers;
 
 namespace Jarvis.Server.Investigation.Agent;
 
@@ -13,15 +15,14 @@ internal static class InvestigationSetup
             .ValidateDataAnnotations()
             .ValidateOnStart();
         builder
-            .Services.AddSingleton<InvestigationStore>()
+            .Services.AddSingleton<InvestigationStore>().AddClusterTable<InvestigationEntity>("Investigations")
             .AddSingleton<InvestigationToolbox>()
             .AddSingleton<InvestigationEvidenceReader>()
             .AddSingleton<ModelInvestigator>()
             .AddSingleton<IncidentCausePublisher>()
-            .AddSingleton<InvestigationWorker>()
             .AddSingleton<IIncidentInvestigator>(s => s.GetRequiredService<InvestigationWorker>())
-            .AddHostedService(s => s.GetRequiredService<InvestigationWorker>())
-            .AddHostedService<InvestigationCleanupWorker>();
+            .AddWorker<InvestigationWorker>()
+            ;
         // These need the safety gate, which needs the tool that uses them.
         builder
             .Services.AddSingleton(s => new Lazy<InvestigationEvidenceReader>(

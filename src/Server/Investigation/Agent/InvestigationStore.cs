@@ -43,9 +43,4 @@ internal sealed class InvestigationStore(AppDb db)
             cancellationToken
         );
 
-    public Task DeleteClusterAsync(string cluster, CancellationToken cancellationToken) =>
-        db.WriteAsync(
-            context => context.Set<InvestigationEntity>().Where(e => e.Cluster == cluster).ExecuteDelete(),
-            cancellationToken
-        );
 }

@@ -5,6 +5,7 @@ using Jarvis.Server.Clusters.State;
 using Jarvis.Server.Investigation.Diagnosis;
 using Jarvis.Server.Monitoring;
 using Jarvis.Server.Monitoring.Incidents;
+using Jarvis.Server.Platform.Workers;
 using Microsoft.Extensions.Options;
 
 namespace Jarvis.Server.Investigation.Agent;
@@ -19,8 +20,7 @@ internal sealed partial class InvestigationWorker(
     IOptions<InvestigationOptions> options,
     IOptions<MonitoringOptions> monitoringOptions,
     TimeProvider time,
-    ILogger<InvestigationWorker> log
-) : BackgroundService, IIncidentInvestigator
+    ILogger<InvestigationWorker> log, WorkerSupervisor supervisor) : Worker(supervisor, "investigations"), IIncidentInvestigator
 {
     public const int MaxQueued = 16;
     private const int MaxConcurrent = 4;
@@ -82,7 +82,7 @@ internal sealed partial class InvestigationWorker(
             : stored;
     }
 
-    protected override Task ExecuteAsync(CancellationToken stoppingToken) =>
+    protected override Task WorkAsync(CancellationToken stoppingToken) =>
         Parallel.ForEachAsync(
             _queue.Reader.ReadAllAsync(stoppingToken),
             new ParallelOptions { MaxDegreeOfParallelism = MaxConcurrent, CancellationToken = stoppingToken },

@@ -193,7 +193,7 @@ internal sealed class ChangeTimeline(
         var filter = new EventQuery
         {
             Cluster = query.Cluster,
-            Target = query.Vmid is { } vmid ? $"guest/{vmid}" : null,
+            Target = query.Vmid is { } vmid ? ResourceRef.Guest(vmid) : null,
             Node = query.Vmid is null ? query.Node : null,
             From = query.Since,
             To = query.Until,

@@ -1,14 +1,17 @@
+using Jarvis.Server.Platform.Persistence;
+using Jarvis.Server.Platform.Workers;
+
 namespace Jarvis.Server.Investigation.Changes;
 
 internal static class ChangesSetup
 {
     public static IHostApplicationBuilder AddChanges(this IHostApplicationBuilder builder)
     {
-        builder.Services.AddSingleton<ConfigVersionStore>();
+        builder.Services.AddSingleton<ConfigVersionStore>().AddClusterTable<ConfigVersionEntity>("Configuration history");
         builder.Services.AddSingleton<ChangeSourceReader>();
         builder.Services.AddSingleton<ConfigRecorder>();
         builder.Services.AddSingleton<IChangeTimeline, ChangeTimeline>();
-        builder.Services.AddHostedService<ConfigTrackingWorker>();
+        builder.Services.AddWorker<ConfigTrackingWorker>();
         builder.Services.ConfigureHttpJsonOptions(o =>
             o.SerializerOptions.TypeInfoResolverChain.Insert(0, ChangesJson.Default)
         );

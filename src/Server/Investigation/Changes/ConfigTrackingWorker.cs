@@ -3,19 +3,19 @@ using System.Data.Common;
 using System.Runtime.CompilerServices;
 using Jarvis.Server.Clusters.Registry;
 using Jarvis.Server.Clusters.State;
+using Jarvis.Server.Platform.Workers;
 
 namespace Jarvis.Server.Investigation.Changes;
 
 /// <summary>Records configuration versions with the spare calls of the polling budget, and applies the retention.</summary>
-internal sealed partial class ConfigTrackingWorker(
+internal sealed class ConfigTrackingWorker(
     LiveClusters clusters,
     ClusterClients clients,
     ChangeSourceReader reader,
     ConfigRecorder recorder,
     ConfigVersionStore store,
     TimeProvider clock,
-    ILogger<ConfigTrackingWorker> logger
-) : BackgroundService
+     WorkerSupervisor supervisor) : PeriodicWorker(supervisor, "configuration history")
 {
     /// <summary>Leaves the budget to the health checks after a start.</summary>
     public static readonly TimeSpan StartDelay = TimeSpan.FromMinutes(5);
@@ -29,61 +29,26 @@ internal sealed partial class ConfigTrackingWorker(
     private static readonly TimeSpan MaintenanceInterval = TimeSpan.FromHours(1);
 
     private readonly ConditionalWeakTable<LiveCluster, ConfigReadScheduler> _schedulers = [];
-    private readonly ConcurrentQueue<string> _removedClusters = new();
+    private readonly long _startedAt = clock.GetTimestamp();
+    private long _maintainedAt = clock.GetTimestamp();
 
-    protected override async Task ExecuteAsync(CancellationToken stoppingToken)
+    protected override TimeSpan Period => TickInterval;
+
+    protected override async Task TickAsync(CancellationToken cancellationToken)
     {
-        var known = clusters.All;
-        using var subscription = clusters.Subscribe(current =>
+        if (clock.GetElapsedTime(_startedAt) >= StartDelay)
         {
-            foreach (var key in known.Select(c => c.Key).Except(current.Select(c => c.Key), StringComparer.Ordinal))
-            {
-                _removedClusters.Enqueue(key);
-            }
+            await Task.WhenAll(clusters.All.Select(cluster => TrackAsync(cluster, cancellationToken)));
+        }
 
-            known = current;
-        });
-
-        var startedAt = clock.GetTimestamp();
-        var maintainedAt = startedAt;
-        using var timer = new PeriodicTimer(TickInterval, clock);
-        while (await timer.WaitForNextTickAsync(stoppingToken))
+        if (clock.GetElapsedTime(_maintainedAt) >= MaintenanceInterval)
         {
-            try
-            {
-                await DeleteRemovedClustersAsync(stoppingToken);
-                if (clock.GetElapsedTime(startedAt) >= StartDelay)
-                {
-                    await Task.WhenAll(clusters.All.Select(cluster => TrackAsync(cluster, stoppingToken)));
-                }
-
-                if (clock.GetElapsedTime(maintainedAt) >= MaintenanceInterval)
-                {
-                    maintainedAt = clock.GetTimestamp();
-                    var seen = clusters.All.SelectMany(recorder.GetSeenVersions).ToList();
-                    await store.MaintainAsync(seen, clock.GetUtcNow(), stoppingToken);
-                }
-            }
-            catch (DbException exception)
-            {
-                // The storage health check reports an unavailable database.
-                LogStorageUnavailable(exception.Message);
-            }
-            catch (Exception exception) when (!stoppingToken.IsCancellationRequested)
-            {
-                LogFailed(exception);
-            }
+            _maintainedAt = clock.GetTimestamp();
+            var seen = clusters.All.SelectMany(recorder.GetSeenVersions).ToList();
+            await store.MaintainAsync(seen, clock.GetUtcNow(), cancellationToken);
         }
     }
 
-    private async Task DeleteRemovedClustersAsync(CancellationToken cancellationToken)
-    {
-        while (_removedClusters.TryPeek(out var key))
-        {
-            await store.DeleteClusterAsync(key, cancellationToken);
-            _removedClusters.TryDequeue(out _);
-        }
-    }
 
     private async Task TrackAsync(LiveCluster cluster, CancellationToken cancellationToken)
     {
@@ -116,9 +81,5 @@ internal sealed partial class ConfigTrackingWorker(
             >= ConfigRecorder.MaxCallsPerRecording + ReservedCalls;
     }
 
-    [LoggerMessage(Level = LogLevel.Debug, Message = "Cannot save configuration versions: {Reason}")]
-    private partial void LogStorageUnavailable(string reason);
 
-    [LoggerMessage(Level = LogLevel.Error, Message = "Configuration tracking failed and will be retried")]
-    private partial void LogFailed(Exception exception);
 }

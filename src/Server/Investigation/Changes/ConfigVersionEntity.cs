@@ -1,10 +1,11 @@
+using Jarvis.Server.Platform.Persistence;
 using Microsoft.EntityFrameworkCore;
 using Microsoft.EntityFrameworkCore.Metadata.Builders;
 
 namespace Jarvis.Server.Investigation.Changes;
 
 /// <summary>A version of a configuration. It includes its predecessor, so its diff outlives the older row.</summary>
-internal sealed class ConfigVersionEntity
+internal sealed class ConfigVersionEntity : IClusterOwned
 {
     public long Id { get; set; }
 

@@ -103,11 +103,6 @@ internal sealed class ConfigVersionStore(AppDb db)
             cancellationToken
         );
 
-    public Task DeleteClusterAsync(string cluster, CancellationToken cancellationToken) =>
-        db.WriteAsync(
-            context => context.Set<ConfigVersionEntity>().Where(e => e.Cluster == cluster).ExecuteDelete(),
-            cancellationToken
-        );
 
     private static IQueryable<ConfigVersionEntity> GetVersions(
         AppDbContext context,

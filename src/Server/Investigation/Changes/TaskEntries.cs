@@ -38,12 +38,12 @@ internal static class TaskEntries
     {
         var distinct = tasks.Where(task => !IsGuestConsole(task.Type)).DistinctBy(task => task.Upid).ToList();
         var entries = distinct.ToDictionary(task => task.Upid, CreateForTask, StringComparer.Ordinal);
-        var tasksByTarget = distinct.ToLookup(task => $"guest/{task.Target}", StringComparer.Ordinal);
+        var tasksByTarget = distinct.ToLookup(task => task.Target, StringComparer.Ordinal);
         foreach (var row in events)
         {
             var observed = CreateForEvent(row);
-            var cause = tasksByTarget[row.Event.Target ?? ""]
-                .Where(task => Explains(task, row))
+            var resource = ResourceRef.Parse(row.Event.Target);
+var cause = tasksByTarget[resource.Id ?? ""].Where(task => resource.Kind is ResourceKind.Guest && Explains(task, row))
                 .MaxBy(task => task.StartedAt);
             if (cause is null)
             {
@@ -86,7 +86,7 @@ internal static class TaskEntries
         )
         {
             Node = row.Event.Node,
-            Vmid = ParseVmid(row.Event.Target?.Split('/')[^1]),
+            Vmid = ResourceRef.Parse(row.Event.Target).Vmid,
         };
 
     private static bool Explains(TaskView task, EventRow row)

@@ -1,6 +1,7 @@
 using Jarvis.Safety;
-using Jarvis.Server.Clusters.Queries.Faults;
+using Jarvis.Server.Clusters.State;
 using Jarvis.Server.Investigation.Changes;
+using Jarvis.Server.Investigation.Diagnosis.Facts;
 using Jarvis.Server.Investigation.Diagnosis.Rules;
 
 namespace Jarvis.Server.Investigation.Diagnosis;
@@ -116,7 +117,7 @@ internal static class DiagnosisEngine
 
     private static string DescribeOtherFailures(Fault fault, string target)
     {
-        if (fault.Failure is not { } failure || target.StartsWith("guest/", StringComparison.Ordinal))
+        if (fault.Failure is not { } failure || ResourceRef.Parse(target).Kind is ResourceKind.Guest)
         {
             return "";
         }

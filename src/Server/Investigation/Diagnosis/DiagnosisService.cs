@@ -1,11 +1,11 @@
 using System.Globalization;
 using Jarvis.Server.Clusters.History;
 using Jarvis.Server.Clusters.Queries;
-using Jarvis.Server.Clusters.Queries.Faults;
-using Jarvis.Server.Clusters.Queries.Guests;
 using Jarvis.Server.Clusters.State;
 using Jarvis.Server.Investigation.Changes;
+using Jarvis.Server.Investigation.Diagnosis.Facts;
 using Jarvis.Server.Monitoring.Alerts;
+using Jarvis.Server.Monitoring.Detection;
 
 namespace Jarvis.Server.Investigation.Diagnosis;
 
@@ -37,16 +37,12 @@ internal sealed class DiagnosisService(
             throw new InvalidOperationException(error);
         }
 
-        var (guest, node) = request.Target.Split('/') switch
-        {
-            ["guest", var id] => (snapshot.Guest(int.Parse(id, CultureInfo.InvariantCulture)), null),
-            ["node", var name] => (null, name),
-            ["storage", var name, _] => (null, name),
-            _ => ((GuestView?)null, (string?)null),
-        };
+        var resource = ResourceRef.Parse(request.Target);
+var guest = resource.Vmid is { } vmid ? snapshot.Guest(vmid) : null;
+var node = resource.NodeName ?? resource.StorageParts?.Node;
         var target = guest is null
             ? request.Target
-            : string.Create(CultureInfo.InvariantCulture, $"guest/{guest.Vmid}");
+            : guest.Ref;
         var now = time.GetUtcNow();
         var at = request.At ?? await FindFaultTimeAsync(request, snapshot.Node(node ?? ""), cancellationToken) ?? now;
         at = at < now ? at : now;

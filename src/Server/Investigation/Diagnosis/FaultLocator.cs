@@ -1,5 +1,6 @@
 using System.Globalization;
-using Jarvis.Server.Clusters.Queries.Faults;
+using Jarvis.Server.Clusters.State;
+using Jarvis.Server.Investigation.Diagnosis.Facts;
 
 namespace Jarvis.Server.Investigation.Diagnosis;
 
@@ -41,22 +42,20 @@ internal static class FaultLocator
 
     private static Fault ResolveTarget(Fault fault, string target)
     {
-        switch (target.Split('/'))
+        var resource = ResourceRef.Parse(target);
+        if (resource.Kind is ResourceKind.Guest)
         {
-            case ["guest", var id]:
-                var guest = int.TryParse(id, NumberStyles.None, CultureInfo.InvariantCulture, out var vmid)
-                    ? fault.Facts.Guests.FirstOrDefault(g => g.Vmid == vmid)
-                    : null;
-                return fault with { Guest = guest, Node = FindNode(fault.Facts, guest?.Node) };
-            case ["node", var node]:
-                return fault with { Node = FindNode(fault.Facts, node) };
-            case ["storage", var node, var name]:
-                return fault with { StorageName = name, Node = FindNode(fault.Facts, node) };
-            case ["storage", var name]:
-                return fault with { StorageName = name };
-            default:
-                return fault;
+            var guest = fault.Facts.Guests.FirstOrDefault(g => g.Vmid == resource.Vmid);
+            return fault with { Guest = guest, Node = FindNode(fault.Facts, guest?.Node) };
         }
+
+        if (resource.StorageParts is { } storage)
+        {
+            fault = fault with { StorageName = storage.Name };
+        }
+
+        var node = resource.NodeName ?? resource.StorageParts?.Node;
+        return node is null ? fault : fault with { Node = FindNode(fault.Facts, node) };
     }
 
     private static Symptom InferSymptom(Fault fault)

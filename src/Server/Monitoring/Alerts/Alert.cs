@@ -1,4 +1,6 @@
+using System.Text.Json;
 using System.Text.Json.Serialization;
+using Jarvis.Server.Clusters.State;
 using Jarvis.Server.Events;
 using Jarvis.Server.Monitoring.Storage;
 
@@ -33,6 +35,10 @@ public sealed record Alert : IProjectedEntry<Alert>
 
     /// <summary>The measurements and facts that raised the alert.</summary>
     public IReadOnlyList<Evidence> Why { get; init; } = [];
+
+    /// <summary>Data for the monitor's own use. Its content depends on the kind.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public JsonElement? Facts { get; init; }
     public required DateTimeOffset RaisedAt { get; init; }
     public DateTimeOffset? ClearedAt { get; init; }
     public string? AcknowledgedBy { get; init; }
@@ -47,7 +53,21 @@ public sealed record Alert : IProjectedEntry<Alert>
     [JsonIgnore]
     public bool IsOpen => ClearedAt is null;
 
-    public Alert? Shrink() => Why.Count == 0 ? null : this with { Why = [.. Why.Take(Why.Count / 2)] };
+    internal ResourceRef Resource => ResourceRef.Parse(Target);
+
+    /// <summary>Drops evidence first, then the facts.</summary>
+    public Alert? Shrink()
+    {
+        if (Why.Count > 0)
+        {
+            return this with { Why = [.. Why.Take(Why.Count / 2)] };
+        }
+
+        return Facts is null ? null : this with { Facts = null };
+    }
+
+    internal TFacts? GetFacts<TFacts>()
+        where TFacts : class, IAlertFacts<TFacts> => AlertFacts.Read<TFacts>(Facts, Why);
 }
 
 [JsonConverter(typeof(CamelCaseEnumConverter<AlertSeverity>))]

@@ -1,6 +1,9 @@
 namespace Jarvis.Server.Monitoring.Alerts;
 
-/// <summary>The kinds of alerts. The values are stored and are part of the API.</summary>
+/// <summary>
+/// The names of the alert kinds that other classes refer to. <see cref="AlertCatalog"/> has all kinds. The values are
+/// stored and are part of the API.
+/// </summary>
 public static class AlertKinds
 {
     /// <summary>A guest stopped unexpectedly. See <see cref="Detection.GuestCrashDetector"/>.</summary>
@@ -22,8 +25,6 @@ public static class AlertKinds
     public const string NodeNotReporting = "node-silent";
     public const string QuorumLost = "quorum-lost";
 
-    /// <summary>The cluster has lost the vote of its QDevice, so the next node failure may cost quorum.</summary>
-    public const string QDeviceLost = "qdevice-lost";
     public const string ClusterUnreachable = "cluster-blind";
     public const string Cpu = "processor";
     public const string Load = "load";
@@ -49,22 +50,12 @@ public static class AlertKinds
     /// <summary>A service check of a guest cannot run.</summary>
     public const string ServiceUnknown = "service-unknown";
     public const string ServiceCertificate = "service-certificate";
-    public const string Replication = "replication";
     public const string DiskHealth = "disk-health";
     public const string PoolHealth = "pool-health";
 
-    /// <summary>Jarvis set Ceph's noout flag for a node reboot and did not clear it.</summary>
-    public const string CephNoout = "ceph-noout";
     public const string BackupFailed = "backup-failed";
     public const string BackupOverdue = "backup-old";
-    public const string BackupVerification = "backup-verification";
 
-    /// <summary>A Proxmox Backup Server or one of its datastores cannot be queried.</summary>
-    public const string PbsUnavailable = "pbs-unavailable";
-    public const string PbsJobFailed = "pbs-job-failed";
-    public const string PbsJobOverdue = "pbs-job-overdue";
-    public const string PbsDatastoreFull = "pbs-datastore-full";
-    public const string PbsDatastoreForecast = "pbs-datastore-forecast";
 
     /// <summary>A check has failed repeatedly, so a problem could go unnoticed.</summary>
     public const string CheckFailed = "check-failed";

@@ -66,7 +66,7 @@ internal sealed class AlertReconciler(
                         {
                             Severity = condition.Severity,
                             Summary = condition.Summary,
-                            Why = condition.Evidence,
+                            Why = condition.Evidence, Facts = condition.Facts,
                             Cause = cause,
                             Node = condition.Node,
                         },
@@ -85,7 +85,7 @@ internal sealed class AlertReconciler(
                 .ToList()
         )
         {
-            await alerts.ClearAsync(ended.Id, GetClearedSummary(ended), cancellationToken);
+            await alerts.ClearAsync(ended.Id, AlertCatalog.GetClearedSummary(ended), cancellationToken);
         }
     }
 
@@ -95,7 +95,7 @@ internal sealed class AlertReconciler(
     /// </summary>
     private bool IsUnobservable(Alert alert) =>
         alert.Node is not null
-        && !ClusterStateTracker.HandledKinds.Contains(alert.Kind)
+        && !ClusterStateTracker.Kinds.Contains(alert.Kind)
         && clusters.Find(alert.Cluster)?.Current.Node(alert.Node) is { Status: NodeStatus.Unknown, Missing: false };
 
     private Alert CreateAlert(string cluster, AlertCondition condition, string? cause) =>
@@ -109,26 +109,9 @@ internal sealed class AlertReconciler(
             Name = condition.Name,
             Severity = condition.Severity,
             Summary = condition.Summary,
-            Why = condition.Evidence,
+            Why = condition.Evidence, Facts = condition.Facts,
             RaisedAt = time.GetUtcNow(),
             Cause = cause,
         };
 
-    private static string GetClearedSummary(Alert alert) =>
-        alert.Kind switch
-        {
-            AlertKinds.GuestCrashed
-            or AlertKinds.GuestPaused
-            or AlertKinds.GuestDiskError
-            or AlertKinds.GuestInternalError => $"{alert.Name} is running again or is intentionally off.",
-            AlertKinds.GuestFlapping => $"{alert.Name} has not crashed recently.",
-            AlertKinds.GuestMissing or AlertKinds.NodeMissing => $"{alert.Name} is listed again or was removed.",
-            AlertKinds.GuestUnreachable => $"{alert.Name} is reachable again.",
-            AlertKinds.NodeNotReporting => $"{alert.Name} is reporting again or is offline.",
-            AlertKinds.NodeOffline => $"{alert.Name} is online again or is intentionally off.",
-            AlertKinds.ServiceDown => $"The service checks of {alert.Name} pass again or no longer apply.",
-            AlertKinds.QuorumLost => $"{alert.Name} has quorum again.",
-            AlertKinds.ClusterUnreachable => $"{alert.Name} is reachable again.",
-            _ => $"Cleared: {alert.Summary}",
-        };
 }

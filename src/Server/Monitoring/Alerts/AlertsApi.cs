@@ -7,6 +7,7 @@ using Jarvis.Server.Clusters.Queries.Checks;
 using Jarvis.Server.Clusters.State;
 using Jarvis.Server.Monitoring.Incidents;
 using Jarvis.Server.Monitoring.Storage;
+using Jarvis.Server.Platform.Callers;
 using Jarvis.Server.Platform.Http;
 using Jarvis.Server.Platform.Persistence;
 using Microsoft.AspNetCore.Http.HttpResults;
@@ -70,16 +71,16 @@ internal static class AlertsApi
             .WithMetadata(new RequestSizeLimitAttribute(8 * 1024))
             .ProducesProblem(503);
         alerts
-            .MapGet("", ListAsync)
+            .MapGet("", ListAsync).AllowScoped()
             .RequireAuthorization("viewer")
             .WithSummary("Lists alerts, newest first. With active=true, lists only active alerts.");
         alerts
-            .MapPost("/{id}/acknowledge", AcknowledgeAsync)
+            .MapPost("/{id}/acknowledge", AcknowledgeAsync).AllowScoped()
             .RequireAuthorization("operator")
             .ProducesProblem(404)
             .WithSummary("Acknowledges an alert and stops its reminders.");
         alerts
-            .MapPost("/{id}/silence", SilenceAsync)
+            .MapPost("/{id}/silence", SilenceAsync).AllowScoped()
             .RequireAuthorization("operator")
             .ProducesProblem(404)
             .WithSummary("Silences notifications for an alert for a given time.");
@@ -89,11 +90,11 @@ internal static class AlertsApi
             .WithMetadata(new RequestSizeLimitAttribute(256 * 1024))
             .ProducesProblem(503);
         monitor
-            .MapGet("/health", ListHealth)
+            .MapGet("/health", ListHealth).AllowScoped()
             .RequireAuthorization("viewer")
             .WithSummary("Returns the health of each cluster, with its worst problems and pending fixes.");
         monitor
-            .MapGet("/unchecked", ListUnchecked)
+            .MapGet("/unchecked", ListUnchecked).AllowScoped()
             .RequireAuthorization("viewer")
             .WithSummary("Lists what monitoring could not check, with the reason.");
         monitor

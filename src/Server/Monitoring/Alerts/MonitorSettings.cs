@@ -1,4 +1,5 @@
 using System.Text.Json.Serialization;
+using Jarvis.Server.Clusters.State;
 
 namespace Jarvis.Server.Monitoring.Alerts;
 
@@ -74,5 +75,5 @@ public sealed record MonitorSettings
     internal const int MaxTargets = 500;
 
     private static bool IsValidTarget(string target) =>
-        target.Split('/', 2) is ["node" or "guest" or "storage", { Length: > 0 }];
+        ResourceRef.Parse(target) is { Kind: ResourceKind.Node or ResourceKind.Guest or ResourceKind.Storage, Id.Length: > 0 };
 }

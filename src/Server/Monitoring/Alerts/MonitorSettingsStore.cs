@@ -6,9 +6,11 @@ using Jarvis.Server.Platform.Persistence;
 namespace Jarvis.Server.Monitoring.Alerts;
 
 /// <summary>Stores the alert thresholds that users set. They take precedence over the configured ones.</summary>
-internal sealed class MonitorSettingsStore(AppDb db, EventLog events, IReadOnlyList<LimitOptions> configured)
+internal sealed class MonitorSettingsStore(AppDb db, EventLog events, IReadOnlyList<LimitOptions> configured) : IClusterData
 {
     private volatile MonitorSettings? _cached;
+
+    string IClusterData.Description => "Alert thresholds of single nodes, guests and storages";
 
     /// <summary>Returns the current settings, or the configured ones if the database cannot be read.</summary>
     public async ValueTask<MonitorSettings> ReadAsync(CancellationToken cancellationToken)
@@ -51,6 +53,25 @@ internal sealed class MonitorSettingsStore(AppDb db, EventLog events, IReadOnlyL
                 Data = JsonSerializer.SerializeToElement(settings, MonitoringJson.Default.MonitorSettings),
             }
         );
+    }
+
+    public void DeleteRows(AppDbContext context, string key)
+    {
+        if (context.Set<MonitorSettingsEntity>().SingleOrDefault() is not { } row)
+        {
+            return;
+        }
+
+        var settings = JsonSerializer.Deserialize(row.Json, MonitoringJson.Default.MonitorSettings)!;
+        var remaining = settings.Targets.Where(t => !t.Key.StartsWith($"{key} ", StringComparison.Ordinal));
+        row.Json = JsonSerializer.Serialize(settings with { Targets = remaining.ToDictionary() }, MonitoringJson.Default.MonitorSettings);
+        context.Save(row);
+    }
+
+    public Task OnDeletedAsync(string key)
+    {
+        _cached = null;
+        return Task.CompletedTask;
     }
 
     private MonitorSettings FromConfiguration() => LimitOptions.ToSettings(configured);

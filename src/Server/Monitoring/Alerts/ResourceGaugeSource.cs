@@ -11,9 +11,7 @@ internal sealed partial class ResourceGaugeSource(
     LiveClusters clusters,
     AlertStore alerts,
     FirstCheckTracker checkTracker,
-    MonitorStateRegistry monitorStates,
     IOptions<MetricsOptions> options,
-    TimeProvider time,
     ILogger<ResourceGaugeSource> logger
 ) : IGaugeSource
 {
@@ -24,8 +22,7 @@ internal sealed partial class ResourceGaugeSource(
         var max = options.Value.MaxResources;
         var gauges = new ResourceGauges(
             [.. clusters.All.Where(cluster => !cluster.Entry.Paused).Select(GetInputs)],
-            max,
-            time.GetUtcNow()
+            max
         );
         foreach (var cluster in gauges.TruncatedClusters)
         {
@@ -45,8 +42,7 @@ internal sealed partial class ResourceGaugeSource(
         return new(
             cluster.Current.View,
             [.. alerts.Active.Where(alert => alert.Cluster == cluster.Key)],
-            alertsAreComplete,
-            monitorStates.GetBackups(cluster)
+            alertsAreComplete
         );
     }
 

@@ -1,5 +1,4 @@
 using System.Globalization;
-using Jarvis.Server.Clusters.Queries.Backups;
 using Jarvis.Server.Clusters.State;
 using Jarvis.Server.Platform.Telemetry;
 
@@ -9,12 +8,10 @@ namespace Jarvis.Server.Monitoring.Alerts;
 /// <param name="View">The last polled state.</param>
 /// <param name="Alerts">The cluster's active alerts.</param>
 /// <param name="AlertsAreComplete">Whether every check has run, so that no alert means no known problem.</param>
-/// <param name="Backups">Null until the backups have been listed.</param>
 internal sealed record ClusterGaugeInputs(
     ClusterView View,
     IReadOnlyList<Alert> Alerts,
-    bool AlertsAreComplete,
-    BackupInventory? Backups
+    bool AlertsAreComplete
 )
 {
     public bool IsReachable => View.Header is { ObservedAt: not null, BlindSince: null };
@@ -31,12 +28,10 @@ internal sealed class ResourceGauges
     private readonly List<GaugeSample> _omitted = [];
     private readonly HashSet<string> _truncatedClusters = new(StringComparer.Ordinal);
     private readonly int _maxResources;
-    private readonly DateTimeOffset _now;
 
-    public ResourceGauges(IReadOnlyList<ClusterGaugeInputs> clusters, int maxResources, DateTimeOffset now)
+    public ResourceGauges(IReadOnlyList<ClusterGaugeInputs> clusters, int maxResources)
     {
         _maxResources = maxResources;
-        _now = now;
         foreach (var cluster in clusters)
         {
             Add(cluster);
@@ -45,6 +40,9 @@ internal sealed class ResourceGauges
 
     /// <summary>The keys of the clusters that have more resources of one type than the limit allows.</summary>
     public IReadOnlySet<string> TruncatedClusters => _truncatedClusters;
+
+    public static string GetGuestLabels(string cluster, GuestView guest) =>
+        PrometheusText.Labels(("cluster", cluster), ("vmid", guest.Vmid.ToString(CultureInfo.InvariantCulture)), ("name", guest.Name));
 
     public IEnumerable<GaugeFamily> GetFamilies() =>
         [
@@ -87,16 +85,8 @@ internal sealed class ResourceGauges
             AlertCounts("jarvis_node_alerts", _nodes, n => n.Status is NodeStatus.Online),
         ];
 
-    private GaugeFamily[] GetGuestFamilies()
-    {
-        var backups = _guests.ConvertAll(row => new Row<IReadOnlyList<DateTimeOffset>?>(
-            row.Cluster,
-            GetBackupTimes(row.Resource, row.Cluster.Backups),
-            row.Labels,
-            row.Alerts
-        ));
-        return
-        [
+    private GaugeFamily[] GetGuestFamilies() =>
+[
             Info("jarvis_guest_info", _guests, g =>
                 PrometheusText.Labels(
                     ("node", g.Node),
@@ -127,16 +117,8 @@ internal sealed class ResourceGauges
             Value("jarvis_guest_start_time_seconds", "Unix time of the start.", _guests, g =>
                 g.StartedAt?.ToUnixTimeSeconds()
             ),
-            Value("jarvis_guest_backups", "Backups that have not failed verification.", backups, times => times?.Count),
-            Value("jarvis_guest_last_backup_timestamp_seconds", "Unix time of the newest backup.", backups, times =>
-                times is [var newest, ..] ? newest.ToUnixTimeSeconds() : null
-            ),
-            Value("jarvis_guest_backup_age_seconds", "Age of the newest backup.", backups, times =>
-                times is [var newest, ..] ? Math.Max(0, Math.Floor((_now - newest).TotalSeconds)) : null
-            ),
             AlertCounts("jarvis_guest_alerts", _guests, g => g.Status is not GuestStatus.Unknown),
-        ];
-    }
+];
 
     private GaugeFamily[] GetStorageFamilies() =>
         [
@@ -161,21 +143,19 @@ internal sealed class ResourceGauges
         foreach (var node in Limit(view.Key, "node", view.Nodes.Where(n => !n.Missing)))
         {
             _nodes.Add(
-                new(inputs, node, PrometheusText.Labels(cluster, ("node", node.Name)), alerts[$"node/{node.Name}"])
+                new(inputs, node, PrometheusText.Labels(cluster, ("node", node.Name)), alerts[node.Ref])
             );
         }
 
         foreach (var guest in Limit(view.Key, "guest", view.Guests.Where(g => !g.Missing)))
         {
-            var vmid = guest.Vmid.ToString(CultureInfo.InvariantCulture);
-            var labels = PrometheusText.Labels(cluster, ("vmid", vmid), ("name", guest.Name));
-            _guests.Add(new(inputs, guest, labels, alerts[$"guest/{vmid}"]));
+            _guests.Add(new(inputs, guest, GetGuestLabels(view.Key, guest), alerts[guest.Ref]));
         }
 
         foreach (var storage in Limit(view.Key, "storage", view.Storages.Where(s => !s.Missing)))
         {
             var labels = PrometheusText.Labels(cluster, ("node", storage.Node ?? ""), ("storage", storage.Name));
-            _storages.Add(new(inputs, storage, labels, alerts[$"storage/{storage.Id}"]));
+            _storages.Add(new(inputs, storage, labels, alerts[storage.Ref]));
         }
 
         // Prometheus rejects two series with the same labels.
@@ -206,17 +186,6 @@ internal sealed class ResourceGauges
         return all;
     }
 
-    /// <summary>Null when it is unknown whether the guest has a backup.</summary>
-    private static IReadOnlyList<DateTimeOffset>? GetBackupTimes(GuestView guest, BackupInventory? inventory)
-    {
-        if (inventory is null)
-        {
-            return null;
-        }
-
-        var times = inventory.GetRestorableTimes(guest);
-        return times.Count == 0 && inventory.GetUnreadableStorages(guest).Count > 0 ? null : times;
-    }
 
     private static double Flag(bool value) => value ? 1 : 0;
 

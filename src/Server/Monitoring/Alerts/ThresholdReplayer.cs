@@ -128,21 +128,18 @@ internal sealed class ThresholdReplayer(MetricHistory history, GuestFileSystems 
     }
 
     private RecordedMount? FindFullestVmMount(LiveCluster cluster, string target) =>
-        target.Split('/', 2) is ["guest", var id]
-        && int.TryParse(id, NumberStyles.None, CultureInfo.InvariantCulture, out var vmid)
+        ResourceRef.Parse(target).Vmid is { } vmid
             ? fileSystems.GetUsage(cluster, vmid)?.Recorded.MaxBy(m => (double)m.Usage.UsedBytes / m.Usage.TotalBytes)
             : null;
 
     private static double? GetCapacity(ClusterSnapshot snapshot, string target, Metric metric) =>
-        target.Split('/', 2) switch
+        ResourceRef.Parse(target) switch
         {
-            ["node", var name] when snapshot.Node(name) is { } node => metric is Metric.Memory
+            { NodeName: { } name } when snapshot.Node(name) is { } node => metric is Metric.Memory
                 ? node.MaxMemory
                 : node.RootTotal,
-            ["guest", var id]
-                when int.TryParse(id, NumberStyles.None, CultureInfo.InvariantCulture, out var vmid)
-                    && snapshot.Guest(vmid) is { } guest => metric is Metric.Memory ? guest.MaxMemory : guest.MaxDisk,
-            ["storage", var id] => snapshot.Storage(id)?.Total,
+            { Vmid: { } vmid } when snapshot.Guest(vmid) is { } guest => metric is Metric.Memory ? guest.MaxMemory : guest.MaxDisk,
+            { StorageId: { } id } => snapshot.Storage(id)?.Total,
             _ => null,
         };
 }

@@ -1,3 +1,5 @@
+using System.Text.Json;
+using Jarvis.Server.Clusters.State;
 using Jarvis.Server.Monitoring.Alerts;
 
 namespace Jarvis.Server.Monitoring.Detection;
@@ -23,5 +25,17 @@ internal sealed record AlertCondition(
     /// </summary>
     public bool HasVolatileSummary { get; init; }
 
+    /// <summary>Set with <see cref="AlertFacts.Write"/>.</summary>
+    public JsonElement? Facts { get; init; }
+
     public (string Kind, string Target) Key => (Kind, Target);
+
+    public ResourceRef Resource => ResourceRef.Parse(Target);
+
+    /// <summary>Returns the condition that keeps an alert as it is.</summary>
+    public static AlertCondition From(Alert alert) =>
+        new(alert.Kind, alert.Target, alert.Node, alert.Name, alert.Severity, alert.Summary, alert.Why) { Facts = alert.Facts };
+
+    public TFacts? GetFacts<TFacts>()
+        where TFacts : class, IAlertFacts<TFacts> => AlertFacts.Read<TFacts>(Facts, Evidence);
 }

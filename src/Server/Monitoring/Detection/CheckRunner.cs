@@ -1,7 +1,7 @@
 using Jarvis.Server.Clusters.Queries.Checks;
 using Jarvis.Server.Clusters.Queries.Guests;
 using Jarvis.Server.Monitoring.Alerts;
-using Jarvis.Server.Monitoring.Detection.Periodic;
+using Jarvis.Server.Platform.Workers;
 
 namespace Jarvis.Server.Monitoring.Detection;
 
@@ -12,12 +12,16 @@ internal sealed class CheckRunner(
     MonitorSettingsStore settings,
     EvaluationContextFactory contexts,
     GuestFileSystems fileSystems,
-    HealthDataReader healthData,
+    CheckPacing pacing,
     FirstCheckTracker checkTracker,
-    MonitorErrorHandler errors,
+    WorkerSupervisor supervisor,
     TimeProvider time
 )
 {
+    public const string RoutineJob = "five-minute checks";
+    public const string BackgroundJob = "half-hourly checks";
+    public const string FileSystemsJob = "guest file systems";
+
     private static readonly TimeSpan MaxFileSystemWait = TimeSpan.FromSeconds(5);
 
     public async Task EvaluateThresholdsAsync(ClusterMonitorState state, CancellationToken cancellationToken)
@@ -35,7 +39,7 @@ internal sealed class CheckRunner(
         {
             await alertReconciler.ReconcileAsync(
                 state.Cluster.Key,
-                ThresholdEvaluator.HandledKinds,
+                ThresholdEvaluator.Kinds,
                 ExcludeMaintenance(state, context, conditions),
                 cancellationToken
             );
@@ -52,9 +56,9 @@ internal sealed class CheckRunner(
         }
 
         state.FirstChecksStarted = true;
-        healthData.Pacing.BeginBurst(state.Cluster);
-        await RunRoutineChecksAsync(state, cancellationToken);
-        await RunBackgroundChecksAsync(state, cancellationToken);
+        pacing.BeginBurst(state.Cluster);
+        await supervisor.RunAsync(RoutineJob, token => RunChecksAsync(state, CheckTier.Routine, token), cancellationToken);
+        await supervisor.RunAsync(BackgroundJob, token => RunChecksAsync(state, CheckTier.Background, token), cancellationToken);
     }
 
     /// <summary>
@@ -69,10 +73,9 @@ internal sealed class CheckRunner(
         }
 
         state.FirstFileSystemReadStarted = true;
-        healthData.Pacing.BeginBurst(state.Cluster);
+        pacing.BeginBurst(state.Cluster);
         await Task.WhenAny(
-            errors.RunGuardedAsync(
-                "file systems",
+            supervisor.RunAsync(FileSystemsJob,
                 token => fileSystems.RefreshAsync(state.Cluster, token),
                 cancellationToken
             ),
@@ -80,24 +83,12 @@ internal sealed class CheckRunner(
         );
     }
 
-    public Task RunRoutineChecksAsync(ClusterMonitorState state, CancellationToken cancellationToken) =>
-        RunChecksAsync(state, CheckTier.Routine, state.Checks.RunRoutineAsync, cancellationToken);
 
-    public async Task RunBackgroundChecksAsync(ClusterMonitorState state, CancellationToken cancellationToken)
-    {
-        var thresholds = await settings.ReadAsync(cancellationToken);
-        await RunChecksAsync(
-            state,
-            CheckTier.Background,
-            cancellationToken => state.Checks.RunBackgroundAsync(thresholds, cancellationToken),
-            cancellationToken
-        );
-    }
 
-    private async Task RunChecksAsync(
+    /// <summary>Runs a tier of the periodic checks, and throws their errors after storing the alerts of the others.</summary>
+    public async Task RunChecksAsync(
         ClusterMonitorState state,
         CheckTier tier,
-        Func<CancellationToken, Task> runChecks,
         CancellationToken cancellationToken
     )
     {
@@ -111,10 +102,10 @@ internal sealed class CheckRunner(
         await state.ChecksLock.WaitAsync(cancellationToken);
         try
         {
-            await runChecks(cancellationToken);
+            var errors = await state.Checks.RunAsync(tier, await settings.ReadAsync(cancellationToken), cancellationToken);
             await alertReconciler.ReconcileAsync(
                 state.Cluster.Key,
-                PeriodicChecks.HandledKinds,
+                state.Checks.Kinds,
                 ExcludeMaintenance(
                     state,
                     await contexts.CreateAsync(state, cancellationToken),
@@ -122,7 +113,12 @@ internal sealed class CheckRunner(
                 ),
                 cancellationToken
             );
-            checkTracker.Record(state.Cluster, tier);
+            if (errors.Count > 0)
+{
+throw new AggregateException(errors);
+}
+
+checkTracker.Record(state.Cluster, tier);
         }
         finally
         {

@@ -1,7 +1,6 @@
 using System.Collections.Concurrent;
-using Jarvis.Server.Clusters.Queries.Guests;
 using Jarvis.Server.Clusters.State;
-using Jarvis.Server.Monitoring.Detection.Periodic;
+using Jarvis.Server.Monitoring.Checks;
 
 namespace Jarvis.Server.Monitoring.Detection;
 

@@ -1,5 +1,4 @@
 using System.Globalization;
-using Jarvis.Server.Clusters.Queries.Guests;
 using Jarvis.Server.Clusters.State;
 using Jarvis.Server.Monitoring.Alerts;
 
@@ -31,6 +30,18 @@ internal sealed record EvaluationResult(
 /// <see cref="GuestCrashDetector"/> for each guest. It does no I/O and reads no clock, so the same inputs give the same
 /// results.
 /// </summary>
+[AlertKind(AlertKinds.GuestCrashed, "stopped unexpectedly", Cleared = "{name} is running again or is intentionally off.")]
+[AlertKind(AlertKinds.GuestFlapping, "keeps stopping", Cleared = "{name} has not crashed recently.")]
+[AlertKind(AlertKinds.GuestPaused, "is paused", Cleared = "{name} is running again or is intentionally off.")]
+[AlertKind(AlertKinds.GuestDiskError, "is halted by an I/O error", Cleared = "{name} is running again or is intentionally off.")]
+[AlertKind(AlertKinds.GuestInternalError, "is halted by an internal error", Cleared = "{name} is running again or is intentionally off.")]
+[AlertKind(AlertKinds.GuestMissing, "is no longer listed by Proxmox", Cleared = "{name} is listed again or was removed.")]
+[AlertKind(AlertKinds.GuestUnreachable, "is in an unknown state", Cleared = "{name} is reachable again.")]
+[AlertKind(AlertKinds.NodeOffline, "is offline", Cleared = "{name} is online again or is intentionally off.")]
+[AlertKind(AlertKinds.NodeMissing, "is no longer listed by Proxmox", Cleared = "{name} is listed again or was removed.")]
+[AlertKind(AlertKinds.NodeNotReporting, "does not report its status", Cleared = "{name} is reporting again or is offline.")]
+[AlertKind(AlertKinds.QuorumLost, "has no quorum", Cleared = "{name} has quorum again.")]
+[AlertKind(AlertKinds.ClusterUnreachable, "is unreachable", Cleared = "{name} is reachable again.")]
 internal sealed class ClusterStateTracker(IReadOnlyList<Alert> active, IReadOnlyList<LastKnownState> lastKnown)
 {
     private readonly RecentTaskTracker _tasks = new();
@@ -43,23 +54,7 @@ internal sealed class ClusterStateTracker(IReadOnlyList<Alert> active, IReadOnly
     private DateTimeOffset? _lastObservedAt;
     private bool _noQuorum = active.Any(a => a.Kind == AlertKinds.QuorumLost);
 
-    /// <summary>The alert kinds that this class evaluates.</summary>
-    public static IReadOnlySet<string> HandledKinds { get; } =
-        new HashSet<string>
-        {
-            AlertKinds.GuestCrashed,
-            AlertKinds.GuestFlapping,
-            AlertKinds.GuestPaused,
-            AlertKinds.GuestDiskError,
-            AlertKinds.GuestInternalError,
-            AlertKinds.GuestMissing,
-            AlertKinds.GuestUnreachable,
-            AlertKinds.NodeOffline,
-            AlertKinds.NodeMissing,
-            AlertKinds.NodeNotReporting,
-            AlertKinds.QuorumLost,
-            AlertKinds.ClusterUnreachable,
-        };
+    public static IReadOnlySet<string> Kinds { get; } = AlertCatalog.GetDeclaredKinds(typeof(ClusterStateTracker));
 
     /// <summary>Returns null until the cluster has been read or found to be unreachable.</summary>
     public EvaluationResult? Evaluate(ClusterView view, EvaluationContext context)
@@ -95,7 +90,7 @@ internal sealed class ClusterStateTracker(IReadOnlyList<Alert> active, IReadOnly
             conditions.Add(
                 new(
                     AlertKinds.QuorumLost,
-                    "cluster",
+                    ResourceRef.Cluster,
                     null,
                     view.Header.Name,
                     AlertSeverity.Critical,
@@ -118,7 +113,7 @@ internal sealed class ClusterStateTracker(IReadOnlyList<Alert> active, IReadOnly
                 node,
                 isNewPoll,
                 () =>
-                    context.FindMaintenance($"node/{node.Name}", node.Name) is not null
+                    context.FindMaintenance(node.Ref, node.Name) is not null
                     || _tasks.FindNodeShutdown(node.Name, context.Elapsed) is not null,
                 () => _tasks.IsBlockingStatistics(node.Name, context.Elapsed),
                 context
@@ -132,7 +127,7 @@ internal sealed class ClusterStateTracker(IReadOnlyList<Alert> active, IReadOnly
             // the quorum alert.
             if (_noQuorum && condition is not null)
             {
-                condition = condition with { Parent = (AlertKinds.QuorumLost, "cluster") };
+                condition = condition with { Parent = (AlertKinds.QuorumLost, ResourceRef.Cluster) };
             }
 
             if (condition is not null)
@@ -157,10 +152,10 @@ internal sealed class ClusterStateTracker(IReadOnlyList<Alert> active, IReadOnly
             if (!_guests.TryGetValue(guest.Vmid, out var detector))
             {
                 _guests[guest.Vmid] = detector = GuestConditions.RestoreDetector(
-                    _activeAlerts[$"guest/{guest.Vmid}"],
+                    _activeAlerts[guest.Ref],
                     context
                 );
-                if (_stored.Remove($"guest/{guest.Vmid}", out var stored))
+                if (_stored.Remove(guest.Ref, out var stored))
                 {
                     detector.Restore(stored);
                 }
@@ -215,7 +210,7 @@ internal sealed class ClusterStateTracker(IReadOnlyList<Alert> active, IReadOnly
 
     private NodeTracker RestoreNode(NodeView node)
     {
-        var target = $"node/{node.Name}";
+        var target = node.Ref;
         // The node may have been shut down while the server was not running.
         var wasUp = _stored.Remove(target) && !_tasks.EndsWithShutdown(node.Name);
         var alert = _activeAlerts[target]
@@ -294,7 +289,7 @@ internal sealed class ClusterStateTracker(IReadOnlyList<Alert> active, IReadOnly
             return DowntimeExplanation.None;
         }
 
-        if (context.FindMaintenance($"guest/{guest.Vmid}", guest.Node) is { } window)
+        if (context.FindMaintenance(guest.Ref, guest.Node) is { } window)
         {
             return new(DowntimeReason.Requested, window);
         }
@@ -306,7 +301,7 @@ internal sealed class ClusterStateTracker(IReadOnlyList<Alert> active, IReadOnly
     private static AlertCondition CreateUnreachableCondition(ClusterView view, DateTimeOffset since) =>
         new(
             AlertKinds.ClusterUnreachable,
-            "cluster",
+            ResourceRef.Cluster,
             null,
             view.Header.Name,
             AlertSeverity.Critical,

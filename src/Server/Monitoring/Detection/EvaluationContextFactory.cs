@@ -1,4 +1,5 @@
 using System.Data.Common;
+using Jarvis.Server.Clusters.State;
 using Jarvis.Server.Monitoring.Remediation;
 using Jarvis.Server.Monitoring.ServiceChecks;
 
@@ -37,7 +38,7 @@ internal sealed class EvaluationContextFactory(
     /// </summary>
     private static string? FindReboot(IReadOnlyList<string> rebooting, string target, string? node)
     {
-        if (rebooting.Count == 0 || target.StartsWith("guest/", StringComparison.Ordinal))
+        if (rebooting.Count == 0 || ResourceRef.Parse(target).Kind is ResourceKind.Guest)
         {
             return null;
         }

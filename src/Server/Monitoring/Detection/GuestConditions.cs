@@ -1,5 +1,5 @@
 using System.Globalization;
-using Jarvis.Server.Clusters.Queries.Guests;
+using System.Text.Json;
 using Jarvis.Server.Clusters.State;
 using Jarvis.Server.Monitoring.Alerts;
 
@@ -9,9 +9,6 @@ namespace Jarvis.Server.Monitoring.Detection;
 internal static class GuestConditions
 {
     private const int MissedPollsBeforeAlert = 3;
-    private const string StartAtBootLabel = "starts with its node";
-    private const string InterruptionLabel = "interrupted by";
-    private const string StateLabel = "state";
 
     /// <summary>Adds the condition for the guest's state, if that state is a problem.</summary>
     public static void Add(
@@ -27,7 +24,7 @@ internal static class GuestConditions
             return;
         }
 
-        var name = string.Create(CultureInfo.InvariantCulture, $"{guest.Name} ({guest.Vmid})");
+        var name = guest.DisplayName;
         if (detector.MissedPolls >= MissedPollsBeforeAlert)
         {
             conditions.Add(
@@ -70,9 +67,7 @@ internal static class GuestConditions
                             $"{GuestCrashDetector.CrashLoopCount}",
                             context.Now
                         ),
-                        .. GetStopEvidence(detector),
-                    ]
-                )
+                        .. GetStopEvidence(detector), ], GetStopFacts(detector))
             );
         }
         else if (detector.State is TrackedGuestState.Crashed)
@@ -90,8 +85,7 @@ internal static class GuestConditions
                     isConfirmed ? AlertSeverity.Critical : AlertSeverity.Warning,
                     detector.InterruptedBy is { } interruption
                         ? $"{name} did not restart after {interruption}."
-                        : $"{name} stopped unexpectedly.",
-                    GetStopEvidence(detector)
+                        : $"{name} stopped unexpectedly.", GetStopEvidence(detector), GetStopFacts(detector)
                 )
             );
         }
@@ -103,8 +97,7 @@ internal static class GuestConditions
                     GetHaltKind(detector.Halt),
                     isFault ? AlertSeverity.Critical : AlertSeverity.Warning,
                     $"{name} is {HaltReasons.Describe(detector.Halt)}{(isFault ? "" : ", and no task requested it")}.",
-                    [new(StateLabel, detector.Halt ?? HaltReasons.Paused, "running", detector.ChangedAtUtc)]
-                )
+                    [new("state", detector.Halt ?? HaltReasons.Paused, "running", detector.ChangedAtUtc)], AlertFacts.Write(new GuestHaltFacts(detector.Halt ?? HaltReasons.Paused)))
             );
         }
 
@@ -112,8 +105,7 @@ internal static class GuestConditions
             string kind,
             AlertSeverity severity,
             string summary,
-            IReadOnlyList<Evidence> evidence
-        ) => new(kind, $"guest/{guest.Vmid}", guest.Node, name, severity, summary, evidence);
+            IReadOnlyList<Evidence> evidence, JsonElement? facts = null) => new(kind, guest.Ref, guest.Node, name, severity, summary, evidence) { Facts = facts };
     }
 
     private static string GetHaltKind(string? halt) =>
@@ -126,15 +118,15 @@ internal static class GuestConditions
 
     private static IReadOnlyList<Evidence> GetStopEvidence(GuestCrashDetector detector) =>
         [
-            new(StateLabel, "stopped", "running", detector.ChangedAtUtc),
+            new("state", "stopped", "running", detector.ChangedAtUtc),
             detector.StopInfo switch
             {
-                { Cause: GuestStopCause.Crashed, Evidence: { } proof } => new(Evidence.ProofOfCrash, proof),
+                { Cause: GuestStopCause.Crashed, Evidence: { } proof } => new("proof of a crash", proof),
                 { Cause: GuestStopCause.ShutDownFromInside, Evidence: { } line } => new("node journal", line),
                 _ => new("node journal", "no entry, or not readable; the guest may have been shut down from inside"),
             },
             new(
-                StartAtBootLabel,
+                "starts with its node",
                 detector.StopInfo?.StartsOnBoot switch
                 {
                     true => "yes",
@@ -143,7 +135,7 @@ internal static class GuestConditions
                 }
             ),
             .. detector.InterruptedBy is { } interruption
-                ? [new Evidence(InterruptionLabel, interruption)]
+                ? [new Evidence("interrupted by", interruption)]
                 : (Evidence[])[],
         ];
 
@@ -170,7 +162,7 @@ internal static class GuestConditions
                 RestoreStopInfo(crash),
                 context.Elapsed,
                 context.Now,
-                crash.Why.FirstOrDefault(w => w.What == InterruptionLabel)?.Seen
+                crash.GetFacts<GuestStopFacts>()?.InterruptedBy
             );
         }
         else if (alertsByKind.ContainsKey(AlertKinds.GuestUnreachable))
@@ -184,25 +176,22 @@ internal static class GuestConditions
             { } halt
         )
         {
-            detector.Restore(halt.Why.FirstOrDefault(w => w.What == StateLabel)?.Seen, context.Elapsed, context.Now);
+            detector.Restore(halt.GetFacts<GuestHaltFacts>()?.State, context.Elapsed, context.Now);
         }
 
         return detector;
     }
 
-    /// <summary>Reads how the guest stopped from an alert's evidence. The inverse of <see cref="GetStopEvidence"/>.</summary>
+    private static JsonElement GetStopFacts(GuestCrashDetector detector)
+    {
+        var proof = detector.StopInfo?.Cause is GuestStopCause.Crashed ? detector.StopInfo.Evidence : null;
+        return AlertFacts.Write(new GuestStopFacts(proof, detector.StopInfo?.StartsOnBoot, detector.InterruptedBy));
+    }
+
     private static GuestStopAnalysis RestoreStopInfo(Alert alert)
     {
-        var proof = alert.Why.FirstOrDefault(w => w.What == Evidence.ProofOfCrash)?.Seen;
-        return new(
-            proof is null ? GuestStopCause.Unknown : GuestStopCause.Crashed,
-            proof,
-            alert.Why.FirstOrDefault(w => w.What == StartAtBootLabel)?.Seen switch
-            {
-                "yes" => true,
-                "no" => false,
-                _ => null,
-            }
-        );
+        var facts = alert.GetFacts<GuestStopFacts>();
+        var cause = facts?.ProofOfCrash is null ? GuestStopCause.Unknown : GuestStopCause.Crashed;
+        return new(cause, facts?.ProofOfCrash, facts?.StartsOnBoot);
     }
 }

@@ -1,5 +1,4 @@
 using Jarvis.Server.Clusters.Polling;
-using Jarvis.Server.Clusters.Queries.Guests;
 using Jarvis.Server.Clusters.State;
 using Jarvis.Server.Monitoring.Remediation;
 
@@ -124,7 +123,7 @@ internal sealed class GuestCrashDetector
         var hasRestarted = (guest.StartedAt - _lastRun?.StartedAt)?.Duration() >= UptimeTracker.StartJitter;
         if (_lastRun?.Node != guest.Node || hasRestarted)
         {
-            _lastRun = new($"guest/{guest.Vmid}", guest.Node, guest.StartedAt ?? now);
+            _lastRun = new(guest.Ref, guest.Node, guest.StartedAt ?? now);
         }
     }
 

@@ -13,11 +13,13 @@ internal sealed record LastKnownState(string Target, string Node, DateTimeOffset
 /// Stores which guests and nodes are expected to be running, so that a stop is noticed even if the server was down at
 /// the time. Writes only what has changed.
 /// </summary>
-internal sealed class LastKnownStateStore(AppDb db) : IClusterTable
+internal sealed class LastKnownStateStore(AppDb db) : IClusterData
 {
     private readonly ConcurrentDictionary<string, Dictionary<string, LastKnownState>> _saved = new(
         StringComparer.Ordinal
     );
+
+    string? IClusterData.Description => null;
 
     /// <exception cref="DbException">The states cannot be read.</exception>
     public async Task<IReadOnlyList<LastKnownState>> LoadAsync(LiveCluster cluster, CancellationToken cancellationToken)
@@ -79,7 +81,7 @@ internal sealed class LastKnownStateStore(AppDb db) : IClusterTable
             cancellationToken
         );
 
-    public void DeleteCluster(AppDbContext context, string key)
+    public void DeleteRows(AppDbContext context, string key)
     {
         _saved.TryRemove(key, out _);
         context.Set<LastKnownStateEntity>().Where(e => e.Cluster == key).ExecuteDelete();

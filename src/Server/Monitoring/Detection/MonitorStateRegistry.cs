@@ -1,11 +1,11 @@
 using System.Data.Common;
 using System.Threading.Channels;
-using Jarvis.Server.Clusters.History;
-using Jarvis.Server.Clusters.Queries.Backups;
 using Jarvis.Server.Clusters.Queries.Checks;
 using Jarvis.Server.Clusters.Queries.Guests;
 using Jarvis.Server.Clusters.State;
 using Jarvis.Server.Monitoring.Alerts;
+using Jarvis.Server.Monitoring.Checks;
+using Jarvis.Server.Platform.Hosting;
 using Microsoft.Extensions.Options;
 
 namespace Jarvis.Server.Monitoring.Detection;
@@ -17,9 +17,7 @@ internal sealed class MonitorStateRegistry(
     LastKnownStateStore lastKnownStates,
     GuestStopAnalyzer stopAnalyzer,
     GuestFileSystems fileSystems,
-    HealthDataReader healthData,
-    MetricHistory history,
-    IOptions<MonitoringOptions> options,
+    CheckPacing pacing, IServiceProvider services,
     TimeProvider time
 )
 {
@@ -46,9 +44,6 @@ internal sealed class MonitorStateRegistry(
     public DateTimeOffset? GetLastEvaluatedAt(LiveCluster cluster) =>
         _states.FirstOrDefault(e => e.Cluster == cluster)?.LastEvaluatedAt;
 
-    /// <summary>The backups that the last check listed; null before the first one.</summary>
-    public BackupInventory? GetBackups(LiveCluster cluster) =>
-        _states.FirstOrDefault(e => e.Cluster == cluster)?.Checks.LastBackups;
 
     /// <summary>
     /// Whether the cluster's alerts reflect its current state, not only its state when the server last stopped.
@@ -89,7 +84,7 @@ internal sealed class MonitorStateRegistry(
                     cluster,
                     new(activeAlerts, await LoadLastKnownAsync(cluster, cancellationToken)),
                     new(cluster.Key, activeAlerts, vmid => fileSystems.GetUsage(cluster, vmid)),
-                    new(cluster, activeAlerts, healthData, history, fileSystems, options.Value.SmartOfHardDisks, time),
+                    new(cluster, ServerTypes.CreateAll<IAlertCheck>(services), activeAlerts, pacing, time),
                     stopAnalyzer,
                     RequestEvaluation
                 ),

@@ -11,12 +11,11 @@ namespace Jarvis.Server.Monitoring.Detection;
 internal sealed class NodeTracker(string name, bool wasUp, Alert? alert)
 {
     private const int MissedPollsBeforeAlert = 3;
-    private const string StaleLabel = "last statistics";
 
     /// <summary>How long statistics must advance to end their alert, so that a slow pvestatd raises only one.</summary>
     private static readonly TimeSpan RecoveryTime = TimeSpan.FromMinutes(1);
 
-    private readonly LastKnownState _online = new($"node/{name}", name, null);
+    private readonly LastKnownState _online = new(ResourceRef.Node(name), name, null);
     private bool _wasUp = wasUp || alert is not null;
     private bool _isExpectedDown;
     private bool _isDownForReboot;
@@ -25,8 +24,7 @@ internal sealed class NodeTracker(string name, bool wasUp, Alert? alert)
     private TimeSpan? _reportingSince;
 
     // After a start of the server, stale statistics look current until they have been read a few times.
-    private AlertCondition? _stale = alert?.Why.Any(e => e.What == StaleLabel) is true
-        ? new(alert.Kind, alert.Target, name, name, alert.Severity, alert.Summary, alert.Why)
+    private AlertCondition? _stale = alert?.GetFacts<NodeStatusFacts>()?.HasStaleStatistics is true ? AlertCondition.From(alert)
         : null;
 
     /// <summary>Null if the node is intentionally off.</summary>
@@ -119,9 +117,7 @@ internal sealed class NodeTracker(string name, bool wasUp, Alert? alert)
             AlertSeverity.Warning,
             $"The statistics of {name} are stale, so the state of its guests and storages is unknown. "
                 + "Check the service pvestatd, which an unresponsive storage can block.",
-            new(StaleLabel, string.Create(CultureInfo.InvariantCulture, $"{since:u}"), At: since)
-        );
+            new("last statistics", string.Create(CultureInfo.InvariantCulture, $"{since:u}"), At: since), isStale: true);
 
-    private AlertCondition CreateCondition(string kind, AlertSeverity severity, string summary, Evidence evidence) =>
-        new(kind, _online.Target, name, name, severity, summary, [evidence]);
+    private AlertCondition CreateCondition(string kind, AlertSeverity severity, string summary, Evidence evidence, bool isStale = false) => new(kind, _online.Target, name, name, severity, summary, [evidence]) { Facts = AlertFacts.Write(new NodeStatusFacts(isStale)) };
 }

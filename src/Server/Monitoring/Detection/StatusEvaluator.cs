@@ -7,7 +7,7 @@ namespace Jarvis.Server.Monitoring.Detection;
 /// Raises and clears the alerts for crashed guests (see <see cref="GuestCrashDetector"/>), offline nodes, lost quorum
 /// and unreachable clusters.
 /// </summary>
-internal sealed class StatusEvaluator(
+internal sealed partial class StatusEvaluator(
     MonitorStateRegistry registry,
     AlertStore alerts,
     IncidentStore incidents,
@@ -15,7 +15,7 @@ internal sealed class StatusEvaluator(
     LastKnownStateStore lastKnownStates,
     EvaluationContextFactory contexts,
     FirstCheckTracker checkTracker,
-    MonitorErrorHandler errors
+    ILogger<StatusEvaluator> log
 )
 {
     private static readonly IReadOnlySet<string> UnreachableKindOnly = new HashSet<string>
@@ -23,12 +23,14 @@ internal sealed class StatusEvaluator(
         AlertKinds.ClusterUnreachable,
     };
 
+    private string? _storeError;
+
     public async Task EvaluateAsync(CancellationToken cancellationToken)
     {
         var ready =
             await alerts.Entries.TryCatchUpAsync(cancellationToken)
             & await incidents.Entries.TryCatchUpAsync(cancellationToken);
-        errors.ReportStoreError(alerts.Error ?? incidents.Error);
+        LogStoreState(alerts.Error ?? incidents.Error);
         // Evaluating before the stored alerts are loaded would raise them again.
         if (!ready && registry.IsEmpty)
         {
@@ -45,7 +47,7 @@ internal sealed class StatusEvaluator(
 
             await alertReconciler.ReconcileAsync(
                 state.Cluster.Key,
-                result.IsUnreachable ? UnreachableKindOnly : ClusterStateTracker.HandledKinds,
+                result.IsUnreachable ? UnreachableKindOnly : ClusterStateTracker.Kinds,
                 result.Conditions,
                 cancellationToken
             );
@@ -61,4 +63,29 @@ internal sealed class StatusEvaluator(
             }
         }
     }
+
+    /// <summary>Logs the start and the end of an outage of the stores.</summary>
+    private void LogStoreState(string? error)
+    {
+        if (error == _storeError)
+        {
+            return;
+        }
+
+        _storeError = error;
+        if (error is null)
+        {
+            LogStoreRecovered();
+        }
+        else
+        {
+            LogStoreUnavailable(error);
+        }
+    }
+
+    [LoggerMessage(Level = LogLevel.Critical, Message = "Alerts and fixes are suspended because the event store is unavailable: {Reason}")]
+    private partial void LogStoreUnavailable(string reason);
+
+    [LoggerMessage(Level = LogLevel.Information, Message = "The alert and incident stores are available again")]
+    private partial void LogStoreRecovered();
 }

@@ -8,6 +8,16 @@ namespace Jarvis.Server.Monitoring.Detection;
 /// <summary>
 /// Evaluates the metrics of one cluster against their thresholds. Stateful: use one instance per cluster.
 /// </summary>
+[AlertKind(AlertKinds.Cpu, "has high CPU usage")]
+[AlertKind(AlertKinds.Load, "has a high load average")]
+[AlertKind(AlertKinds.Memory, "has high memory usage")]
+[AlertKind(AlertKinds.Disk, "is low on disk space")]
+[AlertKind(AlertKinds.StorageFull, "is nearly full")]
+[AlertKind(AlertKinds.StorageOffline, "is not available")]
+[AlertKind(AlertKinds.Temperature, "has a high CPU temperature")]
+[AlertKind(AlertKinds.HighAvailability, "has an HA problem")]
+[AlertKind(AlertKinds.StaleLock, "has a stale lock")]
+[AlertKind(AlertKinds.StuckTask, "has a stuck task")]
 internal sealed class ThresholdEvaluator(
     string cluster,
     IReadOnlyList<Alert> active,
@@ -37,7 +47,7 @@ internal sealed class ThresholdEvaluator(
             a => (a.Kind, a.Target),
             a =>
                 (
-                    new AlertCondition(a.Kind, a.Target, a.Node, a.Name, a.Severity, a.Summary, a.Why)
+                    AlertCondition.From(a) with
                     {
                         HasVolatileSummary = true,
                     },
@@ -53,21 +63,7 @@ internal sealed class ThresholdEvaluator(
     private readonly Dictionary<string, int> _unavailableCounts = new(StringComparer.Ordinal);
     private readonly Dictionary<int, string> _targetIds = [];
 
-    /// <summary>The alert kinds that this class evaluates.</summary>
-    public static IReadOnlySet<string> HandledKinds { get; } =
-        new HashSet<string>
-        {
-            AlertKinds.Cpu,
-            AlertKinds.Load,
-            AlertKinds.Memory,
-            AlertKinds.Disk,
-            AlertKinds.StorageFull,
-            AlertKinds.StorageOffline,
-            AlertKinds.Temperature,
-            AlertKinds.HighAvailability,
-            AlertKinds.StaleLock,
-            AlertKinds.StuckTask,
-        };
+    public static IReadOnlySet<string> Kinds { get; } = AlertCatalog.GetDeclaredKinds(typeof(ThresholdEvaluator));
 
     /// <summary>
     /// Returns the current conditions, or null if the cluster is unreachable or has not been polled yet.
@@ -100,7 +96,7 @@ internal sealed class ThresholdEvaluator(
                 _cpuSamples.Remove(node.Name);
                 foreach (var kind in DelayedKinds)
                 {
-                    _delayedConditions.Remove((kind, $"node/{node.Name}"));
+                    _delayedConditions.Remove((kind, node.Ref));
                 }
             }
         }
@@ -137,7 +133,7 @@ internal sealed class ThresholdEvaluator(
         List<AlertCondition> conditions
     )
     {
-        var resource = new Target($"node/{node.Name}", node.Name, node.Name, null);
+        var resource = new Target(node.Ref, node.Name, node.Name, null);
         CheckDelayedThreshold(
             Measure.NodeCpu,
             GetAverageCpu(node, context.Elapsed) * 100,
@@ -251,7 +247,7 @@ internal sealed class ThresholdEvaluator(
     {
         if (!_targetIds.TryGetValue(guest.Vmid, out var id))
         {
-            _targetIds[guest.Vmid] = id = $"guest/{guest.Vmid}";
+            _targetIds[guest.Vmid] = id = guest.Ref;
         }
 
         var resource = new Target(id, guest.Name, guest.Node, guest.Vmid);
@@ -369,7 +365,7 @@ internal sealed class ThresholdEvaluator(
             if (_diskAlerts.TryGetValue(target.Id, out var alert))
             {
                 conditions.Add(
-                    new(alert.Kind, alert.Target, alert.Node, alert.Name, alert.Severity, alert.Summary, alert.Why)
+                    AlertCondition.From(alert)
                 );
             }
 
@@ -410,7 +406,7 @@ internal sealed class ThresholdEvaluator(
         List<AlertCondition> conditions
     )
     {
-        var resource = new Target($"storage/{storage.Id}", storage.Id, storage.Node, null);
+        var resource = new Target(storage.Ref, storage.Id, storage.Node, null);
         if (GetPercent(storage.Used, storage.Total) is { } used)
         {
             CheckThreshold(
@@ -521,7 +517,7 @@ internal sealed class ThresholdEvaluator(
                 .OnNodes.Where(on =>
                     on.Status is not StorageStatus.Available
                     && view.Nodes.Any(n => n.Name == on.Node && n.Status is NodeStatus.Online)
-                    && context.FindMaintenance($"storage/{storage.Id}", on.Node) is null
+                    && context.FindMaintenance(storage.Ref, on.Node) is null
                 )
                 .Select(on => on.Node),
         ];
@@ -566,8 +562,8 @@ internal sealed class ThresholdEvaluator(
             ? ClusterSnapshot.Find(view.Guests, g => g.Vmid.CompareTo(vmid))
             : null;
         var resource = guest is null
-            ? new Target($"node/{task.Node}", task.Node, task.Node, null)
-            : new($"guest/{vmid}", guest.Name, task.Node, vmid);
+            ? new Target(ResourceRef.Node(task.Node), task.Node, task.Node, null)
+            : new(ResourceRef.Guest(vmid), guest.Name, task.Node, vmid);
         if (conditions.Any(w => w.Kind == AlertKinds.StuckTask && w.Target == resource.Id))
         {
             return;
@@ -740,6 +736,6 @@ internal sealed class ThresholdEvaluator(
     private readonly record struct Target(string Id, string Name, string? Node, int? Vmid)
     {
         public string DisplayName =>
-            Vmid is { } vmid ? string.Create(CultureInfo.InvariantCulture, $"{Name} ({vmid})") : Name;
+            Vmid is { } vmid ? ResourceRef.FormatGuest(Name, vmid) : Name;
     }
 }

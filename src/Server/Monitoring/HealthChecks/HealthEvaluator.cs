@@ -12,6 +12,9 @@ internal sealed record HealthInputs(ClusterSnapshot Snapshot)
     public bool IsPaused { get; init; }
     public bool FirstChecksFinished { get; init; }
     public bool IsStoreUnavailable { get; init; }
+    /// <summary>The background jobs of the server that are failing.</summary>
+    public IReadOnlyList<string> FailingJobs { get; init; } = [];
+
     public IReadOnlyList<Alert> Alerts { get; init; } = [];
     public IReadOnlyList<Incident> Incidents { get; init; } = [];
     public IReadOnlyList<UncheckedItem> Unchecked { get; init; } = [];
@@ -22,7 +25,6 @@ internal static class HealthEvaluator
 {
     public const int MaxListed = 50;
     private const double NearlyFull = 0.9;
-    private const string WholeCluster = "cluster";
 
     public static HealthDetails Evaluate(HealthInputs inputs)
     {
@@ -139,12 +141,16 @@ internal static class HealthEvaluator
             Add(AlertKinds.CheckFailed, item.Target, HealthLevel.Warning, null);
         }
 
-        return
-        [
-            .. problems
-                .OrderByDescending(problem => problem.Level)
-                .ThenByDescending(problem => problem.Target == WholeCluster)
-                .ThenByDescending(problem => problem.Target.StartsWith("node/", StringComparison.Ordinal))
+        // Without the stores, the state is unknown, and their outage explains the jobs.
+        if (inputs.FailingJobs.Count > 0 && !inputs.IsStoreUnavailable)
+        {
+            var title = $"Jarvis cannot run its background work: {string.Join(", ", inputs.FailingJobs)}";
+            problems.Add(new(HealthLevel.Warning, ResourceRef.Cluster, title, "Jarvis keeps retrying. The server log has the cause.", null));
+        }
+
+        return [ .. problems.OrderByDescending(problem => problem.Level)
+                .ThenByDescending(problem => problem.Target == ResourceRef.Cluster)
+                .ThenByDescending(problem => ResourceRef.Parse(problem.Target).Kind is ResourceKind.Node)
                 .ThenBy(problem => problem.Title, StringComparer.Ordinal),
         ];
 
@@ -166,12 +172,12 @@ internal static class HealthEvaluator
         var view = snapshot.View;
         if (view.Header.Quorate is false)
         {
-            yield return (AlertKinds.QuorumLost, WholeCluster, HealthLevel.Critical);
+            yield return (AlertKinds.QuorumLost, ResourceRef.Cluster, HealthLevel.Critical);
         }
 
         if (view.Header.Access is { CanSeeNodes: true, CanSeeGuests: true, Missing.Count: > 0 })
         {
-            yield return (ProblemTitles.PartlyVisible, WholeCluster, HealthLevel.Warning);
+            yield return (ProblemTitles.PartlyVisible, ResourceRef.Cluster, HealthLevel.Warning);
         }
 
         foreach (var node in view.Nodes)
@@ -179,7 +185,7 @@ internal static class HealthEvaluator
             if (GetFault(node) is { } kind)
             {
                 var level = kind is AlertKinds.NodeOffline ? HealthLevel.Critical : HealthLevel.Warning;
-                yield return (kind, $"node/{node.Name}", level);
+                yield return (kind, node.Ref, level);
             }
         }
 
@@ -189,7 +195,7 @@ internal static class HealthEvaluator
             if (GetFault(guest) is { } kind)
             {
                 var level = HaltReasons.IsFault(guest.Halt) ? HealthLevel.Critical : HealthLevel.Warning;
-                yield return (kind, $"guest/{guest.Vmid}", level);
+                yield return (kind, guest.Ref, level);
             }
         }
 
@@ -197,7 +203,7 @@ internal static class HealthEvaluator
         {
             if (GetFault(storage) is { } kind)
             {
-                yield return (kind, $"storage/{storage.Id}", HealthLevel.Warning);
+                yield return (kind, storage.Ref, HealthLevel.Warning);
             }
         }
     }

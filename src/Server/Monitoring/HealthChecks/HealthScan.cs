@@ -1,11 +1,10 @@
 using System.Data.Common;
 using System.Globalization;
 using Jarvis.Server.Clusters.History;
-using Jarvis.Server.Clusters.Queries.Checks;
 using Jarvis.Server.Clusters.State;
 using Jarvis.Server.Monitoring.Alerts;
+using Jarvis.Server.Monitoring.Checks;
 using Jarvis.Server.Monitoring.Detection;
-using Jarvis.Server.Monitoring.Detection.Periodic;
 using Jarvis.Server.Monitoring.Incidents;
 using Jarvis.Server.Platform.Formatting;
 
@@ -42,9 +41,17 @@ internal sealed class HealthScan(
     /// <summary>The checks that could be run. Existing findings of other checks stay unchanged.</summary>
     public HashSet<(string Kind, string Target)> Checked { get; } = [];
 
-    public async Task RunAsync(CancellationToken cancellationToken)
+    public LiveCluster Cluster => cluster;
+
+    public DateTimeOffset StartedAt => _now;
+
+    public async Task RunAsync(IEnumerable<IHealthScanStep> steps, CancellationToken cancellationToken)
     {
-        await CheckBackupsAsync(cancellationToken);
+ foreach (var step in steps)
+{
+await step.RunAsync(this, cancellationToken);
+}
+
         await CheckCrashesAsync(cancellationToken);
         await CheckNodesAsync(cancellationToken);
         await CheckStoragesAsync(cancellationToken);
@@ -52,66 +59,7 @@ internal sealed class HealthScan(
         await CheckSizingAsync(cancellationToken);
     }
 
-    private async Task CheckBackupsAsync(CancellationToken cancellationToken)
-    {
-        if (
-            await QueryWithRetryAsync(() => healthData.GetBackupsAsync(cluster, cancellationToken), cancellationToken)
-            is not { } backups
-        )
-        {
-            return;
-        }
 
-        foreach (var guest in GetGuests())
-        {
-            var backupTimes = backups.GetRestorableTimes(guest);
-            var summary = DescribeMissingBackups(GetDisplayName(guest), backupTimes, _now);
-            if (summary is not null && backups.GetUnreadableStorages(guest).Count > 0)
-            {
-                continue;
-            }
-
-            Checked.Add(("no-backup", GetTarget(guest)));
-            if (summary is null)
-            {
-                continue;
-            }
-
-            AddFinding(
-                "no-backup",
-                GetTarget(guest),
-                summary,
-                [new("backups", FormatNumber(backupTimes.Count))],
-                new("backup_guest", CreateGuestArguments(guest), $"Back up {GetDisplayName(guest)}")
-            );
-        }
-    }
-
-    /// <summary>
-    /// Describes a guest's lack of backups, given its backup times newest first. Returns null if the backups are fine
-    /// or the backup age alert covers them.
-    /// </summary>
-    internal static string? DescribeMissingBackups(
-        string guestName,
-        IReadOnlyList<DateTimeOffset> backups,
-        DateTimeOffset now
-    )
-    {
-        if (backups is not [var last, ..])
-        {
-            return $"{guestName} has no backup.";
-        }
-
-        if (BackupAgeCheck.GetBackupIntervalDays(backups) is not null || now - last <= Week)
-        {
-            return null;
-        }
-
-        return string.Create(
-            CultureInfo.InvariantCulture,
-            $"{guestName} has not been backed up since {last:yyyy-MM-dd}."
-        );
-    }
 
     /// <summary>Finds guests that crash repeatedly, which automatic restarts can hide.</summary>
     private async Task CheckCrashesAsync(CancellationToken cancellationToken)
@@ -123,8 +71,8 @@ internal sealed class HealthScan(
                 .ToLookup(a => a.Target);
             foreach (var guest in GetGuests())
             {
-                Checked.Add(("crashes", GetTarget(guest)));
-                var guestCrashes = crashes[GetTarget(guest)].ToList();
+                Checked.Add(("crashes", guest.Ref));
+                var guestCrashes = crashes[guest.Ref].ToList();
                 if (!ScanRules.CrashesOften(guestCrashes.Count))
                 {
                     continue;
@@ -132,8 +80,8 @@ internal sealed class HealthScan(
 
                 AddFinding(
                     "crashes",
-                    GetTarget(guest),
-                    $"{GetDisplayName(guest)} crashes every few days.",
+                    guest.Ref,
+                    $"{guest.DisplayName} crashes every few days.",
                     [
                         new(
                             "crashes in a week",
@@ -163,10 +111,10 @@ internal sealed class HealthScan(
                 { } updates
             )
             {
-                Checked.Add(("updates", $"node/{node.Name}"));
+                Checked.Add(("updates", node.Ref));
                 if (ScanRules.DescribeUpdates(updates) is [_, ..] evidence)
                 {
-                    AddFinding("updates", $"node/{node.Name}", $"Updates are available for {node.Name}.", evidence);
+                    AddFinding("updates", node.Ref, $"Updates are available for {node.Name}.", evidence);
                 }
             }
 
@@ -179,12 +127,12 @@ internal sealed class HealthScan(
                 { } drift
             )
             {
-                Checked.Add(("clock", $"node/{node.Name}"));
+                Checked.Add(("clock", node.Ref));
                 if (ScanRules.IsClockWrong(drift))
                 {
                     AddFinding(
                         "clock",
-                        $"node/{node.Name}",
+                        node.Ref,
                         $"The clock of {node.Name} differs from that of the Jarvis server.",
                         [
                             new(
@@ -210,7 +158,7 @@ internal sealed class HealthScan(
             )
         )
         {
-            var target = $"storage/{storage.Id}";
+            var target = storage.Ref;
             if (
                 storage is { Used: { } used, Total: > 0 and var total }
                 && await ReadHistoryAsync(target, [Metric.Disk], cancellationToken) is { } series
@@ -301,13 +249,13 @@ internal sealed class HealthScan(
                 { } snapshots
             )
             {
-                Checked.Add(("old-snapshot", GetTarget(guest)));
+                Checked.Add(("old-snapshot", guest.Ref));
                 if (ScanRules.FindOldSnapshots(snapshots, _now) is [var oldest, ..] old)
                 {
                     AddFinding(
                         "old-snapshot",
-                        GetTarget(guest),
-                        $"{GetDisplayName(guest)} has an old snapshot, {oldest.Name}, from {oldest.At:yyyy-MM-dd}.",
+                        guest.Ref,
+                        $"{guest.DisplayName} has an old snapshot, {oldest.Name}, from {oldest.At:yyyy-MM-dd}.",
                         [
                             .. old.Take(MaxListed)
                                 .Select(s => new Evidence(
@@ -342,15 +290,15 @@ internal sealed class HealthScan(
         )
         {
             if (
-                await ReadHistoryAsync(GetTarget(guest), [Metric.Cpu, Metric.Memory], cancellationToken)
+                await ReadHistoryAsync(guest.Ref, [Metric.Cpu, Metric.Memory], cancellationToken)
                 is not { } series
             )
             {
                 continue;
             }
 
-            Checked.Add(("oversized", GetTarget(guest)));
-            Checked.Add(("starved", GetTarget(guest)));
+            Checked.Add(("oversized", guest.Ref));
+            Checked.Add(("starved", guest.Ref));
             var peakMemory = series.Values[Metric.Memory].Max() ?? 0;
             var assignedMemory = guest.MaxMemory!.Value;
             if (ScanRules.IsOversized(peakMemory, assignedMemory))
@@ -359,8 +307,8 @@ internal sealed class HealthScan(
                 var recommendedGib = (int)Math.Ceiling(2 * peakMemory / Gib);
                 AddFinding(
                     "oversized",
-                    GetTarget(guest),
-                    $"{GetDisplayName(guest)} has far more memory than it uses.",
+                    guest.Ref,
+                    $"{guest.DisplayName} has far more memory than it uses.",
                     [new("peak usage in two weeks", Sizes.FormatGib(peakMemory), Sizes.FormatGib(assignedMemory))],
                     new(
                         "update_guest",
@@ -368,7 +316,7 @@ internal sealed class HealthScan(
                             CultureInfo.InvariantCulture,
                             $$"""{"guest":{{guest.Vmid}},"memory_mib":{{recommendedGib * 1024}}}"""
                         ),
-                        $"Reduce the memory of {GetDisplayName(guest)} to {FormatNumber(recommendedGib)} GiB"
+                        $"Reduce the memory of {guest.DisplayName} to {FormatNumber(recommendedGib)} GiB"
                     )
                 );
             }
@@ -378,8 +326,8 @@ internal sealed class HealthScan(
                 var cores = (int)(guest.MaxCpu ?? 0);
                 AddFinding(
                     "starved",
-                    GetTarget(guest),
-                    $"{GetDisplayName(guest)} needs more CPU.",
+                    guest.Ref,
+                    $"{guest.DisplayName} needs more CPU.",
                     [
                         new(
                             "CPU usage, two-week average",
@@ -395,7 +343,7 @@ internal sealed class HealthScan(
                                 CultureInfo.InvariantCulture,
                                 $$"""{"guest":{{guest.Vmid}},"cores":{{cores + 1}}}"""
                             ),
-                            $"Increase {GetDisplayName(guest)} to {FormatNumber(cores + 1)} cores"
+                            $"Increase {guest.DisplayName} to {FormatNumber(cores + 1)} cores"
                         )
                 );
             }
@@ -406,7 +354,7 @@ internal sealed class HealthScan(
     /// Retries a query after a delay, because dashboard polling has priority for the API budget. Returns null if every
     /// attempt fails.
     /// </summary>
-    private async Task<T?> QueryWithRetryAsync<T>(Func<Task<T?>> query, CancellationToken cancellationToken)
+    public async Task<T?> QueryWithRetryAsync<T>(Func<Task<T?>> query, CancellationToken cancellationToken)
         where T : class
     {
         for (var attempt = 1; ; attempt++)
@@ -455,7 +403,7 @@ internal sealed class HealthScan(
         }
     }
 
-    private void AddFinding(
+    public void AddFinding(
         string kind,
         string target,
         string summary,
@@ -478,24 +426,20 @@ internal sealed class HealthScan(
             }
         );
 
-    private IEnumerable<GuestView> GetGuests() => cluster.Current.View.Guests.Where(g => !g.Template && !g.Missing);
+    public IEnumerable<GuestView> GetGuests() => cluster.Current.View.Guests.Where(g => !g.Template && !g.Missing);
 
     /// <summary>Creates the tool call that deletes a snapshot.</summary>
     public static ProposedCall CreateSnapshotDeletion(GuestView guest, string snapshot) =>
         new(
             "delete_snapshot",
             new System.Text.Json.Nodes.JsonObject { ["guest"] = guest.Vmid, ["name"] = snapshot }.ToJsonString(),
-            $"Delete the snapshot {snapshot} of {GetDisplayName(guest)}"
+            $"Delete the snapshot {snapshot} of {guest.DisplayName}"
         );
 
-    private static string GetTarget(GuestView guest) =>
-        string.Create(CultureInfo.InvariantCulture, $"guest/{guest.Vmid}");
 
-    private static string CreateGuestArguments(GuestView guest) =>
+    public static string CreateGuestArguments(GuestView guest) =>
         string.Create(CultureInfo.InvariantCulture, $$"""{"guest":{{guest.Vmid}}}""");
 
-    private static string GetDisplayName(GuestView guest) =>
-        string.Create(CultureInfo.InvariantCulture, $"{guest.Name} ({guest.Vmid})");
 
     private static string FormatNumber(int number) => number.ToString(CultureInfo.InvariantCulture);
 }

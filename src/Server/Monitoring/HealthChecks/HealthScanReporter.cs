@@ -1,10 +1,10 @@
 using System.Collections.Concurrent;
 using System.Text.Json;
 using Jarvis.Server.Assistant.Prompting;
-using Jarvis.Server.Clusters.Queries.Audit;
 using Jarvis.Server.Clusters.State;
 using Jarvis.Server.Events;
 using Jarvis.Server.Monitoring.Alerts;
+using Jarvis.Server.Monitoring.HealthChecks.Audit;
 using Jarvis.Server.Monitoring.Storage;
 using Microsoft.Extensions.Options;
 

@@ -1,29 +1,29 @@
 using System.Threading.Channels;
 using Jarvis.Server.Clusters.History;
-using Jarvis.Server.Clusters.Queries.Checks;
 using Jarvis.Server.Clusters.State;
 using Jarvis.Server.Events;
 using Jarvis.Server.Monitoring.Alerts;
+using Jarvis.Server.Monitoring.Checks;
 using Jarvis.Server.Monitoring.HealthChecks.Audit;
 using Jarvis.Server.Monitoring.Storage;
 using Jarvis.Server.Platform.Persistence;
+using Jarvis.Server.Platform.Workers;
 using Microsoft.Extensions.Options;
 
 namespace Jarvis.Server.Monitoring.HealthChecks;
 
 /// <summary>Runs a health check of each cluster every few hours, to find risks that are not yet failures.</summary>
-internal sealed partial class HealthScanWorker(
+internal sealed class HealthScanWorker(
     AppDb db,
     EventLog events,
     LiveClusters clusters,
     HealthDataReader healthData,
     MetricHistory history,
     AlertStore alerts,
-    HealthScanReporter reporter,
+    HealthScanReporter reporter, IEnumerable<IHealthScanStep> steps,
     IOptions<MonitoringOptions> options,
     TimeProvider time,
-    ILogger<HealthScanWorker> log
-) : BackgroundService
+     WorkerSupervisor supervisor) : Worker(supervisor, "health checks")
 {
     public static Projection<Finding> Projection { get; } = new("finding", MonitoringJson.Default.Finding);
     private readonly SemaphoreSlim _scanLock = new(1, 1);
@@ -105,20 +105,13 @@ internal sealed partial class HealthScanWorker(
         Findings.Dispose();
     }
 
-    protected override async Task ExecuteAsync(CancellationToken stoppingToken)
+    protected override async Task WorkAsync(CancellationToken stoppingToken)
     {
         var interval = TimeSpan.FromHours(options.Value.RoundHours);
         await using var timer = time.CreateTimer(_ => _requests.Writer.TryWrite(false), null, interval, interval);
         await foreach (var requested in _requests.Reader.ReadAllAsync(stoppingToken))
         {
-            try
-            {
-                await ScanAsync(requested, stoppingToken);
-            }
-            catch (Exception failure) when (failure is not OperationCanceledException)
-            {
-                LogFailed(failure);
-            }
+            await RunStepAsync(token => ScanAsync(requested, token), stoppingToken);
         }
     }
 
@@ -136,7 +129,7 @@ internal sealed partial class HealthScanWorker(
         }
 
         var scan = new HealthScan(cluster, healthData, history, alerts, time);
-        await scan.RunAsync(cancellationToken);
+        await scan.RunAsync(steps, cancellationToken);
         var facts = await healthData.GetAuditFactsAsync(cluster, cancellationToken);
         var audit = AuditEvaluator.Evaluate(facts);
         List<Finding> found = [.. scan.Findings, .. audit.Findings];
@@ -224,7 +217,7 @@ internal sealed partial class HealthScanWorker(
     }
 
     private static bool IsRemovedGuest(ClusterSnapshot snapshot, string target) =>
-        target.Split('/') is ["guest", var id] && int.TryParse(id, out var vmid) && snapshot.Guest(vmid) is null;
+        ResourceRef.Parse(target).Vmid is { } vmid && snapshot.Guest(vmid) is null;
 
     private static NewEvent CreateEvent(string type, Finding finding, string summary, string? actor) =>
         new()
@@ -239,6 +232,4 @@ internal sealed partial class HealthScanWorker(
             Correlation = finding.Id,
         };
 
-    [LoggerMessage(Level = LogLevel.Error, Message = "A health check failed. The next one runs as scheduled.")]
-    private partial void LogFailed(Exception failure);
 }

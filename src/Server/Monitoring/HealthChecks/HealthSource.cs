@@ -3,6 +3,7 @@ using Jarvis.Server.Clusters.State;
 using Jarvis.Server.Monitoring.Alerts;
 using Jarvis.Server.Monitoring.Detection;
 using Jarvis.Server.Monitoring.Incidents;
+using Jarvis.Server.Platform.Workers;
 
 namespace Jarvis.Server.Monitoring.HealthChecks;
 
@@ -11,7 +12,7 @@ internal sealed class HealthSource(
     AlertStore alerts,
     IncidentStore incidents,
     UncheckedItems uncheckedItems,
-    FirstCheckTracker checkTracker
+    FirstCheckTracker checkTracker, WorkerSupervisor workers
 ) : IHealthSource
 {
     public HealthDetails GetHealth(LiveCluster cluster)
@@ -26,7 +27,8 @@ internal sealed class HealthSource(
                 IsStoreUnavailable = alerts.Error is not null || incidents.Error is not null,
                 Alerts = [.. alerts.Active.Where(alert => alert.Cluster == cluster.Key)],
                 Incidents = [.. incidents.Open.Where(incident => incident.Cluster == cluster.Key)],
-                Unchecked = uncheckedItems.List(cluster),
+                FailingJobs = workers.FailingJobs,
+Unchecked = uncheckedItems.List(cluster),
             }
         );
     }

@@ -1,5 +1,5 @@
-using Jarvis.Server.Clusters.Queries.Checks;
 using Jarvis.Server.Monitoring.Alerts;
+using Jarvis.Server.Monitoring.Checks;
 using Jarvis.Server.Monitoring.Detection;
 
 namespace Jarvis.Server.Monitoring.HealthChecks;

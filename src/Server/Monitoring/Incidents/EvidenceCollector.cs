@@ -1,11 +1,10 @@
 using System.Globalization;
 using System.Text.Json;
 using Jarvis.Server.Clusters.History;
-using Jarvis.Server.Clusters.Queries.Guests;
 using Jarvis.Server.Clusters.State;
 using Jarvis.Server.Events;
 using Jarvis.Server.Monitoring.Alerts;
-using Jarvis.Server.Monitoring.Remediation;
+using Jarvis.Server.Monitoring.Detection;
 using Jarvis.Server.Monitoring.Runbooks;
 
 namespace Jarvis.Server.Monitoring.Incidents;
@@ -32,10 +31,13 @@ internal sealed class EvidenceCollector(EventLog events, MetricHistory history, 
             .. await CollectEventsAsync(cluster, context, at, cancellationToken),
             .. await CollectMetricsAsync(cluster, context, at, cancellationToken),
             .. await CollectTaskLogAsync(context, at, cancellationToken),
-            .. context.Guest is { } guest && agents.GetLastResponseTime(cluster, guest.Vmid) is { } answeredAt
-                ? [new Evidence(Evidence.Agent, "answered", null, answeredAt)]
+            .. GetAgentResponseTime(cluster, context) is { } answeredAt ? [new Evidence("guest agent", "answered", null, answeredAt)]
                 : (Evidence[])[],
         ];
+
+    /// <summary>Returns when the agent of the target last responded, or null.</summary>
+    public DateTimeOffset? GetAgentResponseTime(string cluster, RunbookContext context) =>
+        context.Guest is { } guest ? agents.GetLastResponseTime(cluster, guest.Vmid) : null;
 
     private async Task<IEnumerable<Evidence>> CollectEventsAsync(
         string cluster,
@@ -50,7 +52,7 @@ internal sealed class EvidenceCollector(EventLog events, MetricHistory history, 
                 new()
                 {
                     Cluster = cluster,
-                    Target = context.Target == MaintenanceWindow.WholeCluster ? null : context.Target,
+                    Target = context.Target == ResourceRef.Cluster ? null : context.Target,
                     From = at - LookbackWindow,
                     Limit = 50,
                     Audience = EventAudience.Everyone,
@@ -76,7 +78,7 @@ internal sealed class EvidenceCollector(EventLog events, MetricHistory history, 
         CancellationToken cancellationToken
     )
     {
-        if (context.Target == MaintenanceWindow.WholeCluster)
+        if (context.Target == ResourceRef.Cluster)
         {
             return [];
         }
@@ -147,7 +149,7 @@ internal sealed class EvidenceCollector(EventLog events, MetricHistory history, 
         CancellationToken cancellationToken
     )
     {
-        var id = context.Target[(context.Target.IndexOf('/', StringComparison.Ordinal) + 1)..];
+        var id = context.Resource.Id;
         var failed = context
             .Snapshot.View.Tasks.Where(t =>
                 t.State is TaskState.Failed

@@ -37,6 +37,10 @@ public sealed record Incident : IProjectedEntry<Incident>
     /// <summary>The facts collected by the monitor, without a language model.</summary>
     public IReadOnlyList<Evidence> Evidence { get; init; } = [];
 
+    /// <summary>Whether the guest agent responded before the problem. Null before the diagnosis, and in data formats 1 and 2.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public bool? HadGuestAgent { get; init; }
+
     /// <summary>The cause that the diagnosis found without a language model.</summary>
     public string? LikelyCause { get; init; }
 

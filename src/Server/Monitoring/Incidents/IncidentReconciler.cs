@@ -3,6 +3,7 @@ using System.Data.Common;
 using Jarvis.Server.Monitoring.Alerts;
 using Jarvis.Server.Monitoring.Remediation;
 using Jarvis.Server.Monitoring.Storage;
+using Jarvis.Server.Platform.Workers;
 
 namespace Jarvis.Server.Monitoring.Incidents;
 
@@ -16,12 +17,10 @@ internal sealed partial class IncidentReconciler(
     RunbookResolver runbookResolver,
     RemediationEngine remediation,
     TimeProvider time,
-    ILogger<IncidentReconciler> log
-) : BackgroundService
+    ILogger<IncidentReconciler> log, WorkerSupervisor supervisor) : PeriodicWorker(supervisor, "incidents and fixes")
 {
     private const int MaxStepsPerTick = 6;
     private const int MaxAlertsPerIncident = 100;
-    private static readonly TimeSpan TickInterval = TimeSpan.FromSeconds(3);
 
     /// <summary>The longest time for which an unresponsive host can block the other incidents of its cluster.</summary>
     private static readonly TimeSpan IncidentTimeout = TimeSpan.FromMinutes(2);
@@ -34,17 +33,9 @@ internal sealed partial class IncidentReconciler(
     /// <summary>Steps that timed out but are still running. Their incidents are skipped until they finish.</summary>
     private readonly ConcurrentDictionary<string, Task> _overdueSteps = new(StringComparer.Ordinal);
 
-    protected override async Task ExecuteAsync(CancellationToken stoppingToken)
-    {
-        await Task.Yield();
-        using var timer = new PeriodicTimer(TickInterval, time);
-        while (await timer.WaitForNextTickAsync(stoppingToken))
-        {
-            await TickAsync(stoppingToken);
-        }
-    }
+    protected override TimeSpan Period => TimeSpan.FromSeconds(3);
 
-    internal async Task TickAsync(CancellationToken cancellationToken)
+    protected override async Task TickAsync(CancellationToken cancellationToken)
     {
         // An unavailable store is empty or stale, which says nothing about the clusters.
         if (alerts.Error is not null || incidents.Error is not null)
@@ -52,9 +43,7 @@ internal sealed partial class IncidentReconciler(
             return;
         }
 
-        try
-        {
-            if (alerts.Active.Count > 0 || incidents.Open.Count > 0)
+        if (alerts.Active.Count > 0 || incidents.Open.Count > 0)
             {
                 await runbookResolver.RefreshAsync(cancellationToken);
             }
@@ -63,15 +52,6 @@ internal sealed partial class IncidentReconciler(
             await Task.WhenAll(
                 incidents.Open.GroupBy(i => i.Cluster).Select(group => ProcessAsync([.. group], cancellationToken))
             );
-        }
-        catch (EventStoreUnavailableException)
-        {
-            // The stores report the failure, and the next tick retries.
-        }
-        catch (Exception e) when (!cancellationToken.IsCancellationRequested)
-        {
-            LogFailed(e is DbException ? null : e, "a cluster", e.Message);
-        }
     }
 
     private async Task OpenIncidentsAsync(IReadOnlyList<Alert> active, CancellationToken cancellationToken)

@@ -39,24 +39,24 @@ internal static class IncidentsApi
             .WithMetadata(new RequestSizeLimitAttribute(8 * 1024))
             .ProducesProblem(503);
         incidents
-            .MapGet("", ListAsync)
+            .MapGet("", ListAsync).AllowScoped()
             .RequireAuthorization("viewer")
             .ProducesProblem(400)
             .WithSummary(
                 "Lists incidents, newest first. The state filter is open, resolved or another incident state."
             );
         incidents
-            .MapGet("/{id}", GetAsync)
+            .MapGet("/{id}", GetAsync).AllowScoped()
             .RequireAuthorization("viewer")
             .ProducesProblem(404)
             .WithSummary("Returns an incident and its events.");
         incidents
-            .MapPost("/{id}/acknowledge", AcknowledgeAsync)
+            .MapPost("/{id}/acknowledge", AcknowledgeAsync).AllowScoped()
             .RequireAuthorization("operator")
             .ProducesProblem(404)
             .WithSummary("Acknowledges an incident and stops its reminders.");
         incidents
-            .MapPost("/{id}/silence", SilenceAsync)
+            .MapPost("/{id}/silence", SilenceAsync).AllowScoped()
             .RequireAuthorization("operator")
             .ProducesProblem(404)
             .WithSummary("Silences notifications for an incident for a given time.");

@@ -41,9 +41,9 @@ internal sealed class FixProposalService(
         }
 
         await runbookResolver.RefreshAsync(cancellationToken);
-        var evidence = alerts.Active.FirstOrDefault(a => a.Id == incident.Alerts[0])?.Why ?? [];
+        var alert = alerts.Active.FirstOrDefault(a => a.Id == incident.Alerts[0]);
         if (
-            runbookResolver.CreateContext(incident, evidence) is not { } context
+            runbookResolver.CreateContext(incident, alert) is not { } context
             || runbookResolver.FindRunbook(context) is not { } runbook
         )
         {

@@ -1,4 +1,5 @@
 using System.Text.Json.Serialization;
+using Jarvis.Server.Clusters.State;
 
 namespace Jarvis.Server.Monitoring.Remediation;
 
@@ -8,7 +9,6 @@ namespace Jarvis.Server.Monitoring.Remediation;
 /// </summary>
 public sealed record MaintenanceWindow
 {
-    public const string WholeCluster = "cluster";
 
     /// <summary>A unique ID of 1 to 64 characters that is never reused.</summary>
     public required string Id { get; init; }
@@ -29,7 +29,7 @@ public sealed record MaintenanceWindow
 
     [JsonIgnore]
     public string Description =>
-        $"{(Target == WholeCluster ? $"The cluster {Cluster}" : TargetText.FormatCapitalized(Target))} is in maintenance "
+        $"{(Target == ResourceRef.Cluster ? $"The cluster {Cluster}" : ResourceRef.Parse(Target).DescribeCapitalized())} is in maintenance "
         + (
             Repeat is null
                 ? ""
@@ -42,6 +42,6 @@ public sealed record MaintenanceWindow
         Cluster == cluster
         && From <= at
         && !(Until <= at)
-        && (Target == WholeCluster || Target == target || node is not null && Target == $"node/{node}")
+        && (Target == ResourceRef.Cluster || Target == target || node is not null && Target == ResourceRef.Node(node))
         && Repeat?.IsActive(at) is not false;
 }

@@ -231,15 +231,15 @@ internal static partial class MonitorApi
         }
 
         var now = time.GetUtcNow();
-        var target = request.Target ?? MaintenanceWindow.WholeCluster;
+        var target = request.Target ?? ResourceRef.Cluster;
         var from = request.From ?? now;
         if (
-            target != MaintenanceWindow.WholeCluster
+            target != ResourceRef.Cluster
             && MetricsReader.ValidateTarget(cluster.Current, target) is { } error
         )
         {
             return ApiError
-                .BadRequest("WINDOW_TARGET", $"{error} For the whole cluster, use '{MaintenanceWindow.WholeCluster}'.")
+                .BadRequest("WINDOW_TARGET", $"{error} For the whole cluster, use '{ResourceRef.Cluster}'.")
                 .ToProblem();
         }
 

@@ -54,7 +54,7 @@ internal sealed class RemediationEngine(
         if (
             incident.State is IncidentState.Escalated
             || !monitorStates.IsSettled(incident.Cluster)
-            || runbookResolver.CreateContext(incident, alert.Why)
+            || runbookResolver.CreateContext(incident, alert)
                 is not { Snapshot.View.Header.ObservedAt: not null } context
         )
         {
@@ -93,7 +93,7 @@ internal sealed class RemediationEngine(
         incident.State is not (IncidentState.Acting or IncidentState.Escalated)
         && runbookResolver.FindStartedRunbook(incident.Attempts) is { } runbook
         && (runbook.ContinuesRun || runbook.GetStopReason(incident, time.GetUtcNow()) is not null)
-        && runbookResolver.CreateContext(incident, []) is not null;
+        && runbookResolver.CreateContext(incident) is not null;
 
     /// <summary>Advances an incident for which <see cref="HasUnfinishedRun"/> is true.</summary>
     public Task<Incident?> ContinueRunAsync(Incident incident, Alert alert, CancellationToken cancellationToken)
@@ -130,7 +130,7 @@ internal sealed class RemediationEngine(
             incident.Attempts is not [.., var attempt]
             || runbookResolver.Runbooks.FirstOrDefault(r => r.Name == attempt.Runbook)
                 is not { ReadinessTimeout.Ticks: > 0 } runbook
-            || runbookResolver.CreateContext(incident, []) is not { } context
+            || runbookResolver.CreateContext(incident) is not { } context
         )
         {
             return false;
@@ -196,7 +196,7 @@ internal sealed class RemediationEngine(
             incident.Id,
             "incident.diagnosed",
             $"{incident.Name}: collected {Plural.Format(evidence.Count, "fact")} for diagnosis.",
-            i => i with { State = IncidentState.Diagnosing, Evidence = evidence },
+            i => i with { State = IncidentState.Diagnosing, Evidence = evidence, HadGuestAgent = evidenceCollector.GetAgentResponseTime(incident.Cluster, context) is not null },
             null,
             cancellationToken
         );
@@ -388,7 +388,7 @@ internal sealed class RemediationEngine(
         // been read again.
         if (
             !monitorStates.IsSettled(incident.Cluster)
-            || runbookResolver.CreateContext(incident, []) is { Snapshot.View.Header.ObservedAt: null }
+            || runbookResolver.CreateContext(incident) is { Snapshot.View.Header.ObservedAt: null }
         )
         {
             return null;

@@ -2,6 +2,7 @@ using System.Data.Common;
 using System.Security.Cryptography;
 using System.Text.Json;
 using System.Text.Json.Serialization;
+using Jarvis.Server.Clusters.State;
 using Jarvis.Server.Events;
 using Jarvis.Server.Platform.Persistence;
 using Microsoft.EntityFrameworkCore;
@@ -9,13 +10,17 @@ using Microsoft.EntityFrameworkCore;
 namespace Jarvis.Server.Monitoring.Remediation;
 
 /// <summary>Stores autonomy rules and maintenance windows. Each change is also posted as an event.</summary>
-internal sealed class RemediationRuleStore(AppDb db, EventLog events, TimeProvider time)
+internal sealed class RemediationRuleStore(AppDb db, EventLog events, TimeProvider time) : IClusterData
 {
     internal const int MaxWindows = 500;
 
     /// <summary>Ended windows are kept for a while, so that users can look up why an alert was suppressed.</summary>
     private static readonly TimeSpan EndedWindowRetention = TimeSpan.FromDays(30);
     private volatile IReadOnlyList<MaintenanceWindow> _cachedWindows = [];
+
+    string IClusterData.Description => "Autonomy level, runbook settings and maintenance windows";
+
+    bool IClusterData.IsDeletedOnAdd => true;
 
     /// <exception cref="DbException">The database cannot be read.</exception>
     public Task<AutonomyRules> GetRulesAsync(string cluster, CancellationToken cancellationToken) =>
@@ -57,12 +62,7 @@ internal sealed class RemediationRuleStore(AppDb db, EventLog events, TimeProvid
     public Task<IReadOnlyList<MaintenanceWindow>> GetWindowsAsync(CancellationToken cancellationToken) =>
         db.ReadAsync<IReadOnlyList<MaintenanceWindow>>(
             context =>
-                context
-                    .Set<MaintenanceWindowEntity>()
-                    .Select(e => e.Json)
-                    .AsEnumerable()
-                    .Select(json => JsonSerializer.Deserialize(json, RemediationRuleJson.Default.MaintenanceWindow)!)
-                    .OrderByDescending(w => w.From)
+                ReadWindows(context).OrderByDescending(w => w.From)
                     .ThenBy(w => w.Id, StringComparer.Ordinal)
                     .ToList(),
             cancellationToken
@@ -137,13 +137,27 @@ internal sealed class RemediationRuleStore(AppDb db, EventLog events, TimeProvid
             ended.Cluster,
             ended.Target,
             user,
-            $"Ended the maintenance window for {TargetText.Format(ended.Target)}.",
+            $"Ended the maintenance window for {ResourceRef.Parse(ended.Target).Describe()}.",
             JsonSerializer.SerializeToElement(ended, RemediationRuleJson.Default.MaintenanceWindow)
         );
         return ended;
     }
 
     public static string NewId() => RandomNumberGenerator.GetHexString(16, lowercase: true);
+
+    public void DeleteRows(AppDbContext context, string key)
+    {
+        context.Set<AutonomyRulesEntity>().Where(e => e.Cluster == key).ExecuteDelete();
+        var windowIds = ReadWindows(context).Where(w => w.Cluster == key).Select(w => w.Id).ToList();
+        context.Set<MaintenanceWindowEntity>().Where(e => windowIds.Contains(e.Id)).ExecuteDelete();
+    }
+
+    private static IEnumerable<MaintenanceWindow> ReadWindows(AppDbContext context) =>
+        context
+            .Set<MaintenanceWindowEntity>()
+            .Select(e => e.Json)
+            .AsEnumerable()
+            .Select(json => JsonSerializer.Deserialize(json, RemediationRuleJson.Default.MaintenanceWindow)!);
 
     private static AutonomyRules ReadRules(AppDbContext context, string cluster) =>
         context.Find<AutonomyRulesEntity>(cluster) is { } row
@@ -176,7 +190,7 @@ internal sealed class RemediationRuleStore(AppDb db, EventLog events, TimeProvid
                 Source = Source.User,
                 Actor = user,
                 Cluster = cluster,
-                Target = target == MaintenanceWindow.WholeCluster ? null : target,
+                Target = target == ResourceRef.Cluster ? null : target,
                 Summary = summary,
                 Data = data,
             }

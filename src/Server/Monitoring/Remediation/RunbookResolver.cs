@@ -44,13 +44,13 @@ internal sealed class RunbookResolver(
     /// Creates the context for an incident from the current cluster state. Returns null if the cluster is no longer
     /// monitored.
     /// </summary>
-    public RunbookContext? CreateContext(Incident incident, IReadOnlyList<Evidence> evidence) =>
-        CreateContext(incident.Cluster, incident.Kind, incident.Target, incident.Node, incident.Id, evidence)
+    public RunbookContext? CreateContext(Incident incident, Alert? alert = null) =>
+        CreateContext(incident.Cluster, incident.Kind, incident.Target, incident.Node, incident.Id, alert)
             is { } context
             ? context with
             {
                 OpenedAt = incident.OpenedAt,
-                IncidentEvidence = incident.Evidence,
+                HadGuestAgent = incident.HadGuestAgent ?? AlertFacts.FindLegacyValue(incident.Evidence, "guest agent") is not null,
                 Severity = incident.Severity,
                 Attempts = incident.Attempts,
             }
@@ -62,8 +62,7 @@ internal sealed class RunbookResolver(
         string kind,
         string target,
         string? node,
-        string incident,
-        IReadOnlyList<Evidence> evidence
+        string incident, Alert? alert = null
     )
     {
         if (clusters.Find(cluster) is not { } live)
@@ -77,7 +76,7 @@ internal sealed class RunbookResolver(
             Kind = kind,
             Target = target,
             Node = node,
-            AlertEvidence = evidence,
+            AlertEvidence = alert?.Why ?? [], Facts = alert?.Facts,
             Snapshot = snapshot,
             UnprovenStops = UnprovenStops.Find(snapshot, alerts.Active),
             WritesPerIncident = invoker.WritesPerIncident,
@@ -121,7 +120,7 @@ internal sealed class RunbookResolver(
         _builtIn.Find(r => r.AlertKind == context.Kind && r.AppliesTo(context));
 
     private RunbookContext? CreateContext(Alert alert) =>
-        CreateContext(alert.Cluster, alert.Kind, alert.Target, alert.Node, alert.Id, alert.Why) is { } context
+        CreateContext(alert.Cluster, alert.Kind, alert.Target, alert.Node, alert.Id, alert) is { } context
             ? context with
             {
                 Severity = alert.Severity,

@@ -45,7 +45,7 @@ internal sealed class RebalanceHotNode : Runbook
         )
         {
             return new(
-                new RemediationPlan.Blocked($"The memory usage of {TargetText.Format(context.Target)} is unknown.")
+                new RemediationPlan.Blocked($"The memory usage of {context.Resource.Describe()} is unknown.")
             );
         }
 

@@ -190,7 +190,7 @@ internal sealed class ReclaimStorage : Runbook
                     (
                         new(
                             "old snapshot",
-                            $"{name} of {guest.Name} ({guest.Vmid}), "
+                            $"{name} of {guest.DisplayName}, "
                                 + $"{(memory is null ? "size unknown" : $"{Sizes.FormatGib(memory.Bytes)} of saved RAM plus later disk changes")}",
                             null,
                             at

@@ -35,9 +35,9 @@ internal sealed class ReleaseStaleLock : Runbook
             context.Guest is { Missing: false, Lock: { } lockName } guest
                 ? new RemediationPlan.Call(
                     new() { ["guest"] = guest.Vmid },
-                    $"Remove the {lockName} lock from {guest.Name} ({guest.Vmid})"
+                    $"Remove the {lockName} lock from {guest.DisplayName}"
                 )
-                : new RemediationPlan.Blocked($"{TargetText.FormatCapitalized(context.Target)} is not locked.")
+                : new RemediationPlan.Blocked($"{context.Resource.DescribeCapitalized()} is not locked.")
         );
 
     public override ValueTask<bool> IsFixedAsync(RunbookContext context, CancellationToken cancellationToken) =>

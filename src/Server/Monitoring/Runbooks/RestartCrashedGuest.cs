@@ -1,6 +1,7 @@
 using Jarvis.Safety;
 using Jarvis.Server.Clusters.State;
 using Jarvis.Server.Monitoring.Alerts;
+using Jarvis.Server.Monitoring.Detection;
 using Jarvis.Server.Monitoring.Remediation;
 
 namespace Jarvis.Server.Monitoring.Runbooks;
@@ -31,7 +32,7 @@ internal abstract class RestartCrashedGuest(GuestType type) : Runbook
     {
         if (context.Guest is not { Missing: false } guest)
         {
-            return new RemediationPlan.Blocked($"{TargetText.FormatCapitalized(context.Target)} is no longer listed.");
+            return new RemediationPlan.Blocked($"{context.Resource.DescribeCapitalized()} is no longer listed.");
         }
 
         if (context.Snapshot.Node(guest.Node) is not { Status: NodeStatus.Online, Missing: false })
@@ -51,8 +52,8 @@ internal abstract class RestartCrashedGuest(GuestType type) : Runbook
 
         return new RemediationPlan.Call(
             new() { ["guest"] = guest.Vmid },
-            $"Start {guest.Name} ({guest.Vmid}) on {guest.Node}",
-            UnprovenStops.HasProof(context.AlertEvidence) ? null : UnprovenStops.GetApprovalReason(guest)
+            $"Start {guest.DisplayName} on {guest.Node}",
+            context.GetAlertFacts<GuestStopFacts>()?.ProofOfCrash is null ? UnprovenStops.GetApprovalReason(guest) : null
         );
     }
 }

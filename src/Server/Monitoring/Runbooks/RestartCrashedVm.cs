@@ -1,6 +1,5 @@
-using Jarvis.Server.Clusters.Queries.Guests;
 using Jarvis.Server.Clusters.State;
-using Jarvis.Server.Monitoring.Alerts;
+using Jarvis.Server.Monitoring.Detection;
 
 namespace Jarvis.Server.Monitoring.Runbooks;
 
@@ -22,7 +21,7 @@ internal sealed class RestartCrashedVm(GuestAgentTracker agents) : RestartCrashe
         CancellationToken cancellationToken
     ) =>
         context is { Guest: { Missing: false, Status: GuestStatus.Running } guest }
-        && context.IncidentEvidence.Any(f => f.What == Evidence.Agent)
+        && context.HadGuestAgent
         && await agents.GetStateAsync(context.Snapshot.View.Key, guest, cancellationToken)
             is GuestAgentState.NotResponding
                 or GuestAgentState.Unknown

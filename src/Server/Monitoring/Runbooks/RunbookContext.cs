@@ -24,12 +24,17 @@ internal sealed record RunbookContext
     /// <summary>One of <see cref="AlertKinds"/>. For a manual run, the kind that the runbook handles.</summary>
     public required string Kind { get; init; }
     public required string Target { get; init; }
+
+    public ResourceRef Resource => ResourceRef.Parse(Target);
     public string? Node { get; init; }
     public IReadOnlyList<Evidence> AlertEvidence { get; init; } = [];
+
+    /// <summary>Read them with <see cref="GetAlertFacts"/>.</summary>
+    public JsonElement? Facts { get; init; }
     public required ClusterSnapshot Snapshot { get; init; }
 
-    /// <summary>The evidence collected when the incident was diagnosed.</summary>
-    public IReadOnlyList<Evidence> IncidentEvidence { get; init; } = [];
+    /// <summary>Whether the guest agent responded before the incident.</summary>
+    public bool HadGuestAgent { get; init; }
 
     /// <summary>The cluster's guests that stopped unexpectedly without proof of a crash.</summary>
     public IReadOnlyList<GuestView> UnprovenStops { get; init; } = [];
@@ -55,14 +60,14 @@ internal sealed record RunbookContext
 
     /// <summary>Null if the target is not a guest or no longer exists.</summary>
     public GuestView? Guest =>
-        GetTargetId("guest/") is { } id
-        && int.TryParse(id, NumberStyles.None, CultureInfo.InvariantCulture, out var vmid)
+        Resource.Vmid is { } vmid
             ? Snapshot.Guest(vmid)
             : null;
 
-    public NodeView? TargetNode => GetTargetId("node/") is { } name ? Snapshot.Node(name) : null;
 
-    public StorageView? Storage => GetTargetId("storage/") is { } id ? Snapshot.Storage(id) : null;
+    public NodeView? TargetNode => Resource.NodeName is { } name ? Snapshot.Node(name) : null;
+
+    public StorageView? Storage => Resource.StorageId is { } id ? Snapshot.Storage(id) : null;
 
     /// <summary>The target itself or the node that it is on. Null for the cluster.</summary>
     public string? NodeName => Guest?.Node ?? TargetNode?.Name ?? Storage?.Node ?? Node;
@@ -70,6 +75,6 @@ internal sealed record RunbookContext
     /// <summary>The target's tags, which can override the autonomy level.</summary>
     public IReadOnlyList<string> Tags => Guest?.Tags ?? [];
 
-    private string? GetTargetId(string prefix) =>
-        Target.StartsWith(prefix, StringComparison.Ordinal) ? Target[prefix.Length..] : null;
+    public TFacts? GetAlertFacts<TFacts>()
+        where TFacts : class, IAlertFacts<TFacts> => AlertFacts.Read<TFacts>(Facts, AlertEvidence);
 }

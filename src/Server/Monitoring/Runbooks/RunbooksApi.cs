@@ -324,7 +324,7 @@ internal static class RunbooksApi
             return ApiError.BadRequest("RUNBOOK_TARGET", error);
         }
 
-        var context = runbookResolver.CreateContext(liveCluster.Key, runbook.AlertKind, request.Target, null, "", [])!;
+        var context = runbookResolver.CreateContext(liveCluster.Key, runbook.AlertKind, request.Target, null, "")!;
         return runbook.AppliesTo(context)
             ? new PreparedRunbook(runbook, liveCluster.Key, await runbook.PlanAsync(context, cancellationToken))
             : ApiError.BadRequest("RUNBOOK_TARGET", $"The runbook {name} does not apply to {request.Target}.");

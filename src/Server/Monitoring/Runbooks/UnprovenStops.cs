@@ -2,6 +2,7 @@ using System.Globalization;
 using System.Text.Json.Nodes;
 using Jarvis.Server.Clusters.State;
 using Jarvis.Server.Monitoring.Alerts;
+using Jarvis.Server.Monitoring.Detection;
 
 namespace Jarvis.Server.Monitoring.Runbooks;
 
@@ -10,10 +11,9 @@ namespace Jarvis.Server.Monitoring.Runbooks;
 /// </summary>
 internal static class UnprovenStops
 {
-    public static bool HasProof(IReadOnlyList<Evidence> evidence) => evidence.Any(e => e.What == Evidence.ProofOfCrash);
 
     public static string GetApprovalReason(GuestView guest) =>
-        $"Nothing proves that {guest.Name} ({guest.Vmid}) crashed: it may have been shut down from inside. "
+        $"Nothing proves that {guest.DisplayName} crashed: it may have been shut down from inside. "
         + "Approve only if it should be running.";
 
     /// <summary>Returns the guests that have an alert for a stop without proof.</summary>
@@ -23,9 +23,9 @@ internal static class UnprovenStops
                 .Where(a =>
                     a.Cluster == snapshot.View.Key
                     && a.Kind is AlertKinds.GuestCrashed or AlertKinds.GuestFlapping
-                    && !HasProof(a.Why)
+                    && a.GetFacts<GuestStopFacts>()?.ProofOfCrash is null
                 )
-                .Select(a => snapshot.FindGuestByVmidText(a.Target["guest/".Length..]))
+                .Select(a => a.Resource.Vmid is { } vmid ? snapshot.Guest(vmid) : null)
                 .OfType<GuestView>()
                 .Where(guest => guest.Status is not GuestStatus.Running),
         ];

@@ -15,6 +15,9 @@ internal sealed class ServiceCheckAlerter(
     /// <summary>A guest is listed once for each caller that suppresses its alerts.</summary>
     private ImmutableList<(string Cluster, int Vmid)> _suppressed = [];
 
+    /// <summary>Whether a service check has an alert, or the alerts are unknown.</summary>
+    public bool MayHaveAlerts => alerts.Error is not null || alerts.Active.Any(a => ServiceCheckConditions.Kinds.Contains(a.Kind));
+
     public IDisposable Suppress(string cluster, int vmid)
     {
         ImmutableInterlocked.Update(ref _suppressed, all => all.Add((cluster, vmid)));
@@ -57,7 +60,7 @@ internal sealed class ServiceCheckAlerter(
             {
                 var isSuppressed =
                     _suppressed.Contains((key, guest.Vmid))
-                    || context.FindMaintenance(ServiceCheckConditions.GetTarget(guest), guest.Node) is not null;
+                    || context.FindMaintenance(guest.Ref, guest.Node) is not null;
                 conditions.AddRange(
                     ServiceCheckConditions.Create(guest, [.. group], active, isSuppressed, context.Now)
                 );

@@ -6,6 +6,9 @@ using Jarvis.Server.Monitoring.Detection;
 namespace Jarvis.Server.Monitoring.ServiceChecks;
 
 /// <summary>Derives the alert conditions of a guest from its checks. One alert of each kind lists all affected checks.</summary>
+[AlertKind(AlertKinds.ServiceDown, "has a failing service check", Cleared = "The service checks of {name} pass again or no longer apply.")]
+[AlertKind(AlertKinds.ServiceUnknown, "has a service check that cannot run")]
+[AlertKind(AlertKinds.ServiceCertificate, "has a service with an expired or expiring certificate")]
 internal static class ServiceCheckConditions
 {
     /// <summary>Long enough for the monitor to detect an outage of the guest or its node first.</summary>
@@ -18,23 +21,21 @@ internal static class ServiceCheckConditions
         new(AlertKinds.ServiceCertificate, AlertSeverity.Warning, "Certificate expired or expiring", EvaluateExpiry),
     ];
 
-    public static IReadOnlySet<string> Kinds { get; } = Rules.Select(rule => rule.Kind).ToHashSet();
+    public static IReadOnlySet<string> Kinds { get; } = AlertCatalog.GetDeclaredKinds(typeof(ServiceCheckConditions));
 
     public static bool IsStopped(GuestView guest) => guest.Status is GuestStatus.Paused || guest.WasLastSeenOff();
 
-    public static string GetTarget(GuestView guest) =>
-        string.Create(CultureInfo.InvariantCulture, $"guest/{guest.Vmid}");
 
     /// <summary>Returns the alert for an outage of the guest or its node, or else for the unreachable cluster.</summary>
     public static Alert? FindOutage(GuestView guest, IReadOnlyList<Alert> clusterAlerts) =>
-        clusterAlerts.FirstOrDefault(a => IsGuestOutage(a.Kind) && a.Target == GetTarget(guest))
-        ?? clusterAlerts.FirstOrDefault(a => IsNodeOutage(a.Kind) && a.Target == $"node/{guest.Node}")
-        ?? clusterAlerts.FirstOrDefault(a => a.Kind is AlertKinds.GuestUnreachable && a.Target == GetTarget(guest))
+        clusterAlerts.FirstOrDefault(a => IsGuestOutage(a.Kind) && a.Target == guest.Ref)
+        ?? clusterAlerts.FirstOrDefault(a => IsNodeOutage(a.Kind) && a.Target == ResourceRef.Node(guest.Node))
+        ?? clusterAlerts.FirstOrDefault(a => a.Kind is AlertKinds.GuestUnreachable && a.Target == guest.Ref)
         ?? clusterAlerts.FirstOrDefault(a => a.Kind is AlertKinds.ClusterUnreachable);
 
     /// <summary>Whether the guest is down unintentionally. An outage of its node says nothing about a stopped guest.</summary>
     public static bool HasOwnOutage(GuestView guest, IEnumerable<Alert> clusterAlerts) =>
-        clusterAlerts.Any(a => IsGuestOutage(a.Kind) && a.Target == GetTarget(guest));
+        clusterAlerts.Any(a => IsGuestOutage(a.Kind) && a.Target == guest.Ref);
 
     /// <param name="guest">The guest.</param>
     /// <param name="checks">The guest's enabled checks.</param>
@@ -54,7 +55,7 @@ internal static class ServiceCheckConditions
             yield break;
         }
 
-        var target = GetTarget(guest);
+        string target = guest.Ref;
         foreach (var rule in Rules)
         {
             var active = clusterAlerts.FirstOrDefault(a => a.Kind == rule.Kind && a.Target == target);
@@ -63,35 +64,35 @@ internal static class ServiceCheckConditions
             // An alert ends with the outage that caused it. Otherwise it would be notified while the guest boots.
             var outageEnded = isGrouped && outage is null;
             var held = outageEnded && active?.Cause is not null ? null : active;
-            var evidence = checks
+            var listed = held?.GetFacts<ServiceCheckFacts>();
+var problems = checks
                 .Where(check => !(outageEnded && check.State.IsFromOutage))
-                .Select(check => GetEvidence(rule, check, held, now))
-                .OfType<Evidence>()
-                .OrderBy(e => e.What, StringComparer.Ordinal)
+                .Select(check => FindProblem(rule, check, listed, now)).OfType<ServiceCheckProblem>().OrderBy(problem => problem.Name, StringComparer.Ordinal)
                 .ToList();
-            if (evidence.Count == 0 || (active is null && isSuppressed))
+            if (problems.Count == 0 || (active is null && isSuppressed))
             {
                 continue;
             }
 
-            var name = string.Create(CultureInfo.InvariantCulture, $"{guest.Name} ({guest.Vmid})");
-            var summary = $"{rule.Title} on {name}: {string.Join(", ", evidence.Select(e => e.What))}.";
+            var name = guest.DisplayName;
+            var summary = $"{rule.Title} on {name}: {string.Join(", ", problems.Select(problem => problem.Name))}.";
+var evidence = problems.ConvertAll(problem => new Evidence(problem.Name, problem.Problem, At: problem.CheckedAt));
             yield return new(rule.Kind, target, guest.Node, name, rule.Severity, summary, evidence)
             {
-                Parent = outage is null ? null : (outage.Kind, outage.Target),
+                Parent = outage is null ? null : (outage.Kind, outage.Target), Facts = AlertFacts.Write(new ServiceCheckFacts(problems)),
             };
         }
     }
 
     // Without a verdict, such as after a restart, a check stays in the alert that already lists it.
-    private static Evidence? GetEvidence(Rule rule, TrackedCheck check, Alert? active, DateTimeOffset now)
+    private static ServiceCheckProblem? FindProblem(Rule rule, TrackedCheck check, ServiceCheckFacts? listed, DateTimeOffset now)
     {
         var state = check.State;
         return rule.Evaluate(check.Settings, state, now) switch
         {
-            { Problem: { } problem } => new(check.Settings.Name, problem, At: state.CheckedAt),
+            { Problem: { } problem } => new(check.Settings.Name, problem, state.CheckedAt),
             { IsHealthy: true } => null,
-            _ => active?.Why.FirstOrDefault(e => e.What == check.Settings.Name),
+            _ => listed?.Checks.FirstOrDefault(entry => entry.Name == check.Settings.Name),
         };
     }
 

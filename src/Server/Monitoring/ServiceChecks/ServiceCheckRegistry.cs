@@ -1,21 +1,29 @@
 using System.Collections.Immutable;
 using Jarvis.Server.Monitoring.ServiceChecks.Storage;
 using Jarvis.Server.Platform.Http;
+using Jarvis.Server.Platform.Persistence;
 
 namespace Jarvis.Server.Monitoring.ServiceChecks;
 
 /// <summary>
 /// Holds all checks in memory, loaded on first use, and writes changes through to the store. It does not apply scopes.
 /// </summary>
-internal sealed class ServiceCheckRegistry(ServiceCheckStore store) : IDisposable
+internal sealed class ServiceCheckRegistry(ServiceCheckStore store) : IDisposable, IClusterData
 {
     internal const int MaxPerGuest = 20;
     internal const int MaxPerCluster = 2_000;
     private readonly SemaphoreSlim _lock = new(1, 1);
     private volatile ImmutableDictionary<string, TrackedCheck>? _checks;
 
+    string IClusterData.Description => "Service checks and their history";
+
     public static ApiError NotFound { get; } =
         ApiError.NotFound("SERVICE_CHECK_UNKNOWN", "No service check has this ID.");
+
+    public event Action? Saved;
+
+    /// <summary>Whether the checks are loaded and there are none.</summary>
+    public bool IsEmpty => _checks is { Count: 0 };
 
     public void Dispose() => _lock.Dispose();
 
@@ -68,6 +76,10 @@ internal sealed class ServiceCheckRegistry(ServiceCheckStore store) : IDisposabl
             cancellationToken
         );
 
+    public void DeleteRows(AppDbContext context, string key) => ServiceCheckStore.DeleteCluster(context, key);
+
+    public Task OnDeletedAsync(string key) => DeleteAsync(check => check.Cluster == key, CancellationToken.None);
+
     private async Task<ApiResult<TrackedCheck>> SaveAsync(
         ImmutableDictionary<string, TrackedCheck> checks,
         ServiceCheck check
@@ -111,6 +123,7 @@ internal sealed class ServiceCheckRegistry(ServiceCheckStore store) : IDisposabl
         }
 
         _checks = checks.SetItem(check.Id, tracked);
+        Saved?.Invoke();
         return tracked;
     }
 

@@ -4,6 +4,7 @@ using Jarvis.Server.Clusters.State;
 using Jarvis.Server.Monitoring.Detection;
 using Jarvis.Server.Monitoring.ServiceChecks.Storage;
 using Jarvis.Server.Platform.Scheduling;
+using Jarvis.Server.Platform.Workers;
 
 namespace Jarvis.Server.Monitoring.ServiceChecks;
 
@@ -15,11 +16,8 @@ internal sealed class ServiceCheckWorker(
     ServiceCheckHistoryStore history,
     LiveClusters clusters,
     MonitorStateRegistry monitorStates,
-    MonitorErrorHandler errors,
-    TimeProvider time
-) : BackgroundService
+    TimeProvider time, WorkerSupervisor supervisor) : PeriodicWorker(supervisor, "service checks")
 {
-    private const string Tier = "service checks";
     private const int MaxConcurrentNetworkChecks = 256;
 
     /// <summary>Leaves one of a node's four SSH channels for tools.</summary>
@@ -31,72 +29,50 @@ internal sealed class ServiceCheckWorker(
     private static readonly TimeSpan MaxRetryInterval = TimeSpan.FromMinutes(1);
     private readonly SemaphoreSlim _networkSlots = new(MaxConcurrentNetworkChecks);
     private readonly SemaphoreSlim _guestSlots = new(MaxConcurrentGuestChecks);
-    private readonly ConcurrentQueue<string> _removedClusters = new();
     private readonly HashSet<LiveCluster> _seededDemos = [];
     private readonly List<Task> _runs = [];
 
-    protected override async Task ExecuteAsync(CancellationToken stoppingToken)
-    {
-        var known = clusters.All;
-        using var subscription = clusters.Subscribe(current =>
-        {
-            foreach (var key in known.Select(c => c.Key).Except(current.Select(c => c.Key)))
-            {
-                _removedClusters.Enqueue(key);
-            }
+    protected override TimeSpan Period => TickInterval;
 
-            known = current;
-        });
-        using var timer = new PeriodicTimer(TickInterval, time);
+    protected override bool IsIdle =>
+        registry.IsEmpty && !alerter.MayHaveAlerts && clusters.All.All(c => c.Entry.Origin is not ClusterOrigin.Demo);
+
+    protected override async Task WorkAsync(CancellationToken stoppingToken)
+    {
+        using var subscription = clusters.Subscribe(_ => Wake());
+        registry.Saved += Wake;
         try
         {
-            while (await timer.WaitForNextTickAsync(stoppingToken))
-            {
-                await errors.RunGuardedAsync(Tier, TickAsync, stoppingToken);
-            }
+            await base.WorkAsync(stoppingToken);
         }
         finally
         {
             await Task.WhenAll(_runs).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
-            await errors.RunGuardedAsync(Tier, history.FlushAsync, CancellationToken.None);
+            await RunStepAsync(history.FlushAsync, CancellationToken.None);
         }
     }
 
-    private async Task TickAsync(CancellationToken cancellationToken)
+    protected override async Task TickAsync(CancellationToken cancellationToken)
     {
-        try
+        await SeedDemoAsync(cancellationToken);
+        var checks = (await registry.GetAllAsync(cancellationToken))
+            .Values.Where(c => c.Settings.Enabled)
+            .ToLookup(c => c.Definition.Cluster);
+        _runs.RemoveAll(run => run.IsCompleted);
+        List<Task> evaluations = [];
+        foreach (var state in monitorStates.Active)
         {
-            await SyncClustersAsync(cancellationToken);
-            var checks = (await registry.GetAllAsync(cancellationToken))
-                .Values.Where(c => c.Settings.Enabled)
-                .ToLookup(c => c.Definition.Cluster);
-            _runs.RemoveAll(run => run.IsCompleted);
-            foreach (var state in monitorStates.Active)
-            {
-                List<TrackedCheck> clusterChecks = [.. checks[state.Cluster.Key]];
-                StartDueChecks(clusterChecks, cancellationToken);
-                await errors.RunGuardedAsync(
-                    Tier,
-                    token => alerter.EvaluateAsync(state, clusterChecks, token),
-                    cancellationToken
-                );
-            }
+            List<TrackedCheck> clusterChecks = [.. checks[state.Cluster.Key]];
+            StartDueChecks(clusterChecks, cancellationToken);
+            evaluations.Add(alerter.EvaluateAsync(state, clusterChecks, cancellationToken));
+        }
 
-            await history.FlushIfDueAsync(cancellationToken);
-        }
-        catch (DbException)
-        {
-            // The database reports its own errors, and the next tick retries.
-        }
+        await Task.WhenAll(evaluations);
+        await history.FlushIfDueAsync(cancellationToken);
     }
 
-    private async Task SyncClustersAsync(CancellationToken cancellationToken)
+    private async Task SeedDemoAsync(CancellationToken cancellationToken)
     {
-        while (_removedClusters.TryPeek(out var key))
-        {
-            await registry.DeleteAsync(check => check.Cluster == key, cancellationToken);
-            _removedClusters.TryDequeue(out _);
-        }
 
         foreach (var cluster in clusters.All)
         {
@@ -122,7 +98,7 @@ internal sealed class ServiceCheckWorker(
             if (isDue)
             {
                 check.StartedAt = now;
-                check.ScheduledRun = errors.RunGuardedAsync(Tier, token => RunAsync(check, token), cancellationToken);
+                check.ScheduledRun = Supervisor.RunAsync("service check probes", token => RunAsync(check, token), cancellationToken);
                 _runs.Add(check.ScheduledRun);
             }
         }

@@ -222,7 +222,7 @@ internal static class ServiceChecksApi
                 Source = Source.User,
                 Actor = user,
                 Cluster = check.Cluster,
-                Target = string.Create(CultureInfo.InvariantCulture, $"guest/{check.Vmid}"),
+                Target = ResourceRef.Guest(check.Vmid),
                 Summary = $"{user} {verb} the service check '{check.Settings.Name}' of guest {check.Vmid}.",
             }
         );

@@ -1,5 +1,7 @@
 using Jarvis.Server.Monitoring.ServiceChecks.Probes;
 using Jarvis.Server.Monitoring.ServiceChecks.Storage;
+using Jarvis.Server.Platform.Persistence;
+using Jarvis.Server.Platform.Workers;
 
 namespace Jarvis.Server.Monitoring.ServiceChecks;
 
@@ -10,16 +12,15 @@ internal static class ServiceChecksSetup
         builder
             .Services.AddSingleton<ServiceCheckStore>()
             .AddSingleton<ServiceCheckHistoryStore>()
-            .AddSingleton<ServiceCheckRegistry>()
+            .AddClusterData<ServiceCheckRegistry>()
             .AddSingleton<ServiceCheckReader>()
-            .AddSingleton<ServiceProber>()
+            .AddSingleton<ServiceProber>().AddSingleton<IGuestProbeShell, GuestProbeShell>().AddSingleton<ISimulatedServices, SimulatedServices>()
             .AddSingleton<ServiceCheckAlerter>()
             .AddSingleton<ServiceCheckRunner>()
             .AddSingleton<IGuestServiceChecks>(s => s.GetRequiredService<ServiceCheckRunner>())
             // For tools: the runner needs the safety gate, which needs the tools.
             .AddSingleton(s => new Lazy<IGuestServiceChecks>(s.GetRequiredService<IGuestServiceChecks>))
-            .AddSingleton<ServiceCheckWorker>()
-            .AddHostedService(s => s.GetRequiredService<ServiceCheckWorker>());
+            .AddWorker<ServiceCheckWorker>();
         builder.Services.ConfigureHttpJsonOptions(o =>
             o.SerializerOptions.TypeInfoResolverChain.Insert(0, ServiceChecksJson.Default)
         );

@@ -3,6 +3,7 @@ using System.Text;
 using System.Text.Json;
 using Jarvis.Server.Events;
 using Jarvis.Server.Platform.Persistence;
+using Jarvis.Server.Platform.Workers;
 using AmbientScope = Jarvis.Safety.AmbientScope;
 
 namespace Jarvis.Server.Monitoring.Storage;
@@ -321,4 +322,4 @@ internal sealed class EventSourcedStore<T>(Projection<T> projection, AppDb db, E
 
 /// <summary>A monitoring event cannot be stored. The action that it would have recorded must not run.</summary>
 internal sealed class EventStoreUnavailableException(string reason, Exception? inner = null)
-    : Exception($"The event store is unavailable: {reason}", inner);
+    : Exception($"The event store is unavailable: {reason}", inner), IStoreOutage;

@@ -4,6 +4,7 @@ using Jarvis.Server.Clusters.State;
 using Jarvis.Server.Events;
 using Jarvis.Server.Notifications.Channels;
 using Jarvis.Server.Notifications.Routing;
+using Jarvis.Server.Platform.Workers;
 
 namespace Jarvis.Server.Notifications.Outbox;
 
@@ -14,13 +15,11 @@ internal sealed partial class NotificationEventConsumer(
     ChannelStore store,
     ChannelSender sender,
     LiveClusters clusters,
-    ISimulatedSources demo,
+    SimulatedSources demo,
     TimeProvider time,
-    ILogger<NotificationEventConsumer> log
-) : BackgroundService
+    ILogger<NotificationEventConsumer> log, WorkerSupervisor supervisor) : EventConsumer(events, supervisor, "notifications")
 {
     private const int CursorSaveInterval = 1_000;
-    private static readonly TimeSpan RetryDelay = TimeSpan.FromSeconds(2);
     private static readonly TimeSpan MaxEventAge = TimeSpan.FromDays(1);
     private static readonly TimeSpan MaxSpokenAge = TimeSpan.FromMinutes(2);
     private readonly DateTimeOffset _startedAt = time.GetUtcNow();
@@ -60,67 +59,17 @@ internal sealed partial class NotificationEventConsumer(
         }
     }
 
-    protected override async Task ExecuteAsync(CancellationToken stoppingToken)
-    {
-        var isFailing = false;
-        while (!stoppingToken.IsCancellationRequested)
-        {
-            try
-            {
-                await ConsumeAsync(stoppingToken);
-                isFailing = false;
-            }
-            catch (Exception e) when (e is DbException or EventLogUnavailableException or SubscriberLaggedException)
-            {
-                if (!isFailing)
-                {
-                    LogStoreUnavailable(e.Message);
-                }
+    protected override Task HandleAsync(EventRow row, CancellationToken cancellationToken) =>
+        row.Id > _lastReadId ? ProcessAsync([row], cancellationToken) : Task.CompletedTask;
 
-                isFailing = true;
-            }
-            catch (OperationCanceledException) when (stoppingToken.IsCancellationRequested)
-            {
-                return;
-            }
-
-            await Task.Delay(RetryDelay, time, stoppingToken).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
-        }
-    }
-
-    private async Task ConsumeAsync(CancellationToken cancellationToken)
-    {
-        using var subscription = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken);
-        await using var rows = events.SubscribeAsync(subscription.Token).GetAsyncEnumerator(CancellationToken.None);
-        // Subscribe before catching up, so that no event is missed in between.
-        var next = rows.MoveNextAsync().AsTask();
-        try
-        {
-            await CatchUpAsync(cancellationToken);
-            while (await next)
-            {
-                if (rows.Current.Id > _lastReadId)
-                {
-                    await ProcessAsync([rows.Current], cancellationToken);
-                }
-
-                next = rows.MoveNextAsync().AsTask();
-            }
-        }
-        finally
-        {
-            await subscription.CancelAsync();
-            await ((Task)next).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
-        }
-    }
 
     /// <summary>
     /// Processes the events since the saved cursor. On the first start, or if the log was replaced, past events are
     /// skipped.
     /// </summary>
-    private async Task CatchUpAsync(CancellationToken cancellationToken)
+    protected override async Task CatchUpAsync(CancellationToken cancellationToken)
     {
-        var newest = (await events.ReadAsync(new() { Limit = 1 }, cancellationToken)).Newest;
+        var newest = (await Events.ReadAsync(new() { Limit = 1 }, cancellationToken)).Newest;
         var savedCursor = await outbox.GetCursorAsync(cancellationToken);
         if (savedCursor is { } cursor)
         {
@@ -128,7 +77,7 @@ internal sealed partial class NotificationEventConsumer(
         }
         else
         {
-            var earlier = await events.ReadAsync(
+            var earlier = await Events.ReadAsync(
                 new() { To = _startedAt.AddMilliseconds(-1), Limit = 1 },
                 cancellationToken
             );
@@ -141,7 +90,7 @@ internal sealed partial class NotificationEventConsumer(
             await outbox.WriteAsync(null, _lastReadId, cancellationToken);
         }
 
-        while (await events.ReadAfterAsync(_lastReadId, EventQuery.MaxLimit, cancellationToken) is { Count: > 0 } rows)
+        while (await Events.ReadAfterAsync(_lastReadId, EventQuery.MaxLimit, cancellationToken) is { Count: > 0 } rows)
         {
             await ProcessAsync(rows, cancellationToken);
         }
@@ -195,16 +144,8 @@ internal sealed partial class NotificationEventConsumer(
         };
 
     private IReadOnlyList<string> GetGuestTags(Notification notification) =>
-        notification is { Cluster: { } key, Target: ['g', 'u', 'e', 's', 't', '/', .. var vmid] }
-        && int.TryParse(vmid, out var id)
-            ? clusters.Find(key)?.Current.Guest(id)?.Tags ?? []
-            : [];
+        notification.Cluster is { } key && ResourceRef.Parse(notification.Target).Vmid is { } vmid ? clusters.Find(key)?.Current.Guest(vmid)?.Tags ?? [] : [];
 
-    [LoggerMessage(
-        Level = LogLevel.Warning,
-        Message = "Notifications are paused because events cannot be read or queued: {Reason}"
-    )]
-    private partial void LogStoreUnavailable(string reason);
 
     [LoggerMessage(
         Level = LogLevel.Error,

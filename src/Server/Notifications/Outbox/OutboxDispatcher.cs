@@ -2,6 +2,7 @@ using System.Collections.Concurrent;
 using System.Data.Common;
 using Jarvis.Server.Notifications.Channels;
 using Jarvis.Server.Platform.Http;
+using Jarvis.Server.Platform.Workers;
 
 namespace Jarvis.Server.Notifications.Outbox;
 
@@ -11,8 +12,7 @@ internal sealed partial class OutboxDispatcher(
     ChannelStore store,
     ChannelSender sender,
     TimeProvider time,
-    ILogger<OutboxDispatcher> log
-) : BackgroundService
+    ILogger<OutboxDispatcher> log, WorkerSupervisor supervisor) : Worker(supervisor, "notification delivery")
 {
     private const int BatchThreshold = 6;
     private const int MaxConsecutiveFailures = 2;
@@ -27,41 +27,12 @@ internal sealed partial class OutboxDispatcher(
     /// </summary>
     private volatile bool _needsRecovery = true;
 
-    protected override async Task ExecuteAsync(CancellationToken stoppingToken)
+    protected override async Task WorkAsync(CancellationToken stoppingToken)
     {
-        var isFailing = false;
         while (!stoppingToken.IsCancellationRequested)
         {
             var delay = MinPollInterval;
-            try
-            {
-                if (_needsRecovery)
-                {
-                    _needsRecovery = false;
-                    await RecoverAsync(stoppingToken);
-                }
-
-                await DispatchDueAsync(stoppingToken);
-                delay =
-                    await outbox.GetTimeUntilNextAsync(stoppingToken) is { } next && next < MaxPollInterval
-                        ? next
-                        : MaxPollInterval;
-                isFailing = false;
-            }
-            catch (DbException e)
-            {
-                if (!isFailing)
-                {
-                    LogDatabaseUnavailable(e.Message);
-                }
-
-                isFailing = true;
-            }
-            catch (OperationCanceledException) when (stoppingToken.IsCancellationRequested)
-            {
-                break;
-            }
-
+            await RunStepAsync(async token => delay = await DispatchAsync(token), stoppingToken);
             await outbox.WaitForChangeAsync(delay > MinPollInterval ? delay : MinPollInterval, stoppingToken);
         }
 
@@ -69,6 +40,20 @@ internal sealed partial class OutboxDispatcher(
         await Task.WhenAll(_activeSends.Values)
             .WaitAsync(ShutdownTimeout, TimeProvider.System, CancellationToken.None)
             .ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+    }
+
+    /// <summary>Starts the due deliveries, and returns the time until the next one.</summary>
+    private async Task<TimeSpan> DispatchAsync(CancellationToken cancellationToken)
+    {
+        if (_needsRecovery)
+        {
+            _needsRecovery = false;
+            await RecoverAsync(cancellationToken);
+        }
+
+        await DispatchDueAsync(cancellationToken);
+        var next = await outbox.GetTimeUntilNextAsync(cancellationToken);
+        return next < MaxPollInterval ? next.Value : MaxPollInterval;
     }
 
     private async Task RecoverAsync(CancellationToken cancellationToken)

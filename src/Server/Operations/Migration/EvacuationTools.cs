@@ -3,6 +3,7 @@ using System.ComponentModel;
 using System.ComponentModel.DataAnnotations;
 using Jarvis.Proxmox;
 using Jarvis.Safety;
+using Jarvis.Server.Clusters.Actions;
 using Jarvis.Server.Clusters.State;
 using Jarvis.Server.Platform.Formatting;
 using NodeStatus = Jarvis.Server.Clusters.State.NodeStatus;
@@ -23,7 +24,7 @@ internal sealed class EvacuationTools(
     private static readonly TimeSpan RetryDelay = TimeSpan.FromSeconds(10);
     private static readonly TimeSpan RetryTimeout = TimeSpan.FromMinutes(10);
 
-    [Tool(Tier.Red, Outside = true, TimeoutSeconds = Day, Plan = nameof(PlanEvacuateNodeAsync))]
+    [Tool(Tier.Red, Outside = true, Scope = ScopeAccess.WholeClusters, TimeoutSeconds = Day, Plan = nameof(PlanEvacuateNodeAsync))]
     [Description(
         "Drains a node for maintenance: migrates all its guests to other nodes, one at a time. "
             + "Guests that cannot move stay and are listed. Stops at the first failure."
@@ -80,7 +81,7 @@ internal sealed class EvacuationTools(
         return ReportOrThrow(node, steps);
     }
 
-    [Tool(Tier.Red, Outside = true, TimeoutSeconds = Day, Plan = nameof(PlanReturnGuestsAsync))]
+    [Tool(Tier.Red, Outside = true, Scope = ScopeAccess.WholeClusters, TimeoutSeconds = Day, Plan = nameof(PlanReturnGuestsAsync))]
     [Description(
         "Migrates guests back to a node after maintenance, one at a time. "
             + "The result of evacuate_node lists them. Stops at the first failure."
@@ -136,7 +137,7 @@ internal sealed class EvacuationTools(
             foreach (var guest in remaining)
             {
                 run.Progress(
-                    $"{steps.Count + 1} of {guests.Count}: {guest.Name} ({guest.Vmid}) to {node}",
+                    $"{steps.Count + 1} of {guests.Count}: {guest.DisplayName} to {node}",
                     (double)steps.Count / guests.Count
                 );
                 var (step, wasStarted) = await MigrateOrStartAsync(
@@ -162,7 +163,7 @@ internal sealed class EvacuationTools(
             }
 
             run.Progress(
-                $"{string.Join(", ", retries.Select(g => $"{g.Name} ({g.Vmid})"))} cannot be brought back yet. Retrying."
+                $"{string.Join(", ", retries.Select(g => g.DisplayName))} cannot be brought back yet. Retrying."
             );
             await Task.Delay(RetryDelay, time, cancellationToken);
             remaining = retries;
@@ -205,7 +206,7 @@ internal sealed class EvacuationTools(
                 continue;
             }
 
-            run.Progress($"{i + 1} of {moves.Count}: {guest.Name} ({guest.Vmid}) to {target}", (double)i / moves.Count);
+            run.Progress($"{i + 1} of {moves.Count}: {guest.DisplayName} to {target}", (double)i / moves.Count);
             steps.Add((await MigrateOrStartAsync(liveCluster, guest, target, run, cancellationToken)).Step);
         }
     }
@@ -317,7 +318,7 @@ internal sealed class EvacuationTools(
                 + "to other nodes, one at a time.",
             Changes =
             [
-                .. migrations.Select(p => new Change($"{p.Handle.Guest.Name} ({p.Handle.Vmid})", node.Value, p.Target)),
+                .. migrations.Select(p => new Change(ResourceRef.FormatGuest(p.Handle.Guest.Name, p.Handle.Vmid), node.Value, p.Target)),
             ],
             Touches =
             [
@@ -375,7 +376,7 @@ internal sealed class EvacuationTools(
             Changes =
             [
                 .. migrations.Select(p => new Change(
-                    $"{p.Handle.Guest.Name} ({p.Handle.Vmid})",
+                    ResourceRef.FormatGuest(p.Handle.Guest.Name, p.Handle.Vmid),
                     p.Handle.Guest.Node,
                     node.Value
                 )),
@@ -399,7 +400,7 @@ internal sealed class EvacuationTools(
     private static IReadOnlyList<GuestView> ResolveGuests(LiveCluster liveCluster, IReadOnlyList<GuestRef> guests)
     {
         var all = liveCluster.Current.View.Guests.Where(g => !g.Missing).ToList();
-        return [.. guests.Select(g => BulkTools.FindGuest(liveCluster, all, g)).Distinct()];
+        return [.. guests.Select(g => GuestLookup.Find(liveCluster, all, g)).Distinct()];
     }
 
     /// <summary>
@@ -600,7 +601,7 @@ internal sealed class EvacuationTools(
 /// <summary>The outcome for each guest of a node, in migration order.</summary>
 public sealed record EvacuationReport(string Node, IReadOnlyList<EvacuationStep> Guests)
 {
-    internal string Describe() => string.Join(' ', Guests.Select(g => $"{g.Name} ({g.Vmid}): {DescribeOutcome(g)}."));
+    internal string Describe() => string.Join(' ', Guests.Select(g => $"{ResourceRef.FormatGuest(g.Name, g.Vmid)}: {DescribeOutcome(g)}."));
 
     private static string DescribeOutcome(EvacuationStep step) =>
         step switch

@@ -25,5 +25,5 @@ internal static class EvacuationWarnings
             )
             .Select(guests => $"{string.Join(", ", guests)} will stay on {node}. {guests.Key}");
 
-    private static string Format(GuestView guest) => $"{guest.Name} ({guest.Vmid})";
+    private static string Format(GuestView guest) => guest.DisplayName;
 }

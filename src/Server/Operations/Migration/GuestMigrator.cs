@@ -1,6 +1,7 @@
 using System.Globalization;
 using Jarvis.Proxmox;
 using Jarvis.Safety;
+using Jarvis.Server.Clusters.Actions;
 using Jarvis.Server.Platform.Formatting;
 using GuestType = Jarvis.Proxmox.GuestType;
 using NodeStatus = Jarvis.Server.Clusters.State.NodeStatus;
@@ -191,7 +192,7 @@ internal sealed class GuestMigrator(ProxmoxTaskRunner taskRunner, TimeProvider t
         };
         var report = await taskRunner.RunAsync(
             handle,
-            $"Migrating {handle.ShortName} to {migration.Target}",
+            $"Migrating {handle.Guest.DisplayName} to {migration.Target}",
             token => handle.Client.MigrateGuestAsync(handle.Guest.Node, handle.Type, handle.Vmid, request, token),
             run,
             cancellationToken

@@ -7,7 +7,7 @@ namespace Jarvis.Server.Operations.Migration;
 /// <summary>A guest that HA migrates along with another because of a positive resource affinity rule.</summary>
 internal sealed record HaDependent(int Vmid, string Name, bool Restarts)
 {
-    public string Label => $"{Name} ({Vmid})";
+    public string Label => ResourceRef.FormatGuest(Name, Vmid);
 
     public string Warning =>
         Restarts

@@ -1,6 +1,7 @@
 using Jarvis.Proxmox;
 using Jarvis.Proxmox.Wire;
 using Jarvis.Safety;
+using Jarvis.Server.Clusters.Actions;
 using NodeStatus = Jarvis.Server.Clusters.State.NodeStatus;
 
 namespace Jarvis.Server.Operations.Migration;
@@ -35,7 +36,7 @@ internal static class HaMigrationRules
             if (inMaintenance.Contains(target))
             {
                 throw new WrongStateException(
-                    $"Cannot migrate {handle.ShortName} to {target}: that node is in HA maintenance mode."
+                    $"Cannot migrate {handle.Guest.DisplayName} to {target}: that node is in HA maintenance mode."
                 );
             }
 
@@ -53,7 +54,7 @@ internal static class HaMigrationRules
             return resource.State is "stopped" or "disabled"
                 ? $"HA will move {handle.Guest.Name} off {target} when it is started: {conflict}."
                 : throw new WrongStateException(
-                    $"Cannot migrate {handle.ShortName} to {target}: {conflict}, so HA would move it off that node "
+                    $"Cannot migrate {handle.Guest.DisplayName} to {target}: {conflict}, so HA would move it off that node "
                         + $"again. Choose another node, or change the HA configuration in Proxmox."
                 );
         }

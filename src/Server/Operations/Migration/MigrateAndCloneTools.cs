@@ -2,6 +2,7 @@ using System.ComponentModel;
 using System.ComponentModel.DataAnnotations;
 using System.Globalization;
 using Jarvis.Safety;
+using Jarvis.Server.Clusters.Actions;
 using Jarvis.Server.Operations.Provisioning;
 
 namespace Jarvis.Server.Operations.Migration;
@@ -15,7 +16,7 @@ internal sealed class MigrateAndCloneTools(
 {
     private const int SixHours = 21_600;
 
-    [Tool(Tier.Red, Outside = true, TimeoutSeconds = SixHours, Plan = nameof(PlanMigrateGuestAsync))]
+    [Tool(Tier.Red, Outside = true, Scope = ScopeAccess.AnyScope, TimeoutSeconds = SixHours, Plan = nameof(PlanMigrateGuestAsync))]
     [Description(
         "Migrates a guest to another node. A running VM moves live; "
             + "a running container is stopped and restarted on the target."
@@ -41,7 +42,7 @@ internal sealed class MigrateAndCloneTools(
             : await migrator.MigrateAsync(migration, run, cancellationToken);
     }
 
-    [Tool(Tier.Red, Outside = true, TimeoutSeconds = SixHours, Plan = nameof(PlanCloneGuestAsync))]
+    [Tool(Tier.Red, Outside = true, Scope = ScopeAccess.WholeClusters, TimeoutSeconds = SixHours, Plan = nameof(PlanCloneGuestAsync))]
     [Description(
         "Clones a guest under a new VMID and name. Does not start the copy. "
             + "A template gets a linked clone unless full is set."
@@ -103,7 +104,7 @@ internal sealed class MigrateAndCloneTools(
         };
         return new()
         {
-            Summary = $"Migrate {handle.ShortName} from {handle.Guest.Node} to {targetNode}{downtime}.",
+            Summary = $"Migrate {handle.Guest.DisplayName} from {handle.Guest.Node} to {targetNode}{downtime}.",
             Changes = [new("node", handle.Guest.Node, targetNode.Value)],
             Touches = touches,
             Warnings = migration.Warnings,

@@ -2,6 +2,7 @@ using System.Text.Json;
 using Jarvis.Proxmox;
 using Jarvis.Proxmox.Wire;
 using Jarvis.Safety;
+using Jarvis.Server.Clusters.Actions;
 using Jarvis.Server.Clusters.State;
 using GuestConfig = Jarvis.Proxmox.GuestConfig;
 using GuestType = Jarvis.Proxmox.GuestType;
@@ -34,7 +35,7 @@ internal static class MigrationRules
         var check = await GetPreconditionsAsync(handle, target, cancellationToken);
         if (check is not null && DescribeObstacles(check, target) is { } obstacles)
         {
-            throw new WrongStateException($"Cannot migrate {handle.ShortName} to {target}: {obstacles}.");
+            throw new WrongStateException($"Cannot migrate {handle.Guest.DisplayName} to {target}: {obstacles}.");
         }
 
         CheckSharedStorages(handle, target, config);
@@ -61,7 +62,7 @@ internal static class MigrationRules
                 var exception = storage.Type == "zfspool" ? ", except to a replication target" : "";
                 return
                 [
-                    $"Until you delete the snapshot, {handle.ShortName} cannot migrate while it runs{exception}: "
+                    $"Until you delete the snapshot, {handle.Guest.DisplayName} cannot migrate while it runs{exception}: "
                         + $"{volume.Slot} is on the local storage {name}.",
                 ];
             }
@@ -207,7 +208,7 @@ internal static class MigrationRules
             if (NodeStorages.Find(handle.Cluster, target, name) is not { Status: StorageStatus.Available })
             {
                 throw new WrongStateException(
-                    $"Cannot migrate {handle.ShortName} to {target}: {volume.Slot} needs storage {name}, which is not available there.",
+                    $"Cannot migrate {handle.Guest.DisplayName} to {target}: {volume.Slot} needs storage {name}, which is not available there.",
                     "target_node"
                 );
             }
@@ -238,7 +239,7 @@ internal static class MigrationRules
             )
             {
                 throw new WrongStateException(
-                    $"Cannot migrate {handle.ShortName} to {target}: storage {name} is not available there.",
+                    $"Cannot migrate {handle.Guest.DisplayName} to {target}: storage {name} is not available there.",
                     "target_node"
                 );
             }
@@ -329,7 +330,7 @@ internal static class MigrationRules
         if (replicas.Count > 0 && !replicas.Contains(target) && !replicas.Contains(handle.Guest.Node))
         {
             throw new WrongStateException(
-                $"Cannot migrate {handle.ShortName} to {target} while it runs: "
+                $"Cannot migrate {handle.Guest.DisplayName} to {target} while it runs: "
                     + $"it is replicated only to {string.Join(", ", replicas)}. "
                     + $"Choose a replication target, or shut it down first.",
                 "target_node"

@@ -1,8 +1,8 @@
 using System.Collections.Concurrent;
 using Jarvis.Proxmox;
 using Jarvis.Safety;
+using Jarvis.Server.Clusters.Actions;
 using Jarvis.Server.Clusters.Privileges;
-using Jarvis.Server.Clusters.Queries.Checks;
 using Jarvis.Server.Clusters.State;
 
 namespace Jarvis.Server.Operations.Nodes;

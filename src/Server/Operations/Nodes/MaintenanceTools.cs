@@ -2,6 +2,7 @@ using System.ComponentModel;
 using System.ComponentModel.DataAnnotations;
 using System.Globalization;
 using Jarvis.Safety;
+using Jarvis.Server.Clusters.Actions;
 using Jarvis.Server.Clusters.State;
 using Jarvis.Server.Hosts.Tools;
 using Jarvis.Server.Operations.Migration;
@@ -22,7 +23,7 @@ internal sealed class MaintenanceTools(
 {
     private const int Day = 86_400;
 
-    [Tool(Tier.Orange, Outside = true, TimeoutSeconds = Day, Plan = nameof(PlanMaintainNodeAsync))]
+    [Tool(Tier.Orange, Outside = true, Scope = ScopeAccess.WholeClusters, TimeoutSeconds = Day, Plan = nameof(PlanMaintainNodeAsync))]
     [Description(
         "Runs node maintenance: migrates running guests away, upgrades packages, reboots, and "
             + "migrates the guests back. Guests that cannot move shut down with the node and are started "
@@ -309,7 +310,7 @@ internal sealed class MaintenanceTools(
     private static string DescribeMigrated(int guests) =>
         guests == 1 ? "Migrated 1 guest." : $"Migrated {guests} guests.";
 
-    private static string FormatGuest(GuestView guest) => $"{guest.Name} ({guest.Vmid})";
+    private static string FormatGuest(GuestView guest) => guest.DisplayName;
 }
 
 /// <summary>The steps of a node's maintenance, in order.</summary>

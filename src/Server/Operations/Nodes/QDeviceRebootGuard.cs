@@ -1,5 +1,6 @@
 using Jarvis.Proxmox;
 using Jarvis.Safety;
+using Jarvis.Server.Clusters.Actions;
 using Jarvis.Server.Clusters.Queries;
 using Jarvis.Server.Clusters.State;
 

@@ -3,6 +3,7 @@ using System.ComponentModel;
 using System.ComponentModel.DataAnnotations;
 using Jarvis.Proxmox;
 using Jarvis.Safety;
+using Jarvis.Server.Clusters.Actions;
 using Jarvis.Server.Clusters.Queries;
 using Jarvis.Server.Clusters.State;
 using Jarvis.Server.Platform.Formatting;
@@ -34,7 +35,7 @@ internal sealed class RebootTools(
         Unknown,
     }
 
-    [Tool(Tier.Orange, Outside = false, TimeoutSeconds = TwoHours, Plan = nameof(PlanRebootNodeAsync))]
+    [Tool(Tier.Orange, Outside = false, Scope = ScopeAccess.WholeClusters, TimeoutSeconds = TwoHours, Plan = nameof(PlanRebootNodeAsync))]
     [Description(
         "Shuts down a node's guests, reboots the node, and waits for it and its start-at-boot guests. "
             + "With delay_s it waits first and can be cancelled meanwhile. "
@@ -387,7 +388,7 @@ internal sealed class RebootTools(
         }
     }
 
-    private static string FormatGuest(GuestView guest) => $"{guest.Name} ({guest.Vmid})";
+    private static string FormatGuest(GuestView guest) => guest.DisplayName;
 }
 
 /// <summary>

@@ -5,6 +5,7 @@ using System.Net.NetworkInformation;
 using System.Net.Sockets;
 using Jarvis.Proxmox;
 using Jarvis.Safety;
+using Jarvis.Server.Clusters.Actions;
 using Jarvis.Server.Clusters.State;
 using Jarvis.Server.Hosts.Ssh;
 using NodeStatus = Jarvis.Server.Clusters.State.NodeStatus;
@@ -22,7 +23,7 @@ internal sealed class WakeTools(
 {
     private static readonly TimeSpan PollInterval = TimeSpan.FromSeconds(2);
 
-    [Tool(Tier.Yellow, Outside = false, TimeoutSeconds = 960, Plan = nameof(PlanWakeNode))]
+    [Tool(Tier.Yellow, Outside = false, Scope = ScopeAccess.WholeClusters, TimeoutSeconds = 960, Plan = nameof(PlanWakeNode))]
     [Description(
         "Powers on a node with Wake-on-LAN and waits until it is online. "
             + "The packet is never acknowledged, so sending it does not prove that it arrived."

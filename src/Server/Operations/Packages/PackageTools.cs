@@ -1,6 +1,7 @@
 using System.ComponentModel;
 using System.ComponentModel.DataAnnotations;
 using Jarvis.Safety;
+using Jarvis.Server.Clusters.Actions;
 using Jarvis.Server.Hosts.Tools;
 
 namespace Jarvis.Server.Operations.Packages;
@@ -24,7 +25,7 @@ internal sealed class PackageTools(TargetResolver resolver, ProxmoxTaskRunner ta
     ];
 
     [
-        Tool(Tier.Yellow, Outside = true, TimeoutSeconds = 900, Plan = nameof(PlanRefreshUpdates)),
+        Tool(Tier.Yellow, Outside = true, Scope = ScopeAccess.WholeClusters, TimeoutSeconds = 900, Plan = nameof(PlanRefreshUpdates)),
         Description("Refreshes a node's package lists (apt update). get_updates then lists the updates.")
     ]
     public Task<TaskReport> RefreshUpdatesAsync(

@@ -1,5 +1,6 @@
 using System.ComponentModel;
 using Jarvis.Safety;
+using Jarvis.Server.Clusters.Actions;
 using Jarvis.Server.Clusters.State;
 using Jarvis.Server.Hosts.Tools;
 using Jarvis.Server.Operations.Migration;
@@ -52,7 +53,7 @@ internal sealed class UpgradeTools(
     }
 
     [
-        Tool(Tier.Yellow, Outside = true, TimeoutSeconds = 330, Plan = nameof(PlanRefreshContainerUpdates)),
+        Tool(Tier.Yellow, Outside = true, Scope = ScopeAccess.AnyScope, TimeoutSeconds = 330, Plan = nameof(PlanRefreshContainerUpdates)),
         Description(
             "Refreshes the package lists (apt update) of a running container. "
                 + "get_container_updates then lists the updates."
@@ -76,7 +77,7 @@ internal sealed class UpgradeTools(
         return await GetContainerUpdateAsync(host.Shell, handle.Guest, cancellationToken);
     }
 
-    [Tool(Tier.Orange, Outside = true, TimeoutSeconds = ThreeHours, Plan = nameof(PlanUpgradeNodeAsync))]
+    [Tool(Tier.Orange, Outside = true, Scope = ScopeAccess.WholeClusters, TimeoutSeconds = ThreeHours, Plan = nameof(PlanUpgradeNodeAsync))]
     [Description(
         "Upgrades all packages on a node and reports whether it needs a reboot; "
             + "reboot_if_needed then reboots it. Keeps modified configuration files. "
@@ -112,7 +113,7 @@ internal sealed class UpgradeTools(
 
     [Tool(
         Tier.Orange,
-        Outside = true,
+        Outside = true, Scope = ScopeAccess.AnyScope,
         SnapshotFirst = true,
         TimeoutSeconds = ThreeHours,
         Plan = nameof(PlanUpgradeContainerAsync)

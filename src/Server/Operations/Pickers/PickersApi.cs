@@ -1,6 +1,8 @@
+using Jarvis.Safety;
 using Jarvis.Server.Clusters.Privileges;
 using Jarvis.Server.Clusters.Queries;
 using Jarvis.Server.Clusters.State;
+using Jarvis.Server.Platform.Callers;
 using Jarvis.Server.Platform.Http;
 using Microsoft.AspNetCore.Http.HttpResults;
 
@@ -19,15 +21,15 @@ internal static class PickersApi
             .RequireAuthorization("viewer")
             .ProducesProblem(404)
             .ProducesProblem(409);
-        api.MapGet("/guests/{vmid:int}/migration-targets", GetMigrationTargetsAsync)
+        api.MapGet("/guests/{vmid:int}/migration-targets", GetMigrationTargetsAsync).AllowScoped()
             .WithSummary("The nodes that a guest can migrate to, and why the others are unavailable.");
-        api.MapGet("/guests/{vmid:int}/denied-actions", GetGuestDeniedActionsAsync)
+        api.MapGet("/guests/{vmid:int}/denied-actions", GetGuestDeniedActionsAsync).AllowScoped()
             .WithSummary("The tools that the API token cannot run on a guest.");
-        api.MapGet("/nodes/{node}/denied-actions", GetNodeDeniedActionsAsync)
+        api.MapGet("/nodes/{node}/denied-actions", GetNodeDeniedActionsAsync).AllowScoped()
             .WithSummary("The tools that the API token cannot run on a node.");
-        api.MapGet("/nodes/{node}/provisioning-options", GetProvisioningOptionsAsync)
+        api.MapGet("/nodes/{node}/provisioning-options", GetProvisioningOptionsAsync).AllowScoped(ScopeAccess.WholeClusters)
             .WithSummary("A node's storages, bridges, templates and images, and the next free VMID.");
-        api.MapGet("/nodes/{node}/downloadable-templates", GetDownloadableTemplatesAsync)
+        api.MapGet("/nodes/{node}/downloadable-templates", GetDownloadableTemplatesAsync).AllowScoped(ScopeAccess.WholeClusters)
             .WithSummary("The container templates that a node can download.");
     }
 

@@ -1,5 +1,6 @@
 using System.Globalization;
 using Jarvis.Proxmox;
+using Jarvis.Server.Clusters.Actions;
 using Jarvis.Server.Clusters.State;
 
 namespace Jarvis.Server.Operations.Power;

@@ -2,6 +2,7 @@ using System.ComponentModel;
 using System.ComponentModel.DataAnnotations;
 using Jarvis.Proxmox;
 using Jarvis.Safety;
+using Jarvis.Server.Clusters.Actions;
 
 namespace Jarvis.Server.Operations.Power;
 
@@ -12,7 +13,7 @@ internal sealed class PowerTools(TargetResolver resolver, ProxmoxTaskRunner task
     private static readonly TimeSpan RestartTimeout = TimeSpan.FromSeconds(60);
 
     [
-        Tool(Tier.Yellow, Outside = true, Unrecorded = true, TimeoutSeconds = Hour, Plan = nameof(PlanStartVmAsync)),
+        Tool(Tier.Yellow, Outside = true, Scope = ScopeAccess.AnyScope, Unrecorded = true, TimeoutSeconds = Hour, Plan = nameof(PlanStartVmAsync)),
         Description("Starts a virtual machine.")
     ]
     public Task<TaskReport> StartVmAsync(
@@ -25,7 +26,7 @@ internal sealed class PowerTools(TargetResolver resolver, ProxmoxTaskRunner task
     [
         Tool(
             Tier.Yellow,
-            Outside = true,
+            Outside = true, Scope = ScopeAccess.AnyScope,
             Unrecorded = true,
             TimeoutSeconds = Hour,
             Plan = nameof(PlanStartContainerAsync)
@@ -40,7 +41,7 @@ internal sealed class PowerTools(TargetResolver resolver, ProxmoxTaskRunner task
     ) => StartAsync(resolver.GetGuest(guest, cluster), run, cancellationToken);
 
     [
-        Tool(Tier.Red, Outside = true, Unrecorded = true, TimeoutSeconds = Hour, Plan = nameof(PlanShutdownVmAsync)),
+        Tool(Tier.Red, Outside = true, Scope = ScopeAccess.AnyScope, Unrecorded = true, TimeoutSeconds = Hour, Plan = nameof(PlanShutdownVmAsync)),
         Description("Shuts down a virtual machine gracefully. Can force a stop after the timeout.")
     ]
     public Task<TaskReport> ShutdownVmAsync(
@@ -55,7 +56,7 @@ internal sealed class PowerTools(TargetResolver resolver, ProxmoxTaskRunner task
     [
         Tool(
             Tier.Red,
-            Outside = true,
+            Outside = true, Scope = ScopeAccess.AnyScope,
             Unrecorded = true,
             TimeoutSeconds = Hour,
             Plan = nameof(PlanShutdownContainerAsync)
@@ -72,7 +73,7 @@ internal sealed class PowerTools(TargetResolver resolver, ProxmoxTaskRunner task
     ) => ShutDownAsync(resolver.GetGuest(guest, cluster), timeoutS, forceAfterTimeout, run, cancellationToken);
 
     [
-        Tool(Tier.Red, Outside = true, Unrecorded = true, TimeoutSeconds = Hour, Plan = nameof(PlanStopVmAsync)),
+        Tool(Tier.Red, Outside = true, Scope = ScopeAccess.AnyScope, Unrecorded = true, TimeoutSeconds = Hour, Plan = nameof(PlanStopVmAsync)),
         Description("Force stops (powers off) a virtual machine. Unsaved data is lost. Prefer shutdown_vm.")
     ]
     public Task<TaskReport> StopVmAsync(
@@ -83,7 +84,7 @@ internal sealed class PowerTools(TargetResolver resolver, ProxmoxTaskRunner task
     ) => StopAsync(resolver.GetGuest(guest, cluster), run, cancellationToken);
 
     [
-        Tool(Tier.Red, Outside = true, Unrecorded = true, TimeoutSeconds = Hour, Plan = nameof(PlanStopContainerAsync)),
+        Tool(Tier.Red, Outside = true, Scope = ScopeAccess.AnyScope, Unrecorded = true, TimeoutSeconds = Hour, Plan = nameof(PlanStopContainerAsync)),
         Description("Force stops (powers off) a container. Unsaved data is lost. Prefer shutdown_container.")
     ]
     public Task<TaskReport> StopContainerAsync(
@@ -94,7 +95,7 @@ internal sealed class PowerTools(TargetResolver resolver, ProxmoxTaskRunner task
     ) => StopAsync(resolver.GetGuest(guest, cluster), run, cancellationToken);
 
     [
-        Tool(Tier.Red, Outside = true, TimeoutSeconds = Hour, Plan = nameof(PlanRestartVmAsync)),
+        Tool(Tier.Red, Outside = true, Scope = ScopeAccess.AnyScope, TimeoutSeconds = Hour, Plan = nameof(PlanRestartVmAsync)),
         Description("Restarts (reboots) a virtual machine.")
     ]
     public Task<TaskReport> RestartVmAsync(
@@ -105,7 +106,7 @@ internal sealed class PowerTools(TargetResolver resolver, ProxmoxTaskRunner task
     ) => RestartAsync(resolver.GetGuest(guest, cluster), run, cancellationToken);
 
     [
-        Tool(Tier.Red, Outside = true, TimeoutSeconds = Hour, Plan = nameof(PlanRestartContainerAsync)),
+        Tool(Tier.Red, Outside = true, Scope = ScopeAccess.AnyScope, TimeoutSeconds = Hour, Plan = nameof(PlanRestartContainerAsync)),
         Description("Restarts (reboots) a container.")
     ]
     public Task<TaskReport> RestartContainerAsync(
@@ -116,7 +117,7 @@ internal sealed class PowerTools(TargetResolver resolver, ProxmoxTaskRunner task
     ) => RestartAsync(resolver.GetGuest(guest, cluster), run, cancellationToken);
 
     [
-        Tool(Tier.Red, Outside = true, TimeoutSeconds = Hour, Plan = nameof(PlanSuspendVmAsync)),
+        Tool(Tier.Red, Outside = true, Scope = ScopeAccess.AnyScope, TimeoutSeconds = Hour, Plan = nameof(PlanSuspendVmAsync)),
         Description("Pauses a virtual machine in memory.")
     ]
     public Task<TaskReport> SuspendVmAsync(
@@ -137,7 +138,7 @@ internal sealed class PowerTools(TargetResolver resolver, ProxmoxTaskRunner task
     }
 
     [
-        Tool(Tier.Yellow, Outside = true, TimeoutSeconds = Hour, Plan = nameof(PlanResumeVmAsync)),
+        Tool(Tier.Yellow, Outside = true, Scope = ScopeAccess.AnyScope, TimeoutSeconds = Hour, Plan = nameof(PlanResumeVmAsync)),
         Description("Resumes a paused virtual machine.")
     ]
     public Task<TaskReport> ResumeVmAsync(

@@ -1,4 +1,5 @@
 using Jarvis.Safety;
+using Jarvis.Server.Clusters.Actions;
 using Jarvis.Server.Clusters.State;
 using GuestStatus = Jarvis.Proxmox.Wire.GuestStatus;
 

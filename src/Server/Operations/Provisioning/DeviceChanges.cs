@@ -1,5 +1,6 @@
 using System.Text.RegularExpressions;
 using Jarvis.Safety;
+using Jarvis.Server.Clusters.Actions;
 using Jarvis.Server.Operations.Snapshots;
 using GuestConfig = Jarvis.Proxmox.GuestConfig;
 using GuestType = Jarvis.Proxmox.GuestType;
@@ -66,7 +67,7 @@ internal static partial class DeviceChanges
                     .. losesSnapshots
                         ? (string[])
                             [
-                                $"With a disk on {storage.Name} ({storage.Type}), {handle.ShortName} can no longer have snapshots.",
+                                $"With a disk on {storage.Name} ({storage.Type}), {handle.Guest.DisplayName} can no longer have snapshots.",
                             ]
                         : [],
                     .. NodeStorages.WarnOfLowSpace(storage, request.SizeGib),
@@ -143,7 +144,7 @@ internal static partial class DeviceChanges
             settings,
             plan with
             {
-                Summary = $"Change {device} of {handle.ShortName} to {after}.",
+                Summary = $"Change {device} of {handle.Guest.DisplayName} to {after}.",
                 Changes = [new(device, current, after)],
                 Warnings = ["Connections through this interface may be interrupted.", .. warnings],
                 Undo = undo is null ? $"set {device} back to {before} in Proxmox" : $"change it back to {current}",

@@ -1,7 +1,7 @@
 using System.Net;
 using System.Net.Sockets;
 using Jarvis.Safety;
-using Jarvis.Server.Assistant.Tools;
+using Jarvis.Server.WebAccess;
 using Microsoft.Extensions.Options;
 
 namespace Jarvis.Server.Operations.Provisioning;

@@ -1,6 +1,7 @@
 using System.Globalization;
 using Jarvis.Proxmox;
 using Jarvis.Safety;
+using Jarvis.Server.Clusters.Actions;
 using Jarvis.Server.Operations.Migration;
 using Jarvis.Server.Platform.Formatting;
 using GuestType = Jarvis.Proxmox.GuestType;
@@ -132,7 +133,7 @@ internal static class GuestCloner
             if (disks.Find(d => d.Storage is { Shared: false }) is { Key: { } slot, Storage: { } local })
             {
                 throw new WrongStateException(
-                    $"Cannot clone {handle.ShortName} to {otherNode}: {slot} is on the local storage {local.Name}. "
+                    $"Cannot clone {handle.Guest.DisplayName} to {otherNode}: {slot} is on the local storage {local.Name}. "
                         + $"Clone it on its own node, then migrate the clone.",
                     "target_node"
                 );

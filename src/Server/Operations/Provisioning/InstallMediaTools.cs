@@ -3,6 +3,7 @@ using System.ComponentModel.DataAnnotations;
 using Jarvis.Proxmox;
 using Jarvis.Proxmox.Wire;
 using Jarvis.Safety;
+using Jarvis.Server.Clusters.Actions;
 using Jarvis.Server.Clusters.State;
 using Jarvis.Server.Platform.Formatting;
 using StorageStatus = Jarvis.Server.Clusters.State.StorageStatus;
@@ -15,7 +16,7 @@ internal sealed class InstallMediaTools(TargetResolver resolver, ProxmoxTaskRunn
     private static readonly string[] ContentTypes = ["iso", "vztmpl"];
 
     [
-        Tool(Tier.Red, Outside = true, TimeoutSeconds = 600, Plan = nameof(PlanDeleteInstallMediaAsync)),
+        Tool(Tier.Red, Outside = true, Scope = ScopeAccess.WholeClusters, TimeoutSeconds = 600, Plan = nameof(PlanDeleteInstallMediaAsync)),
         Description(
             "Deletes an ISO image or container template from a storage. "
                 + "A downloaded file can be downloaded again; a custom one cannot be recovered."

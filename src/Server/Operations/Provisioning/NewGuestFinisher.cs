@@ -1,5 +1,6 @@
 using Jarvis.Proxmox;
 using Jarvis.Safety;
+using Jarvis.Server.Clusters.Actions;
 using Jarvis.Server.Platform.Formatting;
 using GuestType = Jarvis.Proxmox.GuestType;
 using LiveCluster = Jarvis.Server.Clusters.State.LiveCluster;

@@ -1,4 +1,5 @@
 using Jarvis.Proxmox;
+using Jarvis.Server.Clusters.Actions;
 
 namespace Jarvis.Server.Operations.Provisioning;
 

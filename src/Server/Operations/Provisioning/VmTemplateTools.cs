@@ -2,6 +2,7 @@ using System.ComponentModel;
 using System.ComponentModel.DataAnnotations;
 using System.Globalization;
 using Jarvis.Safety;
+using Jarvis.Server.Clusters.Actions;
 using Jarvis.Server.Platform.Formatting;
 using GuestConfig = Jarvis.Proxmox.GuestConfig;
 using GuestType = Jarvis.Proxmox.GuestType;
@@ -13,7 +14,7 @@ internal sealed class VmTemplateTools(TargetResolver resolver, ProxmoxTaskRunner
 {
     private const int SixHours = 21_600;
 
-    [Tool(Tier.Red, Outside = true, TimeoutSeconds = SixHours, Plan = nameof(PlanCreateVmFromTemplateAsync))]
+    [Tool(Tier.Red, Outside = true, Scope = ScopeAccess.WholeClusters, TimeoutSeconds = SixHours, Plan = nameof(PlanCreateVmFromTemplateAsync))]
     [Description(
         "Creates a virtual machine from a VM template, and sets its login and address with cloud-init. "
             + "Omitted settings stay as in the template."

@@ -1,6 +1,7 @@
 using Jarvis.Proxmox;
 using Jarvis.Proxmox.Wire;
 using Jarvis.Safety;
+using Jarvis.Server.Clusters.Actions;
 
 namespace Jarvis.Server.Operations.Snapshots;
 
@@ -122,7 +123,7 @@ internal static class SnapshotRules
             )
             {
                 throw new WrongStateException(
-                    $"Cannot roll back {handle.ShortName} to {target.Name}: "
+                    $"Cannot roll back {handle.Guest.DisplayName} to {target.Name}: "
                         + $"{volume.Slot} is on {storage}, which rolls back only to the newest snapshot. "
                         + $"Delete {string.Join(", ", newer)} first."
                 );

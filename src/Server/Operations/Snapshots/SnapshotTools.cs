@@ -1,6 +1,7 @@
 using System.ComponentModel;
 using System.ComponentModel.DataAnnotations;
 using Jarvis.Safety;
+using Jarvis.Server.Clusters.Actions;
 using Jarvis.Server.Clusters.State;
 using Snapshot = Jarvis.Proxmox.Wire.Snapshot;
 
@@ -12,7 +13,7 @@ internal sealed class SnapshotTools(TargetResolver resolver, ProxmoxTaskRunner t
     private const int Hour = 3600;
 
     [
-        Tool(Tier.Yellow, Outside = true, TimeoutSeconds = Hour, Plan = nameof(PlanCreateAsync)),
+        Tool(Tier.Yellow, Outside = true, Scope = ScopeAccess.AnyScope, TimeoutSeconds = Hour, Plan = nameof(PlanCreateAsync)),
         Description("Creates a snapshot of a guest for a later rollback.")
     ]
     public Task<TaskReport> CreateSnapshotAsync(
@@ -45,7 +46,7 @@ internal sealed class SnapshotTools(TargetResolver resolver, ProxmoxTaskRunner t
     }
 
     [
-        Tool(Tier.Red, Outside = true, TimeoutSeconds = Hour, Plan = nameof(PlanRollbackAsync)),
+        Tool(Tier.Red, Outside = true, Scope = ScopeAccess.AnyScope, TimeoutSeconds = Hour, Plan = nameof(PlanRollbackAsync)),
         Description("Rolls a guest back to a snapshot. All changes since then are lost.")
     ]
     public Task<TaskReport> RollbackSnapshotAsync(
@@ -62,7 +63,7 @@ internal sealed class SnapshotTools(TargetResolver resolver, ProxmoxTaskRunner t
     }
 
     [
-        Tool(Tier.Red, Outside = true, TimeoutSeconds = Hour, Plan = nameof(PlanDeleteAsync)),
+        Tool(Tier.Red, Outside = true, Scope = ScopeAccess.AnyScope, TimeoutSeconds = Hour, Plan = nameof(PlanDeleteAsync)),
         Description("Deletes a snapshot of a guest. The guest itself is unchanged.")
     ]
     public Task<TaskReport> DeleteSnapshotAsync(
@@ -131,7 +132,7 @@ internal sealed class SnapshotTools(TargetResolver resolver, ProxmoxTaskRunner t
             : "an unknown time";
         return new()
         {
-            Summary = $"Roll back {handle.ShortName} to snapshot {name} from {createdAt}.",
+            Summary = $"Roll back {handle.Guest.DisplayName} to snapshot {name} from {createdAt}.",
             Warnings =
             [
                 "All data written to the guest's disks since then will be lost.",

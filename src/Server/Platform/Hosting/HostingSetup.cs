@@ -6,6 +6,7 @@ using Jarvis.Server.Platform.Configuration;
 using Jarvis.Server.Platform.Http;
 using Jarvis.Server.Platform.Telemetry;
 using Jarvis.Server.Platform.Tls;
+using Jarvis.Server.Platform.Workers;
 using Microsoft.Extensions.Configuration.CommandLine;
 using Microsoft.Extensions.Configuration.EnvironmentVariables;
 using Microsoft.Extensions.DependencyInjection.Extensions;
@@ -152,7 +153,8 @@ public static class HostingSetup
             o.SerializerOptions.TypeInfoResolverChain.Insert(0, HealthJson.Default);
         });
         services.AddValidation();
-        services.AddHealthChecks();
+        services.TryAddSingleton<WorkerSupervisor>();
+        services.AddHealthChecks().AddCheck<WorkerHealthCheck>("workers");
         services.AddSingleton<WebAppFileServer>();
         return builder.AddListener().AddProblems().AddRateLimits().AddTelemetry().AddApiDescription();
     }

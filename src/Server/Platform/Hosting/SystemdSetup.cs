@@ -1,6 +1,7 @@
 using System.Globalization;
 using System.Net;
 using Jarvis.Server.Platform.Http;
+using Jarvis.Server.Platform.Workers;
 using Microsoft.AspNetCore.Hosting.Server;
 using Microsoft.AspNetCore.Hosting.Server.Features;
 using Microsoft.Extensions.Hosting.Systemd;
@@ -37,7 +38,7 @@ internal static class SystemdSetup
                 timeout,
                 cancellationToken => ProbeAsync(s, cancellationToken),
                 TimeProvider.System,
-                s.GetRequiredService<ILogger<SystemdWatchdog>>()
+                s.GetRequiredService<ILogger<SystemdWatchdog>>(), s.GetRequiredService<WorkerSupervisor>()
             ));
         }
     }

@@ -1,5 +1,6 @@
 using System.Net;
 using System.Net.Sockets;
+using Jarvis.Server.Platform.Workers;
 using Microsoft.Extensions.Hosting.Systemd;
 
 namespace Jarvis.Server.Platform.Hosting;
@@ -13,13 +14,13 @@ namespace Jarvis.Server.Platform.Hosting;
 /// <param name="probe">Requests the liveness endpoint.</param>
 /// <param name="time">Real time, also when the demo's clock is accelerated.</param>
 /// <param name="logger">The log.</param>
+/// <param name="supervisor">Applies the error policy.</param>
 internal sealed partial class SystemdWatchdog(
     ISystemdNotifier notifier,
     TimeSpan timeout,
     Func<CancellationToken, Task<HttpStatusCode>> probe,
     TimeProvider time,
-    ILogger<SystemdWatchdog> logger
-) : BackgroundService
+    ILogger<SystemdWatchdog> logger, WorkerSupervisor supervisor) : PeriodicWorker(supervisor, "systemd watchdog")
 {
     /// <summary>Several probes fit into the timeout, so that one slow response causes no restart.</summary>
     private const int ProbesPerTimeout = 4;
@@ -44,14 +45,11 @@ internal sealed partial class SystemdWatchdog(
         }
     }
 
-    protected override async Task ExecuteAsync(CancellationToken stoppingToken)
-    {
-        using var timer = new PeriodicTimer(timeout / ProbesPerTimeout, time);
-        while (await timer.WaitForNextTickAsync(stoppingToken))
-        {
-            await CheckAsync(stoppingToken);
-        }
-    }
+    protected override TimeSpan Period => timeout / ProbesPerTimeout;
+
+    protected override TimeProvider Clock => time;
+
+    protected override Task TickAsync(CancellationToken cancellationToken) => CheckAsync(cancellationToken);
 
     [LoggerMessage(
         Level = LogLevel.Warning,

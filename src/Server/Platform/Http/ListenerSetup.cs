@@ -3,6 +3,7 @@ using System.Net.Security;
 using System.Text;
 using Jarvis.Server.Platform.Secrets;
 using Jarvis.Server.Platform.Tls;
+using Jarvis.Server.Platform.Workers;
 using Microsoft.AspNetCore.Connections;
 using Microsoft.AspNetCore.HttpOverrides;
 using Microsoft.AspNetCore.Server.Kestrel.Core;
@@ -42,9 +43,9 @@ internal static class ListenerSetup
                 server.AllowedHosts,
                 folder,
                 s.GetRequiredService<SecretProtector>(),
-                s.GetRequiredService<ILogger<ServerCertificate>>()
+                s.GetRequiredService<ILogger<ServerCertificate>>(), s.GetRequiredService<WorkerSupervisor>()
             ));
-            builder.Services.AddHostedService(s => s.GetRequiredService<ServerCertificate>());
+            builder.Services.AddWorker<ServerCertificate>();
         }
 
         builder.Services.AddSingleton<RefusalLog>();

@@ -9,13 +9,11 @@ namespace Jarvis.Server.Platform.Persistence;
 /// fails, it is retried periodically.
 /// </summary>
 public sealed partial class AppDb(DataFolder folder, TimeProvider time, ILogger<AppDb> log, StorageGuard? guard = null)
-    : BackgroundService,
-        IHostedLifecycleService
+    : IHostedLifecycleService, IDisposable
 {
     internal const string Name = "jarvis.db";
     private const int SqliteCantOpen = 14;
     private const long CheckpointThresholdBytes = 1024 * 1024;
-    private static readonly TimeSpan MaintenanceInterval = TimeSpan.FromSeconds(5);
     private readonly SqliteFile _file = new(folder.File(Name), time)
     {
         Guard = guard,
@@ -100,9 +98,8 @@ public sealed partial class AppDb(DataFolder folder, TimeProvider time, ILogger<
         return Task.CompletedTask;
     }
 
-    public override void Dispose()
+    public void Dispose()
     {
-        base.Dispose();
         while (_readers.TryTake(out var reader))
         {
             reader.Dispose();
@@ -127,19 +124,20 @@ public sealed partial class AppDb(DataFolder folder, TimeProvider time, ILogger<
 
     public Task StoppedAsync(CancellationToken cancellationToken) => Task.CompletedTask;
 
-    protected override async Task ExecuteAsync(CancellationToken stoppingToken)
+    public Task StartAsync(CancellationToken cancellationToken) => Task.CompletedTask;
+
+    public Task StopAsync(CancellationToken cancellationToken) => Task.CompletedTask;
+
+    /// <summary>Checkpoints the database if necessary, or tries to open it if it is unavailable.</summary>
+    internal void Maintain()
     {
-        using var timer = new PeriodicTimer(MaintenanceInterval, time);
-        while (await timer.WaitForNextTickAsync(stoppingToken))
+        if (_unavailableReason is null)
         {
-            if (_unavailableReason is null)
-            {
-                CheckpointIfNeeded();
-            }
-            else
-            {
-                TryOpen();
-            }
+            CheckpointIfNeeded();
+        }
+        else
+        {
+            TryOpen();
         }
     }
 

@@ -1,4 +1,5 @@
 using Jarvis.Server.Platform.Secrets;
+using Jarvis.Server.Platform.Workers;
 using Microsoft.Extensions.DependencyInjection.Extensions;
 using Microsoft.Extensions.Options;
 
@@ -28,6 +29,7 @@ public static class PersistenceSetup
 
         builder.Services.AddSingleton<UpgradeBackup>().AddSingleton<StorageGuard>();
         builder.Services.AddSingleton<AppDb>().AddHostedService(services => services.GetRequiredService<AppDb>());
+        builder.Services.AddWorker<AppDbMaintenanceWorker>();
         return builder;
     }
 

@@ -2,6 +2,7 @@ using System.Net.Security;
 using System.Security.Cryptography;
 using Jarvis.Server.Platform.Http;
 using Jarvis.Server.Platform.Secrets;
+using Jarvis.Server.Platform.Workers;
 using Microsoft.Extensions.Options;
 
 namespace Jarvis.Server.Platform.Tls;
@@ -13,7 +14,7 @@ public sealed record AuthorityView(string Fingerprint, string Pem);
 /// Provides the TLS certificate for new connections. Reloads configured certificate files when they change, and renews
 /// certificates from the built-in CA.
 /// </summary>
-internal sealed partial class ServerCertificate : BackgroundService
+internal sealed partial class ServerCertificate : PeriodicWorker
 {
     private static readonly TimeSpan FileCheckInterval = TimeSpan.FromSeconds(30);
     private static readonly TimeSpan RenewalCheckInterval = TimeSpan.FromMinutes(10);
@@ -30,8 +31,7 @@ internal sealed partial class ServerCertificate : BackgroundService
         IReadOnlyList<string> allowedHosts,
         string folder,
         SecretProtector protector,
-        ILogger<ServerCertificate> log
-    )
+        ILogger<ServerCertificate> log, WorkerSupervisor supervisor) : base(supervisor, "TLS certificate renewal")
     {
         _tls = tls;
         _log = log;
@@ -108,7 +108,11 @@ internal sealed partial class ServerCertificate : BackgroundService
         }
     }
 
-    protected override async Task ExecuteAsync(CancellationToken stoppingToken)
+    protected override TimeSpan Period => _localAuthority is null ? FileCheckInterval : RenewalCheckInterval;
+
+    protected override TimeProvider Clock => TimeProvider.System;
+
+    protected override Task WorkAsync(CancellationToken stoppingToken)
     {
         if (_localAuthority is not null)
         {
@@ -116,14 +120,13 @@ internal sealed partial class ServerCertificate : BackgroundService
             LogAuthority(_localAuthority.CertificateFile, fingerprint);
         }
 
-        using var timer = new PeriodicTimer(
-            _localAuthority is null ? FileCheckInterval : RenewalCheckInterval,
-            TimeProvider.System
-        );
-        while (await timer.WaitForNextTickAsync(stoppingToken))
-        {
-            Refresh();
-        }
+        return base.WorkAsync(stoppingToken);
+    }
+
+    protected override Task TickAsync(CancellationToken cancellationToken)
+    {
+        Refresh();
+        return Task.CompletedTask;
     }
 
     private static bool IsLoadError(Exception e) =>

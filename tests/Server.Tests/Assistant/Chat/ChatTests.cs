@@ -28,7 +28,7 @@ public sealed class ChatTests(SharedServers shared) : IClassFixture<SharedServer
     [InlineData("when will tank be full?", "tank is not filling up.")]
     [InlineData("which guests use more than 20 gb of memory?", "Nothing uses more than 20 GiB of memory")]
     [InlineData("which isos do I have?", "On pve1/local: debian-13")]
-    [InlineData("add 10 GB to the disk of web", "Grow scsi0 of VM 100 (web) on pve1 by 10 GiB")]
+    [InlineData("add 10 GB to the disk of web", "Grow scsi0 of web (100) on pve1 by 10 GiB")]
     [InlineData("restart nginx on web", "whole guests and nodes, not “nginx”")]
     public async Task The_answer_addresses_the_question(string question, string expected)
     {

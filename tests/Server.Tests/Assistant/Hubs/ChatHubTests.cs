@@ -3,7 +3,6 @@ using System.Threading.Channels;
 using Jarvis.Server.Assistant.Chat;
 using Jarvis.Server.Assistant.Hubs;
 using Jarvis.Server.Assistant.Loop;
-using Jarvis.Server.Composition;
 using Jarvis.Server.Tests.Assistant.Chat;
 using Jarvis.Server.Tests.Assistant.Support;
 using Microsoft.AspNetCore.Http.Connections;

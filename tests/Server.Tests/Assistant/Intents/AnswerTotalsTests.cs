@@ -3,7 +3,8 @@ using Jarvis.Safety;
 using Jarvis.Server.Assistant.Intents;
 using Jarvis.Server.Assistant.Intents.Responses;
 using Jarvis.Server.Assistant.Loop;
-using Jarvis.Server.Operations;
+using Jarvis.Server.Clusters.Actions;
+using Jarvis.Server.Platform.Tools;
 
 namespace Jarvis.Server.Tests.Assistant.Intents;
 

@@ -4,7 +4,7 @@ using Jarvis.Server.Assistant.Intents;
 using Jarvis.Server.Assistant.Intents.Calls;
 using Jarvis.Server.Assistant.Intents.Responses;
 using Jarvis.Server.Assistant.Loop;
-using Jarvis.Server.Capacity.Tools;
+using Jarvis.Server.Capacity;
 
 namespace Jarvis.Server.Tests.Assistant.Intents;
 

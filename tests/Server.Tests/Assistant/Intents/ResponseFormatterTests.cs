@@ -4,7 +4,7 @@ using Jarvis.Safety;
 using Jarvis.Server.Assistant.Intents;
 using Jarvis.Server.Assistant.Intents.Responses;
 using Jarvis.Server.Assistant.Loop;
-using Jarvis.Server.Hosts.Tools;
+using Jarvis.Server.Hosts.Temperatures;
 using Jarvis.Server.Operations.Packages;
 
 namespace Jarvis.Server.Tests.Assistant.Intents;

@@ -1,5 +1,5 @@
 using Jarvis.Proxmox.Wire;
-using Jarvis.Server.Clusters.Queries.Checks;
+using Jarvis.Server.Clusters.Queries.Hardware;
 using Jarvis.Server.Tests.Assistant.Chat;
 
 namespace Jarvis.Server.Tests.Assistant.Intents;

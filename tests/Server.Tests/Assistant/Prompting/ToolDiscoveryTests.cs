@@ -4,7 +4,7 @@ using Jarvis.Safety;
 using Jarvis.Server.Assistant.Loop;
 using Jarvis.Server.Assistant.Prompting;
 using Jarvis.Server.Assistant.Providers;
-using Jarvis.Server.Platform.ToolSchemas;
+using Jarvis.Server.Platform.Tools;
 using Microsoft.Extensions.AI;
 
 namespace Jarvis.Server.Tests.Assistant.Prompting;

@@ -1,5 +1,5 @@
 using Jarvis.Safety;
-using Jarvis.Server.Assistant.Tools;
+using Jarvis.Server.WebAccess;
 
 namespace Jarvis.Server.Tests.Assistant.Tools;
 

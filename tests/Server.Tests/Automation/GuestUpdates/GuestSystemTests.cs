@@ -1,4 +1,4 @@
-using Jarvis.Server.Automation.Tools.GuestUpdates;
+using Jarvis.Server.Automation.GuestUpdates;
 
 namespace Jarvis.Server.Tests.Automation.GuestUpdates;
 

@@ -2,9 +2,9 @@ using System.Net;
 using System.Text.Json;
 using Jarvis.Server.Auth.Accounts;
 using Jarvis.Server.Automation.Schedules;
-using Jarvis.Server.Clusters.Queries.Guests;
 using Jarvis.Server.Events;
 using Jarvis.Server.Notifications.Routing;
+using Jarvis.Server.Operations.Snapshots;
 using Jarvis.Server.Tests.Operations;
 using Microsoft.Extensions.DependencyInjection;
 

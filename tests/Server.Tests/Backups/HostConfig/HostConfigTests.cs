@@ -116,22 +116,22 @@ public sealed class HostConfigTests
         Assert.Equal(path, NotificationFactory.FromEvent(new(1, DateTimeOffset.UnixEpoch, failure))?.Path);
     }
 
-    [Fact]
-    [Trait(TestLevel.Name, TestLevel.Full)]
-    public async Task Removing_a_cluster_deletes_only_its_versions()
+    [Theory]
+    [InlineData("", new[] { "added", "lab1" })]
+    [InlineData("?alsoDelete=host-config-backups", new[] { "lab1" })]
+    public async Task Removing_a_cluster_deletes_its_versions_only_on_request(string query, string[] remaining)
     {
         await using var rig = await ClusterRig.StartAsync(1);
         await rig.AddAsync("added", await rig.SimulateAsync(2));
         var store = rig.Server.Services.GetRequiredService<HostConfigStore>();
-        await store.SaveAsync("lab1", "pve1", CreateSnapshot("kept"), null, Cancellation);
-        await store.SaveAsync("added", "pve1", CreateSnapshot("deleted"), null, Cancellation);
+        await store.SaveAsync("lab1", "pve1", CreateSnapshot("other"), null, Cancellation);
+        await store.SaveAsync("added", "pve1", CreateSnapshot("own"), null, Cancellation);
 
-        using var removed = await rig.Server.SendAsync(HttpMethod.Delete, "/api/clusters/added", rig.Signed.Access);
+        using var removed = await rig.RequestAsync(HttpMethod.Delete, $"/api/clusters/added{query}");
+
         Assert.True(removed.IsSuccessStatusCode);
-        // Waits for the deletion that the removal has started, because deletions run in order.
-        await rig.Server.Services.GetRequiredService<HostConfigService>().DeleteAsync("none", null, Cancellation);
-
-        Assert.Equal("lab1", Assert.Single(await store.ListAsync(Cancellation)).Cluster);
+        var nodes = (await rig.RequestAsync("/api/host-config/nodes")).EnumerateArray();
+        Assert.Equal(remaining, nodes.Where(node => node.GetProperty("versions").GetArrayLength() > 0).Select(node => node.GetProperty("cluster").GetString()));
     }
 
     private static HostConfigSnapshot CreateSnapshot(string text) =>

@@ -1,7 +1,6 @@
 using System.Text.Json;
 using Jarvis.Safety;
 using Jarvis.Server.Backups.Jobs;
-using Jarvis.Server.Backups.Tools;
 using Jarvis.Server.Clusters.State;
 using static Jarvis.Server.Tests.Clusters.Readings;
 

@@ -17,10 +17,10 @@ public sealed class PbsAlertConditionsTests
     [Theory]
     [InlineData("OK", 60, PbsJobStatus.Ok, null)]
     [InlineData("OK", -59, PbsJobStatus.Ok, null)]
-    [InlineData("OK", -61, PbsJobStatus.Overdue, AlertKinds.PbsJobOverdue)]
+    [InlineData("OK", -61, PbsJobStatus.Overdue, PbsAlertConditions.JobOverdueKind)]
     [InlineData("WARNINGS: 2", 60, PbsJobStatus.Warning, null)]
-    [InlineData("unknown", 60, PbsJobStatus.Unknown, AlertKinds.PbsJobFailed)]
-    [InlineData("no space left", -600, PbsJobStatus.Failed, AlertKinds.PbsJobFailed)]
+    [InlineData("unknown", 60, PbsJobStatus.Unknown, PbsAlertConditions.JobFailedKind)]
+    [InlineData("no space left", -600, PbsJobStatus.Failed, PbsAlertConditions.JobFailedKind)]
     [InlineData(null, -600, PbsJobStatus.Running, null)]
     public void A_job_is_judged_by_its_result_and_schedule(
         string? result,
@@ -41,8 +41,8 @@ public sealed class PbsAlertConditionsTests
 
     [Theory]
     [InlineData(84, 30, null)]
-    [InlineData(85, 30, AlertKinds.PbsDatastoreFull)]
-    [InlineData(50, 13, AlertKinds.PbsDatastoreForecast)]
+    [InlineData(85, 30, PbsAlertConditions.DatastoreFullKind)]
+    [InlineData(50, 13, PbsAlertConditions.DatastoreForecastKind)]
     public void A_filling_datastore_uses_the_storage_thresholds(int percent, int daysLeft, string? kind)
     {
         var store = new PbsDatastoreState("main")
@@ -61,7 +61,7 @@ public sealed class PbsAlertConditionsTests
         var alert = new Alert
         {
             Id = "1",
-            Kind = AlertKinds.PbsJobFailed,
+            Kind = PbsAlertConditions.JobFailedKind,
             Cluster = Alert.BackupServerCluster,
             Target = JobTarget,
             Name = "nightly",
@@ -86,15 +86,15 @@ public sealed class PbsAlertConditionsTests
             },
         ];
 
-        Assert.All(undecided, state => Assert.Contains(AlertKinds.PbsJobFailed, Evaluate(state, active: alert)));
+        Assert.All(undecided, state => Assert.Contains(PbsAlertConditions.JobFailedKind, Evaluate(state, active: alert)));
         Assert.Empty(Evaluate(Server with { Jobs = [CreateJob("OK", 60)] }, active: alert));
     }
 
     [Theory]
-    [InlineData(true, false, true, AlertKinds.PbsUnavailable)]
+    [InlineData(true, false, true, PbsAlertConditions.UnavailableKind)]
     [InlineData(true, false, false, null)]
     [InlineData(true, true, true, null)]
-    [InlineData(false, true, true, AlertKinds.PbsUnavailable)]
+    [InlineData(false, true, true, PbsAlertConditions.UnavailableKind)]
     public void Only_a_repeated_and_unexpected_outage_is_alerted(
         bool isUnreachable,
         bool mayBeOffline,

@@ -1,5 +1,6 @@
 using System.Net;
 using System.Text.Json;
+using Jarvis.Server.Backups.Pbs;
 using Jarvis.Server.Monitoring.Alerts;
 using Jarvis.Server.Monitoring.Detection;
 using Jarvis.Server.Tests.Operations;
@@ -52,7 +53,7 @@ public sealed class PbsApiTests
 
         await ActivatorUtilities.GetServiceOrCreateInstance<MonitorCleanup>(services).RunAsync(ToolRig.Cancellation);
         var alert = Assert.Single(alerts.Active);
-        Assert.Equal((AlertKinds.PbsJobFailed, "pbs/vault/verify/verify-main"), (alert.Kind, alert.Target));
+        Assert.Equal((PbsAlertConditions.JobFailedKind, "pbs/vault/verify/verify-main"), (alert.Kind, alert.Target));
 
         using var removed = await rig.Cluster.RequestAsync(HttpMethod.Delete, "/api/pbs/vault");
         Assert.Equal(HttpStatusCode.NoContent, removed.StatusCode);

@@ -1,5 +1,6 @@
 using Jarvis.Server.Clusters.History;
 using Jarvis.Server.Platform.Persistence;
+using Jarvis.Server.Platform.Workers;
 using Microsoft.Data.Sqlite;
 using Microsoft.Extensions.Logging.Abstractions;
 using Microsoft.Extensions.Time.Testing;
@@ -281,7 +282,7 @@ public sealed class MetricHistoryTests : IAsyncDisposable
     private static IEnumerable<double?> Rounded(IEnumerable<double?> values) =>
         values.Select(v => v is null ? v : Math.Round(v.Value));
 
-    private MetricHistory NewHistory() => new(new DataFolder(_folder.Path), _time, NullLogger<MetricHistory>.Instance);
+    private MetricHistory NewHistory() => new(new DataFolder(_folder.Path), _time, NullLogger<MetricHistory>.Instance, new(TimeProvider.System, NullLogger<WorkerSupervisor>.Instance));
 
     private async Task OpenAsync()
     {

@@ -1,4 +1,4 @@
-using Jarvis.Server.Hosts.Commands;
+using Jarvis.Server.Hosts.Temperatures;
 using Jarvis.Server.Tests.Hosts;
 using Jarvis.Server.Tests.Operations;
 

@@ -1,5 +1,7 @@
 using Jarvis.Server.Clusters.Queries.Checks;
 using Jarvis.Server.Clusters.Queries.Guests;
+using Jarvis.Server.Monitoring.Checks;
+using Jarvis.Server.Monitoring.Detection;
 using Jarvis.Server.Tests.Monitoring;
 
 namespace Jarvis.Server.Tests.Clusters.Privileges;

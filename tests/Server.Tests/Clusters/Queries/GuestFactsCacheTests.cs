@@ -1,5 +1,5 @@
-using Jarvis.Server.Clusters.Queries.Faults;
 using Jarvis.Server.Clusters.State;
+using Jarvis.Server.Investigation.Diagnosis.Facts;
 using Jarvis.Server.Tests.Assistant.Intents;
 
 namespace Jarvis.Server.Tests.Clusters.Queries;

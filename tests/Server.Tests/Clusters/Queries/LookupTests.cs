@@ -1,9 +1,9 @@
 using System.Net;
 using System.Text.Json;
 using Jarvis.Server.Clusters.Queries;
-using Jarvis.Server.Clusters.Queries.Checks;
 using Jarvis.Server.Clusters.Registry;
 using Jarvis.Server.Clusters.State;
+using Jarvis.Server.Monitoring.Checks;
 using Jarvis.Server.Tests.Clusters.Registry;
 using Microsoft.Extensions.DependencyInjection;
 

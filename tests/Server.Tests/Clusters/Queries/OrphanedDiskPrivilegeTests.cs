@@ -1,4 +1,4 @@
-using Jarvis.Server.Clusters.Queries.Checks;
+using Jarvis.Server.Monitoring.Checks;
 
 namespace Jarvis.Server.Tests.Clusters.Queries;
 

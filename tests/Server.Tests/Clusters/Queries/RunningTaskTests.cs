@@ -1,4 +1,4 @@
-using Jarvis.Server.Clusters.Queries.Guests;
+using Jarvis.Server.Monitoring.Detection;
 
 namespace Jarvis.Server.Tests.Clusters.Queries;
 

@@ -1,7 +1,7 @@
 using System.Text.Json;
 using System.Text.Json.Nodes;
-using Jarvis.Server.Clusters.Queries.Backups;
-using Jarvis.Server.Clusters.Reports;
+using Jarvis.Server.Backups.Inventory;
+using Jarvis.Server.Cli.Reports;
 
 namespace Jarvis.Server.Tests.Clusters.Reports;
 

@@ -1,6 +1,6 @@
 using System.Net;
 using System.Text.Json;
-using Jarvis.Server.Home.Tools;
+using Jarvis.Server.Home;
 using Jarvis.Server.Tests.Assistant.Chat;
 using Jarvis.Server.Tests.Operations;
 

@@ -1,6 +1,6 @@
 using Jarvis.Proxmox.Wire;
-using Jarvis.Server.Clusters.Queries.Faults;
 using Jarvis.Server.Investigation.Diagnosis;
+using Jarvis.Server.Investigation.Diagnosis.Facts;
 using Jarvis.Server.Investigation.Diagnosis.Scoring;
 using Jarvis.Server.Tests.Cli;
 

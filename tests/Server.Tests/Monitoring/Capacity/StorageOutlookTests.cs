@@ -1,5 +1,5 @@
+using Jarvis.Server.Capacity;
 using Jarvis.Server.Clusters.State;
-using Jarvis.Server.Monitoring.Capacity;
 using Jarvis.Server.Tests.Clusters;
 using static Jarvis.Server.Tests.Clusters.Readings;
 

@@ -1,5 +1,5 @@
-using Jarvis.Server.Monitoring.Alerts;
 using Jarvis.Server.Monitoring.Detection;
+using Jarvis.Server.Operations.Nodes;
 using Jarvis.Server.Tests.Operations;
 
 namespace Jarvis.Server.Tests.Monitoring.Detection;
@@ -45,5 +45,5 @@ public sealed class AbandonedNooutTests
     }
 
     private static async Task<IEnumerable<AlertCondition>> FindAlertsAsync(CheckHarness lab) =>
-        (await lab.RunRoutineAsync()).Where(c => c.Kind == AlertKinds.CephNoout);
+        (await lab.RunRoutineAsync()).Where(c => c.Kind == CephNooutCheck.Kind);
 }

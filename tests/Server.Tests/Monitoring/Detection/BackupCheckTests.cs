@@ -1,3 +1,4 @@
+using Jarvis.Server.Backups.Alerts;
 using Jarvis.Server.Clusters.State;
 using Jarvis.Server.Monitoring.Alerts;
 
@@ -84,7 +85,7 @@ public sealed class BackupCheckTests
 
         var alerts = await lab.RunBackgroundAsync();
 
-        Assert.All(alerts, alert => Assert.Equal(AlertKinds.BackupVerification, alert.Kind));
+        Assert.All(alerts, alert => Assert.Equal(StoredBackupsCheck.VerificationKind, alert.Kind));
         Assert.Equal(
             [("guest/101", AlertSeverity.Warning), ("guest/102", AlertSeverity.Critical)],
             alerts.Select(a => (a.Target, a.Severity))

@@ -1,10 +1,10 @@
 using System.Globalization;
 using Jarvis.Proxmox.Wire;
-using Jarvis.Server.Clusters.Queries.Backups;
+using Jarvis.Server.Backups.Alerts;
+using Jarvis.Server.Backups.Inventory;
 using Jarvis.Server.Clusters.State;
 using Jarvis.Server.Monitoring.Alerts;
 using Jarvis.Server.Monitoring.Detection;
-using Jarvis.Server.Monitoring.Detection.Periodic;
 
 namespace Jarvis.Server.Tests.Monitoring.Detection;
 

@@ -3,6 +3,7 @@ using System.Net.Http.Json;
 using System.Text.Json;
 using Jarvis.Server.Clusters.State;
 using Jarvis.Server.Monitoring.Alerts;
+using Jarvis.Server.Monitoring.Checks;
 using Jarvis.Server.Monitoring.Detection;
 using Jarvis.Server.Tests.Clusters;
 using Jarvis.Server.Tests.Clusters.Registry;
@@ -23,7 +24,7 @@ public sealed class ClusterMonitorTests
         await rig.Simulators[0].AddFaultAsync("guest-crash", $"{guest.Vmid}", null, Cancellation);
         var alert = await WaitForAlertAsync(rig, a => a.Kind == AlertKinds.GuestCrashed);
         Assert.Equal(("lab1", $"guest/{guest.Vmid}"), (alert.Cluster, alert.Target));
-        Assert.Contains(alert.Why, w => w.What == Evidence.ProofOfCrash);
+        Assert.Contains(alert.Why, w => w.What == "proof of a crash");
         Assert.Single(GetAlertStore(rig).Active);
 
         using var proxmox = ClusterConnectionTesterTests.CreateAdminClient(rig.Simulators[0]);
@@ -224,7 +225,7 @@ public sealed class ClusterMonitorTests
         // A replication job with an unreachable target is retried every 15 minutes.
         var partition = await simulator.AddFaultAsync("partition", "pve3", null, Cancellation);
         await WaitUntilAsync(rig, () => DescribeActiveAlerts(rig).Contains("replication guest/102 Warning"));
-        Assert.NotNull(GetAlertStore(rig).Active.Single(a => a.Kind == AlertKinds.Replication).Cause);
+        Assert.NotNull(GetAlertStore(rig).Active.Single(a => a.Kind == ReplicationCheck.Kind).Cause);
         await simulator.RemoveFaultAsync(partition, Cancellation);
         await simulator.RemoveFaultAsync(ceph, Cancellation);
         foreach (var node in (string[])["pve1", "pve2", "pve3"])
@@ -249,7 +250,7 @@ public sealed class ClusterMonitorTests
             {
                 (AlertKinds.DiskHealth, "node/old", "old"),
                 (AlertKinds.StorageForecast, "storage/old", null),
-                (AlertKinds.Replication, "guest/999", "pve2"),
+                (ReplicationCheck.Kind, "guest/999", "pve2"),
                 (AlertKinds.DiskHealth, "node/pve2", "pve2"),
             }
         )

@@ -1,6 +1,6 @@
-using Jarvis.Server.Clusters.Queries.Guests;
 using Jarvis.Server.Clusters.State;
 using Jarvis.Server.Monitoring.Alerts;
+using Jarvis.Server.Monitoring.Detection;
 
 namespace Jarvis.Server.Tests.Monitoring.Detection;
 
@@ -375,7 +375,7 @@ public sealed class ClusterStateTrackerTests
                 Severity = AlertSeverity.Critical,
                 Summary = "",
                 RaisedAt = default,
-                Why = proof is null ? [] : [new(Evidence.ProofOfCrash, proof)],
+                Why = proof is null ? [] : [new("proof of a crash", proof)],
             }
         );
         harness.Set(101, GuestStatus.Stopped);

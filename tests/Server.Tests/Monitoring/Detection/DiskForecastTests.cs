@@ -1,9 +1,9 @@
+using Jarvis.Server.Capacity;
 using Jarvis.Server.Clusters.History;
 using Jarvis.Server.Clusters.Queries.Guests;
 using Jarvis.Server.Clusters.State;
 using Jarvis.Server.Monitoring.Alerts;
 using Jarvis.Server.Monitoring.Detection;
-using Jarvis.Server.Monitoring.Detection.Periodic;
 using Jarvis.Server.Tests.Clusters;
 
 namespace Jarvis.Server.Tests.Monitoring.Detection;
@@ -29,7 +29,7 @@ public sealed class DiskForecastTests
         };
         var root = new RecordedMount("flat", new("/", 19 * Gib, 20 * Gib));
         var data = new RecordedMount("growing", new("/data", 180 * Gib, 200 * Gib));
-        var forecasts = new DiskForecastCheck(
+        var forecasts = new DiskForecaster(
             _ => new(root.Usage) { Recorded = [root, data] },
             (series, _) => Task.FromResult(CreateSeries(day => series == "flat" ? 19 : 180 - ((14 - day) * gibPerDay)))
         );
@@ -64,7 +64,7 @@ public sealed class DiskForecastTests
             "Filling.",
             []
         );
-        var forecasts = new DiskForecastCheck(_ => null, (_, _) => Task.FromResult(CreateSeries(_ => 1)));
+        var forecasts = new DiskForecaster(_ => null, (_, _) => Task.FromResult(CreateSeries(_ => 1)));
         var stopped = TrackerHarness.CreateGuest(102) with { Status = GuestStatus.Stopped };
 
         Assert.Equal(

@@ -1,9 +1,8 @@
-using Jarvis.Server.Clusters.Queries.Backups;
-using Jarvis.Server.Clusters.Queries.Checks;
+using Jarvis.Server.Backups.Alerts;
+using Jarvis.Server.Backups.Inventory;
 using Jarvis.Server.Clusters.State;
 using Jarvis.Server.Monitoring.Alerts;
 using Jarvis.Server.Monitoring.Detection;
-using Jarvis.Server.Monitoring.Detection.Periodic;
 using Jarvis.Server.Tests.Clusters;
 
 namespace Jarvis.Server.Tests.Monitoring.Detection;
@@ -68,10 +67,10 @@ public sealed class FailedBackupJobTests
             Name = condition.Name,
             Severity = condition.Severity,
             Summary = condition.Summary,
-            Why = condition.Evidence,
+            Facts = condition.Facts,
             RaisedAt = Readings.Start,
         };
-        _tracker = new([alert]);
+        _tracker = new([AlertCondition.From(alert)]);
         AddTask(47, "OK", "101 --storage nfs", 101);
         Assert.Equal(condition.Evidence, Assert.Single(await CheckAsync()).Evidence);
 

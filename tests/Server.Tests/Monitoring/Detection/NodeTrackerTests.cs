@@ -1,6 +1,6 @@
-using Jarvis.Server.Clusters.Queries.Guests;
 using Jarvis.Server.Clusters.State;
 using Jarvis.Server.Monitoring.Alerts;
+using Jarvis.Server.Monitoring.Detection;
 using Jarvis.Server.Tests.Clusters;
 
 namespace Jarvis.Server.Tests.Monitoring.Detection;

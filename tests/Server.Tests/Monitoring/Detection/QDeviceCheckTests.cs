@@ -1,6 +1,6 @@
 using Jarvis.Server.Clusters.Queries;
 using Jarvis.Server.Clusters.Queries.Guests;
-using Jarvis.Server.Monitoring.Alerts;
+using Jarvis.Server.Monitoring.Checks;
 
 namespace Jarvis.Server.Tests.Monitoring.Detection;
 
@@ -31,7 +31,7 @@ public sealed class QDeviceCheckTests
         {
             await lab.AdvanceAsync(CacheExpiry);
             var alert = Assert.Single(await lab.RunRoutineAsync());
-            Assert.Equal(AlertKinds.QDeviceLost, alert.Kind);
+            Assert.Equal(QDeviceCheck.Kind, alert.Kind);
             Assert.Contains($"connected on {node} (corosync-qdevice is", alert.Summary, StringComparison.Ordinal);
         }
 

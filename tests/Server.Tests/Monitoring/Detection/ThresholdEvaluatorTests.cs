@@ -1,8 +1,7 @@
+using Jarvis.Server.Backups.Alerts;
 using Jarvis.Server.Clusters.State;
 using Jarvis.Server.Monitoring.Alerts;
 using Jarvis.Server.Monitoring.Detection;
-using Jarvis.Server.Monitoring.Detection.Periodic;
-using Jarvis.Server.Monitoring.HealthChecks;
 using Jarvis.Server.Tests.Clusters;
 
 namespace Jarvis.Server.Tests.Monitoring.Detection;
@@ -144,13 +143,13 @@ public sealed class ThresholdEvaluatorTests
             );
             Assert.Equal(
                 $"web has not been backed up since {backups[0]:yyyy-MM-dd}.",
-                HealthScan.DescribeMissingBackups("web", backups, now)
+                MissingBackupScan.DescribeMissingBackups("web", backups, now)
             );
         }
 
-        Assert.Equal("web has no backup.", HealthScan.DescribeMissingBackups("web", [], now));
-        Assert.Null(HealthScan.DescribeMissingBackups("web", [now.AddDays(-6)], now));
-        Assert.Null(HealthScan.DescribeMissingBackups("web", [now.AddDays(-15), now.AddDays(-16)], now));
+        Assert.Equal("web has no backup.", MissingBackupScan.DescribeMissingBackups("web", [], now));
+        Assert.Null(MissingBackupScan.DescribeMissingBackups("web", [now.AddDays(-6)], now));
+        Assert.Null(MissingBackupScan.DescribeMissingBackups("web", [now.AddDays(-15), now.AddDays(-16)], now));
     }
 
     [Fact]

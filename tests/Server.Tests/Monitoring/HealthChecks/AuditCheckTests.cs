@@ -1,4 +1,3 @@
-using Jarvis.Server.Clusters.Queries.Audit;
 using Jarvis.Server.Monitoring.HealthChecks;
 using Jarvis.Server.Monitoring.HealthChecks.Audit;
 

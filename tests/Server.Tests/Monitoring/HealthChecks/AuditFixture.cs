@@ -1,7 +1,7 @@
 using System.Text.Json;
 using System.Text.Json.Nodes;
-using Jarvis.Server.Clusters.Queries.Audit;
 using Jarvis.Server.Clusters.State;
+using Jarvis.Server.Monitoring.HealthChecks.Audit;
 
 namespace Jarvis.Server.Tests.Monitoring.HealthChecks;
 

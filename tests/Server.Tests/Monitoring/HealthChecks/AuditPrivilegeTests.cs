@@ -1,5 +1,4 @@
-using Jarvis.Server.Clusters.Queries.Audit;
-using Jarvis.Server.Clusters.Queries.Checks;
+using Jarvis.Server.Monitoring.Checks;
 using Jarvis.Server.Monitoring.HealthChecks.Audit;
 using Jarvis.Server.Tests.Clusters;
 using Jarvis.Server.Tests.Clusters.Registry;

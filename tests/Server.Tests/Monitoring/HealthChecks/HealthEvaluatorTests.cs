@@ -204,7 +204,7 @@ public sealed class HealthEvaluatorTests
     [Fact]
     public void Every_alert_kind_has_a_title() =>
         Assert.All(typeof(AlertKinds).GetFields(), field =>
-            Assert.True(ProblemTitles.Predicates.ContainsKey((string)field.GetRawConstantValue()!), field.Name)
+            Assert.True(AlertCatalog.Kinds.ContainsKey((string)field.GetRawConstantValue()!), field.Name)
         );
 
     [Fact]

@@ -1,3 +1,4 @@
+using Jarvis.Server.Backups.Alerts;
 using Jarvis.Server.Clusters.State;
 using Jarvis.Server.Monitoring.Alerts;
 using Jarvis.Server.Monitoring.Incidents;

@@ -1,3 +1,4 @@
+using Jarvis.Server.Backups.Alerts;
 using Jarvis.Server.Monitoring.Alerts;
 using Jarvis.Server.Monitoring.Remediation;
 using Jarvis.Server.Monitoring.Runbooks;
@@ -41,15 +42,7 @@ public sealed class RetryFailedBackupTests
 
     private static async Task<RemediationPlan> PrepareAsync(CheckHarness lab, int vmid, string storage = "nfs")
     {
-        var context = lab.Get<RunbookResolver>()
-            .CreateContext(
-                "lab1",
-                AlertKinds.BackupFailed,
-                $"guest/{vmid}",
-                null,
-                "incident",
-                [new("storage", storage)]
-            )!;
+        var context = lab.Get<RunbookResolver>().CreateContext("lab1", AlertKinds.BackupFailed, $"guest/{vmid}", null, "incident")! with { Facts = AlertFacts.Write(new FailedBackupFacts(default, null, "job errors", storage)) };
         return await new RetryFailedBackup().PlanAsync(context, CheckHarness.Cancellation);
     }
 

@@ -1,7 +1,7 @@
 using System.Globalization;
 using System.Net;
 using Jarvis.Proxmox.Wire;
-using Jarvis.Server.Operations.Backups;
+using Jarvis.Server.Backups.Actions;
 
 namespace Jarvis.Server.Tests.Operations.Backups;
 

@@ -1,4 +1,4 @@
-using Jarvis.Server.Operations.Backups;
+using Jarvis.Server.Backups.Actions;
 
 namespace Jarvis.Server.Tests.Operations.Backups;
 

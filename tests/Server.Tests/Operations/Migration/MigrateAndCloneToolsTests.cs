@@ -283,7 +283,7 @@ public sealed class MigrateAndCloneToolsTests
         );
         Assert.Contains(plan.GetProperty("warnings").EnumerateArray(), w =>
             w.GetString()!
-                .StartsWith("web (100) will stay on pve1. VM 100 (web) on pve1 is locked", StringComparison.Ordinal)
+                .StartsWith("web (100) will stay on pve1. web (100) on pve1 is locked", StringComparison.Ordinal)
         );
         await rig.RunAsync("evacuate_node", new { node = "pve1" }, confirmed: true);
 

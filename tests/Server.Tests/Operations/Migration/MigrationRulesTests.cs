@@ -128,7 +128,7 @@ public sealed class MigrationRulesTests
             "of memory, and pve2 has"
         );
         Assert.Contains(
-            "Migrate VM 104 (ci) from pve3 to pve1",
+            "Migrate ci (104) from pve3 to pve1",
             await rig.PlanTextAsync("migrate_guest", new { guest = 104, target_node = "pve1" }),
             StringComparison.Ordinal
         );

@@ -15,7 +15,7 @@ public sealed class ReplicatedMigrationTests
             "it is replicated only to pve3"
         );
         Assert.Contains(
-            "Migrate VM 102 (db) from pve2 to pve3",
+            "Migrate db (102) from pve2 to pve3",
             await rig.PlanTextAsync("migrate_guest", new { guest = 102, target_node = "pve3" }),
             StringComparison.Ordinal
         );

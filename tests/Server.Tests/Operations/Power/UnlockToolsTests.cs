@@ -1,6 +1,6 @@
 using System.Net;
 using Jarvis.Proxmox;
-using Jarvis.Server.Operations;
+using Jarvis.Server.Clusters.Actions;
 using Jarvis.Server.Operations.Power;
 using Jarvis.Simulator;
 

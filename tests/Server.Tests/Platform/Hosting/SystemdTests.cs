@@ -1,5 +1,6 @@
 using System.Net;
 using Jarvis.Server.Platform.Hosting;
+using Jarvis.Server.Platform.Workers;
 using Microsoft.Extensions.Hosting.Systemd;
 using Microsoft.Extensions.Logging.Abstractions;
 
@@ -22,7 +23,7 @@ public sealed class SystemdTests
             TimeSpan.FromMinutes(2),
             _ => Task.FromResult(status ?? throw new HttpRequestException("No response.")),
             TimeProvider.System,
-            NullLogger<SystemdWatchdog>.Instance
+            NullLogger<SystemdWatchdog>.Instance, new(TimeProvider.System, NullLogger<WorkerSupervisor>.Instance)
         );
 
         await watchdog.CheckAsync(TestContext.Current.CancellationToken);

@@ -1,9 +1,9 @@
 using System.Security.Cryptography;
 using System.Security.Cryptography.X509Certificates;
-using Jarvis.Server.Assistant.Providers;
 using Jarvis.Server.Clusters.Registry;
 using Jarvis.Server.Hosts.Ssh;
 using Jarvis.Server.Platform.Inputs;
+using Jarvis.Server.Platform.Secrets;
 using Jarvis.Server.Platform.Tls;
 
 namespace Jarvis.Server.Tests.Platform.Inputs;

@@ -2,6 +2,7 @@ using Jarvis.Server.Auth;
 using Jarvis.Server.Cli.Diagnostics;
 using Jarvis.Server.Clusters.History;
 using Jarvis.Server.Platform.Persistence;
+using Jarvis.Server.Platform.Workers;
 using Jarvis.Server.Tests.Cli;
 using Jarvis.Server.Tests.Compatibility;
 using Microsoft.Data.Sqlite;
@@ -100,7 +101,7 @@ public sealed class StorageFailureTests : IDisposable
     {
         var time = new FakeTimeProvider();
         await File.WriteAllTextAsync(_folder.File("history.db"), new string('x', 8192), Cancellation);
-        using var history = new MetricHistory(new(_folder.Path), time, NullLogger<MetricHistory>.Instance);
+        using var history = new MetricHistory(new(_folder.Path), time, NullLogger<MetricHistory>.Instance, new(time, NullLogger<WorkerSupervisor>.Instance));
         await history.StartAsync(Cancellation);
         await history.FlushAsync(Cancellation);
         Assert.False(history.Health.Available);

@@ -5,7 +5,6 @@ using System.Text.Json.Nodes;
 using System.Text.Json.Serialization;
 using Jarvis.Server.Clusters.Hubs;
 using Jarvis.Server.Clusters.State;
-using Jarvis.Server.Composition;
 using Jarvis.Server.Events.Hubs;
 using Jarvis.Server.Platform.Realtime;
 using MessagePack;

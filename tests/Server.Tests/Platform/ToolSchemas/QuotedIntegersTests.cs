@@ -1,5 +1,5 @@
 using System.Text;
-using Jarvis.Server.Platform.ToolSchemas;
+using Jarvis.Server.Platform.Tools;
 
 namespace Jarvis.Server.Tests.Platform.ToolSchemas;
 

@@ -78,8 +78,8 @@ internal static partial class DiagnosisQuery
         {
             ["target"] = intent.Target switch
             {
-                { Guest: { } guest } => string.Create(CultureInfo.InvariantCulture, $"guest/{guest.Vmid}"),
-                { Node: { } node } => $"node/{node.Name}",
+                { Guest: { } guest } => guest.Ref,
+                { Node: { } node } => node.Ref,
                 _ => "cluster",
             },
             ["symptom"] = symptom,

@@ -49,9 +49,9 @@ internal sealed class NameUsage(Intent.ToolCalls calls, Utterance message, HomeE
             name.Tag,
             name.Pool,
             name.Guest is null ? null : $"{name.Guest.Vmid}",
-            name.Guest is null ? null : $"guest/{name.Guest.Vmid}",
-            name.Node is null ? null : $"node/{name.Node.Name}",
-            name.Storage is null ? null : $"storage/{name.Storage.Id}",
+            name.Guest is null ? null : ResourceRef.Guest(name.Guest.Vmid),
+            name.Node is null ? null : ResourceRef.Node(name.Node.Name),
+            name.Storage is null ? null : ResourceRef.Storage(name.Storage.Id),
         ];
         if (references.OfType<string>().Any(r => _values.Contains(r) || calls.Focus.UsedNames.Contains(r)))
         {

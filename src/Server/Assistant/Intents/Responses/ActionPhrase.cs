@@ -33,7 +33,7 @@ internal sealed record ActionPhrase(string Verb, string Rest)
     /// <param name="showCurrentValues">Whether a settings change also names the values of <paramref name="target"/>.</param>
     public static ActionPhrase? Create(ToolCallRequest call, GuestView? target = null, bool showCurrentValues = false)
     {
-        var guest = target is null ? GetArgument("guest") : $"{target.Name} ({target.Vmid})";
+        var guest = target is null ? GetArgument("guest") : ResourceRef.FormatGuest(target.Name, target.Vmid);
         var name = GetArgument("name");
         var node = GetArgument("node");
         return call.Tool switch

@@ -2,7 +2,7 @@ using System.Globalization;
 using System.Text.Json;
 using Jarvis.Safety;
 using Jarvis.Server.Assistant.Loop;
-using Jarvis.Server.Clusters.Queries.Checks;
+using Jarvis.Server.Clusters.Queries.Hardware;
 using Jarvis.Server.Platform.Formatting;
 
 namespace Jarvis.Server.Assistant.Intents.Responses;

@@ -95,7 +95,7 @@ internal sealed class UncheckedItems(TimeProvider clock)
     {
         foreach (var node in snapshot.View.Nodes)
         {
-            var target = $"node/{node.Name}";
+            var target = node.Ref;
             if (node.Status is NodeStatus.Online)
             {
                 _items.GetOrCreateValue(cluster).TryRemove((target, NodeChecks), out _);
@@ -109,14 +109,13 @@ internal sealed class UncheckedItems(TimeProvider clock)
     }
 
     private static bool IsChecked(ClusterSnapshot snapshot, string target, string check) =>
-        target.Split('/', 2) switch
+        ResourceRef.Parse(target) switch
         {
-            ["node", var name] when check == NodeChecks => snapshot.Node(name) is { Missing: false },
-            ["node", var name] => snapshot.Node(name) is { Status: NodeStatus.Online, Missing: false },
-            ["storage", var id] => snapshot.Storage(id) is { Missing: false } storage
+            { NodeName: { } name } when check == NodeChecks => snapshot.Node(name) is { Missing: false },
+            { NodeName: { } name } => snapshot.Node(name) is { Status: NodeStatus.Online, Missing: false },
+            { StorageId: { } id } => snapshot.Storage(id) is { Missing: false } storage
                 && (check == OrphanedDisks || storage.Content.Contains("backup")),
-            ["guest", var id] => int.TryParse(id, out var vmid)
-                && snapshot.Guest(vmid) is { Status: GuestStatus.Running },
+            { Vmid: { } vmid } => snapshot.Guest(vmid) is { Status: GuestStatus.Running },
             _ => true,
         };
 }

@@ -3,6 +3,7 @@ using System.Security.Claims;
 using System.Text.Json;
 using Jarvis.Proxmox.Wire;
 using Jarvis.Server.Clusters.State;
+using Jarvis.Server.Platform.Callers;
 using Jarvis.Server.Platform.Http;
 using Microsoft.AspNetCore.Http.HttpResults;
 
@@ -22,13 +23,13 @@ internal static class GuestDetailApi
             .WithTags("Cluster")
             .RequireAuthorization("viewer")
             .ProducesProblem(404);
-        api.MapGet("/guest-addresses", GetAddressesAsync)
+        api.MapGet("/guest-addresses", GetAddressesAsync).AllowScoped()
             .ProducesProblem(400)
             .WithSummary("The cached IP addresses of running guests. Repeat the request while some are pending.");
-        api.MapGet("/guests/{vmid:int}/system", GetSystemAsync)
+        api.MapGet("/guests/{vmid:int}/system", GetSystemAsync).AllowScoped()
             .ProducesProblem(409)
             .WithSummary("A guest's IP addresses and file systems.");
-        api.MapGet("/guests/{vmid:int}/pending", GetPendingAsync)
+        api.MapGet("/guests/{vmid:int}/pending", GetPendingAsync).AllowScoped()
             .ProducesProblem(403)
             .ProducesProblem(409)
             .ProducesProblem(502)

@@ -141,7 +141,7 @@ internal sealed class GuestFileSystems(LookupService lookupService, UncheckedIte
 
     private async Task<Entry> ReadAsync(LiveCluster cluster, GuestView guest, CancellationToken cancellationToken)
     {
-        var target = $"guest/{guest.Vmid}";
+        var target = guest.Ref;
         var result = await lookupService.RunInBackgroundAsync(
             cluster,
             () =>

@@ -1,6 +1,6 @@
 using System.Text.RegularExpressions;
-using Jarvis.Server.Clusters.Queries.Checks;
-using Jarvis.Server.Clusters.Queries.Faults;
+using Jarvis.Server.Clusters.Queries.Hardware;
+using Jarvis.Server.Investigation.Diagnosis.Facts;
 
 namespace Jarvis.Server.Investigation.Diagnosis.Rules;
 

@@ -1,5 +1,5 @@
 using System.Globalization;
-using Jarvis.Server.Clusters.Queries.Faults;
+using Jarvis.Server.Investigation.Diagnosis.Facts;
 
 namespace Jarvis.Server.Investigation.Diagnosis.Rules;
 

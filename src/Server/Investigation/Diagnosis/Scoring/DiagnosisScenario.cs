@@ -1,4 +1,4 @@
-using Jarvis.Server.Clusters.Queries.Faults;
+using Jarvis.Server.Investigation.Diagnosis.Facts;
 
 namespace Jarvis.Server.Investigation.Diagnosis.Scoring;
 

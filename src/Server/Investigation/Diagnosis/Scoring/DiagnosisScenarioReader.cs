@@ -2,8 +2,9 @@ using System.Globalization;
 using System.Text.Json;
 using System.Text.Json.Nodes;
 using System.Text.Json.Serialization;
-using Jarvis.Server.Clusters.Queries.Faults;
+using Jarvis.Server.Clusters.State;
 using Jarvis.Server.Investigation.Changes;
+using Jarvis.Server.Investigation.Diagnosis.Facts;
 using YamlDotNet.Core;
 using YamlDotNet.RepresentationModel;
 
@@ -91,13 +92,12 @@ internal static class DiagnosisScenarioReader
             Storages = scenario.Storages,
             Tasks = [.. scenario.Tasks.Select(ToFacts)],
         };
-        var exists = scenario.Target.Split('/') switch
-        {
-            ["cluster"] => true,
-            ["guest", var vmid] => facts.Guests.Any(guest => $"{guest.Vmid}" == vmid),
-            ["node", var node] => facts.Nodes.Any(n => n.Name == node),
-            ["storage", .., var name] => facts.Storages.Any(storage => storage.Name == name),
-            _ => false,
+        var exists = ResourceRef.Parse(scenario.Target) switch {
+{ Kind: ResourceKind.Cluster } => true,
+{ Vmid: { } vmid } => facts.Guests.Any(guest => guest.Vmid == vmid),
+{ NodeName: { } node } => facts.Nodes.Any(n => n.Name == node),
+{ StorageParts.Name: { } name } => facts.Storages.Any(storage => storage.Name == name),
+_ => false,
         };
         if (!exists)
         {
@@ -154,11 +154,10 @@ internal static class DiagnosisScenarioReader
             User = change.User,
             Settings = ParseDiff(change.Diff),
         };
-        return change.Target.Split('/') switch
-        {
-            ["guest", var vmid] => entry with { Vmid = int.Parse(vmid, CultureInfo.InvariantCulture) },
-            ["node", var node] => entry with { Node = node },
-            ["storage", .., var storage] => entry with { Storage = storage },
+        return ResourceRef.Parse(change.Target) switch {
+{ Vmid: { } vmid } => entry with { Vmid = vmid },
+{ NodeName: { } node } => entry with { Node = node },
+{ StorageParts.Name: { } storage } => entry with { Storage = storage },
             _ => throw new FormatException($"unknown target of a change '{change.Target}'."),
         };
     }

@@ -1,15 +1,14 @@
-using Jarvis.Server.Clusters.Queries.Audit;
 using Jarvis.Server.Monitoring.Alerts;
 using static Jarvis.Server.Monitoring.HealthChecks.Audit.AuditCheck;
 
 namespace Jarvis.Server.Monitoring.HealthChecks.Audit;
 
 /// <summary>Checks of Proxmox's users, API tokens and firewall.</summary>
-internal static class AccessChecks
+internal sealed class AccessChecks : IAuditCheckSet
 {
     private const string Root = "root@pam";
 
-    public static IReadOnlyList<AuditCheck> All =>
+    public IReadOnlyList<AuditCheck> All =>
         [
             ForCluster("root-no-tfa", c => FindWithoutSecondFactor(c, user => GetId(user) == Root)),
             ForCluster("admin-no-tfa", c => FindWithoutSecondFactor(c, user => IsLocalAdministrator(c, user))),

@@ -1,7 +1,7 @@
-using Jarvis.Server.Clusters.Queries.Audit;
 using Jarvis.Server.Clusters.State;
 using Jarvis.Server.Monitoring.Alerts;
 using Jarvis.Server.Platform.Formatting;
+using Jarvis.Server.Platform.Hosting;
 
 namespace Jarvis.Server.Monitoring.HealthChecks.Audit;
 
@@ -11,28 +11,24 @@ namespace Jarvis.Server.Monitoring.HealthChecks.Audit;
 /// <param name="Evidence">The settings that caused the finding.</param>
 internal sealed record AuditResult(string Target, string? Subject, IReadOnlyList<Evidence> Evidence);
 
+/// <summary>A feature's checks of the configuration. Every implementation is found by type.</summary>
+internal interface IAuditCheckSet
+{
+    IReadOnlyList<AuditCheck> All { get; }
+}
+
 /// <summary>A check of the configuration. It returns no result for a target whose data could not be read.</summary>
 internal sealed record AuditCheck(string Kind, Func<AuditFacts, IEnumerable<AuditResult>> Run)
 {
-    private const string ClusterTarget = "cluster";
 
-    public static IReadOnlyList<AuditCheck> All { get; } =
-    [
-        .. BackupChecks.All,
-        .. ClusterChecks.All,
-        .. AccessChecks.All,
-        .. NodeChecks.All,
-        .. StorageChecks.All,
-        .. GuestChecks.All,
-        .. VmChecks.All,
-    ];
+    public static IReadOnlyList<AuditCheck> All { get; } = [.. ServerTypes.CreateAll<IAuditCheckSet>().OrderBy(set => set.GetType().FullName, StringComparer.Ordinal).SelectMany(set => set.All)];
 
     public static AuditCheck ForCluster(string kind, Func<AuditContext, IEnumerable<Evidence>> find) =>
-        new(kind, facts => Evaluate(new(facts), ClusterTarget, null, find));
+        new(kind, facts => Evaluate(new(facts), ResourceRef.Cluster, null, find));
 
     public static AuditCheck ForNodes(string kind, Func<AuditContext, IEnumerable<Evidence>> find) =>
         new(kind, facts =>
-            facts.Nodes.SelectMany(node => Evaluate(new(facts, node.Name), $"node/{node.Name}", node.Name, find))
+            facts.Nodes.SelectMany(node => Evaluate(new(facts, node.Name), node.Ref, node.Name, find))
         );
 
     /// <summary>Creates a check with one finding per guest. Guests that are not of <paramref name="type"/> pass.</summary>
@@ -68,7 +64,7 @@ internal sealed record AuditCheck(string Kind, Func<AuditFacts, IEnumerable<Audi
                 )),
         ];
         var isUnknown = guests.Count == 0 && results.Count < guestCount;
-        return isUnknown ? [] : [new(ClusterTarget, Plural.Format(guests.Count, "guest"), guests)];
+        return isUnknown ? [] : [new(ResourceRef.Cluster, Plural.Format(guests.Count, "guest"), guests)];
     }
 
     private static List<AuditResult> Evaluate(

@@ -1,5 +1,4 @@
 using System.Globalization;
-using Jarvis.Server.Clusters.Queries.Audit;
 using Jarvis.Server.Clusters.State;
 
 namespace Jarvis.Server.Monitoring.HealthChecks.Audit;
@@ -18,7 +17,7 @@ internal sealed class AuditContext(AuditFacts facts, string node = "")
     public bool IsIncomplete { get; private set; }
 
     public static string Describe(GuestView guest) =>
-        string.Create(CultureInfo.InvariantCulture, $"{guest.Name} ({guest.Vmid})");
+        guest.DisplayName;
 
     public ApiValue Read(AuditSource source, string name = "") => Read(source.GetKey(node, name));
 

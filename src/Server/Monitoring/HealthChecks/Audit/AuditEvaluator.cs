@@ -1,5 +1,4 @@
 using Jarvis.Safety;
-using Jarvis.Server.Clusters.Queries.Audit;
 using Jarvis.Server.Monitoring.Alerts;
 
 namespace Jarvis.Server.Monitoring.HealthChecks.Audit;

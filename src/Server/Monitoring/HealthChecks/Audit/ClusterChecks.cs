@@ -1,14 +1,13 @@
 using System.Text.RegularExpressions;
-using Jarvis.Server.Clusters.Queries.Audit;
 using Jarvis.Server.Monitoring.Alerts;
 using static Jarvis.Server.Monitoring.HealthChecks.Audit.AuditCheck;
 
 namespace Jarvis.Server.Monitoring.HealthChecks.Audit;
 
 /// <summary>Checks of quorum, HA, replication and settings that all nodes should share.</summary>
-internal static partial class ClusterChecks
+internal sealed partial class ClusterChecks : IAuditCheckSet
 {
-    public static IReadOnlyList<AuditCheck> All =>
+    public IReadOnlyList<AuditCheck> All =>
         [
             ForCluster("quorum-two-nodes", c =>
                 When(c.List(AuditSource.Members).Count == 2 && !HasQDevice(c), "QDevice", "none")

@@ -1,4 +1,3 @@
-using Jarvis.Server.Clusters.Queries.Audit;
 using Jarvis.Server.Clusters.State;
 using Jarvis.Server.Monitoring.Alerts;
 using static Jarvis.Server.Monitoring.HealthChecks.Audit.AuditCheck;
@@ -6,12 +5,12 @@ using static Jarvis.Server.Monitoring.HealthChecks.Audit.AuditCheck;
 namespace Jarvis.Server.Monitoring.HealthChecks.Audit;
 
 /// <summary>Checks that apply to all guests, or to containers.</summary>
-internal static class GuestChecks
+internal sealed class GuestChecks : IAuditCheckSet
 {
     /// <summary>A guest that was started more recently may be running only for a test or an installation.</summary>
     private static readonly TimeSpan MinPermanentUptime = TimeSpan.FromDays(1);
 
-    public static IReadOnlyList<AuditCheck> All =>
+    public IReadOnlyList<AuditCheck> All =>
         [
             ForGuests("guest-missing-storage", null, (c, g) =>
                 from drive in g.Drives

@@ -1,5 +1,4 @@
 using System.Text.RegularExpressions;
-using Jarvis.Server.Clusters.Queries.Audit;
 using Jarvis.Server.Clusters.State;
 
 namespace Jarvis.Server.Monitoring.HealthChecks.Audit;

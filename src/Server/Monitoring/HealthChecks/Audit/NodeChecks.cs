@@ -1,6 +1,5 @@
 using System.Globalization;
 using System.Text.RegularExpressions;
-using Jarvis.Server.Clusters.Queries.Audit;
 using Jarvis.Server.Clusters.State;
 using Jarvis.Server.Monitoring.Alerts;
 using static Jarvis.Server.Monitoring.HealthChecks.Audit.AuditCheck;
@@ -8,7 +7,7 @@ using static Jarvis.Server.Monitoring.HealthChecks.Audit.AuditCheck;
 namespace Jarvis.Server.Monitoring.HealthChecks.Audit;
 
 /// <summary>Checks of a node's packages, services, resources and network.</summary>
-internal static partial class NodeChecks
+internal sealed partial class NodeChecks : IAuditCheckSet
 {
     private const double Gib = 1L << 30;
     private const double MinRootSpace = 5 * Gib;
@@ -17,7 +16,7 @@ internal static partial class NodeChecks
     private const int MinRsaBits = 2048;
     private static readonly DateTimeOffset EndOfVersion8 = new(2026, 9, 1, 0, 0, 0, TimeSpan.Zero);
 
-    public static IReadOnlyList<AuditCheck> All =>
+    public IReadOnlyList<AuditCheck> All =>
         [
             ForNodes("repository-needs-subscription", c =>
                 When(HasRepository(c, "enterprise") && GetSubscription(c) is "notfound", "subscription", "none")

@@ -1,20 +1,19 @@
 using System.Globalization;
 using System.Text.RegularExpressions;
-using Jarvis.Server.Clusters.Queries.Audit;
 using Jarvis.Server.Monitoring.Alerts;
 using static Jarvis.Server.Monitoring.HealthChecks.Audit.AuditCheck;
 
 namespace Jarvis.Server.Monitoring.HealthChecks.Audit;
 
 /// <summary>Checks of storages, ZFS pools, thin pools and Ceph pools.</summary>
-internal static partial class StorageChecks
+internal sealed partial class StorageChecks : IAuditCheckSet
 {
     private const double MaxUsage = 0.8;
 
     /// <summary>Two missed runs of Debian's monthly scrub.</summary>
     private static readonly TimeSpan MaxScrubAge = TimeSpan.FromDays(70);
 
-    public static IReadOnlyList<AuditCheck> All =>
+    public IReadOnlyList<AuditCheck> All =>
         [
             ForCluster("storage-unguarded-mount", c =>
                 from storage in GetEnabled(c, "dir")

@@ -1,5 +1,4 @@
 using System.Globalization;
-using Jarvis.Server.Clusters.Queries.Audit;
 using Jarvis.Server.Clusters.State;
 using Jarvis.Server.Monitoring.Alerts;
 using static Jarvis.Server.Monitoring.HealthChecks.Audit.AuditCheck;
@@ -7,12 +6,12 @@ using static Jarvis.Server.Monitoring.HealthChecks.Audit.AuditCheck;
 namespace Jarvis.Server.Monitoring.HealthChecks.Audit;
 
 /// <summary>Checks of a VM's virtual hardware.</summary>
-internal static class VmChecks
+internal sealed class VmChecks : IAuditCheckSet
 {
     /// <summary>How long a new VM may need its installation image.</summary>
     private static readonly TimeSpan InstallationPeriod = TimeSpan.FromDays(7);
 
-    public static IReadOnlyList<AuditCheck> All =>
+    public IReadOnlyList<AuditCheck> All =>
         [
             ForVms("vm-unsafe-cache", vm =>
                 vm.Disks.Where(d => d.Options.GetOption("cache") is "unsafe")

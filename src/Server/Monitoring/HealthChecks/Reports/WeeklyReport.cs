@@ -1,5 +1,5 @@
-using Jarvis.Server.Clusters.Queries.Audit;
 using Jarvis.Server.Monitoring.Alerts;
+using Jarvis.Server.Monitoring.HealthChecks.Audit;
 
 namespace Jarvis.Server.Monitoring.HealthChecks.Reports;
 

@@ -146,7 +146,7 @@ internal sealed class CustomRunbook(
         var placeholders = Placeholders.FromContext(context);
         if (placeholders.FindMissing(step.Args).Any())
         {
-            return new RemediationPlan.Blocked($"{TargetText.FormatCapitalized(context.Target)} is no longer listed.");
+            return new RemediationPlan.Blocked($"{context.Resource.DescribeCapitalized()} is no longer listed.");
         }
 
         var position = StepCount > 1 ? $"step {StepNumber} of {StepCount} of {Name}" : Name;

@@ -79,7 +79,7 @@ internal sealed class RunbookDraftService(
     private bool NeedsRunbook(Incident incident) =>
         RunbookSchema.TriggerKinds.Contains(incident.Kind)
         && incident.Attempts is not [.., { Outcome: RemediationAttempt.Completed }]
-        && runbookResolver.CreateContext(incident, []) is { } context
+        && runbookResolver.CreateContext(incident) is { } context
         && !registry.Runbooks.Any(runbook => runbook.AppliesTo(context));
 
     /// <summary>A change from the dashboard, the REST API or a user's chat.</summary>

@@ -3,6 +3,7 @@ using System.Text.Encodings.Web;
 using System.Text.Json;
 using System.Text.Json.Nodes;
 using Jarvis.Safety;
+using Jarvis.Server.Clusters.State;
 using Jarvis.Server.Monitoring.Incidents;
 
 namespace Jarvis.Server.Monitoring.Runbooks.Custom;
@@ -26,7 +27,7 @@ internal static class RunbookDraftWriter
             return false;
         }
 
-        if (incident.Target.Split('/', 2) is not ["guest", var vmid])
+        if (ResourceRef.Parse(incident.Target) is not { Kind: ResourceKind.Guest, Id: var vmid })
         {
             return true;
         }

@@ -29,7 +29,7 @@ internal sealed class RunbookPreviewService(
         var runbook = registry.Create(definition, time.GetUtcNow());
         var recent = await incidents.Entries.ListAsync(null, null, null, MaxIncidents, cancellationToken);
         var matching = recent
-            .Select(incident => (Incident: incident, Context: runbookResolver.CreateContext(incident, [])))
+            .Select(incident => (Incident: incident, Context: runbookResolver.CreateContext(incident)))
             .Where(match => match.Context is not null && runbook.AppliesTo(match.Context))
             .ToList();
         List<RunbookPreviewMatch> matches = [];

@@ -14,11 +14,7 @@ internal static class RunbookSchema
     /// <summary>All alert kinds, except those during which the guardrails block every fix.</summary>
     public static IReadOnlyList<string> TriggerKinds { get; } =
     [
-        .. typeof(AlertKinds)
-            .GetFields()
-            .Where(constant => constant.IsLiteral)
-            .Select(constant => constant.GetRawConstantValue())
-            .OfType<string>()
+        .. AlertCatalog.Kinds.Keys
             .Except([AlertKinds.GuestFlapping, AlertKinds.QuorumLost, AlertKinds.ClusterUnreachable])
             .Order(StringComparer.Ordinal),
     ];

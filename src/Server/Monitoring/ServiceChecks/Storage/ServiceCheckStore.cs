@@ -33,15 +33,17 @@ internal sealed class ServiceCheckStore(AppDb db)
 
     /// <summary>Deletes checks with their history.</summary>
     public Task DeleteAsync(List<string> ids, CancellationToken cancellationToken) =>
-        db.WriteAsync(
-            context =>
-            {
-                context.Set<ServiceCheckEntity>().Where(e => ids.Contains(e.Id)).ExecuteDelete();
-                context.Set<ServiceCheckHourEntity>().Where(e => ids.Contains(e.CheckId)).ExecuteDelete();
-                context.Set<ServiceCheckChangeEntity>().Where(e => ids.Contains(e.CheckId)).ExecuteDelete();
-            },
-            cancellationToken
-        );
+        db.WriteAsync(context => Delete(context, ids), cancellationToken);
+
+    public static void DeleteCluster(AppDbContext context, string key) =>
+        Delete(context, [.. context.Set<ServiceCheckEntity>().Where(e => e.Cluster == key).Select(e => e.Id)]);
+
+    private static void Delete(AppDbContext context, List<string> ids)
+    {
+        context.Set<ServiceCheckEntity>().Where(e => ids.Contains(e.Id)).ExecuteDelete();
+        context.Set<ServiceCheckHourEntity>().Where(e => ids.Contains(e.CheckId)).ExecuteDelete();
+        context.Set<ServiceCheckChangeEntity>().Where(e => ids.Contains(e.CheckId)).ExecuteDelete();
+    }
 
     private static ServiceCheck ToCheck(ServiceCheckEntity row) =>
         new(

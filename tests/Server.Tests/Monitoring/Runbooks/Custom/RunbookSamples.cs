@@ -5,7 +5,7 @@ using Jarvis.Server.Monitoring.Alerts;
 using Jarvis.Server.Monitoring.Incidents;
 using Jarvis.Server.Monitoring.Runbooks;
 using Jarvis.Server.Monitoring.Runbooks.Custom;
-using Jarvis.Server.Operations;
+using Jarvis.Server.Platform.Tools;
 
 namespace Jarvis.Server.Tests.Monitoring.Runbooks.Custom;
 

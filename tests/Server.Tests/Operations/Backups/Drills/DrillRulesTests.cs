@@ -1,7 +1,6 @@
 using System.Reflection;
 using Jarvis.Proxmox;
 using Jarvis.Server.Backups.Drills;
-using Jarvis.Server.Operations.Backups.Drills;
 
 namespace Jarvis.Server.Tests.Operations.Backups.Drills;
 

@@ -135,7 +135,7 @@ internal sealed class EventMatcher(QueryContext context)
     {
         if (context.Guest is { } guest)
         {
-            arguments["target"] = $"guest/{guest.Guest!.Vmid}";
+            arguments["target"] = ResourceRef.Guest(guest.Guest!.Vmid).ToString();
         }
         else if (context.Node is { } node)
         {

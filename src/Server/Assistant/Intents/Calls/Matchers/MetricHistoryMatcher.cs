@@ -1,5 +1,6 @@
 using System.Text.Json.Nodes;
 using Jarvis.Server.Assistant.Intents.Parsing;
+using Jarvis.Server.Clusters.State;
 
 namespace Jarvis.Server.Assistant.Intents.Calls.Matchers;
 
@@ -98,10 +99,10 @@ internal sealed class MetricHistoryMatcher(QueryContext context)
     {
         if (subject.Guest is { } guest)
         {
-            return $"guest/{guest.Vmid}";
+            return guest.Ref.ToString();
         }
 
-        return subject.Node is { } node ? $"node/{node.Name}" : $"storage/{subject.Storage!.Id}";
+        return subject.Node is { } node ? node.Ref.ToString() : ResourceRef.Storage(subject.Storage!.Id).ToString();
     }
 
     private Intent.ToolCalls? ForecastOnEachNode(Mention storage)
@@ -120,7 +121,7 @@ internal sealed class MetricHistoryMatcher(QueryContext context)
                     },
                     new()
                     {
-                        ["target"] = $"storage/{s.Id}",
+                        ["target"] = s.Ref.ToString(),
                         ["metric"] = "disk",
                         ["range"] = "month",
                     }

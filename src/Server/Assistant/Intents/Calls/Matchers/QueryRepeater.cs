@@ -1,5 +1,6 @@
 using System.Text.Json.Nodes;
 using Jarvis.Server.Assistant.Intents.Parsing;
+using Jarvis.Server.Clusters.State;
 
 namespace Jarvis.Server.Assistant.Intents.Calls.Matchers;
 
@@ -29,7 +30,7 @@ internal sealed class QueryRepeater(QueryContext context)
                 }
                 else if (arguments.ContainsKey("target"))
                 {
-                    SetArgument("target", $"guest/{guest.Vmid}");
+                    SetArgument("target", guest.Ref.ToString());
                 }
                 else
                 {
@@ -38,9 +39,9 @@ internal sealed class QueryRepeater(QueryContext context)
             }
             else if (mention?.Node is { } node)
             {
-                if (arguments["target"]?.ToString().StartsWith("node/", StringComparison.Ordinal) is true)
+                if (ResourceRef.Parse(arguments["target"]?.ToString()).Kind is ResourceKind.Node)
                 {
-                    SetArgument("target", $"node/{node.Name}");
+                    SetArgument("target", node.Ref.ToString());
                 }
                 else if (arguments.ContainsKey("node") && !arguments.ContainsKey("guest"))
                 {

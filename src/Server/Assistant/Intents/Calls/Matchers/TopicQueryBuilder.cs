@@ -1,4 +1,5 @@
 using Jarvis.Server.Assistant.Intents.Parsing;
+using Jarvis.Server.Clusters.State;
 
 namespace Jarvis.Server.Assistant.Intents.Calls.Matchers;
 
@@ -46,7 +47,7 @@ internal sealed class TopicQueryBuilder(QueryContext context)
                     "get_events",
                     topic,
                     subject,
-                    new() { ["target"] = $"guest/{subject.Guest.Vmid}" }
+                    new() { ["target"] = ResourceRef.Guest(subject.Guest.Vmid).ToString() }
                 ),
                 Topic.Slow => BuildSlowGuestQuery(subject),
                 Topic.Memory

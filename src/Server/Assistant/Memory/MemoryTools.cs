@@ -1,0 +1,158 @@
+using System.ComponentModel;
+using System.ComponentModel.DataAnnotations;
+using Jarvis.Safety;
+using Jarvis.Server.Clusters.State;
+using Jarvis.Server.Platform.Tools;
+
+namespace Jarvis.Server.Assistant.Memory;
+
+/// <summary>
+/// Tools for the long-term memory of the calling user. They cannot reach the memories of other users.
+/// </summary>
+internal sealed class MemoryTools(
+    MemoryStore memoryStore,
+    MemorySearch memorySearch,
+    EmbeddingService embeddings,
+    LiveClusters clusters,
+    TimeProvider clock
+)
+{
+    private const int MaxResults = 10;
+
+    [Tool(Tier.Yellow, Outside = false, Scope = ScopeAccess.AnyScope, Plan = nameof(PlanRemember)), ClusterWide]
+    [Description(
+        "Remembers a fact or preference of the user, as one plain sentence. "
+            + "Anything the user did not say themselves becomes a proposal for them to accept. "
+            + "Never for passwords, keys or tokens."
+    )]
+    public async Task<RememberResult> RememberAsync(
+        [Length(1, MemoryStore.MaxTextLength)] string text,
+        ToolRun run,
+        [Description("semantic: permanent; episodic: an event, kept for a month")]
+            StorableMemoryTier tier = StorableMemoryTier.Semantic,
+        CancellationToken cancellationToken = default
+    )
+    {
+        var isFromUser =
+            run.Caller is Caller.Operator || run.Caller is Caller.Model && IsVerbatimIn(run.Turn.Said, text);
+        var source = run.Caller switch
+        {
+            _ when isFromUser => "You said so",
+            Caller.Model => "Gathered from a conversation",
+            _ => $"Written by {run.Caller.Actor}",
+        };
+        var entry = await memoryStore.AddAsync(
+            new(
+                GetUser(run),
+                tier is StorableMemoryTier.Episodic ? MemoryTier.Episodic : MemoryTier.Semantic,
+                text,
+                source
+            )
+            {
+                // An API client's text may come from anywhere, and a model's from anything that it has read.
+                Confidence = isFromUser ? 1 : 0.6,
+                Proposed = !isFromUser,
+                Tainted = !isFromUser && (run.Turn.Tainted || run.Caller is not Caller.Model),
+            },
+            cancellationToken
+        );
+        return new(entry.Id, entry.Proposed, entry.ExpiresAt);
+    }
+
+    [
+        Tool(Tier.Green, Outside = true, Scope = ScopeAccess.AnyScope),
+        Description(
+            "Searches what is remembered about the user: facts, preferences, past actions and "
+                + "conversations. Best match first, with date and ID. Search for 'everything' to list the newest."
+        )
+    ]
+    public async Task<Rows<MemoryRow>> RecallAsync(
+        [Length(1, 500)] string query,
+        ToolRun run,
+        CancellationToken cancellationToken = default
+    )
+    {
+        if (query is "everything")
+        {
+            return ToRows(await memoryStore.ListAsync(GetUser(run), null, MaxResults, cancellationToken));
+        }
+
+        var names = clusters
+            .All.SelectMany(c =>
+                c.Current.View.Guests.Select(g => g.Name).Concat(c.Current.View.Nodes.Select(n => n.Name))
+            )
+            .Where(n => query.Contains(n, StringComparison.OrdinalIgnoreCase))
+            .ToHashSet(StringComparer.OrdinalIgnoreCase);
+        var matches = await memorySearch.FindAsync(GetUser(run), query, names, MaxResults, cancellationToken);
+        var rows = ToRows(matches.Where(f => f.IsRelevant).Select(f => f.Memory));
+        return embeddings.IsServerFailing
+            ? rows with
+            {
+                Unread = [new("the embedding server", "It is unavailable, so only keywords were searched.")],
+            }
+            : rows;
+    }
+
+    [Tool(Tier.Yellow, Outside = false, Scope = ScopeAccess.AnyScope, Plan = nameof(PlanForget)), ClusterWide]
+    [Description("Forgets the memory with an ID from recall. With undo, restores it within a day.")]
+    public async Task<ForgetResult> ForgetAsync(
+        [Range(1, long.MaxValue)] long id,
+        ToolRun run,
+        bool undo = false,
+        CancellationToken cancellationToken = default
+    )
+    {
+        var succeeded = undo
+            ? await memoryStore.RestoreAsync(GetUser(run), id, cancellationToken)
+            : await memoryStore.ForgetAsync(GetUser(run), id, cancellationToken);
+        if (!succeeded)
+        {
+            throw new ReadFailedException(
+                undo ? $"No memory with the ID {id} was deleted within the last day." : $"No memory has the ID {id}."
+            );
+        }
+
+        return new(id, undo ? null : clock.GetUtcNow() + MemoryStore.RestoreWindow);
+    }
+
+    private static Plan PlanRemember(string text) =>
+        new() { Summary = $"Remember: {text}", Undo = "delete the memory" };
+
+    private static Plan PlanForget(long id, bool undo) =>
+        new()
+        {
+            Summary = undo ? $"Restore memory {id}." : $"Forget memory {id}.",
+            Undo = undo ? "delete the memory again" : "restore the memory within a day",
+        };
+
+    private static Rows<MemoryRow> ToRows(IEnumerable<MemoryEntry> entries) =>
+        new(
+            [
+                .. entries
+                    .Where(m => !m.Proposed)
+                    .Select(m => new MemoryRow(m.Id, m.Text, m.At, m.Tier.ToString().ToLowerInvariant(), m.Source)),
+            ],
+            0,
+            []
+        );
+
+    private static string GetUser(ToolRun run) =>
+        run.Caller.Person ?? throw new ReadFailedException("Only user accounts have memories.");
+
+    // Text that appears verbatim in the user's message is trusted, even if untrusted text was read earlier.
+    private static bool IsVerbatimIn(string? message, string text) =>
+        message?.Contains(text.Trim().TrimEnd('.'), StringComparison.OrdinalIgnoreCase) is true;
+}
+
+public enum StorableMemoryTier
+{
+    Semantic,
+    Episodic,
+}
+
+/// <summary>The stored memory. If <c>Proposed</c> is set, the user still has to accept it.</summary>
+public sealed record RememberResult(long Id, bool Proposed, DateTimeOffset? ExpiresAt);
+
+public sealed record MemoryRow(long Id, string Text, DateTimeOffset At, string Tier, string Source);
+
+public sealed record ForgetResult(long Id, DateTimeOffset? UndoUntil);

@@ -1,0 +1,57 @@
+using System.ComponentModel;
+using System.ComponentModel.DataAnnotations;
+using Jarvis.Safety;
+using Jarvis.Server.Cameras;
+using Jarvis.Server.Cameras.Streaming;
+using Jarvis.Server.Platform.Tools;
+
+namespace Jarvis.Server.Assistant.Models;
+
+/// <summary>The tool that shows a camera image to a vision model.</summary>
+internal sealed class CameraAnalysisTools(CameraQueryService queryService, CameraMediaEndpoints media, CameraImageStore pictures, CameraSettingsStore store, ImageAnalyzer reader, TimeProvider clock)
+{
+    [Tool(Tier.Yellow, Outside = true, TimeoutSeconds = 200, Plan = nameof(PlanAnalyzeCameraSnapshot)), ClusterWide]
+    [Description(
+        "Asks a vision model a question about a camera's current image. "
+            + "Models outside the local network see only cameras that an administrator has allowed."
+    )]
+    public async Task<SnapshotAnalysis> AnalyzeCameraSnapshotAsync(
+        [Length(1, 64), Description(CameraTools.CameraDescription)] string camera,
+        ToolRun run,
+        [Length(1, 300)] string question = "What can be seen?",
+        CancellationToken cancellationToken = default
+    )
+    {
+        var cameraInfo = await CameraTools.QueryNvrAsync(() => Task.FromResult(queryService.Find(camera)));
+        var picture = await CameraTools.QueryNvrAsync(() => media.GetLatestImageAsync(cameraInfo.Name, cancellationToken));
+        var at = clock.GetUtcNow();
+        var rules = await store.GetRulesAsync(cancellationToken);
+        try
+        {
+            var analysis = await reader.AnalyzeAsync(
+                picture,
+                question,
+                rules.Model,
+                rules.Cloud.Contains(cameraInfo.Name),
+                cancellationToken
+            );
+            return new(
+                cameraInfo.Name,
+                at,
+                analysis.Text,
+                analysis.Model,
+                await pictures.SaveAsync(run.AuditId, picture, cancellationToken)
+            );
+        }
+        catch (ImageAnalysisException e)
+        {
+            throw new ReadFailedException(e.Message);
+        }
+    }
+
+    private static Plan PlanAnalyzeCameraSnapshot(string camera) =>
+        new() { Summary = $"Send the current image of camera {PlainText.Shown(camera, 64)} to a model for analysis." };
+}
+
+/// <summary>A model's answer about a snapshot.</summary>
+public sealed record SnapshotAnalysis(string Camera, DateTimeOffset At, string Answer, string Model, string Picture);

@@ -1,0 +1,116 @@
+using Jarvis.Proxmox;
+using Jarvis.Safety;
+using Jarvis.Server.Backups.Actions;
+using Jarvis.Server.Clusters.Actions;
+using Jarvis.Server.Clusters.State;
+using Jarvis.Server.Operations.Power;
+using Jarvis.Server.Operations.Snapshots;
+
+namespace Jarvis.Server.Automation.Bulk;
+
+/// <summary>The result of checking one guest of a bulk action.</summary>
+internal sealed record BulkCheck(GuestView Guest)
+{
+    /// <summary>Why Proxmox would refuse the action for this guest; null if it would not.</summary>
+    public string? Refusal { get; set; }
+
+    /// <summary>Proxmox suspends the container during its backup.</summary>
+    public bool IsSuspended { get; set; }
+
+    public List<string> Warnings { get; } = [];
+}
+
+/// <summary>Applies the checks of the single-guest tools to each guest of a bulk action.</summary>
+internal static class BulkPreflight
+{
+    private const int MaxParallelChecks = 4;
+
+    /// <summary>The start of the plan warning that gives the reason for skipping a guest.</summary>
+    public static string SkipPrefix(GuestView guest) => $"Skipped {guest.DisplayName}: ";
+
+    /// <summary>Returns one result for each guest, in order. A guest that cannot be checked in time gets a warning.</summary>
+    public static async Task<IReadOnlyList<BulkCheck>> CheckAsync(
+        BulkAction action,
+        IReadOnlyList<GuestHandle> guests,
+        CancellationToken cancellationToken
+    )
+    {
+        var checks = guests.Select(handle => new BulkCheck(handle.Guest)).ToList();
+        using var limit = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken);
+        limit.CancelAfter(OptionalPlanRead.Timeout);
+        await Parallel.ForAsync(
+            0,
+            guests.Count,
+            new ParallelOptions { MaxDegreeOfParallelism = MaxParallelChecks, CancellationToken = cancellationToken },
+            async (i, token) =>
+            {
+                var handle = guests[i];
+                var check = checks[i];
+                try
+                {
+                    await CheckGuestAsync(action, handle, check, limit.Token, token);
+                }
+                catch (WrongStateException e)
+                {
+                    check.Refusal = e.Message;
+                }
+                catch (ProxmoxException e)
+                {
+                    check.Warnings.Add(
+                        $"Could not check {handle.DisplayName} in advance: {e.Reason ?? e.Kind.ToString()}"
+                    );
+                }
+                catch (OperationCanceledException) when (!token.IsCancellationRequested)
+                {
+                    check.Warnings.Add($"Could not check {handle.DisplayName} in time.");
+                }
+            }
+        );
+        return checks;
+    }
+
+    private static async Task CheckGuestAsync(
+        BulkAction action,
+        GuestHandle handle,
+        BulkCheck check,
+        CancellationToken optionalReads,
+        CancellationToken cancellationToken
+    )
+    {
+        switch (action)
+        {
+            case BulkAction.Stop:
+                if (await HardStop.DescribeRunningTaskAsync(handle, optionalReads) is { } warning)
+                {
+                    check.Warnings.Add(warning);
+                }
+
+                break;
+            case BulkAction.Snapshot:
+                await SnapshotRules.CheckCreateAsync(handle, savesMemory: false, optionalReads);
+                break;
+            case BulkAction.Backup:
+                var storage = BackupTools.SelectBackupStorage(handle, null);
+                // Unlike backup_guest, a bulk action always needs approval, so it may announce an interruption.
+                if (
+                    handle.Guest.Status is GuestStatus.Running
+                    && await BackupPreflight.FindSuspendReasonAsync(handle, cancellationToken) is { } reason
+                )
+                {
+                    check.IsSuspended = true;
+                    check.Warnings.Add($"Proxmox will suspend {handle.DisplayName} during its backup: {reason}.");
+                }
+
+                if (BackupPreflight.DescribeLowSpace(storage, handle.Guest.MaxDisk) is { } lowSpace)
+                {
+                    check.Warnings.Add($"{ResourceRef.FormatGuest(handle.Guest.Name, handle.Vmid)}: {lowSpace}");
+                }
+
+                BackupPreflight.RequireRoomInRetention(
+                    handle,
+                    await BackupPreflight.ReadRetentionAsync(handle, storage.Name, optionalReads)
+                );
+                break;
+        }
+    }
+}

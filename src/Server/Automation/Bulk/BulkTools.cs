@@ -1,0 +1,421 @@
+using System.Collections.Concurrent;
+using System.ComponentModel;
+using System.ComponentModel.DataAnnotations;
+using System.Globalization;
+using Jarvis.Proxmox;
+using Jarvis.Safety;
+using Jarvis.Server.Backups.Actions;
+using Jarvis.Server.Clusters.Actions;
+using Jarvis.Server.Clusters.State;
+using Jarvis.Server.Operations;
+using Jarvis.Server.Operations.Power;
+using Jarvis.Server.Platform.Formatting;
+using GuestStatus = Jarvis.Server.Clusters.State.GuestStatus;
+using GuestType = Jarvis.Server.Clusters.State.GuestType;
+
+namespace Jarvis.Server.Automation.Bulk;
+
+public enum BulkAction
+{
+    Start,
+    Shutdown,
+    Stop,
+    Restart,
+    Snapshot,
+    Backup,
+}
+
+/// <summary>The order in which guests are processed: by VMID, by name, or as listed in the request.</summary>
+public enum BulkOrder
+{
+    Number,
+    Name,
+    Given,
+}
+
+/// <summary>Selects guests. A guest must match every filter that is set.</summary>
+public sealed record GuestSelector(
+    NodeName? Node = null,
+    [property: MaxLength(100)] string? Tag = null,
+    [property: MaxLength(100)] string? Pool = null,
+    [Description("VMIDs or exact names")] IReadOnlyList<GuestRef>? Names = null
+);
+
+/// <summary>Applies one action to many guests in sequence, with one plan and one approval.</summary>
+internal sealed class BulkTools(TargetResolver resolver, ProxmoxTaskRunner taskRunner, TimeProvider time)
+{
+    private const int MaxGuests = 100;
+    private const int MaxParallelReads = 4;
+    private const int SixHours = 21_600;
+    private static readonly TimeSpan ShutdownTimeout = TimeSpan.FromSeconds(60);
+
+    [Tool(Tier.Red, Outside = true, Scope = ScopeAccess.AnyScope, TimeoutSeconds = SixHours, Plan = nameof(PlanBulkGuestsAsync)), ClusterWide]
+    [Description(
+        "Starts, shuts down, stops, restarts, snapshots or backs up many guests in sequence, selected "
+            + "by node, tag, pool or name. Skips guests already in the requested state."
+    )]
+    public async Task<BulkReport> BulkGuestsAsync(
+        BulkAction action,
+        GuestSelector selector,
+        ToolRun run,
+        BulkOrder order = BulkOrder.Number,
+        [Description("skip the remaining guests after a failure")] bool stopAtFailure = true,
+        ClusterKey? cluster = null,
+        CancellationToken cancellationToken = default
+    )
+    {
+        // Acts only on the approved guests, not on any that have come to match the selector since.
+        var approvedIds = run.Targets.Select(t => t.State.Target.Id).ToHashSet(StringComparer.Ordinal);
+        var (liveCluster, selected) = SelectGuests(resolver, selector, order, cluster);
+        var guests = selected.Where(g => approvedIds.Contains(PlanText.FormatNumber(g.Vmid))).ToList();
+        var snapshotName = $"bulk-{time.GetUtcNow().ToString("yyyyMMdd-HHmmss", CultureInfo.InvariantCulture)}";
+        List<BulkStep> steps = [];
+        foreach (var (i, guest) in guests.Index())
+        {
+            if (stopAtFailure && steps.Exists(s => s.Outcome is BulkStep.Failed or BulkStep.Unknown))
+            {
+                steps.Add(new(guest.Vmid, guest.Name, BulkStep.Skipped, null));
+                continue;
+            }
+
+            run.Progress($"{i + 1} of {guests.Count}: {guest.DisplayName}", (double)i / guests.Count);
+            try
+            {
+                var handle = resolver.CreateHandle(liveCluster, guest);
+                var taskReport = await taskRunner.RunAsync(
+                    handle,
+                    $"{action} of {handle.DisplayName}",
+                    token => StartAsync(action, handle, snapshotName, token),
+                    run,
+                    cancellationToken
+                );
+                steps.Add(new(guest.Vmid, guest.Name, BulkStep.Done, taskReport.Upid));
+            }
+            catch (OutcomeUnknownException e)
+            {
+                steps.Add(new(guest.Vmid, guest.Name, BulkStep.Unknown, e.Message));
+            }
+            catch (Exception e)
+                when (e is TaskFailedException or WrongStateException or ProxmoxException or InvalidOperationException)
+            {
+                steps.Add(new(guest.Vmid, guest.Name, BulkStep.Failed, e.Message));
+            }
+        }
+
+        // A caller that confirmed in advance has not seen the plan, so the report repeats what it skipped.
+        foreach (var guest in selected.Except(guests))
+        {
+            var prefix = BulkPreflight.SkipPrefix(guest);
+            if (run.Plan?.Warnings.FirstOrDefault(w => w.StartsWith(prefix, StringComparison.Ordinal)) is { } warning)
+            {
+                steps.Add(new(guest.Vmid, guest.Name, BulkStep.Skipped, warning[prefix.Length..]));
+            }
+        }
+
+        var report = new BulkReport(steps);
+        BulkStep.ThrowIfUnsuccessful([.. steps.Select(s => s.Outcome)], report.Describe());
+        return report;
+    }
+
+    private async Task<Plan> PlanBulkGuestsAsync(
+        BulkAction action,
+        GuestSelector selector,
+        BulkOrder order,
+        bool stopAtFailure,
+        ClusterKey? cluster,
+        CancellationToken cancellationToken
+    )
+    {
+        var (liveCluster, selected) = SelectGuests(resolver, selector, order, cluster);
+        var matching = selected.Where(g => !g.Template).ToList();
+        var eligible = matching.Where(g => IsEligible(action, g)).ToList();
+        var paused = action is BulkAction.Shutdown or BulkAction.Restart
+            ? await FindPausedAsync(liveCluster, eligible, cancellationToken)
+            : [];
+        var planned = eligible.Except(paused).ToList();
+        if (planned.Count == 0)
+        {
+            throw new WrongStateException(
+                $"The action applies to none of the {matching.Count} matching guests in their current state: "
+                    + $"{FormatGuestList(matching, DescribeState)}."
+            );
+        }
+
+        if (planned.Count > MaxGuests)
+        {
+            throw new WrongStateException(
+                $"{planned.Count} guests match, but the limit is {MaxGuests} per call. Select fewer guests."
+            );
+        }
+
+        if (planned.Find(g => g.Lock is not null && !IsHibernated(g)) is { } locked)
+        {
+            throw new WrongStateException(
+                $"{locked.DisplayName} is locked ({locked.Lock}) by another operation."
+            );
+        }
+
+        cancellationToken.ThrowIfCancellationRequested();
+        var excluded = matching.Except(planned).ToList();
+        var checks = await BulkPreflight.CheckAsync(
+            action,
+            [.. planned.Select(g => resolver.CreateHandle(liveCluster, g))],
+            cancellationToken
+        );
+        var skipped = checks.Where(c => c.Refusal is not null).ToList();
+        if (skipped.Count == planned.Count)
+        {
+            throw new WrongStateException(string.Join(' ', skipped.Take(20).Select(c => c.Refusal)));
+        }
+
+        planned = [.. planned.Except(skipped.Select(c => c.Guest))];
+        var suspended = checks.Where(c => c.IsSuspended).Select(c => c.Guest.Vmid).ToHashSet();
+        var haManaged =
+            action is BulkAction.Shutdown ? planned.Where(g => g.HaState is not (null or "ignored")).ToList() : [];
+        var containers = planned.FindAll(g => g.Type is GuestType.Container);
+        return new()
+        {
+            Summary =
+                $"{GetVerb(action)} {Plural.Format(planned.Count, "guest")} in {liveCluster.Entry.Name}, one at a time.",
+            Changes =
+            [
+                .. planned.Select(g =>
+                    GetResultingState(action) is { } after
+                        ? new Change($"{g.DisplayName} on {g.Node}", g.Status.ToString().ToLowerInvariant(), after)
+                        : new Change(
+                            $"{g.DisplayName} on {g.Node}",
+                            null,
+                            action is BulkAction.Backup
+                                ? $"new backup on {BackupTools.SelectBackupStorage(resolver.CreateHandle(liveCluster, g), null).Name}"
+                                : "new snapshot"
+                        )
+                ),
+            ],
+            Touches =
+            [
+                .. planned.Select(g => new PlannedTarget(
+                    new(Kind.Guest, PlanText.FormatNumber(g.Vmid), liveCluster.Key),
+                    suspended.Contains(g.Vmid) ? Effect.Interrupts : GetEffect(action)
+                )),
+            ],
+            Warnings =
+            [
+                .. skipped.Select(c => BulkPreflight.SkipPrefix(c.Guest) + c.Refusal),
+                .. checks.Where(c => c.Refusal is null).SelectMany(c => c.Warnings),
+                .. action is BulkAction.Stop
+                    ? (string[])["The guests will be powered off immediately. Unsaved data will be lost."]
+                    : [],
+                .. action is BulkAction.Restart && containers.Count > 0
+                    ? (string[])
+                        [
+                            $"Proxmox kills containers that have not shut down after {ShutdownTimeout.TotalSeconds:0} s, and "
+                                + $"their unsaved data is lost: {FormatGuestList(containers, g => PlanText.FormatNumber(g.Vmid))}.",
+                        ]
+                    : [],
+                .. haManaged.Count > 0
+                    ? (string[])
+                        [
+                            $"HA WILL FORCE STOP these guests if they have not shut down after {ShutdownTimeout.TotalSeconds:0} "
+                                + $"s, even though no force stop was requested: {FormatGuestList(haManaged, g => g.HaState!)}.",
+                        ]
+                    : [],
+                .. excluded.Count > 0
+                    ? (string[])
+                        [$"Excluded because of their current state: {FormatGuestList(excluded, DescribeState)}."]
+                    : [],
+                stopAtFailure
+                    ? "If one guest fails, the remaining guests will be skipped."
+                    : "If one guest fails, the remaining guests will still be processed.",
+            ],
+            Undo = action switch
+            {
+                BulkAction.Start => "shut them down",
+                BulkAction.Shutdown or BulkAction.Stop => "start them",
+                BulkAction.Snapshot => "delete the snapshots",
+                BulkAction.Backup => "delete the backups",
+                _ => null,
+            },
+        };
+
+        string DescribeState(GuestView guest) =>
+            paused.Contains(guest) ? "paused" : guest.Status.ToString().ToLowerInvariant();
+    }
+
+    /// <summary>
+    /// Finds paused VMs, which the cluster list reports with a delay. A VM that cannot be queried keeps its listed
+    /// state.
+    /// </summary>
+    private async Task<IReadOnlyCollection<GuestView>> FindPausedAsync(
+        LiveCluster liveCluster,
+        List<GuestView> guests,
+        CancellationToken cancellationToken
+    )
+    {
+        ConcurrentBag<GuestView> paused = [];
+        var vms = guests.Where(g => g.Type is GuestType.Vm).Take(MaxGuests);
+        await Parallel.ForEachAsync(
+            vms,
+            new ParallelOptions { MaxDegreeOfParallelism = MaxParallelReads, CancellationToken = cancellationToken },
+            async (guest, token) =>
+            {
+                try
+                {
+                    var handle = resolver.CreateHandle(liveCluster, guest);
+                    if (
+                        PowerTransition.IsPaused(
+                            await handle.Client.GetGuestStatusNowAsync(
+                                handle.Guest.Node,
+                                handle.Type,
+                                handle.Vmid,
+                                token
+                            )
+                        )
+                    )
+                    {
+                        paused.Add(guest);
+                    }
+                }
+                catch (ProxmoxException)
+                {
+                    // The guest's own shutdown will report the error.
+                }
+            }
+        );
+        return paused;
+    }
+
+    internal static (LiveCluster At, IReadOnlyList<GuestView> Guests) SelectGuests(
+        TargetResolver resolver,
+        GuestSelector selector,
+        BulkOrder order,
+        ClusterKey? cluster
+    )
+    {
+        if ((selector.Node, selector.Tag, selector.Pool, selector.Names) is (null, null, null, null))
+        {
+            throw new WrongStateException("The selector is empty. Specify a node, tag, pool or names.");
+        }
+
+        if (selector.Names is { Count: 0 })
+        {
+            throw new WrongStateException("The list of names is empty.");
+        }
+
+        var liveCluster = resolver.GetClusters(cluster) is [var match]
+            ? match
+            : throw new WrongStateException(
+                $"Several clusters are configured. Specify one of: {string.Join(", ", resolver.GetClusters(null).Select(c => c.Key))}."
+            );
+        var all = liveCluster.Current.View.Guests.Where(g => !g.Missing).ToList();
+        var named = selector.Names?.Select(n => GuestLookup.Find(liveCluster, all, n)).Distinct().ToList() ?? all;
+        var matching = named.Where(g =>
+            (selector.Node is null || g.Node == selector.Node.Value.Value)
+            && (selector.Tag is null || g.Tags.Contains(selector.Tag, StringComparer.OrdinalIgnoreCase))
+            && (selector.Pool is null || g.Pool == selector.Pool)
+        );
+        List<GuestView> guests = order switch
+        {
+            BulkOrder.Given when selector.Names is not null => [.. matching],
+            BulkOrder.Name => [.. matching.OrderBy(g => g.Name, StringComparer.Ordinal).ThenBy(g => g.Vmid)],
+            _ => [.. matching.OrderBy(g => g.Vmid)],
+        };
+        return guests.Count > 0
+            ? (liveCluster, guests)
+            : throw new WrongStateException($"No guest in {liveCluster.Entry.Name} matches the selector.");
+    }
+
+
+    private static Task<Upid> StartAsync(
+        BulkAction action,
+        GuestHandle handle,
+        string snapshot,
+        CancellationToken cancellationToken
+    ) =>
+        action switch
+        {
+            BulkAction.Start => handle.Client.StartGuestAsync(
+                handle.Guest.Node,
+                handle.Type,
+                handle.Vmid,
+                cancellationToken
+            ),
+            BulkAction.Shutdown => handle.Client.ShutDownGuestAsync(
+                handle.Guest.Node,
+                handle.Type,
+                handle.Vmid,
+                ShutdownTimeout,
+                false,
+                cancellationToken
+            ),
+            BulkAction.Stop => HardStop.StartAsync(handle, cancellationToken),
+            BulkAction.Restart => handle.Client.RebootGuestAsync(
+                handle.Guest.Node,
+                handle.Type,
+                handle.Vmid,
+                ShutdownTimeout,
+                cancellationToken
+            ),
+            BulkAction.Backup => BackUpAsync(handle, cancellationToken),
+            _ => handle.Client.CreateSnapshotAsync(
+                handle.Guest.Node,
+                handle.Type,
+                handle.Vmid,
+                snapshot,
+                null,
+                false,
+                cancellationToken
+            ),
+        };
+
+    private static async Task<Upid> BackUpAsync(GuestHandle handle, CancellationToken cancellationToken) =>
+        await handle.Client.BackUpAsync(
+            handle.Guest.Node,
+            handle.Vmid,
+            new()
+            {
+                Storage = BackupTools.SelectBackupStorage(handle, null).Name,
+                Mode = "snapshot",
+                Compress = "zstd",
+            },
+            cancellationToken
+        ) ?? throw new TaskFailedException($"Cannot back up {handle.DisplayName}: it has moved to another node.");
+
+    private static bool IsEligible(BulkAction action, GuestView guest) =>
+        action switch
+        {
+            BulkAction.Start => guest.Status is GuestStatus.Stopped || IsHibernated(guest),
+            BulkAction.Shutdown or BulkAction.Restart => guest.Status is GuestStatus.Running,
+            BulkAction.Stop => guest.Status is GuestStatus.Running or GuestStatus.Paused,
+            _ => guest.Status is not GuestStatus.Unknown,
+        };
+
+    private static bool IsHibernated(GuestView guest) =>
+        guest is { Status: GuestStatus.Suspended, Lock: PowerTransition.HibernationLock };
+
+    private static Effect GetEffect(BulkAction action) =>
+        action is BulkAction.Start or BulkAction.Snapshot or BulkAction.Backup ? Effect.Adds : Effect.Interrupts;
+
+    private static string GetVerb(BulkAction action) =>
+        action switch
+        {
+            BulkAction.Start => "Start",
+            BulkAction.Shutdown => "Shut down",
+            BulkAction.Stop => "Force stop",
+            BulkAction.Restart => "Restart",
+            BulkAction.Backup => "Back up",
+            _ => "Create a snapshot of",
+        };
+
+    private static string? GetResultingState(BulkAction action) =>
+        action switch
+        {
+            BulkAction.Start => "running",
+            BulkAction.Shutdown or BulkAction.Stop => "stopped",
+            BulkAction.Restart => "restarted",
+            _ => null,
+        };
+
+    private static string FormatGuestList(List<GuestView> guests, Func<GuestView, string> describe) =>
+        string.Join(", ", guests.Take(20).Select(g => $"{g.Name} ({describe(g)})"))
+        + (guests.Count > 20 ? $" and {guests.Count - 20} more" : "");
+}

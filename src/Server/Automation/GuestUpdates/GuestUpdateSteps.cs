@@ -1,0 +1,73 @@
+using Jarvis.Safety;
+using Jarvis.Server.Clusters.Actions;
+using Jarvis.Server.Clusters.Queries.Guests;
+using Jarvis.Server.Operations.Power;
+using Jarvis.Server.Operations.Snapshots;
+
+namespace Jarvis.Server.Automation.GuestUpdates;
+
+/// <summary>The steps of a guest update that call Proxmox.</summary>
+internal sealed class GuestUpdateSteps(
+    TargetResolver resolver,
+    GuestUpdateGuard guard,
+    SafetySnapshotService snapshots,
+    ProxmoxTaskRunner taskRunner
+)
+{
+    private static readonly TimeSpan ShutdownTimeout = TimeSpan.FromMinutes(3);
+
+    /// <summary>Finds the guest on its current node, and confirms that the run may still change it.</summary>
+    /// <exception cref="WrongStateException">The guest must not be changed.</exception>
+    public async Task<GuestHandle> RequireChangeableAsync(GuestUpdateJob job, CancellationToken cancellationToken)
+    {
+        if (job.Cluster.Current.Guest(job.Update.Vmid) is not { Missing: false } guest)
+        {
+            throw new WrongStateException("The guest no longer exists, or has left the requester's scope.");
+        }
+
+        await guard.RequireAllowedAsync(job.Run.Caller, job.Cluster.Key, guest.Vmid, cancellationToken);
+        var handle = resolver.CreateHandle(job.Cluster, guest);
+        var config = await handle.Client.GetGuestConfigNowAsync(guest.Node, handle.Type, guest.Vmid, cancellationToken);
+        if (GuestIdentity.FromSettings(config.Settings) != job.Identity)
+        {
+            throw new WrongStateException("Another guest has replaced the approved one under the same VMID.");
+        }
+
+        // The checks of a guest that a user has stopped or paused fail too, which says nothing about the update.
+        var state = PowerTransition.GetState(await TargetResolver.RequireUnlockedAsync(handle, cancellationToken));
+        return state is "running" || (state is "stopped" && job.RebootFailed)
+            ? handle
+            : throw new WrongStateException($"The guest is {state}.");
+    }
+
+    public async Task CreateSnapshotAsync(GuestHandle handle, string name, CancellationToken cancellationToken)
+    {
+        if (!await snapshots.TryCreateAsync(handle.Cluster, handle.Guest, name, cancellationToken))
+        {
+            throw new WrongStateException("The guest's storage does not support snapshots.");
+        }
+    }
+
+    public Task RebootAsync(GuestHandle handle, ToolRun run, CancellationToken cancellationToken) =>
+        taskRunner.RunAsync(
+            handle,
+            $"Rebooting {handle.Guest.DisplayName}",
+            token =>
+                handle.Client.RebootGuestAsync(handle.Guest.Node, handle.Type, handle.Vmid, ShutdownTimeout, token),
+            run,
+            cancellationToken
+        );
+
+    /// <exception cref="WrongStateException">The snapshot is gone, or a newer one blocks the rollback.</exception>
+    public static async Task CheckRollbackAsync(GuestHandle handle, string name, CancellationToken cancellationToken)
+    {
+        var all = await handle.Client.GetSnapshotsAsync(handle.Guest.Node, handle.Type, handle.Vmid, cancellationToken);
+        var snapshot = all.FirstOrDefault(s => s.Name == name)
+            ?? throw new WrongStateException($"Snapshot {name} was deleted.");
+        await SnapshotRules.CheckRollbackAsync(handle, snapshot, all, cancellationToken);
+    }
+
+    /// <summary>Rolls back and starts the guest, even if it is off after a failed reboot.</summary>
+    public Task RollBackAsync(GuestHandle handle, string name, ToolRun run, CancellationToken cancellationToken) =>
+        taskRunner.RollBackAsync(handle, name, start: true, run, cancellationToken);
+}

@@ -1,0 +1,153 @@
+using System.Collections.Concurrent;
+using Jarvis.Safety;
+using Jarvis.Server.Clusters.Actions;
+using Jarvis.Server.Clusters.Queries;
+using Jarvis.Server.Clusters.Queries.Guests;
+using Jarvis.Server.Clusters.State;
+using Jarvis.Server.Operations.Migration;
+using Jarvis.Server.Operations.Nodes;
+
+namespace Jarvis.Server.Automation.RollingUpdates;
+
+/// <summary>The checks that a rolling update makes in its plan, and again when it reaches each node.</summary>
+internal sealed class RollingUpdateChecks(
+    LiveStateReader stateReader,
+    CephRebootGuard ceph,
+    EvacuationTools evacuations
+)
+{
+    private const int MaxParallelReads = 4;
+
+    /// <summary>Returns the warnings about Ceph.</summary>
+    /// <exception cref="WrongStateException">Rebooting the node is not safe for quorum or for Ceph.</exception>
+    public async Task<IReadOnlyList<string>> RequireSafeToRebootAsync(
+        LiveCluster cluster,
+        string node,
+        CancellationToken cancellationToken
+    )
+    {
+        if (TargetResolver.GetReadProblem(cluster) is not null || cluster.Current.View.Header.Quorate is not true)
+        {
+            throw new WrongStateException($"Cannot update {node}: the cluster is unreachable or has no quorum.");
+        }
+
+        var votes = await QuorumVotes.ReadAsync(
+            stateReader,
+            cluster,
+            new HashSet<string>(StringComparer.Ordinal) { node },
+            cancellationToken
+        );
+        if (votes.Remaining < votes.Needed)
+        {
+            throw new WrongStateException(
+                $"Cannot update {node}: the cluster would lose quorum during the reboot. {votes.Remaining} of "
+                    + $"{votes.Expected} votes would remain, but {votes.Needed} are needed."
+            );
+        }
+
+        return await ceph.PlanAsync(cluster, node, cancellationToken);
+    }
+
+    /// <summary>
+    /// Assigns the guests to online nodes by memory, storage and HA rules. The node that is updated next receives none.
+    /// </summary>
+    public async Task<(
+        IReadOnlyList<PreparedMigration> Migrations,
+        IReadOnlyList<(GuestView Guest, string Reason)> Unmovable
+    )> AssignAsync(
+        LiveCluster cluster,
+        List<GuestView> guests,
+        IEnumerable<string> candidates,
+        string? nextNode,
+        CancellationToken cancellationToken
+    )
+    {
+        var receivers = candidates
+            .Where(name => name != nextNode && !guests.Exists(g => g.Node == name))
+            .Select(cluster.Current.Node)
+            .OfType<NodeView>()
+            .Where(n => n is { Missing: false, Status: NodeStatus.Online })
+            .ToList();
+        if (receivers.Count > 0 && guests.Count > 0)
+        {
+            return await evacuations.AssignTargetsAsync(cluster, guests, receivers, cancellationToken);
+        }
+
+        var reason = nextNode is null
+            ? "No other node is online."
+            : $"The only other online node, {nextNode}, is updated next.";
+        return ([], [.. guests.Select(g => (g, reason))]);
+    }
+
+    /// <summary>Warns of stopped guests with "Start at boot", which Proxmox starts when their node reboots.</summary>
+    public async Task<IReadOnlyList<string>> DescribeStartAtBootAsync(
+        LiveCluster cluster,
+        IReadOnlyList<string> nodes,
+        CancellationToken cancellationToken
+    )
+    {
+        // HA keeps its own guests in their requested state.
+        var stopped = cluster.Current.View.Guests.Where(g =>
+            g is { Missing: false, Template: false, Status: GuestStatus.Stopped, HaState: null or "ignored" }
+            && nodes.Contains(g.Node)
+        );
+        var client = stateReader.GetClient(cluster);
+        ConcurrentBag<GuestView> starting = [];
+        var (_, error) = await OptionalPlanRead.TryAsync(
+            async token =>
+            {
+                await Parallel.ForEachAsync(
+                    stopped,
+                    new ParallelOptions { MaxDegreeOfParallelism = MaxParallelReads, CancellationToken = token },
+                    ReadAsync
+                );
+                return true;
+            },
+            OptionalPlanRead.Timeout,
+            cancellationToken
+        );
+        List<string> warnings =
+        [
+            .. starting
+                .OrderBy(g => g.Vmid)
+                .Select(g =>
+                    $"{g.DisplayName} is stopped, but has \"Start at boot\" on. "
+                    + $"Proxmox will start it when {g.Node} reboots."
+                ),
+        ];
+        if (error is not null)
+        {
+            warnings.Add($"Could not check every stopped guest ({error}). A reboot starts those that start at boot.");
+        }
+
+        return warnings;
+
+        async ValueTask ReadAsync(GuestView guest, CancellationToken token)
+        {
+            var type = LookupService.GetApiGuestType(guest);
+            if ((await client.GetGuestConfigNowAsync(guest.Node, type, guest.Vmid, token)).OnBoot)
+            {
+                starting.Add(guest);
+            }
+        }
+    }
+
+    /// <summary>Returns the guests that a reboot of the node would interrupt, largest first.</summary>
+    public static List<GuestView> GetRunningGuests(LiveCluster cluster, string node) =>
+        [
+            .. cluster
+                .Current.View.Guests.Where(g => g.Node == node && !g.Template && g.MayBeRunning())
+                .OrderByDescending(g => g.MaxMemory)
+                .ThenBy(g => g.Vmid),
+        ];
+
+    public static List<string> GetOnlineNodes(LiveCluster cluster) =>
+        [
+            .. cluster
+                .Current.View.Nodes.Where(n => n is { Missing: false, Status: NodeStatus.Online })
+                .Select(n => n.Name),
+        ];
+
+    public static string DescribeUnmovable(IEnumerable<(GuestView Guest, string Reason)> unmovable) =>
+        string.Join(' ', unmovable.Select(u => $"{u.Guest.DisplayName} cannot migrate. {u.Reason}"));
+}

@@ -1,0 +1,147 @@
+using Jarvis.Safety;
+using Jarvis.Server.Clusters.State;
+using Jarvis.Server.Operations;
+using Jarvis.Server.Operations.Packages;
+using Jarvis.Server.Platform.Formatting;
+
+namespace Jarvis.Server.Automation.RollingUpdates;
+
+/// <summary>Builds the plan that a user approves from the planner's decisions.</summary>
+internal static class RollingUpdatePlanText
+{
+    public const string ClearNooutBinding = "clear noout";
+
+    public static Plan Create(
+        LiveCluster cluster,
+        RollingUpdate update,
+        IReadOnlyList<NodeUpdatePlan> nodes,
+        bool clearsNoout
+    )
+    {
+        var due = nodes.Where(n => n.IsDue).ToList();
+        var remaining = nodes.Where(n => n.IsDue || n.Node.State is RollingUpdateNodeState.InProgress).ToList();
+        var packages = new PendingUpgrade(
+            [.. due.SelectMany(n => n.Packages?.Steps ?? []).Distinct()],
+            [.. due.SelectMany(n => n.Packages?.KeptBack ?? []).Distinct(StringComparer.Ordinal)]
+        );
+        List<string> warnings = [.. nodes.SelectMany(GetWarnings), .. PackageUpgrader.GetWarnings(packages)];
+        List<string> binds =
+        [
+            $"order: {string.Join(", ", remaining.Select(n => n.Node.Name))}",
+            $"shut down: {string.Join(", ", due.SelectMany(n => n.Node.ShutDownGuests))}",
+            $"after: {string.Join(", ", update.AuditIds)}",
+            .. packages.Binds,
+        ];
+        if (clearsNoout)
+        {
+            warnings.Insert(0, "This update left Ceph's noout flag set. Jarvis will clear it once Ceph has recovered.");
+            binds.Add(ClearNooutBinding);
+        }
+
+        warnings.Add("The update stops at the first failure. It chooses the target nodes again before each drain.");
+        var verb = update.AuditIds.Count == 0 ? "Update" : "Resume the update of";
+        return new()
+        {
+            Summary =
+                $"{verb} {Plural.Format(remaining.Count, "node")} of {cluster.Key}, one at a time: "
+                + $"{string.Join(", ", remaining.Select(n => n.Node.Name))}.",
+            Changes =
+            [
+                .. nodes.SelectMany(n => GetChanges(n, update.Choices)),
+                .. PackageUpgrader.GetChanges(packages),
+            ],
+            Touches = [.. GetTargets(cluster, nodes)],
+            Warnings = [.. warnings.Distinct(StringComparer.Ordinal)],
+            Duration = "minutes to hours for each node, depending on the time to migrate its guests twice",
+            Binds = binds,
+        };
+    }
+
+    public static IReadOnlyList<string> GetManualSteps(string node) =>
+        [
+            $"In Proxmox, migrate or shut down the guests on {node}.",
+            "If the node runs Ceph OSDs, run: ceph osd set noout",
+            "On the node, run: apt update && apt dist-upgrade",
+            "Reboot the node.",
+            "If you set noout, wait for Ceph to recover, then run: ceph osd unset noout",
+            "Migrate the guests back, or start them.",
+        ];
+
+    /// <summary>The gate treats the running guests of an interrupted node as targets too.</summary>
+    private static IEnumerable<PlannedTarget> GetTargets(LiveCluster cluster, IReadOnlyList<NodeUpdatePlan> nodes)
+    {
+        foreach (var name in RollingUpdateChecks.GetOnlineNodes(cluster).Order(StringComparer.Ordinal))
+        {
+            var isDue = nodes.Any(n => n.IsDue && n.Node.Name == name);
+            yield return new(new(Kind.Node, name, cluster.Key), isDue ? Effect.Interrupts : Effect.Adds);
+        }
+
+        var displaced = nodes
+            .Where(n => n.Node.State is RollingUpdateNodeState.InProgress)
+            .SelectMany(n => n.Node.MigratedGuests.Concat(n.Node.ShutDownGuests))
+            .Where(vmid => cluster.Current.Guest(vmid) is { Missing: false });
+        foreach (var vmid in displaced)
+        {
+            yield return new(new(Kind.Guest, PlanText.FormatNumber(vmid), cluster.Key), Effect.Changes);
+        }
+    }
+
+    private static IEnumerable<Change> GetChanges(NodeUpdatePlan plan, RollingUpdateChoices choices)
+    {
+        var name = plan.Node.Name;
+        if (plan.Node is { State: RollingUpdateNodeState.InProgress, Step: RollingUpdateStep.Return })
+        {
+            yield return new(name, null, "bring the guests back");
+        }
+
+        if (!plan.IsDue)
+        {
+            yield break;
+        }
+
+        var reboot = choices.OnlyIfNeeded ? "reboot if required" : "reboot";
+        yield return new(
+            name,
+            null,
+            plan.Packages is { Steps.Count: > 0 and var count }
+                ? $"upgrade {Plural.Format(count, "package")}, {reboot}"
+                : reboot
+        );
+        foreach (var migration in plan.Migrations)
+        {
+            yield return new(Format(migration.Handle.Guest), name, $"{migration.Target} during the update");
+        }
+
+        foreach (var (guest, _) in plan.Unmovable)
+        {
+            yield return new(Format(guest), "running", $"stopped during the reboot of {name}");
+        }
+    }
+
+    private static IEnumerable<string> GetWarnings(NodeUpdatePlan plan)
+    {
+        var node = plan.Node;
+        if (node.State is RollingUpdateNodeState.Skipped)
+        {
+            yield return $"{node.Name} will be skipped. {node.Notes[0]}";
+        }
+
+        if (node.ManualSteps.Count > 0)
+        {
+            var steps = node.ManualSteps.Select((step, i) => $"({i + 1}) {step}");
+            yield return $"To update {node.Name} by hand: {string.Join(' ', steps)}";
+        }
+
+        foreach (var (guest, reason) in plan.Unmovable)
+        {
+            yield return $"{Format(guest)} will shut down with {node.Name}. {reason}";
+        }
+
+        foreach (var warning in plan.Warnings.Concat(plan.Migrations.SelectMany(m => m.Warnings)))
+        {
+            yield return warning;
+        }
+    }
+
+    private static string Format(GuestView guest) => guest.DisplayName;
+}

@@ -1,0 +1,226 @@
+using System.Runtime.CompilerServices;
+using Jarvis.Safety;
+using Jarvis.Server.Clusters.State;
+using Jarvis.Server.Hosts.Tools;
+using Jarvis.Server.Operations.Nodes;
+using Jarvis.Server.Operations.Packages;
+
+namespace Jarvis.Server.Automation.RollingUpdates;
+
+/// <summary>Decides which nodes a rolling update works on or skips, and where their guests go.</summary>
+internal sealed class RollingUpdatePlanner(
+    RollingUpdateChecks checks,
+    RollingUpdateGuard guard,
+    RollingUpdateReporter reporter,
+    NodeShellService shellService,
+    PackageUpgrader upgrader,
+    QDeviceRebootGuard qdevice
+)
+{
+    private const int MaxParallelNodes = 5;
+
+    /// <summary>The gate passes the authorized plan to the run, which must act on exactly the decisions behind it.</summary>
+    private readonly ConditionalWeakTable<Plan, RollingUpdate> _planned = [];
+
+    public RollingUpdate GetApproved(ToolRun run) =>
+        run.Plan is { } plan && _planned.TryGetValue(plan, out var update)
+            ? update
+            : throw new InvalidOperationException("The rolling update has no approved plan.");
+
+    /// <summary>Plans the nodes of a new or unfinished update that are not done yet.</summary>
+    /// <exception cref="WrongStateException">The update is not safe, or there is nothing to do.</exception>
+    public async Task<Plan> PlanAsync(
+        LiveCluster cluster,
+        RollingUpdate update,
+        IReadOnlyList<string> warnings,
+        CancellationToken cancellationToken
+    )
+    {
+        var nodes = update.Nodes.Select(n => new NodeUpdatePlan(GetResumePoint(cluster, n))).ToArray();
+        await ForEachDueAsync(nodes, (i, token) => PlanNodeAsync(cluster, update, nodes[i], token), cancellationToken);
+        await PlanDrainsAsync(cluster, update.Choices, nodes, cancellationToken);
+        if (!Array.Exists(nodes, n => n.IsDue || n.Node.State is RollingUpdateNodeState.InProgress))
+        {
+            var skipped = nodes.Select(n => n.Node).Where(n => n.State is RollingUpdateNodeState.Skipped);
+            throw new WrongStateException(
+                $"There is no node to update. {string.Join(' ', skipped.Select(n => $"{n.Name}: {n.Notes[0]}"))}"
+            );
+        }
+
+        var clearsNoout = await reporter.FindNooutAsync(cluster, update, cancellationToken) is not null;
+        var plan = RollingUpdatePlanText.Create(cluster, update, nodes, clearsNoout);
+        var startAtBoot = await checks.DescribeStartAtBootAsync(
+            cluster,
+            [.. nodes.Where(n => n.IsDue).Select(n => n.Node.Name)],
+            cancellationToken
+        );
+        plan = await qdevice.AddToPlanAsync(
+            plan with
+            {
+                Warnings = [.. warnings, .. startAtBoot, .. plan.Warnings],
+            },
+            cluster,
+            cancellationToken
+        );
+        _planned.Add(plan, update with { Nodes = [.. nodes.Select(n => n.Node)] });
+        return plan;
+    }
+
+    /// <summary>
+    /// A node that has rebooted continues with the return of its guests. Any other unfinished node starts again at
+    /// the first step, because the cluster may have changed since, and steps with nothing left to do change nothing.
+    /// </summary>
+    private static RollingUpdateNode GetResumePoint(LiveCluster cluster, RollingUpdateNode node)
+    {
+        if (node.State is not RollingUpdateNodeState.InProgress)
+        {
+            return node;
+        }
+
+        if (cluster.Current.Node(node.Name) is not { Missing: false, Status: NodeStatus.Online } view)
+        {
+            throw new WrongStateException($"Cannot resume the rolling update: {node.Name} is not online.");
+        }
+
+        if (node.Step is RollingUpdateStep.Return || view.StartedAt > node.RebootRequestedAt)
+        {
+            return node with { Step = RollingUpdateStep.Return };
+        }
+
+        // A node on which nothing has changed yet can still be skipped.
+        var isUntouched = node is { MigratedGuests.Count: 0, UpgradeStarted: false, RebootRequestedAt: null };
+        return isUntouched
+            ? new() { Name = node.Name, State = RollingUpdateNodeState.Pending }
+            : node with
+            {
+                Step = RollingUpdateStep.Check,
+            };
+    }
+
+    private async Task<NodeUpdatePlan> PlanNodeAsync(
+        LiveCluster cluster,
+        RollingUpdate update,
+        NodeUpdatePlan plan,
+        CancellationToken cancellationToken
+    )
+    {
+        var name = plan.Node.Name;
+        if (cluster.Current.Node(name) is not { Missing: false, Status: NodeStatus.Online })
+        {
+            return Skip(plan, "The node is not online.");
+        }
+
+        if (await guard.FindProtectionAsync(cluster.Key, name, cancellationToken) is { } protection)
+        {
+            return Skip(plan, protection);
+        }
+
+        var blocker = update.Choices.Upgrade ? shellService.GetUpgradeBlocker(cluster, name) : null;
+        if (blocker is not null && update.Choices.OnlyIfNeeded)
+        {
+            return Skip(plan, blocker);
+        }
+
+        if (blocker is not null)
+        {
+            plan = plan with { Warnings = [$"Packages will not be upgraded on {name}. {blocker}"] };
+        }
+        else if (update.Choices.Upgrade)
+        {
+            var host = AptHost.Create(shellService.GetShell(cluster, name));
+            plan = plan with { Packages = await upgrader.CheckAsync(host, cancellationToken) };
+        }
+
+        if (
+            update.Choices.OnlyIfNeeded
+            && plan is { Packages.Steps.Count: 0, Node.State: RollingUpdateNodeState.Pending }
+        )
+        {
+            return new(plan.Node with { State = RollingUpdateNodeState.Skipped, Notes = ["The node has no updates."] });
+        }
+
+        var cephWarnings = await checks.RequireSafeToRebootAsync(cluster, name, cancellationToken);
+        // The warnings would say that noout stays set, but a flag that this update left behind is cleared.
+        return await reporter.FindNooutAsync(cluster, update, cancellationToken) is null
+            ? plan with
+            {
+                Warnings = [.. plan.Warnings, .. cephWarnings],
+            }
+            : plan;
+    }
+
+    /// <summary>
+    /// Skipping a node changes which node follows the one before it. Each pass therefore skips only the last blocked
+    /// node, whose successor is final, and plans its predecessor again.
+    /// </summary>
+    private async Task PlanDrainsAsync(
+        LiveCluster cluster,
+        RollingUpdateChoices choices,
+        NodeUpdatePlan[] nodes,
+        CancellationToken cancellationToken
+    )
+    {
+        await ForEachDueAsync(nodes, PlanDrainAsync, cancellationToken);
+        while (
+            !choices.AllowShutdown
+            && Array.FindLastIndex(nodes, n => n is { IsDue: true, Unmovable.Count: > 0 }) is >= 0 and var blocked
+        )
+        {
+            nodes[blocked] = Skip(
+                nodes[blocked],
+                $"{RollingUpdateChecks.DescribeUnmovable(nodes[blocked].Unmovable)} Allow shutdowns to include the node."
+            );
+            if (Array.FindLastIndex(nodes, blocked, n => n.IsDue) is >= 0 and var previous)
+            {
+                nodes[previous] = await PlanDrainAsync(previous, cancellationToken);
+            }
+        }
+
+        async Task<NodeUpdatePlan> PlanDrainAsync(int index, CancellationToken token)
+        {
+            var plan = nodes[index];
+            // The guests of an unfinished node will have returned to it by then.
+            var returning = nodes
+                .Where((n, i) => i != index && n.Node.State is RollingUpdateNodeState.InProgress)
+                .SelectMany(n => n.Node.MigratedGuests)
+                .ToHashSet();
+            var (migrations, unmovable) = await checks.AssignAsync(
+                cluster,
+                RollingUpdateChecks.GetRunningGuests(cluster, plan.Node.Name).FindAll(g => !returning.Contains(g.Vmid)),
+                RollingUpdateChecks.GetOnlineNodes(cluster),
+                nodes.Skip(index + 1).FirstOrDefault(n => n.IsDue)?.Node.Name,
+                token
+            );
+            return plan with
+            {
+                Migrations = migrations,
+                Unmovable = unmovable,
+                Node = plan.Node with { ShutDownGuests = [.. unmovable.Select(u => u.Guest.Vmid).Order()] },
+            };
+        }
+    }
+
+    private static Task ForEachDueAsync(
+        NodeUpdatePlan[] nodes,
+        Func<int, CancellationToken, Task<NodeUpdatePlan>> planNode,
+        CancellationToken cancellationToken
+    ) =>
+        Parallel.ForEachAsync(
+            Enumerable.Range(0, nodes.Length).Where(i => nodes[i].IsDue).ToList(),
+            new ParallelOptions { MaxDegreeOfParallelism = MaxParallelNodes, CancellationToken = cancellationToken },
+            async (i, token) => nodes[i] = await planNode(i, token)
+        );
+
+    private static NodeUpdatePlan Skip(NodeUpdatePlan plan, string reason) =>
+        plan.Node.State is RollingUpdateNodeState.InProgress
+            ? throw new WrongStateException($"Cannot resume the rolling update on {plan.Node.Name}. {reason}")
+            : new(
+                new RollingUpdateNode
+                {
+                    Name = plan.Node.Name,
+                    State = RollingUpdateNodeState.Skipped,
+                    Notes = [reason],
+                    ManualSteps = RollingUpdatePlanText.GetManualSteps(plan.Node.Name),
+                }
+            );
+}

@@ -1,0 +1,183 @@
+using System.Data.Common;
+using Jarvis.Safety;
+using Jarvis.Server.Clusters.Actions;
+using Jarvis.Server.Clusters.State;
+using Jarvis.Server.Operations.Nodes;
+
+namespace Jarvis.Server.Automation.RollingUpdates;
+
+/// <summary>Runs an approved rolling update node by node, until it finishes, fails, or is paused or stopped.</summary>
+internal sealed class RollingUpdateRunner(
+    LiveClusters clusters,
+    RollingUpdateSteps steps,
+    RollingUpdateStore store,
+    RollingUpdateTracker tracker,
+    RollingUpdateGuard guard,
+    RollingUpdateReporter reporter,
+    CephRebootGuard ceph,
+    TargetResolver resolver,
+    TargetRefresher refresher,
+    IHostApplicationLifetime lifetime,
+    TimeProvider time
+)
+{
+    public async Task<RollingUpdate> RunAsync(RollingUpdate planned, ToolRun run, CancellationToken cancellationToken)
+    {
+        var cluster = clusters.Find(planned.Cluster)
+            ?? throw new InvalidOperationException($"There is no cluster {planned.Cluster}.");
+        if (!tracker.TryBegin(cluster.Key))
+        {
+            throw new WrongStateException($"A rolling update is already running in {cluster.Key}.");
+        }
+
+        try
+        {
+            var session = new RollingUpdateSession(cluster, run, planned, store, time);
+            await session.SaveAsync(
+                planned with
+                {
+                    State = RollingUpdateState.Running,
+                    RequestedBy = run.Caller.Person,
+                    AuditIds = [.. planned.AuditIds, run.AuditId],
+                    Message = null,
+                }
+            );
+            return await RunToEndAsync(session, cancellationToken);
+        }
+        finally
+        {
+            tracker.End(cluster.Key);
+        }
+    }
+
+    private async Task<RollingUpdate> RunToEndAsync(RollingUpdateSession session, CancellationToken cancellationToken)
+    {
+        try
+        {
+            await RecoverCephAsync(session, cancellationToken);
+            var isComplete = await UpdateNodesAsync(session, cancellationToken);
+            await (
+                isComplete
+                    ? EndAsync(session, RollingUpdateState.Completed, "The update has finished.")
+                    : EndAsync(session, RollingUpdateState.Paused, "The update is paused.")
+            );
+            return session.Update;
+        }
+        catch (Exception e) when (lifetime.ApplicationStopping.IsCancellationRequested)
+        {
+            // The record stays as it is, so that the next process finds the update interrupted.
+            throw new OutcomeUnknownException("The server stopped during the rolling update.", e);
+        }
+        catch (Exception e)
+        {
+            var isStopped = session.Run.Cancelled || guard.IsKillSwitchOn;
+            await EndAsync(
+                session,
+                isStopped ? RollingUpdateState.Stopped : RollingUpdateState.Failed,
+                DescribeFailure(session, e, isStopped)
+            );
+            throw e is OperationCanceledException or OutcomeUnknownException
+                ? new OutcomeUnknownException(session.Update.Message!, e)
+                : new TaskFailedException(session.Update.Message!);
+        }
+    }
+
+    /// <summary>Completes the Ceph part of a reboot that an earlier run did not see to its end.</summary>
+    private async Task RecoverCephAsync(RollingUpdateSession session, CancellationToken cancellationToken)
+    {
+        var cluster = session.Cluster;
+        var run = session.Run;
+        var record = run.Plan!.Binds.Contains(RollingUpdatePlanText.ClearNooutBinding)
+            ? await reporter.FindNooutAsync(cluster, session.Update, cancellationToken)
+            : null;
+        if (record is not null)
+        {
+            await ceph.WaitUntilCleanAsync(cluster, record.Node, run, cancellationToken);
+            cancellationToken.ThrowIfCancellationRequested();
+            await ceph.ClearAbandonedNooutAsync(cluster, record);
+        }
+        else if (session.Update.FindCurrentNode() is { Step: RollingUpdateStep.Return } node)
+        {
+            await ceph.WaitUntilCleanAsync(cluster, node.Name, run, cancellationToken);
+        }
+    }
+
+    /// <summary>Returns false if the update was paused.</summary>
+    private async Task<bool> UpdateNodesAsync(RollingUpdateSession session, CancellationToken cancellationToken)
+    {
+        var cluster = session.Cluster;
+        var remaining = session
+            .Update.Nodes.Where(n => n.State is RollingUpdateNodeState.Pending or RollingUpdateNodeState.InProgress)
+            .ToList();
+        foreach (var (index, node) in remaining.Index())
+        {
+            foreach (var step in Enum.GetValues<RollingUpdateStep>().Where(s => node.Step is null || s >= node.Step))
+            {
+                cancellationToken.ThrowIfCancellationRequested();
+                // The kill switch cancels the token asynchronously, and also counts as on while it cannot be read.
+                if (guard.IsKillSwitchOn)
+                {
+                    throw new WrongStateException("The kill switch is on.");
+                }
+
+                if (tracker.IsPausing(cluster.Key))
+                {
+                    return false;
+                }
+
+                var current = session.Update.FindCurrentNode() ?? node;
+                await session.SaveAsync(current with { State = RollingUpdateNodeState.InProgress, Step = step });
+                session.Run.Step = $"{node.Name} ({index + 1} of {remaining.Count}): {GetLabel(step)}.";
+                session.Run.Progress("", (double)index / remaining.Count);
+                await guard.RequireAccessAsync(session.Run.Caller, cluster.Key, cancellationToken);
+                await refresher.PublishAsync(cluster, resolver.GetClient(cluster));
+                cancellationToken.ThrowIfCancellationRequested();
+                await steps.RunAsync(session, step, cancellationToken);
+            }
+
+            await session.SaveAsync(session.Node with { State = RollingUpdateNodeState.Done });
+        }
+
+        return true;
+    }
+
+    private async Task EndAsync(RollingUpdateSession session, RollingUpdateState state, string reason)
+    {
+        var message = await reporter.DescribeAsync(session.Cluster, session.Update, guard.Redact(reason));
+        try
+        {
+            await session.SaveAsync(session.Update with { State = state, Message = message });
+        }
+        catch (DbException)
+        {
+            // The event and the run's result still report the outcome, which a storage error must not replace.
+        }
+
+        reporter.Publish(session.Update);
+    }
+
+    private string DescribeFailure(RollingUpdateSession session, Exception error, bool isStopped)
+    {
+        var place = session.Update.FindCurrentNode() is { Step: { } step } node
+            ? $" on {node.Name} at \"{GetLabel(step)}\""
+            : "";
+        var cause = error switch
+        {
+            not OperationCanceledException => error.Message,
+            _ when guard.IsKillSwitchOn => "The kill switch is on. Work that had started may continue.",
+            _ when session.Run.Cancelled => "The run was cancelled. Work that had started may continue.",
+            _ => "The run timed out. Work that had started may continue.",
+        };
+        return $"The update {(isStopped ? "was stopped" : "failed")}{place}. {cause}";
+    }
+
+    private static string GetLabel(RollingUpdateStep step) =>
+        step switch
+        {
+            RollingUpdateStep.Check => "Check quorum and Ceph",
+            RollingUpdateStep.Drain => "Migrate guests away",
+            RollingUpdateStep.Upgrade => "Upgrade packages",
+            RollingUpdateStep.Reboot => "Reboot",
+            _ => "Bring guests back",
+        };
+}

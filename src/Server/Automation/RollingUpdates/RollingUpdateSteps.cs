@@ -1,0 +1,205 @@
+using System.Globalization;
+using Jarvis.Safety;
+using Jarvis.Server.Clusters.State;
+using Jarvis.Server.Hosts.Tools;
+using Jarvis.Server.Operations.Migration;
+using Jarvis.Server.Operations.Nodes;
+using Jarvis.Server.Operations.Packages;
+using Jarvis.Server.Platform.Formatting;
+
+namespace Jarvis.Server.Automation.RollingUpdates;
+
+/// <summary>Runs the steps of a rolling update on one node. Each step records what it is about to change first.</summary>
+internal sealed class RollingUpdateSteps(
+    RollingUpdateChecks checks,
+    RollingUpdateGuard guard,
+    EvacuationTools evacuations,
+    NodeShellService shellService,
+    PackageUpgrader upgrader,
+    RebootTools reboots,
+    TimeProvider time
+)
+{
+    public async Task RunAsync(
+        RollingUpdateSession session,
+        RollingUpdateStep step,
+        CancellationToken cancellationToken
+    )
+    {
+        // A guest can be given protection at any time after the approval.
+        var cluster = session.Cluster.Key;
+        var node = session.Node;
+        var protection =
+            step is RollingUpdateStep.Return
+                ? guard.FindGuestProtection(cluster, node.MigratedGuests)
+                : await guard.FindProtectionAsync(cluster, node.Name, cancellationToken);
+        if (protection is not null)
+        {
+            throw new WrongStateException(protection);
+        }
+
+        await (
+            step switch
+            {
+                RollingUpdateStep.Check => CheckAsync(session, cancellationToken),
+                RollingUpdateStep.Drain => DrainAsync(session, cancellationToken),
+                RollingUpdateStep.Upgrade => UpgradeAsync(session, cancellationToken),
+                RollingUpdateStep.Reboot => RebootAsync(session, cancellationToken),
+                _ => ReturnGuestsAsync(session, cancellationToken),
+            }
+        );
+    }
+
+    private async Task CheckAsync(RollingUpdateSession session, CancellationToken cancellationToken)
+    {
+        var online = RollingUpdateChecks.GetOnlineNodes(session.Cluster);
+        if (session.ApprovedNodes.Except(online, StringComparer.Ordinal).ToList() is [_, ..] offline)
+        {
+            throw new WrongStateException($"{string.Join(", ", offline)} went offline after the approval.");
+        }
+
+        await checks.RequireSafeToRebootAsync(session.Cluster, session.Node.Name, cancellationToken);
+    }
+
+    private async Task DrainAsync(RollingUpdateSession session, CancellationToken cancellationToken)
+    {
+        var node = session.Node;
+        var guests = RollingUpdateChecks.GetRunningGuests(session.Cluster, node.Name);
+        if (guests.Find(g => !session.ApprovedGuests.Contains(g.Vmid)) is { } unapproved)
+        {
+            throw new WrongStateException(
+                $"{ResourceRef.FormatGuest(unapproved.Name, unapproved.Vmid)} started running on {node.Name} after the approval."
+            );
+        }
+
+        guests.RemoveAll(g => node.ShutDownGuests.Contains(g.Vmid));
+        var (migrations, unmovable) = await checks.AssignAsync(
+            session.Cluster,
+            guests,
+            session.ApprovedNodes,
+            session.NextNode,
+            cancellationToken
+        );
+        if (unmovable.Count > 0)
+        {
+            throw new WrongStateException(RollingUpdateChecks.DescribeUnmovable(unmovable));
+        }
+
+        if (migrations.Count == 0)
+        {
+            return;
+        }
+
+        await session.SaveAsync(
+            node with
+            {
+                MigratedGuests = [.. node.MigratedGuests.Union(guests.Select(g => g.Vmid))],
+            }
+        );
+        await evacuations.MigrateAllAsync(session.Cluster, Parse(node), migrations, session.Run, cancellationToken);
+        var targets = migrations.Select(m => m.Target).Distinct(StringComparer.Ordinal).Order(StringComparer.Ordinal);
+        await session.AddNoteAsync(
+            $"Migrated {Plural.Format(migrations.Count, "guest")} to {string.Join(", ", targets)}."
+        );
+    }
+
+    private async Task UpgradeAsync(RollingUpdateSession session, CancellationToken cancellationToken)
+    {
+        var node = session.Node;
+        if (!session.Update.Choices.Upgrade)
+        {
+            return;
+        }
+
+        if (shellService.GetUpgradeBlocker(session.Cluster, node.Name) is { } blocker)
+        {
+            await session.AddNoteAsync($"Did not upgrade the packages. {blocker}");
+            return;
+        }
+
+        var host = AptHost.Create(shellService.GetShell(session.Cluster, node.Name));
+        if (node.UpgradeStarted)
+        {
+            await PackageStateChecks.WaitUntilSettledAsync(shellService, host, session.Run, time, cancellationToken);
+        }
+
+        if ((await upgrader.CheckAsync(host, cancellationToken)).Steps.Count == 0)
+        {
+            await session.AddNoteAsync("All packages were up to date.");
+            return;
+        }
+
+        // If the result is lost, the node counts as needing a reboot.
+        await session.SaveAsync(node with { UpgradeStarted = true, NeedsReboot = true });
+        var report = await upgrader.RunAsync(host, session.Run, cancellationToken);
+        await session.SaveAsync(
+            session.Node with
+            {
+                NeedsReboot = node.NeedsReboot || report.NeedsRestart is not false,
+            }
+        );
+        var keptBack = report.KeptBack.Count > 0 ? $" Kept back: {string.Join(", ", report.KeptBack)}." : "";
+        await session.AddNoteAsync(
+            $"Upgraded {Plural.Format(report.Packages.Count + report.NotShown, "package")}.{keptBack}"
+        );
+    }
+
+    private async Task RebootAsync(RollingUpdateSession session, CancellationToken cancellationToken)
+    {
+        var node = session.Node;
+        if (session.Update.Choices.OnlyIfNeeded && !node.NeedsReboot)
+        {
+            await session.AddNoteAsync("No reboot was required.");
+            return;
+        }
+
+        await CheckAsync(session, cancellationToken);
+        await session.SaveAsync(node with { RebootRequestedAt = time.GetUtcNow() });
+        var report = await reboots.CheckAndRebootAsync(
+            Parse(node),
+            session.Run,
+            [.. session.ApprovedNodes.Where(name => name != node.Name)],
+            [.. session.ApprovedGuests.Except(node.ShutDownGuests)],
+            0,
+            ClusterKey.TryParse(session.Cluster.Key, out var key) ? key : null,
+            cancellationToken
+        );
+        await session.AddNoteAsync(
+            $"Rebooted; back online after {report.Seconds.ToString(CultureInfo.InvariantCulture)} s."
+        );
+    }
+
+    private async Task ReturnGuestsAsync(RollingUpdateSession session, CancellationToken cancellationToken)
+    {
+        var node = session.Node;
+        var away = Find(node.MigratedGuests).Where(g => g.Node != node.Name);
+        var stopped = Find(node.ShutDownGuests)
+            .Where(g => node.RebootRequestedAt is not null && g.Node == node.Name && g.Status is GuestStatus.Stopped);
+        List<GuestView> guests = [.. away, .. stopped];
+        if (guests.Count == 0)
+        {
+            return;
+        }
+
+        await evacuations.ReturnAndStartGuestsAsync(
+            session.Cluster,
+            Parse(node),
+            guests,
+            session.Run,
+            cancellationToken
+        );
+        await session.AddNoteAsync($"Brought back {Plural.Format(guests.Count, "guest")}.");
+
+        IEnumerable<GuestView> Find(IReadOnlyList<int> vmids) =>
+            vmids
+                .Where(session.ApprovedGuests.Contains)
+                .Select(session.Cluster.Current.Guest)
+                .OfType<GuestView>()
+                .Where(g => !g.Missing);
+    }
+
+    private static NodeName Parse(RollingUpdateNode node) =>
+        NodeName.TryParse(node.Name, out var name)
+            ? name
+            : throw new InvalidOperationException($"{node.Name} is not a valid node name.");
+}

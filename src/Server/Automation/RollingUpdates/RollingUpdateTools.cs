@@ -1,0 +1,165 @@
+using System.ComponentModel;
+using System.ComponentModel.DataAnnotations;
+using Jarvis.Safety;
+using Jarvis.Server.Clusters.Actions;
+using Jarvis.Server.Clusters.State;
+
+namespace Jarvis.Server.Automation.RollingUpdates;
+
+/// <summary>Tools that update all nodes of a cluster, one at a time.</summary>
+internal sealed class RollingUpdateTools(
+    TargetResolver resolver,
+    RollingUpdatePlanner planner,
+    RollingUpdateRunner runner,
+    RollingUpdateTracker tracker,
+    RollingUpdateStore store,
+    TimeProvider time
+)
+{
+    private const int Day = 86_400;
+    private const int MaxListedUpdates = 5;
+
+    [Tool(Tier.Orange, Outside = true, Scope = ScopeAccess.WholeClusters, TimeoutSeconds = Day, Plan = nameof(PlanRollingUpdateAsync)), ClusterWide]
+    [Description(
+        "Updates a cluster one node at a time: migrates running guests away, upgrades, reboots and migrates them "
+            + "back. Checks quorum and Ceph, skips protected nodes, and stops at the first failure."
+    )]
+    public Task<RollingUpdate> RollingUpdateAsync(
+        ToolRun run,
+        [Description("in this order; default: all"), Length(1, 50)] IReadOnlyList<NodeName>? nodes = null,
+        [Description("upgrade the packages")] bool upgrade = true,
+        [Description("skip nodes without updates, and reboot only if required")] bool onlyIfNeeded = false,
+        [Description("shut down guests that cannot migrate, instead of skipping their node")]
+            bool allowShutdown = false,
+        ClusterKey? cluster = null,
+        CancellationToken cancellationToken = default
+    ) => runner.RunAsync(planner.GetApproved(run), run, cancellationToken);
+
+    [Tool(Tier.Orange, Outside = true, Scope = ScopeAccess.WholeClusters, TimeoutSeconds = Day, Plan = nameof(PlanResumeAsync)), ClusterWide]
+    [Description("Continues the cluster's paused, stopped, failed or interrupted rolling update.")]
+    public Task<RollingUpdate> ResumeRollingUpdateAsync(
+        ToolRun run,
+        ClusterKey? cluster = null,
+        CancellationToken cancellationToken = default
+    ) => runner.RunAsync(planner.GetApproved(run), run, cancellationToken);
+
+    [Tool(Tier.Yellow, Outside = false, Scope = ScopeAccess.WholeClusters, Plan = nameof(PlanPause)), ClusterWide]
+    [Description("Pauses the cluster's rolling update after its current step.")]
+    public string PauseRollingUpdate(ClusterKey? cluster = null)
+    {
+        var key = GetCluster(cluster).Key;
+        return tracker.RequestPause(key)
+            ? "The rolling update will pause after its current step."
+            : throw new WrongStateException($"No rolling update is running in {key}.");
+    }
+
+    [Tool(Tier.Green, Outside = true, Scope = ScopeAccess.WholeClusters)]
+    [Description("Lists the latest rolling updates with the progress of each node.")]
+    public async Task<RollingUpdateList> GetRollingUpdatesAsync(
+        ClusterKey? cluster = null,
+        CancellationToken cancellationToken = default
+    ) =>
+        new([
+            .. (await tracker.ListAsync(resolver.GetClusters(cluster), cancellationToken)).Items.Take(MaxListedUpdates),
+        ]);
+
+    private async Task<Plan> PlanRollingUpdateAsync(
+        IReadOnlyList<NodeName>? nodes,
+        bool upgrade,
+        bool onlyIfNeeded,
+        bool allowShutdown,
+        ClusterKey? cluster,
+        CancellationToken cancellationToken
+    )
+    {
+        if (onlyIfNeeded && !upgrade)
+        {
+            throw new WrongStateException("only_if_needed requires upgrade.", "only_if_needed");
+        }
+
+        var liveCluster = GetIdleCluster(cluster);
+        var now = time.GetUtcNow();
+        var update = new RollingUpdate
+        {
+            Id = Guid.NewGuid(),
+            Cluster = liveCluster.Key,
+            State = RollingUpdateState.Running,
+            RequestedBy = null,
+            StartedAt = now,
+            UpdatedAt = now,
+            AuditIds = [],
+            Choices = new(upgrade, onlyIfNeeded, allowShutdown),
+            Nodes =
+            [
+                .. SelectNodes(liveCluster, nodes)
+                    .Select(name => new RollingUpdateNode { Name = name, State = RollingUpdateNodeState.Pending }),
+            ],
+        };
+        List<string> warnings = [];
+        if (await store.FindLatestAsync(liveCluster.Key, cancellationToken) is { } earlier && IsUnfinished(earlier))
+        {
+            warnings.Add(
+                $"This replaces an unfinished rolling update, which then cannot be resumed. {earlier.Message}"
+            );
+        }
+
+        return await planner.PlanAsync(liveCluster, update, warnings, cancellationToken);
+    }
+
+    private async Task<Plan> PlanResumeAsync(ClusterKey? cluster, CancellationToken cancellationToken)
+    {
+        var liveCluster = GetIdleCluster(cluster);
+        return await store.FindLatestAsync(liveCluster.Key, cancellationToken) is { } update && IsUnfinished(update)
+            ? await planner.PlanAsync(liveCluster, update, [], cancellationToken)
+            : throw new WrongStateException($"{liveCluster.Key} has no unfinished rolling update.");
+    }
+
+    private Plan PlanPause(ClusterKey? cluster)
+    {
+        var key = GetCluster(cluster).Key;
+        return tracker.IsActive(key)
+            ? new() { Summary = $"Pause the rolling update of {key} after its current step." }
+            : throw new WrongStateException($"No rolling update is running in {key}.");
+    }
+
+    private static bool IsUnfinished(RollingUpdate update) => update.State is not RollingUpdateState.Completed;
+
+    private static List<string> SelectNodes(LiveCluster cluster, IReadOnlyList<NodeName>? requested)
+    {
+        var all = cluster
+            .Current.View.Nodes.Where(n => !n.Missing)
+            .Select(n => n.Name)
+            .Order(StringComparer.Ordinal)
+            .ToList();
+        if (all.Count < 2)
+        {
+            throw new WrongStateException($"{cluster.Key} has only one node. Use maintain_node to update it.");
+        }
+
+        var selected = requested?.Select(n => n.Value).Distinct(StringComparer.Ordinal).ToList() ?? all;
+        return selected.Except(all, StringComparer.Ordinal).FirstOrDefault() is { } unknown
+            ? throw new WrongStateException(
+                $"There is no node {unknown}. Available: {string.Join(", ", all)}.",
+                "nodes"
+            )
+            : selected;
+    }
+
+    private LiveCluster GetIdleCluster(ClusterKey? key)
+    {
+        var cluster = GetCluster(key);
+        if (tracker.IsActive(cluster.Key))
+        {
+            throw new WrongStateException($"A rolling update is already running in {cluster.Key}.");
+        }
+
+        return TargetResolver.GetReadProblem(cluster) is null
+            ? cluster
+            : throw new WrongStateException($"Cannot update {cluster.Key}: the cluster is unreachable.");
+    }
+
+    private LiveCluster GetCluster(ClusterKey? key) =>
+        resolver.GetClusters(key) is [var cluster]
+            ? cluster
+            : throw new WrongStateException("Specify the cluster.", "cluster");
+}

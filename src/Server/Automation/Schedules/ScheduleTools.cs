@@ -1,0 +1,147 @@
+using System.Collections.Frozen;
+using System.ComponentModel;
+using System.ComponentModel.DataAnnotations;
+using System.Text.Json;
+using Jarvis.Safety;
+using Jarvis.Server.Notifications.Channels;
+using Jarvis.Server.Notifications.Routing;
+using Jarvis.Server.Platform.Scheduling;
+using Jarvis.Server.Platform.Tools;
+
+namespace Jarvis.Server.Automation.Schedules;
+
+/// <summary>Tools that create, list and delete schedules.</summary>
+internal sealed class ScheduleTools(ScheduleService schedules, ChannelStore channels, TimeProvider time)
+{
+    private const string SnapshotTool = "create_scheduled_snapshot";
+    private static readonly string[] RunLabels = ["first run", "second run", "third run"];
+
+    /// <summary>Tools that need a user's browser or conversation, or that would manage schedules.</summary>
+    private static readonly FrozenSet<string> InteractiveTools = FrozenSet.Create(
+        StringComparer.Ordinal,
+        "delete_schedule",
+        "forget",
+        "remember",
+        "transfer_file",
+        "upload_file"
+    );
+
+    [Tool(Tier.Red, Outside = false, Scope = ScopeAccess.AnyScope, Plan = nameof(PlanCreateAsync)), ClusterWide]
+    [Description(
+        "Schedules another tool to run once or repeatedly, such as a nightly snapshot or a reboot at 03:00. "
+            + "For snapshots with retention use create_scheduled_snapshot with keep."
+    )]
+    public async Task<ScheduleView> CreateScheduleAsync(
+        [Length(1, 64)] string tool,
+        [Description("the tool's arguments")] ToolArguments args,
+        [Length(1, 100), Description("five-field cron, or one time: 2027-01-31T03:00, 03:00, tomorrow 03:00")]
+            string schedule,
+        ToolRun run,
+        [Length(1, 64), Description("IANA name; default: the server's setting")] string? timeZone = null,
+        CancellationToken cancellationToken = default
+    ) =>
+        // The approval is bound to the timing in the plan, in which a relative time is already resolved.
+        run.Plan?.Binds
+            is [var text, var zone, ..]
+            ? await schedules.CreateAsync(
+                ScheduleTiming.Parse(text, TimeZones.Parse(zone), time.GetUtcNow()),
+                run,
+                cancellationToken
+            )
+            : throw new InvalidOperationException("The schedule has no plan.");
+
+    [Tool(Tier.Green, Outside = true, Scope = ScopeAccess.AnyScope), Description("Lists schedules with their next run and last result.")]
+    public async Task<Rows<ScheduleView>> GetSchedulesAsync(
+        ToolRun run,
+        ClusterKey? cluster = null,
+        CancellationToken cancellationToken = default
+    ) => new(await schedules.ListAsync(run.Caller, cluster?.Value, cancellationToken), 0, []);
+
+    [Tool(Tier.Red, Outside = false, Scope = ScopeAccess.AnyScope, Plan = nameof(PlanDeleteAsync)), ClusterWide]
+    [Description("Deletes a schedule and revokes its approval.")]
+    public async Task<string> DeleteScheduleAsync(
+        [Length(1, 64), Description("from get_schedules")] string id,
+        ToolRun run,
+        CancellationToken cancellationToken = default
+    ) =>
+        await schedules.DeleteAsync(id, run.Caller, cancellationToken) is { } error
+            ? throw new WrongStateException(error.Detail)
+            : "Deleted the schedule.";
+
+    private async Task<Plan> PlanCreateAsync(
+        string tool,
+        ToolArguments args,
+        string schedule,
+        string? timeZone,
+        CancellationToken cancellationToken
+    )
+    {
+        var now = time.GetUtcNow();
+        var zone = timeZone is null
+            ? NotificationRouter.GetTimeZone(await channels.ReadSettingsAsync(cancellationToken))
+            : ParseArgument("time_zone", () => TimeZones.Parse(timeZone));
+        var timing = ParseArgument("schedule", () => ScheduleTiming.Parse(schedule, zone, now));
+        var runs = timing.GetRunsAfter(now).Take(RunLabels.Length).Select(timing.FormatLocal).ToList();
+        if (runs.Count == 0)
+        {
+            throw new WrongStateException(
+                $"This schedule would never run. It is now {timing.FormatLocal(now)} ({zone.Id}).",
+                "schedule"
+            );
+        }
+
+        return new()
+        {
+            Summary = $"Run {timing.Describe()} ({zone.Id}):",
+            Changes = timing.IsRecurring ? [.. RunLabels.Zip(runs, (label, at) => new Change(label, null, at))] : [],
+            Warnings =
+            [
+                timing.IsRecurring
+                    ? "This approval covers every run until the schedule is deleted."
+                    : "The run starts without asking again.",
+            ],
+            Undo = "delete the schedule under Automation",
+            Binds = [timing.Text, zone.Id],
+            Schedules = new(SelectTool(tool, args), args.Json),
+        };
+    }
+
+    private async Task<Plan> PlanDeleteAsync(string id, CancellationToken cancellationToken) =>
+        await schedules.FindAsync(id, null, cancellationToken) is { } schedule
+            ? new()
+            {
+                Summary = $"Delete the schedule of {ScheduleService.Describe(schedule.Tool, schedule.Targets)}.",
+                Warnings = ["Snapshots and backups that the schedule created will be kept."],
+            }
+            : throw new WrongStateException("The schedule was not found. Use get_schedules to list them.", "id");
+
+    // Scheduled snapshots need a new name each time, and must wait for a guest's update.
+    private static string SelectTool(string tool, ToolArguments args) =>
+        tool switch
+        {
+            "create_snapshot" => SnapshotTool,
+            "bulk_guests"
+                when JsonElement.Parse(args.Json).TryGetProperty("action", out var action)
+                    && $"{action}" is "snapshot" => throw new WrongStateException(
+                $"To schedule snapshots, use {SnapshotTool} with a selector.",
+                "tool"
+            ),
+            _ when InteractiveTools.Contains(tool) => throw new WrongStateException(
+                $"{tool} cannot be scheduled, because it needs a user.",
+                "tool"
+            ),
+            _ => tool,
+        };
+
+    private static T ParseArgument<T>(string name, Func<T> parse)
+    {
+        try
+        {
+            return parse();
+        }
+        catch (FormatException e)
+        {
+            throw new WrongStateException(e.Message, name);
+        }
+    }
+}

@@ -1,0 +1,362 @@
+using System.ComponentModel;
+using System.ComponentModel.DataAnnotations;
+using System.Globalization;
+using Jarvis.Proxmox;
+using Jarvis.Safety;
+using Jarvis.Server.Automation.Bulk;
+using Jarvis.Server.Clusters.Actions;
+using Jarvis.Server.Clusters.Queries.Guests;
+using Jarvis.Server.Clusters.State;
+using Jarvis.Server.Operations;
+using Jarvis.Server.Operations.Snapshots;
+using Jarvis.Server.Platform.Formatting;
+using GuestStatus = Jarvis.Server.Clusters.State.GuestStatus;
+using GuestType = Jarvis.Server.Clusters.State.GuestType;
+
+namespace Jarvis.Server.Automation.Schedules;
+
+/// <summary>Tools that create scheduled snapshots, and delete old snapshots of which Jarvis has a record.</summary>
+internal sealed class SnapshotRetentionTools(
+    TargetResolver resolver,
+    ProxmoxTaskRunner taskRunner,
+    ManagedSnapshotStore records,
+    GuestSnapshotLock snapshotLock,
+    TimeProvider time
+)
+{
+    private const int MaxGuests = 100;
+    private const int MaxPrefixLength = 24;
+    private const int TwelveHours = 43_200;
+    private const string ProtectedTag = "jarvis-protected";
+
+    [
+        Tool(
+            Tier.Yellow,
+            Outside = true, Scope = ScopeAccess.AnyScope,
+            TimeoutSeconds = TwelveHours,
+            Plan = nameof(PlanCreateAsync),
+            Raise = nameof(RaiseForRetention)
+        ),
+        ClusterWide,
+        Description(
+            "Only for create_schedule: snapshots a guest or a selection, and deletes the schedule's own oldest snapshots."
+        )
+    ]
+    public async Task<BulkReport> CreateScheduledSnapshotAsync(
+        ToolRun run,
+        [Target(Kind.Guest, Effect = Effect.Adds)] GuestRef? guest = null,
+        GuestSelector? selector = null,
+        [Range(1, 365), Description("snapshots to keep per guest; default: all")] int? keep = null,
+        [Description("prefix, followed by the time; default: auto")] SnapshotName? name = null,
+        [MaxLength(500)] string? description = null,
+        [Description("include the RAM of a running VM")] bool withMemory = false,
+        ClusterKey? cluster = null,
+        CancellationToken cancellationToken = default
+    )
+    {
+        if (run.Caller is not Caller.Schedule schedule)
+        {
+            throw new WrongStateException("This tool runs only from a schedule. Use create_snapshot instead.");
+        }
+
+        return await ForEachGuestAsync(run, CreateAndPruneAsync, cancellationToken);
+
+        async Task<string> CreateAndPruneAsync(GuestHandle handle)
+        {
+            var view = handle.Guest;
+            var key = handle.Cluster.Key;
+            var timestamp = time.GetUtcNow().ToString("yyyyMMdd-HHmmss", CultureInfo.InvariantCulture);
+            var snapshot = $"{name?.Value ?? "auto"}-{timestamp}";
+            await taskRunner.RunAsync(
+                handle,
+                $"Creating a snapshot of {handle.DisplayName}",
+                token =>
+                    handle.Client.CreateSnapshotAsync(
+                        view.Node,
+                        handle.Type,
+                        handle.Vmid,
+                        snapshot,
+                        description ?? $"Created by Jarvis schedule {schedule.Id}",
+                        withMemory && view.Type is GuestType.Vm,
+                        token
+                    ),
+                run,
+                cancellationToken
+            );
+            await records.RecordAsync(handle.Client, key, view, snapshot, schedule.Id, cancellationToken);
+            if (keep is not { } count)
+            {
+                return $"Created {snapshot}.";
+            }
+
+            var own = await FindExistingAsync(handle, schedule.Id, cancellationToken);
+            return $"Created {snapshot}. {await DeleteAsync(handle, [.. own.SkipLast(count)], run, cancellationToken)}";
+        }
+    }
+
+    [
+        Tool(
+            Tier.Red,
+            Outside = true,
+            MinRole = Role.Admin,
+            TimeoutSeconds = TwelveHours,
+            Plan = nameof(PlanExpireAsync)
+        ),
+        ClusterWide,
+        Description("Deletes old safety snapshots that Jarvis took before changes. Schedule it to turn on expiry.")
+    ]
+    public Task<BulkReport> ExpireSafetySnapshotsAsync(
+        [Range(1, 3650)] int olderThanDays,
+        ClusterKey cluster,
+        ToolRun run,
+        CancellationToken cancellationToken = default
+    )
+    {
+        var cutoff = time.GetUtcNow().AddDays(-olderThanDays);
+        return ForEachGuestAsync(run, ExpireAsync, cancellationToken);
+
+        async Task<string> ExpireAsync(GuestHandle handle)
+        {
+            var existing = await FindExistingAsync(handle, null, cancellationToken);
+            return await DeleteAsync(handle, existing.FindAll(r => r.CreatedAt < cutoff), run, cancellationToken);
+        }
+    }
+
+    private static Raised? RaiseForRetention(int? keep) =>
+        keep is null ? null : new(Tier.Red, "it deletes old snapshots");
+
+    private async Task<Plan> PlanCreateAsync(
+        GuestRef? guest,
+        GuestSelector? selector,
+        int? keep,
+        SnapshotName? name,
+        bool withMemory,
+        ClusterKey? cluster,
+        CancellationToken cancellationToken
+    )
+    {
+        if (guest.HasValue == (selector is not null))
+        {
+            throw new WrongStateException("Specify either guest or selector.", "guest");
+        }
+
+        if (name?.Value.Length > MaxPrefixLength)
+        {
+            throw new WrongStateException($"The name can have at most {MaxPrefixLength} characters.", "name");
+        }
+
+        var handles = guest is { } single ? [resolver.GetGuest(single, cluster)] : SelectGuests(selector!, cluster);
+        if (guest is not null)
+        {
+            await RequireSnapshotSupportAsync(handles[0], withMemory, cancellationToken);
+        }
+
+        var subject = guest is null
+            ? $"each guest that matches the selector ({handles.Count} now)"
+            : handles[0].DisplayName;
+        var retention = keep is null ? "" : $" and keep the newest {keep}";
+        return new()
+        {
+            Summary = $"Create a snapshot of {subject}{retention}.",
+            Touches =
+            [
+                .. handles.Select(h => ToTarget(h.Cluster.Key, h.Vmid, keep is null ? Effect.Adds : Effect.Changes)),
+            ],
+            Warnings =
+            [
+                keep is null
+                    ? "No snapshots will be deleted. Set keep to limit the space that they use."
+                    : "Older snapshots of this schedule will be deleted. Other snapshots are never deleted.",
+            ],
+        };
+    }
+
+    private async Task<Plan> PlanExpireAsync(int olderThanDays, ClusterKey cluster, CancellationToken cancellationToken)
+    {
+        var liveCluster = resolver.GetClusters(cluster)[0];
+        var cutoff = time.GetUtcNow().AddDays(-olderThanDays);
+        var expired = (await records.ListAsync(liveCluster.Key, null, cancellationToken))
+            .Where(r => r.CreatedAt < cutoff)
+            .GroupBy(r => r.Vmid)
+            .Select(group => (Guest: liveCluster.Current.Guest(group.Key), Names: group.Select(r => r.Name)))
+            .Where(e =>
+                e.Guest is { Missing: false } g && !g.Tags.Contains(ProtectedTag, StringComparer.OrdinalIgnoreCase)
+            )
+            .Take(MaxGuests)
+            .ToList();
+        return new()
+        {
+            Summary =
+                $"Delete the safety snapshots in {liveCluster.Entry.Name} that are older than {Plural.Format(olderThanDays, "day")}.",
+            Changes =
+            [
+                .. expired.Select(e => new Change(
+                    e.Guest!.DisplayName,
+                    string.Join(", ", e.Names),
+                    null
+                )),
+            ],
+            Touches = [.. expired.Select(e => ToTarget(liveCluster.Key, e.Guest!.Vmid, Effect.Changes))],
+            Warnings = ["Only snapshots that Jarvis recorded will be deleted. A deleted snapshot cannot be recovered."],
+        };
+    }
+
+    private List<GuestHandle> SelectGuests(GuestSelector selector, ClusterKey? cluster)
+    {
+        var (liveCluster, selected) = BulkTools.SelectGuests(resolver, selector, BulkOrder.Number, cluster);
+        List<GuestHandle> handles =
+        [
+            .. selected.Where(g => !g.Template).Select(g => resolver.CreateHandle(liveCluster, g)),
+        ];
+        return handles.Count is > 0 and <= MaxGuests
+            ? handles
+            : throw new WrongStateException(
+                $"The selector matches {handles.Count} guests, but must match 1 to {MaxGuests}."
+            );
+    }
+
+    // This does not change by itself, so it also refuses the schedule's creation.
+    private static async Task RequireSnapshotSupportAsync(
+        GuestHandle handle,
+        bool withMemory,
+        CancellationToken cancellationToken
+    )
+    {
+        try
+        {
+            var savesMemory = withMemory && handle.Guest is { Type: GuestType.Vm, Status: not GuestStatus.Stopped };
+            await SnapshotRules.CheckCreateAsync(handle, savesMemory, cancellationToken);
+        }
+        catch (WrongStateException e)
+        {
+            throw new WrongStateException(e.Message, "guest");
+        }
+    }
+
+    private static PlannedTarget ToTarget(string cluster, int vmid, Effect effect) =>
+        new(new(Kind.Guest, PlanText.FormatNumber(vmid), cluster), effect);
+
+    /// <summary>Runs an action on each guest that the gate evaluated, under the guest's snapshot lock.</summary>
+    private async Task<BulkReport> ForEachGuestAsync(
+        ToolRun run,
+        Func<GuestHandle, Task<string>> action,
+        CancellationToken cancellationToken
+    )
+    {
+        // Guests that are being updated go last, so that they do not delay the others.
+        var guests = run
+            .Targets.Select(t => (t.State, Vmid: int.Parse(t.State.Target.Id, CultureInfo.InvariantCulture)))
+            .OrderBy(g => snapshotLock.IsHeld(g.State.Target.Cluster, g.Vmid))
+            .ToList();
+        List<BulkStep> steps = [];
+        foreach (var (state, vmid) in guests)
+        {
+            var key = state.Target.Cluster;
+            if (snapshotLock.IsHeld(key, vmid))
+            {
+                run.Progress($"Waiting for another operation on {ResourceRef.FormatGuest(state.Name, vmid)}");
+            }
+
+            using var lease = await snapshotLock.AcquireAsync(key, vmid, cancellationToken);
+            try
+            {
+                steps.Add(
+                    new(
+                        vmid,
+                        state.Name,
+                        BulkStep.Done,
+                        await action(await GetHandleAsync(state, vmid, cancellationToken))
+                    )
+                );
+            }
+            catch (OutcomeUnknownException e)
+            {
+                steps.Add(new(vmid, state.Name, BulkStep.Unknown, e.Message));
+            }
+            catch (Exception e)
+                when (e is TaskFailedException or WrongStateException or ProxmoxException or InvalidOperationException)
+            {
+                steps.Add(new(vmid, state.Name, BulkStep.Failed, e.Message));
+            }
+        }
+
+        var report = new BulkReport(steps);
+        BulkStep.ThrowIfUnsuccessful([.. steps.Select(s => s.Outcome)], report.Describe());
+        return report;
+    }
+
+    // Hours can pass after the gate's check, in which the guest may have moved or been replaced.
+    private async Task<GuestHandle> GetHandleAsync(TargetState state, int vmid, CancellationToken cancellationToken)
+    {
+        var cluster = resolver.GetClusters(null).FirstOrDefault(c => c.Key == state.Target.Cluster);
+        if (cluster?.Current.Guest(vmid) is not { Missing: false } guest)
+        {
+            throw new WrongStateException("The guest no longer exists.");
+        }
+
+        var handle = resolver.CreateHandle(cluster, guest);
+        var config = await handle.Client.GetGuestConfigNowAsync(guest.Node, handle.Type, vmid, cancellationToken);
+        return GuestIdentity.FromSettings(config.Settings) == state.Identity
+            ? handle
+            : throw new WrongStateException("The guest was replaced during the run.");
+    }
+
+    /// <summary>Returns the records whose snapshots still exist, oldest first, and deletes the other records.</summary>
+    private async Task<List<ManagedSnapshotEntity>> FindExistingAsync(
+        GuestHandle handle,
+        string? scheduleId,
+        CancellationToken cancellationToken
+    )
+    {
+        var recorded = await records.ListAsync(handle.Cluster.Key, scheduleId, cancellationToken);
+        var snapshots = await handle.Client.GetSnapshotsAsync(
+            handle.Guest.Node,
+            handle.Type,
+            handle.Vmid,
+            cancellationToken
+        );
+        List<ManagedSnapshotEntity> existing = [];
+        foreach (var record in recorded.Where(r => r.Vmid == handle.Vmid))
+        {
+            if (snapshots.Any(s => s.Name == record.Name && s.SnapTime == record.SnapTime))
+            {
+                existing.Add(record);
+            }
+            else
+            {
+                await records.DeleteAsync(record.Id, cancellationToken);
+            }
+        }
+
+        return existing;
+    }
+
+    private async Task<string> DeleteAsync(
+        GuestHandle handle,
+        List<ManagedSnapshotEntity> snapshots,
+        ToolRun run,
+        CancellationToken cancellationToken
+    )
+    {
+        foreach (var snapshot in snapshots)
+        {
+            await taskRunner.RunAsync(
+                handle,
+                $"Deleting snapshot {snapshot.Name} of {handle.DisplayName}",
+                token =>
+                    handle.Client.DeleteSnapshotAsync(
+                        handle.Guest.Node,
+                        handle.Type,
+                        handle.Vmid,
+                        snapshot.Name,
+                        token
+                    ),
+                run,
+                cancellationToken
+            );
+            await records.DeleteAsync(snapshot.Id, cancellationToken);
+        }
+
+        return snapshots.Count == 0 ? "Deleted none." : $"Deleted {string.Join(", ", snapshots.Select(s => s.Name))}.";
+    }
+}

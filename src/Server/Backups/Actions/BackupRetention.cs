@@ -1,0 +1,62 @@
+using System.Globalization;
+using Jarvis.Proxmox;
+using Jarvis.Proxmox.Wire;
+
+namespace Jarvis.Server.Backups.Actions;
+
+/// <summary>A <c>prune-backups</c> setting, such as <c>keep-last=3,keep-weekly=2</c>.</summary>
+internal sealed class BackupRetention(string? setting)
+{
+    /// <summary>In the order in which Proxmox applies them. Each rule keeps the newest backup of a period.</summary>
+    private static readonly (string Name, Func<DateTime, long> Period)[] Rules =
+    [
+        ("keep-last", t => t.Ticks),
+        ("keep-hourly", t => t.Ticks / TimeSpan.TicksPerHour),
+        ("keep-daily", t => t.Date.Ticks),
+        ("keep-weekly", t => (ISOWeek.GetYear(t) * 100) + ISOWeek.GetWeekOfYear(t)),
+        ("keep-monthly", t => (t.Year * 100) + t.Month),
+        ("keep-yearly", t => t.Year),
+    ];
+
+    private readonly PropertyString _options = PropertyString.Parse(setting ?? "", "keep-all");
+
+    /// <summary>The number of unprotected backups of a guest at which a backup without pruning fails; 0 means no limit.</summary>
+    public int Limit => GetCount("keep-all") > 0 ? 0 : Rules.Sum(rule => GetCount(rule.Name));
+
+    /// <summary>Returns the backups that pruning deletes after one more backup. Periods follow the node's local time.</summary>
+    public IReadOnlyList<StorageVolume> SelectPruned(IEnumerable<StorageVolume> unprotected, NodeTime clock)
+    {
+        if (Limit == 0)
+        {
+            return [];
+        }
+
+        var offset = (clock.LocalTime ?? clock.Time) - clock.Time;
+        var dated = unprotected.Where(b => b.CTime is > 0 and < uint.MaxValue).OrderByDescending(b => b.CTime).ToList();
+        var times = dated.Select(b => b.CTime!.Value).Append(clock.Time).OrderDescending().ToList();
+        HashSet<long> kept = [];
+        HashSet<long> superseded = [];
+        foreach (var (name, period) in Rules)
+        {
+            long PeriodOf(long time) => period(DateTime.UnixEpoch.AddSeconds(time + offset));
+
+            var covered = kept.Select(PeriodOf).ToHashSet();
+            var periods = times
+                .Where(t => !kept.Contains(t) && !superseded.Contains(t) && !covered.Contains(PeriodOf(t)))
+                .GroupBy(PeriodOf)
+                .Take(GetCount(name))
+                .ToList();
+            kept.UnionWith(periods.Select(p => p.First()));
+            superseded.UnionWith(periods.SelectMany(p => p.Skip(1)));
+        }
+
+        return dated.FindAll(b => !kept.Contains(b.CTime!.Value));
+    }
+
+    public override string ToString() => setting ?? "keep-all=1";
+
+    private int GetCount(string name) =>
+        int.TryParse(_options[name], NumberStyles.None, CultureInfo.InvariantCulture, out var count)
+            ? Math.Min(count, 1_000_000)
+            : 0;
+}

@@ -1,0 +1,504 @@
+using System.ComponentModel;
+using System.Globalization;
+using Jarvis.Proxmox;
+using Jarvis.Safety;
+using Jarvis.Server.Backups.Inventory;
+using Jarvis.Server.Clusters.Actions;
+using Jarvis.Server.Clusters.State;
+using Jarvis.Server.Operations;
+using Jarvis.Server.Operations.Provisioning;
+using Jarvis.Server.Platform.Formatting;
+using GuestType = Jarvis.Server.Clusters.State.GuestType;
+
+namespace Jarvis.Server.Backups.Actions;
+
+public enum BackupMode
+{
+    Snapshot,
+    Suspend,
+    Stop,
+}
+
+public enum BackupCompression
+{
+    Zstd,
+    Gzip,
+    Lzo,
+    None,
+}
+
+/// <summary>Tools that create, restore and delete backups.</summary>
+internal sealed class BackupTools(TargetResolver resolver, BackupVolumeReader backups, ProxmoxTaskRunner taskRunner)
+{
+    private const int TwelveHours = 43_200;
+
+    /// <summary>Binds an approval to the storage that its plan chose.</summary>
+    private const string StorageBinding = "storage: ";
+
+    [Tool(
+        Tier.Yellow,
+        Outside = true, Scope = ScopeAccess.AnyScope,
+        TimeoutSeconds = TwelveHours,
+        Plan = nameof(PlanBackupGuestAsync),
+        Raise = nameof(RaiseBackupGuest)
+    )]
+    [Description(
+        "Backs up a guest. In snapshot mode it keeps running; suspend and stop interrupt it. "
+            + "If the storage's retention limit is reached, prune is required."
+    )]
+    public Task<TaskReport> BackupGuestAsync(
+        [Target(Kind.Guest, Effect = Effect.Adds)] GuestRef guest,
+        ToolRun run,
+        [Description("backup storage; default: chosen automatically")] StorageId? storage = null,
+        BackupMode mode = BackupMode.Snapshot,
+        BackupCompression compress = BackupCompression.Zstd,
+        [Description("delete the guest's old backups afterwards, by the storage's retention")] bool prune = false,
+        ClusterKey? cluster = null,
+        CancellationToken cancellationToken = default
+    )
+    {
+        var handle = resolver.GetGuest(guest, cluster);
+        var request = new BackupRequest
+        {
+            Storage = SelectBackupStorage(handle, storage).Name,
+            Mode = mode.ToString().ToLowerInvariant(),
+            Compress = compress is BackupCompression.None ? "0" : compress.ToString().ToLowerInvariant(),
+            Prune = prune,
+        };
+        return taskRunner.RunAsync(
+            handle,
+            $"Backing up {handle.DisplayName}",
+            async token =>
+                await handle.Client.BackUpAsync(handle.Guest.Node, handle.Vmid, request, token)
+                ?? throw new TaskFailedException(
+                    $"Cannot back up {handle.DisplayName}: it has moved to another node. Try again."
+                ),
+            run,
+            cancellationToken
+        );
+    }
+
+    [Tool(Tier.Red, Outside = true, Scope = ScopeAccess.WholeClusters, TimeoutSeconds = TwelveHours, Plan = nameof(PlanRestoreBackupAsync))]
+    [Description("Restores a backup as a new, stopped guest under a free VMID. Never overwrites an existing guest.")]
+    public async Task<RestoreReport> RestoreBackupAsync(
+        [Target(Kind.Volume, Effect = Effect.Reads)] VolumeId volume,
+        [Target(Kind.Node, Effect = Effect.Adds)] NodeName node,
+        ToolRun run,
+        [Description("default: the next free VMID")] VmId? newVmid = null,
+        [Description("for its disks; default: the storage in the backup")] StorageId? storage = null,
+        ClusterKey? cluster = null,
+        CancellationToken cancellationToken = default
+    )
+    {
+        var (liveCluster, client) = resolver.GetCluster(cluster);
+        var backup = await FindAsync(liveCluster, volume, node.Value, cancellationToken);
+        var vmid = newVmid?.Value ?? await client.GetNextIdAsync(cancellationToken);
+        var settings = new Dictionary<string, string>(StringComparer.Ordinal);
+        if (backup.Type is GuestType.Container)
+        {
+            (settings["ostemplate"], settings["restore"]) = (volume.Value, "1");
+        }
+        else
+        {
+            settings["archive"] = volume.Value;
+        }
+
+        var planned = run.Plan?.Binds.FirstOrDefault(b => b.StartsWith(StorageBinding, StringComparison.Ordinal));
+        if ((storage?.Value ?? planned?[StorageBinding.Length..]) is { } disks)
+        {
+            settings["storage"] = disks;
+        }
+
+        // The copy must not share MAC addresses with the original.
+        if (FindOriginalGuest(liveCluster, backup) is not null)
+        {
+            settings["unique"] = "1";
+        }
+
+        var type = backup.Type is GuestType.Container ? Jarvis.Proxmox.GuestType.Lxc : Jarvis.Proxmox.GuestType.Qemu;
+        var report = await taskRunner.RunAsync(
+            liveCluster,
+            client,
+            $"Restoring {volume} as {vmid.ToString(CultureInfo.InvariantCulture)}",
+            async token => await client.CreateGuestAsync(node.Value, type, vmid, settings, token),
+            run,
+            cancellationToken
+        );
+        return new(vmid, report);
+    }
+
+    [
+        Tool(Tier.Red, Outside = true, Scope = ScopeAccess.AnyScope, TimeoutSeconds = 3600, Plan = nameof(PlanDeleteBackupAsync)),
+        Description("Permanently deletes a backup.")
+    ]
+    public async Task<TaskReport> DeleteBackupAsync(
+        [Target(Kind.Volume, Effect = Effect.Removes)] VolumeId volume,
+        ToolRun run,
+        [Description("needed if each node has a storage of that name")] NodeName? node = null,
+        ClusterKey? cluster = null,
+        CancellationToken cancellationToken = default
+    )
+    {
+        var (liveCluster, client) = resolver.GetCluster(cluster);
+        var backup = await FindAsync(liveCluster, volume, node?.Value, cancellationToken);
+        return await taskRunner.RunAsync(
+            liveCluster,
+            client,
+            $"Deleting {volume}",
+            token => client.DeleteVolumeAsync(backup.Node, backup.Storage.Name, volume.Value, token),
+            run,
+            cancellationToken
+        );
+    }
+
+    private static Raised? RaiseBackupGuest(BackupMode mode, bool prune) =>
+        mode switch
+        {
+            BackupMode.Stop => new(Tier.Red, "mode stop shuts the guest down for the backup"),
+            BackupMode.Suspend => new(Tier.Red, "mode suspend pauses the guest during the backup"),
+            _ when prune => new(Tier.Red, "prune deletes old backups"),
+            _ => null,
+        };
+
+    private async Task<Plan> PlanBackupGuestAsync(
+        GuestRef guest,
+        StorageId? storage,
+        BackupMode mode,
+        bool prune,
+        ClusterKey? cluster,
+        CancellationToken cancellationToken
+    )
+    {
+        var handle = resolver.GetGuest(guest, cluster);
+        var status = await TargetResolver.RequireUnlockedAsync(handle, cancellationToken);
+        var targetStorage = SelectBackupStorage(handle, storage);
+        var interrupts = mode is not BackupMode.Snapshot && status.Status == "running";
+        if (mode is BackupMode.Stop && handle.Guest.HaState is "started")
+        {
+            throw new WrongStateException(
+                $"Cannot back up {handle.DisplayName} in stop mode: it is a started HA resource. Use snapshot mode.",
+                "mode"
+            );
+        }
+
+        // The tier depends on the arguments alone, so an interruption has to be requested explicitly.
+        if (
+            mode is BackupMode.Snapshot
+            && status.Status == "running"
+            && await BackupPreflight.FindSuspendReasonAsync(handle, cancellationToken) is { } reason
+        )
+        {
+            throw new WrongStateException(
+                $"Cannot back up {handle.DisplayName} without interrupting it: {reason}. "
+                    + $"Choose mode suspend or stop, which needs approval.",
+                "mode"
+            );
+        }
+
+        List<string> warnings = [];
+        if (interrupts)
+        {
+            warnings.Add(
+                mode is BackupMode.Stop
+                    ? "The guest will be shut down, and started again once the backup has begun."
+                    : "The guest will be suspended until the backup finishes."
+            );
+        }
+
+        if (BackupPreflight.DescribeLowSpace(targetStorage, status.MaxDisk) is { } lowSpace)
+        {
+            warnings.Add(lowSpace);
+        }
+
+        var plan = new Plan
+        {
+            Summary =
+                $"Back up {handle.Guest.DisplayName} to "
+                + $"{targetStorage.Name}{(mode is BackupMode.Snapshot ? "" : $" in {mode.ToString().ToLowerInvariant()} mode")}.",
+            Touches =
+                mode is BackupMode.Snapshot
+                    ? []
+                    :
+                    [
+                        new(
+                            new(Kind.Guest, handle.Vmid.ToString(CultureInfo.InvariantCulture), handle.Cluster.Key),
+                            Effect.Interrupts
+                        ),
+                    ],
+            Warnings = warnings,
+            Undo = "delete the backup",
+        };
+        return await AddRetentionAsync(plan, handle, targetStorage, prune, cancellationToken);
+    }
+
+    /// <summary>Refuses a backup that would exceed the retention limit, or adds the backups that pruning deletes to the plan.</summary>
+    private static async Task<Plan> AddRetentionAsync(
+        Plan plan,
+        GuestHandle handle,
+        StorageView storage,
+        bool prune,
+        CancellationToken cancellationToken
+    )
+    {
+        Task<RetentionUsage> ReadAsync(CancellationToken token) =>
+            BackupPreflight.ReadRetentionAsync(handle, storage.Name, token);
+
+        // Pruning has to name what it deletes, so there the listing is required.
+        var (usage, error) = prune
+            ? (await ReadAsync(cancellationToken), null)
+            : await OptionalPlanRead.TryAsync(ReadAsync, OptionalPlanRead.Timeout, cancellationToken);
+        if (usage is null)
+        {
+            return plan with
+            {
+                Warnings = [.. plan.Warnings, $"Could not check the retention of {storage.Name}: {error}"],
+            };
+        }
+
+        if (!prune)
+        {
+            BackupPreflight.RequireRoomInRetention(handle, usage);
+            return plan;
+        }
+
+        var pruned = usage.Retention.SelectPruned(
+            usage.Backups,
+            await handle.Client.GetNodeTimeAsync(handle.Guest.Node, cancellationToken)
+        );
+        return plan with
+        {
+            Summary =
+                $"{plan.Summary} Pruning ({usage.Retention}) will then delete "
+                + $"{Plural.Format(pruned.Count, "old backup")}.",
+            Changes = [.. pruned.Select(b => new Change(b.VolId, Sizes.FormatGib(b.Size), null))],
+            Touches =
+            [
+                .. plan.Touches,
+                .. pruned.Select(b => new PlannedTarget(
+                    new(Kind.Volume, b.VolId, handle.Cluster.Key, storage.Node),
+                    Effect.Removes
+                )),
+            ],
+            Warnings = pruned.Count == 0 ? plan.Warnings : [.. plan.Warnings, "Pruned backups cannot be recovered."],
+        };
+    }
+
+    private async Task<Plan> PlanRestoreBackupAsync(
+        VolumeId volume,
+        NodeName node,
+        VmId? newVmid,
+        StorageId? storage,
+        ClusterKey? cluster,
+        CancellationToken cancellationToken
+    )
+    {
+        var (liveCluster, client) = resolver.GetCluster(cluster);
+        var backup = await FindAsync(liveCluster, volume, node.Value, cancellationToken);
+        if (backup.Type is null)
+        {
+            throw new WrongStateException($"Cannot restore {volume}: it is not a backup of a VM or container.");
+        }
+
+        if (liveCluster.Current.Node(node.Value) is not { Status: NodeStatus.Online })
+        {
+            throw new WrongStateException($"Node {node} is not online.");
+        }
+
+        GuestIdentityRules.RequireFreeVmid(liveCluster, newVmid);
+        var (config, _) = await OptionalPlanRead.TryAsync(
+            token => client.GetBackupConfigAsync(node.Value, volume.Value, token),
+            OptionalPlanRead.Timeout,
+            cancellationToken
+        );
+        if (
+            config is not null
+            && HostDeviceRules.FindRootOnlyDevice(config.Settings, liveCluster.Current.Node(node.Value)?.Version)
+                is { } device
+        )
+        {
+            throw new WrongStateException(
+                $"Cannot restore {volume}: {device} is a host device without a resource mapping, which only "
+                    + $"root@pam may restore. Use qmrestore on {node}."
+            );
+        }
+
+        var volumes = config is null ? [] : GuestVolume.From(config);
+        var targetStorage =
+            backup.Type is GuestType.Container
+                ? ChooseContainerStorage(liveCluster, node, storage, volume, volumes)
+                : ChooseVmStorage(liveCluster, node, storage, volumes);
+        var kind = backup.Type is GuestType.Container ? "Container" : "VM";
+        var vmid = newVmid?.Value ?? await client.GetNextIdAsync(cancellationToken);
+        return new()
+        {
+            Summary =
+                $"Restore {DescribeBackup(liveCluster, backup)} as {kind} {vmid.ToString(CultureInfo.InvariantCulture)} on "
+                + $"{node}{(targetStorage is null ? "" : $", with its disks on {targetStorage}")}.",
+            Binds = targetStorage is null ? [] : [StorageBinding + targetStorage],
+            Changes = [new($"{kind} {vmid.ToString(CultureInfo.InvariantCulture)}", null, "stopped")],
+            Warnings =
+            [
+                .. newVmid is null
+                    ? (string[])["The VMID may differ: the next free one is used when the restore starts."]
+                    : [],
+                .. FindOriginalGuest(liveCluster, backup) is { } original
+                    ? (string[])
+                        [
+                            $"{ResourceRef.FormatGuest(original.Name, original.Vmid)} will not be changed. "
+                                + $"The copy gets new MAC addresses, but keeps any static IP address.",
+                            .. config is null ? [] : GuestCopyWarnings.Create(config),
+                        ]
+                    : [],
+                .. config is not null && DescribeDroppedSettings(config.Settings.Keys) is { } dropped
+                    ? (string[])[dropped]
+                    : [],
+                .. config is null
+                    ? (string[])["Could not read the configuration in the backup, so its disks were not checked."]
+                    : [],
+            ],
+            Undo = "remove the new guest in Proxmox",
+        };
+    }
+
+    /// <summary>Returns a warning if the backup has raw LXC settings, which Proxmox skips for an API token.</summary>
+    internal static string? DescribeDroppedSettings(IEnumerable<string> keys)
+    {
+        var dropped = keys.Where(k => k.StartsWith("lxc.", StringComparison.Ordinal))
+            .Order(StringComparer.Ordinal)
+            .ToList();
+        return dropped.Count == 0
+            ? null
+            : $"The restored container will lack {string.Join(", ", dropped)}: "
+                + $"only root@pam may restore lxc.* settings. To keep them, use pct restore on the node.";
+    }
+
+    // Without a storage, Proxmox restores all of a container's volumes onto "local", which by default cannot hold them.
+    private static string ChooseContainerStorage(
+        LiveCluster liveCluster,
+        NodeName node,
+        StorageId? storage,
+        VolumeId backup,
+        IReadOnlyList<GuestVolume> volumes
+    )
+    {
+        if (volumes.FirstOrDefault(v => v.IsHostPath) is { } mount)
+        {
+            throw new WrongStateException(
+                $"Cannot restore {backup}: {mount.Slot} is the host path {mount.Source}, which only root@pam "
+                    + $"may restore. Use pct restore on {node}."
+            );
+        }
+
+        var original = volumes.FirstOrDefault(v => v.Slot == "rootfs")?.Storage;
+        return
+            storage is null
+            && original is not null
+            && NodeStorages.GetAvailable(liveCluster, node.Value, "rootdir").Any(s => s.Name == original)
+            ? original
+            : NodeStorages.Select(liveCluster, node.Value, storage, "rootdir").Name;
+    }
+
+    // Without a storage, each disk of a VM returns to its own.
+    private static string? ChooseVmStorage(
+        LiveCluster liveCluster,
+        NodeName node,
+        StorageId? storage,
+        IReadOnlyList<GuestVolume> volumes
+    )
+    {
+        if (storage is { } requested)
+        {
+            return NodeStorages.GetRequired(liveCluster, node.Value, requested, "images").Name;
+        }
+
+        var available = NodeStorages.GetAvailable(liveCluster, node.Value, "images").Select(s => s.Name).ToList();
+        return
+            volumes.FirstOrDefault(v =>
+                v is { IsCdrom: false, IsUnused: false, Storage: { } name }
+                && v.GetFlag("backup") is not false
+                && !available.Contains(name)
+            )
+                is { } disk
+            ? throw new WrongStateException(
+                $"Cannot restore onto {node}: {disk.Slot} was on {disk.Storage}, which is not available "
+                    + $"there. Choose a storage ({string.Join(", ", available)})."
+            )
+            : null;
+    }
+
+    private async Task<Plan> PlanDeleteBackupAsync(
+        VolumeId volume,
+        NodeName? node,
+        ClusterKey? cluster,
+        CancellationToken cancellationToken
+    )
+    {
+        var liveCluster = resolver.GetCluster(cluster).Cluster;
+        var backup = await FindAsync(liveCluster, volume, node?.Value, cancellationToken);
+        if (backup.Protected)
+        {
+            throw new WrongStateException(
+                $"Cannot delete {volume}: it is protected. Remove the protection in Proxmox first."
+            );
+        }
+
+        return new()
+        {
+            Summary = $"Delete {DescribeBackup(liveCluster, backup)}.",
+            Changes = [new(volume.Value, Sizes.FormatGib(backup.Bytes), null)],
+            Warnings = ["A deleted backup cannot be recovered."],
+        };
+    }
+
+    private async Task<BackupVolume> FindAsync(
+        LiveCluster liveCluster,
+        VolumeId volume,
+        string? node,
+        CancellationToken cancellationToken
+    ) =>
+        await backups.FindAsync(liveCluster, volume.Value, node, cancellationToken) is [var backup, ..]
+            ? backup
+            : throw new InvalidOperationException($"Backup {volume} no longer exists in cluster {liveCluster.Key}.");
+
+    /// <summary>
+    /// Returns the requested storage. Without one, prefers a Proxmox Backup Server, then a shared storage, then a local
+    /// one.
+    /// </summary>
+    internal static StorageView SelectBackupStorage(GuestHandle handle, StorageId? storage)
+    {
+        var candidates = BackupVolumeReader.GetStoragesOnNode(handle.Cluster, handle.Guest.Node);
+        if (storage is null)
+        {
+            return candidates
+                .OrderByDescending(s => s.Type == "pbs")
+                .ThenByDescending(s => s.Shared)
+                .ThenBy(s => s.Name, StringComparer.Ordinal)
+                .FirstOrDefault()
+                ?? throw new WrongStateException($"{handle.Guest.Node} has no available backup storage.");
+        }
+
+        return candidates.FirstOrDefault(s => s.Name == storage.Value.Value)
+            ?? throw new WrongStateException(
+                $"{storage} is not an available backup storage on {handle.Guest.Node}. Available: "
+                    + $"{(candidates.Count == 0 ? "none" : string.Join(", ", candidates.Select(s => s.Name)))}."
+            );
+    }
+
+    private static GuestView? FindOriginalGuest(LiveCluster liveCluster, BackupVolume backup) =>
+        backup.Vmid is { } vmid && liveCluster.Current.Guest(vmid) is { Missing: false } guest ? guest : null;
+
+    internal static string DescribeBackup(LiveCluster liveCluster, BackupVolume backup)
+    {
+        if (backup is not { Vmid: { } vmid, At: { } createdAt })
+        {
+            return $"backup {backup.VolId}";
+        }
+
+        var id = PlanText.FormatNumber(vmid);
+        var guest = FindOriginalGuest(liveCluster, backup) is { } original ? original.DisplayName : $"guest {id}";
+        return $"the backup of {guest} from {PlanText.FormatTime(createdAt)} (storage {backup.Storage.Name})";
+    }
+}
+
+/// <summary>The VMID of the restored guest and the result of the restore task.</summary>
+public sealed record RestoreReport(int Vmid, TaskReport Task);

@@ -1,0 +1,220 @@
+using System.Globalization;
+using Jarvis.Server.Backups.Inventory;
+using Jarvis.Server.Clusters.State;
+using Jarvis.Server.Monitoring.Alerts;
+using Jarvis.Server.Monitoring.Detection;
+using Jarvis.Server.Platform.Formatting;
+
+namespace Jarvis.Server.Backups.Alerts;
+
+/// <summary>Decides whether a guest's newest backup is overdue, by the schedules of its backup jobs.</summary>
+internal static class BackupAgeCheck
+{
+    /// <summary>The age at which a backup is reported although its jobs were disabled on purpose.</summary>
+    private const double DisabledJobDays = 30;
+
+    /// <summary>The highest threshold that can be set.</summary>
+    private const int MaxDays = 3650;
+
+    /// <summary>Retention thins out older backups, so only the newest gaps show the schedule.</summary>
+    private const int RecentGaps = 3;
+
+    /// <summary>A run this soon after a backup is not counted: daylight saving time may have shifted it.</summary>
+    private static readonly TimeSpan ClockTolerance = TimeSpan.FromHours(2);
+
+    /// <summary>A run of a more frequent job can take longer than its interval, and backups are listed every 30 minutes.</summary>
+    private static readonly TimeSpan MinInterval = TimeSpan.FromHours(3);
+
+    /// <param name="guest">The guest.</param>
+    /// <param name="backups">The times of its backups, newest first.</param>
+    /// <param name="jobs">The jobs that cover it. Without any, the schedule is inferred from the backups.</param>
+    /// <param name="now">The current time.</param>
+    /// <param name="threshold">The thresholds, in missed runs.</param>
+    public static AlertCondition? Check(
+        GuestView guest,
+        IReadOnlyList<DateTimeOffset> backups,
+        IReadOnlyList<ScheduledBackup> jobs,
+        DateTimeOffset now,
+        AlertThreshold threshold
+    )
+    {
+        // A token that may not list backups gets an empty list, so having none is left to the health check.
+        if (jobs.Count == 0 || backups is not [var last, ..])
+        {
+            return CheckByUsualInterval(guest, backups, now, threshold);
+        }
+
+        var active = jobs.Where(job => job.WillRun).ToList();
+        if (active.Count == 0)
+        {
+            // Backups may also come from a script, which only their own intervals show.
+            var isLate =
+                GetBackupIntervalDays(backups) is null
+                || CheckByUsualInterval(guest, backups, now, threshold) is not null;
+            return isLate && (now - last).TotalDays >= Math.Max(DisabledJobDays, threshold.Warning ?? 0)
+                ? Create(guest, last, now, AlertSeverity.Warning, jobs, ", and no active backup job covers it")
+                : null;
+        }
+
+        var missed = CountMissedRuns(active, last, now);
+        var state = ThresholdState
+            .FromSeverity(null)
+            .Next(Measure.BackupAge, threshold with { ForMinutes = 0 }, missed, TimeSpan.Zero, false);
+        return state.Severity is { } severity ? Create(guest, last, now, severity, active, "") : null;
+    }
+
+    /// <summary>
+    /// Checks the age of the newest backup. Thresholds scale with the guest's usual backup interval, so a weekly backup
+    /// is not overdue after two days.
+    /// </summary>
+    public static AlertCondition? CheckByUsualInterval(
+        GuestView guest,
+        IReadOnlyList<DateTimeOffset> backups,
+        DateTimeOffset now,
+        AlertThreshold threshold
+    )
+    {
+        // Health checks report a guest with no backup, or with only one old manual backup.
+        if (GetBackupIntervalDays(backups) is not { } intervalDays)
+        {
+            return null;
+        }
+
+        var age = (now - backups[0]).TotalDays;
+        if (
+            ThresholdState
+                .FromSeverity(null)
+                .Next(
+                    Measure.BackupAge,
+                    threshold with
+                    {
+                        Warning = threshold.Warning * intervalDays,
+                        Critical = threshold.Critical * intervalDays,
+                        ForMinutes = 0,
+                    },
+                    age,
+                    TimeSpan.Zero,
+                    false
+                )
+                .Severity
+            is not { } severity
+        )
+        {
+            return null;
+        }
+
+        var name = guest.DisplayName;
+        return new(
+            AlertKinds.BackupOverdue,
+            guest.Ref,
+            guest.Node,
+            name,
+            severity,
+            string.Create(
+                CultureInfo.InvariantCulture,
+                $"The last backup of {name} is {Plural.Format(age, "day")} old."
+            ),
+            [
+                new(
+                    "last backup",
+                    backups[0].ToString("u", CultureInfo.InvariantCulture),
+                    string.Create(
+                        CultureInfo.InvariantCulture,
+                        $"{(severity is AlertSeverity.Critical ? threshold.Critical : threshold.Warning) * intervalDays:0.#} days"
+                    ),
+                    backups[0]
+                ),
+                new("usual backup interval", string.Create(CultureInfo.InvariantCulture, $"{intervalDays:0.#} days")),
+            ]
+        )
+        {
+            HasVolatileSummary = true,
+        };
+    }
+
+    /// <summary>
+    /// Returns the usual number of days between backups (at least 1), or null if there are too few backups.
+    /// </summary>
+    public static double? GetBackupIntervalDays(IReadOnlyList<DateTimeOffset> backups)
+    {
+        // Avoids LINQ: with thousands of guests it would take longer than all other checks together.
+        Span<double> gaps = stackalloc double[Math.Min(backups.Count, RecentGaps)];
+        var count = 0;
+        for (var i = 0; i + 1 < backups.Count && count < gaps.Length; i++)
+        {
+            var gap = (backups[i] - backups[i + 1]).TotalDays;
+            if (gap > 0.1)
+            {
+                gaps[count++] = gap;
+            }
+        }
+
+        gaps[..count].Sort();
+        return count == 0 ? null : Math.Max(1, gaps[count / 2]);
+    }
+
+    /// <summary>The runs that were due since a backup. A job that skips days counts once per day that it runs on.</summary>
+    private static double CountMissedRuns(List<ScheduledBackup> jobs, DateTimeOffset last, DateTimeOffset now)
+    {
+        var age = (now - last).TotalDays;
+        if (jobs.Where(job => job.Schedule.RunsDaily).Min(job => (TimeSpan?)job.Schedule.LongestGap) is { } interval)
+        {
+            return age / Math.Max(interval.TotalDays, MinInterval.TotalDays);
+        }
+
+        Dictionary<DateOnly, DateTimeOffset> runs = [];
+        foreach (var job in jobs)
+        {
+            var today = DateOnly.FromDateTime(now.UtcDateTime + job.UtcOffset);
+            for (var daysAgo = 0; daysAgo <= Math.Min(age + 1, MaxDays); daysAgo++)
+            {
+                var date = today.AddDays(-daysAgo);
+                var run = new DateTimeOffset(date, job.Schedule.FirstRun, TimeSpan.Zero) - job.UtcOffset;
+                if (job.Schedule.RunsOn(date) && run > last + ClockTolerance && run <= now)
+                {
+                    runs.TryAdd(date, run);
+                }
+            }
+        }
+
+        // The fraction serves thresholds such as 1.5: half a day after the first missed run.
+        return runs.Count == 0 ? 0 : Math.Min(age, runs.Count + Math.Min(0.99, (now - runs.Values.Max()).TotalDays));
+    }
+
+    private static AlertCondition Create(
+        GuestView guest,
+        DateTimeOffset last,
+        DateTimeOffset now,
+        AlertSeverity severity,
+        IEnumerable<ScheduledBackup> jobs,
+        string remark
+    )
+    {
+        var name = guest.DisplayName;
+        var age = now - last;
+        var ageText = age.TotalDays < 1 ? Plural.Format(age.TotalHours, "hour") : Plural.Format(age.TotalDays, "day");
+        return new(
+            AlertKinds.BackupOverdue,
+            guest.Ref,
+            guest.Node,
+            name,
+            severity,
+            $"The last backup of {name} is {ageText} old{remark}.",
+            [
+                new("last backup", last.ToString("u", CultureInfo.InvariantCulture), null, last),
+                .. jobs.Take(4).Select(job => new Evidence($"backup job {job.Id}", Describe(job))),
+            ]
+        )
+        {
+            HasVolatileSummary = true,
+        };
+    }
+
+    private static string Describe(ScheduledBackup job) =>
+        job switch
+        {
+            { Enabled: false } => $"{job.ScheduleText}, disabled",
+            { NextRun: { } next } => $"{job.ScheduleText}, next run {next.ToString("u", CultureInfo.InvariantCulture)}",
+            _ => job.ScheduleText,
+        };
+}

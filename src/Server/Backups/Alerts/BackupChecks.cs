@@ -1,0 +1,106 @@
+using System.Globalization;
+using Jarvis.Server.Clusters.State;
+using Jarvis.Server.Monitoring.Alerts;
+using Jarvis.Server.Monitoring.HealthChecks.Audit;
+using static Jarvis.Server.Monitoring.HealthChecks.Audit.AuditCheck;
+
+namespace Jarvis.Server.Backups.Alerts;
+
+/// <summary>Checks of backup jobs and of what they leave out.</summary>
+internal sealed class BackupChecks : IAuditCheckSet
+{
+    public IReadOnlyList<AuditCheck> All =>
+        [
+            ForCluster("backup-no-job", c =>
+                When(c.Facts.Guests.Any() && !GetEnabledJobs(c).Any(), "enabled jobs", "0")
+            ),
+            ForCluster("backup-job-disabled", c =>
+                c.List(AuditSource.BackupJobs)
+                    .Where(job => job["enabled"].IsOff)
+                    .Select(job => Describe(job, "disabled"))
+            ),
+            ForCluster("backup-job-storage", c =>
+                from job in GetStorageJobs(c)
+                let storage = GetStorage(c, job)
+                where storage["disable"].IsOn || !storage["content"].Words.Contains("backup")
+                select Describe(job, job["storage"].Text)
+            ),
+            ForCluster("backup-no-retention", FindJobsWithoutRetention),
+            ForCluster("backup-uncompressed", c =>
+                from job in GetStorageJobs(c)
+                where job["compress"].Text is "0" && GetStorage(c, job)["type"].Text is not "pbs"
+                select Describe(job, "no compression")
+            ),
+            ForCluster("backup-root-disk-only", FindRootDiskJobs),
+            ForCluster("backup-job-removed-guest", FindRemovedGuests),
+            ForGuests("backup-guest-no-job", null, (c, g) => When(IsInNoJob(c, g.Guest), "backup job", "missing"))
+                .Merged(),
+            ForGuests("backup-disk-excluded", null, (_, g) =>
+                g.Disks.Where(IsExcluded).Select(disk => new Evidence(disk.Key, disk.Volume))
+            ),
+            ForGuests("backup-bind-mount", GuestType.Container, (_, g) =>
+                    g.Disks.Where(disk => disk.IsHostPath).Select(disk => new Evidence(disk.Key, disk.Volume))
+                )
+                .Merged(),
+        ];
+
+    private static IEnumerable<ApiValue> GetEnabledJobs(AuditContext context) =>
+        context.List(AuditSource.BackupJobs).Where(job => !job["enabled"].IsOff);
+
+    /// <summary>Leaves out jobs that write to a directory or to the node's default storage.</summary>
+    private static IEnumerable<ApiValue> GetStorageJobs(AuditContext context) =>
+        GetEnabledJobs(context).Where(job => job["storage"].Exists);
+
+    private static ApiValue GetStorage(AuditContext context, ApiValue job) => context.FindStorage(job["storage"].Text);
+
+    private static Evidence Describe(ApiValue job, string problem) => new($"job {job["id"].Text}", problem);
+
+    /// <summary>A job's retention overrides the storage's. A Proxmox Backup Server usually prunes by itself.</summary>
+    private static IEnumerable<Evidence> FindJobsWithoutRetention(AuditContext context) =>
+        from job in GetStorageJobs(context)
+        let storage = GetStorage(context, job)
+        let retention = job["prune-backups"].Exists ? job["prune-backups"] : storage["prune-backups"]
+        let hasLegacyLimit = job["maxfiles"].Number > 0 || storage["maxfiles"].Number > 0
+        where storage.Exists && storage["type"].Text is not "pbs"
+        where retention.Exists ? ApiValue.IsTrue(retention.GetOption("keep-all")) : !hasLegacyLimit
+        select Describe(job, $"keeps every backup on {job["storage"].Text}");
+
+    private static IEnumerable<Evidence> FindRootDiskJobs(AuditContext context)
+    {
+        var jobs = GetEnabledJobs(context).ToList();
+        return jobs.TrueForAll(job => GetStorage(context, job)["path"].Text is "/var/lib/vz")
+            ? jobs.Select(job => Describe(job, job["storage"].Text))
+            : [];
+    }
+
+    private static IEnumerable<Evidence> FindRemovedGuests(AuditContext context)
+    {
+        if (!context.Facts.SeesAllGuests)
+        {
+            context.MarkIncomplete();
+        }
+
+        var vmids = context
+            .Facts.View.Guests.Where(guest => !guest.Missing)
+            .Select(guest => guest.Vmid.ToString(CultureInfo.InvariantCulture))
+            .ToHashSet();
+        return from job in GetEnabledJobs(context)
+            from vmid in job["vmid"].Words
+            where !vmids.Contains(vmid)
+            select Describe(job, $"guest {vmid}");
+    }
+
+    /// <summary>Without any job, <c>backup-no-job</c> reports the problem.</summary>
+    private static bool IsInNoJob(AuditContext context, GuestView guest) =>
+        GetEnabledJobs(context).Any()
+        && context.List(AuditSource.UncoveredGuests).Any(row => (int?)row["vmid"].Number == guest.Vmid);
+
+    /// <summary>A VM's disk is included by default, and a container's mount point is not.</summary>
+    private static bool IsExcluded(GuestDrive disk)
+    {
+        var backup = disk.Options.GetOption("backup");
+        return disk.Key.StartsWith("mp", StringComparison.Ordinal)
+            ? !disk.IsHostPath && !ApiValue.IsTrue(backup)
+            : ApiValue.IsFalse(backup);
+    }
+}

@@ -1,0 +1,33 @@
+using Jarvis.Server.Monitoring.Alerts;
+
+namespace Jarvis.Server.Backups.Alerts;
+
+/// <summary>The facts of a guest's failed backup. <c>Storage</c> is null if the task did not name it.</summary>
+internal sealed record FailedBackupFacts(DateTimeOffset StartedAt, string? Upid, string Error, string? Storage) : IAlertFacts<FailedBackupFacts>
+{
+    public static FailedBackupFacts? FromLegacyEvidence(IReadOnlyList<Evidence> evidence) =>
+        evidence is [{ At: { } startedAt } error, ..]
+            ? new(startedAt, AlertFacts.FindLegacyValue(evidence, "task"), error.Seen, AlertFacts.FindLegacyValue(evidence, "storage"))
+            : null;
+}
+
+/// <summary>The facts of a node's backup jobs that failed before they reached a guest.</summary>
+internal sealed record FailedJobFacts(IReadOnlyList<FailedJobTask> Tasks) : IAlertFacts<FailedJobFacts>
+{
+    // Each task was a pair: its error, then its ID.
+    public static FailedJobFacts FromLegacyEvidence(IReadOnlyList<Evidence> evidence)
+    {
+        List<FailedJobTask> tasks = [];
+        foreach (var pair in evidence.Chunk(2))
+        {
+            if (pair is [{ What: "backup job", At: { } endedAt } error, var task])
+            {
+                tasks.Add(new(task.Seen, task.At ?? endedAt, endedAt, error.Seen));
+            }
+        }
+
+        return new(tasks);
+    }
+}
+
+internal sealed record FailedJobTask(string Upid, DateTimeOffset StartedAt, DateTimeOffset? EndedAt, string Error);

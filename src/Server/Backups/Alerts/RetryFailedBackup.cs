@@ -1,0 +1,198 @@
+using System.Text.Json;
+using System.Text.Json.Nodes;
+using System.Text.RegularExpressions;
+using Jarvis.Safety;
+using Jarvis.Server.Clusters.State;
+using Jarvis.Server.Monitoring.Alerts;
+using Jarvis.Server.Monitoring.Remediation;
+using Jarvis.Server.Monitoring.Runbooks;
+using Jarvis.Server.Platform.Formatting;
+
+namespace Jarvis.Server.Backups.Alerts;
+
+/// <summary>Retries a failed backup.</summary>
+internal sealed partial class RetryFailedBackup : Runbook
+{
+    private const int MaxLogLines = 500;
+
+    /// <summary>A regular run prunes one or two backups. More suggests that the job has a longer retention than the storage.</summary>
+    private const int MaxPruned = 2;
+
+    /// <summary>The least intrusive first. Only the first may run without approval.</summary>
+    private static readonly (string Mode, bool Prune)[] Variants =
+    [
+        ("snapshot", false),
+        ("snapshot", true),
+        ("suspend", false),
+        ("suspend", true),
+    ];
+
+    /// <summary>Backups are scheduled for quiet hours, which are assumed to last this long after the failure.</summary>
+    private static readonly TimeSpan BackupWindow = TimeSpan.FromHours(2);
+
+    public override string Name => "retry-failed-backup";
+
+    public override string Summary => "Retries a failed backup. Pruning or suspending the guest needs approval.";
+
+    public override string AlertKind => AlertKinds.BackupFailed;
+
+    public override bool HandlesWarnings => true;
+
+    public override string Tool => "backup_guest";
+
+    public override Kind TargetKind => Kind.Guest;
+
+    public override AutonomyLevel RequiredAutonomy => AutonomyLevel.Act;
+
+    public override TimeSpan CoolDown => TimeSpan.FromHours(6);
+
+    public override bool IsSingleAttempt => true;
+
+    public override TimeSpan GetVerificationTimeout(int attempt) => TimeSpan.FromMinutes(2);
+
+    public override bool AppliesTo(RunbookContext context) => context.Guest is { Template: false };
+
+    public override async ValueTask<RemediationPlan> PlanAsync(
+        RunbookContext context,
+        CancellationToken cancellationToken
+    )
+    {
+        if (context.Guest is not { Missing: false } guest)
+        {
+            return new RemediationPlan.Blocked($"{context.Resource.DescribeCapitalized()} is no longer listed.");
+        }
+
+        if (guest.Lock is { } lockName)
+        {
+            return new RemediationPlan.Blocked($"{guest.Name} is locked ({lockName}).");
+        }
+
+        // A retry would slow down running backups, and the storage may be the cause of the failure.
+        if (
+            context.Snapshot.View.Tasks.FirstOrDefault(t => t is { Type: "vzdump", State: TaskState.Running }) is
+            { } runningBackup
+        )
+        {
+            return new RemediationPlan.Blocked($"Another backup is running on {runningBackup.Node}.");
+        }
+
+        // A runbook that a user starts has no failed task.
+        var facts = context.GetAlertFacts<FailedBackupFacts>();
+        var failedUpid = facts?.Upid;
+        var storage = facts?.Storage;
+        if (failedUpid is not null && context.Snapshot.View.Storages.All(s => s.Name != storage))
+        {
+            storage = await FindStorageInLogAsync(failedUpid, context, cancellationToken);
+        }
+
+        var fix = await ChooseVariantAsync(guest, storage, context, cancellationToken);
+        var isRecent =
+            failedUpid is null
+            || context.Snapshot.View.Tasks.FirstOrDefault(t => t.Upid == failedUpid)?.EndedAt
+                > context.Snapshot.View.Header.ObservedAt - BackupWindow;
+        return fix is RemediationPlan.Call { ApprovalReason: null } call && !isRecent
+            ? call with
+            {
+                ApprovalReason = $"The backup of {guest.Name} failed hours ago, so a retry now may slow down users.",
+            }
+            : fix;
+    }
+
+    /// <summary>Whether the guest's newest finished backup task succeeded.</summary>
+    public override ValueTask<bool> IsFixedAsync(RunbookContext context, CancellationToken cancellationToken) =>
+        new(
+            context
+                .Snapshot.View.Tasks.Where(t =>
+                    t.Type == "vzdump"
+                    && t.Target == context.Resource.Id
+                    && t.EndedAt is not null
+                )
+                .MaxBy(t => t.EndedAt)
+                is { State: TaskState.Ok or TaskState.Warning }
+        );
+
+    /// <summary>Picks the first variant that the backup tool's own plan accepts.</summary>
+    private static async Task<RemediationPlan> ChooseVariantAsync(
+        GuestView guest,
+        string? storage,
+        RunbookContext context,
+        CancellationToken cancellationToken
+    )
+    {
+        var name = guest.DisplayName;
+        List<string> refusals = [];
+        foreach (var (mode, prune) in Variants.Where(v => v.Mode == "snapshot" || guest.Type is GuestType.Container))
+        {
+            var arguments = new JsonObject { ["guest"] = guest.Vmid, ["mode"] = mode };
+            if (storage is not null)
+            {
+                arguments["storage"] = storage;
+            }
+
+            if (prune)
+            {
+                arguments["prune"] = true;
+            }
+
+            // Other refusals, such as the kill switch, do not depend on the variant and are reported by the caller.
+            var preview = await context.PreviewAsync(arguments, cancellationToken);
+            if (preview.Verdict.Code is VerdictCode.DenyState)
+            {
+                refusals.Add(preview.Verdict.Why);
+                continue;
+            }
+
+            var pruned = prune ? preview.Plan?.Changes.Count ?? 0 : 0;
+            if (pruned > MaxPruned)
+            {
+                return new RemediationPlan.Blocked(
+                    $"Cannot retry the backup of {name}: the storage's retention is full, and pruning would "
+                        + $"delete {Plural.Format(pruned, "backup")}. Run its backup job in Proxmox, which applies the job's own retention."
+                );
+            }
+
+            var suspension = mode == "suspend" ? " in suspend mode, which interrupts it" : "";
+            var noun = pruned == 1 ? "backup" : "backups";
+            var pruning = prune ? $", then prune {pruned} old {noun}" : "";
+            return new RemediationPlan.Call(
+                arguments,
+                $"Back up {name} again{suspension}{pruning}",
+                refusals.FirstOrDefault()
+            );
+        }
+
+        return new RemediationPlan.Blocked($"Cannot retry the backup of {name}. {refusals[^1]}");
+    }
+
+    /// <summary>
+    /// Reads the target storage from the first line of the backup's log. Returns null if the log or the storage no
+    /// longer exists.
+    /// </summary>
+    private static async Task<string?> FindStorageInLogAsync(
+        string upid,
+        RunbookContext context,
+        CancellationToken cancellationToken
+    )
+    {
+        var log = await context.ReadAsync(
+            "get_task_log",
+            new JsonObject { ["upid"] = upid, ["limit"] = MaxLogLines },
+            cancellationToken
+        );
+        if (log.GetProperty("lines") is not { ValueKind: JsonValueKind.Array } lines)
+        {
+            return null;
+        }
+
+        var storageName = lines
+            .EnumerateArray()
+            .Select(l => JobStartPattern().Match(l.GetString() ?? ""))
+            .FirstOrDefault(m => m.Success)
+            ?.Groups["storage"]
+            .Value;
+        return context.Snapshot.View.Storages.Any(s => s.Name == storageName) ? storageName : null;
+    }
+
+    [GeneratedRegex(@"^INFO: starting new backup job: vzdump .{0,4000}--storage (?<storage>[\w.-]{1,100})")]
+    private static partial Regex JobStartPattern();
+}

@@ -1,0 +1,136 @@
+using System.ComponentModel;
+using System.ComponentModel.DataAnnotations;
+using Jarvis.Proxmox;
+using Jarvis.Safety;
+using Jarvis.Server.Backups.Jobs;
+using Jarvis.Server.Clusters.Actions;
+using GuestType = Jarvis.Server.Clusters.State.GuestType;
+
+namespace Jarvis.Server.Backups.Coverage;
+
+/// <summary>The backup state of guests, worst first. <c>NotShown</c> counts the guests beyond the row limit.</summary>
+public sealed record BackupCoverageReport(
+    IReadOnlyList<GuestBackupCoverage> Items,
+    int NotShown,
+    IReadOnlyList<UnavailableBackupSource> Unavailable
+);
+
+/// <summary>Tools that report backup coverage and include an excluded disk.</summary>
+internal sealed class BackupCoverageTools(
+    TargetResolver resolver,
+    BackupCoverageService coverage,
+    BackupJobService jobs,
+    ProxmoxTaskRunner taskRunner
+)
+{
+    [Tool(Tier.Green, Outside = true, Scope = ScopeAccess.AnyScope)]
+    [Description(
+        "Whether guests can be restored: the dates of the last backup, verification and restore test, and gaps such "
+            + "as no backup job or an excluded disk. Worst first."
+    )]
+    public async Task<BackupCoverageReport> GetBackupCoverageAsync(
+        [Target(Kind.Guest, Effect = Effect.Reads)] GuestRef? guest = null,
+        ClusterKey? cluster = null,
+        CancellationToken cancellationToken = default
+    )
+    {
+        var report = await coverage.GetAsync(resolver.GetClusters(cluster), cancellationToken);
+        var items = report.Items.Where(item => guest is null || item.Vmid == guest.Value.Id.Value).ToList();
+        return new(
+            [.. items.Take(FanOutQuery.MaxRows)],
+            Math.Max(0, items.Count - FanOutQuery.MaxRows),
+            report.Unavailable
+        );
+    }
+
+    [Tool(Tier.Red, Outside = true, Scope = ScopeAccess.AnyScope, Plan = nameof(PlanIncludeDiskInBackupAsync))]
+    [Description("Includes an excluded VM disk or container mount point in future backups.")]
+    public async Task<TaskReport> IncludeDiskInBackupAsync(
+        [Target(Kind.Guest, Effect = Effect.Changes)] GuestRef guest,
+        [Description("such as scsi1 or mp0"), MaxLength(16)] string disk,
+        ToolRun run,
+        ClusterKey? cluster = null,
+        CancellationToken cancellationToken = default
+    )
+    {
+        var handle = resolver.GetGuest(guest, cluster);
+        var config = await ReadConfigAsync(handle, disk, cancellationToken);
+        var parts = config[disk]!.Split(',').Where(part => !part.StartsWith("backup=", StringComparison.Ordinal));
+        var settings = new Dictionary<string, string> { [disk] = string.Join(',', parts.Append("backup=1")) };
+        if (config.Digest is { } digest)
+        {
+            settings["digest"] = digest;
+        }
+
+        var report = await taskRunner.RunAsync(
+            handle.Cluster,
+            handle.Client,
+            $"Including {disk} of {handle.DisplayName} in backups",
+            token => handle.Client.ConfigureGuestAsync(handle.Guest.Node, handle.Type, handle.Vmid, settings, token),
+            run,
+            cancellationToken
+        );
+        jobs.Invalidate(handle.Cluster);
+        return report;
+    }
+
+    /// <exception cref="WrongStateException">The disk does not exist, is not excluded or cannot be included.</exception>
+    private static async Task<GuestConfig> ReadConfigAsync(
+        GuestHandle handle,
+        string disk,
+        CancellationToken cancellationToken
+    )
+    {
+        var config = await handle.Client.GetGuestConfigNowAsync(
+            handle.Guest.Node,
+            handle.Type,
+            handle.Vmid,
+            cancellationToken
+        );
+        if (
+            !config.Disks.TryGetValue(disk, out var drive)
+            || drive["media"] == "cdrom"
+            || disk.StartsWith("unused", StringComparison.Ordinal)
+        )
+        {
+            throw new WrongStateException($"{handle.Guest.DisplayName} has no disk {disk}.", "disk");
+        }
+
+        var isMountPoint = disk.StartsWith("mp", StringComparison.Ordinal);
+        if (isMountPoint && drive["volume"] is ['/', ..])
+        {
+            throw new WrongStateException($"{disk} is a bind mount or device, which Proxmox never backs up.", "disk");
+        }
+
+        // A mount point is excluded by default, and a VM disk is included by default.
+        var isIncluded = drive["backup"] is { } flag ? flag is "1" or "yes" or "on" or "true" : !isMountPoint;
+        return isIncluded
+            ? throw new WrongStateException($"{disk} of {handle.Guest.DisplayName} is already included in backups.", "disk")
+            : config;
+    }
+
+    private async Task<Plan> PlanIncludeDiskInBackupAsync(
+        GuestRef guest,
+        string disk,
+        ClusterKey? cluster,
+        CancellationToken cancellationToken
+    )
+    {
+        var handle = resolver.GetGuest(guest, cluster);
+        var status = await TargetResolver.RequireUnlockedAsync(handle, cancellationToken);
+        var config = await ReadConfigAsync(handle, disk, cancellationToken);
+        List<string> warnings = [$"Each backup grows by up to {config.Disks[disk]["size"] ?? "the disk's size"}."];
+        if (handle.Guest.Type is GuestType.Container && status.Status == "running")
+        {
+            warnings.Add("The change takes effect when the container restarts.");
+        }
+
+        return new()
+        {
+            Summary = $"Include {disk} of {handle.Guest.DisplayName} in backups.",
+            Changes = [new($"backup of {disk}", "no", "yes")],
+            Warnings = warnings,
+            Undo = "clear the disk's Backup option in Proxmox",
+        };
+    }
+}

@@ -1,0 +1,129 @@
+using System.Globalization;
+using Jarvis.Proxmox;
+using Jarvis.Server.Operations;
+using Jarvis.Server.Operations.Provisioning;
+using Jarvis.Server.Platform.Formatting;
+
+namespace Jarvis.Server.Backups.Drills;
+
+/// <summary>The rules that keep a drill's temporary guest away from the network, the host and the original guest.</summary>
+internal static class DrillIsolation
+{
+    /// <summary>Returns a setting that reaches outside the guest and that an API token cannot remove, or null.</summary>
+    public static string? FindRootOnlySetting(GuestConfig config)
+    {
+        // The restore request replaces USB devices, so they do not count.
+        var settings = config.Settings.Where(s => GetKind(s.Key) != "usb").ToDictionary(StringComparer.Ordinal);
+        return HostDeviceRules.FindRootOnlyDevice(settings, null)
+            ?? settings
+                .Where(s =>
+                    GetKind(s.Key) is "args" or "hookscript" or "dev" or "parallel" or "vmstate" or "lxc"
+                    || (GetKind(s.Key) is "serial" && s.Value != "socket")
+                )
+                .Select(s => s.Key)
+                .Order(StringComparer.Ordinal)
+                .FirstOrDefault();
+    }
+
+    /// <summary>Returns the volumes whose data is in the backup.</summary>
+    public static IReadOnlyList<GuestVolume> GetBackedUpVolumes(GuestConfig backup) =>
+        [
+            .. GuestVolume
+                .From(backup)
+                .Where(v =>
+                    GetKind(v.Slot) is "mp"
+                        ? !v.IsHostPath && v.GetFlag("backup") is true
+                        : v is { IsCdrom: false, IsUnused: false } && v.GetFlag("backup") is not false
+                ),
+        ];
+
+    /// <summary>Returns the size in GiB, or null if it is unknown or unlimited.</summary>
+    public static double? GetSizeGib(GuestVolume volume)
+    {
+        var text = volume.Options["size"];
+        var size = long.TryParse(text, NumberStyles.None, CultureInfo.InvariantCulture, out var bytes)
+            ? bytes / (double)(1L << 30)
+            : Sizes.ParseGib(text);
+        return size > 0 ? size : null;
+    }
+
+    /// <summary>Returns the restore parameters that replace settings of the backup.</summary>
+    public static Dictionary<string, string> CreateOverrides(GuestConfig backup, GuestType type, string storage)
+    {
+        // With the original's MAC addresses, deleting the copy would also release the original's SDN leases.
+        var overrides = new Dictionary<string, string>(StringComparer.Ordinal)
+        {
+            ["storage"] = storage,
+            ["unique"] = "1",
+            ["onboot"] = "0",
+            ["protection"] = "0",
+        };
+        if (type is GuestType.Qemu)
+        {
+            // Proxmox refuses to restore a host's USB device for an API token, but accepts a SPICE port in its place.
+            foreach (var key in backup.Settings.Keys.Where(key => GetKind(key) is "usb"))
+            {
+                overrides[key] = "spice";
+            }
+
+            return overrides;
+        }
+
+        // Once rootfs is given, Proxmox creates only the listed mount points, which leaves out bind mounts.
+        foreach (var volume in GetBackedUpVolumes(backup))
+        {
+            var options = volume
+                .Options.Parts.Where(part => part.Key is not ("volume" or "size"))
+                .Select(part => $"{part.Key}={part.Value}");
+            var size = (int)Math.Ceiling(GetSizeGib(volume) ?? 0);
+            overrides[volume.Slot] = string.Join(',', options.Prepend($"{storage}:{PlanText.FormatNumber(size)}"));
+        }
+
+        return overrides;
+    }
+
+    /// <summary>Returns the configuration changes that isolate a restored guest. Empty if it is isolated.</summary>
+    public static Dictionary<string, string> GetChanges(GuestConfig config)
+    {
+        var changes = new Dictionary<string, string>(StringComparer.Ordinal);
+        foreach (var (key, _) in config.Networks.Where(network => network.Value["link_down"] != "1"))
+        {
+            var parts = config[key]!.Split(',').Where(part => !part.StartsWith("link_down=", StringComparison.Ordinal));
+            changes[key] = string.Join(',', parts.Append("link_down=1"));
+        }
+
+        if (config.OnBoot)
+        {
+            changes["onboot"] = "0";
+        }
+
+        var devices = config
+            .Settings.Keys.Where(key => GetKind(key) is "hostpci" or "usb" or "virtiofs" or "ivshmem")
+            .Concat(GuestVolume.From(config).Where(v => v.IsHostPath || v.Source == "cdrom").Select(v => v.Slot))
+            .Order(StringComparer.Ordinal)
+            .ToList();
+        if (devices.Count > 0)
+        {
+            changes["delete"] = string.Join(',', devices);
+        }
+
+        return changes;
+    }
+
+    /// <summary>Returns the setting that makes it unsafe to start the guest, or null.</summary>
+    public static string? FindLeak(GuestConfig config, int vmid)
+    {
+        // A disk that was not in the backup can still name the original's volume. Volume names contain their owner's ID.
+        var foreignDisk = GuestVolume
+            .From(config)
+            .FirstOrDefault(v =>
+                (!v.IsCdrom || v.IsCloudInit)
+                && !v.Source.Contains(PlanText.FormatNumber(vmid), StringComparison.Ordinal)
+            );
+        return FindRootOnlySetting(config)
+            ?? foreignDisk?.Slot
+            ?? GetChanges(config).Select(c => c.Key == "delete" ? c.Value : c.Key).FirstOrDefault();
+    }
+
+    private static string GetKind(string key) => key.TrimEnd('0', '1', '2', '3', '4', '5', '6', '7', '8', '9');
+}

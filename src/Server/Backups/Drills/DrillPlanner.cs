@@ -1,0 +1,172 @@
+using Jarvis.Proxmox;
+using Jarvis.Safety;
+using Jarvis.Server.Backups.Inventory;
+using Jarvis.Server.Clusters.Actions;
+using Jarvis.Server.Clusters.State;
+using Jarvis.Server.Operations;
+using Jarvis.Server.Platform.Formatting;
+using GuestType = Jarvis.Proxmox.GuestType;
+
+namespace Jarvis.Server.Backups.Drills;
+
+/// <summary>The backup that a drill restores, and where. <c>Config</c> is the configuration in the backup.</summary>
+internal sealed record DrillSpec(
+    GuestHandle Source,
+    BackupVolume Backup,
+    GuestConfig Config,
+    string Node,
+    string Storage,
+    long RequiredBytes
+);
+
+/// <summary>Chooses the backup, node and storage of a drill, and checks that the drill is safe and fits.</summary>
+internal sealed class DrillPlanner(BackupVolumeReader backups)
+{
+    /// <summary>The percentage of a storage that must stay free, because a full storage halts the guests on it.</summary>
+    private const int ReservePercent = 10;
+
+    /// <exception cref="WrongStateException">The drill cannot run.</exception>
+    public async Task<DrillSpec> PlanAsync(
+        GuestHandle source,
+        string? volume,
+        string? node,
+        string? storage,
+        CancellationToken cancellationToken
+    )
+    {
+        var backup = await FindBackupAsync(source, volume, node, cancellationToken);
+        node ??= backup.Storage.Node ?? source.Guest.Node;
+        if (source.Cluster.Current.Node(node) is not { Status: NodeStatus.Online } nodeView)
+        {
+            throw Refuse(source, $"node {node} is not online.", "node");
+        }
+
+        if (backup.Storage.StatusOn(node) is not StorageStatus.Available)
+        {
+            throw Refuse(source, $"the backup storage {backup.Storage.Name} is not available on {node}.", "node");
+        }
+
+        var config = await source.Client.GetBackupConfigAsync(node, backup.VolId, cancellationToken);
+        if (config.Template)
+        {
+            throw Refuse(source, "a template cannot be started.", "guest");
+        }
+
+        if (DrillIsolation.FindRootOnlySetting(config) is { } setting)
+        {
+            throw Refuse(
+                source,
+                $"the backup has the setting {setting}, which reaches outside the guest and which only root@pam "
+                    + "may remove. Test this backup manually.",
+                "guest"
+            );
+        }
+
+        var volumes = DrillIsolation.GetBackedUpVolumes(config);
+        if (volumes.Count == 0 || volumes.Any(v => DrillIsolation.GetSizeGib(v) is null))
+        {
+            throw Refuse(source, "the backup has no disks, or a disk without a size.", "volume");
+        }
+
+        RequireMemory(source, config, nodeView);
+        var spec = new DrillSpec(
+            source,
+            backup,
+            config,
+            node,
+            SelectStorage(source, node, storage, volumes),
+            (long)(volumes.Sum(v => DrillIsolation.GetSizeGib(v) ?? 0) * (1L << 30))
+        );
+        await RequireSpaceAsync(spec, cancellationToken);
+        return spec;
+    }
+
+    private async Task<BackupVolume> FindBackupAsync(
+        GuestHandle source,
+        string? volume,
+        string? node,
+        CancellationToken cancellationToken
+    )
+    {
+        var candidates = await backups.GetForGuestAsync(source.Cluster, source.Vmid, cancellationToken);
+        var onNode = node is null ? "" : $" that {node} can read";
+        return candidates.FirstOrDefault(backup =>
+            backup.Type == source.Guest.Type
+            && (volume is null || backup.VolId == volume)
+            && (node is null || (backup.Storage.Node ?? node) == node)
+        )
+            ?? throw Refuse(
+                source,
+                volume is null
+                    ? $"no backup was found on the available storages{onNode}."
+                    : $"{volume} is not one of its backups{onNode}.",
+                "volume"
+            );
+    }
+
+    private static string SelectStorage(
+        GuestHandle source,
+        string node,
+        string? requested,
+        IReadOnlyList<GuestVolume> volumes
+    )
+    {
+        var content = source.Type is GuestType.Lxc ? "rootdir" : "images";
+        var available = NodeStorages.GetAvailable(source.Cluster, node, content).Select(s => s.Name).ToList();
+        if (requested is null)
+        {
+            return volumes.MaxBy(DrillIsolation.GetSizeGib)?.Storage is { } original && available.Contains(original)
+                ? original
+                : NodeStorages.Select(source.Cluster, node, null, content).Name;
+        }
+
+        return available.Contains(requested)
+            ? requested
+            : throw Refuse(
+                source,
+                $"{requested} cannot hold its disks on {node}. Available: {PlanText.FormatList(available)}.",
+                "storage"
+            );
+    }
+
+    // A container's memory setting is only a limit, whereas a VM can claim all of its memory while it boots.
+    private static void RequireMemory(GuestHandle source, GuestConfig config, NodeView node)
+    {
+        var required = (config.MemoryMib ?? 512) * (1L << 20);
+        var free = node.MaxMemory - node.Memory;
+        if (source.Type is GuestType.Qemu && (free is null || free < required))
+        {
+            throw Refuse(
+                source,
+                $"it needs {Sizes.FormatGib(required)} of memory, and {node.Name} has {Sizes.FormatGib(free)} free. "
+                    + "Choose another node.",
+                "node"
+            );
+        }
+    }
+
+    private static async Task RequireSpaceAsync(DrillSpec spec, CancellationToken cancellationToken)
+    {
+        var storages = await spec.Source.Client.GetStoragesAsync(spec.Node, TimeSpan.Zero, cancellationToken);
+        if (
+            storages.FirstOrDefault(s => s.Storage == spec.Storage)
+            is not { Active: true, Total: { } total and > 0, Avail: { } free }
+        )
+        {
+            throw Refuse(spec.Source, $"the free space on {spec.Storage} is unknown.", "storage");
+        }
+
+        if (free - spec.RequiredBytes < total / 100 * ReservePercent)
+        {
+            throw Refuse(
+                spec.Source,
+                $"its disks need {Sizes.FormatGib(spec.RequiredBytes)}, {spec.Storage} has {Sizes.FormatGib(free)} "
+                    + $"free, and {ReservePercent}% of the storage must stay free. Free up space or choose another storage.",
+                "storage"
+            );
+        }
+    }
+
+    private static WrongStateException Refuse(GuestHandle source, string reason, string argument) =>
+        new($"Cannot test the restore of {source.Guest.DisplayName}: {reason}", argument);
+}

@@ -1,0 +1,163 @@
+using System.Collections.Concurrent;
+using System.ComponentModel;
+using System.ComponentModel.DataAnnotations;
+using Jarvis.Proxmox;
+using Jarvis.Safety;
+using Jarvis.Server.Backups.Actions;
+using Jarvis.Server.Clusters.Actions;
+using Jarvis.Server.Hosts.Tools;
+using Jarvis.Server.Platform.Formatting;
+
+namespace Jarvis.Server.Backups.Drills;
+
+/// <summary>The tool that tests whether a backup restores and boots.</summary>
+internal sealed class RestoreDrillTools(
+    TargetResolver resolver,
+    DrillPlanner planner,
+    DrillRunner runner,
+    DrillVmidPicker vmidPicker,
+    NodeShellService shellService
+)
+{
+    private const int TwelveHours = 43_200;
+
+    /// <summary>One drill runs per cluster at a time, so that two cannot count on the same free space.</summary>
+    private readonly ConcurrentDictionary<string, SemaphoreSlim> _clusterLocks = new(StringComparer.Ordinal);
+
+    [Tool(
+        Tier.Red,
+        Outside = true, Scope = ScopeAccess.WholeClusters,
+        TimeoutSeconds = TwelveHours,
+        Plan = nameof(PlanTestRestoreAsync),
+        Raise = nameof(RaiseTestRestore)
+    )]
+    [Description(
+        "Runs a restore drill: restores a guest's backup to an isolated temporary guest, checks that it boots, "
+            + "and deletes it. The guest itself is not changed."
+    )]
+    public async Task<RestoreDrill> TestRestoreAsync(
+        [Target(Kind.Guest, Effect = Effect.Reads)] GuestRef guest,
+        ToolRun run,
+        [Description("default: the newest backup")] VolumeId? volume = null,
+        [Description("default: the guest's node")] NodeName? node = null,
+        [Description("for the temporary disks")] StorageId? storage = null,
+        [Description("shell command that must succeed in the temporary guest"), Length(1, 1000)] string? command = null,
+        [Description("seconds"), Range(DrillBootChecker.MinUptimeSeconds, 3600)] int bootTimeoutS = 300,
+        ClusterKey? cluster = null,
+        CancellationToken cancellationToken = default
+    )
+    {
+        // The drill uses the backup, node and storage that were approved, even if a newer backup has appeared since.
+        var (backup, targetNode, targetStorage) = run.Plan?.Binds is [var first, var second, var third]
+            ? (first, second, third)
+            : (volume?.Value, node?.Value, storage?.Value);
+        var clusterLock = _clusterLocks.GetOrAdd(resolver.GetGuest(guest, cluster).Cluster.Key, _ => new(1, 1));
+        if (clusterLock.CurrentCount == 0)
+        {
+            run.Progress("Waiting for another restore drill to finish.");
+        }
+
+        await clusterLock.WaitAsync(cancellationToken);
+        try
+        {
+            var source = resolver.GetGuest(guest, cluster);
+            var spec = await planner.PlanAsync(source, backup, targetNode, targetStorage, cancellationToken);
+            var check = new BootCheck(CreateArguments(spec, command), TimeSpan.FromSeconds(bootTimeoutS));
+            var drill = await runner.RunAsync(spec, check, run, cancellationToken);
+            var leftover = drill.CleanupMessage is null
+                ? ""
+                : $" Temporary guest {drill.TemporaryVmid} has not been removed: {drill.CleanupMessage}";
+            return drill.Result is RestoreDrillResult.Passed
+                ? drill
+                : throw new TaskFailedException(
+                    $"The restore drill of {source.Guest.DisplayName} did not pass. {drill.Message}{leftover}"
+                );
+        }
+        finally
+        {
+            clusterLock.Release();
+        }
+    }
+
+    // Root in a privileged container can reach the host, so a command needs the same approval as in any guest.
+    private static Raised? RaiseTestRestore(string? command) =>
+        command is null
+            ? null
+            : ShellTools.RaiseExecuteCommand(command)
+                ?? new(Tier.Orange, "the command runs as root in the restored guest");
+
+    private IReadOnlyList<string>? CreateArguments(DrillSpec spec, string? command)
+    {
+        if (command is null)
+        {
+            return null;
+        }
+
+        if (spec.Source.Type is GuestType.Lxc)
+        {
+            shellService.GetContainerHostShell(
+                spec.Source with
+                {
+                    Guest = spec.Source.Guest with { Node = spec.Node },
+                }
+            );
+        }
+        else if (!spec.Config.HasAgent)
+        {
+            throw new WrongStateException(
+                $"Cannot run a command in a copy of {spec.Source.Guest.DisplayName}: the backup has no guest agent enabled.",
+                "command"
+            );
+        }
+
+        return spec.Config.OsType is ['w', ..]
+            ? ["powershell.exe", "-NoProfile", "-NonInteractive", "-Command", command]
+            : ["sh", "-c", command];
+    }
+
+    private async Task<Plan> PlanTestRestoreAsync(
+        GuestRef guest,
+        VolumeId? volume,
+        NodeName? node,
+        StorageId? storage,
+        string? command,
+        ClusterKey? cluster,
+        CancellationToken cancellationToken
+    )
+    {
+        var source = resolver.GetGuest(guest, cluster);
+        var spec = await planner.PlanAsync(source, volume?.Value, node?.Value, storage?.Value, cancellationToken);
+        var check = CreateArguments(spec, command) is null ? "check that it comes up" : $"run the command {command}";
+        List<string> warnings = [];
+        if (source.Type is GuestType.Qemu && !spec.Config.HasAgent)
+        {
+            warnings.Add("The VM has no guest agent, so the drill can restore and start it, but cannot pass.");
+        }
+
+        if (spec.Config.Name is { } name && name != source.Guest.Name)
+        {
+            warnings.Add($"The backup is of a guest named {name}. It may be another guest with the same VMID.");
+        }
+
+        if (BackupTools.DescribeDroppedSettings(spec.Config.Settings.Keys) is { } dropped)
+        {
+            warnings.Add(dropped);
+        }
+
+        return new()
+        {
+            Summary =
+                $"Restore {BackupTools.DescribeBackup(source.Cluster, spec.Backup)} to a temporary guest on "
+                + $"{spec.Node}, boot it without network or host devices, {check}, then delete it.",
+            Changes =
+            [
+                new($"Temporary disks on {spec.Storage}", null, $"up to {Sizes.FormatGib(spec.RequiredBytes)}"),
+                new("Temporary VMID", null, vmidPicker.RangeText),
+            ],
+            Touches = [new(new(Kind.Node, spec.Node, source.Cluster.Key), Effect.Adds)],
+            Binds = [spec.Backup.VolId, spec.Node, spec.Storage],
+            Warnings = warnings,
+            Undo = "not needed: the temporary guest will be deleted",
+        };
+    }
+}

@@ -1,0 +1,38 @@
+using Jarvis.Safety;
+using Jarvis.Server.Backups.Coverage;
+using Jarvis.Server.Platform.Callers;
+using Jarvis.Server.Platform.Persistence;
+using Jarvis.Server.Platform.Workers;
+
+namespace Jarvis.Server.Backups.Drills;
+
+internal static class RestoreDrillsSetup
+{
+    public static IHostApplicationBuilder AddRestoreDrills(this IHostApplicationBuilder builder)
+    {
+        builder
+            .Services.AddOptions<RestoreDrillsOptions>()
+            .BindConfiguration("RestoreDrills")
+            .ValidateDataAnnotations()
+            .ValidateOnStart();
+        builder
+            .Services.AddClusterData<RestoreDrillStore>()
+            .AddSingleton<DrillVmidPicker>()
+            .AddSingleton<IRestoreTestHistory>(services => services.GetRequiredService<RestoreDrillStore>())
+            .AddSingleton<DrillPlanner>()
+            .AddSingleton<DrillRecorder>()
+            .AddSingleton<DrillBootChecker>()
+            .AddSingleton<DrillCleaner>()
+            .AddSingleton<DrillRunner>()
+            .AddSingleton<IRunReconciler, DrillReconciler>()
+            // Lazy, because the kernel is built from the tools, which use the cleaner.
+            .AddSingleton(services => new Lazy<KillSwitch>(() =>
+                services.GetRequiredService<SafetyKernel>().KillSwitch
+            ))
+            .AddWorker<DrillCleanupWorker>();
+        builder.Services.ConfigureHttpJsonOptions(o =>
+            o.SerializerOptions.TypeInfoResolverChain.Insert(0, RestoreDrillJson.Default)
+        );
+        return builder;
+    }
+}

@@ -1,0 +1,49 @@
+using Jarvis.Server.Clusters;
+using Jarvis.Server.Clusters.State;
+
+namespace Jarvis.Server.Backups.Inventory;
+
+/// <summary>The backups on all storages that could be listed, and the storages that could not.</summary>
+internal sealed class BackupInventory(IReadOnlyList<BackupFile> files, IReadOnlyList<StorageView> unreadableStorages)
+{
+    private readonly ILookup<int?, BackupFile> _byVmid = files
+        .Where(f => f.Volume.CTime is > 0 and <= TimestampLimits.MaxUnixSeconds)
+        .OrderByDescending(f => f.Volume.CTime)
+        .ToLookup(f => f.Volume.VmId);
+
+    /// <summary>
+    /// Fills in unreadable storages from an earlier listing, so that one failed read does not make backups disappear.
+    /// </summary>
+    public BackupInventory WithFallback(BackupInventory? previous)
+    {
+        var unreadableIds = unreadableStorages.Select(s => s.Id).ToHashSet();
+        return previous is null || unreadableIds.Count == 0
+            ? this
+            : new([.. files, .. previous.Files.Where(f => unreadableIds.Contains(f.StorageId))], unreadableStorages);
+    }
+
+    public IReadOnlyList<BackupFile> Files => files;
+
+    /// <summary>Newest first.</summary>
+    public IEnumerable<BackupFile> GetBackups(GuestView guest) =>
+        _byVmid[guest.Vmid].Where(f => BackupOwner.BelongsTo(f.Volume, guest));
+
+    /// <summary>When the guest's backups were taken, newest first, without those that failed verification.</summary>
+    public IReadOnlyList<DateTimeOffset> GetRestorableTimes(GuestView guest) =>
+        [
+            .. GetBackups(guest)
+                .Where(f => !f.FailedVerification)
+                .Select(f => DateTimeOffset.FromUnixTimeSeconds(f.Volume.CTime!.Value)),
+        ];
+
+    /// <summary>False if the storage could not be listed and no backup of the guest is known from it.</summary>
+    public bool CanSee(GuestView guest, string? storage) =>
+        !unreadableStorages.Any(s => s.Name == storage && s.StatusOn(guest.Node) is not null)
+        || GetBackups(guest).Any(f => f.Storage == storage);
+
+    /// <summary>
+    /// Unreadable storages that the guest's node can write to, and that may therefore contain newer backups.
+    /// </summary>
+    public IReadOnlyList<string> GetUnreadableStorages(GuestView guest) =>
+        [.. unreadableStorages.Where(s => s.StatusOn(guest.Node) is not null).Select(s => s.Id)];
+}

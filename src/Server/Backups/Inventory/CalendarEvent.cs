@@ -1,0 +1,183 @@
+using System.Globalization;
+
+namespace Jarvis.Server.Backups.Inventory;
+
+/// <summary>A Proxmox job schedule, such as <c>mon..fri 21:00</c>, reduced to its days and the spacing of its runs.</summary>
+internal sealed class CalendarEvent
+{
+    private const int MaxLength = 128;
+    private const int MaxYear = 2199;
+
+    private static readonly string[] WeekdayNames =
+    [
+        "monday",
+        "tuesday",
+        "wednesday",
+        "thursday",
+        "friday",
+        "saturday",
+        "sunday",
+    ];
+
+    // Null matches every value. Weekdays count from Monday.
+    private HashSet<int>? _weekdays;
+    private HashSet<int>? _years;
+    private HashSet<int>? _months;
+    private HashSet<int>? _days;
+
+    private CalendarEvent() { }
+
+    /// <summary>False when the schedule follows the node's time zone.</summary>
+    public bool IsUtc { get; private set; }
+
+    public TimeOnly FirstRun { get; private set; }
+
+    /// <summary>The longest time between two runs, if the schedule runs every day.</summary>
+    public TimeSpan LongestGap { get; private set; } = TimeSpan.FromDays(1);
+
+    public bool RunsDaily => _weekdays is null or { Count: 7 } && _years is null && _months is null && _days is null;
+
+    /// <summary>Returns null if the text is not a schedule.</summary>
+    public static CalendarEvent? Parse(string? text)
+    {
+        if (text is not { Length: > 0 and <= MaxLength })
+        {
+            return null;
+        }
+
+        text = text.Trim();
+        var schedule = new CalendarEvent { IsUtc = text.EndsWith("UTC", StringComparison.Ordinal) };
+        var parts = ExpandAlias(schedule.IsUtc ? text[..^3].TrimEnd() : text)
+            .Split(' ', StringSplitOptions.RemoveEmptyEntries);
+        return parts.Length is >= 1 and <= 3 && parts.All(schedule.TryReadPart) ? schedule : null;
+    }
+
+    public bool RunsOn(DateOnly date) =>
+        _weekdays?.Contains(((int)date.DayOfWeek + 6) % 7) is not false
+        && _years?.Contains(date.Year) is not false
+        && _months?.Contains(date.Month) is not false
+        && _days?.Contains(date.Day) is not false;
+
+    /// <summary>Whether the schedule is limited to certain years, and can therefore end.</summary>
+    public bool IsLimitedToYears => _years is not null;
+
+    private static string ExpandAlias(string text) =>
+        text switch
+        {
+            "minutely" => "*:*",
+            "hourly" => "*:0",
+            "daily" => "0:0",
+            "weekly" => "mon",
+            "monthly" => "*-1",
+            "quarterly" => "1,4,7,10-1",
+            "semiannually" or "semi-annually" => "1,7-1",
+            "yearly" or "annually" => "1-1",
+            _ => text,
+        };
+
+    private static int FindWeekday(string name) =>
+        Array.FindIndex(WeekdayNames, day =>
+            name.Length >= 3 && day.StartsWith(name, StringComparison.OrdinalIgnoreCase)
+        );
+
+    /// <summary>Reads <c>*</c>, or a list of values and ranges with optional steps, such as <c>1,8..20/2</c>.</summary>
+    private static bool TryReadValues(string text, int min, int max, out HashSet<int>? values)
+    {
+        values = null;
+        if (text == "*")
+        {
+            return true;
+        }
+
+        values = [];
+        foreach (var item in text.Split(','))
+        {
+            var stepped = item.Split('/', 2);
+            var range = stepped[0].Split("..", 2);
+            var first = stepped[0] == "*" ? min : ReadNumber(range[0]);
+            var step = stepped.Length == 2 ? ReadNumber(stepped[1]) : 1;
+            var last = stepped.Length == 2 && step > 0 ? max : first;
+            if (range.Length == 2)
+            {
+                last = ReadNumber(range[1]);
+            }
+
+            if (first < min || last > max || first > last || step < 0 || step > max)
+            {
+                return false;
+            }
+
+            for (var value = first; value <= last; value += Math.Max(1, step))
+            {
+                values.Add(value);
+            }
+        }
+
+        return true;
+    }
+
+    private static int ReadNumber(string text) =>
+        int.TryParse(text, NumberStyles.None, CultureInfo.InvariantCulture, out var number) ? number : -1;
+
+    private bool TryReadPart(string part)
+    {
+        if (char.IsAsciiLetter(part[0]))
+        {
+            return TryReadWeekdays(part);
+        }
+
+        return part.Contains('-', StringComparison.Ordinal) ? TryReadDate(part) : TryReadTime(part);
+    }
+
+    private bool TryReadWeekdays(string text)
+    {
+        _weekdays = [];
+        foreach (var range in text.Split(',').Select(item => item.Split("..", 2)))
+        {
+            var first = FindWeekday(range[0]);
+            var last = FindWeekday(range[^1]);
+            if (first < 0 || last < 0)
+            {
+                return false;
+            }
+
+            _weekdays.UnionWith(Enumerable.Range(first, ((last - first + 7) % 7) + 1).Select(day => day % 7));
+        }
+
+        return true;
+    }
+
+    private bool TryReadDate(string text)
+    {
+        var fields = text.Split('-');
+        return fields.Length is 2 or 3
+            && (fields.Length == 2 || TryReadValues(fields[0], 0, MaxYear, out _years))
+            && TryReadValues(fields[^2], 1, 12, out _months)
+            && TryReadValues(fields[^1], 1, 31, out _days);
+    }
+
+    private bool TryReadTime(string text)
+    {
+        // A single field is the minute of every hour.
+        var fields = (text.Contains(':', StringComparison.Ordinal) ? text : $"*:{text}").Split(':');
+        if (
+            fields.Length > 3
+            || !TryReadValues(fields[0], 0, 23, out var hours)
+            || !TryReadValues(fields[1], 0, 59, out var minutes)
+        )
+        {
+            return false;
+        }
+
+        FirstRun = new(hours?.Min() ?? 0, minutes?.Min() ?? 0);
+        var runs = (
+            from hour in hours ?? Enumerable.Range(0, 24)
+            from minute in minutes ?? Enumerable.Range(0, 60)
+            select new TimeSpan(hour, minute, 0)
+        )
+            .Order()
+            .ToList();
+        LongestGap = runs.Zip(runs.Skip(1).Append(runs[0] + TimeSpan.FromDays(1)), (run, next) => next - run).Max();
+        return true;
+    }
+}

@@ -1,0 +1,48 @@
+using System.Security.Claims;
+using Jarvis.Proxmox;
+using Jarvis.Proxmox.Wire;
+using Jarvis.Server.Clusters.Queries;
+using Jarvis.Server.Clusters.State;
+using Jarvis.Server.Platform.Callers;
+using Microsoft.AspNetCore.Http.HttpResults;
+
+namespace Jarvis.Server.Backups.Inventory;
+
+internal static class GuestBackupsApi
+{
+    public static void MapGuestBackupsApi(this IEndpointRouteBuilder app) =>
+        app.MapGet("/api/clusters/{key}/guests/{vmid:int}/backups", GetBackupsAsync).AllowScoped()
+            .WithTags("Cluster")
+            .RequireAuthorization("viewer")
+            .WithSummary("A guest's backups on all readable storages, newest first.");
+
+    private static async Task<Results<Ok<BackupList>, ProblemHttpResult>> GetBackupsAsync(
+        string key,
+        int vmid,
+        LiveClusters clusters,
+        BackupLister backupLister,
+        ClaimsPrincipal user,
+        CancellationToken cancellationToken
+    )
+    {
+        if (LookupApi.FindGuest(clusters, key, vmid, out var cluster, out var problem) is null)
+        {
+            return problem!;
+        }
+
+        var result = await backupLister.ReadAsync(cluster!, vmid, null, cancellationToken);
+        if (result.Value is not { } files)
+        {
+            return result.Error!.ToProblem();
+        }
+
+        var backups = new BackupList(
+            [.. files.Items.Select(f => ToBackupView(f.Storage, f.Volume))],
+            files.UnreadableStorages
+        );
+        return TypedResults.Ok(LookupRedaction.Apply(backups, user));
+    }
+
+    private static BackupView ToBackupView(string storage, StorageVolume volume) =>
+        new(volume.VolId, storage, LookupApi.FromUnixTime(volume.CTime), volume.Size, volume.Notes, volume.Protected is true);
+}

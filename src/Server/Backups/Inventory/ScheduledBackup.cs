@@ -1,0 +1,76 @@
+using Jarvis.Proxmox;
+using Jarvis.Proxmox.Wire;
+using Jarvis.Server.Clusters;
+using Jarvis.Server.Clusters.State;
+
+namespace Jarvis.Server.Backups.Inventory;
+
+/// <summary>A backup job of the datacenter.</summary>
+internal sealed record ScheduledBackup(
+    string Id,
+    string ScheduleText,
+    CalendarEvent Schedule,
+    BackupSelection Selection
+)
+{
+    private const long MaxUtcOffsetSeconds = 14 * 3600;
+
+    public bool Enabled { get; init; } = true;
+
+    /// <summary>Null when the job runs on every node.</summary>
+    public string? Node { get; init; }
+
+    /// <summary>Null when the job uses the node's default.</summary>
+    public string? Storage { get; init; }
+
+    /// <summary>Proxmox reports none for jobs in the legacy vzdump.cron, or for a schedule that never fires again.</summary>
+    public DateTimeOffset? NextRun { get; init; }
+
+    /// <summary>The offset of the time zone that the schedule follows.</summary>
+    public TimeSpan UtcOffset { get; init; }
+
+    /// <summary>False for a disabled job, and for one whose last date has passed.</summary>
+    public bool WillRun => Enabled && (NextRun is not null || !Schedule.IsLimitedToYears);
+
+    public bool Covers(GuestView guest) => (Node is null || Node == guest.Node) && Selection.Includes(guest);
+
+    /// <summary>Makes one call, and a second for the time zone if a job does not run every day.</summary>
+    public static async Task<IReadOnlyList<ScheduledBackup>> ReadAllAsync(
+        ProxmoxClient client,
+        string? onlineNode,
+        CancellationToken cancellationToken
+    )
+    {
+        var jobs = (await client.GetBackupJobsAsync(cancellationToken)).Select(From).OfType<ScheduledBackup>().ToList();
+        if (onlineNode is null || jobs.TrueForAll(job => job.Schedule.RunsDaily || job.Schedule.IsUtc))
+        {
+            return jobs;
+        }
+
+        var clock = await client.GetNodeTimeAsync(onlineNode, cancellationToken);
+        var offset = TimeSpan.FromSeconds(
+            Math.Clamp((clock.LocalTime ?? clock.Time) - clock.Time, -MaxUtcOffsetSeconds, MaxUtcOffsetSeconds)
+        );
+        return [.. jobs.Select(job => job.Schedule.IsUtc ? job : job with { UtcOffset = offset })];
+    }
+
+    /// <summary>Null if the schedule is unknown, or the job writes to a directory, whose backups cannot be listed.</summary>
+    internal static ScheduledBackup? From(BackupJob job)
+    {
+        var text = job.Schedule ?? $"{job.Dow} {job.StartTime}".Trim();
+        if (job.DumpDir is not null || CalendarEvent.Parse(text) is not { } schedule)
+        {
+            return null;
+        }
+
+        return new(job.Id, text, schedule, new(job.Pool, job.VmId, job.All is true, job.Exclude))
+        {
+            Enabled = job.Enabled is not false,
+            Node = string.IsNullOrEmpty(job.Node) ? null : job.Node,
+            Storage = job.Storage,
+            NextRun = job.NextRun is > 0 and <= TimestampLimits.MaxUnixSeconds
+                ? DateTimeOffset.FromUnixTimeSeconds(job.NextRun.Value)
+                : null,
+        };
+    }
+}

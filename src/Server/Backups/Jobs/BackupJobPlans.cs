@@ -1,0 +1,134 @@
+using System.Collections.Frozen;
+using System.Globalization;
+using System.Security.Cryptography;
+using System.Text;
+using Jarvis.Safety;
+using Jarvis.Server.Clusters.State;
+using Jarvis.Server.Platform.Formatting;
+
+namespace Jarvis.Server.Backups.Jobs;
+
+/// <summary>Describes changes and runs of backup jobs for their approval.</summary>
+internal static class BackupJobPlans
+{
+    private const int MaxNames = 10;
+
+    private static readonly FrozenDictionary<string, string> Labels = new Dictionary<string, string>
+    {
+        ["all"] = "all guests",
+        ["exclude"] = "excluded guests",
+        ["prune-backups"] = "retention",
+        ["vmid"] = "guests",
+    }.ToFrozenDictionary(StringComparer.Ordinal);
+
+    /// <exception cref="WrongStateException">Nothing would change.</exception>
+    public static Plan ForChange(string summary, BackupJobSettings before, BackupJobSettings after, ClusterView view)
+    {
+        var changed = after.GetChangedKeys(before);
+        if (changed.Count == 0)
+        {
+            throw new WrongStateException("The backup job already has these settings and guests.");
+        }
+
+        var covered = after.Enabled ? after.SelectGuests(view) : [];
+        var dropped = (before.Enabled ? before.SelectGuests(view) : [])
+            .ExceptBy(covered.Select(guest => guest.Vmid), guest => guest.Vmid)
+            .ToList();
+        List<string> warnings = after.Enabled ? [.. DescribeEffects(after)] : ["The job is disabled and will not run."];
+        if (dropped.Count > 0)
+        {
+            warnings.Add($"The job will no longer back up {ListNames(dropped)}.");
+        }
+
+        if (view.Storages.Any(storage => storage.Name == after["storage"] && !storage.Shared))
+        {
+            warnings.Add($"{after["storage"]} is local storage. If a node is lost, its guests' backups are lost too.");
+        }
+
+        return new()
+        {
+            Summary = summary,
+            Changes =
+            [
+                .. changed.Select(key => new Change(
+                    Labels.GetValueOrDefault(key, key),
+                    FormatValue(key, before[key]),
+                    FormatValue(key, after[key])
+                )),
+            ],
+            Touches = GetInterruptedGuests(after, covered, view),
+            Warnings = warnings,
+            Undo = before.Values.IsEmpty ? "disable the job" : "change the job back",
+            Binds = [GetFingerprint(before.Values)],
+        };
+    }
+
+    public static Plan ForRun(
+        string id,
+        BackupJobSettings job,
+        IReadOnlyList<KeyValuePair<string, string>> options,
+        ClusterView view
+    )
+    {
+        var guests = job.SelectGuests(view);
+        var offline = view.Nodes.Where(n => n.Status is not NodeStatus.Online && guests.Any(g => g.Node == n.Name));
+        return new()
+        {
+            Summary =
+                $"Run backup job {id}: back up {Plural.Format(guests.Count, "guest")} to "
+                + $"{job["storage"] ?? "the default storage"}.",
+            Changes = [new("new backups", null, ListNames(guests))],
+            Touches = GetInterruptedGuests(job, guests, view),
+            Warnings =
+            [
+                .. DescribeEffects(job),
+                .. offline.Select(node => $"{node.Name} is not online, so its guests will not be backed up."),
+            ],
+            Binds = [GetFingerprint(options), GetFingerprint(job.Values)],
+        };
+    }
+
+    private static IEnumerable<string> DescribeEffects(BackupJobSettings job)
+    {
+        if (job["prune-backups"] != "keep-all=1")
+        {
+            yield return "Each run deletes its guests' older backups on the storage, by "
+                + $"{job["prune-backups"] ?? "the storage's retention"}.";
+        }
+
+        if (job.Mode != "snapshot")
+        {
+            yield return $"Mode {job.Mode} interrupts each running guest for its backup.";
+        }
+    }
+
+    private static List<PlannedTarget> GetInterruptedGuests(
+        BackupJobSettings job,
+        IReadOnlyList<GuestView> guests,
+        ClusterView view
+    ) =>
+        job.Mode == "snapshot"
+            ? []
+            :
+            [
+                .. guests.Select(guest => new PlannedTarget(
+                    new(Kind.Guest, guest.Vmid.ToString(CultureInfo.InvariantCulture), view.Key),
+                    Effect.Interrupts
+                )),
+            ];
+
+    private static string? FormatValue(string key, string? value) =>
+        (key, value) switch
+        {
+            ("all" or "enabled", "1") => "yes",
+            ("all" or "enabled", "0") => "no",
+            _ => value,
+        };
+
+    private static string ListNames(IReadOnlyList<GuestView> guests) =>
+        string.Join(", ", guests.Take(MaxNames).Select(guest => guest.DisplayName))
+        + (guests.Count > MaxNames ? $" and {guests.Count - MaxNames} more" : "");
+
+    private static string GetFingerprint(IEnumerable<KeyValuePair<string, string>> settings) =>
+        Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes(string.Join('\n', settings))));
+}

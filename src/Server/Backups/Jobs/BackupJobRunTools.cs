@@ -1,0 +1,90 @@
+using System.ComponentModel;
+using System.ComponentModel.DataAnnotations;
+using Jarvis.Proxmox;
+using Jarvis.Safety;
+using Jarvis.Server.Clusters.Actions;
+using Jarvis.Server.Clusters.Privileges;
+using Jarvis.Server.Clusters.State;
+
+namespace Jarvis.Server.Backups.Jobs;
+
+/// <summary>A finished run of a backup job, with one task per node.</summary>
+public sealed record BackupJobRunReport(string Cluster, string Job, IReadOnlyList<TaskReport> Tasks);
+
+/// <summary>Runs a backup job. Proxmox has no endpoint for that, so each node gets a vzdump call with its options.</summary>
+internal sealed class BackupJobRunTools(TargetResolver resolver, ProxmoxTaskRunner taskRunner)
+{
+    private const int TwelveHours = 43_200;
+
+    [Tool(Tier.Red, Outside = true, Scope = ScopeAccess.WholeClusters, TimeoutSeconds = TwelveHours, Plan = nameof(PlanRunBackupJobAsync)), ClusterWide]
+    [Description("Runs a backup job now, one node at a time, and prunes old backups by the job's retention.")]
+    public async Task<BackupJobRunReport> RunBackupJobAsync(
+        [Description("ID from get_backup_jobs"), MaxLength(BackupJobTools.MaxIdLength)] string job,
+        ToolRun run,
+        ClusterKey? cluster = null,
+        CancellationToken cancellationToken = default
+    )
+    {
+        var (liveCluster, client) = resolver.GetCluster(cluster);
+        var settings = await BackupJobTools.ReadJobAsync(client, job, cancellationToken);
+        var options = await client.GetBackupJobOptionsAsync(job, cancellationToken);
+        var nodes = settings.SelectGuests(liveCluster.Current.View).Select(guest => guest.Node).Distinct();
+        List<TaskReport> tasks = [];
+        List<string> errors = [];
+        foreach (var node in nodes.Order(StringComparer.Ordinal))
+        {
+            if (liveCluster.Current.Node(node) is not { Status: NodeStatus.Online })
+            {
+                errors.Add($"{node} is not online, so its guests were not backed up.");
+                continue;
+            }
+
+            // As in a scheduled run, a failure on one node does not stop the others.
+            var operation = $"Running backup job {job} on {node}";
+            try
+            {
+                tasks.Add(
+                    await taskRunner.RunAsync(
+                        liveCluster,
+                        client,
+                        operation,
+                        token => client.RunBackupJobAsync(node, options, token),
+                        run,
+                        cancellationToken
+                    )
+                );
+            }
+            catch (TaskFailedException e)
+            {
+                errors.Add(e.Message);
+            }
+            catch (ProxmoxException e) when (PermissionDenial.FromRequest(e, resolver.GetTokenId(liveCluster)) is null)
+            {
+                errors.Add($"{operation}: {e.Message}");
+            }
+        }
+
+        return errors.Count == 0
+            ? new(liveCluster.Key, job, tasks)
+            : throw new TaskFailedException(string.Join(' ', errors));
+    }
+
+    private async Task<Plan> PlanRunBackupJobAsync(string job, ClusterKey? cluster, CancellationToken cancellationToken)
+    {
+        var (liveCluster, client) = resolver.GetCluster(cluster);
+        var settings = await BackupJobTools.ReadJobAsync(client, job, cancellationToken);
+        var options = await client.GetBackupJobOptionsAsync(job, cancellationToken);
+        // Leaving out a hook script could produce an inconsistent backup.
+        if (options.FirstOrDefault(o => o.Key is "script" or "dumpdir" or "tmpdir").Key is { } rootOnly)
+        {
+            throw new WrongStateException(
+                $"Cannot run backup job {job}: Proxmox allows its {rootOnly} option only for root@pam. Run it in Proxmox."
+            );
+        }
+
+        var view = liveCluster.Current.View;
+        return settings.SelectGuests(view).Count == 0
+            ? throw new WrongStateException($"Cannot run backup job {job}: it selects no existing guest.")
+            : BackupJobPlans.ForRun(job, settings, options, view);
+    }
+}

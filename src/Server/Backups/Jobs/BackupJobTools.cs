@@ -1,0 +1,266 @@
+using System.ComponentModel;
+using System.ComponentModel.DataAnnotations;
+using System.Security.Cryptography;
+using Jarvis.Proxmox;
+using Jarvis.Safety;
+using Jarvis.Server.Backups.Actions;
+using Jarvis.Server.Clusters.Actions;
+using Jarvis.Server.Clusters.State;
+using Jarvis.Server.Platform.Tools;
+
+namespace Jarvis.Server.Backups.Jobs;
+
+/// <summary>The job that was created or changed.</summary>
+public sealed record BackupJobChangeReport(string Cluster, string Job);
+
+/// <summary>Tools that list, create and edit the datacenter's backup jobs.</summary>
+internal sealed class BackupJobTools(TargetResolver resolver, BackupJobService jobs)
+{
+    public const int MaxIdLength = 100;
+    private const int MaxGuests = 5_000;
+
+    [Tool(Tier.Green, Outside = true, Scope = ScopeAccess.WholeClusters)]
+    [Description("Lists the scheduled backup jobs with their schedule, next run, storage, guests and retention.")]
+    public async Task<BackupJobList> GetBackupJobsAsync(
+        ClusterKey? cluster = null,
+        CancellationToken cancellationToken = default
+    )
+    {
+        var clusters = resolver.GetClusters(cluster);
+        var list = await jobs.ListAsync(clusters, cancellationToken);
+        return list.Unavailable.Count > 0 && list.Unavailable.Count == clusters.Count
+            ? throw new ReadFailedException(string.Join(' ', list.Unavailable.Select(u => $"{u.Cluster}: {u.Reason}")))
+            : list;
+    }
+
+    [Tool(Tier.Red, Outside = false, Scope = ScopeAccess.WholeClusters, Plan = nameof(PlanCreateBackupJob)), ClusterWide]
+    [Description("Creates a scheduled backup job. Specify exactly one of guests, pool and all_except.")]
+    public async Task<BackupJobChangeReport> CreateBackupJobAsync(
+        StorageId storage,
+        [Description("such as 21:00 or sun 01:00"), MaxLength(128)] string schedule,
+        [MaxLength(MaxGuests)] IReadOnlyList<VmId>? guests = null,
+        [MaxLength(128)] string? pool = null,
+        [Description("all guests except these; [] for all"), MaxLength(MaxGuests)]
+            IReadOnlyList<VmId>? allExcept = null,
+        [Description("only the guests on this node"), MaxLength(64)] string? node = null,
+        BackupMode mode = BackupMode.Snapshot,
+        [Description("such as keep-daily=7,keep-weekly=4; default: the storage's"), MaxLength(200)]
+            string? retention = null,
+        [MaxLength(512)] string? comment = null,
+        bool enabled = true,
+        ClusterKey? cluster = null,
+        CancellationToken cancellationToken = default
+    )
+    {
+        var (liveCluster, client) = resolver.GetCluster(cluster);
+        var edit = new BackupJobEdit(
+            storage,
+            schedule,
+            guests,
+            pool,
+            allExcept,
+            node,
+            mode,
+            retention,
+            comment,
+            enabled
+        );
+        var settings = edit.ApplyTo(BackupJobSettings.Empty, liveCluster.Current.View)
+            .With("compress", "zstd")
+            .With("notes-template", "{{guestname}}");
+        var id = $"backup-{RandomNumberGenerator.GetHexString(12, lowercase: true).Insert(8, "-")}";
+        await jobs.ChangeAsync(
+            liveCluster,
+            () => SendAsync(client.CreateBackupJobAsync(id, settings.Values, cancellationToken)),
+            cancellationToken
+        );
+        return new(liveCluster.Key, id);
+    }
+
+    [Tool(Tier.Red, Outside = false, Scope = ScopeAccess.WholeClusters, Plan = nameof(PlanUpdateBackupJobAsync)), ClusterWide]
+    [Description(
+        "Edits, enables or disables a backup job. Omitted settings stay. guests, pool or all_except replaces the "
+            + "job's selection. An empty node, retention or comment removes that setting."
+    )]
+    public Task<BackupJobChangeReport> UpdateBackupJobAsync(
+        [Description("ID from get_backup_jobs"), MaxLength(MaxIdLength)] string job,
+        StorageId? storage = null,
+        [MaxLength(128)] string? schedule = null,
+        [MaxLength(MaxGuests)] IReadOnlyList<VmId>? guests = null,
+        [MaxLength(128)] string? pool = null,
+        [MaxLength(MaxGuests)] IReadOnlyList<VmId>? allExcept = null,
+        [MaxLength(64)] string? node = null,
+        BackupMode? mode = null,
+        [MaxLength(200)] string? retention = null,
+        [MaxLength(512)] string? comment = null,
+        bool? enabled = null,
+        ClusterKey? cluster = null,
+        CancellationToken cancellationToken = default
+    )
+    {
+        var edit = new BackupJobEdit(
+            storage,
+            schedule,
+            guests,
+            pool,
+            allExcept,
+            node,
+            mode,
+            retention,
+            comment,
+            enabled
+        );
+        return UpdateAsync(job, cluster, edit.ApplyTo, cancellationToken);
+    }
+
+    [Tool(Tier.Red, Outside = false, Scope = ScopeAccess.WholeClusters, Plan = nameof(PlanAddToBackupJobAsync))]
+    [Description("Adds guests to a backup job and keeps its other guests. Does not run the job.")]
+    public Task<BackupJobChangeReport> AddToBackupJobAsync(
+        [Description("ID from get_backup_jobs"), MaxLength(MaxIdLength)] string job,
+        [Target(Kind.Guest, Effect = Effect.Adds), MinLength(1)] IReadOnlyList<GuestRef> guests,
+        ClusterKey? cluster = null,
+        CancellationToken cancellationToken = default
+    ) => UpdateAsync(job, cluster, (settings, _) => AddGuests(settings, guests, cluster), cancellationToken);
+
+    /// <summary>Reads a job from Proxmox, without caching.</summary>
+    /// <exception cref="WrongStateException">The job does not exist.</exception>
+    internal static async Task<BackupJobSettings> ReadJobAsync(
+        ProxmoxClient client,
+        string id,
+        CancellationToken cancellationToken
+    ) =>
+        (await client.GetBackupJobsNowAsync(cancellationToken)).FirstOrDefault(job => job.Id == id) is { } found
+            ? BackupJobSettings.FromJob(found)
+            : throw new WrongStateException($"There is no backup job {id}. get_backup_jobs lists the jobs.", "job");
+
+    private static async Task SendAsync(Task write)
+    {
+        try
+        {
+            await write;
+        }
+        catch (ProxmoxException e) when (e.Kind is ProxmoxFailure.OutcomeUnknown)
+        {
+            throw new OutcomeUnknownException($"Saving the backup job: {e.Message}", e);
+        }
+    }
+
+    private Plan PlanCreateBackupJob(
+        StorageId storage,
+        string schedule,
+        IReadOnlyList<VmId>? guests,
+        string? pool,
+        IReadOnlyList<VmId>? allExcept,
+        string? node,
+        BackupMode mode,
+        string? retention,
+        string? comment,
+        bool enabled,
+        ClusterKey? cluster
+    )
+    {
+        var view = resolver.GetCluster(cluster).Cluster.Current.View;
+        var edit = new BackupJobEdit(
+            storage,
+            schedule,
+            guests,
+            pool,
+            allExcept,
+            node,
+            mode,
+            retention,
+            comment,
+            enabled
+        );
+        return BackupJobPlans.ForChange(
+            $"Create a backup job on {view.Key} that writes to {storage}.",
+            BackupJobSettings.Empty,
+            edit.ApplyTo(BackupJobSettings.Empty, view),
+            view
+        );
+    }
+
+    private async Task<Plan> PlanUpdateBackupJobAsync(
+        string job,
+        StorageId? storage,
+        string? schedule,
+        IReadOnlyList<VmId>? guests,
+        string? pool,
+        IReadOnlyList<VmId>? allExcept,
+        string? node,
+        BackupMode? mode,
+        string? retention,
+        string? comment,
+        bool? enabled,
+        ClusterKey? cluster,
+        CancellationToken cancellationToken
+    )
+    {
+        var (liveCluster, client) = resolver.GetCluster(cluster);
+        var before = await ReadJobAsync(client, job, cancellationToken);
+        var view = liveCluster.Current.View;
+        var edit = new BackupJobEdit(
+            storage,
+            schedule,
+            guests,
+            pool,
+            allExcept,
+            node,
+            mode,
+            retention,
+            comment,
+            enabled
+        );
+        return BackupJobPlans.ForChange(
+            $"Change backup job {job} on {view.Key}.",
+            before,
+            edit.ApplyTo(before, view),
+            view
+        );
+    }
+
+    private async Task<Plan> PlanAddToBackupJobAsync(
+        string job,
+        IReadOnlyList<GuestRef> guests,
+        ClusterKey? cluster,
+        CancellationToken cancellationToken
+    )
+    {
+        var (liveCluster, client) = resolver.GetCluster(cluster);
+        var before = await ReadJobAsync(client, job, cancellationToken);
+        var subject = guests is [var only] ? resolver.GetGuest(only, cluster).Guest.DisplayName : $"{guests.Count} guests";
+        return BackupJobPlans.ForChange(
+            $"Add {subject} to backup job {job}.",
+            before,
+            AddGuests(before, guests, cluster),
+            liveCluster.Current.View
+        );
+    }
+
+    private BackupJobSettings AddGuests(BackupJobSettings job, IReadOnlyList<GuestRef> guests, ClusterKey? cluster) =>
+        BackupJobEdit.AddGuests(job, [.. guests.Select(guest => resolver.GetGuest(guest, cluster).Guest)]);
+
+    private async Task<BackupJobChangeReport> UpdateAsync(
+        string job,
+        ClusterKey? cluster,
+        Func<BackupJobSettings, ClusterView, BackupJobSettings> apply,
+        CancellationToken cancellationToken
+    )
+    {
+        var (liveCluster, client) = resolver.GetCluster(cluster);
+        await jobs.ChangeAsync(
+            liveCluster,
+            async () =>
+            {
+                var before = await ReadJobAsync(client, job, cancellationToken);
+                var (set, delete) = apply(before, liveCluster.Current.View).GetUpdate(before);
+                if (set.Count + delete.Count > 0)
+                {
+                    await SendAsync(client.UpdateBackupJobAsync(job, set, delete, cancellationToken));
+                }
+            },
+            cancellationToken
+        );
+        return new(liveCluster.Key, job);
+    }
+}

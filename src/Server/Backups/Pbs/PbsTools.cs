@@ -1,0 +1,253 @@
+using System.ComponentModel;
+using System.ComponentModel.DataAnnotations;
+using Jarvis.Proxmox;
+using Jarvis.Safety;
+using Jarvis.Server.Clusters.Actions;
+using Jarvis.Server.Platform.Tools;
+
+namespace Jarvis.Server.Backups.Pbs;
+
+/// <summary>Tools for Proxmox Backup Server.</summary>
+internal sealed class PbsTools(PbsRegistry registry, TimeProvider time)
+{
+    private const string ServerDescription = "key or name; optional with one server";
+    private const int MaxFailedPolls = 4;
+    private const int MaxPolls = 30;
+    private static readonly TimeSpan PollInterval = TimeSpan.FromSeconds(2);
+
+    [Tool(Tier.Green, Outside = true)]
+    [Description(
+        "Proxmox Backup Server (PBS) status: datastore usage and forecast, snapshot and verification counts per "
+            + "namespace, and verify, prune, sync and garbage collection jobs."
+    )]
+    public async Task<Rows<PbsServerView>> GetPbsStatusAsync(
+        [MaxLength(60), Description("key or name; default: all")] string? server = null,
+        CancellationToken cancellationToken = default
+    )
+    {
+        var connections = await FindAsync(server, cancellationToken);
+        var states = await Task.WhenAll(connections.Select(c => c.GetStateAsync(cancellationToken)));
+        return new(
+            [.. states.Select(state => state.ToView())],
+            0,
+            [.. states.Where(state => state.Error is not null).Select(s => new UnreadSource(s.Name, s.Error!))]
+        );
+    }
+
+    [
+        Tool(
+            Tier.Yellow,
+            Outside = true,
+            TimeoutSeconds = 300,
+            Plan = nameof(PlanRunPbsJobAsync),
+            Raise = nameof(RaiseRunPbsJob)
+        ),
+        ClusterWide
+    ]
+    [Description(
+        "Runs a verify, prune, sync or garbage collection (gc) job on a Proxmox Backup Server. "
+            + "Waits up to a minute; a longer job continues and has the status running."
+    )]
+    public async Task<PbsJobRun> RunPbsJobAsync(
+        PbsJobType type,
+        [Length(1, 64), Description("job ID from get_pbs_status; for gc, the datastore")] string job,
+        ToolRun run,
+        [MaxLength(60), Description(ServerDescription)] string? server = null,
+        CancellationToken cancellationToken = default
+    )
+    {
+        var (connection, client) = await GetServerAsync(server, cancellationToken);
+        var name = connection.Settings.Name;
+        string upid;
+        try
+        {
+            upid = await client.StartJobAsync(type.ToKind(), job, cancellationToken);
+        }
+        catch (ProxmoxException failure) when (failure.Kind is ProxmoxFailure.OutcomeUnknown)
+        {
+            throw new OutcomeUnknownException(
+                $"{name} did not confirm the start of {job}: {failure.Message}.",
+                failure
+            );
+        }
+        catch (ProxmoxException failure)
+        {
+            throw new TaskFailedException($"Cannot start {job} on {name}: {failure.Message}.");
+        }
+
+        // ToolRun.Started is not called, because the gate would look the task up in a Proxmox VE cluster.
+        run.Progress($"Running {job} on {name}");
+        var result = await WaitForResultAsync(client, upid, cancellationToken);
+        await connection.GetFreshStateAsync(cancellationToken);
+        var status = result is null ? PbsJobStatus.Running : PbsJobs.ParseResult(result);
+        return status is PbsJobStatus.Failed or PbsJobStatus.Unknown
+            ? throw new TaskFailedException($"The {type.GetLabel()} job {job} on {name} failed: {result}")
+            : new(name, type, job, upid, status);
+    }
+
+    private static Raised? RaiseRunPbsJob(PbsJobType type) =>
+        type is PbsJobType.Prune or PbsJobType.Sync
+            ? new(Tier.Red, $"a {type.GetLabel()} job can delete backups")
+            : null;
+
+    private static string? GetRequiredPrivilege(PbsJobType type) =>
+        type switch
+        {
+            PbsJobType.Verify => "Datastore.Verify",
+            // The privileges for a sync job depend on its direction and owner, so the server decides.
+            PbsJobType.Sync => null,
+            _ => "Datastore.Modify",
+        };
+
+    private async Task<Plan> PlanRunPbsJobAsync(
+        PbsJobType type,
+        string job,
+        string? server,
+        CancellationToken cancellationToken
+    )
+    {
+        try
+        {
+            var (connection, client) = await GetServerAsync(server, cancellationToken);
+            var view = await GetRunnableJobAsync(connection.Settings.Name, client, type, job, cancellationToken);
+            var location = $"{view.Datastore}/{view.Namespace}".TrimEnd('/');
+            return new()
+            {
+                Summary = $"Start the {view.GetTitle()} on {connection.Settings.Name}.",
+                Warnings = type switch
+                {
+                    PbsJobType.Prune =>
+                    [
+                        $"The job will delete the snapshots in {location} that exceed {view.Details}.",
+                        "Child namespaces will be pruned too, unless the job's max-depth excludes them.",
+                    ],
+                    PbsJobType.Sync => [$"The job will sync {location}: {view.Details}."],
+                    PbsJobType.Verify =>
+                    [
+                        $"The job will read the snapshots in {location}, which loads the server's disks.",
+                    ],
+                    _ => ["The job will free the chunks that no snapshot uses."],
+                },
+                Binds = [connection.Settings.Address.AbsoluteUri, location, view.Details ?? ""],
+            };
+        }
+        catch (ReadFailedException e)
+        {
+            throw new WrongStateException(e.Message, "server");
+        }
+    }
+
+    private async Task<PbsJobView> GetRunnableJobAsync(
+        string server,
+        PbsClient client,
+        PbsJobType type,
+        string id,
+        CancellationToken cancellationToken
+    )
+    {
+        List<PbsJobView> jobs;
+        PbsPrivileges privileges;
+        try
+        {
+            var rows = await client.GetJobsAsync(type.ToKind(), cancellationToken);
+            jobs = [.. rows.Select(row => PbsJobs.Create(type, row, time.GetUtcNow()))];
+            privileges = new(await client.GetPermissionsAsync(cancellationToken));
+        }
+        catch (ProxmoxException failure)
+        {
+            throw new ReadFailedException(PbsStateReader.Describe(server, failure));
+        }
+
+        var job = jobs.Find(j => j.Id == id)
+            ?? throw new WrongStateException(
+                $"{server} has no {type.GetLabel()} job {PlainText.Shown(id, 64)}. "
+                    + $"Visible jobs: {string.Join(", ", jobs.Select(j => j.Id).DefaultIfEmpty("none"))}.",
+                "job"
+            );
+        if (job.Status is PbsJobStatus.Running or PbsJobStatus.Disabled)
+        {
+            var state = job.Status is PbsJobStatus.Running ? "already running" : "disabled";
+            throw new WrongStateException($"The {job.GetTitle()} on {server} is {state}.", "job");
+        }
+
+        var path = PbsPrivileges.GetPath(job.Datastore, job.Namespace);
+        return GetRequiredPrivilege(type) is { } needed && !privileges.Has(path, needed)
+            ? throw new WrongStateException(
+                $"Cannot start the {job.GetTitle()}: the API token lacks {needed} on {path}."
+            )
+            : job;
+    }
+
+    /// <summary>Returns the exit status, or null if the task is still running.</summary>
+    private async Task<string?> WaitForResultAsync(PbsClient client, string upid, CancellationToken cancellationToken)
+    {
+        var failures = 0;
+        for (var poll = 0; poll < MaxPolls; poll++)
+        {
+            await Task.Delay(PollInterval, time, cancellationToken);
+            try
+            {
+                if (await client.GetTaskAsync(upid, cancellationToken) is { Status: "stopped" } task)
+                {
+                    return task.Exitstatus ?? "unknown";
+                }
+            }
+            catch (ProxmoxException failure) when (failure.IsTransient && ++failures < MaxFailedPolls)
+            {
+                // The job continues, and the next poll may see it.
+            }
+            catch (ProxmoxException failure)
+            {
+                throw new OutcomeUnknownException(
+                    $"The job started, but its result is unknown: {failure.Message}.",
+                    failure
+                );
+            }
+        }
+
+        return null;
+    }
+
+    private async Task<(PbsConnection Connection, PbsClient Client)> GetServerAsync(
+        string? server,
+        CancellationToken cancellationToken
+    )
+    {
+        var matches = await FindAsync(server, cancellationToken);
+        return matches switch
+        {
+            [{ Client: { } client } connection] => (connection, client),
+            [var connection] => throw new ReadFailedException(connection.State.Error!),
+            _ => throw new ReadFailedException($"Specify the server: {ListKeys(matches)}."),
+        };
+    }
+
+    private async Task<IReadOnlyList<PbsConnection>> FindAsync(string? server, CancellationToken cancellationToken)
+    {
+        var all = await registry.ListWithDemoAsync(cancellationToken);
+        if (all.Count == 0)
+        {
+            throw new ReadFailedException(
+                "No Proxmox Backup Server is connected. An administrator can add one under Backups → Backup servers."
+            );
+        }
+
+        if (server is null)
+        {
+            return all;
+        }
+
+        var match = all.FirstOrDefault(c => c.Settings.Key == server)
+            ?? all.FirstOrDefault(c => c.Settings.Name.Equals(server, StringComparison.OrdinalIgnoreCase))
+            ?? throw new ReadFailedException(
+                $"No backup server is named {PlainText.Shown(server, 60)}. Servers: {ListKeys(all)}."
+            );
+        return [match];
+    }
+
+    private static string ListKeys(IEnumerable<PbsConnection> connections) =>
+        string.Join(", ", connections.Select(c => c.Settings.Key));
+}
+
+/// <summary>A job run that succeeded or is still running.</summary>
+public sealed record PbsJobRun(string Server, PbsJobType Type, string Job, string Upid, PbsJobStatus Status);

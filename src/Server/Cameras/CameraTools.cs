@@ -1,0 +1,204 @@
+using System.ComponentModel;
+using System.ComponentModel.DataAnnotations;
+using Jarvis.Safety;
+using Jarvis.Server.Cameras.Frigate;
+using Jarvis.Server.Cameras.Streaming;
+using Jarvis.Server.Platform.Http;
+using Jarvis.Server.Platform.Tools;
+
+namespace Jarvis.Server.Cameras;
+
+/// <summary>Tools for camera snapshots, detections and live feeds.</summary>
+internal sealed class CameraTools(
+    CameraQueryService queryService,
+    CameraMediaEndpoints media,
+    CameraImageStore pictures,
+    CameraSettingsStore store,
+    TimeProvider clock
+)
+{
+    private const int MaxPeople = 20;
+    internal const string CameraDescription =
+        "camera name or title, e.g. front_door; an unknown name returns the valid ones";
+
+    [
+        Tool(Tier.Green, Outside = false),
+        Description(
+            "Shows the user a current snapshot from a camera. If you do not receive the image, "
+                + "analyze_camera_snapshot describes it."
+        )
+    ]
+    public async Task<CameraSnapshotResult> GetCameraSnapshotAsync(
+        [Length(1, 64), Description(CameraDescription)] string camera,
+        ToolRun run,
+        CancellationToken cancellationToken = default
+    )
+    {
+        var cameraInfo = await QueryNvrAsync(() => Task.FromResult(queryService.Find(camera)));
+        // Fetch the image first, so that the result never claims to show a snapshot that cannot be loaded.
+        var picture = await QueryNvrAsync(() => media.GetLatestImageAsync(cameraInfo.Name, cancellationToken));
+        return new(
+            cameraInfo.Name,
+            cameraInfo.Title,
+            clock.GetUtcNow(),
+            picture.Length,
+            await pictures.SaveAsync(run.AuditId, picture, cancellationToken)
+        );
+    }
+
+    [
+        Tool(Tier.Green, Outside = true),
+        Description("Camera detections, newest first: people, cars, animals, with names for recognized faces.")
+    ]
+    public async Task<Rows<CameraDetection>> QueryNvrDetectionsAsync(
+        [Length(1, 64), Description(CameraDescription)] string? camera = null,
+        [Length(1, 40), Description("e.g. person, car, dog, cat, package")] string? label = null,
+        [Range(1, 1_440)] int withinMinutes = 60,
+        [Range(1, 50)] int limit = 20,
+        CancellationToken cancellationToken = default
+    ) =>
+        await GetDetectionsAsync(
+            new()
+            {
+                Camera = camera is null
+                    ? null
+                    : (await QueryNvrAsync(() => Task.FromResult(queryService.Find(camera)))).Name,
+                Label = label,
+                After = MinutesAgo(withinMinutes),
+                Limit = limit,
+            },
+            cancellationToken
+        );
+
+    [
+        Tool(Tier.Green, Outside = true),
+        Description(
+            "Who is or recently was at the door: people seen by entrance cameras, with names for recognized faces."
+        )
+    ]
+    public async Task<Rows<CameraDetection>> WhosAtDoorAsync(
+        [Range(1, 60)] int withinMinutes = 10,
+        CancellationToken cancellationToken = default
+    )
+    {
+        var rules = await store.GetRulesAsync(cancellationToken);
+        var people = await GetDetectionsAsync(
+            new()
+            {
+                Label = "person",
+                After = MinutesAgo(withinMinutes),
+                Limit = 50,
+            },
+            cancellationToken
+        );
+        return people with { Items = [.. people.Items.Where(p => rules.IsEntrance(p.Camera)).Take(MaxPeople)] };
+    }
+
+    [
+        Tool(Tier.Green, Outside = true),
+        Description("The people the cameras can recognize, and where and when each was last seen.")
+    ]
+    public async Task<Rows<KnownFace>> GetRecognizedFacesAsync(CancellationToken cancellationToken = default)
+    {
+        await RequireFaceRecognitionAsync(cancellationToken);
+        return new(
+            [
+                .. (await QueryNvrAsync(() => queryService.GetKnownFacesAsync(cancellationToken))).Select(
+                    k => new KnownFace(k.Name, k.Last?.Camera, k.Last?.Start)
+                ),
+            ],
+            0,
+            []
+        );
+    }
+
+    [Tool(Tier.Green, Outside = true), Description("The latest unrecognized people seen by any camera.")]
+    public async Task<Rows<CameraDetection>> GetUnknownVisitorsAsync(CancellationToken cancellationToken = default)
+    {
+        await RequireFaceRecognitionAsync(cancellationToken);
+        var people = await GetDetectionsAsync(new() { Label = "person", Limit = 100 }, cancellationToken);
+        return people with { Items = [.. people.Items.Where(p => p.Name is null).Take(MaxPeople)] };
+    }
+
+
+    [
+        Tool(Tier.Green, Outside = false),
+        Description("Shows the user a camera's live feed in this conversation, until close_live_feed.")
+    ]
+    public async Task<LiveFeed> ShowLiveFeedAsync([Length(1, 64), Description(CameraDescription)] string camera)
+    {
+        var cameraInfo = await QueryNvrAsync(() => Task.FromResult(queryService.Find(camera)));
+        return cameraInfo.Online is false
+            ? throw new ReadFailedException($"{cameraInfo.Title} is not sending video.")
+            : new(cameraInfo.Name, cameraInfo.Title, true, DashboardLinks.Camera(cameraInfo.Name));
+    }
+
+    [Tool(Tier.Green, Outside = false), Description("Closes a camera's live feed in this conversation.")]
+    public async Task<LiveFeed> CloseLiveFeedAsync([Length(1, 64), Description(CameraDescription)] string camera)
+    {
+        var cameraInfo = await QueryNvrAsync(() => Task.FromResult(queryService.Find(camera)));
+        return new(cameraInfo.Name, cameraInfo.Title, false, DashboardLinks.Camera(cameraInfo.Name));
+    }
+
+
+    /// <summary>Without face recognition, every resident would be reported as unknown.</summary>
+    private async Task RequireFaceRecognitionAsync(CancellationToken cancellationToken)
+    {
+        if (!(await store.GetRulesAsync(cancellationToken)).Faces)
+        {
+            throw new ReadFailedException(
+                "Cannot tell known from unknown people: face recognition is turned off under Settings → "
+                    + "Cameras. query_nvr_detections lists people without names."
+            );
+        }
+    }
+
+    private DateTimeOffset MinutesAgo(int minutes) => clock.GetUtcNow().AddMinutes(-minutes);
+
+    private async Task<Rows<CameraDetection>> GetDetectionsAsync(
+        DetectionQuery query,
+        CancellationToken cancellationToken
+    ) =>
+        new(
+            [
+                .. (await QueryNvrAsync(() => queryService.GetDetectionsAsync(query, cancellationToken))).Select(
+                    s => new CameraDetection(s.Start, s.End, s.Camera, s.Label, s.Name, s.Zones)
+                ),
+            ],
+            0,
+            []
+        );
+
+    internal static async Task<T> QueryNvrAsync<T>(Func<Task<T>> query)
+    {
+        try
+        {
+            return await query();
+        }
+        catch (NvrException e)
+        {
+            throw new ReadFailedException(e.Message);
+        }
+    }
+}
+
+/// <summary>A saved snapshot. <c>Picture</c> is its URL on this server.</summary>
+public sealed record CameraSnapshotResult(string Camera, string Title, DateTimeOffset At, int Bytes, string Picture);
+
+/// <summary>
+/// An object that a camera tracked. It is still in view while <c>EndedAt</c> is null. <c>Name</c> is a recognized face,
+/// or text read from the object.
+/// </summary>
+public sealed record CameraDetection(
+    DateTimeOffset At,
+    DateTimeOffset? EndedAt,
+    string Camera,
+    string Label,
+    string? Name,
+    IReadOnlyList<string> Zones
+);
+
+public sealed record KnownFace(string Name, string? LastCamera, DateTimeOffset? LastAt);
+
+
+public sealed record LiveFeed(string Camera, string Title, bool Shown, string Page);

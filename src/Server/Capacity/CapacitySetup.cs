@@ -1,0 +1,10 @@
+namespace Jarvis.Server.Capacity;
+
+internal static class CapacitySetup
+{
+    public static void AddCapacity(this IHostApplicationBuilder builder)
+    {
+        builder.Services.AddSingleton<StorageOutlookService>();
+        builder.Services.ConfigureHttpJsonOptions(o => o.SerializerOptions.TypeInfoResolverChain.Insert(0, CapacityJson.Default));
+    }
+}

@@ -1,0 +1,174 @@
+using System.ComponentModel;
+using System.ComponentModel.DataAnnotations;
+using Jarvis.Safety;
+using Jarvis.Server.Clusters.Actions;
+using Jarvis.Server.Clusters.History;
+using Jarvis.Server.Clusters.Queries;
+using Jarvis.Server.Clusters.State;
+using Jarvis.Server.Operations.Migration;
+using Jarvis.Server.Platform.Tools;
+
+namespace Jarvis.Server.Capacity;
+
+/// <summary>The capacity planning tools.</summary>
+internal sealed class CapacityTools(
+    TargetResolver resolver,
+    LookupService lookups,
+    MetricHistory history,
+    MetricsReader metricsReader,
+    StorageOutlookService storageOutlook,
+    TimeProvider time
+)
+{
+    [
+        Tool(Tier.Green, Outside = false, Scope = ScopeAccess.AnyScope),
+        Description(
+            "Checks on which nodes a new guest of a given size fits, best node first, with the reason for each "
+                + "node where it does not fit."
+        )
+    ]
+    public async Task<GuestPlacement> FindGuestPlacementAsync(
+        [Range(1, GuestSize.MaxMemoryMib), Description("Memory in MiB")] int memoryMib,
+        [Range(1, GuestSize.MaxCores)] int? cores = null,
+        [Range(1, GuestSize.MaxDiskGib), Description("Disk size in GiB")] int? diskGib = null,
+        [Description("Check storages for a container instead of a VM")] bool container = false,
+        ClusterKey? cluster = null,
+        CancellationToken cancellationToken = default
+    )
+    {
+        var size = new GuestSize((long)memoryMib << 20, cores, (long?)diskGib << 30, container);
+        List<NodeFit> nodes = [];
+        foreach (var live in resolver.GetClusters(cluster))
+        {
+            var view = live.Current.View;
+            if (view.Header.ObservedAt is null)
+            {
+                nodes.Add(new(live.Key, live.Key, null) { Problems = ["the cluster has not been polled yet"] });
+            }
+
+            foreach (var node in view.Nodes.Where(n => !n.Missing))
+            {
+                var headroom = await GetHeadroomAsync(live, node, cancellationToken);
+                nodes.Add(PlacementCalculator.Check(view, node, headroom, size));
+            }
+        }
+
+        return new([.. nodes.OrderByDescending(n => n.Fits).ThenByDescending(n => n.AvailableMemoryBytes)]);
+    }
+
+    [
+        Tool(Tier.Green, Outside = false, Scope = ScopeAccess.WholeClusters),
+        Description(
+            "Allocated against physical vCPUs, memory and storage (overcommitment), and a forecast of the days "
+                + "until each node's memory and each storage run out."
+        )
+    ]
+    public async Task<CapacityReport> GetCapacityAsync(
+        ClusterKey? cluster = null,
+        CancellationToken cancellationToken = default
+    )
+    {
+        var live = GetObservedCluster(cluster);
+        var view = live.Current.View;
+        var usage = new UsageHistoryReader(history, metricsReader, live, time.GetUtcNow());
+        List<NodeAllocation> nodes = [];
+        foreach (var node in view.Nodes.Where(n => !n.Missing))
+        {
+            var headroom = await GetHeadroomAsync(live, node, cancellationToken);
+            var samples = await usage.ReadAsync(node.Ref, cancellationToken);
+            nodes.Add(NodeAllocation.Create(view, node, headroom, samples));
+        }
+
+        var outlooks = (await storageOutlook.GetAsync(live, cancellationToken)).Items.ToDictionary(o => o.Id);
+        var storages = view
+            .Storages.Where(s => !s.Missing)
+            .Select(s =>
+                StorageAllocation.ReadAsync(lookups, live, s, outlooks.GetValueOrDefault(s.Id), cancellationToken)
+            );
+        return new(live.Key, nodes, await Task.WhenAll(storages));
+    }
+
+    [
+        Tool(Tier.Green, Outside = false, Scope = ScopeAccess.WholeClusters),
+        Description(
+            "Idle and oversized guests (rightsizing), from up to 14 days of usage, with suggested vCPUs and memory."
+        )
+    ]
+    public async Task<RightsizingReport> GetRightsizingAsync(
+        ClusterKey? cluster = null,
+        CancellationToken cancellationToken = default
+    )
+    {
+        var live = GetObservedCluster(cluster);
+        var usage = new UsageHistoryReader(history, metricsReader, live, time.GetUtcNow());
+        var running = live
+            .Current.View.Guests.Where(g => g is { Missing: false, Status: GuestStatus.Running })
+            .OrderByDescending(g => g.MaxMemory);
+        List<(GuestView, UsageSamples?)> guests = [];
+        foreach (var guest in running)
+        {
+            guests.Add((guest, await usage.ReadAsync(guest.Ref, cancellationToken)));
+        }
+
+        return RightsizingCalculator.CreateReport(live.Key, guests);
+    }
+
+    [
+        Tool(Tier.Green, Outside = false, Scope = ScopeAccess.WholeClusters),
+        Description(
+            "Predicts what happens if a node fails: whether quorum holds, on which nodes HA restarts its guests, "
+                + "and which guests stay down and why."
+        )
+    ]
+    public async Task<NodeLossPrediction> PredictNodeLossAsync(
+        NodeName node,
+        ClusterKey? cluster = null,
+        CancellationToken cancellationToken = default
+    )
+    {
+        var (live, lost) = resolver.GetNode(node, cluster);
+        RequireObserved(live);
+        return NodeLossPredictor.Predict(await NodeLossReader.ReadAsync(resolver, live, lost.Name, cancellationToken));
+    }
+
+    private static void RequireObserved(LiveCluster cluster)
+    {
+        if (cluster.Current.View.Header is { ObservedAt: null } or { BlindSince: not null })
+        {
+            throw new ReadFailedException($"Cannot calculate capacity: there is no current data for {cluster.Key}.");
+        }
+    }
+
+    private LiveCluster GetObservedCluster(ClusterKey? key)
+    {
+        var cluster = resolver.GetCluster(key).Cluster;
+        RequireObserved(cluster);
+        return cluster;
+    }
+
+    private async Task<MemoryHeadroom> GetHeadroomAsync(
+        LiveCluster cluster,
+        NodeView node,
+        CancellationToken cancellationToken
+    )
+    {
+        if (node.Status is not NodeStatus.Online || cluster.Current.View.Header.BlindSince is not null)
+        {
+            return new(null, false);
+        }
+
+        try
+        {
+            return await resolver.QueryAsync(
+                cluster,
+                $"memory headroom {node.Name}",
+                client => MemoryHeadroom.GetAsync(cluster, client, node, node.MaxMemory, CancellationToken.None),
+                cancellationToken
+            );
+        }
+        catch (ReadFailedException)
+        {
+            return new(node.MaxMemory - node.MemoryWithoutArc(), false);
+        }
+    }
+}

@@ -1,0 +1,26 @@
+namespace Jarvis.Server.Capacity;
+
+/// <summary>What happens if a node fails. <c>ResetNodes</c> lists the nodes that fence themselves without quorum.</summary>
+public sealed record NodeLossPrediction(
+    string Cluster,
+    string Node,
+    bool Quorate,
+    int RemainingVotes,
+    int RequiredVotes,
+    IReadOnlyList<string> ResetNodes,
+    IReadOnlyList<GuestRecovery> Guests,
+    IReadOnlyList<string> Warnings
+);
+
+/// <summary>The outcome for a guest of the failed node. <c>Target</c> is the node to which HA moves the guest.</summary>
+public sealed record GuestRecovery(int Vmid, string Name, RecoveryOutcome Outcome, string? Target, string? Reason);
+
+public enum RecoveryOutcome
+{
+    Down,
+    Unknown,
+    Restarts,
+
+    /// <summary>The guest is not running now, and is not started.</summary>
+    Stopped,
+}

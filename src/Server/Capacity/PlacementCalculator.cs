@@ -1,0 +1,107 @@
+using Jarvis.Server.Clusters.State;
+using Jarvis.Server.Operations.Migration;
+using static Jarvis.Server.Assistant.Intents.Responses.DisplayFormat;
+
+namespace Jarvis.Server.Capacity;
+
+/// <summary>The nodes, best first.</summary>
+public sealed record GuestPlacement(IReadOnlyList<NodeFit> Items);
+
+/// <summary>Whether a guest fits on a node. <c>Fits</c> is null if that is unknown.</summary>
+public sealed record NodeFit(string Cluster, string Node, bool? Fits)
+{
+    /// <summary>Free memory plus the ZFS cache, less the reserve for the host.</summary>
+    public long? AvailableMemoryBytes { get; init; }
+
+    /// <summary>The storage with the most free space, if a disk size was given and fits.</summary>
+    public string? Storage { get; init; }
+    public IReadOnlyList<string> Problems { get; init; } = [];
+    public IReadOnlyList<string> Warnings { get; init; } = [];
+}
+
+internal sealed record GuestSize(long MemoryBytes, int? Cores, long? DiskBytes, bool IsContainer)
+{
+    public const int MaxMemoryMib = 1 << 26;
+    public const int MaxCores = 8_192;
+    public const int MaxDiskGib = 1 << 20;
+}
+
+/// <summary>Checks a guest's size against a node's memory, CPUs and storages.</summary>
+internal static class PlacementCalculator
+{
+    private const long HostReserveBytes = 1L << 30;
+
+    public static NodeFit Check(ClusterView view, NodeView node, MemoryHeadroom headroom, GuestSize size)
+    {
+        if (node.Status is NodeStatus.Offline && view.Header.BlindSince is null)
+        {
+            return new(view.Key, node.Name, false) { Problems = ["offline"] };
+        }
+
+        if (headroom.Bytes is not { } free)
+        {
+            return new(view.Key, node.Name, null) { Problems = ["no data"] };
+        }
+
+        var available = Math.Max(0, free - HostReserveBytes);
+        List<string> problems = [];
+        if (size.MemoryBytes > available)
+        {
+            problems.Add($"only {Size(available)} of memory available");
+        }
+
+        if (size.Cores > node.MaxCpu)
+        {
+            problems.Add($"only {node.MaxCpu} CPUs");
+        }
+
+        var storage = size.DiskBytes is null ? null : FindLargestStorage(view, node, size.IsContainer);
+        var hasSpace = size.DiskBytes <= storage?.Total - storage?.Used;
+        if (size.DiskBytes is not null && !hasSpace)
+        {
+            problems.Add($"no storage with {Size(size.DiskBytes)} free");
+        }
+
+        if (view.Header.Quorate is false)
+        {
+            problems.Add("the cluster has no quorum");
+        }
+
+        return new(view.Key, node.Name, problems.Count == 0)
+        {
+            AvailableMemoryBytes = available,
+            Storage = hasSpace ? storage?.Name : null,
+            Problems = problems,
+            Warnings = problems.Count == 0 ? [.. GetWarnings(view, node, headroom, size)] : [],
+        };
+    }
+
+    private static StorageView? FindLargestStorage(ClusterView view, NodeView node, bool isContainer) =>
+        view
+            .Storages.Where(s =>
+                !s.Missing
+                && s.Content.Contains(isContainer ? "rootdir" : "images")
+                && s.StatusOn(node.Name) is StorageStatus.Available
+            )
+            .MaxBy(s => s.Total - s.Used);
+
+    private static IEnumerable<string> GetWarnings(
+        ClusterView view,
+        NodeView node,
+        MemoryHeadroom headroom,
+        GuestSize size
+    )
+    {
+        var allocated = view.Guests.Where(g => g.Node == node.Name && g.MayBeRunning()).Sum(g => g.MaxMemory ?? 0);
+        if (allocated + size.MemoryBytes > node.MaxMemory)
+        {
+            yield return $"memory would be overcommitted, with {Size(allocated + size.MemoryBytes)} allocated of "
+                + Size(node.MaxMemory);
+        }
+
+        if (headroom.IsEstimate)
+        {
+            yield return "the size of the ZFS cache is estimated";
+        }
+    }
+}

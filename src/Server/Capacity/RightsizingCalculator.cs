@@ -1,0 +1,84 @@
+using Jarvis.Server.Clusters.State;
+
+namespace Jarvis.Server.Capacity;
+
+/// <summary>Idle and oversized guests. <c>WithoutHistory</c> counts the running guests that could not be checked.</summary>
+public sealed record RightsizingReport(
+    string Cluster,
+    IReadOnlyList<GuestRightsizing> Items,
+    int NotShown,
+    int Checked,
+    int WithoutHistory
+);
+
+/// <summary>A guest's size and peak usage. A suggestion is null if that resource is not oversized.</summary>
+public sealed record GuestRightsizing(
+    int Vmid,
+    string Name,
+    bool Idle,
+    double Cpus,
+    double PeakCpuFraction,
+    int? SuggestedCpus,
+    long MemoryBytes,
+    long PeakMemoryBytes,
+    long? SuggestedMemoryBytes
+);
+
+/// <summary>Finds the guests that use much less than they are allocated.</summary>
+internal static class RightsizingCalculator
+{
+    private const int MaxItems = 100;
+    private const double IdleCpuFraction = 0.03;
+    private const double IdleBytesPerSecond = 5_000;
+    private const double SafetyFactor = 1.5;
+    private const int MinSuggestedCpus = 2;
+    private const long MemoryStep = 512L << 20;
+    private const long MinMemorySaving = 1L << 30;
+
+    public static RightsizingReport CreateReport(
+        string cluster,
+        IReadOnlyList<(GuestView Guest, UsageSamples? Samples)> guests
+    )
+    {
+        var results = guests.Select(g => Check(g.Guest, g.Samples)).OfType<GuestRightsizing>().ToList();
+        var findings = results
+            .Where(r => r.Idle || r.SuggestedCpus is not null || r.SuggestedMemoryBytes is not null)
+            .OrderByDescending(r => r.MemoryBytes - r.SuggestedMemoryBytes)
+            .ToList();
+        return new(
+            cluster,
+            [.. findings.Take(MaxItems)],
+            Math.Max(0, findings.Count - MaxItems),
+            results.Count,
+            guests.Count - results.Count
+        );
+    }
+
+    private static GuestRightsizing? Check(GuestView guest, UsageSamples? samples)
+    {
+        if (
+            guest is not { MaxCpu: { } cpus, MaxMemory: { } memory }
+            || samples?.Cpu.Max() is not { } peakCpu
+            || samples.Memory.Max() is not { } peakMemory
+        )
+        {
+            return null;
+        }
+
+        // Averages hide a spike that is happening now.
+        peakMemory = Math.Max(peakMemory, guest.Memory ?? 0);
+        var neededCpus = Math.Max(MinSuggestedCpus, (int)Math.Ceiling(peakCpu * cpus * SafetyFactor));
+        var neededMemory = Math.Max(1, (long)Math.Ceiling(peakMemory * SafetyFactor / MemoryStep)) * MemoryStep;
+        return new(
+            guest.Vmid,
+            guest.Name,
+            peakCpu < IdleCpuFraction && samples.NetIn.Average() + samples.NetOut.Average() < IdleBytesPerSecond,
+            cpus,
+            peakCpu,
+            neededCpus <= cpus / 2 ? neededCpus : null,
+            memory,
+            (long)peakMemory,
+            neededMemory <= memory / 2 && memory - neededMemory >= MinMemorySaving ? neededMemory : null
+        );
+    }
+}

@@ -1,0 +1,32 @@
+using Jarvis.Server.Clusters.Queries;
+using Jarvis.Server.Clusters.State;
+using Jarvis.Server.Platform.Callers;
+using Microsoft.AspNetCore.Http.HttpResults;
+
+namespace Jarvis.Server.Capacity;
+
+/// <summary>The REST endpoint for storage forecasts.</summary>
+internal static class StorageOutlookApi
+{
+    public static void MapStorageOutlookApi(this IEndpointRouteBuilder app) =>
+        app.MapGet("/api/clusters/{key}/storages", ListAsync).AllowScoped()
+            .WithTags("Cluster")
+            .RequireAuthorization("viewer")
+            .ProducesProblem(404)
+            .WithSummary("Each storage's usage forecast and its status on each node.");
+
+    private static async Task<Results<Ok<StorageOutlookList>, ProblemHttpResult>> ListAsync(
+        string key,
+        LiveClusters clusters,
+        StorageOutlookService outlook,
+        CancellationToken cancellationToken
+    )
+    {
+        if (ClusterApi.Find(clusters, key, out var problem) is not { } cluster)
+        {
+            return problem!;
+        }
+
+        return TypedResults.Ok(await outlook.GetAsync(cluster, cancellationToken));
+    }
+}

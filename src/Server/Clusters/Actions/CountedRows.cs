@@ -1,0 +1,25 @@
+using Jarvis.Server.Platform.Tools;
+
+namespace Jarvis.Server.Clusters.Actions;
+
+/// <summary>Like <see cref="Rows{T}"/>. If rows are omitted, <c>TotalsByStatus</c> counts all rows by status.</summary>
+public sealed record CountedRows<T>(
+    IReadOnlyList<T> Items,
+    int NotShown,
+    IReadOnlyList<UnreadSource> Unread,
+    IReadOnlyDictionary<string, int>? TotalsByStatus
+);
+
+internal static class CountedRows
+{
+    public static CountedRows<T> Create<T>(
+        IReadOnlyList<T> all,
+        IReadOnlyList<UnreadSource> unread,
+        Func<T, string> getStatus
+    )
+    {
+        var notShown = Math.Max(0, all.Count - FanOutQuery.MaxRows);
+        var totals = notShown > 0 ? all.CountBy(getStatus).ToDictionary() : null;
+        return new([.. all.Take(FanOutQuery.MaxRows)], notShown, unread, totals);
+    }
+}

@@ -1,0 +1,182 @@
+using Jarvis.Proxmox;
+using Jarvis.Safety;
+using Jarvis.Server.Clusters.State;
+using Jarvis.Server.Platform.Tools;
+
+namespace Jarvis.Server.Clusters.Actions;
+
+/// <summary>A node to query, for itself or on behalf of its cluster.</summary>
+internal sealed record FanOutTarget(LiveCluster Cluster, string Node)
+{
+    public string Key => Cluster.Key;
+}
+
+/// <summary>
+/// Runs a query on many nodes or clusters. A source that fails is reported and does not hide the results of the others.
+/// </summary>
+internal sealed class FanOutQuery(TargetResolver resolver)
+{
+    /// <summary>The number of rows that fits into one tool result for a model.</summary>
+    public const int MaxRows = 200;
+
+    private const int MaxParallelReads = 4;
+
+    /// <summary>Queries one node, or all nodes, and returns the most urgent rows first.</summary>
+    public Task<Rows<T>> QueryNodesAsync<T>(
+        NodeName? node,
+        ClusterKey? cluster,
+        string cacheKey,
+        int calls,
+        Func<ProxmoxClient, FanOutTarget, Task<IReadOnlyList<T>>> query,
+        Func<T, int> sortKey,
+        CancellationToken cancellationToken
+    ) => QueryNodesAsync(node, cluster, cacheKey, calls, query, sortKey, MaxRows, cancellationToken);
+
+    /// <summary>Queries one node, or all nodes, with a custom row limit.</summary>
+    public Task<Rows<T>> QueryNodesAsync<T>(
+        NodeName? node,
+        ClusterKey? cluster,
+        string cacheKey,
+        int calls,
+        Func<ProxmoxClient, FanOutTarget, Task<IReadOnlyList<T>>> query,
+        Func<T, int> sortKey,
+        int maxRows,
+        CancellationToken cancellationToken
+    ) =>
+        QueryAsync(
+            GetTargets(node, cluster),
+            cacheKey,
+            calls,
+            query,
+            sortKey,
+            target => $"{target.Key}/{target.Node}",
+            maxRows,
+            cancellationToken
+        );
+
+    /// <summary>Queries each cluster once, through one of its nodes.</summary>
+    public Task<Rows<T>> QueryClustersAsync<T>(
+        ClusterKey? cluster,
+        string cacheKey,
+        int calls,
+        Func<ProxmoxClient, FanOutTarget, Task<IReadOnlyList<T>>> query,
+        Func<T, int> sortKey,
+        CancellationToken cancellationToken
+    ) =>
+        QueryAsync(
+            [.. resolver.GetClusters(cluster).Select(c => new FanOutTarget(c, SelectNode(c)))],
+            cacheKey,
+            calls,
+            query,
+            sortKey,
+            target => target.Key,
+            MaxRows,
+            cancellationToken
+        );
+
+    /// <summary>Queries a single node.</summary>
+    public async Task<T> QueryNodeAsync<T>(
+        NodeName node,
+        ClusterKey? cluster,
+        string cacheKey,
+        Func<ProxmoxClient, FanOutTarget, Task<T>> query,
+        CancellationToken cancellationToken
+    )
+        where T : class
+    {
+        var target = GetTargets(node, cluster)[0];
+        if (GetOfflineError(target) is { } reason)
+        {
+            throw new ReadFailedException(reason);
+        }
+
+        return await resolver.QueryAsync(
+            target.Cluster,
+            $"{cacheKey} {target.Node}",
+            client => query(client, target),
+            cancellationToken
+        );
+    }
+
+    private IReadOnlyList<FanOutTarget> GetTargets(NodeName? node, ClusterKey? cluster)
+    {
+        if (node is { } nodeName)
+        {
+            return resolver.GetNode(nodeName, cluster) is var (liveCluster, view) ? [new(liveCluster, view.Name)] : [];
+        }
+
+        return
+        [
+            .. resolver
+                .GetClusters(cluster)
+                .SelectMany(c => c.Current.View.Nodes.Select(n => new FanOutTarget(c, n.Name))),
+        ];
+    }
+
+    private async Task<Rows<T>> QueryAsync<T>(
+        IReadOnlyList<FanOutTarget> targets,
+        string cacheKey,
+        int calls,
+        Func<ProxmoxClient, FanOutTarget, Task<IReadOnlyList<T>>> query,
+        Func<T, int> sortKey,
+        Func<FanOutTarget, string> getLabel,
+        int maxRows,
+        CancellationToken cancellationToken
+    )
+    {
+        var results = new (IReadOnlyList<T>? Rows, string? Error)[targets.Count];
+        await Parallel.ForEachAsync(
+            Enumerable.Range(0, targets.Count),
+            new ParallelOptions { MaxDegreeOfParallelism = MaxParallelReads, CancellationToken = cancellationToken },
+            async (i, token) =>
+            {
+                var target = targets[i];
+                try
+                {
+                    results[i] = GetOfflineError(target) is { } reason
+                        ? (null, reason)
+                        : (
+                            await resolver.QueryAsync(
+                                target.Cluster,
+                                $"{cacheKey} {target.Node}",
+                                client => query(client, target),
+                                calls,
+                                token
+                            ),
+                            null
+                        );
+                }
+                catch (ReadFailedException e)
+                {
+                    results[i] = (null, e.Message);
+                }
+            }
+        );
+        var unread = targets
+            .Zip(results)
+            .Where(a => a.Second.Rows is null)
+            .Select(a => new UnreadSource(getLabel(a.First), a.Second.Error!))
+            .ToList();
+        if (unread.Count == targets.Count)
+        {
+            throw new ReadFailedException(
+                targets.Count == 0
+                    ? "Nothing could be read: no nodes are known yet."
+                    : string.Join(' ', unread.Select(u => targets.Count == 1 ? u.Why : $"{u.What}: {u.Why}").Distinct())
+            );
+        }
+
+        var rows = results.Where(a => a.Rows is not null).SelectMany(a => a.Rows!).OrderBy(sortKey).ToList();
+        return new([.. rows.Take(maxRows)], Math.Max(0, rows.Count - maxRows), unread);
+    }
+
+    /// <summary>Returns an error message if the node is offline, otherwise null.</summary>
+    private static string? GetOfflineError(FanOutTarget target) =>
+        target.Cluster.Current.Node(target.Node) is { Status: NodeStatus.Offline }
+            ? $"Node {target.Node} is offline, so its data cannot be read."
+            : null;
+
+    /// <summary>Picks the node that answers for the cluster, preferring an online one.</summary>
+    private static string SelectNode(LiveCluster cluster) =>
+        cluster.Current.View.Nodes.OrderBy(n => n.Status is NodeStatus.Online ? 0 : 1).FirstOrDefault()?.Name ?? "";
+}

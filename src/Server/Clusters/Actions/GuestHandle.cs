@@ -1,0 +1,21 @@
+using Jarvis.Proxmox;
+using Jarvis.Server.Clusters.Queries;
+using Jarvis.Server.Clusters.State;
+using GuestType = Jarvis.Server.Clusters.State.GuestType;
+
+namespace Jarvis.Server.Clusters.Actions;
+
+/// <summary>A guest together with its cluster and API client.</summary>
+internal sealed record GuestHandle(LiveCluster Cluster, GuestView Guest, ProxmoxClient Client)
+{
+    public Jarvis.Proxmox.GuestType Type => LookupService.GetApiGuestType(Guest);
+
+    public int Vmid => Guest.Vmid;
+
+    /// <summary>The HA resource ID, such as <c>vm:101</c>.</summary>
+    public string Sid => $"{(Guest.Type is GuestType.Vm ? "vm" : "ct")}:{Guest.Vmid}";
+
+    /// <summary>The name used in messages, such as <c>web (101) on pve1</c>.</summary>
+    public string DisplayName => $"{Guest.DisplayName} on {Guest.Node}";
+
+}

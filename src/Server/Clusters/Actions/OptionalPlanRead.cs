@@ -1,0 +1,32 @@
+using Jarvis.Proxmox;
+
+namespace Jarvis.Server.Clusters.Actions;
+
+/// <summary>A read that improves a plan but must not prevent it. A slow storage can take longer than the whole plan may.</summary>
+internal static class OptionalPlanRead
+{
+    public static readonly TimeSpan Timeout = TimeSpan.FromSeconds(5);
+
+    /// <summary>Returns the value, or the reason why it could not be read.</summary>
+    public static async Task<(T? Value, string? Error)> TryAsync<T>(
+        Func<CancellationToken, Task<T>> read,
+        TimeSpan timeout,
+        CancellationToken cancellationToken
+    )
+    {
+        using var limit = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken);
+        limit.CancelAfter(timeout);
+        try
+        {
+            return (await read(limit.Token), null);
+        }
+        catch (ProxmoxException e)
+        {
+            return (default, e.Reason ?? e.Kind.ToString());
+        }
+        catch (OperationCanceledException) when (!cancellationToken.IsCancellationRequested)
+        {
+            return (default, $"no response within {timeout.TotalSeconds:0} s");
+        }
+    }
+}

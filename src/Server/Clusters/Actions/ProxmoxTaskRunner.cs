@@ -1,0 +1,470 @@
+using System.Globalization;
+using System.Text.RegularExpressions;
+using Jarvis.Proxmox;
+using Jarvis.Proxmox.Wire;
+using Jarvis.Safety;
+using Jarvis.Server.Clusters.Privileges;
+using Jarvis.Server.Clusters.Queries;
+using Jarvis.Server.Clusters.State;
+
+namespace Jarvis.Server.Clusters.Actions;
+
+/// <summary>The result of a Proxmox task. The UPID is null if Proxmox performed the action synchronously.</summary>
+public sealed partial record TaskReport(
+    string? Upid,
+    string Outcome,
+    string ExitStatus,
+    double DurationSeconds,
+    IReadOnlyList<string> LastLogLines
+) : IStructuredResult
+{
+    /// <summary>Omits the log of a successful task. <c>get_task_log</c> returns it for the UPID.</summary>
+    public object? WithoutUntrustedText() =>
+        SuccessStatus().IsMatch(ExitStatus) ? this with { LastLogLines = [] } : null;
+
+    [GeneratedRegex(@"\A(?:OK|WARNINGS: [0-9]{1,9})\z")]
+    private static partial Regex SuccessStatus();
+}
+
+/// <summary>A task failed. The message includes the error from Proxmox.</summary>
+public sealed class TaskFailedException(string message) : Exception(message);
+
+/// <summary>Starts Proxmox tasks, waits for them to finish, and then refreshes the cluster state.</summary>
+internal sealed class ProxmoxTaskRunner(TargetRefresher refresher, LookupService lookupService, TimeProvider time)
+{
+    private static readonly TimeSpan StopTimeout = TimeSpan.FromSeconds(10);
+    private static readonly TimeSpan PollInterval = TimeSpan.FromSeconds(2);
+    private static readonly TimeSpan HaTimeout = TimeSpan.FromMinutes(5);
+    private static readonly TimeSpan RestartTimeout = TimeSpan.FromMinutes(2);
+    private static readonly TimeSpan ReadRetryTimeout = TimeSpan.FromMinutes(2);
+    private static readonly string[] VerifiedTaskTypes =
+    [
+        "qmstart",
+        "vzstart",
+        "qmstop",
+        "vzstop",
+        "qmshutdown",
+        "vzshutdown",
+        "qmreboot",
+        "vzreboot",
+        "hastart",
+        "hastop",
+        "hamigrate",
+        "qmrollback",
+        "vzrollback",
+    ];
+
+    /// <summary>Starts a task and waits for it to finish. Cancelling the run stops the task.</summary>
+    /// <exception cref="TaskFailedException">The task failed.</exception>
+    /// <exception cref="OutcomeUnknownException">The request was sent, but its outcome is unknown.</exception>
+    public async Task<TaskReport> RunAsync(
+        GuestHandle handle,
+        string operation,
+        Func<CancellationToken, Task<Upid>> start,
+        ToolRun run,
+        CancellationToken cancellationToken
+    )
+    {
+        var report = await RunAsync(
+            handle.Cluster,
+            handle.Client,
+            operation,
+            async token => await start(token),
+            run,
+            cancellationToken
+        );
+        switch (report.Upid is { } upid ? Upid.Parse(upid).Type : null)
+        {
+            case "hastart":
+                await WaitForHaStateAsync(handle, operation, "running", run, cancellationToken);
+                break;
+            case "hastop":
+                await WaitForHaStateAsync(handle, operation, "stopped", run, cancellationToken);
+                break;
+            case "qmreboot":
+                await WaitForRestartAsync(handle, operation, Upid.Parse(report.Upid!), run, cancellationToken);
+                break;
+            case "qmstart" or "vzstart" or "vzreboot":
+                await VerifyStatusAsync(handle, operation, "running", cancellationToken);
+                break;
+            case "qmstop" or "vzstop" or "qmshutdown" or "vzshutdown":
+                await VerifyStatusAsync(handle, operation, "stopped", cancellationToken);
+                break;
+        }
+
+        return report;
+    }
+
+    /// <summary>Rolls a guest back to a snapshot. With <paramref name="start"/>, waits until the guest runs again.</summary>
+    /// <exception cref="TaskFailedException">The rollback failed, or the guest did not start.</exception>
+    public async Task<TaskReport> RollBackAsync(
+        GuestHandle handle,
+        string snapshot,
+        bool start,
+        ToolRun run,
+        CancellationToken cancellationToken
+    )
+    {
+        var report = await RunAsync(
+            handle,
+            $"Rolling back {handle.Guest.DisplayName} to {snapshot}",
+            token =>
+                handle.Client.RollBackSnapshotAsync(
+                    handle.Guest.Node,
+                    handle.Type,
+                    handle.Vmid,
+                    snapshot,
+                    start,
+                    token
+                ),
+            run,
+            cancellationToken
+        );
+        if (start)
+        {
+            var operation = $"Rolled back {handle.Guest.DisplayName} to {snapshot}";
+            await WaitForRestartAsync(handle, operation, Upid.Parse(report.Upid!), run, cancellationToken);
+        }
+
+        await RefreshAsync(handle);
+        return report;
+    }
+
+    /// <summary>Waits until the guest runs. A VM reboot and a rollback end with the guest off; a separate task or the HA manager then starts it.</summary>
+    /// <exception cref="TaskFailedException">The guest did not start.</exception>
+    private async Task WaitForRestartAsync(
+        GuestHandle handle,
+        string operation,
+        Upid stopTask,
+        ToolRun run,
+        CancellationToken cancellationToken
+    )
+    {
+        var startedAt = time.GetTimestamp();
+        run.Progress($"Waiting for {handle.DisplayName} to start again.");
+        while (true)
+        {
+            // The task comes first: a container's status request blocks for as long as its start waits for a mount.
+            var start = await WaitForStartTaskAsync(handle, stopTask, cancellationToken);
+            var current = await QueryOutcomeAsync(
+                operation,
+                () =>
+                    handle.Client.GetGuestStatusNowAsync(
+                        handle.Guest.Node,
+                        handle.Type,
+                        handle.Vmid,
+                        cancellationToken
+                    ),
+                cancellationToken
+            );
+            if (current.Status == "running")
+            {
+                await refresher.PublishAsync(handle.Cluster, handle.Client, current);
+                return;
+            }
+
+            if (start is { Outcome: TaskOutcome.Error })
+            {
+                throw new TaskFailedException(
+                    $"{operation}: the guest stopped but failed to start again: {start.ExitStatus}"
+                );
+            }
+
+            if (time.GetElapsedTime(startedAt) > RestartTimeout)
+            {
+                throw new TaskFailedException(
+                    $"{operation}: the guest stopped and is still {current.Status} after {RestartTimeout.TotalMinutes:0} "
+                        + $"minutes. Check its task history, then start it."
+                );
+            }
+
+            await Task.Delay(PollInterval, time, cancellationToken);
+        }
+    }
+
+    /// <summary>Follows the start task after <paramref name="stopTask"/> to its end. Null if there is none yet.</summary>
+    private static async Task<TaskResult?> WaitForStartTaskAsync(
+        GuestHandle handle,
+        Upid stopTask,
+        CancellationToken cancellationToken
+    )
+    {
+        try
+        {
+            var filter = new TaskFilter
+            {
+                VmId = handle.Vmid,
+                Type = handle.Type is Jarvis.Proxmox.GuestType.Qemu ? "qmstart" : "vzstart",
+                Since = stopTask.StartTime,
+                IncludeRunning = true,
+                Limit = 1,
+            };
+            var starts = await handle.Client.GetNodeTasksNowAsync(handle.Guest.Node, filter, cancellationToken);
+            return starts is [var task, ..] && Upid.TryParse(task.Upid, out var upid)
+                ? await handle.Client.WaitAsync(upid, null, cancellationToken)
+                : null;
+        }
+        catch (ProxmoxException)
+        {
+            // Without the task, the guest's status decides.
+            return null;
+        }
+    }
+
+    // A successful task does not prove the resulting state: a guest can crash right after it starts.
+    private async Task VerifyStatusAsync(
+        GuestHandle handle,
+        string operation,
+        string expectedStatus,
+        CancellationToken cancellationToken
+    )
+    {
+        try
+        {
+            var current = await handle.Client.GetGuestStatusNowAsync(
+                handle.Guest.Node,
+                handle.Type,
+                handle.Vmid,
+                cancellationToken
+            );
+            if (current.Status != expectedStatus)
+            {
+                throw new TaskFailedException($"{operation}: the task succeeded, but the guest is {current.Status}.");
+            }
+
+            await refresher.PublishAsync(handle.Cluster, handle.Client, current);
+        }
+        catch (ProxmoxException)
+        {
+            // The status cannot be read, so trust the task's result.
+        }
+    }
+
+    // For an HA resource, the task only queues the request with the HA manager, which may start the guest on another
+    // node.
+    private async Task WaitForHaStateAsync(
+        GuestHandle handle,
+        string operation,
+        string expectedStatus,
+        ToolRun run,
+        CancellationToken cancellationToken
+    )
+    {
+        var requestedAt = time.GetTimestamp();
+        run.Progress($"{operation}: waiting for HA.");
+        while (true)
+        {
+            var row = await GetHaStatusAsync(handle, operation, cancellationToken);
+            if (row is null or { State: "error" })
+            {
+                throw new TaskFailedException(
+                    $"{operation}: HA did not carry out the request. HA state: {row?.State ?? "no longer managed"}."
+                );
+            }
+
+            var node = row.Node ?? handle.Guest.Node;
+            var current = await QueryOutcomeAsync(
+                operation,
+                () => handle.Client.GetGuestStatusNowAsync(node, handle.Type, handle.Vmid, cancellationToken),
+                cancellationToken
+            );
+            if (current.Status == expectedStatus)
+            {
+                await refresher.PublishAsync(handle.Cluster, handle.Client, current);
+                return;
+            }
+
+            // HA's own start or shutdown task can take longer.
+            if (
+                time.GetElapsedTime(requestedAt) > HaTimeout
+                && await QueryOutcomeAsync(
+                    operation,
+                    () => handle.Client.FindRunningTaskAsync(node, handle.Vmid, cancellationToken),
+                    cancellationToken
+                )
+                    is null
+            )
+            {
+                throw new OutcomeUnknownException(
+                    $"{operation}: HA accepted the request, but the guest is still {current.Status} after "
+                        + $"{HaTimeout.TotalMinutes:0} minutes."
+                );
+            }
+
+            await Task.Delay(PollInterval, time, cancellationToken);
+        }
+    }
+
+    /// <summary>
+    /// Reads the HA status of a guest after a migrate, start or stop request. Returns null if HA no longer manages the
+    /// guest.
+    /// </summary>
+    /// <exception cref="OutcomeUnknownException">The status cannot be read.</exception>
+    public Task<HaStatusRow?> GetHaStatusAsync(
+        GuestHandle handle,
+        string operation,
+        CancellationToken cancellationToken
+    ) =>
+        QueryOutcomeAsync(
+            operation,
+            async () =>
+                (await handle.Client.GetHaStatusAsync(cancellationToken)).FirstOrDefault(r => r.Sid == handle.Sid),
+            cancellationToken
+        );
+
+    /// <summary>Retries a read that fails, because the request is being carried out whether or not it can be seen.</summary>
+    private async Task<T> QueryOutcomeAsync<T>(
+        string operation,
+        Func<Task<T>> query,
+        CancellationToken cancellationToken
+    )
+    {
+        var startedAt = time.GetTimestamp();
+        while (true)
+        {
+            try
+            {
+                return await query();
+            }
+            catch (ProxmoxException e) when (e.IsTransient && time.GetElapsedTime(startedAt) < ReadRetryTimeout)
+            {
+                await Task.Delay(PollInterval, time, cancellationToken);
+            }
+            catch (ProxmoxException e)
+            {
+                throw new OutcomeUnknownException(
+                    $"{operation}: the request was sent, but its outcome cannot be read: {e.Message}",
+                    e
+                );
+            }
+        }
+    }
+
+    /// <summary>
+    /// A backup or migration ends with a status such as "job errors" and logs the cause. The cause comes first, because
+    /// chat and notifications shorten the message.
+    /// </summary>
+    internal static string DescribeFailure(TaskResult result)
+    {
+        const string marker = "ERROR: ";
+        var cause = result
+            .LastLogLines.Where(line => !line.StartsWith("TASK ", StringComparison.Ordinal))
+            .Select(line => line.Split(marker, 2))
+            .FirstOrDefault(parts => parts.Length == 2)
+            ?[1];
+        var status = cause is null ? result.ExitStatus : $"{result.ExitStatus} ({cause})";
+        return $"the task failed: {status}. Last log lines: {string.Join(" / ", result.LastLogLines)}";
+    }
+
+    /// <summary>Runs an action that Proxmox may perform either as a task or synchronously.</summary>
+    public async Task<TaskReport> RunAsync(
+        LiveCluster cluster,
+        ProxmoxClient client,
+        string operation,
+        Func<CancellationToken, Task<Upid?>> start,
+        ToolRun run,
+        CancellationToken cancellationToken
+    )
+    {
+        Upid? upid;
+        try
+        {
+            upid = await start(cancellationToken);
+        }
+        catch (ProxmoxException e) when (e.Kind is ProxmoxFailure.OutcomeUnknown)
+        {
+            throw new OutcomeUnknownException($"{operation}: {e.Message}", e);
+        }
+
+        if (upid is null)
+        {
+            await refresher.RefreshAsync(cluster, client, GetScope(run));
+            return new(null, "ok", "OK", 0, []);
+        }
+
+        run.Started(upid.ToString());
+        try
+        {
+            var result = await client.WaitAsync(upid, line => run.Progress(line.T ?? ""), cancellationToken);
+            await RefreshAfterAsync(cluster, client, upid);
+            return result.Outcome switch
+            {
+                TaskOutcome.Unknown => throw new OutcomeUnknownException(
+                    $"{operation}: the outcome of task {upid} is unknown: {result.ExitStatus}"
+                ),
+                TaskOutcome.Error => throw new TaskFailedException(
+                    $"{operation}: {DescribeFailure(result)}"
+                        + PermissionDenial.ExplainTask(result, lookupService.GetTokenId(cluster))
+                ),
+                _ => new(
+                    upid.ToString(),
+                    result.Outcome.ToString().ToLowerInvariant(),
+                    result.ExitStatus,
+                    Math.Round(result.Duration.TotalSeconds, 1),
+                    result.LastLogLines
+                ),
+            };
+        }
+        catch (OperationCanceledException) when (run.Cancelled)
+        {
+            await StopAsync(client, upid);
+            throw;
+        }
+        // Losing track of the task does not stop it in Proxmox.
+        catch (Exception e)
+            when (e is not (TaskFailedException or OutcomeUnknownException)
+                && !cancellationToken.IsCancellationRequested
+            )
+        {
+            throw new OutcomeUnknownException(
+                $"{operation}: task {upid} was started, but its outcome cannot be read: {e.Message}",
+                e
+            );
+        }
+    }
+
+    /// <summary>
+    /// Polls the cluster again. The action has already happened, so a failed refresh does not change the result of the
+    /// call.
+    /// </summary>
+    public Task RefreshClusterAsync(LiveCluster cluster, ProxmoxClient client) =>
+        refresher.PublishAsync(cluster, client);
+
+    /// <summary>Shows the result of an action that ended without a task of its own, such as an HA migration.</summary>
+    public Task RefreshAsync(GuestHandle handle) =>
+        refresher.RefreshAsync(handle.Cluster, handle.Client, new(handle.Guest.Node, handle.Vmid));
+
+    /// <summary>Power, HA and rollback tasks publish the guest's status once they have verified it.</summary>
+    private Task RefreshAfterAsync(LiveCluster cluster, ProxmoxClient client, Upid task) =>
+        VerifiedTaskTypes.Contains(task.Type)
+            ? refresher.PublishAsync(cluster, client)
+            : refresher.RefreshAsync(cluster, client, new(task.Node, ParseVmid(task.Id)));
+
+    private static ActionScope GetScope(ToolRun run)
+    {
+        var guest = run.Targets.FirstOrDefault(t => t.State.Target.Kind is Kind.Guest)?.State;
+        return new(guest?.Node ?? run.Targets.Select(t => t.State.Node).FirstOrDefault(), ParseVmid(guest?.Target.Id));
+    }
+
+    private static int? ParseVmid(string? id) =>
+        int.TryParse(id, NumberStyles.None, CultureInfo.InvariantCulture, out var vmid) ? vmid : null;
+
+    private async Task StopAsync(ProxmoxClient client, Upid upid)
+    {
+        using var timeout = new CancellationTokenSource(StopTimeout, time);
+        try
+        {
+            await client.StopTaskAsync(upid, timeout.Token);
+        }
+        catch (Exception e) when (e is ProxmoxException or OperationCanceledException)
+        {
+            throw new OutcomeUnknownException(
+                string.Create(
+                    CultureInfo.InvariantCulture,
+                    $"Requested a stop of task {upid}, but it is unknown whether it stopped: {e.Message}"
+                ),
+                e
+            );
+        }
+    }
+}

@@ -1,0 +1,16 @@
+namespace Jarvis.Server.Clusters.Queries.Hardware;
+
+/// <summary>
+/// The health of a component, such as a service, ZFS pool, disk or Ceph: its name, its state, and whether it has a
+/// problem.
+/// </summary>
+internal sealed record ComponentHealth(string What, string State, bool Bad)
+{
+    /// <summary>The problem needs attention, but nothing has failed yet.</summary>
+    public bool IsWarning { get; init; }
+
+    /// <summary>The component could not be checked.</summary>
+    public bool IsUnknown { get; private init; }
+
+    public static ComponentHealth Unknown(string name) => new(name, "unknown", false) { IsUnknown = true };
+}

@@ -1,0 +1,59 @@
+using System.Globalization;
+using Jarvis.Proxmox.Wire;
+
+namespace Jarvis.Server.Clusters.Queries.Hardware;
+
+/// <summary>Evaluates a disk's SMART data.</summary>
+internal static class DiskHealth
+{
+    private const double MinLifeLeftPercent = 10;
+
+    /// <summary>smartmontools' names of ATA attributes whose normalized value is the remaining life in percent.</summary>
+    private static readonly string[] WearAttributes =
+    [
+        "Media_Wearout_Indicator",
+        "SSD_Life_Left",
+        "Wear_Leveling_Count",
+        "Perc_Write/Erase_Ct_BC",
+        "Perc_Rated_Life_Remain",
+        "Remaining_Lifetime_Perc",
+        "Percent_Lifetime_Remain",
+        "Lifetime_Left",
+        "PCT_Life_Remaining",
+        "Lifetime_Remaining",
+        "Percent_Life_Remaining",
+        "Percent_Lifetime_Used",
+        "Perc_Rated_Life_Used",
+    ];
+
+    /// <summary>Whether the disk gave no verdict, which is neither a failure nor a pass.</summary>
+    public static bool IsUnknown(string? health) => health is null or "" or "UNKNOWN" or "SMART Disabled";
+
+    /// <summary>Proxmox reports <c>wearout</c> for NVMe and SAS disks only. SATA disks have it among their attributes.</summary>
+    public static double? GetLifeLeft(SmartHealth smart) =>
+        smart.Wearout
+        ?? WearAttributes
+            .SelectMany(name => (smart.Attributes ?? []).Where(a => a.Name.Contains(name, StringComparison.Ordinal)))
+            .Select(a => a.Normalized ?? a.Value)
+            .FirstOrDefault();
+
+    public static ComponentHealth Evaluate(DiskRow disk, string? health, double? lifeLeft)
+    {
+        var name = disk.Model is null ? disk.DevPath : $"{disk.DevPath} ({disk.Model.Trim()})";
+        if (!IsUnknown(health) && health is not ("PASSED" or "OK"))
+        {
+            return new(name, health!, true);
+        }
+
+        if (lifeLeft < MinLifeLeftPercent)
+        {
+            return new(
+                name,
+                string.Create(CultureInfo.InvariantCulture, $"{Math.Max(0, lifeLeft.Value):0}% of its life left"),
+                true
+            );
+        }
+
+        return IsUnknown(health) ? ComponentHealth.Unknown(name) : new(name, health!, false);
+    }
+}

@@ -1,0 +1,29 @@
+using Jarvis.Proxmox.Wire;
+
+namespace Jarvis.Server.Clusters.State;
+
+/// <summary>Matches backups to guests. The VMID alone is not enough: IDs are reused, and other hosts may write to the
+/// same storage.</summary>
+internal static class BackupOwner
+{
+    public static GuestType? GetGuestType(StorageVolume backup) =>
+        backup switch
+        {
+            { SubType: "qemu" } => GuestType.Vm,
+            { SubType: "lxc" or "openvz" } => GuestType.Container,
+            // Older releases send no subtype.
+            { Format: "pbs-vm" or ['v', 'm', 'a', ..] } => GuestType.Vm,
+            { Format: "pbs-ct" or "tgz" or ['t', 'a', 'r', ..] } => GuestType.Container,
+            _ => null,
+        };
+
+    /// <summary>Whether the volume is in the current caller's scope: it is a disk or backup of a guest in it.</summary>
+    public static bool IsVisible(StorageVolume volume, LiveCluster cluster) =>
+        cluster.CanSeeAll()
+        || volume.VmId is { } vmid
+            && cluster.Current.Guest(vmid) is { } guest
+            && (volume.Content is not "backup" || BelongsTo(volume, guest));
+
+    public static bool BelongsTo(StorageVolume backup, GuestView guest) =>
+        backup.VmId == guest.Vmid && (GetGuestType(backup) ?? guest.Type) == guest.Type;
+}

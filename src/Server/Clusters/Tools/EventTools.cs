@@ -1,0 +1,135 @@
+using System.ComponentModel;
+using System.ComponentModel.DataAnnotations;
+using Jarvis.Safety;
+using Jarvis.Server.Clusters.Actions;
+using Jarvis.Server.Clusters.History;
+using Jarvis.Server.Events;
+using Jarvis.Server.Platform.Tools;
+
+namespace Jarvis.Server.Clusters.Tools;
+
+/// <summary>Tools that query the event log and past cluster states.</summary>
+internal sealed class EventTools(
+    EventLog events,
+    ClusterStateHistory stateHistory,
+    TargetResolver resolver,
+    TimeProvider clock
+)
+{
+    [
+        Tool(Tier.Green, Outside = true, Scope = ScopeAccess.AnyScope),
+        Description("Lists events, newest first, filtered by type, severity, source, node, target and time.")
+    ]
+    public async Task<EventListResult> GetEventsAsync(
+        ToolRun run,
+        [MaxLength(64), Description("a full type or a prefix up to a dot: guest, guest.stopped, node, task.failed")]
+            string? type = null,
+        [Description("minimum severity")] Severity? atLeast = null,
+        Source? source = null,
+        NodeName? node = null,
+        [MaxLength(600), Description("node/NAME, guest/VMID, storage/ID or task/UPID")] string? target = null,
+        Moment? from = null,
+        Moment? to = null,
+        [Range(1, 200)] int limit = 50,
+        [Description("only events older than this event ID")] long? before = null,
+        ClusterKey? cluster = null,
+        CancellationToken cancellationToken = default
+    )
+    {
+        if (cluster is { } key)
+        {
+            resolver.GetClusters(key);
+        }
+
+        var page = await events.ReadAsync(
+            new()
+            {
+                Type = type,
+                MinSeverity = atLeast,
+                Source = source,
+                Node = node?.Value,
+                Target = target,
+                From = from?.At,
+                To = to?.At,
+                Limit = limit,
+                Before = before,
+                Cluster = cluster?.Value,
+                Audience = new(
+                    run.Caller is Caller.Operator or Caller.Model ? run.Caller.Person : null,
+                    IsOperator: run.Caller.Role >= Role.Operator,
+                    IsAdmin: run.Caller.Role == Role.Admin
+                ),
+            },
+            cancellationToken
+        );
+        return new(
+            [
+                .. page.Items.Select(r => new EventListItem(
+                    r.Id,
+                    r.At,
+                    r.Event.Type,
+                    r.Event.Severity,
+                    r.Event.Source,
+                    r.Event.Actor,
+                    r.Event.Cluster,
+                    r.Event.Node,
+                    r.Event.Target,
+                    r.Event.Summary
+                )),
+            ],
+            page.Next
+        );
+    }
+
+    [
+        Tool(Tier.Green, Outside = false, Scope = ScopeAccess.WholeClusters),
+        Description("The state of a cluster's nodes, guests and storages at a past time, rebuilt from the event log.")
+    ]
+    public async Task<Rows<HistoricalClusterState>> GetClusterAtAsync(
+        Moment time,
+        ClusterKey? cluster = null,
+        CancellationToken cancellationToken = default
+    )
+    {
+        if (time.At > clock.GetUtcNow())
+        {
+            throw new ReadFailedException($"{time} is in the future. The current time is {clock.GetUtcNow():u}.");
+        }
+
+        List<HistoricalClusterState> rows = [];
+        List<UnreadSource> unread = [];
+        foreach (var liveCluster in resolver.GetClusters(cluster))
+        {
+            if (await stateHistory.GetStateAtAsync(liveCluster, time.At, cancellationToken) is { } state)
+            {
+                rows.Add(state.LimitGuests(FanOutQuery.MaxRows));
+            }
+            else
+            {
+                unread.Add(new(liveCluster.Key, $"The event log has no data on this cluster before {time}."));
+            }
+        }
+
+        return rows.Count == 0
+            ? throw new ReadFailedException(string.Join(' ', unread.Select(u => $"{u.What}: {u.Why}")))
+            : new(rows, 0, unread);
+    }
+}
+
+/// <summary>
+/// A page of events. Pass <c>Next</c> as <c>before</c> to get older ones; it is null on the last page.
+/// </summary>
+public sealed record EventListResult(IReadOnlyList<EventListItem> Items, long? Next);
+
+public sealed record EventListItem(
+    long Id,
+    DateTimeOffset At,
+    string Type,
+    Severity Severity,
+    Source Source,
+    string? Actor,
+    string? Cluster,
+    string? Node,
+    string? Target,
+    string Summary
+);

@@ -1,0 +1,44 @@
+using System.Text.Json;
+using Jarvis.Server.Events;
+using Jarvis.Server.Notifications;
+using Jarvis.Server.Notifications.Routing;
+using Jarvis.Server.Platform.Http;
+
+namespace Jarvis.Server.Gate;
+
+internal sealed class ApprovalNotifier() : EventNotifier("approval")
+{
+    public override Notification? Create(EventRow row) =>
+row.Event.Correlation is { } id ? CreateApproval(row, id) : null;
+
+    private static Notification CreateApproval(EventRow row, string id)
+    {
+        var notification = CreateBasic(
+            row,
+            $"approval {id}",
+            NotificationKind.Approval,
+            DashboardLinks.Approval(id)
+        ) with
+        {
+            Over = row.Event.Type is "approval.decided",
+            Severity = Severity.Warning,
+        };
+        if (row.Event.Data?.Deserialize(NotificationsJson.Default.ApprovalEventData) is not { } request)
+        {
+            return notification;
+        }
+
+        return notification with
+        {
+            Title = request.Action,
+            Text = JoinLines([
+                request.Guests is null ? "" : $"Guests: {request.Guests}",
+                $"Requested by {request.Requester}.",
+            ]),
+            Cluster = request.Cluster,
+            Target = request.Target,
+            ExpiresAt = request.ExpiresAt,
+        };
+    }
+
+}

@@ -1,0 +1,59 @@
+using System.ComponentModel;
+using System.ComponentModel.DataAnnotations;
+using Jarvis.Safety;
+
+namespace Jarvis.Server.Gate;
+
+/// <summary>
+/// Tools that are always refused. They are declared so that the refusal can explain where to perform the action
+/// instead.
+/// </summary>
+internal sealed class ForbiddenTools
+{
+    [
+        Tool(Tier.Black, Outside = false),
+        Description("Destroys a virtual machine and its disks. Always refused: back it up, then remove it in Proxmox.")
+    ]
+    public string DestroyVm([Target(Kind.Guest)] GuestRef guest, ClusterKey? cluster = null) =>
+        throw CreateRefusal(guest, cluster);
+
+    [
+        Tool(Tier.Black, Outside = false),
+        Description("Destroys a container and its disks. Always refused: back it up, then remove it in Proxmox.")
+    ]
+    public string DestroyContainer([Target(Kind.Guest)] GuestRef guest, ClusterKey? cluster = null) =>
+        throw CreateRefusal(guest, cluster);
+
+    [
+        Tool(Tier.Black, Outside = false),
+        Description("Wipes a node's disk. Always refused: confirm that it is the right disk, then wipe it in Proxmox.")
+    ]
+    public string WipeDisk(
+        [Target(Kind.Node)] NodeName node,
+        [MaxLength(100)] string disk,
+        ClusterKey? cluster = null
+    ) => throw CreateRefusal(node, disk, cluster);
+
+    [
+        Tool(Tier.Black, Outside = false),
+        ClusterWide,
+        Description(
+            "Removes a storage from a cluster. Always refused: "
+                + "once it holds no guests or backups, remove it in Proxmox."
+        )
+    ]
+    public string DeleteStorage(StorageId storage, ClusterKey? cluster = null) => throw CreateRefusal(storage, cluster);
+
+    [
+        Tool(Tier.Black, Outside = false),
+        Description(
+            "Removes a node from its cluster. Always refused: "
+                + "power it off permanently, then remove it from another node."
+        )
+    ]
+    public string RemoveNode([Target(Kind.Node)] NodeName node, ClusterKey? cluster = null) =>
+        throw CreateRefusal(node, cluster);
+
+    private static NotSupportedException CreateRefusal(params object?[] arguments) =>
+        new($"This action is always refused: {string.Join(' ', arguments)}.");
+}

@@ -1,0 +1,14 @@
+using Jarvis.Safety;
+
+namespace Jarvis.Server.Gate;
+
+/// <summary>A fix that a runbook has proposed. <c>ApprovalId</c> is set once a user has opened it.</summary>
+internal sealed record ProposedFix(
+    string IncidentId,
+    string? ApprovalId,
+    Verdict Verdict,
+    ShownPlan Plan,
+    string Description,
+    string Actor,
+    DateTimeOffset ProposedAt
+);

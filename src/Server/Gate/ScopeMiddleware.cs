@@ -1,0 +1,54 @@
+using Jarvis.Safety;
+using Jarvis.Server.Auth;
+using Jarvis.Server.Auth.ApiKeys;
+using Jarvis.Server.Platform.Callers;
+using Jarvis.Server.Platform.Http;
+using Microsoft.AspNetCore.Authorization;
+
+namespace Jarvis.Server.Gate;
+
+/// <summary>
+/// Refuses callers with a scope on undeclared routes, and runs their other requests in that <see cref="AmbientScope"/>.
+/// </summary>
+internal static class ScopeMiddleware
+{
+    private static readonly ApiError OutOfScope = ApiError.Forbidden(
+        "OUT_OF_SCOPE",
+        "This is not available to an account or API key with a limited scope."
+    );
+
+    /// <summary>Call it after authorization.</summary>
+    public static void UseScopes(this IApplicationBuilder app) => app.Use(InvokeAsync);
+
+    private static async Task InvokeAsync(HttpContext context, RequestDelegate next)
+    {
+        // Without a route, no handler runs: routing itself answers 404, 405 or 415.
+        if (context.GetEndpoint() is not RouteEndpoint endpoint || await GetScopeAsync(context) is not { } scope)
+        {
+            await next(context);
+            return;
+        }
+
+        if (endpoint.Metadata.GetMetadata<IAllowAnonymous>() is null && !endpoint.AllowsScope(scope))
+        {
+            await OutOfScope.ToProblem().ExecuteAsync(context);
+            return;
+        }
+
+        using var ambientScope = AmbientScope.Enter(scope);
+        await next(context);
+    }
+
+    private static async ValueTask<AccessScope?> GetScopeAsync(HttpContext context)
+    {
+        if (ApiKeyAuthenticationHandler.GetApiKey(context.User) is not { } key)
+        {
+            return CurrentUser.From(context.User)?.Scope;
+        }
+
+        var callers = context.RequestServices.GetRequiredService<ApiKeyCallerFactory>();
+        return await callers.CreateRestCallerAsync(key, context.RequestAborted) is { } caller
+            ? caller.Access
+            : AccessScope.Nothing;
+    }
+}

@@ -1,0 +1,454 @@
+using System.ComponentModel;
+using System.ComponentModel.DataAnnotations;
+using System.Globalization;
+using System.Text.Json;
+using System.Text.Json.Nodes;
+using Jarvis.Safety;
+using Jarvis.Server.Clusters.Actions;
+using Jarvis.Server.Home.HomeAssistant;
+using Jarvis.Server.Home.Presence;
+using Jarvis.Server.Hosts.Tools;
+using Jarvis.Server.Platform.Tools;
+
+namespace Jarvis.Server.Home;
+
+/// <summary>Smart home tools. They reach only the Home Assistant entities that an administrator has exposed.</summary>
+internal sealed class HomeTools(
+    HomeAssistantStateWorker homeState,
+    HomeSettingsStore store,
+    HomeDeviceController deviceController,
+    PresenceTracker presence,
+    PresenceStore history,
+    NodeShellService shellService,
+    TimeProvider time
+)
+{
+    private const int MaxAttributes = 60;
+    private const string DoorDescription = "door name, e.g. front door";
+
+    /// <summary>Service fields that would extend a call beyond the one entity that the safety gate checked.</summary>
+    private static readonly string[] TargetFields =
+    [
+        "entity_id",
+        "area_id",
+        "device_id",
+        "floor_id",
+        "label_id",
+        "target",
+    ];
+
+    [
+        Tool(Tier.Green, Outside = false),
+        Description(
+            "Who is at home or away, and since when. A person without a state has an unknown location, "
+                + "with the reason given."
+        )
+    ]
+    public Rows<PersonView> GetWhoIsHome()
+    {
+        if (!store.Settings.Presence.On)
+        {
+            throw new ReadFailedException(
+                "Presence tracking is turned off. An administrator can turn it on under Settings → Home."
+            );
+        }
+
+        if (presence.People is not { Count: > 0 } people)
+        {
+            throw new ReadFailedException(
+                "No residents are configured. An administrator can add them under Settings → Home."
+            );
+        }
+
+        return new(people, 0, []);
+    }
+
+    [Tool(Tier.Green, Outside = false), Description("Who arrived home and who left in recent days, newest first.")]
+    public async Task<Rows<PresenceRow>> GetPresenceHistoryAsync(
+        [MaxLength(40)] string? person = null,
+        [Range(1, 30)] int days = 7,
+        CancellationToken cancellationToken = default
+    )
+    {
+        var people = store.Settings.Presence.People.Select(p => p.Name).ToList();
+        var personName = person is null
+            ? null
+            : people.Find(p => p.Equals(person, StringComparison.OrdinalIgnoreCase))
+                ?? throw new ReadFailedException(
+                    $"No resident is named {PlainText.Shown(person, 40)}. Residents: {string.Join(", ", people)}."
+                );
+        var rows = await history.ReadAsync(personName, time.GetUtcNow().AddDays(-days), cancellationToken);
+        return new([.. rows.Take(FanOutQuery.MaxRows)], Math.Max(0, rows.Count - FanOutQuery.MaxRows), []);
+    }
+
+    [
+        Tool(Tier.Green, Outside = false),
+        Description("Lists thermostats with their current temperature, target temperature and allowed range.")
+    ]
+    public Thermostats GetThermostatStatus()
+    {
+        RequireOnline();
+        return new(homeState.Current.Unit, HomeViewMapper.Thermostats(store.Settings, homeState.Current));
+    }
+
+    [
+        Tool(Tier.Yellow, Outside = false, Plan = nameof(PlanSetThermostat)),
+        Description(
+            "Sets a thermostat's temperature (in the home's unit), its mode, or both. "
+                + "Waits until the thermostat confirms."
+        )
+    ]
+    public Task<ThermostatView> SetThermostatAsync(
+        [Target(Kind.Entity, Effect = Effect.Changes), Description("name, e.g. living room"), MaxLength(255)]
+            string thermostat,
+        ToolRun run,
+        [Range(-50.0, 150.0)] double? temperature = null,
+        [Description("e.g. heat or off; get_thermostat_status lists the modes"), MaxLength(30)] string? mode = null,
+        CancellationToken cancellationToken = default
+    ) => deviceController.SetThermostatAsync(GetEntityId(run), temperature, mode, cancellationToken);
+
+    [Tool(Tier.Green, Outside = false), Description("Lists door locks and whether they are locked.")]
+    public Rows<LockView> GetLockStatus()
+    {
+        RequireOnline();
+        return new(HomeViewMapper.Locks(store.Settings, homeState.Current), 0, []);
+    }
+
+    [
+        Tool(Tier.Yellow, Outside = false, Plan = nameof(PlanLockDoor)),
+        Description("Locks a door and waits for the lock to confirm. Fails if it does not within 10 seconds.")
+    ]
+    public Task<LockView> LockDoorAsync(
+        [Target(Kind.Entity, Effect = Effect.Changes), Description(DoorDescription), MaxLength(255)] string door,
+        ToolRun run,
+        CancellationToken cancellationToken = default
+    ) => deviceController.SetLockAsync(GetEntityId(run), shouldLock: true, cancellationToken);
+
+    [
+        Tool(Tier.Red, Outside = false, Plan = nameof(PlanUnlockDoor)),
+        Description("Unlocks a door and waits for the lock to confirm. Fails if it does not within 10 seconds.")
+    ]
+    public Task<LockView> UnlockDoorAsync(
+        [Target(Kind.Entity, Effect = Effect.Changes), Description(DoorDescription), MaxLength(255)] string door,
+        ToolRun run,
+        CancellationToken cancellationToken = default
+    ) => deviceController.SetLockAsync(GetEntityId(run), shouldLock: false, cancellationToken);
+
+    [
+        Tool(Tier.Green, Outside = true),
+        Description(
+            "State and attributes of one exposed Home Assistant entity. "
+                + "Without a name, lists all exposed entities and their states."
+        )
+    ]
+    public async Task<Rows<EntityDetail>> GetEntityStateAsync(
+        [Description("entity ID or name"), MaxLength(255)] string? entity = null,
+        CancellationToken cancellationToken = default
+    )
+    {
+        RequireOnline();
+        if (entity is null)
+        {
+            return new(
+                [
+                    .. store.Settings.Entities.Select(e => new EntityDetail(
+                        e.Id,
+                        e.Name,
+                        homeState.Current.Entities.GetValueOrDefault(e.Id)?.State ?? "unavailable",
+                        new Dictionary<string, string>()
+                    )),
+                ],
+                0,
+                []
+            );
+        }
+
+        if (EntityNameMatcher.Find(store.Settings.Entities, entity) is not [var match])
+        {
+            throw new ReadFailedException(
+                $"{PlainText.Shown(entity, 60)} does not match exactly one exposed entity. Exposed entities: "
+                    + $"{string.Join(", ", store.Settings.Entities.Select(e => e.Name))}."
+            );
+        }
+
+        var state = await deviceController.GetRawStateAsync(match.Id, cancellationToken);
+        var attributes =
+            state.TryGetProperty("attributes", out var attributesElement)
+            && attributesElement.ValueKind is JsonValueKind.Object
+                ? attributesElement
+                    .EnumerateObject()
+                    .Take(MaxAttributes)
+                    .ToDictionary(a => a.Name, a => a.Value.ToString())
+                : new Dictionary<string, string>();
+        return new(
+            [
+                new(
+                    match.Id,
+                    match.Name,
+                    state.TryGetProperty("state", out var current) ? current.ToString() : "unknown",
+                    attributes
+                ),
+            ],
+            0,
+            []
+        );
+    }
+
+    [
+        Tool(Tier.Red, Outside = false, Plan = nameof(PlanCallHomeService)),
+        Description(
+            "Calls a Home Assistant service on one entity, such as turn_on for a light, and returns its "
+                + "new state. The domain must be allowed. Locks and thermostats have their own tools."
+        )
+    ]
+    public Task<HomeEntityView> CallHomeServiceAsync(
+        [Target(Kind.Entity, Effect = Effect.Changes), Description("entity ID or name"), MaxLength(255)] string entity,
+        [Description("without the domain, e.g. turn_on"), Length(1, 64)] string service,
+        ToolRun run,
+        [MaxLength(16)] IReadOnlyList<ServiceField>? fields = null,
+        CancellationToken cancellationToken = default
+    )
+    {
+        var id = GetEntityId(run);
+        if (ValidateServiceCall(id, service, fields ?? []) is { } reason)
+        {
+            throw new WrongStateException(reason);
+        }
+
+        var data = new JsonObject();
+        foreach (var field in fields ?? [])
+        {
+            data[field.Name] = ParseFieldValue(field.Value);
+        }
+
+        return deviceController.CallServiceAsync(id, service, data, cancellationToken);
+    }
+
+    [
+        Tool(Tier.Green, Outside = false),
+        Description(
+            "Lists the network devices in a node's neighbor (ARP) table, by address. "
+                + "Sends no probes, so idle devices are missing."
+        )
+    ]
+    public async Task<Rows<DeviceRow>> ScanNetworkDevicesAsync(
+        NodeName node,
+        ClusterKey? cluster = null,
+        CancellationToken cancellationToken = default
+    )
+    {
+        var shell = shellService.GetShell(node, cluster);
+        var result = await shellService.RunCheckedAsync(shell, PhoneScanner.NeighborTableCommand, cancellationToken);
+        var people = store
+            .Settings.Presence.People.Where(p => p.Phone is not null)
+            .ToLookup(p => p.Phone!, p => p.Name);
+        var rows = PhoneScanner
+            .ParseNeighbors(result.Output)
+            .Select(n => new DeviceRow(n.Address, n.Mac, n.Interface, n.Answers, people[n.Address].FirstOrDefault()))
+            .OrderBy(r => r.Address, StringComparer.Ordinal)
+            .ToList();
+        return new([.. rows.Take(FanOutQuery.MaxRows)], Math.Max(0, rows.Count - FanOutQuery.MaxRows), []);
+    }
+
+    private Plan PlanSetThermostat(string thermostat, double? temperature, string? mode)
+    {
+        var (exposed, current) = ResolveEntity(thermostat, "climate");
+        if (deviceController.ValidateThermostat(exposed.Id, temperature, mode) is { } error)
+        {
+            throw new WrongStateException(error);
+        }
+
+        var unit = homeState.Current.Unit;
+        List<Change> changes = [];
+        if (mode is not null)
+        {
+            changes.Add(new("mode", current.State, mode));
+        }
+
+        if (temperature is { } requested)
+        {
+            changes.Add(new("temperature", FormatTemperature(current.Climate?.Target), FormatTemperature(requested)));
+        }
+
+        return new()
+        {
+            Summary = DescribeThermostatChange(exposed.Name, changes),
+            Changes = changes,
+            Undo = "restore the previous setting",
+            Warnings =
+                temperature is not null && (mode ?? current.State) is "off"
+                    ? ["The thermostat is off and will not heat until it is turned on."]
+                    : [],
+        };
+
+        string FormatTemperature(double? value) =>
+            value is { } knownValue
+                ? string.Create(CultureInfo.InvariantCulture, $"{knownValue:0.#} {unit}")
+                : "unknown";
+    }
+
+    internal static string DescribeThermostatChange(string name, IEnumerable<Change> changes) =>
+        $"Set {name} to {string.Join(" at ", changes.Select(c => c.After))}.";
+
+    private Plan PlanLockDoor(string door) => PlanLockChange(door, "Lock", "locked", [], "unlock it");
+
+    private Plan PlanUnlockDoor(string door) =>
+        PlanLockChange(door, "Unlock", "unlocked", ["Anyone at the door will be able to enter."], "lock it");
+
+    private Plan PlanLockChange(
+        string door,
+        string verb,
+        string targetState,
+        IReadOnlyList<string> warnings,
+        string undo
+    )
+    {
+        var (exposed, current) = ResolveEntity(door, "lock");
+        return current.State == targetState
+            ? throw new WrongStateException($"{exposed.Name} is already {targetState}.")
+            : new()
+            {
+                Summary = $"{verb} {exposed.Name}.",
+                Changes = [new(exposed.Name, current.State, targetState)],
+                Warnings = warnings,
+                Duration = "a few seconds",
+                Undo = undo,
+            };
+    }
+
+    private Plan PlanCallHomeService(string entity, string service, IReadOnlyList<ServiceField>? fields)
+    {
+        var (exposed, current) = ResolveEntity(entity, null);
+        if (ValidateServiceCall(exposed.Id, service, fields ?? []) is { } reason)
+        {
+            throw new WrongStateException(reason);
+        }
+
+        // A scene's state is only the time of its last activation, so the plan omits it.
+        if (exposed.Domain is "scene" && service is "turn_on")
+        {
+            return new()
+            {
+                Summary = $"Activate the scene {exposed.Name} and set all of its devices.",
+                Changes = [.. (fields ?? []).Select(f => new Change(f.Name, null, f.Value))],
+            };
+        }
+
+        var verb = service switch
+        {
+            "turn_on" => "Turn on",
+            "turn_off" => "Turn off",
+            "open_cover" => "Open",
+            "close_cover" => "Close",
+            _ => null,
+        };
+        return new()
+        {
+            Summary =
+                $"{(verb is null ? $"Call the Home Assistant service {exposed.Domain}.{service} on {exposed.Name}" : $"{verb} {exposed.Name}")} "
+                + $"(currently {PlainText.Shown(current.State, 60)}).",
+            Changes = [.. (fields ?? []).Select(f => new Change(f.Name, null, f.Value))],
+        };
+    }
+
+    private (ExposedEntity Exposed, HomeEntity Current) ResolveEntity(string text, string? domain)
+    {
+        if (EntityNameMatcher.Find(store.Settings.Entities, text) is not [var match])
+        {
+            throw new WrongStateException($"{PlainText.Shown(text, 60)} does not match exactly one exposed entity.");
+        }
+
+        if (domain is not null && match.Domain != domain)
+        {
+            throw new WrongStateException($"{match.Name} is not a {(domain is "lock" ? "lock" : "thermostat")}.");
+        }
+
+        try
+        {
+            return deviceController.Get(match.Id);
+        }
+        catch (HomeException e)
+        {
+            throw new WrongStateException(e.Message);
+        }
+    }
+
+    private string? ValidateServiceCall(string id, string service, IReadOnlyList<ServiceField> fields)
+    {
+        var domain = id.Split('.')[0];
+        if (
+            fields.FirstOrDefault(f => TargetFields.Contains(f.Name.Trim(), StringComparer.OrdinalIgnoreCase)) is
+            { } target
+        )
+        {
+            return $"The field {target.Name.Trim()} is not allowed: a service call can target only the named entity.";
+        }
+
+        // Some services take other entities as a field value, such as the media players to join.
+        if (
+            fields
+                .SelectMany(f => f.Value.ToLowerInvariant().Split([',', ' ']))
+                .FirstOrDefault(v =>
+                    homeState.Current.Entities.ContainsKey(v) && store.Settings.Entities.All(e => e.Id != v)
+                ) is
+            { } other
+        )
+        {
+            return $"{other} is not exposed. An administrator can expose it under Settings → Home.";
+        }
+
+        if (!store.Settings.Domains.Contains(domain, StringComparer.Ordinal))
+        {
+            return $"Services in the {domain} domain are not allowed. Allowed domains: "
+                + $"{string.Join(", ", store.Settings.Domains)}.";
+        }
+
+        return service.All(c => char.IsAsciiLetterLower(c) || char.IsAsciiDigit(c) || c is '_')
+            ? null
+            : "A service name may contain only lowercase letters, digits and underscores, such as turn_on.";
+    }
+
+    private static JsonNode? ParseFieldValue(string text)
+    {
+        if (double.TryParse(text, NumberStyles.Float, CultureInfo.InvariantCulture, out var number))
+        {
+            return number;
+        }
+
+        if (bool.TryParse(text, out var boolean))
+        {
+            return boolean;
+        }
+
+        return text;
+    }
+
+    private static string GetEntityId(ToolRun run) =>
+        run.Targets.Single(t => t.State.Target.Kind is Kind.Entity).State.Target.Id;
+
+    private void RequireOnline()
+    {
+        var link = homeState.Current.Link;
+        if (link.State is HomeLink.None)
+        {
+            throw new ReadFailedException(HomeException.NotSetUpMessage);
+        }
+
+        if (link.State is not HomeLink.Online)
+        {
+            throw new ReadFailedException(
+                $"The smart home state is unavailable: {link.Why ?? "Connecting to Home Assistant."}"
+            );
+        }
+    }
+}
+
+public sealed record Thermostats(string Unit, IReadOnlyList<ThermostatView> Items);
+
+/// <summary>A data field of a Home Assistant service call, other than its target entity.</summary>
+public sealed record ServiceField([MaxLength(64)] string Name, [MaxLength(500)] string Value);
+
+public sealed record EntityDetail(string Id, string Name, string State, IReadOnlyDictionary<string, string> Attributes);
+
+/// <summary>A network device. <c>Person</c> is set if the device is a resident's phone.</summary>
+public sealed record DeviceRow(string Address, string? Mac, string Interface, bool Answers, string? Person);

@@ -1,0 +1,65 @@
+using System.ComponentModel;
+using System.ComponentModel.DataAnnotations;
+using Jarvis.Safety;
+using Jarvis.Server.Clusters.Actions;
+
+namespace Jarvis.Server.Investigation.Changes;
+
+internal sealed class ChangeTools(IChangeTimeline timeline, TargetResolver resolver, TimeProvider clock)
+{
+    [
+        Tool(Tier.Green, Outside = true, Scope = ScopeAccess.AnyScope),
+        Description(
+            "Lists what changed on a guest, a node or the cluster, newest first: configuration changes with old and "
+                + "new values and the user, package upgrades, migrations, reboots and tasks. If an entry has "
+                + "notBefore, the change happened between notBefore and at."
+        )
+    ]
+    public async Task<ChangeTimelineResult> GetChangeTimelineAsync(
+        [Target(Kind.Guest, Effect = Effect.Reads)] GuestRef? guest = null,
+        [Description("ignored if guest is set")] NodeName? node = null,
+        [Range(1, ChangeTimeline.MaxHours), Description("how far to look back")] int hours = 24,
+        [Range(1, 200)] int limit = 50,
+        ClusterKey? cluster = null,
+        CancellationToken cancellationToken = default
+    )
+    {
+        var now = clock.GetUtcNow();
+        var query = new ChangeQuery("", now.AddHours(-hours), now, Limit: limit);
+        IEnumerable<ChangeQuery> queries = (guest, node) switch
+        {
+            ({ } target, _) =>
+            [
+                query with
+                {
+                    Cluster = resolver.GetGuest(target, cluster).Cluster.Key,
+                    Vmid = target.Id.Value,
+                },
+            ],
+            (_, { } name) => [query with { Cluster = resolver.GetNode(name, cluster).Cluster.Key, Node = name.Value }],
+            _ => resolver.GetClusters(cluster).Select(live => query with { Cluster = live.Key }),
+        };
+        return new(await Task.WhenAll(queries.Select(item => ReadAsync(item, cancellationToken))));
+    }
+
+    private async Task<ClusterChanges> ReadAsync(ChangeQuery query, CancellationToken cancellationToken)
+    {
+        var response = await timeline.GetAsync(query, cancellationToken);
+        // The settings have the same information as the diff, in fewer tokens.
+        return new(
+            query.Cluster,
+            response.Warnings,
+            response.Truncated,
+            [.. response.Entries.Select(entry => entry with { Diff = null })]
+        );
+    }
+}
+
+internal sealed record ChangeTimelineResult(IReadOnlyList<ClusterChanges> Clusters);
+
+internal sealed record ClusterChanges(
+    string Cluster,
+    IReadOnlyList<string> Warnings,
+    bool Truncated,
+    IReadOnlyList<ChangeEntry> Entries
+);

@@ -1,0 +1,47 @@
+using System.ComponentModel;
+using System.ComponentModel.DataAnnotations;
+using Jarvis.Safety;
+using Jarvis.Server.Clusters.Actions;
+using Jarvis.Server.Clusters.Queries;
+using Jarvis.Server.Platform.Tools;
+
+namespace Jarvis.Server.Investigation.Diagnosis;
+
+/// <summary>The tool that finds the cause of a fault.</summary>
+internal sealed class DiagnosisTools(TargetResolver resolver, IDiagnosisService diagnosis)
+{
+    [
+        Tool(Tier.Green, Outside = true, Scope = ScopeAccess.WholeClusters),
+        Description(
+            "Finds the cause of a crash, failed backup or start, stale lock, slow guest, storage error or node "
+                + "outage from task logs, journals, metrics and recent changes. Returns the cause, evidence and next step."
+        )
+    ]
+    public Task<DiagnosisResult> DiagnoseAsync(
+        [
+            Length(1, 300),
+            Description("guest/VMID, node/NAME, storage/NAME, storage/NODE/NAME if not shared, or cluster")
+        ]
+            string target,
+        Symptom symptom = Symptom.Unspecified,
+        [Description("when the fault happened; default: the latest fault")] Moment? at = null,
+        ClusterKey? cluster = null,
+        CancellationToken cancellationToken = default
+    )
+    {
+        var clusters = resolver.GetClusters(cluster);
+        var matching = clusters
+            .Where(c => target is "cluster" || MetricsReader.ValidateTarget(c.Current, target) is null)
+            .ToList();
+        return matching switch
+        {
+            [var match] => diagnosis.DiagnoseAsync(new(match.Key, target, symptom, at?.At), cancellationToken),
+            [] => throw new ReadFailedException(
+                string.Join(' ', clusters.Select(c => MetricsReader.ValidateTarget(c.Current, target)).Distinct())
+            ),
+            _ => throw new ReadFailedException(
+                $"Several clusters match {target}: {string.Join(", ", matching.Select(c => c.Key))}. Specify the cluster."
+            ),
+        };
+    }
+}

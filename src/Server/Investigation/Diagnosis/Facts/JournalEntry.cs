@@ -1,0 +1,67 @@
+using System.Globalization;
+using System.Text.RegularExpressions;
+
+namespace Jarvis.Server.Investigation.Diagnosis.Facts;
+
+/// <summary>A line of a node's journal. <c>Text</c> is the whole line, and <c>Message</c> follows the program's name.</summary>
+internal sealed partial record JournalEntry(string Node, DateTimeOffset At, string Program, string Message, string Text)
+{
+    /// <summary>The <see cref="Program"/> of the separator between two boots.</summary>
+    public const string BootSeparator = "--";
+    public const int MaxLineLength = 1_000;
+
+    /// <summary>Parses journalctl's short format and skips other lines.</summary>
+    /// <param name="node">The node that wrote the journal.</param>
+    /// <param name="lines">The lines, oldest first.</param>
+    /// <param name="reference">A nearby time in the node's time zone, because lines have neither year nor zone.</param>
+    public static List<JournalEntry> Parse(string node, IEnumerable<string> lines, DateTimeOffset reference)
+    {
+        var entries = new List<JournalEntry>();
+        foreach (var fullLine in lines)
+        {
+            var line = fullLine[..Math.Min(fullLine.Length, MaxLineLength)].TrimEnd();
+            var match = ShortFormat().Match(line);
+            if (match.Success && ParseTime(match.Groups["time"].Value, reference) is { } at)
+            {
+                entries.Add(new(node, at, match.Groups["program"].Value, match.Groups["message"].Value, line));
+            }
+            else if (entries.Count > 0 && BootLine().IsMatch(line))
+            {
+                entries.Add(new(node, entries[^1].At, BootSeparator, line, line));
+            }
+        }
+
+        return entries;
+    }
+
+    /// <summary>Parses a time such as <c>Mar 14 03:12:40</c>, in the year that is closest to the reference.</summary>
+    public static DateTimeOffset? ParseTime(string text, DateTimeOffset reference)
+    {
+        foreach (var year in (int[])[reference.Year, reference.Year - 1, reference.Year + 1])
+        {
+            if (
+                DateTime.TryParseExact(
+                    string.Create(CultureInfo.InvariantCulture, $"{year} {text}"),
+                    "yyyy MMM d HH:mm:ss",
+                    CultureInfo.InvariantCulture,
+                    DateTimeStyles.AllowInnerWhite,
+                    out var time
+                )
+                && (time - reference.DateTime).Duration() <= TimeSpan.FromDays(184)
+            )
+            {
+                return new DateTimeOffset(time, reference.Offset);
+            }
+        }
+
+        return null;
+    }
+
+    [GeneratedRegex(
+        @"^(?<time>[A-Z][a-z]{2} +\d{1,2} \d\d:\d\d:\d\d) \S+ (?<program>[^\s\[:]+)(?:\[\d+\])?: (?:\[ *\d+\.\d+\] )?(?<message>.*)$"
+    )]
+    private static partial Regex ShortFormat();
+
+    [GeneratedRegex(@"^-- (?:Reboot|Boot \S+) --$")]
+    private static partial Regex BootLine();
+}

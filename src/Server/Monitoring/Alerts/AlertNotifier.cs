@@ -1,0 +1,53 @@
+using System.Text.Json;
+using Jarvis.Server.Events;
+using Jarvis.Server.Notifications;
+using Jarvis.Server.Notifications.Routing;
+using Jarvis.Server.Platform.Http;
+
+namespace Jarvis.Server.Monitoring.Alerts;
+
+/// <summary>Alert events carry the whole alert, of which only the needed fields are parsed.</summary>
+internal sealed class AlertNotifier() : EventNotifier("alert")
+{
+    private const int MaxEvidence = 4;
+
+    public override Notification? Create(EventRow row) =>
+row.Event.Data?.Deserialize(MonitoringJson.Default.AlertEventData) is { Cause: null } alert ? Create(row, alert) : null;
+
+    internal static Severity ParseSeverity(string severity) =>
+        severity.Equals("critical", StringComparison.OrdinalIgnoreCase) ? Severity.Critical : Severity.Warning;
+
+    internal static IEnumerable<string> FormatEvidence(IReadOnlyList<EvidenceEventData>? evidence) =>
+        (evidence ?? []).Take(MaxEvidence).Select(f => EvidenceText.Format(f.What, f.Seen, f.Limit));
+
+    private static Notification Create(EventRow row, AlertEventData alert) =>
+        CreateBasic(row, alert.Id, NotificationKind.Problem, DashboardLinks.Alert(alert.Id)) with
+        {
+            Severity = ParseSeverity(alert.Severity),
+            Title = alert.Summary,
+            Text = JoinLines([
+                row.Event.Summary == alert.Summary ? "" : row.Event.Summary,
+                .. FormatEvidence(alert.Why),
+            ]),
+            Over = alert.ClearedAt is not null || row.Event.Type is "alert.cleared",
+            Known = alert.AcknowledgedBy is not null,
+            SilencedUntil = alert.SilencedUntil,
+        };
+}
+
+/// <summary>The fields of an alert event that notifications use.</summary>
+internal sealed record AlertEventData
+{
+    public required string Id { get; init; }
+    public required string Severity { get; init; }
+    public required string Summary { get; init; }
+
+    /// <summary>The evidence for the alert.</summary>
+    public IReadOnlyList<EvidenceEventData>? Why { get; init; }
+    public DateTimeOffset? ClearedAt { get; init; }
+    public string? AcknowledgedBy { get; init; }
+    public DateTimeOffset? SilencedUntil { get; init; }
+    public string? Cause { get; init; }
+}
+
+internal sealed record EvidenceEventData(string What, string Seen, string? Limit = null);

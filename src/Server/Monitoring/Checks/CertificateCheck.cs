@@ -1,0 +1,79 @@
+using System.Globalization;
+using Jarvis.Server.Clusters.State;
+using Jarvis.Server.Monitoring.Alerts;
+using Jarvis.Server.Monitoring.Detection;
+using Jarvis.Server.Platform.Formatting;
+
+namespace Jarvis.Server.Monitoring.Checks;
+
+/// <summary>Reports the certificates of nodes that have expired or expire soon.</summary>
+[AlertKind(AlertKinds.Certificate, "has an expired or expiring certificate")]
+internal sealed class CertificateCheck(HealthDataReader healthData, TimeProvider time) : NodeAlertCheck(time)
+{
+    /// <summary>Proxmox's renewal job runs once a day, at a random time.</summary>
+    private const int RenewalGraceDays = 2;
+
+    public override TimeSpan Interval => TimeSpan.FromHours(12);
+
+    protected override async Task<IReadOnlyList<AlertCondition>?> EvaluateNodeAsync(AlertCheckContext context, string node, CancellationToken cancellationToken) =>
+ await healthData.GetCertificatesAsync(context.Cluster, node, cancellationToken) is { } certificates ? CreateConditions(context, node, certificates) : null;
+
+    private List<AlertCondition> CreateConditions(AlertCheckContext context, 
+        string node,
+        IReadOnlyList<NodeCertificate> certificates
+    )
+    {
+        // A certificate that Proxmox renews needs attention only when the renewal is overdue.
+        var first = certificates
+            .Where(c =>
+                c.RenewalDays is not { } renewal
+                || (c.ExpiresAt - Time.GetUtcNow()).TotalDays < renewal - RenewalGraceDays
+            )
+            .MinBy(c => c.ExpiresAt);
+        if (first is not var (file, expiresAt, _))
+        {
+            return [];
+        }
+
+        var days = (expiresAt - Time.GetUtcNow()).TotalDays;
+        var threshold = context.Settings.GetThreshold(Measure.Certificate, context.Cluster.Key, ResourceRef.Node(node));
+        return
+            ThresholdState
+                .FromSeverity(null)
+                .Next(Measure.Certificate, threshold with { ForMinutes = 0 }, days, TimeSpan.Zero, false)
+                .Severity
+                is not { } severity
+            ? []
+            :
+            [
+                new(
+                    AlertKinds.Certificate,
+                    ResourceRef.Node(node),
+                    node,
+                    node,
+                    severity,
+                    days < 0
+                        ? $"The certificate {file} of {node} has expired."
+                        : string.Create(
+                            CultureInfo.InvariantCulture,
+                            $"The certificate {file} of {node} expires in {Plural.Format(days, "day")}."
+                        ),
+                    [
+                        new(
+                            "expires",
+                            expiresAt.ToString("u", CultureInfo.InvariantCulture),
+                            ThresholdEvaluator.FormatValue(
+                                (severity is AlertSeverity.Critical ? threshold.Critical : threshold.Warning) ?? 0,
+                                Measure.Certificate
+                            ),
+                            expiresAt
+                        ),
+                    ]
+                )
+                {
+                    HasVolatileSummary = true,
+                },
+            ];
+    }
+
+}

@@ -1,0 +1,492 @@
+using System.Globalization;
+using System.Text.RegularExpressions;
+using Jarvis.Proxmox;
+using Jarvis.Proxmox.Wire;
+using Jarvis.Server.Clusters;
+using Jarvis.Server.Clusters.Privileges;
+using Jarvis.Server.Clusters.Queries;
+using Jarvis.Server.Clusters.Queries.Checks;
+using Jarvis.Server.Clusters.Queries.Hardware;
+using Jarvis.Server.Clusters.Registry;
+using Jarvis.Server.Clusters.State;
+using Jarvis.Server.Monitoring.HealthChecks.Audit;
+using NodeStatus = Jarvis.Server.Clusters.State.NodeStatus;
+using StorageStatus = Jarvis.Server.Clusters.State.StorageStatus;
+
+namespace Jarvis.Server.Monitoring.Checks;
+
+
+/// <summary>A node's certificate; <c>RenewalDays</c> is how many days before expiry Proxmox renews it, or null if it does not.</summary>
+internal sealed record NodeCertificate(string File, DateTimeOffset ExpiresAt, int? RenewalDays);
+
+internal sealed record ClockDrift(TimeSpan Offset);
+
+/// <summary>A disk whose guest no longer exists. <c>Bytes</c> is its maximum size.</summary>
+internal sealed record OrphanedDisk(string Volume, int Vmid, long Bytes);
+
+internal sealed record ExistingSnapshot(string Name, DateTimeOffset At);
+
+/// <summary>A failing replication job and its target node.</summary>
+internal sealed record FailingReplication(string Job, int? Vmid, string? To, int Failures, string? Error);
+
+/// <summary>
+/// Reads health data from nodes, within the polling budget. A null result always means that the data could not be read.
+/// </summary>
+internal sealed partial class HealthDataReader(
+    LookupService lookupService,
+    ClusterClients clients,
+    BackgroundReader reader,
+    CephLocator ceph,
+    UncheckedItems uncheckedItems,
+    CheckPacing pacing,
+    TimeProvider clock
+)
+{
+    private const int MaxPools = 20;
+    private const string PoolCheck = "ZFS pool ";
+    private const string DiskCheck = "SMART data of ";
+    private const string UpdatesCheck = "package updates";
+    private static readonly TimeSpan CacheDuration = TimeSpan.FromSeconds(30);
+
+    public CheckPacing Pacing => pacing;
+
+
+    public Task<IReadOnlyList<ComponentHealth>?> GetServicesAsync(
+        LiveCluster cluster,
+        string node,
+        CancellationToken cancellationToken
+    ) =>
+        reader.CheckAsync<IReadOnlyList<ComponentHealth>>(
+            cluster,
+            ResourceRef.Node(node),
+            "services",
+            1,
+            async client =>
+                [
+                    .. (await client.GetServicesAsync(node, CancellationToken.None)).Select(s => new ComponentHealth(
+                        s.Service,
+                        s.ActiveState ?? s.State ?? "unknown",
+                        s is { ActiveState: "failed" } or { State: "failed" }
+                    )),
+                ],
+            cancellationToken
+        );
+
+    public async Task<IReadOnlyList<ComponentHealth>?> GetZfsPoolsAsync(
+        LiveCluster cluster,
+        string node,
+        CancellationToken cancellationToken
+    )
+    {
+        var target = ResourceRef.Node(node);
+        var pools = await reader.CheckAsync(
+            cluster,
+            target,
+            "ZFS pools",
+            1,
+            client => ZfsHealth.ListPoolsAsync(client, node, CancellationToken.None),
+            cancellationToken
+        );
+        if (pools is null)
+        {
+            return null;
+        }
+
+        uncheckedItems.Remove(cluster, target, check =>
+            check.StartsWith(PoolCheck, StringComparison.Ordinal) && pools.All(p => PoolCheck + p.Name != check)
+        );
+        List<ComponentHealth> results = [];
+        foreach (var pool in pools)
+        {
+            var detail =
+                results.Count < MaxPools
+                    ? await reader.CheckAsync(
+                        cluster,
+                        target,
+                        PoolCheck + pool.Name,
+                        1,
+                        client => client.GetZfsPoolAsync(node, pool.Name, CancellationToken.None),
+                        cancellationToken
+                    )
+                    : null;
+            results.Add(ZfsHealth.Evaluate(pool, detail));
+        }
+
+        return results;
+    }
+
+    /// <summary>Reads the SMART health of a node's disks. Querying a hard disk spins it up.</summary>
+    public async Task<IReadOnlyList<ComponentHealth>?> GetDisksAsync(
+        LiveCluster cluster,
+        string node,
+        bool includeHardDisks,
+        CancellationToken cancellationToken
+    )
+    {
+        var target = ResourceRef.Node(node);
+        var disks = await reader.CheckAsync(
+            cluster,
+            target,
+            "disks",
+            1,
+            client => client.GetDisksAsync(node, withSmart: includeHardDisks, CancellationToken.None),
+            cancellationToken
+        );
+        if (disks is null)
+        {
+            return null;
+        }
+
+        uncheckedItems.Remove(cluster, target, check =>
+            check.StartsWith(DiskCheck, StringComparison.Ordinal) && disks.All(d => DiskCheck + d.DevPath != check)
+        );
+        List<ComponentHealth> results = [];
+        foreach (var disk in disks.Where(d => includeHardDisks || d.Type is "ssd" or "nvme"))
+        {
+            var check = DiskCheck + disk.DevPath;
+            var smart = includeHardDisks
+                ? new SmartHealth { Health = disk.Health ?? "UNKNOWN", Wearout = disk.Wearout }
+                : await reader.CheckAsync(
+                    cluster,
+                    target,
+                    check,
+                    1,
+                    client => client.GetSmartAsync(node, disk.DevPath, CancellationToken.None),
+                    cancellationToken
+                );
+            results.Add(DiskHealth.Evaluate(disk, smart?.Health, smart is null ? null : DiskHealth.GetLifeLeft(smart)));
+            if (smart is null)
+            {
+                continue;
+            }
+
+            if (DiskHealth.IsUnknown(smart.Health))
+            {
+                uncheckedItems.Add(
+                    cluster,
+                    target,
+                    check,
+                    $"The disk reports no health status ({smart.Health}).",
+                    isError: false
+                );
+            }
+            else
+            {
+                uncheckedItems.Record(cluster, target, check, null);
+            }
+        }
+
+        return results;
+    }
+
+    public Task<IReadOnlyList<FailingReplication>?> GetFailingReplicationsAsync(
+        LiveCluster cluster,
+        string node,
+        CancellationToken cancellationToken
+    ) =>
+        reader.CheckAsync<IReadOnlyList<FailingReplication>>(
+            cluster,
+            ResourceRef.Node(node),
+            "replication",
+            1,
+            async client =>
+                [
+                    .. (await client.GetNodeReplicationAsync(node, CancellationToken.None))
+                        // A disabled job keeps the result of its last run.
+                        .Where(j => j.Disable is not true && (j.FailCount > 0 || !string.IsNullOrWhiteSpace(j.Error)))
+                        .Select(j => new FailingReplication(
+                            j.Id,
+                            j.Guest,
+                            j.Target,
+                            j.FailCount ?? 1,
+                            j.Error?.Trim()
+                        )),
+                ],
+            cancellationToken
+        );
+
+    /// <summary>Reads Ceph's health. A cluster without Ceph is reported as healthy, with the state "none".</summary>
+    public Task<ComponentHealth?> GetCephHealthAsync(LiveCluster cluster, CancellationToken cancellationToken) =>
+        reader.CheckAsync(
+            cluster,
+            ResourceRef.Cluster,
+            "Ceph health",
+            1,
+            async client =>
+                await ceph.FindAsync(cluster, client, CancellationToken.None)
+                    is { Status.Health: { Status: { } status } health }
+                    ? new ComponentHealth(
+                        string.Join(
+                            "; ",
+                            (health.Checks ?? new Dictionary<string, CephCheck>())
+                                .Where(c => c.Value.Muted is not true)
+                                .Select(c => c.Value.Summary?.Message ?? c.Key)
+                        ),
+                        status,
+                        status is not "HEALTH_OK"
+                    )
+                    : new ComponentHealth("", "none", false),
+            cancellationToken
+        );
+
+
+    /// <summary>The QDevice's state, or null if it could not be read.</summary>
+    public Task<QDeviceView?> GetQDeviceAsync(LiveCluster cluster, CancellationToken cancellationToken) =>
+        reader.CheckAsync(
+            cluster,
+            ResourceRef.Cluster,
+            "QDevice",
+            1,
+            async client => QDeviceView.From(await client.GetQDeviceAsync(CancellationToken.None)),
+            cancellationToken
+        );
+
+    /// <summary>The addresses at which nodes can be queried directly, starting with the address in use.</summary>
+    public IReadOnlyList<Uri> GetAddresses(LiveCluster cluster) => clients.Find(cluster)?.Client.GetAddresses() ?? [];
+
+    /// <summary>The QDevice's state on the node at an address, or null if it could not be read.</summary>
+    public Task<QDeviceView?> GetQDeviceAtAsync(
+        LiveCluster cluster,
+        Uri address,
+        CancellationToken cancellationToken
+    ) =>
+        reader.QueryAsync(
+            cluster,
+            $"QDevice at {address}",
+            2,
+            async client => QDeviceView.From(await client.GetQDeviceAtAsync(address, CancellationToken.None)),
+            cancellationToken
+        );
+
+    /// <summary>Lists exactly these nodes as not checked. The cause is usually the network layout, so it is no error.</summary>
+    public void SetUncheckedQDevices(LiveCluster cluster, IReadOnlyCollection<string> nodes)
+    {
+        const string check = "QDevice";
+        foreach (var node in cluster.Current.View.Nodes.Select(n => n.Name))
+        {
+            if (nodes.Contains(node))
+            {
+                uncheckedItems.Add(
+                    cluster,
+                    ResourceRef.Node(node),
+                    check,
+                    "The node does not answer at any known address. Add its address to the cluster's endpoints.",
+                    isError: false
+                );
+            }
+            else
+            {
+                uncheckedItems.Record(cluster, ResourceRef.Node(node), check, null);
+            }
+        }
+    }
+
+    public Task<IReadOnlyList<NodeCertificate>?> GetCertificatesAsync(
+        LiveCluster cluster,
+        string node,
+        CancellationToken cancellationToken
+    ) =>
+        reader.CheckAsync<IReadOnlyList<NodeCertificate>>(
+            cluster,
+            ResourceRef.Node(node),
+            "certificates",
+            1,
+            async client =>
+                [
+                    .. (await client.GetCertificatesAsync(node, CancellationToken.None))
+                        .Where(c => c.NotAfter is > 0 and <= TimestampLimits.MaxUnixSeconds)
+                        .Select(c => new NodeCertificate(
+                            c.FileName ?? "certificate",
+                            DateTimeOffset.FromUnixTimeSeconds(c.NotAfter!.Value),
+                            GetRenewalDays(c)
+                        )),
+                ],
+            cancellationToken
+        );
+
+
+
+    /// <summary>Returns the available package updates, as of the node's last package index refresh.</summary>
+    public async Task<IReadOnlyList<string>?> GetUpdatesAsync(
+        LiveCluster cluster,
+        string node,
+        CancellationToken cancellationToken
+    )
+    {
+        var result = await lookupService.RunInBackgroundAsync(
+            cluster,
+            () =>
+                lookupService.QueryAsync<IReadOnlyList<string>>(
+                    cluster,
+                    $"updates of {node}",
+                    CacheDuration,
+                    1,
+                    ReadAsync,
+                    cancellationToken
+                ),
+            cancellationToken
+        );
+        if (result.Error is { } failure)
+        {
+            // Never an error: only the next health check retries, so one failure would lower the health level until then.
+            uncheckedItems.Add(cluster, ResourceRef.Node(node), UpdatesCheck, failure.Detail, isError: false);
+        }
+        else
+        {
+            uncheckedItems.Record(cluster, ResourceRef.Node(node), UpdatesCheck, null);
+        }
+
+        return result.Value;
+
+        async Task<IReadOnlyList<string>> ReadAsync(ProxmoxClient client)
+        {
+            var updates = await client.GetUpdatesAsync(node, CancellationToken.None);
+            return [.. updates.Select(p => p.Package).Order(StringComparer.Ordinal)];
+        }
+    }
+
+    /// <summary>Returns the offset of a node's clock from this machine's clock.</summary>
+    public Task<ClockDrift?> GetClockDriftAsync(
+        LiveCluster cluster,
+        string node,
+        CancellationToken cancellationToken
+    ) =>
+        reader.QueryAsync(
+            cluster,
+            $"clock of {node}",
+            1,
+            async client => new ClockDrift(
+                DateTimeOffset.FromUnixTimeSeconds((await client.GetNodeTimeAsync(node, CancellationToken.None)).Time)
+                    - clock.GetUtcNow()
+            ),
+            cancellationToken
+        );
+
+    /// <summary>
+    /// Finds the disks on a storage whose guest does not exist. Also returns null if the token cannot see all guests,
+    /// because the disks of hidden guests would look orphaned.
+    /// </summary>
+    public async Task<IReadOnlyList<OrphanedDisk>?> FindOrphanedDisksAsync(
+        LiveCluster cluster,
+        StorageView storage,
+        CancellationToken cancellationToken
+    )
+    {
+        if (
+            storage.QueryNode is not { } node
+            || await reader.QueryAsync(
+                cluster,
+                "permissions",
+                1,
+                client => client.GetPermissionsAsync(CancellationToken.None),
+                cancellationToken
+            )
+                is not { } permissions
+        )
+        {
+            return null;
+        }
+
+        var target = storage.Ref;
+        if (!CanFindOrphanedDisks(permissions, storage.Name))
+        {
+            var missing = PermissionEvaluator.HasPrivilege(permissions, "/vms", "VM.Audit")
+                ? "VM.Config.Disk"
+                : "VM.Audit";
+            var denial = PermissionDenial.ForPrivileges(
+                lookupService.GetTokenId(cluster),
+                "/vms",
+                [missing],
+                isRead: true
+            );
+            uncheckedItems.Add(cluster, target, UncheckedItems.OrphanedDisks, denial.Message, isError: false);
+            return null;
+        }
+
+        uncheckedItems.Record(cluster, target, UncheckedItems.OrphanedDisks, null);
+        var volumes = await reader.QueryAsync(
+            cluster,
+            $"content {storage.Id}",
+            1,
+            client => client.GetStorageContentAsync(node, storage.Name, null, null, CancellationToken.None),
+            cancellationToken
+        );
+        return volumes is null
+            ? null
+            : SelectOrphanedDisks(
+                [.. volumes.Where(v => !cluster.TemporaryGuests.Contains(v.VmId ?? 0))],
+                cluster.Current
+            );
+    }
+
+    internal static List<OrphanedDisk> SelectOrphanedDisks(
+        IEnumerable<StorageVolume> volumes,
+        ClusterSnapshot snapshot
+    ) =>
+        [
+            .. volumes
+                .Where(v => v is { Content: "images" or "rootdir", VmId: > 0 } && snapshot.Guest(v.VmId.Value) is null)
+                .Select(v => new OrphanedDisk(v.VolId, v.VmId!.Value, v.Size ?? 0)),
+        ];
+
+    /// <summary>Reads the configuration of the cluster, its nodes and its guests for the audit.</summary>
+    public Task<AuditFacts> GetAuditFactsAsync(LiveCluster cluster, CancellationToken cancellationToken) =>
+        new AuditReader(cluster, lookupService, pacing).ReadAsync(clock.GetUtcNow(), cancellationToken);
+
+    /// <summary>Without these privileges, Proxmox omits guests or disks from its lists and reports no error.</summary>
+    internal static bool CanFindOrphanedDisks(
+        IReadOnlyDictionary<string, IReadOnlyDictionary<string, bool>> permissions,
+        string storage
+    ) =>
+        PermissionEvaluator.HasPrivilege(permissions, "/vms", "VM.Audit")
+        && (
+            PermissionEvaluator.HasPrivilege(permissions, "/vms", "VM.Config.Disk")
+            || PermissionEvaluator.HasPrivilege(permissions, $"/storage/{storage}", "Datastore.Allocate")
+        );
+
+    /// <summary>Returns a guest's snapshots, oldest first.</summary>
+    public Task<IReadOnlyList<ExistingSnapshot>?> GetSnapshotsAsync(
+        LiveCluster cluster,
+        GuestView guest,
+        CancellationToken cancellationToken
+    ) =>
+        reader.QueryAsync<IReadOnlyList<ExistingSnapshot>>(
+            cluster,
+            $"snapshots {guest.Vmid}",
+            1,
+            async client =>
+                [
+                    .. (
+                        await client.GetSnapshotsAsync(
+                            guest.Node,
+                            LookupService.GetApiGuestType(guest),
+                            guest.Vmid,
+                            CancellationToken.None
+                        )
+                    )
+                        .Where(s => s is { SnapTime: > 0 and <= TimestampLimits.MaxUnixSeconds } && s.Name != "current")
+                        .Select(s => new ExistingSnapshot(
+                            s.Name,
+                            DateTimeOffset.FromUnixTimeSeconds(s.SnapTime!.Value)
+                        ))
+                        .OrderBy(s => s.At),
+                ],
+            cancellationToken
+        );
+
+
+
+
+    /// <summary>Proxmox's daily update job renews certificates from the cluster's own CA, and those ordered by ACME.</summary>
+    private static int? GetRenewalDays(CertificateInfo certificate) =>
+        certificate switch
+        {
+            { FileName: "pve-ssl.pem", Issuer: { } issuer }
+                when issuer.Contains("PVE Cluster Manager CA", StringComparison.Ordinal) => 14,
+            { FileName: "pveproxy-ssl.pem", Issuer: { } issuer }
+                when issuer.Contains("Let's Encrypt", StringComparison.Ordinal) => 30,
+            _ => null,
+        };
+
+}
+

@@ -1,0 +1,31 @@
+using Jarvis.Server.Clusters.State;
+using Jarvis.Server.Monitoring.Alerts;
+using Jarvis.Server.Monitoring.Detection;
+
+namespace Jarvis.Server.Monitoring.Checks;
+
+/// <summary>
+/// A check that needs its own API calls. The monitor finds every implementation and creates one instance per cluster,
+/// with its constructor's arguments from dependency injection. Declare its alerts with <see cref="AlertKindAttribute"/>.
+/// </summary>
+internal interface IAlertCheck
+{
+    /// <summary>The time between runs. Below 30 minutes it is rounded to 5 minutes, and otherwise to 30.</summary>
+    TimeSpan Interval { get; }
+
+    /// <summary>Whether the check uses what other checks have read, and therefore also runs after them each time.</summary>
+    bool FollowsOtherChecks => false;
+
+    /// <summary>
+    /// Returns all current problems of the check's kinds; its other alerts are cleared. Returns null if the cluster could
+    /// not be read, which keeps the previous result.
+    /// </summary>
+    Task<IReadOnlyList<AlertCondition>?> EvaluateAsync(AlertCheckContext context, CancellationToken cancellationToken);
+}
+
+/// <summary>The inputs of one run of an <see cref="IAlertCheck"/>.</summary>
+/// <param name="Cluster">The cluster to check.</param>
+/// <param name="Settings">The thresholds.</param>
+/// <param name="Previous">The check's last result. After a start of the server, these are its active alerts.</param>
+/// <param name="PauseAsync">Call it between API calls, to leave the call budget to polling.</param>
+internal sealed record AlertCheckContext(LiveCluster Cluster, MonitorSettings Settings, IReadOnlyList<AlertCondition> Previous, Func<CancellationToken, Task> PauseAsync);

@@ -1,0 +1,36 @@
+using Jarvis.Server.Clusters.Queries.Hardware;
+using Jarvis.Server.Clusters.State;
+using Jarvis.Server.Monitoring.Alerts;
+using Jarvis.Server.Monitoring.Detection;
+
+namespace Jarvis.Server.Monitoring.Checks;
+
+/// <summary>Reports the failed systemd services of nodes.</summary>
+[AlertKind(AlertKinds.ServiceFailed, "has a failed service")]
+internal sealed class NodeServiceCheck(HealthDataReader healthData, TimeProvider time) : NodeAlertCheck(time)
+{
+    public override TimeSpan Interval => PeriodicChecks.RoutineInterval;
+
+    protected override async Task<IReadOnlyList<AlertCondition>?> EvaluateNodeAsync(AlertCheckContext context, string node, CancellationToken cancellationToken) =>
+ await healthData.GetServicesAsync(context.Cluster, node, cancellationToken) is { } services ? CreateConditions(node, services) : null;
+
+    private static List<AlertCondition> CreateConditions(string node, IReadOnlyList<ComponentHealth> services)
+    {
+        var failed = services.Where(s => s.Bad).Select(s => s.What).ToList();
+        return failed.Count == 0
+            ? []
+            :
+            [
+                new(
+                    AlertKinds.ServiceFailed,
+                    ResourceRef.Node(node),
+                    node,
+                    node,
+                    AlertSeverity.Warning,
+                    $"{string.Join(", ", failed)} failed on {node}.",
+                    [.. failed.Select(f => new Evidence(f, "failed", "active"))]
+                ),
+            ];
+    }
+
+}

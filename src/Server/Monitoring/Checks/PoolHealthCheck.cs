@@ -1,0 +1,31 @@
+using Jarvis.Server.Clusters.Queries.Hardware;
+using Jarvis.Server.Clusters.State;
+using Jarvis.Server.Monitoring.Alerts;
+using Jarvis.Server.Monitoring.Detection;
+
+namespace Jarvis.Server.Monitoring.Checks;
+
+/// <summary>Reports unhealthy ZFS pools, and Ceph's health.</summary>
+[AlertKind(AlertKinds.PoolHealth, "has an unhealthy storage pool")]
+internal sealed class PoolHealthCheck(HealthDataReader healthData, TimeProvider time) : NodeAlertCheck(time)
+{
+    public override TimeSpan Interval => PeriodicChecks.RoutineInterval;
+
+    public override async Task<IReadOnlyList<AlertCondition>?> EvaluateAsync(AlertCheckContext context, CancellationToken cancellationToken)
+    {
+        var conditions = await base.EvaluateAsync(context, cancellationToken) ?? context.Previous;
+        if (await healthData.GetCephHealthAsync(context.Cluster, cancellationToken) is not { } ceph)
+        {
+            return conditions;
+        }
+
+        var pools = conditions.Where(condition => condition.Node is not null);
+        return ceph.Bad ? [.. pools, CreateCephCondition(context.Cluster, ceph)] : [.. pools];
+    }
+
+    protected override async Task<IReadOnlyList<AlertCondition>?> EvaluateNodeAsync(AlertCheckContext context, string node, CancellationToken cancellationToken) =>
+ await healthData.GetZfsPoolsAsync(context.Cluster, node, cancellationToken) is { } pools ? ComponentConditions.Create(AlertKinds.PoolHealth, node, "ZFS pool", pools, context.Previous) : null;
+
+    private static AlertCondition CreateCephCondition(LiveCluster cluster, ComponentHealth ceph) =>
+        new(AlertKinds.PoolHealth, ResourceRef.Cluster, null, cluster.Entry.Name, ceph.State is "HEALTH_ERR" ? AlertSeverity.Critical : AlertSeverity.Warning, $"Ceph is unhealthy: {ceph.What}", [new("health", ceph.State, "HEALTH_OK")]);
+}

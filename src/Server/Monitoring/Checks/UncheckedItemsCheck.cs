@@ -1,0 +1,34 @@
+using Jarvis.Server.Clusters.Queries.Checks;
+using Jarvis.Server.Clusters.State;
+using Jarvis.Server.Monitoring.Alerts;
+using Jarvis.Server.Monitoring.Detection;
+
+namespace Jarvis.Server.Monitoring.Checks;
+
+/// <summary>Raises one warning for each target with a check that keeps failing.</summary>
+[AlertKind(AlertKinds.CheckFailed, "could not be checked completely")]
+internal sealed class UncheckedItemsCheck(UncheckedItems uncheckedItems) : IAlertCheck
+{
+    private static readonly TimeSpan MinFailureTime = TimeSpan.FromMinutes(9);
+
+    public TimeSpan Interval => PeriodicChecks.RoutineInterval;
+
+    public bool FollowsOtherChecks => true;
+
+    public Task<IReadOnlyList<AlertCondition>?> EvaluateAsync(AlertCheckContext context, CancellationToken cancellationToken)
+    {
+        var alerted = context.Previous.Select(condition => condition.Target).ToHashSet();
+        var conditions = uncheckedItems
+            .List(context.Cluster)
+            .Where(item => item.IsError && (item.LastAttempt - item.Since >= MinFailureTime || alerted.Contains(item.Target)))
+            .GroupBy(item => ResourceRef.Parse(item.Target))
+            .Select(items => CreateCondition(context.Cluster, items));
+        return Task.FromResult<IReadOnlyList<AlertCondition>?>([.. conditions]);
+    }
+
+    private static AlertCondition CreateCondition(LiveCluster cluster, IGrouping<ResourceRef, UncheckedItem> items)
+    {
+        var name = items.Key.Id ?? cluster.Entry.Name;
+        return new(AlertKinds.CheckFailed, items.Key, items.Key.NodeName, name, AlertSeverity.Warning, $"Cannot check {string.Join(", ", items.Select(item => item.Check))} on {name}.", [.. items.Select(item => new Evidence(item.Check, item.Reason, At: item.Since))]);
+    }
+}

@@ -1,0 +1,86 @@
+using System.Text.Json;
+using System.Text.Json.Serialization;
+using Jarvis.Server.Events;
+using Jarvis.Server.Monitoring.Alerts;
+using Jarvis.Server.Notifications;
+using Jarvis.Server.Notifications.Routing;
+using Jarvis.Server.Platform.Http;
+
+namespace Jarvis.Server.Monitoring.Incidents;
+
+/// <summary>Incident events carry the whole incident, of which only the needed fields are parsed.</summary>
+internal sealed class IncidentNotifier() : EventNotifier("incident")
+{
+    public override Notification? Create(EventRow row) =>
+row.Event.Data?.Deserialize(MonitoringJson.Default.IncidentEventData) is { } incident ? Create(row, incident) : null;
+
+    private static Notification Create(EventRow row, IncidentEventData incident) =>
+        CreateBasic(
+            row,
+            incident.Alerts is [var first, ..] ? first : incident.Id,
+            NotificationKind.Problem,
+            DashboardLinks.Incident(incident.Id)
+        ) with
+        {
+            Severity = AlertNotifier.ParseSeverity(incident.Severity),
+            Title = incident.Summary,
+            Incident = true,
+            Text = JoinLines([
+                // The summary of the proposing event already states the proposal. Later events replace that text.
+                row.Event.Type
+                    is "incident.proposed"
+                    ? ""
+                    : DescribeProposal(incident),
+                DescribeStep(row.Event, incident),
+                incident.LikelyCause is { } cause ? $"Likely cause: {cause}" : "",
+                incident.Guess is { } hypothesis ? $"Possible cause (suggested by a model): {hypothesis}" : "",
+                .. AlertNotifier.FormatEvidence(incident.Evidence),
+            ]),
+            Over = row.Event.Type is "incident.resolved",
+            Urgent = row.Event.Type is "incident.proposed" or "incident.escalated",
+            Mending = incident.State?.ToLowerInvariant() is "acting" or "verifying",
+            AwaitsApproval = incident.IsProposed,
+            Known = incident.AcknowledgedBy is not null,
+            SilencedUntil = incident.SilencedUntil,
+        };
+
+    private static string DescribeStep(NewEvent step, IncidentEventData incident)
+    {
+        // The cause has its own line, and the updated message must still say why no fix is running.
+        if (step.Type is "incident.investigated")
+        {
+            return incident.IsProposed ? "" : incident.Blocked ?? "";
+        }
+
+        return step.Summary == incident.Summary ? "" : step.Summary;
+    }
+
+    private static string DescribeProposal(IncidentEventData incident) =>
+        incident is { IsProposed: true, Proposal: { } proposal }
+            ? $"Proposed fix, awaiting approval: {proposal.InWords.TrimEnd('.')}. {incident.Blocked}".TrimEnd()
+            : "";
+}
+
+/// <summary>The fields of an incident event that notifications use.</summary>
+internal sealed record IncidentEventData
+{
+    public required string Id { get; init; }
+    public string? State { get; init; }
+    public required string Severity { get; init; }
+    public required string Summary { get; init; }
+    public IReadOnlyList<string>? Alerts { get; init; }
+    public string? AcknowledgedBy { get; init; }
+    public DateTimeOffset? SilencedUntil { get; init; }
+    public IReadOnlyList<EvidenceEventData>? Evidence { get; init; }
+    public string? LikelyCause { get; init; }
+    public string? Guess { get; init; }
+    public ProposalEventData? Proposal { get; init; }
+
+    /// <summary>While a fix is proposed, the reason why it needs approval.</summary>
+    public string? Blocked { get; init; }
+
+    [JsonIgnore]
+    public bool IsProposed => string.Equals(State, "proposed", StringComparison.OrdinalIgnoreCase);
+}
+
+internal sealed record ProposalEventData(string InWords);

@@ -1,0 +1,223 @@
+using System.ComponentModel;
+using System.ComponentModel.DataAnnotations;
+using Jarvis.Safety;
+using Jarvis.Server.Clusters.Actions;
+using Jarvis.Server.Events;
+using Jarvis.Server.Monitoring.Alerts;
+using Jarvis.Server.Platform.Formatting;
+using Jarvis.Server.Platform.Tools;
+
+namespace Jarvis.Server.Monitoring.Incidents;
+
+/// <summary>Tools that list alerts and incidents, acknowledge incidents and silence alerts.</summary>
+internal sealed class IncidentTools(
+    AlertStore alerts,
+    IncidentStore incidents,
+    TargetResolver resolver,
+    TimeProvider time
+)
+{
+    [
+        Tool(Tier.Green, Outside = true, Scope = ScopeAccess.AnyScope),
+        Description(
+            "Active alerts (what is wrong now), most severe first, with the values that triggered them "
+                + "and who acknowledged them."
+        )
+    ]
+    public Rows<AlertRow> GetAlerts(ClusterKey? cluster = null)
+    {
+        if (cluster is { } key)
+        {
+            resolver.GetClusters(key);
+        }
+
+        if (alerts.Error is { } error)
+        {
+            throw new ReadFailedException($"Alerts are unavailable: {error}");
+        }
+
+        var rows = alerts
+            .Active.Where(a => cluster is null || a.Cluster == cluster.Value.Value)
+            .OrderByDescending(a => a.Severity)
+            .ThenByDescending(a => a.RaisedAt)
+            .ToList();
+        return new(
+            [
+                .. rows.Take(FanOutQuery.MaxRows)
+                    .Select(a => new AlertRow(
+                        a.Id,
+                        a.Cluster,
+                        a.Kind,
+                        a.Target,
+                        a.Name,
+                        a.Severity,
+                        a.Summary,
+                        a.RaisedAt,
+                        a.AcknowledgedBy,
+                        a.SilencedUntil,
+                        a.Cause,
+                        [.. a.Why.Select(w => EvidenceText.Format(w.What, w.Seen, w.Limit))]
+                    )),
+            ],
+            Math.Max(0, rows.Count - FanOutQuery.MaxRows),
+            []
+        );
+    }
+
+    [
+        Tool(Tier.Green, Outside = true, Scope = ScopeAccess.AnyScope),
+        Description(
+            "Incidents, newest first, with evidence, attempts and outcome. "
+                + "Also lists the fixes awaiting approval: state proposed."
+        )
+    ]
+    public async Task<Rows<IncidentRow>> GetIncidentsAsync(
+        bool openOnly = true,
+        [Range(1, 100)] int limit = 20,
+        ClusterKey? cluster = null,
+        CancellationToken cancellationToken = default
+    )
+    {
+        if (cluster is { } key)
+        {
+            resolver.GetClusters(key);
+        }
+
+        var page = await incidents.Entries.ListAsync(
+            cluster?.Value,
+            openOnly ? true : null,
+            null,
+            limit,
+            cancellationToken
+        );
+        var openCount = incidents.Open.Count(i => cluster is null || i.Cluster == cluster.Value.Value);
+        return new(
+            [
+                .. page.Select(i => new IncidentRow(
+                    i.Id,
+                    i.Cluster,
+                    i.Kind,
+                    i.Target,
+                    i.Name,
+                    i.State,
+                    i.Severity,
+                    i.Summary,
+                    i.OpenedAt,
+                    i.ResolvedAt,
+                    i.AcknowledgedBy,
+                    [.. i.Evidence.Select(e => $"{e.What}: {e.Seen}")],
+                    [.. i.Attempts.Select(a => $"{a.At:u} {a.Runbook}: {a.Outcome ?? "running"}")],
+                    i.State is IncidentState.Proposed ? i.Proposal?.InWords : null,
+                    i.Blocked,
+                    i.Guess
+                )),
+            ],
+            openOnly ? Math.Max(0, openCount - page.Count) : 0,
+            []
+        );
+    }
+
+    [
+        Tool(Tier.Yellow, Outside = false, Scope = ScopeAccess.AnyScope, Plan = nameof(PlanAcknowledgeIncident)),
+        ClusterWide,
+        Description("Acknowledges an incident for the user, which stops its reminders.")
+    ]
+    public async Task<AcknowledgeResult> AcknowledgeIncidentAsync(
+        [Length(1, 64), Description("from get_incidents")] string id,
+        ToolRun run,
+        CancellationToken cancellationToken = default
+    ) =>
+        await IncidentActions.AcknowledgeAsync(
+            id,
+            run.Caller.Person ?? run.Caller.Actor,
+            incidents,
+            alerts,
+            cancellationToken
+        )
+            is { } updated
+            ? new(updated.Id, updated.Name, updated.AcknowledgedBy!)
+            : throw new ReadFailedException($"No open incident has the ID {id}.");
+
+    [
+        Tool(Tier.Yellow, Outside = false, Scope = ScopeAccess.AnyScope, Plan = nameof(PlanSilenceAlert)),
+        ClusterWide,
+        Description("Silences an alert's notifications for a while.")
+    ]
+    public async Task<SilenceResult> SilenceAlertAsync(
+        [Length(1, 64), Description("alert ID from get_alerts")] string id,
+        [Range(1, 43_200)] int minutes,
+        ToolRun run,
+        CancellationToken cancellationToken = default
+    )
+    {
+        var until = time.GetUtcNow().AddMinutes(minutes);
+        return
+            await IncidentActions.SilenceAlertAsync(
+                id,
+                until,
+                run.Caller.Person ?? run.Caller.Actor,
+                incidents,
+                alerts,
+                cancellationToken
+            )
+                is { } updated
+            ? new(updated.Id, updated.Name, until)
+            : throw new ReadFailedException($"No active alert has the ID {id}.");
+    }
+
+    private Plan PlanAcknowledgeIncident(string id) =>
+        incidents.Open.FirstOrDefault(i => i.Id == id) is { } incident
+            ? new() { Summary = $"Acknowledge the incident for {incident.Name} and stop its reminders." }
+            : throw new WrongStateException($"No open incident has the ID {id}.");
+
+    private Plan PlanSilenceAlert(string id, int minutes) =>
+        alerts.Active.FirstOrDefault(a => a.Id == id) is { } alert
+            ? new()
+            {
+                Summary = $"Silence the alert “{alert.Summary}” for {Plural.Format(minutes, "minute")}.",
+                Undo = "end the silence on the Alerts page",
+            }
+            : throw new WrongStateException($"No active alert has the ID {id}.");
+}
+
+/// <summary>An active alert. <c>Cause</c> is the alert that caused it. <c>Why</c> is the evidence.</summary>
+public sealed record AlertRow(
+    string Id,
+    string Cluster,
+    string Kind,
+    string Target,
+    string Name,
+    AlertSeverity Severity,
+    string Summary,
+    DateTimeOffset RaisedAt,
+    string? AcknowledgedBy,
+    DateTimeOffset? SilencedUntil,
+    string? Cause,
+    IReadOnlyList<string> Why
+);
+
+/// <summary>
+/// An incident. <c>Proposal</c> is the fix that awaits approval. <c>ModelGuess</c> is a model's unverified hypothesis.
+/// </summary>
+public sealed record IncidentRow(
+    string Id,
+    string Cluster,
+    string Kind,
+    string Target,
+    string Name,
+    IncidentState State,
+    AlertSeverity Severity,
+    string Summary,
+    DateTimeOffset OpenedAt,
+    DateTimeOffset? ResolvedAt,
+    string? AcknowledgedBy,
+    IReadOnlyList<string> Evidence,
+    IReadOnlyList<string> Tried,
+    string? Proposal,
+    string? Blocked,
+    string? ModelGuess
+);
+
+public sealed record AcknowledgeResult(string Id, string Name, string By);
+
+public sealed record SilenceResult(string Id, string Name, DateTimeOffset Until);

@@ -1,0 +1,54 @@
+using System.ComponentModel;
+using Jarvis.Safety;
+using Jarvis.Server.Clusters.Actions;
+using Jarvis.Server.Platform.Tools;
+
+namespace Jarvis.Server.Monitoring.ServiceChecks;
+
+public sealed record ServiceCheckRow(
+    string Cluster,
+    int Vmid,
+    string? Guest,
+    string Name,
+    ServiceCheckKind Kind,
+    ServiceCheckStatus Status,
+    string Message,
+    DateTimeOffset? CheckedAt,
+    DateTimeOffset? CertificateExpiresAt
+);
+
+/// <summary>Reads service checks. No tool creates or changes a check, or returns its address.</summary>
+internal sealed class ServiceCheckTools(ServiceCheckReader reader, TargetResolver resolver)
+{
+    [Tool(Tier.Green, Outside = false, Scope = ScopeAccess.AnyScope)]
+    [Description(
+        "Latest results of the service checks of guests (HTTP, TCP, DNS, ping, systemd, Docker), failing first."
+    )]
+    public async Task<Rows<ServiceCheckRow>> GetServiceChecksAsync(
+        [Target(Kind.Guest, Effect = Effect.Reads)] GuestRef? guest = null,
+        ClusterKey? cluster = null,
+        CancellationToken cancellationToken = default
+    )
+    {
+        var checks = await reader.ListAsync(
+            resolver.GetClusters(cluster),
+            guest?.Id.Value,
+            includeSettings: false,
+            cancellationToken
+        );
+        var rows = checks
+            .Take(FanOutQuery.MaxRows)
+            .Select(c => new ServiceCheckRow(
+                c.Cluster,
+                c.Vmid,
+                c.GuestName,
+                c.Name,
+                c.Kind,
+                c.Status,
+                c.Message,
+                c.CheckedAt,
+                c.CertificateExpiresAt
+            ));
+        return new([.. rows], Math.Max(0, checks.Count - FanOutQuery.MaxRows), []);
+    }
+}

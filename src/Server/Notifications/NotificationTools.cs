@@ -1,0 +1,55 @@
+using System.ComponentModel;
+using System.ComponentModel.DataAnnotations;
+using Jarvis.Safety;
+using Jarvis.Server.Notifications.Outbox;
+using Jarvis.Server.Platform.Tools;
+
+namespace Jarvis.Server.Notifications;
+
+/// <summary>
+/// The tool that sends a message through the configured notification channels. A caller cannot choose any other
+/// recipient.
+/// </summary>
+internal sealed class NotificationTools(MessagePublisher sender)
+{
+    [Tool(Tier.Yellow, Outside = false, Sends = true, Plan = nameof(PlanNotify)), ClusterWide]
+    [Description(
+        "Sends a short message through all configured notification channels (email, chat, phone), or "
+            + "a named one. Returns which accepted it; the others are retried for a day."
+    )]
+    public async Task<Rows<NotifyResultRow>> NotifyAsync(
+        [Length(1, 200)] string text,
+        ToolRun run,
+        [Length(1, 40)] string? channel = null,
+        CancellationToken cancellationToken = default
+    )
+    {
+        var channels = await sender.GetChannelNamesAsync(cancellationToken);
+        if (channels.Count == 0)
+        {
+            throw new ReadFailedException(
+                "No notification channel is set up. An administrator can add one under Settings → Notifications."
+            );
+        }
+
+        if (channel is not null && !channels.Contains(channel, StringComparer.OrdinalIgnoreCase))
+        {
+            throw new ReadFailedException(
+                $"There is no channel {PlainText.Shown(channel, 40)}. Available: {string.Join(", ", channels)}."
+            );
+        }
+
+        var deliveries = await sender.PublishAsync(
+            text,
+            run.Caller.Person ?? run.Caller.Actor,
+            channel,
+            cancellationToken
+        );
+        return new([.. deliveries.Select(p => new NotifyResultRow(p.Channel, p.State is DeliveryState.Sent))], 0, []);
+    }
+
+    private static Plan PlanNotify(string text, string? channel) =>
+        new() { Summary = $"Send a notification {(channel is null ? "to all channels" : $"to {channel}")}: {text}" };
+}
+
+public sealed record NotifyResultRow(string Channel, bool Taken);

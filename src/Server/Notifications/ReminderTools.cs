@@ -1,0 +1,59 @@
+using System.ComponentModel;
+using System.ComponentModel.DataAnnotations;
+using Jarvis.Safety;
+using Jarvis.Server.Platform.Tools;
+
+namespace Jarvis.Server.Notifications;
+
+/// <summary>
+/// Tools that schedule reminders, which are sent to the notification channels and shown in the activity feed.
+/// </summary>
+internal sealed class ReminderTools(ReminderStore reminderStore, TimeProvider time)
+{
+    [
+        Tool(Tier.Yellow, Outside = false, Sends = true, Plan = nameof(PlanSetReminder)),
+        ClusterWide,
+        Description("Schedules a short reminder, sent to the notification channels and shown in the feed.")
+    ]
+    public async Task<Reminder> SetReminderAsync(
+        [Length(1, 200)] string text,
+        Moment at,
+        ToolRun run,
+        CancellationToken cancellationToken = default
+    ) =>
+        await reminderStore.AddAsync(text, at.At, run.Caller.Person ?? run.Caller.Actor, cancellationToken)
+        ?? throw new WrongStateException(
+            $"The limit of {ReminderStore.MaxReminders} reminders has been reached. Cancel some first."
+        );
+
+    [Tool(Tier.Green, Outside = false), Description("Lists pending reminders, soonest first.")]
+    public async Task<Rows<Reminder>> ListRemindersAsync(CancellationToken cancellationToken = default) =>
+        new(await reminderStore.ListAsync(cancellationToken), 0, []);
+
+    [
+        Tool(Tier.Yellow, Outside = false, Plan = nameof(PlanCancelReminderAsync)),
+        ClusterWide,
+        Description("Cancels a reminder.")
+    ]
+    public async Task<Reminder> CancelReminderAsync(
+        [Description("from list_reminders")] long id,
+        CancellationToken cancellationToken = default
+    )
+    {
+        var reminder = await FindAsync(id, cancellationToken);
+        await reminderStore.RemoveAsync(id, cancellationToken);
+        return reminder;
+    }
+
+    private Plan PlanSetReminder(string text, Moment at) =>
+        at.At > time.GetUtcNow()
+            ? new() { Summary = $"Set a reminder for {at}: {text}", Undo = "cancel the reminder" }
+            : throw new WrongStateException($"{at} is in the past. The current time is {time.GetUtcNow():u}.");
+
+    private async Task<Plan> PlanCancelReminderAsync(long id, CancellationToken cancellationToken) =>
+        new() { Summary = $"Cancel the reminder “{(await FindAsync(id, cancellationToken)).Text}”." };
+
+    private async Task<Reminder> FindAsync(long id, CancellationToken cancellationToken) =>
+        (await reminderStore.ListAsync(cancellationToken)).FirstOrDefault(r => r.Id == id)
+        ?? throw new WrongStateException($"There is no reminder {id}. Use list_reminders to see the pending ones.");
+}

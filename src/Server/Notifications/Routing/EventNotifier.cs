@@ -1,0 +1,37 @@
+using Jarvis.Server.Events;
+
+namespace Jarvis.Server.Notifications.Routing;
+
+/// <summary>Creates the notifications of one family of events. Subclasses are found by type, and have no state.</summary>
+/// <param name="family">The part of the event types before the first dot.</param>
+internal abstract class EventNotifier(string family)
+{
+    public string Family => family;
+
+    /// <summary>Returns null if the event needs no notification.</summary>
+    public abstract Notification? Create(EventRow row);
+
+    protected static Notification CreateBasic(EventRow row, string thread, NotificationKind kind, string path) =>
+        new()
+        {
+            Thread = thread,
+            Kind = kind,
+            Severity = row.Event.Severity,
+            Title = row.Event.Summary,
+            Path = path,
+            Cluster = row.Event.Cluster,
+            Target = row.Event.Target,
+            At = row.At,
+            // A one-time event needs no reminder.
+            Known = kind is not NotificationKind.Approval,
+        };
+
+    /// <summary>Creates a notification in a thread of its own.</summary>
+    protected static Notification CreateSingle(EventRow row, NotificationKind kind, string path) => CreateBasic(row, $"event {row.Id}", kind, path);
+
+    /// <summary>Reports a one-time problem. Returns null for an event that is only informational.</summary>
+    protected static Notification? CreateIfProblem(EventRow row, string path) =>
+        row.Event.Severity >= Severity.Warning ? CreateSingle(row, NotificationKind.Problem, path) : null;
+
+    protected static string JoinLines(IEnumerable<string> lines) => string.Join('\n', lines.Where(l => l.Length > 0));
+}

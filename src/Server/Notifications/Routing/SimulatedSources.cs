@@ -1,0 +1,27 @@
+using Jarvis.Server.Clusters.State;
+using Jarvis.Server.Demo;
+using Jarvis.Server.Events;
+
+namespace Jarvis.Server.Notifications.Routing;
+
+/// <summary>A feature outside the clusters that can be simulated on its own, such as the cameras.</summary>
+internal interface ISimulatedSource
+{
+    /// <summary>Whether the event is from this feature, and is simulated.</summary>
+    bool IsSimulated(NewEvent source);
+}
+
+/// <summary>Identifies the events of the demo.</summary>
+internal sealed class SimulatedSources(LiveClusters clusters, IEnumerable<ISimulatedSource> sources)
+{
+    public bool IsSimulated(NewEvent source)
+    {
+        // The demo's alerts are cleared after its cluster was removed.
+        var isDemoCluster = source.Cluster is { } key && (clusters.Find(key)?.Entry.IsDemo ?? key == DemoSimulator.Key);
+        return isDemoCluster || sources.Any(feature => feature.IsSimulated(source));
+    }
+
+    /// <summary>Whether an event without a cluster is about a feature, by its target or else by its type.</summary>
+    public static bool IsAbout(NewEvent source, string family) =>
+        source.Cluster is null && (source.Target?.Split('/')[0] ?? source.Type.Split('.')[0]) == family;
+}

@@ -1,0 +1,79 @@
+using Jarvis.Server.Clusters.Queries.Checks;
+using Jarvis.Server.Clusters.Queries.Hardware;
+using Jarvis.Server.Clusters.State;
+using Jarvis.Server.Events;
+using Jarvis.Server.Monitoring.Alerts;
+using Jarvis.Server.Monitoring.Checks;
+using Jarvis.Server.Monitoring.Detection;
+
+namespace Jarvis.Server.Operations.Nodes;
+
+/// <summary>Reports Ceph's noout flag if Jarvis set it for a node reboot and did not clear it.</summary>
+[AlertKind(Kind, "still has Ceph's noout flag set")]
+internal sealed class CephNooutCheck(CephNooutLog nooutLog, CephLocator ceph, BackgroundReader reader) : IAlertCheck
+{
+    public const string Kind = "ceph-noout";
+
+    public TimeSpan Interval => PeriodicChecks.RoutineInterval;
+
+    public async Task<IReadOnlyList<AlertCondition>?> EvaluateAsync(AlertCheckContext context, CancellationToken cancellationToken) =>
+ await FindAbandonedNooutAsync(context.Cluster, cancellationToken) is { } flags ? [.. flags.Select(flag => CreateCondition(context.Cluster, flag))] : null;
+
+    /// <summary>The noout flag that an interrupted node reboot left set, if any. Null if it could not be checked.</summary>
+    private async Task<IReadOnlyList<NooutRecord>?> FindAbandonedNooutAsync(
+        LiveCluster cluster,
+        CancellationToken cancellationToken
+    )
+    {
+        NooutRecord? record;
+        try
+        {
+            record = await nooutLog.FindAbandonedAsync(cluster, cancellationToken);
+        }
+        catch (EventLogUnavailableException)
+        {
+            return null;
+        }
+
+        if (record is null)
+        {
+            return [];
+        }
+
+        return await reader.CheckAsync<IReadOnlyList<NooutRecord>>(
+            cluster,
+            ResourceRef.Cluster,
+            "Ceph flags",
+            2,
+            async client =>
+            {
+                if (await ceph.FindAsync(cluster, client, CancellationToken.None) is { } located)
+                {
+                    var osds = await client.GetCephOsdsNowAsync(located.Node ?? record.Node, CancellationToken.None);
+                    if (osds.Flags?.Split(',').Contains("noout") is true)
+                    {
+                        return [record];
+                    }
+
+                    await nooutLog.CloseAsync(cluster, record.Node, record.RunId);
+                }
+
+                return [];
+            },
+            cancellationToken
+        );
+    }
+
+    /// <summary>The reboot's approval ended with its run, and an administrator may rely on the flag by now, so a user clears it.</summary>
+    private static AlertCondition CreateCondition(LiveCluster cluster, NooutRecord flag) =>
+        new(
+            Kind,
+            ResourceRef.Cluster,
+            null,
+            cluster.Entry.Name,
+            AlertSeverity.Warning,
+            $"Jarvis set Ceph's noout flag to reboot {flag.Node} and could not clear it. "
+                + $"Once the OSDs of {flag.Node} are up, run this on a node: ceph osd unset noout",
+            [new("noout", "set", "not set", flag.SetAt)]
+        );
+}

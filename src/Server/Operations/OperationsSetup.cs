@@ -1,0 +1,28 @@
+using Jarvis.Safety;
+using Jarvis.Server.Operations.Migration;
+using Jarvis.Server.Operations.Nodes;
+using Jarvis.Server.Operations.Packages;
+using Jarvis.Server.Operations.Pickers;
+using Jarvis.Server.Operations.Provisioning;
+using Jarvis.Server.Operations.Snapshots;
+using Jarvis.Server.Platform.Persistence;
+
+namespace Jarvis.Server.Operations;
+
+/// <summary>Registers the services that the tools for guests and nodes share.</summary>
+internal static class OperationsSetup
+{
+    public static IHostApplicationBuilder AddOperations(this IHostApplicationBuilder builder)
+    {
+        builder.Services.AddSingleton<GuestMigrator>();
+        builder.Services.AddSingleton<NewGuestFinisher>().AddSingleton<DownloadUrlChecker>();
+        builder.Services.AddSingleton<ProvisioningChoicesReader>();
+        builder.Services.AddSingleton<CephRebootGuard>().AddSingleton<QDeviceRebootGuard>();
+        builder.Services.AddSingleton<PackageUpgrader>().AddSingleton<CephNooutLog>();
+        builder.Services.AddSingleton<SafetySnapshotService>().AddSingleton<ManagedSnapshotStore>().AddClusterTable<ManagedSnapshotEntity>(description: null);
+        builder.Services.AddSingleton<IReadOnlyList<WakeOptions>>(s =>
+            s.GetRequiredService<IConfiguration>().GetSection(WakeOptions.Section[..^2]).Get<List<WakeOptions>>() ?? []
+        );
+        return builder;
+    }
+}

@@ -1,4 +1,0 @@
-namespace Jarvis.Server.Operations;
-
-/// <summary>The requested data could not be read. Callers must not treat this as an empty result.</summary>
-internal sealed class ReadFailedException(string reason) : Exception(reason);

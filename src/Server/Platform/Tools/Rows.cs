@@ -1,0 +1,10 @@
+namespace Jarvis.Server.Platform.Tools;
+
+/// <summary>
+/// A list result: the rows, the number of omitted rows, and the sources that could not be read. Nothing may be
+/// concluded about an unread source.
+/// </summary>
+public sealed record Rows<T>(IReadOnlyList<T> Items, int NotShown, IReadOnlyList<UnreadSource> Unread);
+
+/// <summary>A node, storage or cluster (<c>What</c>) that could not be read, and the error (<c>Why</c>).</summary>
+public sealed record UnreadSource(string What, string Why);

@@ -1,0 +1,92 @@
+using System.ComponentModel;
+using System.ComponentModel.DataAnnotations;
+using System.Net.Http.Headers;
+using Jarvis.Safety;
+using Jarvis.Server.Platform.Tools;
+
+namespace Jarvis.Server.WebAccess;
+
+/// <summary>Tools that search and read the web. All of their output is untrusted text.</summary>
+internal sealed class WebTools(PublicWebClient web, WebSearchClient search, WebExfiltrationGuard guard)
+{
+    private const int MaxTextLength = 5_000;
+
+    [
+        Tool(Tier.Green, Outside = true, Scope = ScopeAccess.AnyScope),
+        Description("Searches the web. Returns titles, URLs and snippets; fetch_webpage reads a result.")
+    ]
+    public async Task<Rows<WebSearchResult>> WebSearchAsync(
+        [Length(1, 300)] string query,
+        ToolRun run,
+        [Range(1, 20)] int limit = 8,
+        CancellationToken cancellationToken = default
+    )
+    {
+        // A search engine would forward a query that starts with !! to another site.
+        var results = await search.SearchAsync(WebExfiltrationGuard.Authorize(query, run), cancellationToken);
+        guard.AddKnownUrls(run.Turn, results.Take(limit).Select(f => f.Url));
+        return new([.. results.Take(limit)], Math.Max(0, results.Count - limit), []);
+    }
+
+    [
+        Tool(Tier.Green, Outside = true),
+        Description("Fetches a web page and returns its main text (up to 5,000 characters) and its links.")
+    ]
+    public async Task<WebPage> FetchWebpageAsync(
+        PublicUrl url,
+        ToolRun run,
+        CancellationToken cancellationToken = default
+    )
+    {
+        guard.Authorize(url, run);
+        using var response = await web.GetAsync(url.Value, null, cancellationToken);
+        var contentType = response.Content.Headers.ContentType ?? new MediaTypeHeaderValue("text/html");
+        var finalUrl = response.RequestMessage!.RequestUri!;
+        if (contentType.MediaType is not ("text/html" or "application/xhtml+xml" or "text/plain"))
+        {
+            throw new ReadFailedException(
+                $"{PlainText.Shown(finalUrl.AbsoluteUri, 200)} is not a web page: "
+                    + $"its content type is {PlainText.Shown(contentType.MediaType ?? "unknown", 60)}."
+            );
+        }
+
+        await using var content = await PublicWebClient.ReadBodyAsync(response, cancellationToken);
+        if (contentType.MediaType is "text/plain")
+        {
+            using var reader = new StreamReader(content);
+            return new(
+                finalUrl.AbsoluteUri,
+                "",
+                PageText.Truncate(await reader.ReadToEndAsync(cancellationToken), MaxTextLength),
+                []
+            );
+        }
+
+        var page = PageText.Parse(content, finalUrl, MaxTextLength);
+        guard.AddKnownUrls(run.Turn, page.Links.Select(l => l.Url));
+        return new(finalUrl.AbsoluteUri, page.Title, page.Text, page.Links);
+    }
+
+    [
+        Tool(Tier.Green, Outside = false, Scope = ScopeAccess.AnyScope),
+        Description("Shows the user a link that they can open in their browser. Fetches nothing.")
+    ]
+    public OpenUrlResult OpenUrl(PublicUrl url, ToolRun run)
+    {
+        if (url.Value.Scheme != "https")
+        {
+            throw new UrlRefusedException(
+                $"Cannot show {PlainText.Shown(url.Text, 200)}: the link must start with https://."
+            );
+        }
+
+        guard.Authorize(url, run);
+        return new(url.Value.AbsoluteUri, url.Value.Host);
+    }
+}
+
+public sealed record WebSearchResult(string Title, string Url, string Text);
+
+public sealed record WebPage(string Url, string Title, string Text, IReadOnlyList<PageLink> Links);
+
+public sealed record OpenUrlResult(string Url, string Host);

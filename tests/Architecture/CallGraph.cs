@@ -1,0 +1,123 @@
+using Mono.Cecil;
+
+namespace Jarvis.Architecture;
+
+/// <summary>
+/// The calls between the methods of some assemblies. A method also counts as calling its lambdas, its state machine and
+/// the methods that override or implement it.
+/// </summary>
+internal sealed class CallGraph
+{
+    private readonly Dictionary<string, MethodDefinition> _methods = [];
+    private readonly Dictionary<MethodDefinition, HashSet<MethodDefinition>> _callers = [];
+
+    public CallGraph(params ModuleDefinition[] modules)
+    {
+        var types = modules.SelectMany(module => module.GetTypes()).Where(type => type.FullName.StartsWith("Jarvis.", StringComparison.Ordinal)).ToDictionary(type => type.FullName);
+        foreach (var method in types.Values.SelectMany(type => type.Methods))
+        {
+            _methods.TryAdd(GetKey(method), method);
+        }
+
+        foreach (var method in types.Values.SelectMany(type => type.Methods))
+        {
+            foreach (var callee in GetCallees(method))
+            {
+                AddCall(method, callee);
+            }
+
+            foreach (var declaration in FindDeclarations(method, types))
+            {
+                AddCall(declaration, method);
+            }
+        }
+    }
+
+    public IEnumerable<MethodDefinition> Methods => _methods.Values;
+
+    public static IEnumerable<MethodReference> GetReferences(MethodDefinition method) =>
+        method.HasBody ? method.Body.Instructions.Select(i => i.Operand).OfType<MethodReference>() : [];
+
+    public static string GetTypeName(MethodDefinition method)
+    {
+        var type = method.DeclaringType;
+        while (type.DeclaringType is { } outer)
+        {
+            type = outer;
+        }
+
+        return type.FullName;
+    }
+
+    /// <summary>
+    /// Walks from the targets up to the methods that nothing calls, and returns one chain of calls from each of them.
+    /// </summary>
+    public IEnumerable<List<MethodDefinition>> FindEntryPoints(IEnumerable<MethodDefinition> targets, Func<MethodDefinition, bool> isExempt)
+    {
+        var chains = targets.Distinct().ToDictionary(target => target, target => new List<MethodDefinition> { target });
+        var queue = new Queue<MethodDefinition>(chains.Keys);
+        while (queue.TryDequeue(out var method))
+        {
+            if (isExempt(method))
+            {
+                continue;
+            }
+
+            var callers = _callers.GetValueOrDefault(method) ?? [];
+            if (callers.Count == 0)
+            {
+                yield return chains[method];
+            }
+
+            foreach (var caller in callers.Where(caller => chains.TryAdd(caller, [caller, .. chains[method]])))
+            {
+                queue.Enqueue(caller);
+            }
+        }
+    }
+
+    // Overloads with the same number of parameters are told apart by their types, as declared.
+    private static string GetKey(MethodReference reference)
+    {
+        var method = reference.GetElementMethod();
+        var parameters = method.Parameters.Select(p => p.ParameterType.ContainsGenericParameter ? "T" : p.ParameterType.FullName);
+        return $"{method.DeclaringType.GetElementType().FullName}::{method.Name}`{method.GenericParameters.Count}({string.Join(',', parameters)})";
+    }
+
+    private static IEnumerable<MethodDefinition> FindDeclarations(MethodDefinition method, Dictionary<string, TypeDefinition> types)
+    {
+        if (!method.IsVirtual)
+        {
+            return [];
+        }
+
+        List<TypeDefinition> parents = [];
+        for (var type = method.DeclaringType; type is not null; type = Find(type.BaseType))
+        {
+            parents.AddRange([type, .. type.Interfaces.Select(i => Find(i.InterfaceType)).OfType<TypeDefinition>()]);
+        }
+
+        var name = method.Name.Split('.')[^1];
+        return parents.Skip(1).SelectMany(parent => parent.Methods).Where(m => m.IsVirtual && m.Name == name && m.Parameters.Count == method.Parameters.Count);
+
+        TypeDefinition? Find(TypeReference? type) => type is null ? null : types.GetValueOrDefault(type.GetElementType().FullName);
+    }
+
+    private IEnumerable<MethodDefinition> GetCallees(MethodDefinition method)
+    {
+        var stateMachine = method.CustomAttributes.FirstOrDefault(a => a.AttributeType.Name.EndsWith("StateMachineAttribute", StringComparison.Ordinal));
+        var steps = (stateMachine?.ConstructorArguments[0].Value as TypeReference)?.Resolve().Methods.Where(m => m.Name == "MoveNext");
+        return GetReferences(method).Select(reference => _methods.GetValueOrDefault(GetKey(reference))).OfType<MethodDefinition>().Concat(steps ?? []);
+    }
+
+    private void AddCall(MethodDefinition caller, MethodDefinition callee)
+    {
+        // A state machine's own methods only continue it.
+        var isContinuation = callee.Name == "MoveNext" && caller.DeclaringType == callee.DeclaringType;
+        if (caller != callee && !isContinuation)
+        {
+            _callers.TryAdd(callee, []);
+            _callers[callee].Add(caller);
+        }
+    }
+}

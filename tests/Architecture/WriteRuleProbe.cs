@@ -1,0 +1,31 @@
+using Jarvis.Proxmox;
+using Jarvis.Safety;
+
+namespace Jarvis.Architecture;
+
+/// <summary>Writes that bypass the gate, for <see cref="WriteRuleTests"/> to find. They never run.</summary>
+internal static class WriteRuleProbe
+{
+    internal interface IStarter
+    {
+        Task StartAsync(ProxmoxClient client);
+    }
+
+    public static async Task StartInLambdaAsync(ProxmoxClient client) =>
+        await Task.Run(() => client.StartGuestAsync("pve1", GuestType.Qemu, 100, CancellationToken.None));
+
+    public static Task StartThroughInterfaceAsync(IStarter starter, ProxmoxClient client) => starter.StartAsync(client);
+
+    public static Task CallToolDirectlyAsync(ProbeTools tools, ProxmoxClient client) => tools.StartAsync(client);
+
+    internal sealed class Starter : IStarter
+    {
+        public Task StartAsync(ProxmoxClient client) => client.StartGuestAsync("pve1", GuestType.Qemu, 100, CancellationToken.None);
+    }
+
+    internal sealed class ProbeTools(string node)
+    {
+        [Tool(Tier.Yellow, Outside = false)]
+        public Task StartAsync(ProxmoxClient client) => client.StartGuestAsync(node, GuestType.Qemu, 100, CancellationToken.None);
+    }
+}

@@ -1,0 +1,78 @@
+using Jarvis.Proxmox;
+using Jarvis.Safety;
+using Jarvis.Server.Home;
+using Jarvis.Server.Hosts.Commands;
+using Jarvis.Server.Hosts.Files;
+using Mono.Cecil;
+
+namespace Jarvis.Architecture;
+
+/// <summary>
+/// Checks that every change to a cluster passes the safety gate, in whichever folder its code is: each chain of calls that
+/// ends in a write must start at a tool, which only the gate can invoke.
+/// </summary>
+public sealed class WriteRuleTests
+{
+    private const string Root = "Jarvis.Server.";
+
+    private static readonly CallGraph Graph = new([.. new[] { Assemblies.Proxmox, Assemblies.Server, typeof(WriteRuleProbe).Assembly }.Select(assembly => ModuleDefinition.ReadModule(assembly.Location))]);
+    private static readonly List<MethodDefinition> Writes = [.. Graph.Methods.Where(IsWrite)];
+    private static readonly List<MethodDefinition> Commands = [.. Graph.Methods.Where(IsCommand)];
+    private static readonly string[] Exemptions = [.. DependencyRules.WritesOutsideTools.Keys];
+
+
+    [Fact]
+    public void Only_tools_reach_a_write() => Expect.None(FindViolations(Exemptions, Root));
+
+    [Fact]
+    public void Every_exemption_is_needed() => Assert.All(Exemptions, exemption => Assert.NotEmpty(FindViolations([.. Exemptions.Except([exemption])], Root)));
+
+    [Theory]
+    [InlineData(nameof(WriteRuleProbe.StartInLambdaAsync))]
+    [InlineData(nameof(WriteRuleProbe.StartThroughInterfaceAsync))]
+    [InlineData(nameof(WriteRuleProbe.CallToolDirectlyAsync))]
+    public void The_rule_finds_a_write_outside_a_tool(string method) => Assert.Contains(FindViolations(Exemptions, typeof(WriteRuleProbe).FullName!), chain => chain.StartsWith($"WriteRuleProbe.{method} ->", StringComparison.Ordinal));
+
+    private static bool IsTool(MethodDefinition method) => method.CustomAttributes.Any(a => a.AttributeType.FullName == typeof(ToolAttribute).FullName);
+
+    /// <summary>A plan is also invoked only by the gate, but before the approval.</summary>
+    private static bool IsPlan(MethodDefinition method) =>
+        method.DeclaringType.Methods.SelectMany(m => m.CustomAttributes).SelectMany(a => a.Properties).Any(p => p.Name == nameof(ToolAttribute.Plan) && method.Name.Equals(p.Argument.Value));
+
+    /// <summary>A request other than GET to Proxmox VE or a backup server, or a change of a file or a smart home device.</summary>
+    private static bool IsWrite(MethodDefinition method)
+    {
+        var type = CallGraph.GetTypeName(method);
+        if (type == typeof(ProxmoxClient).FullName || type == typeof(PbsClient).FullName)
+        {
+            // Signing in and pinging a guest agent change nothing, and a command in a guest is judged as a command.
+string[] others = ["LogInAsync", nameof(ProxmoxClient.PingAgentAsync), nameof(ProxmoxClient.ExecuteInGuestAsync)];
+return !others.Any(method.FullName.Contains) && CallGraph.GetReferences(method).Any(reference => reference is { DeclaringType.Name: nameof(HttpMethod), Name: "get_Post" or "get_Put" or "get_Delete" });
+        }
+
+        return method.DeclaringType.Name switch
+        {
+            nameof(FileTransferService) => method.Name is nameof(FileTransferService.WriteAsync) or nameof(FileTransferService.CopyAsync) or nameof(FileTransferService.DeleteAsync),
+            nameof(HomeDeviceController) => method.Name is nameof(HomeDeviceController.CallServiceAsync),
+            _ => false,
+        };
+    }
+
+    /// <summary>A command over SSH or through the guest agent can read or write.</summary>
+    private static bool IsCommand(MethodDefinition method) =>
+        method is { DeclaringType.Name: nameof(SshCommandRunner), Name: nameof(SshCommandRunner.RunAsync) } or { DeclaringType.Name: nameof(ProxmoxClient), Name: nameof(ProxmoxClient.ExecuteInGuestAsync) };
+
+    private static string GetName(MethodDefinition method) => $"{CallGraph.GetTypeName(method)}.{method.Name}";
+
+    private static List<string> FindViolations(string[] exemptions, string entryPrefix)
+    {
+        var writes = Graph.FindEntryPoints(Writes, IsExempt);
+var commands = Graph.FindEntryPoints(Commands, IsExempt).Where(chain => !IsPlan(chain[0]));
+return [ .. from chain in writes.Concat(commands)
+            where !IsTool(chain[0]) && GetName(chain[0]).StartsWith(entryPrefix, StringComparison.Ordinal)
+            select string.Join(" -> ", chain.Where(m => m.Name != "MoveNext").Select(m => string.Join('.', GetName(m).Split('.')[^2..]))),
+        ];
+
+        bool IsExempt(MethodDefinition method) => exemptions.Any(name => $"{GetName(method)}.".StartsWith($"{Root}{name}.", StringComparison.Ordinal));
+    }
+}
