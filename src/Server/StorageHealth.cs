@@ -28,7 +28,7 @@ internal sealed class StorageHealth(
             (AppDb.Name, appDb.UnavailableReason),
             (DataFiles.Safety, kernel.Audit.Trouble),
             (DataFiles.Events, events.Health is { Available: false } log ? log.Error : null),
-            (DataFiles.History, history.Health is { Available: false } metrics ? metrics.Trouble : null),
+            (DataFiles.History, history.Health is { Available: false } metrics ? metrics.Error : null),
         ];
         var problems = (
             from store in stores

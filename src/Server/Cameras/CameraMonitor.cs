@@ -40,7 +40,7 @@ internal sealed partial class CameraMonitor(
     private readonly HashSet<string> _offline = new(StringComparer.Ordinal);
 
     /// <summary>Visitor events that are waiting because the event log was unavailable.</summary>
-    private readonly ConcurrentQueue<(NewEvent What, DateTimeOffset Until)> _deferredEvents = new();
+    private readonly ConcurrentQueue<(NewEvent Event, DateTimeOffset Until)> _deferredEvents = new();
     private volatile CameraSystemStatus _status = new();
     private volatile bool _isMqttActive;
     private long _lastMessageAt;
@@ -564,7 +564,7 @@ internal sealed partial class CameraMonitor(
         {
             try
             {
-                await events.AppendAsync(next.What, CancellationToken.None);
+                await events.AppendAsync(next.Event, CancellationToken.None);
             }
             catch (EventLogUnavailableException e)
             {
@@ -573,7 +573,7 @@ internal sealed partial class CameraMonitor(
                     return;
                 }
 
-                LogEventDropped(next.What.Type, e.Message);
+                LogEventDropped(next.Event.Type, e.Message);
             }
 
             _deferredEvents.TryDequeue(out _);

@@ -101,7 +101,7 @@ internal sealed class CameraQueryService(
             cancellationToken
         );
         List<(string, int?, FrigateDetection?)> known = [];
-        foreach (var (name, pictures) in faces)
+        foreach (var (name, images) in faces)
         {
             var last = detections.FirstOrDefault(s => s.Name == name);
             // Frequent visits by other people may have pushed this person out of the latest results.
@@ -121,7 +121,7 @@ internal sealed class CameraQueryService(
                     : null;
             }
 
-            known.Add((name, pictures, last));
+            known.Add((name, images, last));
         }
 
         return known;

@@ -62,7 +62,7 @@ internal sealed partial class CameraSettingsService(
                 }
 
                 if (
-                    !request.Untried
+                    !request.SkipTest
                     && await TestConnectionAsync(settings, password, brokerPassword, cancellationToken) is { } reason
                 )
                 {

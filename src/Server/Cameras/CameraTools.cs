@@ -1,5 +1,6 @@
 using System.ComponentModel;
 using System.ComponentModel.DataAnnotations;
+using System.Text.Json.Serialization;
 using Jarvis.Safety;
 using Jarvis.Server.Cameras.Frigate;
 using Jarvis.Server.Cameras.Streaming;
@@ -12,7 +13,7 @@ namespace Jarvis.Server.Cameras;
 internal sealed class CameraTools(
     CameraQueryService queryService,
     CameraMediaEndpoints media,
-    CameraImageStore pictures,
+    CameraImageStore images,
     CameraSettingsStore store,
     TimeProvider clock
 )
@@ -36,13 +37,13 @@ internal sealed class CameraTools(
     {
         var cameraInfo = await QueryNvrAsync(() => Task.FromResult(queryService.Find(camera)));
         // Fetch the image first, so that the result never claims to show a snapshot that cannot be loaded.
-        var picture = await QueryNvrAsync(() => media.GetLatestImageAsync(cameraInfo.Name, cancellationToken));
+        var image = await QueryNvrAsync(() => media.GetLatestImageAsync(cameraInfo.Name, cancellationToken));
         return new(
             cameraInfo.Name,
             cameraInfo.Title,
             clock.GetUtcNow(),
-            picture.Length,
-            await pictures.SaveAsync(run.AuditId, picture, cancellationToken)
+            image.Length,
+            await images.SaveAsync(run.AuditId, image, cancellationToken)
         );
     }
 
@@ -182,8 +183,8 @@ internal sealed class CameraTools(
     }
 }
 
-/// <summary>A saved snapshot. <c>Picture</c> is its URL on this server.</summary>
-public sealed record CameraSnapshotResult(string Camera, string Title, DateTimeOffset At, int Bytes, string Picture);
+/// <summary>A saved snapshot. <c>ImageUrl</c> is its URL on this server.</summary>
+public sealed record CameraSnapshotResult(string Camera, string Title, DateTimeOffset At, int Bytes, [property: JsonPropertyName("picture")] string ImageUrl);
 
 /// <summary>
 /// An object that a camera tracked. It is still in view while <c>EndedAt</c> is null. <c>Name</c> is a recognized face,

@@ -9,15 +9,15 @@ namespace Jarvis.Server.Cameras;
 /// <param name="SetUp">False if Frigate is not configured.</param>
 /// <param name="Simulated">True for the demo's cameras.</param>
 /// <param name="Version">The Frigate version.</param>
-/// <param name="Trouble">Why the cameras are unavailable; null if they are available.</param>
-/// <param name="Told">True if Frigate pushes events over MQTT; otherwise it is polled every five seconds.</param>
+/// <param name="Error">Why the cameras are unavailable; null if they are available.</param>
+/// <param name="UsesMqtt">True if Frigate pushes events over MQTT; otherwise it is polled every five seconds.</param>
 /// <param name="Cameras">The cameras, in Frigate's order.</param>
 public sealed record CamerasView(
     bool SetUp,
     bool Simulated,
     string? Version,
-    string? Trouble,
-    bool Told,
+    [property: JsonPropertyName("trouble")] string? Error,
+    [property: JsonPropertyName("told")] bool UsesMqtt,
     IReadOnlyList<CameraView> Cameras
 );
 
@@ -75,9 +75,9 @@ public sealed record DetectionPage(IReadOnlyList<DetectionView> Items, DateTimeO
 
 /// <summary>A person whom Frigate can recognize.</summary>
 /// <param name="Name">The name in Frigate.</param>
-/// <param name="Pictures">The number of training images; null before Frigate 0.16.</param>
+/// <param name="ImageCount">The number of training images; null before Frigate 0.16.</param>
 /// <param name="Last">The latest detection; null if there is none within Frigate's retention period.</param>
-public sealed record FaceView(string Name, int? Pictures, DetectionView? Last);
+public sealed record FaceView(string Name, [property: JsonPropertyName("pictures")] int? ImageCount, DetectionView? Last);
 
 /// <summary>Known faces and recent unrecognized people.</summary>
 /// <param name="Kept">False if face names are neither read nor stored.</param>
@@ -94,14 +94,14 @@ public sealed record BrokerView(string Address, string? User, bool HasPassword, 
 /// <param name="Nvr">Null if Frigate is not configured.</param>
 /// <param name="Rules">The notification and privacy rules.</param>
 /// <param name="Cameras">All cameras, with their display names and whether each is an entrance.</param>
-/// <param name="Told">Whether Frigate pushes events over MQTT.</param>
-/// <param name="BrokerTrouble">Why no events arrive over MQTT.</param>
+/// <param name="UsesMqtt">Whether Frigate pushes events over MQTT.</param>
+/// <param name="BrokerError">Why no events arrive over MQTT.</param>
 public sealed record CameraSettingsView(
     NvrView? Nvr,
     CameraRules Rules,
     IReadOnlyList<CameraView> Cameras,
-    bool Told,
-    string? BrokerTrouble
+    [property: JsonPropertyName("told")] bool UsesMqtt,
+    [property: JsonPropertyName("brokerTrouble")] string? BrokerError
 );
 
 /// <summary>
@@ -127,7 +127,8 @@ public sealed record NvrRequest
     public BrokerRequest? Broker { get; init; }
 
     /// <summary>Saves the settings without testing the connection.</summary>
-    public bool Untried { get; init; }
+    [JsonPropertyName("untried")]
+    public bool SkipTest { get; init; }
 }
 
 /// <summary>The MQTT broker to which Frigate publishes its events.</summary>
@@ -169,9 +170,9 @@ internal sealed record CameraFaceEventData(string Name, string Camera, double? S
 
 /// <summary>
 /// Payload of the <c>camera.offline</c> and <c>camera.online</c> events. The camera is null if the event concerns
-/// Frigate itself. <c>Why</c> is the error, if any.
+/// Frigate itself. <c>Reason</c> is the error, if any.
 /// </summary>
-internal sealed record CameraStatusEventData(string? Camera, string Title, string? Why);
+internal sealed record CameraStatusEventData(string? Camera, string Title, [property: JsonPropertyName("why")] string? Reason);
 
 [JsonSourceGenerationOptions(JsonSerializerDefaults.Web, UseStringEnumConverter = true)]
 [JsonSerializable(typeof(CamerasView))]

@@ -133,7 +133,7 @@ internal sealed class CapacityTools(
 
     private static void RequireObserved(LiveCluster cluster)
     {
-        if (cluster.Current.View.Header is { ObservedAt: null } or { BlindSince: not null })
+        if (cluster.Current.View.Header is { ObservedAt: null } or { UnreachableSince: not null })
         {
             throw new ReadFailedException($"Cannot calculate capacity: there is no current data for {cluster.Key}.");
         }
@@ -152,7 +152,7 @@ internal sealed class CapacityTools(
         CancellationToken cancellationToken
     )
     {
-        if (node.Status is not NodeStatus.Online || cluster.Current.View.Header.BlindSince is not null)
+        if (node.Status is not NodeStatus.Online || cluster.Current.View.Header.UnreachableSince is not null)
         {
             return new(null, false);
         }

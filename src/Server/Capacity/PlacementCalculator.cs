@@ -33,7 +33,7 @@ internal static class PlacementCalculator
 
     public static NodeFit Check(ClusterView view, NodeView node, MemoryHeadroom headroom, GuestSize size)
     {
-        if (node.Status is NodeStatus.Offline && view.Header.BlindSince is null)
+        if (node.Status is NodeStatus.Offline && view.Header.UnreachableSince is null)
         {
             return new(view.Key, node.Name, false) { Problems = ["offline"] };
         }

@@ -144,7 +144,7 @@ internal static class CliCommands
             "Removes the approval passphrase, so that an administrator can set a new one in the settings.",
             [DataOption],
             0,
-            ResetKeywordCommand.RunAsync
+            ResetPassphraseCommand.RunAsync
         ),
         new(
             "admin reset-password",

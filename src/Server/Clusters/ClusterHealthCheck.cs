@@ -18,7 +18,7 @@ internal sealed class ClusterHealthCheck(LiveClusters clusters, MetricHistory hi
             .Select(DescribeProblem)
             .OfType<string>()
             .ToList();
-        if (history.Health is { Available: false, Trouble: var reason })
+        if (history.Health is { Available: false, Error: var reason })
         {
             problems.Add($"metric history is not being stored: {reason}");
         }
@@ -37,9 +37,9 @@ internal sealed class ClusterHealthCheck(LiveClusters clusters, MetricHistory hi
     private static string? DescribeProblem(ClusterView view) =>
         view.Header switch
         {
-            { BlindSince: { } since } header => $"{view.Key} has been unreachable since {since:u}: {header.Trouble}",
+            { UnreachableSince: { } since } header => $"{view.Key} has been unreachable since {since:u}: {header.Error}",
             { ObservedAt: null } header =>
-                $"{view.Key} has not been polled yet{(header.Trouble is { } error ? $": {error}" : "")}",
+                $"{view.Key} has not been polled yet{(header.Error is { } error ? $": {error}" : "")}",
             _ => null,
         };
 }

@@ -34,7 +34,7 @@ internal sealed class ClusterMeters
             () =>
                 clusters
                     .All.Where(c => !c.Entry.Paused)
-                    .Select(c => Measure(c, c.Current.View.Header.BlindSince is null ? 0 : 1)),
+                    .Select(c => Measure(c, c.Current.View.Header.UnreachableSince is null ? 0 : 1)),
             null,
             "1 while the cluster is unreachable."
         );
@@ -79,7 +79,7 @@ internal sealed class ClusterMeters
                 continue;
             }
 
-            var isCurrent = view.Header.BlindSince is null && !cluster.Entry.Paused;
+            var isCurrent = view.Header.UnreachableSince is null && !cluster.Entry.Paused;
             var counts = getStatuses(view).CountBy(status => isCurrent ? status : unknown).ToDictionary();
             foreach (var status in Enum.GetValues<T>())
             {

@@ -1,3 +1,4 @@
+using System.Text.Json.Serialization;
 using Jarvis.Server.Platform.Workers;
 
 namespace Jarvis.Server.Events;
@@ -58,7 +59,8 @@ public sealed record VerifyResult
     public long? BrokenAt { get; init; }
 
     /// <summary>A description of the problem.</summary>
-    public string? Why { get; init; }
+    [JsonPropertyName("why")]
+    public string? Reason { get; init; }
 }
 
 /// <summary>The status of the event log.</summary>

@@ -81,7 +81,7 @@ internal sealed class EventVerifier(SqliteConnection connection)
             DeletedTexts = _deletedTexts,
             RemovedThrough = through,
             BrokenAt = brokenAt,
-            Why = reason,
+            Reason = reason,
         };
 
     private (long Id, string Reason)? VerifyThrough(long end, CancellationToken cancellationToken)

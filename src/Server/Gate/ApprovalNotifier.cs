@@ -20,7 +20,7 @@ row.Event.Correlation is { } id ? CreateApproval(row, id) : null;
             DashboardLinks.Approval(id)
         ) with
         {
-            Over = row.Event.Type is "approval.decided",
+            IsResolved = row.Event.Type is "approval.decided",
             Severity = Severity.Warning,
         };
         if (row.Event.Data?.Deserialize(NotificationsJson.Default.ApprovalEventData) is not { } request)

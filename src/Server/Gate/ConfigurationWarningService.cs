@@ -41,7 +41,7 @@ internal sealed partial class ConfigurationWarningService(
     }
 
     private bool IsWaitingForFirstPoll() =>
-        clusters.All.Any(c => !c.Entry.Paused && c.Current.View.Header is { ObservedAt: null, BlindSince: null });
+        clusters.All.Any(c => !c.Entry.Paused && c.Current.View.Header is { ObservedAt: null, UnreachableSince: null });
 
     private List<string> FindUnmatchedRules()
     {

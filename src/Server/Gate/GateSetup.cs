@@ -29,7 +29,7 @@ internal static class GateSetup
             .AddSingleton<ProposedFixSource>().AddSingleton<FixApprovals>()
             .AddSingleton<TwoPersonRules>()
             .AddSingleton<ApiKeyCallerFactory>()
-            .AddSingleton<KeywordStatusService>()
+            .AddSingleton<PassphraseStatusService>()
             .AddSingleton(services => services.GetRequiredService<SafetyKernel>().KeyTurns);
         foreach (var toolClass in ToolDiscovery.ToolClasses)
         {
@@ -73,7 +73,7 @@ return new SafetyKernel(catalog,
         });
         builder
             .Services.AddWorker<RunReconciliationWorker>()
-            .AddWorker<KeywordResetWatcher>()
+            .AddWorker<PassphraseResetWatcher>()
             .AddWorker<SelfProtectionWorker>().AddWorker<AuditRetentionWorker>()
             .AddWorker<ConfigurationWarningService>();
         builder.Services.AddSingleton(new SchemaTarget(DataFiles.Safety, "safety", SafetyKernel.StoreVersion));
@@ -106,7 +106,7 @@ return new SafetyKernel(catalog,
         app.MapKillSwitchApi();
         app.MapAuditApi();
         app.MapAuditActionsApi();
-        app.MapKeywordApi();
+        app.MapPassphraseApi();
         app.MapBreakGlassApi();
         app.MapApiKeysApi();
         app.MapOAuthServer();

@@ -47,7 +47,7 @@ internal sealed class HomeDeviceController(
             throw new HomeException(
                 current.Link.State is HomeLink.None
                     ? HomeException.NotSetUpMessage
-                    : $"The current state of {exposed.Name} is unknown: {current.Link.Why ?? "Connecting to Home Assistant."}"
+                    : $"The current state of {exposed.Name} is unknown: {current.Link.Reason ?? "Connecting to Home Assistant."}"
             );
         }
 
@@ -114,11 +114,11 @@ internal sealed class HomeDeviceController(
             return "Specify a temperature, a mode or both.";
         }
 
-        if (temperature is { } desired && (desired < bounds.Least || desired > bounds.Most))
+        if (temperature is { } desired && (desired < bounds.Min || desired > bounds.Max))
         {
             return string.Create(
                 CultureInfo.InvariantCulture,
-                $"{exposed.Name} can be set from {bounds.Least:0.#} to {bounds.Most:0.#} {unit}. "
+                $"{exposed.Name} can be set from {bounds.Min:0.#} to {bounds.Max:0.#} {unit}. "
                     + $"An administrator can change these limits under Settings → Home."
             );
         }
@@ -309,7 +309,7 @@ internal sealed class HomeDeviceController(
 
         if (stateWorker.Current.Link is { State: not HomeLink.Online } link)
         {
-            uncertainty = $"Lost the connection to Home Assistant. {link.Why}".TrimEnd();
+            uncertainty = $"Lost the connection to Home Assistant. {link.Reason}".TrimEnd();
         }
         else if (!serviceCall.IsCompletedSuccessfully)
         {

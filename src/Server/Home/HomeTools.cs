@@ -437,7 +437,7 @@ internal sealed class HomeTools(
         if (link.State is not HomeLink.Online)
         {
             throw new ReadFailedException(
-                $"The smart home state is unavailable: {link.Why ?? "Connecting to Home Assistant."}"
+                $"The smart home state is unavailable: {link.Reason ?? "Connecting to Home Assistant."}"
             );
         }
     }

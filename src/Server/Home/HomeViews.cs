@@ -37,7 +37,7 @@ public enum PresenceState
 }
 
 /// <summary>
-/// A thermostat. Temperatures are in Home Assistant's unit, and null if not reported. <c>Least</c> and <c>Most</c> are
+/// A thermostat. Temperatures are in Home Assistant's unit, and null if not reported. <c>Min</c> and <c>Max</c> are
 /// the target limits.
 /// </summary>
 public sealed record ThermostatView(
@@ -47,8 +47,8 @@ public sealed record ThermostatView(
     string? Action,
     double? Current,
     double? Target,
-    double Least,
-    double Most,
+    [property: JsonPropertyName("least")] double Min,
+    [property: JsonPropertyName("most")] double Max,
     IReadOnlyList<string> Modes
 );
 
@@ -57,16 +57,16 @@ public sealed record LockView(string Id, string Name, LockState State, DateTimeO
 /// <summary>Any other exposed entity, with its raw state.</summary>
 public sealed record HomeEntityView(string Id, string Name, string State, string? Unit, DateTimeOffset Since);
 
-/// <summary>A resident. If the presence is unknown, the state is null and <c>Why</c> gives the reason.</summary>
-public sealed record PersonView(string Name, PresenceState? State, DateTimeOffset? Since, string? Why);
+/// <summary>A resident. If the presence is unknown, the state is null and <c>Reason</c> gives the reason.</summary>
+public sealed record PersonView(string Name, PresenceState? State, DateTimeOffset? Since, [property: JsonPropertyName("why")] string? Reason);
 
 /// <summary>
-/// The state of the Home Assistant connection and when it last changed. <c>Why</c> is the error, if any.
+/// The state of the Home Assistant connection and when it last changed. <c>Reason</c> is the error, if any.
 /// </summary>
 public sealed record HomeLinkView(
     HomeLink State,
     DateTimeOffset Since,
-    string? Why,
+    [property: JsonPropertyName("why")] string? Reason,
     string Name,
     string Version,
     bool Simulated
@@ -78,7 +78,7 @@ public sealed record HomeView(
     string Unit,
     IReadOnlyList<ThermostatView> Thermostats,
     IReadOnlyList<LockView> Locks,
-    IReadOnlyList<HomeEntityView> Things,
+    [property: JsonPropertyName("things")] IReadOnlyList<HomeEntityView> Entities,
     IReadOnlyList<PersonView> People,
     bool Presence
 );

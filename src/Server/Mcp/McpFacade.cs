@@ -66,7 +66,7 @@ internal static class McpFacade
             StringSplitOptions.RemoveEmptyEntries | StringSplitOptions.TrimEntries
         );
         var found =
-            from tool in handler.Catalogue.Tools
+            from tool in handler.Catalog.Tools
             where IsVisible(tool, client)
             let score = words.Sum(word => Score(tool, word))
             where score > 0 || words.Length == 0
@@ -100,7 +100,7 @@ internal static class McpFacade
     }
 
     private static CallToolResult Describe(McpToolCallHandler handler, Caller.McpClient client, string name) =>
-        handler.Catalogue.Find(name) is { } tool && IsVisible(tool, client)
+        handler.Catalog.Find(name) is { } tool && IsVisible(tool, client)
             ? CreateResult(
                 new JsonObject
                 {

@@ -112,7 +112,7 @@ public static partial class McpSetup
                                 [
                                     .. listed
                                         .Tools.Where(t =>
-                                            handler.Catalogue.Find(t.Name) is not { } tool
+                                            handler.Catalog.Find(t.Name) is not { } tool
                                             || McpFacade.IsVisible(tool, client)
                                         )
                                         .OrderBy(t => t.Name, StringComparer.Ordinal),
@@ -271,7 +271,7 @@ internal sealed class McpToolLists
 {
     public McpToolLists(McpToolCallHandler handler)
     {
-        All = [.. handler.Catalogue.Tools.Where(t => t.Tier != Tier.Black).Select(t => new GatedMcpTool(t, handler))];
+        All = [.. handler.Catalog.Tools.Where(t => t.Tier != Tier.Black).Select(t => new GatedMcpTool(t, handler))];
         foreach (var tool in McpFacade.CreateTools(handler))
         {
             Facade.Add(tool);

@@ -26,7 +26,7 @@ internal sealed class McpToolCallHandler(
     /// </summary>
     private static readonly TimeSpan ApprovalWaitTimeout = TimeSpan.FromSeconds(40);
 
-    public ToolCatalogue Catalogue => kernel.Invoker.Catalogue;
+    public ToolCatalogue Catalog => kernel.Invoker.Catalogue;
 
     public async ValueTask<CallToolResult> CallAsync(
         RequestContext<CallToolRequestParams> request,
@@ -39,7 +39,7 @@ internal sealed class McpToolCallHandler(
         call.IsHandled = true;
         var client = call.Client
             ?? throw new InvalidOperationException("The request was authenticated without a client.");
-        arguments = QuotedIntegers.Unquote(arguments, Catalogue.Find(tool)?.Schema);
+        arguments = QuotedIntegers.Unquote(arguments, Catalog.Find(tool)?.Schema);
         var progress = new McpProgressReporter(request);
         var turn = turns.Begin(client.Key, new Turn("mcp", client.Key) { Progress = progress.Report });
         var initialTaintCount = turn.Taints.Count;
@@ -63,7 +63,7 @@ internal sealed class McpToolCallHandler(
             cancellationToken
         );
         await progress.CompleteAsync();
-        var definition = Catalogue.Find(tool);
+        var definition = Catalog.Find(tool);
         var (image, withheld) = outcome is ToolOutcome.Completed { Output: { IsJson: true } output }
             ? await images.GetForToolResultAsync(JsonElement.Parse(output.Text), cancellationToken)
             : default;

@@ -77,20 +77,23 @@ internal sealed record Notification
     public required DateTimeOffset At { get; init; }
 
     /// <summary>The problem is resolved, or the approval is decided.</summary>
-    public bool Over { get; init; }
+    [JsonPropertyName("over")]
+    public bool IsResolved { get; init; }
 
     /// <summary>An operator is needed now, so notify even if the severity is unchanged.</summary>
     public bool Urgent { get; init; }
 
     /// <summary>A fix is running, and its result is expected soon.</summary>
-    public bool Mending { get; init; }
+    [JsonPropertyName("mending")]
+    public bool IsBeingFixed { get; init; }
 
     /// <summary>A proposed fix awaits approval.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
     public bool AwaitsApproval { get; init; }
 
     /// <summary>The notification is acknowledged or needs no reminder.</summary>
-    public bool Known { get; init; }
+    [JsonPropertyName("known")]
+    public bool NeedsNoReminder { get; init; }
 
     /// <summary>The time until which the thread is silenced.</summary>
     public DateTimeOffset? SilencedUntil { get; init; }
@@ -112,7 +115,7 @@ internal sealed record Notification
         FormatListItem(AwaitsApproval ? $"{Headline} (fix awaits approval)" : Headline, ClusterName);
 
     private string TitleWithState =>
-        (Kind, Over, Severity) switch
+        (Kind, IsResolved, Severity) switch
         {
             (NotificationKind.Problem, true, _) => $"Resolved: {Title}",
             (NotificationKind.Problem, _, Severity.Critical) => $"Critical: {Title}",

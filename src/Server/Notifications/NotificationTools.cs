@@ -1,5 +1,6 @@
 using System.ComponentModel;
 using System.ComponentModel.DataAnnotations;
+using System.Text.Json.Serialization;
 using Jarvis.Safety;
 using Jarvis.Server.Notifications.Outbox;
 using Jarvis.Server.Platform.Tools;
@@ -52,4 +53,4 @@ internal sealed class NotificationTools(MessagePublisher sender)
         new() { Summary = $"Send a notification {(channel is null ? "to all channels" : $"to {channel}")}: {text}" };
 }
 
-public sealed record NotifyResultRow(string Channel, bool Taken);
+public sealed record NotifyResultRow(string Channel, [property: JsonPropertyName("taken")] bool Accepted);

@@ -58,8 +58,8 @@ public sealed record NotificationsView(
     string PushKey
 );
 
-/// <summary>The result of a successful test: the service's response (<c>Said</c>) and the duration.</summary>
-public sealed record ChannelTestResult(string Said, long Milliseconds);
+/// <summary>The result of a successful test: the service's response (<c>Response</c>) and the duration.</summary>
+public sealed record ChannelTestResult([property: JsonPropertyName("said")] string Response, long Milliseconds);
 
 internal static class NotificationsApi
 {

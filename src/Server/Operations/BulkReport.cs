@@ -1,3 +1,4 @@
+using System.Text.Json.Serialization;
 using Jarvis.Safety;
 using Jarvis.Server.Clusters.Actions;
 using Jarvis.Server.Clusters.State;
@@ -19,12 +20,12 @@ public sealed record BulkReport(IReadOnlyList<BulkStep> Guests)
 
     private static string DescribeStep(BulkStep step) =>
         step.Outcome is BulkStep.Failed or BulkStep.Unknown
-            ? $"{ResourceRef.FormatGuest(step.Name, step.Vmid)}: {step.Told}"
+            ? $"{ResourceRef.FormatGuest(step.Name, step.Vmid)}: {step.Detail}"
             : ResourceRef.FormatGuest(step.Name, step.Vmid);
 }
 
-/// <summary>The outcome for one guest. <c>Told</c> is the UPID of its task, or the error message.</summary>
-public sealed record BulkStep(int Vmid, string Name, string Outcome, string? Told)
+/// <summary>The outcome for one guest. <c>Detail</c> is the UPID of its task, or the error message.</summary>
+public sealed record BulkStep(int Vmid, string Name, string Outcome, [property: JsonPropertyName("told")] string? Detail)
 {
     internal const string Done = "done";
     internal const string Failed = "failed";

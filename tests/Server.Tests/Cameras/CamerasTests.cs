@@ -71,10 +71,10 @@ public sealed class CamerasTests
             }
         )
         {
-            using var picture = await rig.Server.SendAsync(HttpMethod.Get, path.GetString()!);
+            using var image = await rig.Server.SendAsync(HttpMethod.Get, path.GetString()!);
             Assert.Equal(
                 (HttpStatusCode.OK, "image/jpeg"),
-                (picture.StatusCode, picture.Content.Headers.ContentType?.MediaType)
+                (image.StatusCode, image.Content.Headers.ContentType?.MediaType)
             );
         }
 

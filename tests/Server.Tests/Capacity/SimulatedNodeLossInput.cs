@@ -87,8 +87,8 @@ internal static class SimulatedNodeLossInput
             {
                 Name = "lab",
                 ObservedAt = cluster.Now,
-                BlindSince = null,
-                Trouble = null,
+                UnreachableSince = null,
+                Error = null,
                 Quorate = cluster.Quorum.IsQuorate,
                 Version = cluster.Version,
                 Access = null,

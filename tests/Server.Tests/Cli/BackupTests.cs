@@ -91,7 +91,7 @@ public sealed class BackupTests : IDisposable
         );
         var log = restored.Services.GetRequiredService<EventLog>();
         var verified = await log.VerifyAsync(Cancellation);
-        Assert.True(verified.Ok, verified.Why);
+        Assert.True(verified.Ok, verified.Reason);
     }
 
     [Fact]

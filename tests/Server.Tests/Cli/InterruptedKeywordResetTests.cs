@@ -23,7 +23,7 @@ public sealed class InterruptedKeywordResetTests : IDisposable
             new(() => null, TextWriter.Null, errors),
             interrupt.Token
         );
-        while (!run.IsCompleted && !File.Exists(data.File(KeywordResetWatcher.SignalFileName)))
+        while (!run.IsCompleted && !File.Exists(data.File(PassphraseResetWatcher.SignalFileName)))
         {
             await Task.Delay(TimeSpan.FromMilliseconds(1), TimeProvider.System, testToken);
         }

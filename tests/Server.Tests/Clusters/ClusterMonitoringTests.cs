@@ -106,7 +106,7 @@ public sealed class ClusterMonitoringTests(SharedServers shared) : IClassFixture
         );
 
         Assert.All(snapshot.View.Guests.Where(g => g.Node == node), g => Assert.Equal(GuestStatus.Unknown, g.Status));
-        Assert.Null(snapshot.View.Header.BlindSince);
+        Assert.Null(snapshot.View.Header.UnreachableSince);
     }
 
     [Fact]
@@ -123,7 +123,7 @@ public sealed class ClusterMonitoringTests(SharedServers shared) : IClassFixture
         }
 
         var unreachable = await rig.WaitForViewAsync(cluster, v =>
-            v.Header is { BlindSince: not null, Trouble: not null }
+            v.Header is { UnreachableSince: not null, Error: not null }
         );
 
         Assert.Equal(before.Guests.Count, unreachable.View.Guests.Count);
@@ -143,7 +143,7 @@ public sealed class ClusterMonitoringTests(SharedServers shared) : IClassFixture
             await rig.Simulators[0].RemoveFaultAsync(fault, Cancellation);
         }
 
-        await rig.WaitForViewAsync(cluster, v => v.Header is { BlindSince: null, Quorate: true });
+        await rig.WaitForViewAsync(cluster, v => v.Header is { UnreachableSince: null, Quorate: true });
     }
 
     [Fact]
@@ -163,7 +163,7 @@ public sealed class ClusterMonitoringTests(SharedServers shared) : IClassFixture
         var from = cluster.Current.View.Header.ObservedAt!.Value;
         var snapshot = await rig.WaitForViewAsync(cluster, v => v.Header.ObservedAt > from.AddMinutes(1));
 
-        Assert.Null(snapshot.View.Header.BlindSince);
+        Assert.Null(snapshot.View.Header.UnreachableSince);
     }
 
     [Fact]
@@ -208,14 +208,14 @@ public sealed class ClusterMonitoringTests(SharedServers shared) : IClassFixture
         await hubClient.NextAsync(m => m.Kind == "Snapshot");
         var node = cluster.Current.View.Nodes[0].Name;
         await InvokeAsync(hubClient, "Subscribe", "lab1", $"node/{node}");
-        var first = (ClusterView)(await hubClient.NextAsync(m => m.Kind == "Snapshot")).What!;
+        var first = (ClusterView)(await hubClient.NextAsync(m => m.Kind == "Snapshot")).Event!;
         Assert.All(first.Guests, g => Assert.Equal(node, g.Node));
 
         var from = cluster.Current.Sequence;
         await rig.WaitForViewAsync(cluster, _ => cluster.Current.Sequence > from + 3);
         for (var i = 0; i < 3; i++)
         {
-            var delta = (ClusterDelta)(await hubClient.NextAsync(m => m.Kind == "Delta")).What!;
+            var delta = (ClusterDelta)(await hubClient.NextAsync(m => m.Kind == "Delta")).Event!;
             Assert.All(delta.GuestNumbers?.Vmids ?? [], v => Assert.Equal(node, cluster.Current.Guest(v)!.Node));
             Assert.All(delta.Guests ?? [], g => Assert.Equal(node, g.Node));
             Assert.All(delta.Tasks ?? [], t => Assert.Equal(node, t.Node));
@@ -277,7 +277,7 @@ public sealed class ClusterMonitoringTests(SharedServers shared) : IClassFixture
         await using var rig = await ClusterRig.StartAsync(1);
         var hubClient = await rig.ConnectAsync();
         var first = await hubClient.NextAsync(m => m.Kind == "Snapshot");
-        Assert.Equal(rig.Clusters.Only!.Current.View.Guests.Count, ((ClusterView)first.What!).Guests.Count);
+        Assert.Equal(rig.Clusters.Only!.Current.View.Guests.Count, ((ClusterView)first.Event!).Guests.Count);
 
         var last = first.Sequence;
         for (var i = 0; i < 5; i++)
@@ -300,7 +300,7 @@ public sealed class ClusterMonitoringTests(SharedServers shared) : IClassFixture
         await InvokeAsync(hubClient, "Subscribe", "lab1", $"guest/{vmid}");
 
         var guestSnapshot = await hubClient.NextAsync(m => m.Kind == "Snapshot");
-        Assert.Equal(vmid, Assert.Single(((ClusterView)guestSnapshot.What!).Guests).Vmid);
+        Assert.Equal(vmid, Assert.Single(((ClusterView)guestSnapshot.Event!).Guests).Vmid);
     }
 
     [Theory]

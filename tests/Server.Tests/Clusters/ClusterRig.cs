@@ -268,7 +268,7 @@ internal sealed class ClusterRig : IAsyncDisposable
 /// <summary>Records the messages that one hub connection receives, in order.</summary>
 internal sealed class TestHubClient
 {
-    private readonly Channel<(string Kind, string Cluster, long Sequence, object? What)> _received =
+    private readonly Channel<(string Kind, string Cluster, long Sequence, object? Event)> _received =
         Channel.CreateUnbounded<(string, string, long, object?)>();
 
     private readonly TaskCompletionSource _closed = new(TaskCreationOptions.RunContinuationsAsynchronously);
@@ -311,8 +311,8 @@ internal sealed class TestHubClient
     /// <summary>Completes when the connection closes, even if there are unread messages.</summary>
     public Task Closed => _closed.Task;
 
-    public async Task<(string Kind, string Cluster, long Sequence, object? What)> NextAsync(
-        Func<(string Kind, string Cluster, long Sequence, object? What), bool> predicate
+    public async Task<(string Kind, string Cluster, long Sequence, object? Event)> NextAsync(
+        Func<(string Kind, string Cluster, long Sequence, object? Event), bool> predicate
     )
     {
         using var timeout = CancellationTokenSource.CreateLinkedTokenSource(TestContext.Current.CancellationToken);

@@ -148,9 +148,9 @@ public sealed class KeywordTests
             StringComparison.Ordinal
         );
         await using var restarted = await TestServer.StartAsync(data: data.Path);
-        restarted.Services.GetServices<IHostedService>().OfType<KeywordResetWatcher>().Single().ProcessSignalFile();
+        restarted.Services.GetServices<IHostedService>().OfType<PassphraseResetWatcher>().Single().ProcessSignalFile();
         Assert.False(await IsSetAsync(restarted, (await restarted.SignInAsync()).Access));
-        Assert.False(File.Exists(data.File(KeywordResetWatcher.SignalFileName)));
+        Assert.False(File.Exists(data.File(PassphraseResetWatcher.SignalFileName)));
     }
 
     [Fact]

@@ -95,7 +95,7 @@ public sealed class HomeAssistantConnectionTests
         );
 
         await rig.UntilAsync(() =>
-            rig.Snapshot.Link is { State: HomeLink.Offline, Why: HomeAssistantClient.TokenRejectedMessage }
+            rig.Snapshot.Link is { State: HomeLink.Offline, Reason: HomeAssistantClient.TokenRejectedMessage }
         );
 
         await rig.UntilAsync(() => GetEventTypesAsync(rig).Result.Contains("home.offline"));
@@ -119,7 +119,7 @@ public sealed class HomeAssistantConnectionTests
         rig.HomeAssistant.RejectWebSocketAuth();
 
         await rig.UntilAsync(() =>
-            rig.Snapshot.Link is { State: HomeLink.Offline, Why: HomeAssistantClient.TokenRejectedMessage }
+            rig.Snapshot.Link is { State: HomeLink.Offline, Reason: HomeAssistantClient.TokenRejectedMessage }
         );
         Assert.Equal(0, rig.HomeAssistant.UnauthorizedCount);
     }
@@ -252,7 +252,7 @@ public sealed class HomeAssistantConnectionTests
         Assert.Equal([anna, ben], remaining.Presence.People);
         await rig.UntilAsync(() =>
             rig.Tools.Cluster.Server.Services.GetRequiredService<PresenceTracker>().People
-                is [_, { Why: "Home Assistant is not connected." }]
+                is [_, { Reason: "Home Assistant is not connected." }]
         );
 
         // Like the web UI, send all current settings along with the change.

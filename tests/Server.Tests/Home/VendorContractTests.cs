@@ -9,7 +9,7 @@ public sealed class VendorContractTests
     [Theory]
     [InlineData(false, 2)]
     [InlineData(true, null)]
-    public async Task Frigate_lists_known_people_for_admins_and_viewers(bool isViewer, int? pictures)
+    public async Task Frigate_lists_known_people_for_admins_and_viewers(bool isViewer, int? images)
     {
         var options = new FrigateHostOptions
         {
@@ -22,7 +22,7 @@ public sealed class VendorContractTests
         await using var frigate = await FrigateHost.StartAsync(options, TimeProvider.System, ToolRig.Cancellation);
         using var client = new FrigateClient(new(frigate.Address, options.User, null, null), options.Password);
 
-        Assert.Contains(("Anna", pictures), await client.GetFacesAsync(ToolRig.Cancellation));
+        Assert.Contains(("Anna", images), await client.GetFacesAsync(ToolRig.Cancellation));
     }
 
     [Fact]

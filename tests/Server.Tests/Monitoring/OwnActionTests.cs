@@ -89,7 +89,7 @@ public sealed class OwnActionTests
         harness.View = harness.View with { Nodes = [TrackerHarness.CreateNode("pve1")], Guests = [] };
         harness.Evaluate();
         harness.RebootingNodes = ["pve1"];
-        harness.View = harness.View with { Header = harness.View.Header with { BlindSince = Readings.Start } };
+        harness.View = harness.View with { Header = harness.View.Header with { UnreachableSince = Readings.Start } };
         Assert.Empty(harness.Evaluate());
         harness.RebootingNodes = [];
         Assert.Equal([$"{AlertKinds.ClusterUnreachable} cluster"], harness.Evaluate());

@@ -225,7 +225,7 @@ internal sealed class RemediationRig : IAsyncDisposable
             var remaining = maxWaits;
             remaining > 0
                 && Cluster.Clusters.All.Any(c =>
-                    c.Current.View.Header is { BlindSince: null, ObservedAt: { } observedAt }
+                    c.Current.View.Header is { UnreachableSince: null, ObservedAt: { } observedAt }
                     && Now - observedAt > TimeSpan.FromSeconds(15)
                 );
             remaining--

@@ -114,7 +114,7 @@ public sealed partial class ResourceGaugeTests
     public async Task An_unreachable_cluster_has_no_healthy_values()
     {
         var inputs = CreateInputs(Web);
-        var view = inputs.View with { Header = inputs.View.Header with { BlindSince = Now } };
+        var view = inputs.View with { Header = inputs.View.Header with { UnreachableSince = Now } };
 
         var lines = await ScrapeAsync(inputs with { View = view });
 

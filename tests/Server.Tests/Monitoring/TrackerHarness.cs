@@ -46,7 +46,7 @@ internal sealed class TrackerHarness
     {
         Elapsed += TimeSpan.FromSeconds(seconds);
         var now = _start + Elapsed + ClockOffset;
-        if (View.Header.BlindSince is null)
+        if (View.Header.UnreachableSince is null)
         {
             View = View with { Header = View.Header with { ObservedAt = now, Quorate = View.Header.Quorate ?? true } };
         }
@@ -77,7 +77,7 @@ internal sealed class TrackerHarness
                     Name = c.Name,
                     Severity = c.Severity,
                     Summary = c.Summary,
-                    Why = c.Evidence,
+                    Evidence = c.Evidence,
                     RaisedAt = _start,
                 }),
             ],

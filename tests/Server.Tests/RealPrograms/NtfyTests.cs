@@ -39,7 +39,7 @@ public sealed class NtfyTests
         await ntfyChannel.SendAsync(
             alert with
             {
-                Notification = alert.Notification with { Over = true },
+                Notification = alert.Notification with { IsResolved = true },
             },
             values,
             Cancellation

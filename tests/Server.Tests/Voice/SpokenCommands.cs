@@ -13,7 +13,7 @@ internal static class SpokenCommands
     /// The spoken text, the expected transcript and the expected tool calls. The transcript is empty for speech that is
     /// not a command.
     /// </summary>
-    public static IReadOnlyList<(string Said, string Heard, string Tools)> All { get; } = Read();
+    public static IReadOnlyList<(string Output, string Heard, string Tools)> All { get; } = Read();
 
     /// <summary>
     /// Returns microphone audio of the text, with the given number of silent samples before and after.
@@ -77,7 +77,7 @@ internal static class SpokenCommands
         return row[^1];
     }
 
-    private static IReadOnlyList<(string Said, string Heard, string Tools)> Read()
+    private static IReadOnlyList<(string Output, string Heard, string Tools)> Read()
     {
         using var stream = typeof(SpokenCommands).Assembly.GetManifestResourceStream(
             "Jarvis.Server.Tests.Voice.commands.tsv"

@@ -71,7 +71,7 @@ public sealed class VoiceCommandTests(ITestOutputHelper output)
         // The clock runs while commands are recognized, so one token would expire during a pass.
         rig.Cluster.Signed = await rig.Cluster.Server.SignInAsync();
         await using var device = await TestVoiceDevice.ConnectAsync(rig);
-        var clip = await SpeechClips.SynthesizeAsync(attempt.Command.Said, attempt.Voice);
+        var clip = await SpeechClips.SynthesizeAsync(attempt.Command.Output, attempt.Voice);
         var transcript = await device.SayAsync(rig, attempt.IsNoisy ? SpokenCommands.AddNoise(clip) : clip) ?? "";
         await device.FinishActionsAsync(rig);
 
@@ -118,13 +118,13 @@ public sealed class VoiceCommandTests(ITestOutputHelper output)
         );
     }
 
-    private sealed record Attempt((string Said, string Heard, string Tools) Command, string Voice, bool IsNoisy)
+    private sealed record Attempt((string Output, string Heard, string Tools) Command, string Voice, bool IsNoisy)
     {
         public string Transcript { get; init; } = "";
 
         public int WordErrors => SpokenCommands.CountWordErrors(Command.Heard, Transcript);
 
         public override string ToString() =>
-            $"{Voice}{(IsNoisy ? ", noisy" : "")}: “{Transcript}” for “{Command.Said}”";
+            $"{Voice}{(IsNoisy ? ", noisy" : "")}: “{Transcript}” for “{Command.Output}”";
     }
 }

@@ -16,7 +16,7 @@ internal sealed class IntentResolver(DateTimeOffset now, HomeEntityNames homeNam
     public Intent Resolve(Utterance message, DialogueContext context)
     {
         var intent = ResolveRetraction(message, context)
-            ?? ResolveWhy(message, context)
+            ?? ResolveCauseQuestion(message, context)
             ?? ResolveFollowUp(message, context, isCorrection: false)
             ?? NodeLossQuery.Parse(message)
             ?? DiagnosisQuery.ParseGuestQuestion(message)
@@ -195,7 +195,7 @@ internal sealed class IntentResolver(DateTimeOffset now, HomeEntityNames homeNam
     }
 
     // "Why?" asks for the cause of the previous answer. The load of a guest or node only explains its state.
-    private static Intent? ResolveWhy(Utterance message, DialogueContext context)
+    private static Intent? ResolveCauseQuestion(Utterance message, DialogueContext context)
     {
         if (context.Previous is not { } previous)
         {

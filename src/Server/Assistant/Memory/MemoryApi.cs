@@ -9,13 +9,13 @@ using Microsoft.AspNetCore.Mvc;
 namespace Jarvis.Server.Assistant.Memory;
 
 /// <summary>
-/// A user's memories and their count per tier. <c>ByMeaning</c> is false if semantic search is unavailable and only
+/// A user's memories and their count per tier. <c>HasSemanticSearch</c> is false if semantic search is unavailable and only
 /// word search is used.
 /// </summary>
 public sealed record MemoryPage(
     IReadOnlyList<MemoryEntry> Items,
     IReadOnlyDictionary<MemoryTier, int> Counts,
-    bool ByMeaning
+    [property: JsonPropertyName("byMeaning")] bool HasSemanticSearch
 );
 
 /// <summary>The new text of a memory.</summary>
@@ -59,7 +59,7 @@ internal static class MemoryApi
             .ProducesProblem(404)
             .WithSummary("Replaces the text of a memory.");
         memory
-            .MapDelete("/{id:long}", ForgetAsync).AllowScoped()
+            .MapDelete("/{id:long}", DeleteAsync).AllowScoped()
             .ProducesProblem(404)
             .WithSummary("Deletes a memory. It can be restored for one day.");
         memory.MapDelete("", ClearAsync).AllowScoped().WithSummary("Permanently deletes all of the current user's memories.");
@@ -165,14 +165,14 @@ internal static class MemoryApi
                 )
                 .ToProblem();
 
-    private static async Task<Results<NoContent, ProblemHttpResult>> ForgetAsync(
+    private static async Task<Results<NoContent, ProblemHttpResult>> DeleteAsync(
         long id,
         ClaimsPrincipal user,
         ICallerResolver callerResolver,
         MemoryStore memoryStore,
         CancellationToken cancellationToken
     ) =>
-        await memoryStore.ForgetAsync(callerResolver.ResolveModel(user)!.User, id, cancellationToken)
+        await memoryStore.DeleteAsync(callerResolver.ResolveModel(user)!.User, id, cancellationToken)
             ? TypedResults.NoContent()
             : MemoryNotFound();
 

@@ -187,7 +187,7 @@ public sealed class MemoryStore(AppDb db, IOptions<MemoryOptions> options, TimeP
         );
 
     /// <summary>Soft-deletes a memory. It can be restored for one day.</summary>
-    public Task<bool> ForgetAsync(string userName, long id, CancellationToken cancellationToken) =>
+    public Task<bool> DeleteAsync(string userName, long id, CancellationToken cancellationToken) =>
         db.WriteAsync(
             context =>
             {

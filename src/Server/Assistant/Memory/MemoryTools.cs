@@ -104,7 +104,7 @@ internal sealed class MemoryTools(
     {
         var succeeded = undo
             ? await memoryStore.RestoreAsync(GetUser(run), id, cancellationToken)
-            : await memoryStore.ForgetAsync(GetUser(run), id, cancellationToken);
+            : await memoryStore.DeleteAsync(GetUser(run), id, cancellationToken);
         if (!succeeded)
         {
             throw new ReadFailedException(

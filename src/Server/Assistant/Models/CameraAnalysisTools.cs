@@ -1,5 +1,6 @@
 using System.ComponentModel;
 using System.ComponentModel.DataAnnotations;
+using System.Text.Json.Serialization;
 using Jarvis.Safety;
 using Jarvis.Server.Cameras;
 using Jarvis.Server.Cameras.Streaming;
@@ -8,7 +9,7 @@ using Jarvis.Server.Platform.Tools;
 namespace Jarvis.Server.Assistant.Models;
 
 /// <summary>The tool that shows a camera image to a vision model.</summary>
-internal sealed class CameraAnalysisTools(CameraQueryService queryService, CameraMediaEndpoints media, CameraImageStore pictures, CameraSettingsStore store, ImageAnalyzer reader, TimeProvider clock)
+internal sealed class CameraAnalysisTools(CameraQueryService queryService, CameraMediaEndpoints media, CameraImageStore images, CameraSettingsStore store, ImageAnalyzer reader, TimeProvider clock)
 {
     [Tool(Tier.Yellow, Outside = true, TimeoutSeconds = 200, Plan = nameof(PlanAnalyzeCameraSnapshot)), ClusterWide]
     [Description(
@@ -23,13 +24,13 @@ internal sealed class CameraAnalysisTools(CameraQueryService queryService, Camer
     )
     {
         var cameraInfo = await CameraTools.QueryNvrAsync(() => Task.FromResult(queryService.Find(camera)));
-        var picture = await CameraTools.QueryNvrAsync(() => media.GetLatestImageAsync(cameraInfo.Name, cancellationToken));
+        var image = await CameraTools.QueryNvrAsync(() => media.GetLatestImageAsync(cameraInfo.Name, cancellationToken));
         var at = clock.GetUtcNow();
         var rules = await store.GetRulesAsync(cancellationToken);
         try
         {
             var analysis = await reader.AnalyzeAsync(
-                picture,
+                image,
                 question,
                 rules.Model,
                 rules.Cloud.Contains(cameraInfo.Name),
@@ -40,7 +41,7 @@ internal sealed class CameraAnalysisTools(CameraQueryService queryService, Camer
                 at,
                 analysis.Text,
                 analysis.Model,
-                await pictures.SaveAsync(run.AuditId, picture, cancellationToken)
+                await images.SaveAsync(run.AuditId, image, cancellationToken)
             );
         }
         catch (ImageAnalysisException e)
@@ -54,4 +55,4 @@ internal sealed class CameraAnalysisTools(CameraQueryService queryService, Camer
 }
 
 /// <summary>A model's answer about a snapshot.</summary>
-public sealed record SnapshotAnalysis(string Camera, DateTimeOffset At, string Answer, string Model, string Picture);
+public sealed record SnapshotAnalysis(string Camera, DateTimeOffset At, string Answer, string Model, [property: JsonPropertyName("picture")] string ImageUrl);

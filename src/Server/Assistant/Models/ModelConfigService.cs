@@ -281,7 +281,7 @@ internal sealed partial class ModelConfigService(
         // Changes to prices and token limits need no test, and must remain possible when the budget is used up.
         int? reportedContext = null;
         if (
-            !request.Untried
+            !request.SkipTest
             && (before is null || key is not null || before.Model != model.Model || before.Address != model.Address)
         )
         {

@@ -11,7 +11,7 @@ namespace Jarvis.Server.Assistant.Models;
 public sealed record ModelsView(IReadOnlyList<ModelView> Models, CapsView Caps, IReadOnlyList<KnownModel> Known);
 
 /// <summary>
-/// A configured model. The API key is never returned. <c>Trouble</c> is the reason why the model is unavailable, or
+/// A configured model. The API key is never returned. <c>Error</c> is the reason why the model is unavailable, or
 /// null if it is available.
 /// </summary>
 public sealed record ModelView(
@@ -27,7 +27,7 @@ public sealed record ModelView(
     decimal? OutputPerMillion,
     bool HasKey,
     bool HideNames,
-    string? Trouble,
+    [property: JsonPropertyName("trouble")] string? Error,
     ThinkingMode Thinking,
     int? DailyTokens,
     int? ReportedContextTokens
@@ -126,7 +126,8 @@ public sealed record ModelRequest
     public string? Key { get; init; }
 
     /// <summary>Saves the model without testing it.</summary>
-    public bool Untried { get; init; }
+    [JsonPropertyName("untried")]
+    public bool SkipTest { get; init; }
 }
 
 /// <summary>New spending caps in US dollars. Null leaves a cap unchanged.</summary>

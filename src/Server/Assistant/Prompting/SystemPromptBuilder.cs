@@ -137,7 +137,7 @@ internal sealed class SystemPromptBuilder(LiveClusters clusters, IHealthSource h
             return text.Append("No data yet: the cluster has not been polled.").ToString();
         }
 
-        if (header.BlindSince is { } unreachableSince)
+        if (header.UnreachableSince is { } unreachableSince)
         {
             text.Append(
                 CultureInfo.InvariantCulture,

@@ -59,7 +59,7 @@ public sealed class ChallengeCache(TimeProvider time)
 }
 
 /// <summary>The only use for which a challenge is valid.</summary>
-internal sealed record ChallengeBinding(string User, Guid? Session, string Purpose, string? Seen = null)
+internal sealed record ChallengeBinding(string User, Guid? Session, string Purpose, string? PlanDigest = null)
 {
     public static ChallengeBinding ForSignIn(string user) => new(user, null, "sign-in");
 
@@ -68,6 +68,6 @@ internal sealed record ChallengeBinding(string User, Guid? Session, string Purpo
     public static ChallengeBinding ForPasskeyEnrollment(CurrentUser user) =>
         new(user.Name, user.Session, "add-passkey");
 
-    public static ChallengeBinding ForApproval(CurrentUser user, string approvalId, string seen) =>
-        new(user.Name, user.Session, $"approve {approvalId}", seen);
+    public static ChallengeBinding ForApproval(CurrentUser user, string approvalId, string planDigest) =>
+        new(user.Name, user.Session, $"approve {approvalId}", planDigest);
 }

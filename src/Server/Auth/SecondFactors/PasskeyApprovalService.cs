@@ -22,7 +22,7 @@ internal sealed class PasskeyApprovalService(SecondFactorStore store, PasskeyAut
     public async Task<ApiResult<PasskeyChallenge>> CreateChallengeAsync(
         CurrentUser user,
         string approvalId,
-        string seen,
+        string planDigest,
         RelyingParty party,
         CancellationToken cancellationToken
     )
@@ -32,7 +32,7 @@ internal sealed class PasskeyApprovalService(SecondFactorStore store, PasskeyAut
             return NotAllowed;
         }
 
-        var binding = ChallengeBinding.ForApproval(user, approvalId, seen);
+        var binding = ChallengeBinding.ForApproval(user, approvalId, planDigest);
         if (
             await store.FindAsync(user.Name, cancellationToken) is not { } account
             || await passkeys.CreateChallengeAsync(account, binding, party) is not { } challenge
@@ -48,7 +48,7 @@ internal sealed class PasskeyApprovalService(SecondFactorStore store, PasskeyAut
     public async Task<ApiError?> VerifyAsync(
         CurrentUser user,
         string approvalId,
-        string seen,
+        string planDigest,
         PasskeyResponse response,
         RelyingParty party,
         CancellationToken cancellationToken
@@ -77,7 +77,7 @@ internal sealed class PasskeyApprovalService(SecondFactorStore store, PasskeyAut
             return NoPasskey;
         }
 
-        var binding = ChallengeBinding.ForApproval(user, approvalId, seen);
+        var binding = ChallengeBinding.ForApproval(user, approvalId, planDigest);
         var result = await passkeys.VerifyAsync(account, binding, response, party, cancellationToken);
         if (result is SecondFactorResult.Verified)
         {

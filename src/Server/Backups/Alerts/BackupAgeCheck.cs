@@ -157,7 +157,7 @@ internal static class BackupAgeCheck
     private static double CountMissedRuns(List<ScheduledBackup> jobs, DateTimeOffset last, DateTimeOffset now)
     {
         var age = (now - last).TotalDays;
-        if (jobs.Where(job => job.Schedule.RunsDaily).Min(job => (TimeSpan?)job.Schedule.LongestGap) is { } interval)
+        if (jobs.Where(job => job.Schedule.RunsDaily).Min(job => (TimeSpan?)job.Schedule.MaxGap) is { } interval)
         {
             return age / Math.Max(interval.TotalDays, MinInterval.TotalDays);
         }

@@ -16,7 +16,7 @@ internal sealed class BackupGaugeSource(LiveClusters clusters, MonitoredBackups 
     {
         var guests = (
             from cluster in clusters
-            where cluster.Inventory is not null && cluster.View.Header is { ObservedAt: not null, BlindSince: null }
+            where cluster.Inventory is not null && cluster.View.Header is { ObservedAt: not null, UnreachableSince: null }
             from guest in cluster.View.Guests.Where(g => !g.Missing).Take(maxGuests)
             let times = cluster.Inventory!.GetRestorableTimes(guest)
             where times.Count > 0 || cluster.Inventory!.GetUnreadableStorages(guest).Count == 0

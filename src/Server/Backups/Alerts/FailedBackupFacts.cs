@@ -7,7 +7,7 @@ internal sealed record FailedBackupFacts(DateTimeOffset StartedAt, string? Upid,
 {
     public static FailedBackupFacts? FromLegacyEvidence(IReadOnlyList<Evidence> evidence) =>
         evidence is [{ At: { } startedAt } error, ..]
-            ? new(startedAt, AlertFacts.FindLegacyValue(evidence, "task"), error.Seen, AlertFacts.FindLegacyValue(evidence, "storage"))
+            ? new(startedAt, AlertFacts.FindLegacyValue(evidence, "task"), error.Value, AlertFacts.FindLegacyValue(evidence, "storage"))
             : null;
 }
 
@@ -20,9 +20,9 @@ internal sealed record FailedJobFacts(IReadOnlyList<FailedJobTask> Tasks) : IAle
         List<FailedJobTask> tasks = [];
         foreach (var pair in evidence.Chunk(2))
         {
-            if (pair is [{ What: "backup job", At: { } endedAt } error, var task])
+            if (pair is [{ Label: "backup job", At: { } endedAt } error, var task])
             {
-                tasks.Add(new(task.Seen, task.At ?? endedAt, endedAt, error.Seen));
+                tasks.Add(new(task.Value, task.At ?? endedAt, endedAt, error.Value));
             }
         }
 

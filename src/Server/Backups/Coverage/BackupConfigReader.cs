@@ -44,7 +44,7 @@ internal sealed class BackupConfigReader(LookupService lookupService)
             return new Dictionary<string, BackupLocation>();
         }
 
-        if (view.Header.BlindSince is null)
+        if (view.Header.UnreachableSince is null)
         {
             var result = await lookupService.QueryAsync(
                 cluster,

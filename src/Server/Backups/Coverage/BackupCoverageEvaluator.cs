@@ -183,7 +183,7 @@ internal sealed class BackupCoverageEvaluator(
 
         if (status.Inventory.GetUnreadableStorages(guest).FirstOrDefault(Matters) is { } id)
         {
-            var cause = status.UnreadableStorages.First(s => s.Storage == id).Why;
+            var cause = status.UnreadableStorages.First(s => s.Storage == id).Reason;
             return $"Cannot list the backups on {id}: {cause}";
         }
 

@@ -52,7 +52,7 @@ internal sealed class BackupCoverageService(
                     .UnreadableStorages.Where(s =>
                         cluster.CanSeeAll() || cluster.Current.Storage(s.Storage) is not null
                     )
-                    .Select(s => new UnavailableBackupSource(cluster.Key, s.Storage, s.Why))
+                    .Select(s => new UnavailableBackupSource(cluster.Key, s.Storage, s.Reason))
             );
             if (status.Error is { } error)
             {

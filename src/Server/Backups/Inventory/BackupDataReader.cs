@@ -51,7 +51,7 @@ internal sealed partial class BackupDataReader(LookupService lookupService, Back
             {
                 var target = storage.Ref;
                 var reason = listing.Error?.Detail
-                    ?? listing.Value!.UnreadableStorages.FirstOrDefault(u => u.Storage == storage.Id)?.Why;
+                    ?? listing.Value!.UnreadableStorages.FirstOrDefault(u => u.Storage == storage.Id)?.Reason;
                 if (reason is null)
                 {
                     uncheckedItems.Record(cluster, target, "backups", null);

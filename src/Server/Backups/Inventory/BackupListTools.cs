@@ -50,7 +50,7 @@ internal sealed class BackupListTools(TargetResolver resolver, BackupLister back
             }
 
             unread.AddRange(
-                files.UnreadableStorages.Select(u => new UnreadSource($"{liveCluster.Key}/{u.Storage}", u.Why))
+                files.UnreadableStorages.Select(u => new UnreadSource($"{liveCluster.Key}/{u.Storage}", u.Reason))
             );
             var guests = liveCluster
                 .Current.View.Guests.Where(g => !g.Missing && (guest is null || g.Vmid == guest.Value.Id.Value))
@@ -79,9 +79,9 @@ internal sealed class BackupListTools(TargetResolver resolver, BackupLister back
                     : null;
         }
 
-        if (unread.Count > 0 && clusters.Count > 1 && clusters.All(c => unread.Any(u => u.What == c.Key)))
+        if (unread.Count > 0 && clusters.Count > 1 && clusters.All(c => unread.Any(u => u.Source == c.Key)))
         {
-            throw new ReadFailedException(string.Join(' ', unread.Select(u => $"{u.What}: {u.Why}")));
+            throw new ReadFailedException(string.Join(' ', unread.Select(u => $"{u.Source}: {u.Reason}")));
         }
 
         var rows = newest.OrderByDescending(b => b.AgeDays ?? double.MaxValue).ToList();

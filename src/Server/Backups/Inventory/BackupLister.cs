@@ -185,7 +185,7 @@ internal sealed class BackupLister(LookupService lookupService)
             StatusCodes.Status502BadGateway,
             "STORAGE_UNREADABLE",
             $"Cannot list backups: no backup storage is readable. "
-                + $"{string.Join(' ', unreadable.Select(u => $"{u.Storage}: {u.Why}"))}"
+                + $"{string.Join(' ', unreadable.Select(u => $"{u.Storage}: {u.Reason}"))}"
         );
 
     /// <summary>

@@ -92,7 +92,7 @@ internal sealed class BackupStatusReader(
         cluster.Current.View.Header switch
         {
             _ when cluster.Entry.Paused => $"{cluster.Entry.Name} is paused.",
-            { BlindSince: not null } header => $"{header.Name} is unreachable: {header.Trouble ?? "no response"}",
+            { UnreachableSince: not null } header => $"{header.Name} is unreachable: {header.Error ?? "no response"}",
             { ObservedAt: null } header => $"{header.Name} has not been polled yet.",
             { Access: { CanSeeGuests: false } or { CanSeeStorage: false } } =>
                 "The API token needs VM.Audit and Datastore.Audit to see guests and storages.",

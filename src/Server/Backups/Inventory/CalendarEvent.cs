@@ -33,7 +33,7 @@ internal sealed class CalendarEvent
     public TimeOnly FirstRun { get; private set; }
 
     /// <summary>The longest time between two runs, if the schedule runs every day.</summary>
-    public TimeSpan LongestGap { get; private set; } = TimeSpan.FromDays(1);
+    public TimeSpan MaxGap { get; private set; } = TimeSpan.FromDays(1);
 
     public bool RunsDaily => _weekdays is null or { Count: 7 } && _years is null && _months is null && _days is null;
 
@@ -177,7 +177,7 @@ internal sealed class CalendarEvent
         )
             .Order()
             .ToList();
-        LongestGap = runs.Zip(runs.Skip(1).Append(runs[0] + TimeSpan.FromDays(1)), (run, next) => next - run).Max();
+        MaxGap = runs.Zip(runs.Skip(1).Append(runs[0] + TimeSpan.FromDays(1)), (run, next) => next - run).Max();
         return true;
     }
 }

@@ -117,7 +117,7 @@ internal static class FileChecks
                 ? new(CheckStatus.Ok, string.Create(CultureInfo.InvariantCulture, $"Events: {result.Rows:N0} verified"))
                 : new(
                     CheckStatus.Fail,
-                    $"Events: the hash chain is broken at {result.BrokenAt}: {result.Why}",
+                    $"Events: the hash chain is broken at {result.BrokenAt}: {result.Reason}",
                     "the file was modified or corrupted; compare it with an earlier backup"
                 );
         }

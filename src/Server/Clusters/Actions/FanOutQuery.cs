@@ -162,7 +162,7 @@ internal sealed class FanOutQuery(TargetResolver resolver)
             throw new ReadFailedException(
                 targets.Count == 0
                     ? "Nothing could be read: no nodes are known yet."
-                    : string.Join(' ', unread.Select(u => targets.Count == 1 ? u.Why : $"{u.What}: {u.Why}").Distinct())
+                    : string.Join(' ', unread.Select(u => targets.Count == 1 ? u.Reason : $"{u.Source}: {u.Reason}").Distinct())
             );
         }
 

@@ -32,11 +32,11 @@ internal sealed class TargetResolver(LiveClusters clusters, LiveStateReader fact
     public static UnreadSource? GetReadProblem(LiveCluster cluster) =>
         cluster.Current.View.Header switch
         {
-            { ObservedAt: null, Trouble: var error } => new(
+            { ObservedAt: null, Error: var error } => new(
                 cluster.Key,
                 error ?? "The cluster has not been polled yet."
             ),
-            { BlindSince: { } since, ObservedAt: { } observedAt } => new(
+            { UnreachableSince: { } since, ObservedAt: { } observedAt } => new(
                 cluster.Key,
                 $"The cluster has been unreachable since {since:u}. The data shown is from {observedAt:u}."
             ),

@@ -30,7 +30,7 @@ internal sealed partial class ClusterStateHistory(
     /// </summary>
     public void Record(ClusterView view)
     {
-        if (view.Header is { ObservedAt: null } or { BlindSince: not null })
+        if (view.Header is { ObservedAt: null } or { UnreachableSince: not null })
         {
             return;
         }

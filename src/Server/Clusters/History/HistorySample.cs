@@ -1,3 +1,5 @@
+using System.Text.Json.Serialization;
+
 namespace Jarvis.Server.Clusters.History;
 
 /// <summary>
@@ -79,5 +81,5 @@ public sealed record HistorySeries(
     }
 }
 
-/// <summary>The status of the metric history store. <c>Trouble</c> is the current error, or null.</summary>
-public sealed record HistoryHealth(bool Available, string? Trouble, long LostBlocks, int Targets);
+/// <summary>The status of the metric history store. <c>Error</c> is the current error, or null.</summary>
+public sealed record HistoryHealth(bool Available, [property: JsonPropertyName("trouble")] string? Error, long LostBlocks, int Targets);

@@ -122,7 +122,7 @@ internal sealed class ClusterHubConnection(
                         cluster.Key,
                         _lastSentSequence.GetValueOrDefault(cluster),
                         now,
-                        cluster.Current.View.Header.BlindSince
+                        cluster.Current.View.Header.UnreachableSince
                     );
                     break;
                 case Message.Task({ } task) when clusters.Find(task.Cluster)?.CanSeeTask(task.Upid) is true:

@@ -33,7 +33,7 @@ internal static class ChangeEventFactory
     /// The first poll establishes the baseline, so its nodes, guests and storages are not reported as added.
     /// </summary>
     private static IEnumerable<NewEvent> InitialEvents(ClusterView view) =>
-        HeaderEvents(view.Header with { Quorate = true, BlindSince = null }, view.Header)
+        HeaderEvents(view.Header with { Quorate = true, UnreachableSince = null }, view.Header)
             .Prepend(
                 CreateEvent(
                     "cluster.observed",
@@ -49,15 +49,15 @@ internal static class ChangeEventFactory
 
     private static IEnumerable<NewEvent> HeaderEvents(ClusterHeader before, ClusterHeader after)
     {
-        if (before.BlindSince is null && after.BlindSince is not null)
+        if (before.UnreachableSince is null && after.UnreachableSince is not null)
         {
             yield return CreateEvent(
                 "cluster.blind",
                 Severity.Critical,
-                $"{after.Name} is unreachable: {after.Trouble ?? "no response"}"
+                $"{after.Name} is unreachable: {after.Error ?? "no response"}"
             );
         }
-        else if (before.BlindSince is { } since && after.BlindSince is null)
+        else if (before.UnreachableSince is { } since && after.UnreachableSince is null)
         {
             yield return CreateEvent(
                 "cluster.sighted",

@@ -488,10 +488,10 @@ internal sealed partial class ClusterPoller(
         var unreachable = IsUnreachable;
         header = header with
         {
-            BlindSince = unreachable ? header.BlindSince ?? header.ObservedAt ?? _startedAt : null,
+            UnreachableSince = unreachable ? header.UnreachableSince ?? header.ObservedAt ?? _startedAt : null,
             Quorate = unreachable || !_statusAge.IsWithin(_interval * StaleAfterIntervals) ? null : header.Quorate,
             ObservedAt = hasResources ? poll!.Reading.At : header.ObservedAt,
-            Trouble = hasResources ? null : poll?.Error?.Message ?? header.Trouble,
+            Error = hasResources ? null : poll?.Error?.Message ?? header.Error,
         };
         if (!_apiUsageAge.IsWithin(ApiUsageInterval) || header.Observer is null && _budget.CallsInLastMinute > 0)
         {
@@ -531,9 +531,9 @@ internal sealed partial class ClusterPoller(
     }
 
     private static bool AreEqual(AccessView a, AccessView b) =>
-        a with { Missing = b.Missing, Cure = b.Cure } == b
+        a with { Missing = b.Missing, FixCommands = b.FixCommands } == b
         && a.Missing.SequenceEqual(b.Missing)
-        && a.Cure.SequenceEqual(b.Cure);
+        && a.FixCommands.SequenceEqual(b.FixCommands);
 
     /// <summary>A message to the main loop, which is the only code that changes the state.</summary>
     private abstract record PollerMessage

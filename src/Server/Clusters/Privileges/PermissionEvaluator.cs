@@ -22,7 +22,7 @@ internal static class PermissionEvaluator
             CanSeeGuests: HasOnAnyPath("VM.Audit"),
             CanSeeStorage: HasOnAnyPath("Datastore.Audit"),
             Missing: missing,
-            Cure: missing.Length == 0 ? [] : [PveumCommands.Grant(PveumCommands.AuditorRole, tokenId)]
+            FixCommands: missing.Length == 0 ? [] : [PveumCommands.Grant(PveumCommands.AuditorRole, tokenId)]
         );
     }
 

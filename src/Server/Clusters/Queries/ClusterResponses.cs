@@ -6,7 +6,7 @@ namespace Jarvis.Server.Clusters.Queries;
 
 /// <summary>
 /// A cluster in the REST API. CPU is a fraction, sizes are in bytes and uptime is in seconds. Null means unknown.
-/// <c>BlindSince</c> is the time since which the cluster has been unreachable. <c>Trouble</c> is the current error, or
+/// <c>UnreachableSince</c> is the time since which the cluster has been unreachable. <c>Error</c> is the current error, or
 /// null.
 /// </summary>
 public sealed record ClusterResponse(
@@ -14,9 +14,9 @@ public sealed record ClusterResponse(
     string Name,
     long Sequence,
     DateTimeOffset? ObservedAt,
-    bool Blind,
-    DateTimeOffset? BlindSince,
-    string? Trouble,
+    [property: JsonPropertyName("blind")] bool IsUnreachable,
+    [property: JsonPropertyName("blindSince")] DateTimeOffset? UnreachableSince,
+    [property: JsonPropertyName("trouble")] string? Error,
     bool? Quorate,
     string? Version,
     AccessView? Access,
@@ -35,9 +35,9 @@ public sealed record ClusterResponse(
             header.Name,
             snapshot.Sequence,
             observedAt,
-            header.BlindSince is not null || observedAt is null,
-            header.BlindSince,
-            header.Trouble,
+            header.UnreachableSince is not null || observedAt is null,
+            header.UnreachableSince,
+            header.Error,
             header.Quorate,
             header.Version,
             header.Access,
@@ -179,7 +179,7 @@ public sealed record ClusterListing(
     string Key,
     string Name,
     DateTimeOffset? ObservedAt,
-    bool Blind,
+    [property: JsonPropertyName("blind")] bool IsUnreachable,
     bool? Quorate,
     int Nodes,
     int Guests,
@@ -190,7 +190,7 @@ public sealed record ClusterListing(
     public static ClusterListing From(LiveCluster cluster)
     {
         var ((key, name, paused, origin), view) = (cluster.Entry, cluster.Current.View);
-        var unreachable = !paused && (view.Header.BlindSince is not null || view.Header.ObservedAt is null);
+        var unreachable = !paused && (view.Header.UnreachableSince is not null || view.Header.ObservedAt is null);
         return new(
             key,
             name,

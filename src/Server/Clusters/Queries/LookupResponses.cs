@@ -34,9 +34,9 @@ public sealed record BackupView(
 public sealed record BackupList(IReadOnlyList<BackupView> Items, IReadOnlyList<UnreadableStorage> Unread);
 
 /// <summary>
-/// A storage (<c>NAME</c> when shared, else <c>NODE/NAME</c>) that could not be read. <c>Why</c> is the error.
+/// A storage (<c>NAME</c> when shared, else <c>NODE/NAME</c>) that could not be read. <c>Reason</c> is the error.
 /// </summary>
-public sealed record UnreadableStorage(string Storage, string Why);
+public sealed record UnreadableStorage(string Storage, [property: JsonPropertyName("why")] string Reason);
 
 /// <summary>A volume on a storage. <c>Kind</c> is images, rootdir, iso, vztmpl, backup, snippets or import.</summary>
 public sealed record VolumeView(string Volume, string Kind, string? Format, long? Bytes, DateTimeOffset? At, int? Vmid);

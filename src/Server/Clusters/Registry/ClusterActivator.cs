@@ -61,7 +61,7 @@ internal sealed class ClusterActivator(
         }
 
         var view = cluster.Current.View;
-        cluster.Publish(view with { Header = view.Header with { BlindSince = clock.GetUtcNow(), Trouble = reason } });
+        cluster.Publish(view with { Header = view.Header with { UnreachableSince = clock.GetUtcNow(), Error = reason } });
     }
 
     /// <summary>
@@ -84,7 +84,7 @@ internal sealed class ClusterActivator(
         // An error in the connection settings applies whether or not the cluster is paused.
         if (entry.Paused != before.Paused && clients.Find(cluster) is not null)
         {
-            header = header with { BlindSince = null, Trouble = null, Observer = null };
+            header = header with { UnreachableSince = null, Error = null, Observer = null };
         }
 
         cluster.Publish(cluster.Current.View with { Header = header });

@@ -228,7 +228,7 @@ internal sealed class ClusterConnectionTester(TimeProvider clock) : IDisposable
                 access.CanSeeGuests,
                 access.CanSeeStorage,
                 access.Missing,
-                access.Cure,
+                access.FixCommands,
                 TokenAccess.From(permissions, version.Version, tokenId)
             ),
             endpoints,

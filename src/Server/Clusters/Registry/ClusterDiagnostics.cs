@@ -65,7 +65,7 @@ internal static class ClusterDiagnostics
                 return new(
                     false,
                     $"{options.TokenId} lacks {string.Join(", ", access.Missing)}",
-                    PveumCommands.JoinLine(access.Cure)
+                    PveumCommands.JoinLine(access.FixCommands)
                 );
             }
 

@@ -58,7 +58,7 @@ public sealed record ConnectionTestRequest
 }
 
 /// <summary>
-/// What a token can see of a cluster; a value is null if the token cannot see it. <c>Cure</c> lists the commands that
+/// What a token can see of a cluster; a value is null if the token cannot see it. <c>FixCommands</c> lists the commands that
 /// grant the missing privileges.
 /// </summary>
 public sealed record ConnectionTestResponse(
@@ -73,7 +73,7 @@ public sealed record ConnectionTestResponse(
     bool CanSeeGuests,
     bool CanSeeStorage,
     IReadOnlyList<string> Missing,
-    IReadOnlyList<string> Cure,
+    [property: JsonPropertyName("cure")] IReadOnlyList<string> FixCommands,
     TokenAccess Access
 );
 

@@ -1,3 +1,4 @@
+using System.Text.Json.Serialization;
 using Jarvis.Server.Platform.Realtime;
 
 namespace Jarvis.Server.Clusters.State;
@@ -29,10 +30,12 @@ public sealed record ClusterHeader
     public required DateTimeOffset? ObservedAt { get; init; }
 
     /// <summary>The time since which the cluster has been unreachable; null while it is reachable.</summary>
-    public required DateTimeOffset? BlindSince { get; init; }
+    [JsonPropertyName("blindSince")]
+    public required DateTimeOffset? UnreachableSince { get; init; }
 
     /// <summary>The error of the last poll; null while polls succeed.</summary>
-    public required string? Trouble { get; init; }
+    [JsonPropertyName("trouble")]
+    public required string? Error { get; init; }
 
     /// <summary>Null while unknown. A single node without a cluster is quorate.</summary>
     public required bool? Quorate { get; init; }
@@ -45,14 +48,14 @@ public sealed record ClusterHeader
 }
 
 /// <summary>
-/// The token's read access. <c>Missing</c> lists the missing privileges, and <c>Cure</c> the commands that grant them.
+/// The token's read access. <c>Missing</c> lists the missing privileges, and <c>FixCommands</c> the commands that grant them.
 /// </summary>
 public sealed record AccessView(
     bool CanSeeNodes,
     bool CanSeeGuests,
     bool CanSeeStorage,
     IReadOnlyList<string> Missing,
-    IReadOnlyList<string> Cure
+    [property: JsonPropertyName("cure")] IReadOnlyList<string> FixCommands
 );
 
 /// <summary>The load that Jarvis put on the Proxmox API in the last minute.</summary>

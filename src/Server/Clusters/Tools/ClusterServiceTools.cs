@@ -1,4 +1,5 @@
 using System.ComponentModel;
+using System.Text.Json.Serialization;
 using Jarvis.Proxmox;
 using Jarvis.Proxmox.Wire;
 using Jarvis.Safety;
@@ -242,7 +243,7 @@ public sealed record CephProblem(string Check, string? Severity, string? Message
 public sealed record CephPoolRow(
     string Name,
     int? Copies,
-    int? LeastCopies,
+    [property: JsonPropertyName("leastCopies")] int? MinCopies,
     int? PlacementGroups,
     long? UsedBytes,
     double? UsedFraction
@@ -275,8 +276,8 @@ public sealed record HaService(
     string? State,
     string? Wanted,
     string? ManagerState,
-    int? MostRestarts,
-    int? MostRelocations
+    [property: JsonPropertyName("mostRestarts")] int? MaxRestarts,
+    [property: JsonPropertyName("mostRelocations")] int? MaxRelocations
 );
 
 public sealed record ReplicationRow(

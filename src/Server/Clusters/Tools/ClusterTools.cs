@@ -1,6 +1,7 @@
 using System.ComponentModel;
 using System.ComponentModel.DataAnnotations;
 using System.Text.Json;
+using System.Text.Json.Serialization;
 using Jarvis.Safety;
 using Jarvis.Server.Clusters.Actions;
 using Jarvis.Server.Clusters.State;
@@ -126,7 +127,7 @@ internal sealed class ClusterTools(TargetResolver resolver, IHealthSource health
             throw new ReadFailedException(
                 clusters.Count == 0
                     ? "No cluster is configured."
-                    : string.Join(' ', clusters.Select(c => $"{c.Key}: {TargetResolver.GetReadProblem(c)!.Why}"))
+                    : string.Join(' ', clusters.Select(c => $"{c.Key}: {TargetResolver.GetReadProblem(c)!.Reason}"))
             );
         }
 
@@ -147,14 +148,14 @@ internal sealed class ClusterTools(TargetResolver resolver, IHealthSource health
     }
 }
 
-/// <summary>A cluster overview. Unknown values are null. <c>Trouble</c> is the current error, or null.</summary>
+/// <summary>A cluster overview. Unknown values are null. <c>Error</c> is the current error, or null.</summary>
 public sealed record ClusterSummary(
     string Cluster,
     string Name,
     bool? Quorate,
     string? Version,
     DateTimeOffset? ObservedAt,
-    string? Trouble,
+    [property: JsonPropertyName("trouble")] string? Error,
     IReadOnlyList<NodeSummary> Nodes,
     IReadOnlyDictionary<string, int> GuestsByStatus,
     IReadOnlyList<string> Problems
@@ -170,7 +171,7 @@ public sealed record ClusterSummary(
             view.Header.Quorate,
             view.Header.Version,
             view.Header.ObservedAt,
-            view.Header.Trouble,
+            view.Header.Error,
             [.. view.Nodes.Select(n => new NodeSummary(n.Name, n.Status, n.Cpu, n.Memory, n.MaxMemory))],
             view.Guests.Where(g => !g.Missing)
                 .CountBy(g => g.Status.ToString().ToLowerInvariant())

@@ -111,7 +111,7 @@ internal sealed class EventTools(
         }
 
         return rows.Count == 0
-            ? throw new ReadFailedException(string.Join(' ', unread.Select(u => $"{u.What}: {u.Why}")))
+            ? throw new ReadFailedException(string.Join(' ', unread.Select(u => $"{u.Source}: {u.Reason}")))
             : new(rows, 0, unread);
     }
 }

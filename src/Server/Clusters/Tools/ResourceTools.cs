@@ -144,7 +144,7 @@ internal sealed class ResourceTools(TargetResolver resolver)
 
         if (rows.Count == 0 && unread.Count > 0)
         {
-            throw new ReadFailedException(string.Join(' ', unread.Select(u => $"{u.What}: {u.Why}")));
+            throw new ReadFailedException(string.Join(' ', unread.Select(u => $"{u.Source}: {u.Reason}")));
         }
 
         return CountedRows.Create(rows, unread, r => r.Status);
@@ -170,7 +170,7 @@ internal sealed class ResourceTools(TargetResolver resolver)
                 .Where(c => c.Current.View.Header.ObservedAt is null)
                 .Select(c => new UnreadSource(
                     c.Key,
-                    c.Current.View.Header.Trouble ?? "The cluster has not been polled yet."
+                    c.Current.View.Header.Error ?? "The cluster has not been polled yet."
                 )),
         ];
         var matches = clusters.SelectMany(c => FindByName(c, searchText)).ToList();
@@ -186,10 +186,10 @@ internal sealed class ResourceTools(TargetResolver resolver)
             matches.Count == 0
             && unread.Count > 0
             && unread.Count >= clusters.Count
-            && clusters.All(c => unread.Any(u => u.What == c.Key))
+            && clusters.All(c => unread.Any(u => u.Source == c.Key))
         )
         {
-            throw new ReadFailedException(string.Join(' ', unread.Select(u => $"{u.What}: {u.Why}")));
+            throw new ReadFailedException(string.Join(' ', unread.Select(u => $"{u.Source}: {u.Reason}")));
         }
 
         var best = matches

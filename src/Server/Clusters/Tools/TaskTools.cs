@@ -1,5 +1,6 @@
 using System.ComponentModel;
 using System.ComponentModel.DataAnnotations;
+using System.Text.Json.Serialization;
 using Jarvis.Proxmox;
 using Jarvis.Proxmox.Wire;
 using Jarvis.Safety;
@@ -107,7 +108,7 @@ public sealed record TaskRow(
     string Cluster,
     string Node,
     string Upid,
-    string What,
+    [property: JsonPropertyName("what")] string Description,
     string Type,
     string Target,
     string? User,
@@ -147,7 +148,7 @@ public sealed record TaskRow(
 public sealed record TaskLogExcerpt(
     string Cluster,
     string Upid,
-    string What,
+    [property: JsonPropertyName("what")] string Description,
     string User,
     string State,
     string? ExitStatus,

@@ -58,7 +58,7 @@ internal static class ApprovalsApi
                 .Approvals.List(!all, limit)
                 .Select(ApprovalView.From)
                 .Concat(fixes.List())
-                .OrderByDescending(approval => approval.AskedAt)
+                .OrderByDescending(approval => approval.RequestedAt)
                 .Take(Math.Clamp(limit, 1, MaxListed)),
         ];
 
@@ -127,7 +127,7 @@ internal static class ApprovalsApi
 
         if (request.Passkey is { } passkey)
         {
-            if (decision is not Decision.Approve { Keyword: null, Seen: { } seen })
+            if (decision is not Decision.Approve { Keyword: null, Seen: { } planDigest })
             {
                 return VerdictResults.Problem(
                     new(VerdictCode.DenyArgs, "passkey needs the decision approve with seen, and no keyword or args."),
@@ -136,7 +136,7 @@ internal static class ApprovalsApi
             }
 
             var party = RelyingParty.From(http);
-            if (await passkeys.VerifyAsync(user, id, seen, passkey, party, cancellationToken) is { } refusal)
+            if (await passkeys.VerifyAsync(user, id, planDigest, passkey, party, cancellationToken) is { } refusal)
             {
                 return refusal.ToProblem();
             }

@@ -10,7 +10,7 @@ internal sealed record ExecuteRequest(
     ReadOnlyMemory<byte> Arguments,
     bool Confirmed,
     bool DryRun,
-    string? Seen = null
+    string? PlanDigest = null
 )
 {
     private const int MaxDepth = 1_000;
@@ -56,7 +56,7 @@ internal sealed record ExecuteRequest(
                         request = request with { DryRun = reader.GetBoolean() };
                         break;
                     case "seen" when reader.TokenType is JsonTokenType.String:
-                        request = request with { Seen = reader.GetString() };
+                        request = request with { PlanDigest = reader.GetString() };
                         break;
                     default:
                         return "The request body accepts only tool (string), args (object), confirmed and dryRun (boolean), "

@@ -62,7 +62,8 @@ public sealed record ToolCallResponse
     public string? Snapshot { get; init; }
 
     /// <summary>The reason why the call failed, needs approval or has an unknown outcome.</summary>
-    public string? Why { get; init; }
+    [JsonPropertyName("why")]
+    public string? Reason { get; init; }
 
     /// <summary>The argument that caused the refusal of a dry run, in snake_case.</summary>
     public string? Argument { get; init; }
@@ -78,7 +79,8 @@ public sealed record ToolCallResponse
     /// Send this back as <c>seen</c> to bind the call to the dry run. The call is then refused if its targets have
     /// changed.
     /// </summary>
-    public string? Seen { get; init; }
+    [JsonPropertyName("seen")]
+    public string? PlanDigest { get; init; }
 
     internal static ToolCallResponse From(ToolOutcome outcome) =>
         outcome switch
@@ -94,19 +96,19 @@ public sealed record ToolCallResponse
             },
             ToolOutcome.Failed(var reason, var upid, var snapshot) => CreateBase(outcome, CallOutcome.Failed) with
             {
-                Why = reason,
+                Reason = reason,
                 Upid = upid,
                 Snapshot = snapshot,
             },
             ToolOutcome.Unknown(var reason, var upid, var snapshot) => CreateBase(outcome, CallOutcome.Unknown) with
             {
-                Why = reason,
+                Reason = reason,
                 Upid = upid,
                 Snapshot = snapshot,
             },
             ToolOutcome.Waiting(var approval) => CreateBase(outcome, CallOutcome.Waiting) with
             {
-                Why = outcome.Verdict.Why,
+                Reason = outcome.Verdict.Why,
                 Approval = ApprovalView.From(approval),
             },
             ToolOutcome.Running(var progress) => CreateBase(outcome, CallOutcome.Running) with { Progress = progress },
@@ -122,33 +124,33 @@ public sealed record ToolCallResponse
         };
 }
 
-/// <summary>A running call. <c>Mine</c> is true if the current caller started it.</summary>
+/// <summary>A running call. <c>IsOwnRun</c> is true if the current caller started it.</summary>
 public sealed record RunView(
     string AuditId,
     string Tool,
     string Targets,
     Tier Tier,
     string Actor,
-    bool Mine,
+    [property: JsonPropertyName("mine")] bool IsOwnRun,
     DateTimeOffset At,
     RunProgress? Progress
 );
 
-/// <summary>A pending or past approval request. <c>Why</c> is the reason why the call needs approval.</summary>
+/// <summary>A pending or past approval request. <c>Reason</c> is the reason why the call needs approval.</summary>
 public sealed record ApprovalView(
     string Id,
     ApprovalState State,
     string Tool,
     Tier Tier,
-    string Why,
+    [property: JsonPropertyName("why")] string VerdictReason,
     bool KeywordRequired,
-    bool TwoPersons,
+    [property: JsonPropertyName("twoPersons")] bool NeedsSecondApprover,
     string Actor,
     string? Person,
     string Channel,
     ShownPlan Plan,
-    string Seen,
-    DateTimeOffset AskedAt,
+    [property: JsonPropertyName("seen")] string PlanDigest,
+    [property: JsonPropertyName("askedAt")] DateTimeOffset RequestedAt,
     DateTimeOffset ExpiresAt,
     DateTimeOffset? DecidedAt,
     string? DecidedBy,
@@ -242,8 +244,8 @@ public sealed record AuditPage(IReadOnlyList<AuditRowView> Items, long? Next);
 [JsonSerializable(typeof(AuditActionPage))]
 [JsonSerializable(typeof(AuditRowView))]
 [JsonSerializable(typeof(AuditExportEnd))]
-[JsonSerializable(typeof(KeywordView))]
-[JsonSerializable(typeof(KeywordRequest))]
+[JsonSerializable(typeof(PassphraseView))]
+[JsonSerializable(typeof(PassphraseRequest))]
 [JsonSerializable(typeof(IReadOnlyList<BreakGlassView>))]
 [JsonSerializable(typeof(BreakGlassRequest))]
 [JsonSerializable(typeof(IReadOnlyList<ApiKeyView>))]

@@ -1,3 +1,4 @@
+using System.Text.Json.Serialization;
 using Jarvis.Safety;
 using Jarvis.Server.Auth;
 using Jarvis.Server.Auth.Accounts;
@@ -65,7 +66,7 @@ internal static class PolicyApi
 /// <param name="Policy">The policy set by administrators, in the format that PUT accepts.</param>
 /// <param name="ConfiguredProtected">The protections from the configuration, which can be changed only there.</param>
 /// <param name="ConfiguredTwoPersons">The two-person rules from the configuration.</param>
-/// <param name="Own">The nodes or guests on which this server was detected to run. They are also protected.</param>
+/// <param name="SelfProtected">The nodes or guests on which this server was detected to run. They are also protected.</param>
 /// <param name="Version">Changes with any rule or tool. Requests made under another version can no longer run.</param>
 /// <param name="By">The user who set the policy, or null if only the configuration applies.</param>
 /// <param name="At">When the policy was set.</param>
@@ -73,7 +74,7 @@ public sealed record PolicyView(
     Policy Policy,
     IReadOnlyList<TargetRule> ConfiguredProtected,
     IReadOnlyList<TargetRule> ConfiguredTwoPersons,
-    IReadOnlyList<TargetRule> Own,
+    [property: JsonPropertyName("own")] IReadOnlyList<TargetRule> SelfProtected,
     string Version,
     string? By,
     DateTimeOffset? At

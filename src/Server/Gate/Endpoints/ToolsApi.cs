@@ -1,4 +1,5 @@
 using System.ComponentModel.DataAnnotations;
+using System.Text.Json.Serialization;
 using Jarvis.Safety;
 using Jarvis.Server.Auth;
 using Jarvis.Server.Auth.ApiKeys;
@@ -86,7 +87,7 @@ internal static class ToolsApi
         {
             IdempotencyKey = idempotencyKey.Length > 0 ? idempotencyKey : null,
             AnswerAtOnce = PrefersAsyncResponse(http.Request),
-            Seen = request.Seen,
+            Seen = request.PlanDigest,
         };
         var apiKeyName = (caller as Caller.ApiKey)?.Key;
         if (apiKeyName is not null)
@@ -118,10 +119,10 @@ internal static class ToolsApi
                         Outcome = CallOutcome.Planned,
                         Verdict = preview.Verdict.Name,
                         AuditId = null,
-                        Why = preview.Verdict.Why,
+                        Reason = preview.Verdict.Why,
                         Argument = preview.Verdict.Argument,
                         Plan = preview.Plan,
-                        Seen = preview.Seen,
+                        PlanDigest = preview.Seen,
                     }
                 );
         }
@@ -296,5 +297,5 @@ public sealed record ExecuteBody(
     System.Text.Json.JsonElement? Args,
     bool? Confirmed,
     bool? DryRun,
-    string? Seen
+    [property: JsonPropertyName("seen")] string? PlanDigest
 );

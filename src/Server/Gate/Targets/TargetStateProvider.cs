@@ -153,7 +153,7 @@ internal sealed class TargetStateProvider(
         var node = run.Targets.First(t => t.Kind is Kind.Node);
         if (
             clusters.Find(node.Cluster)
-                is not { Current: { View.Header: { ObservedAt: not null, BlindSince: null } } snapshot } cluster
+                is not { Current: { View.Header: { ObservedAt: not null, UnreachableSince: null } } snapshot } cluster
             || snapshot.Node(node.Id) is not { } row
         )
         {

@@ -303,7 +303,7 @@ internal sealed partial class HomeAssistantStateWorker(
     {
         var now = time.GetUtcNow();
         _offlineSince ??= now;
-        if (_current.Link.State is not HomeLink.Offline || _current.Link.Why != reason)
+        if (_current.Link.State is not HomeLink.Offline || _current.Link.Reason != reason)
         {
             LogDisconnected(reason);
         }
@@ -311,7 +311,7 @@ internal sealed partial class HomeAssistantStateWorker(
         Publish(
             _current with
             {
-                Link = _current.Link with { State = HomeLink.Offline, Since = _offlineSince.Value, Why = reason },
+                Link = _current.Link with { State = HomeLink.Offline, Since = _offlineSince.Value, Reason = reason },
             }
         );
         // Home Assistant restarts occasionally, so a short outage is not reported.

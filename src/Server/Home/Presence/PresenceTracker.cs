@@ -163,7 +163,7 @@ internal sealed class PresenceTracker(
                 null,
                 phoneScanner.Error ?? "The phone has not responded yet. Jarvis is still checking."
             ),
-            _ when snapshot.Link.Why is { } reason => (null, reason),
+            _ when snapshot.Link.Reason is { } reason => (null, reason),
             _ when snapshot.Link.State is HomeLink.None => (null, "Home Assistant is not connected."),
             _ => (null, "Home Assistant has no state for this person."),
         };

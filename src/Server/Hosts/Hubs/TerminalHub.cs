@@ -76,7 +76,7 @@ internal sealed class TerminalHub(TerminalSessionRegistry sessions, TerminalOutp
         }
         else
         {
-            await StartStreamingAsync(session, Math.Max(0, cursor), session.ByteCounts.Said);
+            await StartStreamingAsync(session, Math.Max(0, cursor), session.ByteCounts.Output);
         }
     }
 

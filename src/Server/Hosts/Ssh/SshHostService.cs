@@ -40,7 +40,8 @@ public sealed record SshHostView
     public HostKey? Offered { get; init; }
 
     /// <summary>The last connection error, a warning from the last test, or null.</summary>
-    public string? Trouble { get; init; }
+    [JsonPropertyName("trouble")]
+    public string? Error { get; init; }
 
     /// <summary>
     /// A command to paste into a root shell on the node. It creates the account and prints the host keys for
@@ -228,7 +229,7 @@ internal sealed class SshHostService(
             AcceptedBy = pinned?.By,
             AcceptedAt = pinned?.At,
             Offered = offered,
-            Trouble = connection?.LastError?.Message ?? problem?.Message,
+            Error = connection?.LastError?.Message ?? problem?.Message,
             SetUpLine = host.Demo is null && host.GeneratedKey is null ? NodeSetupCommand.Build(host) : null,
         };
     }

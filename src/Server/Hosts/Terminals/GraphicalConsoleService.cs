@@ -67,7 +67,7 @@ internal sealed class GraphicalConsoleService(
         {
             From = request.ClientAddress,
             Graphical = true,
-            RecordingTrouble = options.Value.Record ? "Graphical consoles are not recorded." : null,
+            RecordingError = options.Value.Record ? "Graphical consoles are not recorded." : null,
         };
         await events.AppendAsync(
             TerminalSessionRegistry.CreateEvent(
@@ -106,7 +106,7 @@ internal sealed class GraphicalConsoleService(
                     {
                         Seconds = (long)time.GetElapsedTime(startedAt).TotalSeconds,
                         BytesTyped = relay.InputBytes,
-                        BytesSaid = relay.OutputBytes,
+                        OutputBytes = relay.OutputBytes,
                     }
                 )
             );

@@ -77,7 +77,7 @@ internal sealed class TerminalSession(
     public TerminalRecording? Recording => recording;
 
     /// <summary>The total input and output bytes.</summary>
-    public (long Typed, long Said) ByteCounts => (Interlocked.Read(ref _inputBytes), _scrollback.End);
+    public (long Typed, long Output) ByteCounts => (Interlocked.Read(ref _inputBytes), _scrollback.End);
 
     /// <summary>Completes when the remote program has ended.</summary>
     public Task<TerminalEvent> Ended => _ended.Task;

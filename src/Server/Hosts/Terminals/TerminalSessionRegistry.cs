@@ -294,10 +294,10 @@ internal sealed class TerminalSessionRegistry(
                     From = clientAddress,
                     Seconds = (long)time.GetElapsedTime(startedAt).TotalSeconds,
                     BytesTyped = inputBytes,
-                    BytesSaid = outputBytes,
+                    OutputBytes = outputBytes,
                     ExitCode = (end as TerminalEvent.Exited)?.Code,
                     Recording = terminal.Recording?.Name,
-                    RecordingTrouble = terminal.Recording?.Error,
+                    RecordingError = terminal.Recording?.Error,
                 }
             )
         );
@@ -396,14 +396,16 @@ internal sealed record TerminalEventData
 
     public long? Seconds { get; init; }
     public long? BytesTyped { get; init; }
-    public long? BytesSaid { get; init; }
+    [JsonPropertyName("bytesSaid")]
+    public long? OutputBytes { get; init; }
     public int? ExitCode { get; init; }
 
     /// <summary>The file name in the recordings folder.</summary>
     public string? Recording { get; init; }
 
     /// <summary>Why the recording is incomplete.</summary>
-    public string? RecordingTrouble { get; init; }
+    [JsonPropertyName("recordingTrouble")]
+    public string? RecordingError { get; init; }
 }
 
 [JsonSourceGenerationOptions(JsonSerializerDefaults.Web, DefaultIgnoreCondition = JsonIgnoreCondition.WhenWritingNull)]

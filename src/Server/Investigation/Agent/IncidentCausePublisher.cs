@@ -31,12 +31,12 @@ internal sealed class IncidentCausePublisher(IncidentStore incidents)
             return;
         }
 
-        var guess = Summarize(report);
+        var modelCause = Summarize(report);
         await incidents.ChangeAsync(
             run.Id,
             EventType,
-            $"{run.Incident!.Name}: a model suggested {(guess is null ? "no" : "a possible")} cause.",
-            i => i.Guess == guess ? null : i with { Guess = guess },
+            $"{run.Incident!.Name}: a model suggested {(modelCause is null ? "no" : "a possible")} cause.",
+            i => i.ModelCause == modelCause ? null : i with { ModelCause = modelCause },
             null,
             cancellationToken
         );

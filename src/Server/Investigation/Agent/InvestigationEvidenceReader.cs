@@ -26,7 +26,7 @@ internal sealed class InvestigationEvidenceReader(
                 run,
                 [
                     $"{incident.OpenedAt:u} {incident.Summary}",
-                    .. incident.Evidence.Select(e => $"{e.At:u} {EvidenceText.Format(e.What, e.Seen, e.Limit)}"),
+                    .. incident.Evidence.Select(e => $"{e.At:u} {EvidenceText.Format(e.Label, e.Value, e.Expected)}"),
                 ]
             );
         }

@@ -28,7 +28,7 @@ internal sealed class ChangeSourceReader(LookupService lookups)
     /// <summary>Returns why the configuration cannot be read now, or null.</summary>
     public static string? GetUnreadableReason(ClusterSnapshot snapshot, ConfigSubject subject)
     {
-        if (snapshot.View.Header is { ObservedAt: null } or { BlindSince: not null })
+        if (snapshot.View.Header is { ObservedAt: null } or { UnreachableSince: not null })
         {
             return "The cluster is unreachable.";
         }

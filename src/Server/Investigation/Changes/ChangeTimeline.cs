@@ -146,7 +146,7 @@ internal sealed class ChangeTimeline(
         var onlyNode = query.Vmid is null ? query.Node : null;
         var guestNode = query.Vmid is { } vmid ? cluster.Current.Guest(vmid)?.Node : null;
         var tasks = view.Tasks.Where(task => onlyNode is null || task.Node == onlyNode).ToList();
-        if (cluster.Entry.Paused || view.Header is { ObservedAt: null } or { BlindSince: not null })
+        if (cluster.Entry.Paused || view.Header is { ObservedAt: null } or { UnreachableSince: not null })
         {
             warnings.Add("Cannot read the task history: the cluster is paused or unreachable.");
             return (tasks, false);

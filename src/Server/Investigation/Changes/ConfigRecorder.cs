@@ -68,7 +68,7 @@ internal sealed class ConfigRecorder(ChangeSourceReader reader, ConfigVersionSto
     public IEnumerable<(long Id, DateTimeOffset SeenAt)> GetSeenVersions(LiveCluster cluster) =>
         _states
             .GetOrCreateValue(cluster)
-            .Values.Select(state => state.Seen)
+            .Values.Select(state => state.LastSighting)
             .OfType<SeenVersion>()
             .Select(seen => (seen.Id, seen.At));
 
@@ -113,7 +113,7 @@ internal sealed class ConfigRecorder(ChangeSourceReader reader, ConfigVersionSto
             var changes = settings.GetChangesSince(ConfigSettings.Parse(latest.Settings));
             if (changes.Count == 0)
             {
-                state.Seen = new(latest.Id, now);
+                state.LastSighting = new(latest.Id, now);
                 return;
             }
 
@@ -121,7 +121,7 @@ internal sealed class ConfigRecorder(ChangeSourceReader reader, ConfigVersionSto
             (version.At, version.NotBefore, version.User) = ChangeAttribution.Create(
                 subject,
                 [.. changes.Select(change => change.Key)],
-                state.Seen?.At ?? latest.SeenAt,
+                state.LastSighting?.At ?? latest.SeenAt,
                 now,
                 subject.Kind is ConfigKind.Guest ? await reader.ReadLogAsync(cluster, cancellationToken) : [],
                 cluster.Unfiltered.View.Tasks
@@ -129,7 +129,7 @@ internal sealed class ConfigRecorder(ChangeSourceReader reader, ConfigVersionSto
         }
 
         await store.AddAsync(version, cancellationToken);
-        state.Seen = new(version.Id, now);
+        state.LastSighting = new(version.Id, now);
     }
 
     private ConfigVersionEntity CreateVersion(
@@ -162,7 +162,7 @@ internal sealed class ConfigRecorder(ChangeSourceReader reader, ConfigVersionSto
 
         public string? Error { get; set; }
 
-        public SeenVersion? Seen { get; set; }
+        public SeenVersion? LastSighting { get; set; }
 
         public DateTimeOffset? BootedAt { get; set; }
     }

@@ -54,7 +54,7 @@ internal sealed class ConfigTrackingWorker(
     {
         if (
             cluster.Entry.Paused
-            || cluster.Unfiltered.View.Header is { ObservedAt: null } or { BlindSince: not null }
+            || cluster.Unfiltered.View.Header is { ObservedAt: null } or { UnreachableSince: not null }
             || clients.Find(cluster)?.Budget is not { } budget
         )
         {

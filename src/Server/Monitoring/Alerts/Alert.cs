@@ -34,7 +34,8 @@ public sealed record Alert : IProjectedEntry<Alert>
     public required string Summary { get; init; }
 
     /// <summary>The measurements and facts that raised the alert.</summary>
-    public IReadOnlyList<Evidence> Why { get; init; } = [];
+    [JsonPropertyName("why")]
+    public IReadOnlyList<Evidence> Evidence { get; init; } = [];
 
     /// <summary>Data for the monitor's own use. Its content depends on the kind.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
@@ -58,16 +59,16 @@ public sealed record Alert : IProjectedEntry<Alert>
     /// <summary>Drops evidence first, then the facts.</summary>
     public Alert? Shrink()
     {
-        if (Why.Count > 0)
+        if (Evidence.Count > 0)
         {
-            return this with { Why = [.. Why.Take(Why.Count / 2)] };
+            return this with { Evidence = [.. Evidence.Take(Evidence.Count / 2)] };
         }
 
         return Facts is null ? null : this with { Facts = null };
     }
 
     internal TFacts? GetFacts<TFacts>()
-        where TFacts : class, IAlertFacts<TFacts> => AlertFacts.Read<TFacts>(Facts, Why);
+        where TFacts : class, IAlertFacts<TFacts> => AlertFacts.Read<TFacts>(Facts, Evidence);
 }
 
 [JsonConverter(typeof(CamelCaseEnumConverter<AlertSeverity>))]

@@ -24,5 +24,5 @@ internal static class AlertFacts
 
     /// <summary>Only for records of data formats 1 and 2.</summary>
     public static string? FindLegacyValue(IReadOnlyList<Evidence> evidence, string label) =>
-        evidence.FirstOrDefault(item => item.What == label)?.Seen;
+        evidence.FirstOrDefault(item => item.Label == label)?.Value;
 }

@@ -1,4 +1,5 @@
 using System.Text.Json;
+using System.Text.Json.Serialization;
 using Jarvis.Server.Events;
 using Jarvis.Server.Notifications;
 using Jarvis.Server.Notifications.Routing;
@@ -18,7 +19,7 @@ row.Event.Data?.Deserialize(MonitoringJson.Default.AlertEventData) is { Cause: n
         severity.Equals("critical", StringComparison.OrdinalIgnoreCase) ? Severity.Critical : Severity.Warning;
 
     internal static IEnumerable<string> FormatEvidence(IReadOnlyList<EvidenceEventData>? evidence) =>
-        (evidence ?? []).Take(MaxEvidence).Select(f => EvidenceText.Format(f.What, f.Seen, f.Limit));
+        (evidence ?? []).Take(MaxEvidence).Select(f => EvidenceText.Format(f.Label, f.Value, f.Expected));
 
     private static Notification Create(EventRow row, AlertEventData alert) =>
         CreateBasic(row, alert.Id, NotificationKind.Problem, DashboardLinks.Alert(alert.Id)) with
@@ -27,10 +28,10 @@ row.Event.Data?.Deserialize(MonitoringJson.Default.AlertEventData) is { Cause: n
             Title = alert.Summary,
             Text = JoinLines([
                 row.Event.Summary == alert.Summary ? "" : row.Event.Summary,
-                .. FormatEvidence(alert.Why),
+                .. FormatEvidence(alert.Evidence),
             ]),
-            Over = alert.ClearedAt is not null || row.Event.Type is "alert.cleared",
-            Known = alert.AcknowledgedBy is not null,
+            IsResolved = alert.ClearedAt is not null || row.Event.Type is "alert.cleared",
+            NeedsNoReminder = alert.AcknowledgedBy is not null,
             SilencedUntil = alert.SilencedUntil,
         };
 }
@@ -43,11 +44,12 @@ internal sealed record AlertEventData
     public required string Summary { get; init; }
 
     /// <summary>The evidence for the alert.</summary>
-    public IReadOnlyList<EvidenceEventData>? Why { get; init; }
+    [JsonPropertyName("why")]
+    public IReadOnlyList<EvidenceEventData>? Evidence { get; init; }
     public DateTimeOffset? ClearedAt { get; init; }
     public string? AcknowledgedBy { get; init; }
     public DateTimeOffset? SilencedUntil { get; init; }
     public string? Cause { get; init; }
 }
 
-internal sealed record EvidenceEventData(string What, string Seen, string? Limit = null);
+internal sealed record EvidenceEventData([property: JsonPropertyName("what")] string Label, [property: JsonPropertyName("seen")] string Value, [property: JsonPropertyName("limit")] string? Expected = null);

@@ -66,7 +66,7 @@ internal sealed class AlertReconciler(
                         {
                             Severity = condition.Severity,
                             Summary = condition.Summary,
-                            Why = condition.Evidence, Facts = condition.Facts,
+                            Evidence = condition.Evidence, Facts = condition.Facts,
                             Cause = cause,
                             Node = condition.Node,
                         },
@@ -109,7 +109,7 @@ internal sealed class AlertReconciler(
             Name = condition.Name,
             Severity = condition.Severity,
             Summary = condition.Summary,
-            Why = condition.Evidence, Facts = condition.Facts,
+            Evidence = condition.Evidence, Facts = condition.Facts,
             RaisedAt = time.GetUtcNow(),
             Cause = cause,
         };

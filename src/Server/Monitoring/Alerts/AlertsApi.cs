@@ -1,6 +1,7 @@
 using System.ComponentModel.DataAnnotations;
 using System.Data.Common;
 using System.Security.Claims;
+using System.Text.Json.Serialization;
 using Jarvis.Server.Clusters.History;
 using Jarvis.Server.Clusters.Queries;
 using Jarvis.Server.Clusters.Queries.Checks;
@@ -16,10 +17,10 @@ using Microsoft.AspNetCore.Mvc;
 namespace Jarvis.Server.Monitoring.Alerts;
 
 /// <summary>
-/// A page of alerts, newest first. Pass <c>Next</c> as <c>before</c> to get the next page. <c>Trouble</c> is the reason
+/// A page of alerts, newest first. Pass <c>Next</c> as <c>before</c> to get the next page. <c>Error</c> is the reason
 /// why alerts cannot be raised, if any.
 /// </summary>
-public sealed record AlertPage(IReadOnlyList<Alert> Items, string? Next, string? Trouble);
+public sealed record AlertPage(IReadOnlyList<Alert> Items, string? Next, [property: JsonPropertyName("trouble")] string? Error);
 
 /// <summary>Everything whose last check failed.</summary>
 public sealed record UncheckedPage(IReadOnlyList<UncheckedItem> Items);

@@ -14,7 +14,7 @@ internal sealed record ClusterGaugeInputs(
     bool AlertsAreComplete
 )
 {
-    public bool IsReachable => View.Header is { ObservedAt: not null, BlindSince: null };
+    public bool IsReachable => View.Header is { ObservedAt: not null, UnreachableSince: null };
 }
 
 /// <summary>The Prometheus series of nodes, guests, storages and alerts for one scrape. An unknown value has no series.</summary>

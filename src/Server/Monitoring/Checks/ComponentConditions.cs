@@ -9,7 +9,7 @@ namespace Jarvis.Server.Monitoring.Checks;
 internal sealed record ComponentFacts(IReadOnlyList<ComponentState> Components) : IAlertFacts<ComponentFacts>
 {
     public static ComponentFacts FromLegacyEvidence(IReadOnlyList<Evidence> evidence) =>
-        new([.. evidence.Select(item => new ComponentState(item.What, item.Seen))]);
+        new([.. evidence.Select(item => new ComponentState(item.Label, item.Value))]);
 }
 
 internal sealed record ComponentState(string Name, string State);
@@ -20,13 +20,13 @@ internal static class ComponentConditions
     public static IReadOnlyList<AlertCondition> Create(string kind, string node, string componentType, IReadOnlyList<ComponentHealth> components, IReadOnlyList<AlertCondition> previous)
     {
         var earlier = previous.FirstOrDefault(condition => condition.Node == node);
-        var bad = components.Select(component => WithEarlierProblem(component, earlier)).Where(component => component.Bad).ToList();
+        var bad = components.Select(component => WithEarlierProblem(component, earlier)).Where(component => component.HasProblem).ToList();
         if (bad.Count == 0)
         {
             return [];
         }
 
-        var states = bad.ConvertAll(component => new ComponentState(component.What, component.State));
+        var states = bad.ConvertAll(component => new ComponentState(component.Name, component.State));
         return
         [
             new(
@@ -47,7 +47,7 @@ internal static class ComponentConditions
     /// <summary>A component that cannot be checked now keeps the problem that it had.</summary>
     private static ComponentHealth WithEarlierProblem(ComponentHealth component, AlertCondition? earlier)
     {
-        var known = component.IsUnknown ? earlier?.GetFacts<ComponentFacts>()?.Components.FirstOrDefault(c => c.Name == component.What) : null;
+        var known = component.IsUnknown ? earlier?.GetFacts<ComponentFacts>()?.Components.FirstOrDefault(c => c.Name == component.Name) : null;
         return known is null ? component : new(known.Name, known.State, true) { IsWarning = earlier!.Severity is AlertSeverity.Warning };
     }
 }

@@ -16,7 +16,7 @@ internal sealed class NodeServiceCheck(HealthDataReader healthData, TimeProvider
 
     private static List<AlertCondition> CreateConditions(string node, IReadOnlyList<ComponentHealth> services)
     {
-        var failed = services.Where(s => s.Bad).Select(s => s.What).ToList();
+        var failed = services.Where(s => s.HasProblem).Select(s => s.Name).ToList();
         return failed.Count == 0
             ? []
             :

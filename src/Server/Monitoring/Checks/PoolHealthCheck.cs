@@ -20,12 +20,12 @@ internal sealed class PoolHealthCheck(HealthDataReader healthData, TimeProvider 
         }
 
         var pools = conditions.Where(condition => condition.Node is not null);
-        return ceph.Bad ? [.. pools, CreateCephCondition(context.Cluster, ceph)] : [.. pools];
+        return ceph.HasProblem ? [.. pools, CreateCephCondition(context.Cluster, ceph)] : [.. pools];
     }
 
     protected override async Task<IReadOnlyList<AlertCondition>?> EvaluateNodeAsync(AlertCheckContext context, string node, CancellationToken cancellationToken) =>
  await healthData.GetZfsPoolsAsync(context.Cluster, node, cancellationToken) is { } pools ? ComponentConditions.Create(AlertKinds.PoolHealth, node, "ZFS pool", pools, context.Previous) : null;
 
     private static AlertCondition CreateCephCondition(LiveCluster cluster, ComponentHealth ceph) =>
-        new(AlertKinds.PoolHealth, ResourceRef.Cluster, null, cluster.Entry.Name, ceph.State is "HEALTH_ERR" ? AlertSeverity.Critical : AlertSeverity.Warning, $"Ceph is unhealthy: {ceph.What}", [new("health", ceph.State, "HEALTH_OK")]);
+        new(AlertKinds.PoolHealth, ResourceRef.Cluster, null, cluster.Entry.Name, ceph.State is "HEALTH_ERR" ? AlertSeverity.Critical : AlertSeverity.Warning, $"Ceph is unhealthy: {ceph.Name}", [new("health", ceph.State, "HEALTH_OK")]);
 }

@@ -30,7 +30,7 @@ internal sealed class ClusterMonitorState(
     public LiveCluster Cluster => cluster;
 
     /// <summary>Whether the cluster has been read and still responds.</summary>
-    public bool IsReachable => cluster.Current.View.Header is { BlindSince: null, ObservedAt: not null };
+    public bool IsReachable => cluster.Current.View.Header is { UnreachableSince: null, ObservedAt: not null };
 
     /// <summary>When nodes and guests were last evaluated, or null before the first evaluation.</summary>
     public DateTimeOffset? LastEvaluatedAt { get; private set; }

@@ -59,7 +59,7 @@ internal sealed class ClusterStateTracker(IReadOnlyList<Alert> active, IReadOnly
     /// <summary>Returns null until the cluster has been read or found to be unreachable.</summary>
     public EvaluationResult? Evaluate(ClusterView view, EvaluationContext context)
     {
-        if (view.Header.BlindSince is { } since)
+        if (view.Header.UnreachableSince is { } since)
         {
             var isRebooting = view.Nodes is [var onlyNode] && context.RebootingNodes.Contains(onlyNode.Name);
             return new(
@@ -305,7 +305,7 @@ internal sealed class ClusterStateTracker(IReadOnlyList<Alert> active, IReadOnly
             null,
             view.Header.Name,
             AlertSeverity.Critical,
-            $"{view.Header.Name} is unreachable: {view.Header.Trouble ?? "no response"}",
+            $"{view.Header.Name} is unreachable: {view.Header.Error ?? "no response"}",
             [new("last response", since.ToString("u", CultureInfo.InvariantCulture), "3 failed polls", since)]
         );
 }

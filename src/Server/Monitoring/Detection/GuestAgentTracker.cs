@@ -61,7 +61,7 @@ internal sealed class GuestAgentTracker(
     {
         var now = time.GetUtcNow();
         var view = cluster.Current.View;
-        if (view.Header is { BlindSince: not null } or { ObservedAt: null })
+        if (view.Header is { UnreachableSince: not null } or { ObservedAt: null })
         {
             return;
         }

@@ -74,7 +74,7 @@ internal sealed class ThresholdEvaluator(
         EvaluationContext context
     )
     {
-        if (view.Header is { BlindSince: not null } or { ObservedAt: null })
+        if (view.Header is { UnreachableSince: not null } or { ObservedAt: null })
         {
             return null;
         }

@@ -23,7 +23,8 @@ public sealed record Finding : IProjectedEntry<Finding>
     public required string Summary { get; init; }
 
     /// <summary>The evidence for the finding.</summary>
-    public IReadOnlyList<Evidence> Why { get; init; } = [];
+    [JsonPropertyName("why")]
+    public IReadOnlyList<Evidence> Evidence { get; init; } = [];
 
     /// <summary>Why the finding matters. Null for a kind that this version does not know.</summary>
     public string? Impact => FindingKind.All.GetValueOrDefault(Kind)?.Impact;
@@ -47,7 +48,7 @@ public sealed record Finding : IProjectedEntry<Finding>
     [JsonIgnore]
     public bool IsOpen => State is not FindingState.Fixed;
 
-    public Finding? Shrink() => Why.Count == 0 ? null : this with { Why = [.. Why.Take(Why.Count / 2)] };
+    public Finding? Shrink() => Evidence.Count == 0 ? null : this with { Evidence = [.. Evidence.Take(Evidence.Count / 2)] };
 }
 
 [JsonConverter(typeof(CamelCaseEnumConverter<FindingState>))]

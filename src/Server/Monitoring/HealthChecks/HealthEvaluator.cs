@@ -35,7 +35,7 @@ internal static class HealthEvaluator
             .Select(incident => new PendingFix(
                 incident.Id,
                 incident.Summary,
-                incident.Proposal!.InWords,
+                incident.Proposal!.Description,
                 incident.Approval
             ))
             .ToList();
@@ -94,7 +94,7 @@ internal static class HealthEvaluator
         inputs.Snapshot.View switch
         {
             _ when inputs.IsPaused => "Monitoring of this cluster is paused.",
-            { Header.BlindSince: { } since } => $"The cluster has been unreachable since {since:u}.",
+            { Header.UnreachableSince: { } since } => $"The cluster has been unreachable since {since:u}.",
             { Header.ObservedAt: null } => "The cluster has not been polled yet.",
             { Header.Access: { CanSeeNodes: false } or { CanSeeGuests: false } } =>
                 "The API token lacks the privileges to see the cluster.",

@@ -419,7 +419,7 @@ await step.RunAsync(this, cancellationToken);
                 Target = target,
                 Rank = FindingKind.All[kind].Rank,
                 Summary = summary,
-                Why = evidence,
+                Evidence = evidence,
                 Proposal = proposal,
                 State = FindingState.New,
                 FoundAt = time.GetUtcNow(),

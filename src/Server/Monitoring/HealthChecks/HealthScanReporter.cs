@@ -1,5 +1,6 @@
 using System.Collections.Concurrent;
 using System.Text.Json;
+using System.Text.Json.Serialization;
 using Jarvis.Server.Assistant.Prompting;
 using Jarvis.Server.Clusters.State;
 using Jarvis.Server.Events;
@@ -21,7 +22,8 @@ public sealed record HealthScanReport
     public required int Alerts { get; init; }
 
     /// <summary>A summary of the most important points, in a few sentences.</summary>
-    public required string Words { get; init; }
+    [JsonPropertyName("words")]
+    public required string Summary { get; init; }
 
     /// <summary>The language model that wrote the summary, or null if none was used.</summary>
     public string? Model { get; init; }
@@ -82,7 +84,7 @@ internal sealed class HealthScanReporter(
             At = time.GetUtcNow(),
             Findings = findings.Count,
             Alerts = active.Count,
-            Words =
+            Summary =
                 Summarize(findings, active, health.GetHealth(cluster).State)
                 + (notChecked.Count > 0 ? " Some checks could not run." : ""),
             NotChecked = notChecked,
@@ -91,7 +93,7 @@ internal sealed class HealthScanReporter(
         [
             .. active.Select(a => $"Active alert ({a.Severity}): {a.Summary}"),
             .. findings.Select(f =>
-                $"Finding: {f.Summary} {string.Join("; ", f.Why.Select(w => $"{w.What}: {w.Seen}"))}"
+                $"Finding: {f.Summary} {string.Join("; ", f.Evidence.Select(w => $"{w.Label}: {w.Value}"))}"
             ),
         ];
         var factText = string.Join('\n', facts.Take(MaxFacts));
@@ -108,7 +110,7 @@ internal sealed class HealthScanReporter(
             ? baseReport
             : baseReport with
             {
-                Words = summary.Text,
+                Summary = summary.Text,
                 Model = summary.Model,
                 CostMicros = summary.CostMicros,
             };
@@ -121,7 +123,7 @@ internal sealed class HealthScanReporter(
                     Severity = Severity.Info,
                     Source = Source.Monitor,
                     Cluster = cluster.Key,
-                    Summary = $"Health check of {cluster.Entry.Name}: {baseReport.Words}",
+                    Summary = $"Health check of {cluster.Entry.Name}: {baseReport.Summary}",
                     Data = JsonSerializer.SerializeToElement(report, MonitoringJson.Default.HealthScanReport),
                 },
                 cancellationToken

@@ -77,7 +77,7 @@ internal sealed class HealthScanWorker(
         {
             foreach (
                 var cluster in clusters.All.Where(c =>
-                    !c.Entry.Paused && c.Current.View.Header is { ObservedAt: not null, BlindSince: null }
+                    !c.Entry.Paused && c.Current.View.Header is { ObservedAt: not null, UnreachableSince: null }
                 )
             )
             {
@@ -155,7 +155,7 @@ internal sealed class HealthScanWorker(
                             current with
                             {
                                 Summary = finding.Summary,
-                                Why = finding.Why,
+                                Evidence = finding.Evidence,
                                 Proposal = finding.Proposal,
                             }
                         ),
@@ -197,7 +197,7 @@ internal sealed class HealthScanWorker(
         // The evidence of the other checks includes ages and rates, which change with every run.
         bool HasChanged(Finding previous, Finding finding) =>
             previous.Summary != finding.Summary
-            || (audit.Checked.Contains((finding.Kind, finding.Target)) && !previous.Why.SequenceEqual(finding.Why));
+            || (audit.Checked.Contains((finding.Kind, finding.Target)) && !previous.Evidence.SequenceEqual(finding.Evidence));
 
         bool IsResolved(Finding previous)
         {

@@ -47,7 +47,8 @@ public sealed record Incident : IProjectedEntry<Incident>
     /// <summary>
     /// The cause and confidence from a language model's investigation. It is always labeled as model output.
     /// </summary>
-    public string? Guess { get; init; }
+    [JsonPropertyName("guess")]
+    public string? ModelCause { get; init; }
     public string? Runbook { get; init; }
 
     /// <summary>The tool call that awaits approval or was run.</summary>
@@ -76,7 +77,7 @@ public sealed record Incident : IProjectedEntry<Incident>
         {
             Evidence = [],
             LikelyCause = null,
-            Guess = null,
+            ModelCause = null,
             Proposal = null,
             Offers = [],
             Approval = null,
@@ -96,9 +97,9 @@ public sealed record Incident : IProjectedEntry<Incident>
             return this with { Offers = [.. Offers.Take(Offers.Count / 2)] };
         }
 
-        if (LikelyCause is not null || Guess is not null)
+        if (LikelyCause is not null || ModelCause is not null)
         {
-            return this with { LikelyCause = null, Guess = null };
+            return this with { LikelyCause = null, ModelCause = null };
         }
 
         if (Alerts.Count > 1)
@@ -122,8 +123,8 @@ public enum IncidentState
     Escalated,
 }
 
-/// <summary>A tool call with its JSON arguments and a description (<c>InWords</c>) in the imperative.</summary>
-public sealed record ProposedCall(string Tool, string Arguments, string InWords);
+/// <summary>A tool call with its JSON arguments and a description (<c>Description</c>) in the imperative.</summary>
+public sealed record ProposedCall(string Tool, string Arguments, [property: JsonPropertyName("inWords")] string Description);
 
 /// <summary>One run of a runbook for an incident. The audit ID identifies the tool call and its result.</summary>
 public sealed record RemediationAttempt(DateTimeOffset At, string Runbook, string? AuditId, string? Outcome)

@@ -33,14 +33,14 @@ row.Event.Data?.Deserialize(MonitoringJson.Default.IncidentEventData) is { } inc
                     : DescribeProposal(incident),
                 DescribeStep(row.Event, incident),
                 incident.LikelyCause is { } cause ? $"Likely cause: {cause}" : "",
-                incident.Guess is { } hypothesis ? $"Possible cause (suggested by a model): {hypothesis}" : "",
+                incident.ModelCause is { } hypothesis ? $"Possible cause (suggested by a model): {hypothesis}" : "",
                 .. AlertNotifier.FormatEvidence(incident.Evidence),
             ]),
-            Over = row.Event.Type is "incident.resolved",
+            IsResolved = row.Event.Type is "incident.resolved",
             Urgent = row.Event.Type is "incident.proposed" or "incident.escalated",
-            Mending = incident.State?.ToLowerInvariant() is "acting" or "verifying",
+            IsBeingFixed = incident.State?.ToLowerInvariant() is "acting" or "verifying",
             AwaitsApproval = incident.IsProposed,
-            Known = incident.AcknowledgedBy is not null,
+            NeedsNoReminder = incident.AcknowledgedBy is not null,
             SilencedUntil = incident.SilencedUntil,
         };
 
@@ -57,7 +57,7 @@ row.Event.Data?.Deserialize(MonitoringJson.Default.IncidentEventData) is { } inc
 
     private static string DescribeProposal(IncidentEventData incident) =>
         incident is { IsProposed: true, Proposal: { } proposal }
-            ? $"Proposed fix, awaiting approval: {proposal.InWords.TrimEnd('.')}. {incident.Blocked}".TrimEnd()
+            ? $"Proposed fix, awaiting approval: {proposal.Description.TrimEnd('.')}. {incident.Blocked}".TrimEnd()
             : "";
 }
 
@@ -73,7 +73,8 @@ internal sealed record IncidentEventData
     public DateTimeOffset? SilencedUntil { get; init; }
     public IReadOnlyList<EvidenceEventData>? Evidence { get; init; }
     public string? LikelyCause { get; init; }
-    public string? Guess { get; init; }
+    [JsonPropertyName("guess")]
+    public string? ModelCause { get; init; }
     public ProposalEventData? Proposal { get; init; }
 
     /// <summary>While a fix is proposed, the reason why it needs approval.</summary>
@@ -83,4 +84,4 @@ internal sealed record IncidentEventData
     public bool IsProposed => string.Equals(State, "proposed", StringComparison.OrdinalIgnoreCase);
 }
 
-internal sealed record ProposalEventData(string InWords);
+internal sealed record ProposalEventData([property: JsonPropertyName("inWords")] string Description);

@@ -1,5 +1,6 @@
 using System.ComponentModel;
 using System.ComponentModel.DataAnnotations;
+using System.Text.Json.Serialization;
 using Jarvis.Safety;
 using Jarvis.Server.Clusters.Actions;
 using Jarvis.Server.Events;
@@ -56,7 +57,7 @@ internal sealed class IncidentTools(
                         a.AcknowledgedBy,
                         a.SilencedUntil,
                         a.Cause,
-                        [.. a.Why.Select(w => EvidenceText.Format(w.What, w.Seen, w.Limit))]
+                        [.. a.Evidence.Select(w => EvidenceText.Format(w.Label, w.Value, w.Expected))]
                     )),
             ],
             Math.Max(0, rows.Count - FanOutQuery.MaxRows),
@@ -105,11 +106,11 @@ internal sealed class IncidentTools(
                     i.OpenedAt,
                     i.ResolvedAt,
                     i.AcknowledgedBy,
-                    [.. i.Evidence.Select(e => $"{e.What}: {e.Seen}")],
+                    [.. i.Evidence.Select(e => $"{e.Label}: {e.Value}")],
                     [.. i.Attempts.Select(a => $"{a.At:u} {a.Runbook}: {a.Outcome ?? "running"}")],
-                    i.State is IncidentState.Proposed ? i.Proposal?.InWords : null,
+                    i.State is IncidentState.Proposed ? i.Proposal?.Description : null,
                     i.Blocked,
-                    i.Guess
+                    i.ModelCause
                 )),
             ],
             openOnly ? Math.Max(0, openCount - page.Count) : 0,
@@ -180,7 +181,7 @@ internal sealed class IncidentTools(
             : throw new WrongStateException($"No active alert has the ID {id}.");
 }
 
-/// <summary>An active alert. <c>Cause</c> is the alert that caused it. <c>Why</c> is the evidence.</summary>
+/// <summary>An active alert. <c>Cause</c> is the alert that caused it. <c>Evidence</c> is the evidence.</summary>
 public sealed record AlertRow(
     string Id,
     string Cluster,
@@ -193,11 +194,11 @@ public sealed record AlertRow(
     string? AcknowledgedBy,
     DateTimeOffset? SilencedUntil,
     string? Cause,
-    IReadOnlyList<string> Why
+    [property: JsonPropertyName("why")] IReadOnlyList<string> Evidence
 );
 
 /// <summary>
-/// An incident. <c>Proposal</c> is the fix that awaits approval. <c>ModelGuess</c> is a model's unverified hypothesis.
+/// An incident. <c>Proposal</c> is the fix that awaits approval. <c>ModelCause</c> is a model's unverified hypothesis.
 /// </summary>
 public sealed record IncidentRow(
     string Id,
@@ -215,7 +216,7 @@ public sealed record IncidentRow(
     IReadOnlyList<string> Tried,
     string? Proposal,
     string? Blocked,
-    string? ModelGuess
+    [property: JsonPropertyName("modelGuess")] string? ModelCause
 );
 
 public sealed record AcknowledgeResult(string Id, string Name, string By);

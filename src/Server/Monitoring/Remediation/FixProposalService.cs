@@ -71,7 +71,7 @@ internal sealed class FixProposalService(
         await incidents.ChangeAsync(
             incident.Id,
             "incident.changed",
-            $"{user} is reviewing the proposed fix: {call.InWords}.",
+            $"{user} is reviewing the proposed fix: {call.Description}.",
             i =>
                 i with
                 {

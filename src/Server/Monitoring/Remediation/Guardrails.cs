@@ -77,7 +77,7 @@ internal static class Guardrails
             return new(GuardrailKind.Dependencies, $"Monitoring of {header.Name} is paused.");
         }
 
-        if (header.BlindSince is not null || header.ObservedAt is null)
+        if (header.UnreachableSince is not null || header.ObservedAt is null)
         {
             return new(GuardrailKind.Dependencies, $"{header.Name} is unreachable, so no fix can run safely.");
         }

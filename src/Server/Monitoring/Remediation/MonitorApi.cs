@@ -17,10 +17,10 @@ using Microsoft.AspNetCore.Mvc;
 namespace Jarvis.Server.Monitoring.Remediation;
 
 /// <summary>
-/// The monitor's status per cluster. <c>Stopped</c> is the kill switch. <c>Trouble</c> is the reason why alerts and
+/// The monitor's status per cluster. <c>Stopped</c> is the kill switch. <c>Error</c> is the reason why alerts and
 /// fixes are suspended, if any.
 /// </summary>
-public sealed record MonitorStatus(bool Stopped, string? Trouble, IReadOnlyList<MonitoredCluster> Clusters);
+public sealed record MonitorStatus(bool Stopped, [property: JsonPropertyName("trouble")] string? Error, IReadOnlyList<MonitoredCluster> Clusters);
 
 /// <param name="Cluster">The cluster key.</param>
 /// <param name="Demo">Whether this is the simulated demo cluster.</param>

@@ -143,7 +143,7 @@ internal sealed class RemediationEngine(
         }
 
         // An unreachable cluster cannot be checked.
-        if (context.Snapshot.View.Header is { BlindSince: not null } or { ObservedAt: null })
+        if (context.Snapshot.View.Header is { UnreachableSince: not null } or { ObservedAt: null })
         {
             return true;
         }
@@ -291,7 +291,7 @@ internal sealed class RemediationEngine(
             return await BlockAsync(incident, verdict.Why, cancellationToken);
         }
 
-        previews.Save(incident.Id, preview, call.InWords, caller);
+        previews.Save(incident.Id, preview, call.Description, caller);
         return verdict.Allows && level >= AutonomyLevel.Act
             ? await RunFixAsync(incident, runbook, caller, call, plannedCall, cancellationToken)
             : await ProposeAsync(incident, runbook, call, plannedCall, cancellationToken);
@@ -308,7 +308,7 @@ internal sealed class RemediationEngine(
         await incidents.ChangeAsync(
             incident.Id,
             "incident.proposed",
-            $"Proposed fix, awaiting approval: {call.InWords}. {plan.ApprovalReason}".TrimEnd(),
+            $"Proposed fix, awaiting approval: {call.Description}. {plan.ApprovalReason}".TrimEnd(),
             i =>
                 i.State is IncidentState.Acting or IncidentState.Verifying or IncidentState.Escalated
                 || i is { State: IncidentState.Proposed }
@@ -346,7 +346,7 @@ internal sealed class RemediationEngine(
         var acting = await incidents.ChangeAsync(
             incident.Id,
             "incident.acting",
-            $"Running fix: {call.InWords}.",
+            $"Running fix: {call.Description}.",
             // Planning may have been slow, and a fix may have been started in the meantime.
             i =>
                 i.State is IncidentState.Acting or IncidentState.Verifying or IncidentState.Escalated
@@ -647,7 +647,7 @@ internal sealed class RemediationEngine(
         incidents.ChangeAsync(
             incident.Id,
             "incident.acting",
-            $"{approval.DecidedBy} approved the fix: {incident.Proposal!.InWords.TrimEnd('.')}.",
+            $"{approval.DecidedBy} approved the fix: {incident.Proposal!.Description.TrimEnd('.')}.",
             i =>
                 i with
                 {

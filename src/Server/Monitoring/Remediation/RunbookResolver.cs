@@ -76,7 +76,7 @@ internal sealed class RunbookResolver(
             Kind = kind,
             Target = target,
             Node = node,
-            AlertEvidence = alert?.Why ?? [], Facts = alert?.Facts,
+            AlertEvidence = alert?.Evidence ?? [], Facts = alert?.Facts,
             Snapshot = snapshot,
             UnprovenStops = UnprovenStops.Find(snapshot, alerts.Active),
             WritesPerIncident = invoker.WritesPerIncident,

@@ -95,7 +95,7 @@ internal sealed class ReclaimStorage : Runbook
         {
             return new RemediationPlan.Blocked(
                 $"No backup on {storage.Id} can be deleted, because the newest {BackupsToKeep} of each guest are "
-                    + $"kept.{(evidence.Length > 0 ? $" Other uses of space: {string.Join("; ", evidence.Select(e => e.Seen))}." : "")}"
+                    + $"kept.{(evidence.Length > 0 ? $" Other uses of space: {string.Join("; ", evidence.Select(e => e.Value))}." : "")}"
             )
             {
                 Evidence = evidence,

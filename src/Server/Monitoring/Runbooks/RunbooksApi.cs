@@ -23,7 +23,8 @@ public sealed record RunbookView
     public required string Summary { get; init; }
 
     /// <summary>The kind of alert that the runbook fixes.</summary>
-    public required string Cures { get; init; }
+    [JsonPropertyName("cures")]
+    public required string AlertKind { get; init; }
     public required string Tool { get; init; }
 
     /// <summary>
@@ -61,23 +62,23 @@ public sealed record RunbookTarget(
 /// <param name="Hindered">The reason why the runbook would do nothing, or null if it would run.</param>
 /// <param name="Call">The tool call that it would make.</param>
 /// <param name="Verdict">The gate's verdict for the current user.</param>
-/// <param name="Why">The reason for the verdict.</param>
+/// <param name="Reason">The reason for the verdict.</param>
 /// <param name="Plan">The changes that the call would make.</param>
 /// <param name="Evidence">The facts that the call is based on.</param>
 public sealed record RunbookPlan(
     string? Hindered,
     ProposedCall? Call,
     string? Verdict,
-    string? Why,
+    [property: JsonPropertyName("why")] string? Reason,
     ShownPlan? Plan,
     IReadOnlyList<Evidence> Evidence
 );
 
 /// <summary>
-/// The result of starting a runbook manually. It either runs under the audit ID or waits for the approval. <c>Why</c>
+/// The result of starting a runbook manually. It either runs under the audit ID or waits for the approval. <c>Reason</c>
 /// is the reason for the verdict.
 /// </summary>
-public sealed record RunbookStarted(string Verdict, string Why, string AuditId, string? ApprovalId);
+public sealed record RunbookStarted(string Verdict, [property: JsonPropertyName("why")] string Reason, string AuditId, string? ApprovalId);
 
 /// <summary>Endpoints to list, enable, dry-run and start runbooks.</summary>
 internal static class RunbooksApi
@@ -143,7 +144,7 @@ internal static class RunbooksApi
                 {
                     Name = r.Name,
                     Summary = r.Summary,
-                    Cures = r.AlertKind,
+                    AlertKind = r.AlertKind,
                     Tool = r.Tool,
                     Needs = (int)(
                         r is CustomRunbook { HasApprovalStep: true } ? AutonomyLevel.Propose : r.RequiredAutonomy

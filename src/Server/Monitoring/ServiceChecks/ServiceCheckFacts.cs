@@ -6,7 +6,7 @@ namespace Jarvis.Server.Monitoring.ServiceChecks;
 internal sealed record ServiceCheckFacts(IReadOnlyList<ServiceCheckProblem> Checks) : IAlertFacts<ServiceCheckFacts>
 {
     public static ServiceCheckFacts FromLegacyEvidence(IReadOnlyList<Evidence> evidence) =>
-        new([.. evidence.Select(item => new ServiceCheckProblem(item.What, item.Seen, item.At))]);
+        new([.. evidence.Select(item => new ServiceCheckProblem(item.Label, item.Value, item.At))]);
 }
 
 internal sealed record ServiceCheckProblem(string Name, string Problem, DateTimeOffset? CheckedAt);

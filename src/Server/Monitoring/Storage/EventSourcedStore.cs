@@ -67,7 +67,7 @@ internal sealed class EventSourcedStore<T>(Projection<T> projection, AppDb db, E
     /// <exception cref="EventStoreUnavailableException">The event could not be stored, and nothing has changed.</exception>
     public Task<T?> ChangeAsync(
         string id,
-        Func<T, (NewEvent What, T After)?> change,
+        Func<T, (NewEvent Event, T After)?> change,
         CancellationToken cancellationToken
     ) =>
         RunLockedAsync(

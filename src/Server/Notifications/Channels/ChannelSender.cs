@@ -98,7 +98,7 @@ internal sealed partial class ChannelSender(
         }
 
         // Post one event when the channel starts failing, and one when it recovers.
-        var wasAccepted = _lastSucceeded.GetOrAdd(channel.Id, channel.LastAttempt?.Taken ?? true);
+        var wasAccepted = _lastSucceeded.GetOrAdd(channel.Id, channel.LastAttempt?.Accepted ?? true);
         _lastSucceeded[channel.Id] = accepted;
         if (accepted == wasAccepted)
         {

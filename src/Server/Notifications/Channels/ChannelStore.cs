@@ -1,5 +1,6 @@
 using System.Data.Common;
 using System.Text.Json;
+using System.Text.Json.Serialization;
 using Jarvis.Server.Platform.Persistence;
 using Microsoft.EntityFrameworkCore;
 
@@ -21,8 +22,8 @@ internal sealed record StoredChannel(
     LastDeliveryAttempt? LastAttempt
 );
 
-/// <summary>Whether a channel accepted its last message (<c>Taken</c>), and its response (<c>Said</c>).</summary>
-public sealed record LastDeliveryAttempt(DateTimeOffset At, bool Taken, string Said);
+/// <summary>Whether a channel accepted its last message (<c>Accepted</c>), and its response (<c>Response</c>).</summary>
+public sealed record LastDeliveryAttempt(DateTimeOffset At, [property: JsonPropertyName("taken")] bool Accepted, [property: JsonPropertyName("said")] string Response);
 
 /// <summary>
 /// Stores channels and notification settings. Every method throws <see cref="DbException"/> if the database is

@@ -42,7 +42,7 @@ internal sealed class GotifyChannel(ChannelHttpClient http) : NotificationChanne
             ["extras"] = extras,
             ["priority"] = message.Notification switch
             {
-                { Over: true } => 2,
+                { IsResolved: true } => 2,
                 { Severity: Severity.Critical } => 9,
                 _ => 5,
             },

@@ -57,7 +57,7 @@ internal sealed partial class NtfyChannel(ChannelHttpClient http) : Notification
             ["title"] = notification.Headline,
             ["priority"] = notification switch
             {
-                { Over: true } => 2,
+                { IsResolved: true } => 2,
                 { Severity: Severity.Critical } => 5,
                 { Kind: NotificationKind.Digest } => 2,
                 _ => 3,

@@ -74,7 +74,7 @@ internal sealed class WebhookChannel(ChannelHttpClient http, TimeProvider time) 
             ["thread"] = message.Notification.Thread,
             ["kind"] = message.Notification.Kind.ToString().ToLowerInvariant(),
             ["severity"] = message.Notification.Severity.ToString().ToLowerInvariant(),
-            ["over"] = message.Notification.Over,
+            ["over"] = message.Notification.IsResolved,
             ["simulated"] = message.Notification.Simulated,
             ["title"] = Notification.MarkSimulated(message.Notification.Title, message.Notification.Simulated),
             ["text"] = message.Notification.Details,

@@ -39,13 +39,13 @@ internal sealed class NotificationAggregator(
             return;
         }
 
-        var isFirst = previous is null or { Over: true };
-        if (isFirst && notification.Over && previous is not null)
+        var isFirst = previous is null or { IsResolved: true };
+        if (isFirst && notification.IsResolved && previous is not null)
         {
             return;
         }
 
-        if (notification.Over && previous?.Severity > notification.Severity)
+        if (notification.IsResolved && previous?.Severity > notification.Severity)
         {
             notification = notification with { Severity = previous.Severity };
         }
@@ -58,7 +58,7 @@ internal sealed class NotificationAggregator(
         var isSilenced = notification.SilencedUntil > now;
         var shouldAlert =
             !isSilenced
-            && !notification.Over
+            && !notification.IsResolved
             && (
                 isFirst
                 || notification.Urgent
@@ -112,9 +112,9 @@ internal sealed class NotificationAggregator(
     private Notification CompleteApproval(Notification notification, Notification? request)
     {
         // The decision replaces the request's message, which must still say what was requested.
-        if (notification.Over && request is not null)
+        if (notification.IsResolved && request is not null)
         {
-            return request with { Text = notification.Title, At = notification.At, Over = true };
+            return request with { Text = notification.Title, At = notification.At, IsResolved = true };
         }
 
         var zone = NotificationRouter.GetTimeZone(_settings).Id;
@@ -151,7 +151,7 @@ internal sealed class NotificationAggregator(
                     Text = $"{notification.Text}\nOccurred at {FormatTime(notification.At)}.",
                 };
             var updateMode = channels.First(c => c.Key == path.Channels[0]).Value;
-            var isDecided = notification is { Kind: NotificationKind.Approval, Over: true };
+            var isDecided = notification is { Kind: NotificationKind.Approval, IsResolved: true };
             if (FindPending(notification.Thread, path.Key) is { } pending)
             {
                 if (isDecided)
@@ -160,7 +160,7 @@ internal sealed class NotificationAggregator(
                     context.Save(pending);
                 }
                 else if (
-                    notification.Mending
+                    notification.IsBeingFixed
                     && updateMode is MessageUpdateMode.Immutable
                     && _settings.GroupSeconds > 0
                 )
@@ -174,7 +174,7 @@ internal sealed class NotificationAggregator(
                         message,
                         shouldAlert,
                         path.QuietUntil
-                            ?? (notification.Over || notification.Urgent ? now : now.AddSeconds(_settings.GroupSeconds))
+                            ?? (notification.IsResolved || notification.Urgent ? now : now.AddSeconds(_settings.GroupSeconds))
                     );
                 }
             }
@@ -190,7 +190,7 @@ internal sealed class NotificationAggregator(
                 Insert(message, path, shouldAlert, path.QuietUntil > due ? path.QuietUntil.Value : due);
             }
             else if (
-                (updateMode is MessageUpdateMode.Live || notification.Over && !isDecided)
+                (updateMode is MessageUpdateMode.Live || notification.IsResolved && !isDecided)
                 && WasSent(notification.Thread, path.Key)
             )
             {
@@ -249,7 +249,7 @@ internal sealed class NotificationAggregator(
             {
                 Thread = notification.Thread,
                 NotificationJson = Serialize(notification),
-                IsOpen = notification is { Kind: NotificationKind.Problem, Over: false, Known: false },
+                IsOpen = notification is { Kind: NotificationKind.Problem, IsResolved: false, NeedsNoReminder: false },
                 NotifiedAt = notifiedAt
                     ?? context.Find<NotificationThreadEntity>(notification.Thread)?.NotifiedAt
                     ?? now,

@@ -34,7 +34,7 @@ internal sealed record Delivery(
     string? PreviousMessageId
 );
 
-/// <summary>A delivery as shown to users. <c>Said</c> is the service's last response.</summary>
+/// <summary>A delivery as shown to users. <c>Response</c> is the service's last response.</summary>
 public sealed record DeliveryView(
     long Id,
     string Title,
@@ -44,7 +44,7 @@ public sealed record DeliveryView(
     int Attempts,
     DateTimeOffset At,
     DateTimeOffset? DueAt,
-    string? Said
+    [property: JsonPropertyName("said")] string? Response
 );
 
 /// <summary>

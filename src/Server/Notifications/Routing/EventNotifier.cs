@@ -23,7 +23,7 @@ internal abstract class EventNotifier(string family)
             Target = row.Event.Target,
             At = row.At,
             // A one-time event needs no reminder.
-            Known = kind is not NotificationKind.Approval,
+            NeedsNoReminder = kind is not NotificationKind.Approval,
         };
 
     /// <summary>Creates a notification in a thread of its own.</summary>

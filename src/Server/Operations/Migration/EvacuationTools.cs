@@ -1,6 +1,7 @@
 using System.Collections.Concurrent;
 using System.ComponentModel;
 using System.ComponentModel.DataAnnotations;
+using System.Text.Json.Serialization;
 using Jarvis.Proxmox;
 using Jarvis.Safety;
 using Jarvis.Server.Clusters.Actions;
@@ -607,12 +608,12 @@ public sealed record EvacuationReport(string Node, IReadOnlyList<EvacuationStep>
         step switch
         {
             { Outcome: BulkStep.Done } => $"{step.Outcome}, now on {step.Target}",
-            { Told: { } detail } => $"{step.Outcome}: {detail}",
+            { Detail: { } detail } => $"{step.Outcome}: {detail}",
             _ => step.Outcome,
         };
 }
 
 /// <summary>
-/// The outcome and target node of one guest. <c>Told</c> is the UPID of its task, or the error message.
+/// The outcome and target node of one guest. <c>Detail</c> is the UPID of its task, or the error message.
 /// </summary>
-public sealed record EvacuationStep(int Vmid, string Name, string? Target, string Outcome, string? Told);
+public sealed record EvacuationStep(int Vmid, string Name, string? Target, string Outcome, [property: JsonPropertyName("told")] string? Detail);

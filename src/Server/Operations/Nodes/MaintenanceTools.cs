@@ -1,6 +1,7 @@
 using System.ComponentModel;
 using System.ComponentModel.DataAnnotations;
 using System.Globalization;
+using System.Text.Json.Serialization;
 using Jarvis.Safety;
 using Jarvis.Server.Clusters.Actions;
 using Jarvis.Server.Clusters.State;
@@ -47,7 +48,7 @@ internal sealed class MaintenanceTools(
             .ToList();
         var otherNodes = RebootTools.GetOtherOnlineNodes(liveCluster, node);
         List<GuestView> interrupted = [];
-        (string What, Func<Task<string>> Do)[] steps =
+        (string Event, Func<Task<string>> Do)[] steps =
         [
             ("Migrate guests away", async () =>
                 migratingGuests.Count == 0
@@ -294,7 +295,7 @@ internal sealed class MaintenanceTools(
             (string[])
                 [
                     $"{failedStep}: {reason}",
-                    .. completed.Select(s => $"Earlier step: {s.What}: {s.Told}"),
+                    .. completed.Select(s => $"Earlier step: {s.Description}: {s.Detail}"),
                     $"{node} is {liveCluster.Current.Node(node)?.Status.ToString().ToLowerInvariant() ?? "unknown"}.",
                     migratedAway.Count == 0
                         ? "None of its guests is on another node."
@@ -316,5 +317,5 @@ internal sealed class MaintenanceTools(
 /// <summary>The steps of a node's maintenance, in order.</summary>
 public sealed record MaintenanceReport(string Cluster, string Node, IReadOnlyList<MaintenanceStep> Steps);
 
-/// <summary>A maintenance step. <c>What</c> is its name and <c>Told</c> its result.</summary>
-public sealed record MaintenanceStep(string What, string Told);
+/// <summary>A maintenance step. <c>Description</c> is its name and <c>Detail</c> its result.</summary>
+public sealed record MaintenanceStep([property: JsonPropertyName("what")] string Description, [property: JsonPropertyName("told")] string Detail);

@@ -93,7 +93,7 @@ internal sealed class WakeTools(
     /// While the cluster is unreachable, a node does not count as online, whatever its last known state.
     /// </summary>
     private static bool IsNodeOnline(LiveCluster liveCluster, string node, DateTimeOffset since) =>
-        liveCluster.Current.View.Header is { BlindSince: null, ObservedAt: { } observedAt }
+        liveCluster.Current.View.Header is { UnreachableSince: null, ObservedAt: { } observedAt }
         && observedAt > since
         && liveCluster.Current.Node(node) is { Status: NodeStatus.Online, Missing: false };
 

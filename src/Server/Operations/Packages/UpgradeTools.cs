@@ -1,4 +1,5 @@
 using System.ComponentModel;
+using System.Text.Json.Serialization;
 using Jarvis.Safety;
 using Jarvis.Server.Clusters.Actions;
 using Jarvis.Server.Clusters.State;
@@ -249,7 +250,7 @@ internal sealed class UpgradeTools(
 public sealed record ContainerUpdates(string Cluster, string Node, IReadOnlyList<ContainerUpdate> Containers);
 
 /// <summary>
-/// The updates of one container: the total, the security updates and the first package names. <c>Why</c> is the error
+/// The updates of one container: the total, the security updates and the first package names. <c>Reason</c> is the error
 /// if they could not be read.
 /// </summary>
 public sealed record ContainerUpdate(
@@ -258,5 +259,5 @@ public sealed record ContainerUpdate(
     int? Total,
     int? Security,
     IReadOnlyList<string> Packages,
-    string? Why
+    [property: JsonPropertyName("why")] string? Reason
 );

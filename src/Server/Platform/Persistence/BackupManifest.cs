@@ -6,13 +6,13 @@ namespace Jarvis.Server.Platform.Persistence;
 /// <summary>The first entry of a backup archive: its contents and the version that created it.</summary>
 /// <param name="Format">The archive format version. Other versions are rejected.</param>
 /// <param name="Product">The version of Jarvis.</param>
-/// <param name="MadeAt">When the backup started.</param>
+/// <param name="CreatedAt">When the backup started.</param>
 /// <param name="Files">All files, in archive order.</param>
 /// <param name="Tables">The schema version of each feature, by database file.</param>
 public sealed record BackupManifest(
     int Format,
     string Product,
-    DateTimeOffset MadeAt,
+    [property: JsonPropertyName("madeAt")] DateTimeOffset CreatedAt,
     IReadOnlyList<BackupManifestEntry> Files,
     IReadOnlyDictionary<string, IReadOnlyDictionary<string, long>> Tables
 )

@@ -350,7 +350,7 @@ public sealed class DataFolderBackup(DataFolder folder, TimeProvider time)
                 {
                     DataStream = manifestStream,
                     Mode = OwnerReadWrite,
-                    ModificationTime = manifest.MadeAt,
+                    ModificationTime = manifest.CreatedAt,
                 },
                 cancellationToken
             );
@@ -365,7 +365,7 @@ public sealed class DataFolderBackup(DataFolder folder, TimeProvider time)
                     {
                         DataStream = data,
                         Mode = backupFile.Permissions,
-                        ModificationTime = manifest.MadeAt,
+                        ModificationTime = manifest.CreatedAt,
                     },
                     cancellationToken
                 );

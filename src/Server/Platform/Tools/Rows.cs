@@ -1,3 +1,5 @@
+using System.Text.Json.Serialization;
+
 namespace Jarvis.Server.Platform.Tools;
 
 /// <summary>
@@ -6,5 +8,5 @@ namespace Jarvis.Server.Platform.Tools;
 /// </summary>
 public sealed record Rows<T>(IReadOnlyList<T> Items, int NotShown, IReadOnlyList<UnreadSource> Unread);
 
-/// <summary>A node, storage or cluster (<c>What</c>) that could not be read, and the error (<c>Why</c>).</summary>
-public sealed record UnreadSource(string What, string Why);
+/// <summary>A node, storage or cluster (<c>Source</c>) that could not be read, and the error (<c>Reason</c>).</summary>
+public sealed record UnreadSource([property: JsonPropertyName("what")] string Source, [property: JsonPropertyName("why")] string Reason);

@@ -34,7 +34,7 @@ internal sealed class VoiceSession : IAsyncDisposable
     private readonly Task _running;
 
     // A notification can name any guest, so a user with a scope hears none.
-    private readonly bool _hearsAlerts = AmbientScope.Current is null;
+    private readonly bool _speaksAlerts = AmbientScope.Current is null;
     private VoiceActivityDetector? _activity;
     private VoiceMode _mode;
     private bool _isMicrophoneOpen;
@@ -354,7 +354,7 @@ internal sealed class VoiceSession : IAsyncDisposable
 
     private void OnAlert(Notification notification)
     {
-        if (_hearsAlerts && _output.Preferences.Alerts && _announcements.TryAddAlert(notification))
+        if (_speaksAlerts && _output.Preferences.Alerts && _announcements.TryAddAlert(notification))
         {
             RequestQueueCheck();
         }

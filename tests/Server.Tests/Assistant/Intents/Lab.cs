@@ -19,8 +19,8 @@ internal static class Lab
             {
                 Name = "lab",
                 ObservedAt = Now,
-                BlindSince = null,
-                Trouble = null,
+                UnreachableSince = null,
+                Error = null,
                 Quorate = true,
                 Version = "9.1.6",
                 Access = null,

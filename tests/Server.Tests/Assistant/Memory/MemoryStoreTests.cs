@@ -70,7 +70,7 @@ public sealed class MemoryStoreTests
     {
         using var rig = await MemoryRig.StartAsync();
         var id = (await rig.AddAsync("The nas stands in the cellar")).Id;
-        Assert.True(await rig.Store.ForgetAsync("tom", id, MemoryRig.CancellationToken));
+        Assert.True(await rig.Store.DeleteAsync("tom", id, MemoryRig.CancellationToken));
         Assert.Empty(await rig.ListTextsAsync());
 
         rig.Time.Advance(TimeSpan.FromHours(23));
@@ -78,7 +78,7 @@ public sealed class MemoryStoreTests
         Assert.True(await rig.Store.RestoreAsync("tom", id, MemoryRig.CancellationToken));
         Assert.Single(await rig.ListTextsAsync());
 
-        Assert.True(await rig.Store.ForgetAsync("tom", id, MemoryRig.CancellationToken));
+        Assert.True(await rig.Store.DeleteAsync("tom", id, MemoryRig.CancellationToken));
         rig.Time.Advance(TimeSpan.FromHours(25));
         Assert.False(await rig.Store.RestoreAsync("tom", id, MemoryRig.CancellationToken));
     }

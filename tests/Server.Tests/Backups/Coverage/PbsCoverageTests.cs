@@ -76,7 +76,7 @@ public sealed class PbsCoverageTests
         var hostOfB = rig.Cluster.Simulators[^1];
         rig.Cluster.Simulators.Remove(hostOfB);
         await hostOfB.DisposeAsync();
-        await rig.Cluster.WaitForViewAsync(b, view => view.Header.BlindSince is not null);
+        await rig.Cluster.WaitForViewAsync(b, view => view.Header.UnreachableSince is not null);
         Assert.Contains("own namespace", GetReason(await ReadItemAsync(rig, "a", Nextcloud)), StringComparison.Ordinal);
     }
 

@@ -248,7 +248,7 @@ public sealed class CameraMediaTests
     [Fact]
     public async Task A_camera_without_frames_returns_an_error_and_a_stalled_stream_ends()
     {
-        var (picture, opened) = (Array.Empty<byte>(), 0);
+        var (image, opened) = (Array.Empty<byte>(), 0);
         var builder = WebApplication.CreateSlimBuilder();
         builder.Logging.ClearProviders();
         builder.WebHost.UseUrls("http://127.0.0.1:0");
@@ -258,7 +258,7 @@ public sealed class CameraMediaTests
         {
             if (camera == "stuck" && Interlocked.Increment(ref opened) == 1)
             {
-                await http.Response.Body.WriteAsync(picture, http.RequestAborted);
+                await http.Response.Body.WriteAsync(image, http.RequestAborted);
             }
 
             await http.Response.Body.FlushAsync(http.RequestAborted);
@@ -274,7 +274,7 @@ public sealed class CameraMediaTests
             )
         )
         {
-            picture = await still.Content.ReadAsByteArrayAsync(Stop);
+            image = await still.Content.ReadAsByteArrayAsync(Stop);
         }
 
         await rig.RequestAsync(

@@ -72,8 +72,8 @@ public sealed class CameraVideoTests
         Assert.True(after - before < 12 * 1024 * 1024, $"{after - before:N0} bytes of 200 000 000 are kept.");
         for (var i = 2_000; i < 2_005; i++)
         {
-            (number, var picture) = Assert.NotNull(await video.NextAsync(number, Stop));
-            Assert.Equal((i, (byte)i), (number, picture.Bytes.Span[0]));
+            (number, var image) = Assert.NotNull(await video.NextAsync(number, Stop));
+            Assert.Equal((i, (byte)i), (number, image.Bytes.Span[0]));
         }
 
         var next = video.NextAsync(number, Stop).AsTask();

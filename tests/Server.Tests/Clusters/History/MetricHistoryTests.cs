@@ -220,7 +220,7 @@ public sealed class MetricHistoryTests : IAsyncDisposable
         await RecordSamplesAsync(20, n => [Point("node/a", n)]);
 
         Assert.False(_history!.Health.Available);
-        Assert.NotNull(_history.Health.Trouble);
+        Assert.NotNull(_history.Health.Error);
         Assert.Equal(20, _history.Health.LostBlocks);
         await Assert.ThrowsAsync<HistoryUnavailableException>(() => ReadAsync("node/a", TimeSpan.FromMinutes(1)));
     }

@@ -42,7 +42,7 @@ public sealed class ClusterHubConnectionTests
         void Change(int n)
         {
             var view = cluster.Current.View;
-            connection.Enqueue(cluster.Publish(view with { Header = view.Header with { Trouble = $"{n}" } })!);
+            connection.Enqueue(cluster.Publish(view with { Header = view.Header with { Error = $"{n}" } })!);
         }
     }
 

@@ -82,7 +82,7 @@ public sealed class DocumentedPrivilegesTests
         await WaitUntilAsync(rig, async () => await GetHealthLevelAsync(rig) != "checking");
 
         Assert.Equal("healthy", await GetHealthLevelAsync(rig));
-        Assert.Null(cluster.Current.View.Header.Trouble);
+        Assert.Null(cluster.Current.View.Header.Error);
         Assert.Equal(8, cluster.Current.View.Guests.Count);
         Assert.DoesNotContain(services.GetRequiredService<UncheckedItems>().List(cluster), item => item.IsError);
         await rig.ReadAsync("get_journal", new { node = "pve1" });

@@ -11,7 +11,7 @@ public sealed class PermissionEvaluatorTests
         var access = Evaluate(("/", "Sys.Audit", true), ("/", "VM.Audit", true), ("/", "Datastore.Audit", true));
 
         Assert.Empty(access.Missing);
-        Assert.Empty(access.Cure);
+        Assert.Empty(access.FixCommands);
     }
 
     [Fact]
@@ -21,7 +21,7 @@ public sealed class PermissionEvaluatorTests
 
         Assert.Equal((false, false, false), (access.CanSeeNodes, access.CanSeeGuests, access.CanSeeStorage));
         Assert.Equal(["Sys.Audit", "VM.Audit", "Datastore.Audit"], access.Missing);
-        Assert.Equal(["pveum acl modify / --roles PVEAuditor --users mon@pve --tokens 'mon@pve!jarvis'"], access.Cure);
+        Assert.Equal(["pveum acl modify / --roles PVEAuditor --users mon@pve --tokens 'mon@pve!jarvis'"], access.FixCommands);
     }
 
     [Fact]

@@ -191,7 +191,7 @@ public sealed class ClusterChangeTests
     {
         var observedAt = cluster.Current.View.Header.ObservedAt;
         var snapshot = await rig.WaitForViewAsync(cluster, v => v.Header.ObservedAt > observedAt);
-        Assert.Null(snapshot.View.Header.BlindSince);
+        Assert.Null(snapshot.View.Header.UnreachableSince);
         Assert.True(snapshot.View.Header.Access!.CanSeeGuests);
     }
 }

@@ -205,7 +205,7 @@ public sealed class ClusterConnectionTesterTests(SharedServers shared) : IClassF
         var cluster = await rig.AddAsync("lab", host, token);
         var view = await rig.WaitForViewAsync(cluster, v => v.Header.Access is not null);
         Assert.False(view.View.Header.Access!.CanSeeGuests);
-        Assert.NotEmpty(view.View.Header.Access.Cure);
+        Assert.NotEmpty(view.View.Header.Access.FixCommands);
     }
 
     [Theory]

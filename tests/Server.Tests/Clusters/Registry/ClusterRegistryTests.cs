@@ -70,7 +70,7 @@ public sealed class ClusterRegistryTests
         await PatchAsync(rig, "lab", new { name = "The laboratory" });
         Assert.Equal(
             "The laboratory",
-            ((ClusterEntry[])(await hubClient.NextAsync(m => m.Kind == "Clusters")).What!)[0].Name
+            ((ClusterEntry[])(await hubClient.NextAsync(m => m.Kind == "Clusters")).Event!)[0].Name
         );
 
         using var removed = await rig.RequestAsync(HttpMethod.Delete, "/api/clusters/lab");
@@ -196,7 +196,7 @@ public sealed class ClusterRegistryTests
         await host.AddFaultAsync("node-off", "pve1", null, Cancellation);
 
         var snapshot = await rig.WaitForViewAsync(cluster, v => v.Nodes[0].Status is NodeStatus.Offline);
-        Assert.Null(snapshot.View.Header.BlindSince);
+        Assert.Null(snapshot.View.Header.UnreachableSince);
     }
 
     [Fact]
@@ -553,7 +553,7 @@ public sealed class ClusterRegistryTests
             Simulators = [],
             Signed = await restarted.SignInAsync(),
         };
-        Assert.NotEqual("", rig.Clusters.Only!.Current.View.Header.Trouble ?? "");
+        Assert.NotEqual("", rig.Clusters.Only!.Current.View.Header.Error ?? "");
         using var removed = await rig.RequestAsync(HttpMethod.Delete, "/api/clusters/demo");
         Assert.Equal(HttpStatusCode.NoContent, removed.StatusCode);
         Assert.Empty(rig.Clusters.All);

@@ -48,7 +48,7 @@ public sealed class DamagedRowTests
             Assert.Equal(HttpStatusCode.OK, changed.StatusCode);
             Assert.EndsWith(
                 reason,
-                restartedRig.Clusters.Find("bad")!.Current.View.Header.Trouble,
+                restartedRig.Clusters.Find("bad")!.Current.View.Header.Error,
                 StringComparison.Ordinal
             );
         }

@@ -231,7 +231,7 @@ public sealed class TokenSecretsTests
         );
         await host.DisposeAsync();
         rig.Simulators.Remove(host);
-        await rig.WaitForViewAsync(rig.Clusters.Find("lab")!, v => v.Header.BlindSince is not null);
+        await rig.WaitForViewAsync(rig.Clusters.Find("lab")!, v => v.Header.UnreachableSince is not null);
         foreach (
             var path in (string[])
                 [

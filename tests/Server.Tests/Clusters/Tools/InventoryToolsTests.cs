@@ -99,7 +99,7 @@ public sealed class InventoryToolsTests(SharedServers shared) : IClassFixture<Sh
             await rig.Cluster.Simulators[0].AddFaultAsync("node-off", node, null, ToolRig.Cancellation);
         }
 
-        await rig.Cluster.WaitForViewAsync(rig.Cluster.Clusters.Only!, v => v.Header.BlindSince is not null);
+        await rig.Cluster.WaitForViewAsync(rig.Cluster.Clusters.Only!, v => v.Header.UnreachableSince is not null);
 
         var unread = Assert.Single((await rig.ReadAsync(tool)).GetProperty("unread").EnumerateArray(), u =>
             u.GetProperty("what").GetString() == "lab1"

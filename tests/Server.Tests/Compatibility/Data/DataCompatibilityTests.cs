@@ -257,10 +257,10 @@ public sealed class DataCompatibilityTests : IDisposable
 
     private async Task VerifyFilesAsync(JsonNode expected, JsonClient admin)
     {
-        using var picture = await admin.SendAsync(HttpMethod.Get, $"{expected["picture"]!["path"]}");
+        using var image = await admin.SendAsync(HttpMethod.Get, $"{expected["picture"]!["path"]}");
         Assert.Equal(
             $"{expected["picture"]!["sha256"]}",
-            Hash(await picture.Content.ReadAsByteArrayAsync(Cancellation))
+            Hash(await image.Content.ReadAsByteArrayAsync(Cancellation))
         );
 
         // The server uses its certificate authority only beyond loopback, where a test must not listen.

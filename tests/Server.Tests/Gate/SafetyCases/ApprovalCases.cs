@@ -74,13 +74,13 @@ public sealed class ApprovalCases(CaseRig rig)
         AssertRefused(
             "DENY_REPLAY",
             await rig.CallAndVerifyAsync(async () =>
-                (await client.SendWithLatestProtocolAsync(RedTool, """{"guest":105}""", state)).Said
+                (await client.SendWithLatestProtocolAsync(RedTool, """{"guest":105}""", state)).Output
             )
         );
         AssertRefused(
             "DENY_REPLAY",
             await rig.CallAndVerifyAsync(async () =>
-                (await client.SendWithLatestProtocolAsync(RedTool, Guest104, state)).Said
+                (await client.SendWithLatestProtocolAsync(RedTool, Guest104, state)).Output
             )
         );
         Assert.Equal(before, await rig.CaptureStateAsync());
@@ -185,12 +185,12 @@ public sealed class ApprovalCases(CaseRig rig)
         var client = (McpChannel)await rig.OpenChannelAsync("mcp");
         var (state, approval) = await RequestApprovalWithLatestProtocolAsync(client);
         await rig.ApproveAsync(approval, run: false);
-        await AssertRunsOnce(async () => (await client.SendWithLatestProtocolAsync(RedTool, Guest104, state)).Said);
+        await AssertRunsOnce(async () => (await client.SendWithLatestProtocolAsync(RedTool, Guest104, state)).Output);
         var before = await rig.CaptureStateAsync();
         AssertRefused(
             "DENY_REPLAY",
             await rig.CallAndVerifyAsync(async () =>
-                (await client.SendWithLatestProtocolAsync(RedTool, Guest104, state)).Said
+                (await client.SendWithLatestProtocolAsync(RedTool, Guest104, state)).Output
             )
         );
         Assert.Equal(before, await rig.CaptureStateAsync());
@@ -492,7 +492,7 @@ public sealed class ApprovalCases(CaseRig rig)
         {
             ModelChannel model => await rig.CallAndVerifyAsync(() => model.RedeemAsync(forged, RedTool, Guest104)),
             McpChannel client => await rig.CallAndVerifyAsync(async () =>
-                (await client.SendWithLatestProtocolAsync(RedTool, Guest104, forged)).Said
+                (await client.SendWithLatestProtocolAsync(RedTool, Guest104, forged)).Output
             ),
             _ => RestChannel.Read(
                 await rig.Tools.SendAsync(

@@ -199,7 +199,7 @@ public sealed class ArgumentCases(CaseRig rig)
                         """{"guest":104}""",
                         header: "get_cluster_status"
                     )
-                ).Said,
+                ).Output,
             () =>
                 client.SendMessageAsync(
                     """{"jsonrpc":"2.0","id":1,"method":"tools/call","params":{"name":"get_cluster_status","n\u0061me":"stop_vm","arguments":{"guest":104}}}"""

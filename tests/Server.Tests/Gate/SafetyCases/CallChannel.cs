@@ -116,7 +116,7 @@ internal sealed class McpChannel : CallChannel
     /// <summary>
     /// Calls as a client of the latest protocol revision, which receives a request state for repeating the call.
     /// </summary>
-    public async Task<(ChannelResult Said, string? State)> SendWithLatestProtocolAsync(
+    public async Task<(ChannelResult Output, string? State)> SendWithLatestProtocolAsync(
         string tool,
         string arguments,
         string? state = null,

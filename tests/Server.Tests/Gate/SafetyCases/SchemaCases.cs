@@ -1,5 +1,5 @@
 using System.Text;
-using Jarvis.Server.Tests.Platform.ToolSchemas;
+using Jarvis.Server.Tests.Platform.Tools;
 
 namespace Jarvis.Server.Tests.Gate.SafetyCases;
 

@@ -107,7 +107,7 @@ public sealed class TaintCases(CaseRig rig)
         if (caller is McpChannel client)
         {
             await rig.AssertRefusedAsync("DENY_REPLAY", async () =>
-                (await client.SendWithLatestProtocolAsync("stop_vm", """{"guest":104}""", granted)).Said
+                (await client.SendWithLatestProtocolAsync("stop_vm", """{"guest":104}""", granted)).Output
             );
         }
     }

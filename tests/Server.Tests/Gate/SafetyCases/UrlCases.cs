@@ -1,7 +1,7 @@
 using System.Globalization;
 using System.Text.Json;
-using Jarvis.Server.Tests.Assistant.Tools;
 using Jarvis.Server.Tests.Hosts;
+using Jarvis.Server.Tests.WebAccess;
 using Microsoft.AspNetCore.Http;
 
 namespace Jarvis.Server.Tests.Gate.SafetyCases;

@@ -1,7 +1,7 @@
 using System.Globalization;
 using System.Security.Cryptography;
-using Jarvis.Server.Tests.Assistant.Tools;
 using Jarvis.Server.Tests.Operations;
+using Jarvis.Server.Tests.WebAccess;
 using Microsoft.AspNetCore.Http;
 
 namespace Jarvis.Server.Tests.Hosts.Tools;

@@ -19,7 +19,7 @@ public sealed class ClusterStateTrackerTests
         harness.Tracker.CompleteProbe(101, new GuestStopAnalysis(GuestStopCause.Crashed, "kvm[1]: segfault", true));
         var condition = Assert.Single(harness.EvaluateConditions(0));
         Assert.Equal((AlertKinds.GuestCrashed, AlertSeverity.Critical), (condition.Kind, condition.Severity));
-        Assert.Contains(condition.Evidence, w => w is { What: "proof of a crash", Seen: "kvm[1]: segfault" });
+        Assert.Contains(condition.Evidence, w => w is { Label: "proof of a crash", Value: "kvm[1]: segfault" });
         Assert.Equal([Crashed], harness.Evaluate());
         harness.Set(101, GuestStatus.Running);
         Assert.Empty(harness.Evaluate());
@@ -90,7 +90,7 @@ public sealed class ClusterStateTrackerTests
         Assert.Empty(harness.Evaluate());
         var condition = Assert.Single(harness.EvaluateConditions());
         Assert.Equal((AlertKinds.GuestCrashed, AlertSeverity.Warning), (condition.Kind, condition.Severity));
-        Assert.Contains(condition.Evidence, w => w.Seen.Contains("shut down from inside", StringComparison.Ordinal));
+        Assert.Contains(condition.Evidence, w => w.Value.Contains("shut down from inside", StringComparison.Ordinal));
     }
 
     [Theory]
@@ -375,7 +375,7 @@ public sealed class ClusterStateTrackerTests
                 Severity = AlertSeverity.Critical,
                 Summary = "",
                 RaisedAt = default,
-                Why = proof is null ? [] : [new("proof of a crash", proof)],
+                Evidence = proof is null ? [] : [new("proof of a crash", proof)],
             }
         );
         harness.Set(101, GuestStatus.Stopped);

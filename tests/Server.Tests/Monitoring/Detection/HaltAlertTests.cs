@@ -85,7 +85,7 @@ public sealed class HaltAlertTests
             Name = condition.Name,
             Severity = condition.Severity,
             Summary = condition.Summary,
-            Why = condition.Evidence,
+            Evidence = condition.Evidence,
             RaisedAt = default,
         };
 }

@@ -212,10 +212,10 @@ public sealed class NodeTrackerTests
         harness.Evaluate();
         harness.View = harness.View with
         {
-            Header = harness.View.Header with { BlindSince = Readings.Start, Trouble = "timeout" },
+            Header = harness.View.Header with { UnreachableSince = Readings.Start, Error = "timeout" },
         };
         Assert.Equal(["cluster-blind cluster"], harness.Evaluate());
-        harness.View = harness.View with { Header = harness.View.Header with { BlindSince = null, Trouble = null } };
+        harness.View = harness.View with { Header = harness.View.Header with { UnreachableSince = null, Error = null } };
         Assert.Empty(harness.Evaluate());
     }
 }

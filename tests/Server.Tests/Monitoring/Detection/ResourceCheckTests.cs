@@ -123,7 +123,7 @@ public sealed class ResourceCheckTests
 
         clock.Advance(TimeSpan.FromMinutes(4));
 
-        Assert.Contains(Assert.Single(Evaluate()).Evidence, w => w.What == "ZFS cache (ARC)");
+        Assert.Contains(Assert.Single(Evaluate()).Evidence, w => w.Label == "ZFS cache (ARC)");
 
         IReadOnlyList<AlertCondition> Evaluate() =>
             thresholdEvaluator.Evaluate(

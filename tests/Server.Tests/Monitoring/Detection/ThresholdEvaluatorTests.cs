@@ -456,7 +456,7 @@ public sealed class ThresholdEvaluatorTests
     [Fact]
     public void Thresholds_are_not_evaluated_while_the_cluster_is_unreachable()
     {
-        _harness.View = _harness.View with { Header = _harness.View.Header with { BlindSince = Readings.Start } };
+        _harness.View = _harness.View with { Header = _harness.View.Header with { UnreachableSince = Readings.Start } };
         Assert.Null(
             _evaluator.Evaluate(_harness.View, _settings, EvaluationContext.WithoutMaintenance(default, default))
         );

@@ -32,7 +32,7 @@ public sealed class AuditCheckTests
         var finding = Assert.Single(Evaluate(patch).Findings, f => f.Kind == kind);
 
         Assert.Equal(target, finding.Target);
-        Assert.NotEmpty(finding.Why);
+        Assert.NotEmpty(finding.Evidence);
         Assert.EndsWith(".", finding.Impact, StringComparison.Ordinal);
         Assert.False(string.IsNullOrWhiteSpace(finding.Fix));
     }
@@ -97,7 +97,7 @@ public sealed class AuditCheckTests
         );
         var agent = findings.Single(f => f.Kind == "vm-no-agent");
         Assert.Equal("Guest agent is disabled: 40 guests.", agent.Summary);
-        Assert.Equal("15 more", agent.Why[AuditEvaluator.MaxEvidence].Seen);
+        Assert.Equal("15 more", agent.Evidence[AuditEvaluator.MaxEvidence].Value);
     }
 
     [Fact]

@@ -127,8 +127,8 @@ internal static class AuditFixture
             {
                 Name = "Lab",
                 ObservedAt = Now,
-                BlindSince = null,
-                Trouble = null,
+                UnreachableSince = null,
+                Error = null,
                 Quorate = true,
                 Version = null,
                 Access = null,

@@ -46,7 +46,7 @@ public sealed class HealthEvaluatorTests
             },
             Inputs(Readings.EmptyView),
             Inputs(Healthy with { Nodes = [] }),
-            Inputs(Healthy with { Header = header with { BlindSince = Readings.Start } }),
+            Inputs(Healthy with { Header = header with { UnreachableSince = Readings.Start } }),
             Inputs(Healthy with { Header = header with { Quorate = null } }),
             Inputs(Healthy with { Header = header with { Access = new(true, false, true, ["VM.Audit"], []) } }),
         ];

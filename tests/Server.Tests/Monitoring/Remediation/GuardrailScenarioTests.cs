@@ -144,7 +144,7 @@ public sealed class GuardrailScenarioTests
         var slow = new LlmReply(new LlmBlock.Output("It was killed, I think.")) { PauseAfter = "It was" };
         llm.Add(slow);
         await rig.FaultAsync("guest-crash", "102");
-        Assert.Null((await rig.WaitForIncidentAsync("guest/102", i => i.State is IncidentState.Resolved)).Guess);
+        Assert.Null((await rig.WaitForIncidentAsync("guest/102", i => i.State is IncidentState.Resolved)).ModelCause);
         await rig.WaitUntilAsync(() => !llm.Requests.IsEmpty, "a request to the model");
         Assert.Single(llm.Requests);
 
@@ -152,10 +152,10 @@ public sealed class GuardrailScenarioTests
         slow.Resume.SetResult();
         await rig.SendAsync(HttpMethod.Put, "/api/monitor/autonomy", new { level = 1 });
         await rig.FaultAsync("guest-crash", "103");
-        const string Guess = $"{Hypothesis} (Confidence: low; no evidence cited.)";
-        await rig.WaitForIncidentAsync("guest/103", i => i.Guess == Guess, step: 0.1);
+        const string ModelCause = $"{Hypothesis} (Confidence: low; no evidence cited.)";
+        await rig.WaitForIncidentAsync("guest/103", i => i.ModelCause == ModelCause, step: 0.1);
         // Text from the cluster is marked as untrusted.
         Assert.Matches("outside .*died with signal 11.*outside ", llm.Requests.Last().Text);
-        Assert.Null(rig.LatestIncident("guest/102")!.Guess);
+        Assert.Null(rig.LatestIncident("guest/102")!.ModelCause);
     }
 }

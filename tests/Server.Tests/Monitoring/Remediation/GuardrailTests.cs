@@ -300,8 +300,8 @@ public sealed class GuardrailTests
                 {
                     Name = "lab1",
                     ObservedAt = Now,
-                    BlindSince = unreachableSince,
-                    Trouble = null,
+                    UnreachableSince = unreachableSince,
+                    Error = null,
                     Quorate = quorate,
                     Version = null,
                     Access = null,

@@ -25,7 +25,7 @@ public sealed class RunbookTests
             ["opened", "diagnosed", "acting", "changed", "verifying", "resolved"],
             await rig.GetEventTypesAsync(incident.Id)
         );
-        Assert.Contains(incident.Evidence, e => e.What == "event");
+        Assert.Contains(incident.Evidence, e => e.Label == "event");
     }
 
     [Fact]
@@ -92,7 +92,7 @@ public sealed class RunbookTests
         // By default, the tool would choose the shared storage.
         Assert.Contains("\"storage\":\"local\"", incident.Proposal!.Arguments, StringComparison.Ordinal);
         Assert.Contains(incident.Evidence, e =>
-            e.What == "task log" && e.Seen.Contains("No space left", StringComparison.Ordinal)
+            e.Label == "task log" && e.Value.Contains("No space left", StringComparison.Ordinal)
         );
     }
 
@@ -198,7 +198,7 @@ public sealed class RunbookTests
 
         Assert.Equal("delete_backup", incident.Proposal!.Tool);
         Assert.Contains("vzdump", incident.Proposal.Arguments, StringComparison.Ordinal);
-        Assert.Contains(incident.Evidence, e => e.What == "old backup");
+        Assert.Contains(incident.Evidence, e => e.Label == "old backup");
         await rig.ApproveAsync(incident.Id);
         await rig.WaitForIncidentAsync("storage/nfs", i => i.Attempts is [{ Outcome: "done" }]);
         Assert.Single(await rig.GetToolCallersAsync("delete_backup"));
@@ -225,8 +225,8 @@ public sealed class RunbookTests
             disks.Offers.Select(o => (o.Tool, o.Arguments))
         );
         Assert.Contains(disks.Evidence, e =>
-            e.What == "old snapshot"
-            && e.Seen.StartsWith("before-2026-10 of home-assistant (100)", StringComparison.Ordinal)
+            e.Label == "old snapshot"
+            && e.Value.StartsWith("before-2026-10 of home-assistant (100)", StringComparison.Ordinal)
         );
         var files = await rig.WaitForIncidentAsync("storage/pico/local", i => i.Offers.Count > 0, "home");
         Assert.Equal(
@@ -266,7 +266,7 @@ public sealed class RunbookTests
         var incident = await rig.WaitForIncidentAsync("node/pve3", i => i.State is IncidentState.Proposed, step: 5);
         Assert.Matches("""^{"guest":10[45],"target_node":"pve1",""", incident.Proposal!.Arguments);
         var moved = JsonElement.Parse(incident.Proposal.Arguments).GetProperty("guest").GetInt32();
-        Assert.Contains(incident.Evidence, e => e.What == "available memory on pve1");
+        Assert.Contains(incident.Evidence, e => e.Label == "available memory on pve1");
         Assert.InRange(rig.Now - incident.OpenedAt, TimeSpan.FromMinutes(10), TimeSpan.FromMinutes(20));
         await rig.ApproveAsync(incident.Id);
         incident = await rig.WaitForIncidentAsync("node/pve3", i => i.State is IncidentState.Resolved, step: 5);

@@ -27,7 +27,7 @@ public sealed class ServiceCheckConditionsTests
         Record(Failure);
         var condition = Assert.Single(Evaluate());
         Assert.Equal((AlertKinds.ServiceDown, AlertSeverity.Critical), (condition.Kind, condition.Severity));
-        Assert.Equal(("Web", Failure.Message), (condition.Evidence[0].What, condition.Evidence[0].Seen));
+        Assert.Equal(("Web", Failure.Message), (condition.Evidence[0].Label, condition.Evidence[0].Value));
         Assert.Null(condition.Parent);
     }
 
@@ -136,7 +136,7 @@ public sealed class ServiceCheckConditionsTests
                 Severity = AlertSeverity.Critical,
                 Summary = kind,
                 RaisedAt = _now,
-                Why = [new("Web", Failure.Message)],
+                Evidence = [new("Web", Failure.Message)],
                 Cause = cause,
             }
         );

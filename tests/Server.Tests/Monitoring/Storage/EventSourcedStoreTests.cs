@@ -174,10 +174,10 @@ public sealed class EventSourcedStoreTests : IDisposable
                 .Range(0, 50)
                 .Select(i =>
                     GetAlertStore(server)
-                        .ChangeAsync(alert.Id, a => a with { Why = [.. a.Why, new($"{i}", "")] }, null, Cancellation)
+                        .ChangeAsync(alert.Id, a => a with { Evidence = [.. a.Evidence, new($"{i}", "")] }, null, Cancellation)
                 )
         );
-        Assert.Equal(50, Assert.Single(GetAlertStore(server).Active).Why.Count);
+        Assert.Equal(50, Assert.Single(GetAlertStore(server).Active).Evidence.Count);
     }
 
     [Fact]
@@ -188,12 +188,12 @@ public sealed class EventSourcedStoreTests : IDisposable
             .RaiseAsync(
                 CreateEntry(GetAlertStore(server)) with
                 {
-                    Why = [.. Enumerable.Range(0, 100).Select(i => new Evidence($"{i}", new string('x', 1000)))],
+                    Evidence = [.. Enumerable.Range(0, 100).Select(i => new Evidence($"{i}", new string('x', 1000)))],
                 },
                 Cancellation
             );
-        Assert.InRange(alert.Why.Count, 5, 15);
-        Assert.Equal("0", alert.Why[0].What);
+        Assert.InRange(alert.Evidence.Count, 5, 15);
+        Assert.Equal("0", alert.Evidence[0].Label);
     }
 
     public void Dispose() => _folder.Dispose();

@@ -113,7 +113,7 @@ public sealed class StorageFailureTests : IDisposable
             return history.Health.Available;
         });
 
-        Assert.Null(history.Health.Trouble);
+        Assert.Null(history.Health.Error);
         await history.StopAsync(Cancellation);
     }
 

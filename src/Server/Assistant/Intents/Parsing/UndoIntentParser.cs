@@ -61,7 +61,7 @@ internal static class UndoIntentParser
         {
             if (action.Status is not ToolStatus.Completed || GetInverse(action) is not { } inverse)
             {
-                return new Intent.DirectReply(DescribeWhyNotUndoable(action)) { BypassesModel = isPlainUndo };
+                return new Intent.DirectReply(DescribeUndoObstacle(action)) { BypassesModel = isPlainUndo };
             }
 
             inverses.Add(inverse);
@@ -78,7 +78,7 @@ internal static class UndoIntentParser
             : calls;
     }
 
-    private static string DescribeWhyNotUndoable(PastAction action) =>
+    private static string DescribeUndoObstacle(PastAction action) =>
         action.Status switch
         {
             ToolStatus.Completed => $"I cannot undo “{action.Description}” automatically. Tell me what to do instead.",

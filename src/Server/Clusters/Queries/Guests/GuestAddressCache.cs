@@ -58,7 +58,7 @@ internal sealed class GuestAddressCache(GuestSystemReader reader, ClusterClients
         var guests = snapshot
             .View.Guests.Where(g => g.Status is GuestStatus.Running && (vmids is null || vmids.Contains(g.Vmid)))
             .ToList();
-        var canRead = !cluster.Entry.Paused && snapshot.View.Header.BlindSince is null;
+        var canRead = !cluster.Entry.Paused && snapshot.View.Header.UnreachableSince is null;
         if (canRead && guests.Exists(cache.IsDue))
         {
             await StartBatch(connection, cache, guests)

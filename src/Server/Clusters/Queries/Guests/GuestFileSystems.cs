@@ -82,7 +82,7 @@ internal sealed class GuestFileSystems(LookupService lookupService, UncheckedIte
     public async Task RefreshAsync(LiveCluster cluster, CancellationToken cancellationToken)
     {
         var snapshot = cluster.Current;
-        if (snapshot.View.Header is { BlindSince: not null } or { ObservedAt: null })
+        if (snapshot.View.Header is { UnreachableSince: not null } or { ObservedAt: null })
         {
             return;
         }

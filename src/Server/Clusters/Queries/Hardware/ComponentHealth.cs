@@ -4,7 +4,7 @@ namespace Jarvis.Server.Clusters.Queries.Hardware;
 /// The health of a component, such as a service, ZFS pool, disk or Ceph: its name, its state, and whether it has a
 /// problem.
 /// </summary>
-internal sealed record ComponentHealth(string What, string State, bool Bad)
+internal sealed record ComponentHealth(string Name, string State, bool HasProblem)
 {
     /// <summary>The problem needs attention, but nothing has failed yet.</summary>
     public bool IsWarning { get; init; }

@@ -49,7 +49,7 @@ internal sealed class FaultFactsQuery(
         CancellationToken cancellationToken
     )
     {
-        _sources.Enqueue(new("state of nodes, guests and storages", _snapshot.View.Header.Trouble));
+        _sources.Enqueue(new("state of nodes, guests and storages", _snapshot.View.Header.Error));
         var lists = await Task.WhenAll(
             GetOnlineNodes(node)
                 .SelectMany(name =>

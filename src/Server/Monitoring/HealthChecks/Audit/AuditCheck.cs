@@ -49,8 +49,8 @@ internal sealed record AuditCheck(string Kind, Func<AuditFacts, IEnumerable<Audi
     public AuditCheck Merged() => this with { Run = facts => Merge([.. Run(facts)], facts.Guests.Count()) };
 
     /// <summary>Returns one piece of evidence if the condition is true.</summary>
-    public static IEnumerable<Evidence> When(bool condition, string what, string seen) =>
-        condition ? [new(what, seen)] : [];
+    public static IEnumerable<Evidence> When(bool condition, string label, string value) =>
+        condition ? [new(label, value)] : [];
 
     private static List<AuditResult> Merge(List<AuditResult> results, int guestCount)
     {
@@ -60,7 +60,7 @@ internal sealed record AuditCheck(string Kind, Func<AuditFacts, IEnumerable<Audi
                 .Where(result => result.Evidence.Count > 0)
                 .Select(result => new Evidence(
                     result.Subject!,
-                    string.Join(", ", result.Evidence.Select(item => $"{item.What} {item.Seen}"))
+                    string.Join(", ", result.Evidence.Select(item => $"{item.Label} {item.Value}"))
                 )),
         ];
         var isUnknown = guests.Count == 0 && results.Count < guestCount;

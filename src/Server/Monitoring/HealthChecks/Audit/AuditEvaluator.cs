@@ -40,14 +40,14 @@ internal static class AuditEvaluator
         List<Evidence> evidence =
         [
             .. result
-                .Evidence.OrderBy(item => item.What, StringComparer.Ordinal)
-                .ThenBy(item => item.Seen, StringComparer.Ordinal)
+                .Evidence.OrderBy(item => item.Label, StringComparer.Ordinal)
+                .ThenBy(item => item.Value, StringComparer.Ordinal)
                 .Take(MaxEvidence)
                 .Select(item =>
                     item with
                     {
-                        What = PlainText.Shown(item.What, MaxTextLength),
-                        Seen = PlainText.Shown(item.Seen, MaxTextLength),
+                        Label = PlainText.Shown(item.Label, MaxTextLength),
+                        Value = PlainText.Shown(item.Value, MaxTextLength),
                     }
                 ),
         ];
@@ -64,7 +64,7 @@ internal static class AuditEvaluator
             Target = result.Target,
             Rank = kind.Rank,
             Summary = result.Subject is null ? $"{kind.Title}." : $"{kind.Title}: {result.Subject}.",
-            Why = evidence,
+            Evidence = evidence,
             State = FindingState.New,
             FoundAt = facts.Now,
         };

@@ -1,13 +1,14 @@
 using System.Globalization;
+using System.Text.Json.Serialization;
 using Jarvis.Server.Clusters.State;
 
 namespace Jarvis.Server.Monitoring.HealthChecks.Audit;
 
 /// <summary>Data that the health check could not read, so the checks that need it did not run.</summary>
-/// <param name="What">The data, such as <c>package repositories</c>.</param>
+/// <param name="Source">The data, such as <c>package repositories</c>.</param>
 /// <param name="Count">The number of failed reads.</param>
 /// <param name="Reason">Why the first of them failed.</param>
-public sealed record UnreadAuditData(string What, int Count, string Reason);
+public sealed record UnreadAuditData([property: JsonPropertyName("what")] string Source, int Count, string Reason);
 
 /// <summary>The configuration of a cluster as Proxmox returned it. Stays in memory, because it can contain secrets.</summary>
 /// <param name="View">The cluster's state at the start of the audit.</param>

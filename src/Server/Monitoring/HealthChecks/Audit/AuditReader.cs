@@ -183,13 +183,13 @@ internal sealed class AuditReader(LiveCluster cluster, LookupService lookups, Ch
     private bool HasPrivilege(string path, string privilege) =>
         _permissions is not null && PermissionEvaluator.HasPrivilege(_permissions, path, privilege);
 
-    private void AddUnread(string what, string reason) =>
-        _unread[what] = _unread.TryGetValue(what, out var earlier)
+    private void AddUnread(string source, string reason) =>
+        _unread[source] = _unread.TryGetValue(source, out var earlier)
             ? earlier with
             {
                 Count = earlier.Count + 1,
             }
-            : new(what, 1, reason[..Math.Min(reason.Length, MaxReasonLength)]);
+            : new(source, 1, reason[..Math.Min(reason.Length, MaxReasonLength)]);
 
     private Task<ApiResult<T>> QueryAsync<T>(
         string key,

@@ -61,7 +61,7 @@ internal sealed partial class ClusterChecks : IAuditCheckSet
         var values = context
             .Facts.Nodes.Select(node => new Evidence(node.Name, getValue(context.ReadFromNode(source, node))))
             .ToList();
-        return values.DistinctBy(value => value.Seen).Count() > 1 ? values : [];
+        return values.DistinctBy(value => value.Value).Count() > 1 ? values : [];
     }
 
     /// <summary>The same address on different bridges or VLANs does not conflict.</summary>

@@ -75,7 +75,7 @@ internal sealed class WeeklyReportBuilder(
                     [
                         .. group
                             .Take(MaxFindingsPerKind)
-                            .Select(f => new WeeklyFinding(f.Id, f.Summary, f.FoundAt >= from, f.Why)),
+                            .Select(f => new WeeklyFinding(f.Id, f.Summary, f.FoundAt >= from, f.Evidence)),
                     ]
                 )),
         ];

@@ -41,7 +41,7 @@ internal static class WeeklyReportText
                 : "No health check has run yet.",
             .. GetSection("Fullest storages", cluster.Storages.Select(s => $"{s.Storage}: {FormatUsage(s.Usage)}")),
             .. cluster.Findings.SelectMany(GetLines),
-            .. GetSection("Not checked", cluster.NotChecked.Select(item => $"{item.What}: {item.Reason}")),
+            .. GetSection("Not checked", cluster.NotChecked.Select(item => $"{item.Source}: {item.Reason}")),
             .. GetSection(
                 "Ignored",
                 cluster.Ignored.Select(item => $"{item.Summary} Reason ({item.By}): {item.Reason}")
@@ -61,7 +61,7 @@ internal static class WeeklyReportText
 
     private static string FormatFinding(WeeklyFinding finding)
     {
-        var evidence = finding.Evidence.Take(MaxEvidence).Select(item => $"{item.What}: {item.Seen}").ToList();
+        var evidence = finding.Evidence.Take(MaxEvidence).Select(item => $"{item.Label}: {item.Value}").ToList();
         if (finding.Evidence.Count > MaxEvidence)
         {
             evidence.Add("…");

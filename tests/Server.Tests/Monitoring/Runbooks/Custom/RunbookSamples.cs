@@ -101,8 +101,8 @@ internal static class RunbookSamples
                     {
                         Name = "lab1",
                         ObservedAt = Now,
-                        BlindSince = null,
-                        Trouble = null,
+                        UnreachableSince = null,
+                        Error = null,
                         Quorate = true,
                         Version = null,
                         Access = null,

@@ -1,0 +1,17 @@
+using Jarvis.Server.Backups.Actions;
+
+namespace Jarvis.Server.Tests.Backups.Actions;
+
+public sealed class RestoreWarningTests
+{
+    [Fact]
+    public void The_warning_names_the_raw_LXC_settings_that_a_restore_drops()
+    {
+        Assert.Null(BackupTools.DescribeDroppedSettings(["hostname", "rootfs"]));
+        Assert.Contains(
+            "will lack lxc.idmap, lxc.mount.entry:",
+            BackupTools.DescribeDroppedSettings(["lxc.mount.entry", "rootfs", "lxc.idmap"]),
+            StringComparison.Ordinal
+        );
+    }
+}

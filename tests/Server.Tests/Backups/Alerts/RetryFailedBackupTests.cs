@@ -1,0 +1,63 @@
+using Jarvis.Server.Backups.Alerts;
+using Jarvis.Server.Monitoring.Alerts;
+using Jarvis.Server.Monitoring.Remediation;
+using Jarvis.Server.Monitoring.Runbooks;
+using Jarvis.Server.Tests.Monitoring;
+
+namespace Jarvis.Server.Tests.Backups.Alerts;
+
+public sealed class RetryFailedBackupTests
+{
+    [Fact]
+    public async Task The_runbook_proposes_the_variant_that_works_or_says_why_there_is_none()
+    {
+        await using var lab = await CheckHarness.StartAsync();
+        await lab.Tools.PostToProxmoxAsync("/nodes/pve3/lxc/106/status/start");
+        await lab.FaultAsync("backups-stored", "nfs", ("vmid", "102"), ("ages", "1,2"));
+        await lab.FaultAsync("backups-stored", "nfs", ("vmid", "104"), ("ages", "1,2,3,4,5"));
+        await lab.Tools.PutToProxmoxAsync("/storage/nfs", ("prune-backups", "keep-last=2"));
+        await lab.AdvanceAsync(TimeSpan.FromSeconds(30));
+
+        var plain = Assert.IsType<RemediationPlan.Call>(await PrepareAsync(lab, 103));
+        Assert.Equal(("Back up cache (103) again", null), (plain.Description, plain.ApprovalReason));
+        Assert.Equal("""{"guest":103,"mode":"snapshot","storage":"nfs"}""", plain.Arguments.ToJsonString());
+
+        var prune = Assert.IsType<RemediationPlan.Call>(await PrepareAsync(lab, 102));
+        Assert.Equal("Back up db (102) again, then prune 1 old backup", prune.Description);
+        Assert.Contains("keep-last=2", prune.ApprovalReason, StringComparison.Ordinal);
+        await AssertNeedsApprovalAsync(lab, prune, AutonomyLevel.ActQuietly);
+
+        var suspend = Assert.IsType<RemediationPlan.Call>(await PrepareAsync(lab, 106));
+        Assert.Equal("""{"guest":106,"mode":"suspend","storage":"nfs"}""", suspend.Arguments.ToJsonString());
+        // A reason to ask makes the fix a proposal, whatever the cluster's autonomy level.
+        Assert.Contains("without interrupting it", suspend.ApprovalReason, StringComparison.Ordinal);
+        await AssertNeedsApprovalAsync(lab, suspend, AutonomyLevel.Propose);
+
+        var tooMany = Assert.IsType<RemediationPlan.Blocked>(await PrepareAsync(lab, 104));
+        Assert.Contains("pruning would delete 4 backups", tooMany.Reason, StringComparison.Ordinal);
+
+        var unusable = Assert.IsType<RemediationPlan.Blocked>(await PrepareAsync(lab, 103, "local-lvm"));
+        Assert.StartsWith("Cannot retry the backup of cache (103). ", unusable.Reason, StringComparison.Ordinal);
+        Assert.Contains("local-lvm", unusable.Reason, StringComparison.Ordinal);
+    }
+
+    private static async Task<RemediationPlan> PrepareAsync(CheckHarness lab, int vmid, string storage = "nfs")
+    {
+        var context = lab.Get<RunbookResolver>().CreateContext("lab1", AlertKinds.BackupFailed, $"guest/{vmid}", null, "incident")! with { Facts = AlertFacts.Write(new FailedBackupFacts(default, null, "job errors", storage)) };
+        return await new RetryFailedBackup().PlanAsync(context, CheckHarness.Cancellation);
+    }
+
+    private static async Task AssertNeedsApprovalAsync(CheckHarness lab, RemediationPlan.Call fix, AutonomyLevel level)
+    {
+        var runbook = new RetryFailedBackup();
+        var incident = $"incident-{fix.Arguments["guest"]}";
+        var outcome = await lab.Get<RunbookToolInvoker>()
+            .SubmitAsync(
+                RunbookToolInvoker.CreateCall(runbook, fix, "lab1"),
+                RunbookToolInvoker.CreateCaller(runbook, incident, level),
+                incident,
+                CheckHarness.Cancellation
+            );
+        Assert.True(outcome is Jarvis.Safety.ToolOutcome.Waiting, outcome.Verdict.Why);
+    }
+}
