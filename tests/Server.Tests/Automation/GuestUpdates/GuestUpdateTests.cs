@@ -37,8 +37,8 @@ public sealed class GuestUpdateTests
         var plan = await rig.PlanTextAsync(Tool, new { selector = new { names = new[] { 102, 104, 105 } } });
 
         Assert.Contains("discards everything written to its disks since the snapshot", plan, StringComparison.Ordinal);
-        Assert.Contains("No service check exists for VM 104", plan, StringComparison.Ordinal);
-        Assert.DoesNotContain("No service check exists for VM 102", plan, StringComparison.Ordinal);
+        Assert.Contains("No service check exists for ci (104)", plan, StringComparison.Ordinal);
+        Assert.DoesNotContain("No service check exists for db (102)", plan, StringComparison.Ordinal);
         Assert.Contains("Skipped spare (105): It is not running.", plan, StringComparison.Ordinal);
         await rig.AssertRefusedAsync(Tool, new { guest = 105 }, "not running");
         await rig.AssertRefusedAsync(Tool, new { }, "either guest or selector");

@@ -42,7 +42,7 @@ public sealed class BackupPreflightTests
             $"(keep-last={before.Count}) allows"
         );
         Assert.Contains(
-            "Skipped dns (101): Cannot back up container 101",
+            "Skipped dns (101): Cannot back up dns (101)",
             await rig.PlanTextAsync(
                 "bulk_guests",
                 new { action = "backup", selector = new { names = new[] { 101, 105 } } }
@@ -110,7 +110,7 @@ public sealed class BackupPreflightTests
     {
         await using var rig = await ToolRig.StartAsync();
         Assert.Contains(
-            "Back up container 106",
+            "Back up files (106)",
             await rig.PlanTextAsync("backup_guest", new { guest = 106 }),
             StringComparison.Ordinal
         );

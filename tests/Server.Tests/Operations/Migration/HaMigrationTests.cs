@@ -72,7 +72,7 @@ public sealed class HaMigrationTests
 
         await rig.AssertRefusedAsync("migrate_guest", toPve2, "the HA group main prefers pve1 and failback is on");
         Assert.Contains(
-            "(100) will stay on pve1. Cannot migrate VM 100",
+            "(100) will stay on pve1. Cannot migrate web (100)",
             await rig.PlanTextAsync("evacuate_node", new { node = "pve1" }),
             StringComparison.Ordinal
         );
@@ -129,7 +129,7 @@ public sealed class HaMigrationTests
         );
 
         await rig.PutToProxmoxAsync("/nodes/pve1/lxc/101/config", ("mp0", "/srv/zones,mp=/zones"));
-        await rig.AssertRefusedAsync("migrate_guest", toPve3, "keeps it with dns (101). Cannot migrate container 101");
+        await rig.AssertRefusedAsync("migrate_guest", toPve3, "keeps it with dns (101). Cannot migrate dns (101)");
 
         Task AddRuleAsync(string id, string type, string resources, params (string, string)[] more) =>
             rig.PostToProxmoxAsync(

@@ -89,7 +89,7 @@ public sealed class MigrationRulesTests
         );
         await rig.AssertRefusedAsync("migrate_guest", new { guest = 100, target_node = "pve2" }, "physical CD drive");
         Assert.Contains(
-            "(106) will stay on pve3. Cannot migrate container 106",
+            "(106) will stay on pve3. Cannot migrate files (106)",
             await rig.PlanTextAsync("evacuate_node", new { node = "pve3" }),
             StringComparison.Ordinal
         );
