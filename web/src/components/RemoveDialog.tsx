@@ -5,6 +5,7 @@ import { ConfirmDialog } from './TitledDialog.tsx'
 interface Props {
   readonly title: string
   readonly confirmLabel: string
+  readonly disabled?: boolean
   readonly remove: () => Promise<unknown>
   readonly onDone: () => void
   readonly onClose: () => void

@@ -33,6 +33,7 @@ interface ConfirmDialogProps extends Props {
   readonly confirmLabel: string
   readonly busyLabel?: string | undefined
   readonly busy?: boolean | undefined
+  readonly disabled?: boolean | undefined
   readonly danger?: boolean | undefined
   readonly error?: unknown
   readonly onConfirm: () => void
@@ -43,6 +44,7 @@ export function ConfirmDialog({
   confirmLabel,
   busyLabel = 'Working…',
   busy = false,
+  disabled = false,
   danger = true,
   error,
   onConfirm,
@@ -61,7 +63,7 @@ export function ConfirmDialog({
           <button
             type="button"
             className={danger ? 'btn btn-danger' : 'btn btn-strong'}
-            disabled={busy}
+            disabled={busy || disabled}
             onClick={onConfirm}
           >
             {busy ? busyLabel : confirmLabel}

@@ -124,6 +124,8 @@ test('pausing, resuming and removing a cluster updates other browsers', async ({
   await expect(liveIndicator(onWest)).toHaveText('Live')
 
   await clickButton(page, 'Remove West')
+  await expect(page.getByRole('list', { name: 'Will be deleted' })).toContainText('Schedules and their runs')
+  await expect(page.getByRole('list', { name: 'Will be kept' })).toContainText('Host configuration backups')
   await page.getByRole('dialog').getByRole('button', { name: 'Remove' }).click()
   await expect(page.getByRole('list', { name: 'Clusters' })).not.toContainText('West')
   await expect(onWest.getByText('Cluster not found')).toBeVisible()

@@ -1,5 +1,6 @@
 import type {
   ClusterListing,
+  ClusterRemoval,
   ClusterSettings,
   ConfigurationWarningsView,
   ConnectionTestResponse,
@@ -52,8 +53,11 @@ export const addCluster = (cluster: NewCluster): Promise<ClusterListing> =>
 export const updateCluster = (key: string, change: ClusterUpdate): Promise<ClusterSettings> =>
   api.patch('/api/clusters/{key}', { path: { key }, body: change, timeoutMs: CONNECT_TIMEOUT_MS })
 
-export const deleteCluster = (key: string): Promise<void> =>
-  api.delete('/api/clusters/{key}', { path: { key } })
+export const getClusterRemoval = (key: string): Promise<ClusterRemoval> =>
+  api.get('/api/clusters/{key}/removal', { path: { key } })
+
+export const deleteCluster = (key: string, alsoDelete: readonly string[] = []): Promise<void> =>
+  api.delete('/api/clusters/{key}', { path: { key }, query: { alsoDelete } })
 
 const DEMO_KEY = 'demo'
 

@@ -1,8 +1,8 @@
 import type {
   ApprovalView,
   BreakGlassView,
-  KeywordView,
   KillSwitchView,
+  PassphraseView,
   Policy,
   PolicyView,
 } from '../../contract/rest.gen.ts'
@@ -26,10 +26,10 @@ export async function getApprovals(all = false): Promise<readonly ApprovalView[]
   return listed.filter(({ id }) => !id.startsWith('fix-'))
 }
 
-export const getPassphraseStatus = (): Promise<KeywordView> => api.get('/api/keyword')
+export const getPassphraseStatus = (): Promise<PassphraseView> => api.get('/api/keyword')
 
 /** Sets the approval passphrase. Null removes it. */
-export const updatePassphrase = (password: string, passphrase: string | null): Promise<KeywordView> =>
+export const updatePassphrase = (password: string, passphrase: string | null): Promise<PassphraseView> =>
   api.put('/api/keyword', { body: { password, keyword: passphrase } })
 
 export const getPolicy = (): Promise<PolicyView> => api.get('/api/policy')

@@ -49,7 +49,7 @@ export const sections: readonly SettingsSection[] = [
     id: 'clusters',
     title: 'Clusters',
     role: 'admin',
-    view: lazy(() => import('../../../features/clusters/settings/ClusterSettings.tsx')),
+    view: lazy(() => import('./ClustersSection.tsx')),
   },
   {
     id: 'models',

@@ -64,3 +64,42 @@ it('sends only the changed fields and keeps the input after an error', async () 
   const change = { name: 'Home', token: 'jarvis@pve!screen=0a1b2c3d-1111-2222-3333-0123456789ab' }
   expect(sent).toEqual([change, change])
 })
+
+const removal = {
+  deleted: ['Schedules and their runs'],
+  optional: [{ id: 'host-config-backups', description: 'Host configuration backups' }],
+  kept: ['Events'],
+}
+
+it.each([
+  [false, 'DELETE /api/clusters/lab', 'Host configuration backupsEvents'],
+  [true, 'DELETE /api/clusters/lab?alsoDelete=host-config-backups', 'Events'],
+])('lists what a removal deletes, with optional data selected: %s', async (selected, request, kept) => {
+  mockFetch({
+    'GET /api/clusters': { status: 200, body: [listing('lab', 'added')] },
+    'GET /api/clusters/lab/removal': { status: 200, body: removal },
+    [request]: { status: 204 },
+  })
+  renderWithProviders(<ClusterSettings />)
+  fireEvent.click(await screen.findByRole('button', { name: 'Remove lab' }))
+  const deleted = await screen.findByRole('list', { name: 'Will be deleted' })
+  if (selected) {
+    fireEvent.click(screen.getByLabelText('Also delete: Host configuration backups'))
+  }
+  expect(deleted.textContent).toContain('Schedules and their runs')
+  expect(deleted.textContent.includes('Host configuration backups')).toBe(selected)
+  expect(screen.getByRole('list', { name: 'Will be kept' }).textContent).toBe(kept)
+  fireEvent.click(screen.getByRole('button', { name: 'Remove cluster' }))
+  await vi.waitFor(() => expect(screen.queryByRole('dialog')).toBeNull())
+})
+
+it('does not remove a cluster while it is unknown what would be deleted', async () => {
+  mockFetch({
+    'GET /api/clusters': { status: 200, body: [listing('lab', 'added')] },
+    'GET /api/clusters/lab/removal': problemResponse(404, 'CLUSTER_UNKNOWN', 'No cluster has the key.'),
+  })
+  renderWithProviders(<ClusterSettings />)
+  fireEvent.click(await screen.findByRole('button', { name: 'Remove lab' }))
+  await screen.findByText(/No cluster has the key/)
+  expect(screen.getByRole<HTMLButtonElement>('button', { name: 'Remove cluster' }).disabled).toBe(true)
+})

@@ -3,14 +3,14 @@ import { EmptyState } from '../../../components/EmptyState.tsx'
 import { ErrorMessage } from '../../../components/ErrorMessage.tsx'
 import { Panel } from '../../../components/Panel.tsx'
 import { QueryBoundary } from '../../../components/QueryBoundary.tsx'
-import { RemoveDialog } from '../../../components/RemoveDialog.tsx'
 import type { ClusterListing } from '../../../contract/rest.gen.ts'
 import { useDraft } from '../../auth/useDraft.ts'
-import { canStartDemo, deleteCluster, getClusters, updateCluster } from '../api.ts'
+import { canStartDemo, getClusters, updateCluster } from '../api.ts'
 import { ConnectCluster } from '../connect/ConnectCluster.tsx'
 import { DemoClusterForm } from '../connect/DemoClusterForm.tsx'
 import { ClusterRow } from './ClusterRow.tsx'
 import { EditCluster } from './EditCluster.tsx'
+import { RemoveClusterDialog } from './RemoveClusterDialog.tsx'
 
 type Editor =
   | { readonly kind: 'connect' | 'demo' }
@@ -85,19 +85,7 @@ export default function ClusterSettings() {
         <EditCluster cluster={editor.cluster} onClose={close} onDone={closeAndRefresh} />
       )}
       {editor?.kind === 'remove' && (
-        <RemoveDialog
-          title={`Remove ${editor.cluster.name}?`}
-          confirmLabel="Remove cluster"
-          remove={() => deleteCluster(editor.cluster.key)}
-          onDone={closeAndRefresh}
-          onClose={close}
-        >
-          <p>
-            Jarvis stops monitoring the cluster and deletes its stored token, SSH key and metric history.
-            Events are kept, and nothing changes in Proxmox VE. To remove the SSH account from the nodes, turn
-            off SSH first.
-          </p>
-        </RemoveDialog>
+        <RemoveClusterDialog cluster={editor.cluster} onDone={closeAndRefresh} onClose={close} />
       )}
     </Panel>
   )

@@ -5,7 +5,7 @@ import { Form } from '../../../components/Form.tsx'
 import { QueryBoundary } from '../../../components/QueryBoundary.tsx'
 import { StatusIcon } from '../../../components/StatusIcon.tsx'
 import { TitledDialog } from '../../../components/TitledDialog.tsx'
-import type { KeywordView } from '../../../contract/rest.gen.ts'
+import type { PassphraseView } from '../../../contract/rest.gen.ts'
 import { formatTime } from '../../../lib/format.ts'
 import { useHasRole } from '../../auth/store.ts'
 import { getPassphraseStatus, updatePassphrase } from '../api.ts'
@@ -59,7 +59,7 @@ export function ApprovalPassphrase() {
   )
 }
 
-const PassphraseStatus = ({ status }: { status: KeywordView }) => (
+const PassphraseStatus = ({ status }: { status: PassphraseView }) => (
   <>
     {status.set ? (
       <p>
