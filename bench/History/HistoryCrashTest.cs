@@ -55,7 +55,12 @@ internal static class HistoryCrashTest
     public static async Task WriteAsync(string folder, CancellationToken cancellationToken)
     {
         var time = new ManualClock(StartTime);
-        using var history = new MetricHistory(new DataFolder(folder), time, NullLogger<MetricHistory>.Instance, new(time, NullLogger<WorkerSupervisor>.Instance));
+        using var history = new MetricHistory(
+            new DataFolder(folder),
+            time,
+            NullLogger<MetricHistory>.Instance,
+            new(time, NullLogger<WorkerSupervisor>.Instance)
+        );
         await history.StartAsync(cancellationToken);
         await history.FlushAsync(cancellationToken);
         for (var tick = 0; ; tick++)
@@ -109,7 +114,12 @@ internal static class HistoryCrashTest
     )
     {
         var time = new ManualClock(StartTime.AddSeconds(ticks * 10L));
-        using var history = new MetricHistory(new DataFolder(folder), time, NullLogger<MetricHistory>.Instance, new(time, NullLogger<WorkerSupervisor>.Instance));
+        using var history = new MetricHistory(
+            new DataFolder(folder),
+            time,
+            NullLogger<MetricHistory>.Instance,
+            new(time, NullLogger<WorkerSupervisor>.Instance)
+        );
         await history.StartAsync(cancellationToken);
         await history.FlushAsync(cancellationToken);
         long missing = 0,

@@ -13,7 +13,10 @@ internal sealed class CallGraph
 
     public CallGraph(params ModuleDefinition[] modules)
     {
-        var types = modules.SelectMany(module => module.GetTypes()).Where(type => type.FullName.StartsWith("Jarvis.", StringComparison.Ordinal)).ToDictionary(type => type.FullName);
+        var types = modules
+            .SelectMany(module => module.GetTypes())
+            .Where(type => type.FullName.StartsWith("Jarvis.", StringComparison.Ordinal))
+            .ToDictionary(type => type.FullName);
         foreach (var method in types.Values.SelectMany(type => type.Methods))
         {
             _methods.TryAdd(GetKey(method), method);
@@ -52,7 +55,10 @@ internal sealed class CallGraph
     /// <summary>
     /// Walks from the targets up to the methods that nothing calls, and returns one chain of calls from each of them.
     /// </summary>
-    public IEnumerable<List<MethodDefinition>> FindEntryPoints(IEnumerable<MethodDefinition> targets, Func<MethodDefinition, bool> isExempt)
+    public IEnumerable<List<MethodDefinition>> FindEntryPoints(
+        IEnumerable<MethodDefinition> targets,
+        Func<MethodDefinition, bool> isExempt
+    )
     {
         var chains = targets.Distinct().ToDictionary(target => target, target => new List<MethodDefinition> { target });
         var queue = new Queue<MethodDefinition>(chains.Keys);
@@ -80,11 +86,16 @@ internal sealed class CallGraph
     private static string GetKey(MethodReference reference)
     {
         var method = reference.GetElementMethod();
-        var parameters = method.Parameters.Select(p => p.ParameterType.ContainsGenericParameter ? "T" : p.ParameterType.FullName);
+        var parameters = method.Parameters.Select(p =>
+            p.ParameterType.ContainsGenericParameter ? "T" : p.ParameterType.FullName
+        );
         return $"{method.DeclaringType.GetElementType().FullName}::{method.Name}`{method.GenericParameters.Count}({string.Join(',', parameters)})";
     }
 
-    private static IEnumerable<MethodDefinition> FindDeclarations(MethodDefinition method, Dictionary<string, TypeDefinition> types)
+    private static IEnumerable<MethodDefinition> FindDeclarations(
+        MethodDefinition method,
+        Dictionary<string, TypeDefinition> types
+    )
     {
         if (!method.IsVirtual)
         {
@@ -98,16 +109,27 @@ internal sealed class CallGraph
         }
 
         var name = method.Name.Split('.')[^1];
-        return parents.Skip(1).SelectMany(parent => parent.Methods).Where(m => m.IsVirtual && m.Name == name && m.Parameters.Count == method.Parameters.Count);
+        return parents
+            .Skip(1)
+            .SelectMany(parent => parent.Methods)
+            .Where(m => m.IsVirtual && m.Name == name && m.Parameters.Count == method.Parameters.Count);
 
-        TypeDefinition? Find(TypeReference? type) => type is null ? null : types.GetValueOrDefault(type.GetElementType().FullName);
+        TypeDefinition? Find(TypeReference? type) =>
+            type is null ? null : types.GetValueOrDefault(type.GetElementType().FullName);
     }
 
     private IEnumerable<MethodDefinition> GetCallees(MethodDefinition method)
     {
-        var stateMachine = method.CustomAttributes.FirstOrDefault(a => a.AttributeType.Name.EndsWith("StateMachineAttribute", StringComparison.Ordinal));
-        var steps = (stateMachine?.ConstructorArguments[0].Value as TypeReference)?.Resolve().Methods.Where(m => m.Name == "MoveNext");
-        return GetReferences(method).Select(reference => _methods.GetValueOrDefault(GetKey(reference))).OfType<MethodDefinition>().Concat(steps ?? []);
+        var stateMachine = method.CustomAttributes.FirstOrDefault(a =>
+            a.AttributeType.Name.EndsWith("StateMachineAttribute", StringComparison.Ordinal)
+        );
+        var steps = (stateMachine?.ConstructorArguments[0].Value as TypeReference)
+            ?.Resolve()
+            .Methods.Where(m => m.Name == "MoveNext");
+        return GetReferences(method)
+            .Select(reference => _methods.GetValueOrDefault(GetKey(reference)))
+            .OfType<MethodDefinition>()
+            .Concat(steps ?? []);
     }
 
     private void AddCall(MethodDefinition caller, MethodDefinition callee)

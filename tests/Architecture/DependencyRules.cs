@@ -51,24 +51,41 @@ internal static class DependencyRules
         ["Backups.Drills.DrillCleanupWorker"] = "Only removes the temporary guest of a drill that was approved.",
         ["Backups.HostConfig.HostConfigService"] = "Runs one fixed command that reads a node's configuration files.",
         ["Home.Presence.PhoneScanner"] = "Runs one fixed command that looks for phones on the network.",
-["Hosts.Ssh.SshHostService"] = "Runs one fixed command that tests the connection.",
-["Hosts.Temperatures.TemperaturePoller"] = "Runs one fixed command that reads sensors.",
+        ["Hosts.Ssh.SshHostService"] = "Runs one fixed command that tests the connection.",
+        ["Hosts.Temperatures.TemperaturePoller"] = "Runs one fixed command that reads sensors.",
         ["Hosts.Terminals.GuestConsoleConnector"] = "Requests console tickets. Terminals bypass the gate by design.",
         ["Monitoring.Detection.GuestStopAnalyzer"] = "Runs fixed commands that read the journal.",
         ["Monitoring.ServiceChecks.Probes.GuestProbeShell"] = "Runs the fixed, read-only commands of service checks.",
         ["Operations.Snapshots.SafetySnapshotService"] = "The gate itself calls it before an approved change.",
     };
 
-
-
-
-
     /// <summary>External namespace => the namespaces and types that may use it.</summary>
     public static readonly Dictionary<string, string[]> LibraryUsers = new()
     {
-        ["Jarvis.Proxmox"] = ["Automation", "Backups", "Capacity", "Cli.Reports", "Clusters", "Hosts", "Investigation.Changes", "Investigation.Diagnosis", "Monitoring", "Operations"],
+        ["Jarvis.Proxmox"] =
+        [
+            "Automation",
+            "Backups",
+            "Capacity",
+            "Cli.Reports",
+            "Clusters",
+            "Hosts",
+            "Investigation.Changes",
+            "Investigation.Diagnosis",
+            "Monitoring",
+            "Operations",
+        ],
         ["Jarvis.Simulator"] = ["Demo"],
-        ["Microsoft.AspNetCore.SignalR"] = ["Assistant.Hubs", "Auth.Hubs", "Clusters.Hubs", "Events.Hubs", "Hosts.Hubs", "Platform.Realtime", "Voice.Hubs"],
+        ["Microsoft.AspNetCore.SignalR"] =
+        [
+            "Assistant.Hubs",
+            "Auth.Hubs",
+            "Clusters.Hubs",
+            "Events.Hubs",
+            "Hosts.Hubs",
+            "Platform.Realtime",
+            "Voice.Hubs",
+        ],
         ["MessagePack"] = ["Platform.Realtime"],
         ["ModelContextProtocol"] = ["Mcp"],
         ["Microsoft.Extensions.AI"] = ["Assistant", "Investigation.Agent", "Mcp"],
@@ -77,7 +94,6 @@ internal static class DependencyRules
         // Timers of their own would have no error policy. A cluster's poller has its own supervisor.
         ["System.Threading.PeriodicTimer"] = ["Platform.Workers", "Clusters.Polling.ClusterPoller"],
     };
-
 
     /// <summary>The name endings of the stores and their table mappings, which may use EF Core.</summary>
     public static readonly string[] StoreSuffixes = ["Store", "Entity", "EntityConfiguration"];

@@ -14,18 +14,28 @@ public sealed partial class DependencyTests
 
     private static readonly IReadOnlyList<Dependency> Dependencies = CodeGraph.Read(Assemblies.Server);
 
-
     [Fact]
     public void Every_server_folder_is_in_one_layer() =>
         Assert.Equal(
-            Repository.CSharp("src/Server").Select(file => file.Split('/')).Where(parts => parts.Length > 3).Select(parts => parts[2]).Distinct().Order(),
-            Layers.SelectMany(layer => layer).Except(["Migrations"]).Order());
+            Repository
+                .CSharp("src/Server")
+                .Select(file => file.Split('/'))
+                .Where(parts => parts.Length > 3)
+                .Select(parts => parts[2])
+                .Distinct()
+                .Order(),
+            Layers.SelectMany(layer => layer).Except(["Migrations"]).Order()
+        );
 
     [Fact]
     public void The_architecture_page_shows_the_layers() =>
         Assert.Equal(
             Layers.Reverse().Select(layer => string.Join(", ", layer)),
-            LayerRow.Matches(Repository.Text("ARCHITECTURE.md")).GroupBy(row => row.Groups["layer"].Value, row => row.Groups["folder"].Value).Select(layer => string.Join(", ", layer)));
+            LayerRow
+                .Matches(Repository.Text("ARCHITECTURE.md"))
+                .GroupBy(row => row.Groups["layer"].Value, row => row.Groups["folder"].Value)
+                .Select(layer => string.Join(", ", layer))
+        );
 
     [Fact]
     public void A_folder_uses_only_lower_layers() =>
@@ -60,7 +70,13 @@ public sealed partial class DependencyTests
     // Nothing works without the event log's writer, so its failure ends the process for the service manager to restart.
     [Fact]
     public void Every_background_service_but_the_event_log_is_a_worker() =>
-        Assert.Equal([typeof(EventLog), typeof(Worker)], Assemblies.Server.GetTypes().Where(type => type.BaseType == typeof(BackgroundService)).OrderBy(type => type.Name));
+        Assert.Equal(
+            [typeof(EventLog), typeof(Worker)],
+            Assemblies
+                .Server.GetTypes()
+                .Where(type => type.BaseType == typeof(BackgroundService))
+                .OrderBy(type => type.Name)
+        );
 
     [Fact]
     public void Only_event_consumers_subscribe_to_the_event_log() =>
@@ -80,7 +96,6 @@ public sealed partial class DependencyTests
             from match in TargetLiteral.Matches(Repository.Text(file))
             select $"{file}: {match.Value}"
         );
-
 
     [Fact]
     public void External_libraries_are_used_only_where_they_are_allowed() =>
@@ -118,7 +133,6 @@ public sealed partial class DependencyTests
             )
         );
 
-
     [Theory]
     [InlineData("src/Proxmox/Proxmox.csproj")]
     [InlineData("src/Safety/Safety.csproj")]
@@ -139,7 +153,6 @@ public sealed partial class DependencyTests
             select $"{file}: {declared} should be {expected}"
         );
 
-
     [Theory]
     [InlineData(typeof(Uri))]
     [InlineData(typeof(Version))]
@@ -152,9 +165,9 @@ public sealed partial class DependencyTests
             CodeGraph.Read(typeof(CodeGraphProbe).Assembly)
         );
 
-
     /// <summary>Returns null for the composition root and for types outside the server.</summary>
-    private static string? GetFolder(string type) => type.Split('.') is ["Jarvis", "Server", var folder, _, ..] ? folder : null;
+    private static string? GetFolder(string type) =>
+        type.Split('.') is ["Jarvis", "Server", var folder, _, ..] ? folder : null;
 
     private static int GetLayer(string folder) => Array.FindIndex(Layers, layer => layer.Contains(folder));
 

@@ -98,7 +98,8 @@ internal sealed class TypeScript
         + (kind is null ? "" : $"  readonly $type: '{kind}';\n")
         + string.Concat(
             from property in type.GetProperties().OrderBy(p => p.MetadataToken)
-            select $"  readonly {Camel(property.Name)}: {Name(property.PropertyType, _nullability.Create(property))};\n"
+            let name = property.GetCustomAttribute<JsonPropertyNameAttribute>()?.Name ?? Camel(property.Name)
+            select $"  readonly {name}: {Name(property.PropertyType, _nullability.Create(property))};\n"
         )
         + "}\n";
 

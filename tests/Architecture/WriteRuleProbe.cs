@@ -20,12 +20,14 @@ internal static class WriteRuleProbe
 
     internal sealed class Starter : IStarter
     {
-        public Task StartAsync(ProxmoxClient client) => client.StartGuestAsync("pve1", GuestType.Qemu, 100, CancellationToken.None);
+        public Task StartAsync(ProxmoxClient client) =>
+            client.StartGuestAsync("pve1", GuestType.Qemu, 100, CancellationToken.None);
     }
 
     internal sealed class ProbeTools(string node)
     {
         [Tool(Tier.Yellow, Outside = false)]
-        public Task StartAsync(ProxmoxClient client) => client.StartGuestAsync(node, GuestType.Qemu, 100, CancellationToken.None);
+        public Task StartAsync(ProxmoxClient client) =>
+            client.StartGuestAsync(node, GuestType.Qemu, 100, CancellationToken.None);
     }
 }

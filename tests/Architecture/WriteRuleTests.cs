@@ -15,29 +15,40 @@ public sealed class WriteRuleTests
 {
     private const string Root = "Jarvis.Server.";
 
-    private static readonly CallGraph Graph = new([.. new[] { Assemblies.Proxmox, Assemblies.Server, typeof(WriteRuleProbe).Assembly }.Select(assembly => ModuleDefinition.ReadModule(assembly.Location))]);
+    private static readonly CallGraph Graph = new([
+        .. new[] { Assemblies.Proxmox, Assemblies.Server, typeof(WriteRuleProbe).Assembly }.Select(assembly =>
+            ModuleDefinition.ReadModule(assembly.Location)
+        ),
+    ]);
     private static readonly List<MethodDefinition> Writes = [.. Graph.Methods.Where(IsWrite)];
     private static readonly List<MethodDefinition> Commands = [.. Graph.Methods.Where(IsCommand)];
     private static readonly string[] Exemptions = [.. DependencyRules.WritesOutsideTools.Keys];
-
 
     [Fact]
     public void Only_tools_reach_a_write() => Expect.None(FindViolations(Exemptions, Root));
 
     [Fact]
-    public void Every_exemption_is_needed() => Assert.All(Exemptions, exemption => Assert.NotEmpty(FindViolations([.. Exemptions.Except([exemption])], Root)));
+    public void Every_exemption_is_needed() =>
+        Assert.All(Exemptions, exemption => Assert.NotEmpty(FindViolations([.. Exemptions.Except([exemption])], Root)));
 
     [Theory]
     [InlineData(nameof(WriteRuleProbe.StartInLambdaAsync))]
     [InlineData(nameof(WriteRuleProbe.StartThroughInterfaceAsync))]
     [InlineData(nameof(WriteRuleProbe.CallToolDirectlyAsync))]
-    public void The_rule_finds_a_write_outside_a_tool(string method) => Assert.Contains(FindViolations(Exemptions, typeof(WriteRuleProbe).FullName!), chain => chain.StartsWith($"WriteRuleProbe.{method} ->", StringComparison.Ordinal));
+    public void The_rule_finds_a_write_outside_a_tool(string method) =>
+        Assert.Contains(FindViolations(Exemptions, typeof(WriteRuleProbe).FullName!), chain =>
+            chain.StartsWith($"WriteRuleProbe.{method} ->", StringComparison.Ordinal)
+        );
 
-    private static bool IsTool(MethodDefinition method) => method.CustomAttributes.Any(a => a.AttributeType.FullName == typeof(ToolAttribute).FullName);
+    private static bool IsTool(MethodDefinition method) =>
+        method.CustomAttributes.Any(a => a.AttributeType.FullName == typeof(ToolAttribute).FullName);
 
     /// <summary>A plan is also invoked only by the gate, but before the approval.</summary>
     private static bool IsPlan(MethodDefinition method) =>
-        method.DeclaringType.Methods.SelectMany(m => m.CustomAttributes).SelectMany(a => a.Properties).Any(p => p.Name == nameof(ToolAttribute.Plan) && method.Name.Equals(p.Argument.Value));
+        method
+            .DeclaringType.Methods.SelectMany(m => m.CustomAttributes)
+            .SelectMany(a => a.Properties)
+            .Any(p => p.Name == nameof(ToolAttribute.Plan) && method.Name.Equals(p.Argument.Value));
 
     /// <summary>A request other than GET to Proxmox VE or a backup server, or a change of a file or a smart home device.</summary>
     private static bool IsWrite(MethodDefinition method)
@@ -45,14 +56,30 @@ public sealed class WriteRuleTests
         var type = CallGraph.GetTypeName(method);
         if (type == typeof(ProxmoxClient).FullName || type == typeof(PbsClient).FullName)
         {
-            // Signing in and pinging a guest agent change nothing, and a command in a guest is judged as a command.
-string[] others = ["LogInAsync", nameof(ProxmoxClient.PingAgentAsync), nameof(ProxmoxClient.ExecuteInGuestAsync)];
-return !others.Any(method.FullName.Contains) && CallGraph.GetReferences(method).Any(reference => reference is { DeclaringType.Name: nameof(HttpMethod), Name: "get_Post" or "get_Put" or "get_Delete" });
+            // Signing in and pinging a guest agent change nothing, a command in a guest is judged as a command, and the
+            // last method only inspects the verb that its caller chose.
+            string[] others =
+            [
+                "LogInAsync",
+                nameof(ProxmoxClient.PingAgentAsync),
+                nameof(ProxmoxClient.ExecuteInGuestAsync),
+                "WriteWithFailoverAsync",
+            ];
+            return !others.Any(method.FullName.Contains)
+                && CallGraph
+                    .GetReferences(method)
+                    .Any(reference =>
+                        reference
+                            is { DeclaringType.Name: nameof(HttpMethod), Name: "get_Post" or "get_Put" or "get_Delete" }
+                    );
         }
 
         return method.DeclaringType.Name switch
         {
-            nameof(FileTransferService) => method.Name is nameof(FileTransferService.WriteAsync) or nameof(FileTransferService.CopyAsync) or nameof(FileTransferService.DeleteAsync),
+            nameof(FileTransferService) => method.Name
+                is nameof(FileTransferService.WriteAsync)
+                    or nameof(FileTransferService.CopyAsync)
+                    or nameof(FileTransferService.DeleteAsync),
             nameof(HomeDeviceController) => method.Name is nameof(HomeDeviceController.CallServiceAsync),
             _ => false,
         };
@@ -60,19 +87,27 @@ return !others.Any(method.FullName.Contains) && CallGraph.GetReferences(method).
 
     /// <summary>A command over SSH or through the guest agent can read or write.</summary>
     private static bool IsCommand(MethodDefinition method) =>
-        method is { DeclaringType.Name: nameof(SshCommandRunner), Name: nameof(SshCommandRunner.RunAsync) } or { DeclaringType.Name: nameof(ProxmoxClient), Name: nameof(ProxmoxClient.ExecuteInGuestAsync) };
+        method
+            is { DeclaringType.Name: nameof(SshCommandRunner), Name: nameof(SshCommandRunner.RunAsync) }
+                or { DeclaringType.Name: nameof(ProxmoxClient), Name: nameof(ProxmoxClient.ExecuteInGuestAsync) };
 
     private static string GetName(MethodDefinition method) => $"{CallGraph.GetTypeName(method)}.{method.Name}";
 
     private static List<string> FindViolations(string[] exemptions, string entryPrefix)
     {
         var writes = Graph.FindEntryPoints(Writes, IsExempt);
-var commands = Graph.FindEntryPoints(Commands, IsExempt).Where(chain => !IsPlan(chain[0]));
-return [ .. from chain in writes.Concat(commands)
+        var commands = Graph.FindEntryPoints(Commands, IsExempt).Where(chain => !IsPlan(chain[0]));
+        return
+        [
+            .. from chain in writes.Concat(commands)
             where !IsTool(chain[0]) && GetName(chain[0]).StartsWith(entryPrefix, StringComparison.Ordinal)
-            select string.Join(" -> ", chain.Where(m => m.Name != "MoveNext").Select(m => string.Join('.', GetName(m).Split('.')[^2..]))),
+            select string.Join(
+                " -> ",
+                chain.Where(m => m.Name != "MoveNext").Select(m => string.Join('.', GetName(m).Split('.')[^2..]))
+            ),
         ];
 
-        bool IsExempt(MethodDefinition method) => exemptions.Any(name => $"{GetName(method)}.".StartsWith($"{Root}{name}.", StringComparison.Ordinal));
+        bool IsExempt(MethodDefinition method) =>
+            exemptions.Any(name => $"{GetName(method)}.".StartsWith($"{Root}{name}.", StringComparison.Ordinal));
     }
 }

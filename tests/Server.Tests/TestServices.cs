@@ -27,7 +27,12 @@ internal static class TestServices
 
     /// <summary>Keeps a worker from starting. It can still be resolved.</summary>
     public static void RemoveWorker<TWorker>(WebApplicationBuilder builder) =>
-        builder.Services.Remove(builder.Services.Single(service => service.ServiceType == typeof(IHostedService) && service.ImplementationFactory?.Method.ReturnType == typeof(TWorker)));
+        builder.Services.Remove(
+            builder.Services.Single(service =>
+                service.ServiceType == typeof(IHostedService)
+                && service.ImplementationFactory?.Method.ReturnType == typeof(TWorker)
+            )
+        );
 
     /// <summary>Hashes passwords and the approval passphrase with few iterations.</summary>
     public static void UseCheapHashes(WebApplicationBuilder builder)

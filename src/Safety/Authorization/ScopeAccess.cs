@@ -15,5 +15,7 @@ public enum ScopeAccess
 public static class ScopeAccessExtensions
 {
     public static bool Allows(this ScopeAccess access, AccessScope? scope) =>
-        scope is null || access is ScopeAccess.AnyScope || (access is ScopeAccess.WholeClusters && scope.HasWholeClusters());
+        scope is null
+        || access is ScopeAccess.AnyScope
+        || (access is ScopeAccess.WholeClusters && scope.HasWholeClusters());
 }

@@ -22,7 +22,8 @@ internal static class AssistantSetup
             .AddSingleton<ChatOrchestrator>()
             .AddSingleton<ChatMessageInterpreter>()
             .AddSingleton<DialogueContextStore>()
-            .AddSingleton<GateTurnFactory>().AddSingleton<HomeDeviceDirectory>()
+            .AddSingleton<GateTurnFactory>()
+            .AddSingleton<HomeDeviceDirectory>()
             .AddSingleton<AgentTurnFactory>()
             .AddSingleton<ChatTurnRunner>()
             .AddSingleton<ChatRecorder>()
@@ -45,18 +46,14 @@ internal static class AssistantSetup
             .AddHostedService(s => s.GetRequiredService<ChatRunRegistry>())
             .AddWorker<MemoryExtractionWorker>()
             .AddWorker<IncidentMemoryWorker>();
-        builder
-            .Services
-            .AddWorker<ChatOutcomeReporter>();
+        builder.Services.AddWorker<ChatOutcomeReporter>();
         builder
             .Services.AddSingleton<QueuedCallStore>()
             .AddSingleton<ActiveRequests>()
             .AddSingleton<ActionWaits>()
             .AddSingleton<ActionSequenceFactory>()
             .AddWorker<BackgroundActionService>();
-        builder
-            .Services
-            .AddWorker<ConversationSummarizer>();
+        builder.Services.AddWorker<ConversationSummarizer>();
         builder
             .Services.AddSingleton<ModelConfigService>()
             .AddSingleton<ModelTester>()

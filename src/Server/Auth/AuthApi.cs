@@ -33,12 +33,14 @@ internal static class AuthApi
             .AddEndpointFilter(DatabaseErrorFilter.InvokeAsync)
             .ProducesProblem(401)
             .ProducesProblem(429);
-        auth.MapPost("/password", PasswordAsync).AllowScoped()
+        auth.MapPost("/password", PasswordAsync)
+            .AllowScoped()
             .RequireAuthorization(Policies.Viewer)
             .AddEndpointFilter(DatabaseErrorFilter.InvokeAsync)
             .ProducesProblem(403)
             .ProducesProblem(429);
-        auth.MapPost("/confirm", ConfirmAsync).AllowScoped()
+        auth.MapPost("/confirm", ConfirmAsync)
+            .AllowScoped()
             .RequireAuthorization(Policies.Viewer)
             .AddEndpointFilter(DatabaseErrorFilter.InvokeAsync)
             .ProducesProblem(403)

@@ -14,14 +14,16 @@ internal static class BackupsApi
 {
     public static void MapBackups(this IEndpointRouteBuilder app)
     {
-        app.MapGet("/api/backups/coverage", GetCoverageAsync).AllowScoped()
+        app.MapGet("/api/backups/coverage", GetCoverageAsync)
+            .AllowScoped()
             .WithTags("Backups")
             .RequireAuthorization("viewer")
             .AddEndpointFilter(AlertsApi.HandleStoreErrorsAsync)
             .ProducesProblem(404)
             .ProducesProblem(503)
             .WithSummary("Lists the backup state of every guest, worst first.");
-        app.MapGet("/api/backups/jobs", GetJobsAsync).AllowScoped(ScopeAccess.WholeClusters)
+        app.MapGet("/api/backups/jobs", GetJobsAsync)
+            .AllowScoped(ScopeAccess.WholeClusters)
             .WithTags("Backups")
             .RequireAuthorization("viewer")
             .ProducesProblem(404)

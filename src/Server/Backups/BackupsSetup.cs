@@ -10,7 +10,11 @@ internal static class BackupsSetup
 {
     public static IHostApplicationBuilder AddBackups(this IHostApplicationBuilder builder)
     {
-        builder.Services.AddSingleton<BackupLister>().AddSingleton<BackupDataReader>().AddSingleton<BackupStatusReader>().AddSingleton<BackupVolumeReader>();
+        builder
+            .Services.AddSingleton<BackupLister>()
+            .AddSingleton<BackupDataReader>()
+            .AddSingleton<BackupStatusReader>()
+            .AddSingleton<BackupVolumeReader>();
         builder.Services.AddSingleton<MonitoredBackups>().AddSingleton<IGaugeSource, BackupGaugeSource>();
         builder.Services.AddSingleton<BackupCoverageService>();
         builder.Services.AddSingleton<BackupConfigReader>();

@@ -15,7 +15,8 @@ internal sealed class CameraImageStore(
     AppDb db,
     CameraSettingsStore settings,
     TimeProvider time,
-     WorkerSupervisor supervisor) : PeriodicWorker(supervisor, "camera image cleanup")
+    WorkerSupervisor supervisor
+) : PeriodicWorker(supervisor, "camera image cleanup")
 {
     private const string Root = "/api/cameras/pictures/";
     private const string Extension = ".jpg";
@@ -98,11 +99,13 @@ internal sealed class CameraImageStore(
     protected override async Task TickAsync(CancellationToken cancellationToken)
     {
         var cutoff = time.GetUtcNow() - Retention;
-        await db.WriteAsync(context =>
+        await db.WriteAsync(
+            context =>
             {
                 context.Set<CameraImageEntity>().Where(e => e.At < cutoff).ExecuteDelete();
                 _hasImages = context.Set<CameraImageEntity>().Any();
-            }, cancellationToken);
+            },
+            cancellationToken
+        );
     }
-
 }

@@ -22,7 +22,9 @@ internal sealed partial class CameraMonitor(
     VisitorAlertDebouncer debouncer,
     EventLog events,
     TimeProvider time,
-    ILogger<CameraMonitor> log, WorkerSupervisor supervisor) : Worker(supervisor, "cameras"), ISimulatedSource
+    ILogger<CameraMonitor> log,
+    WorkerSupervisor supervisor
+) : Worker(supervisor, "cameras"), ISimulatedSource
 {
     private const int ChecksPerConfigRefresh = 10;
     private const int FailuresUntilOffline = 2;

@@ -121,7 +121,6 @@ internal sealed class CameraTools(
         return people with { Items = [.. people.Items.Where(p => p.Name is null).Take(MaxPeople)] };
     }
 
-
     [
         Tool(Tier.Green, Outside = false),
         Description("Shows the user a camera's live feed in this conversation, until close_live_feed.")
@@ -140,7 +139,6 @@ internal sealed class CameraTools(
         var cameraInfo = await QueryNvrAsync(() => Task.FromResult(queryService.Find(camera)));
         return new(cameraInfo.Name, cameraInfo.Title, false, DashboardLinks.Camera(cameraInfo.Name));
     }
-
 
     /// <summary>Without face recognition, every resident would be reported as unknown.</summary>
     private async Task RequireFaceRecognitionAsync(CancellationToken cancellationToken)
@@ -183,8 +181,14 @@ internal sealed class CameraTools(
     }
 }
 
-/// <summary>A saved snapshot. <c>ImageUrl</c> is its URL on this server.</summary>
-public sealed record CameraSnapshotResult(string Camera, string Title, DateTimeOffset At, int Bytes, [property: JsonPropertyName("picture")] string ImageUrl);
+/// <summary>A saved snapshot. <c>picture</c> is its URL on this server.</summary>
+public sealed record CameraSnapshotResult(
+    string Camera,
+    string Title,
+    DateTimeOffset At,
+    int Bytes,
+    [property: JsonPropertyName("picture")] string ImageUrl
+);
 
 /// <summary>
 /// An object that a camera tracked. It is still in view while <c>EndedAt</c> is null. <c>Name</c> is a recognized face,
@@ -200,6 +204,5 @@ public sealed record CameraDetection(
 );
 
 public sealed record KnownFace(string Name, string? LastCamera, DateTimeOffset? LastAt);
-
 
 public sealed record LiveFeed(string Camera, string Title, bool Shown, string Page);

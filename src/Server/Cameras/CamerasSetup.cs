@@ -23,13 +23,13 @@ internal static class CamerasSetup
             .AddSingleton<MjpegStreamRegistry>()
             .AddSingleton<LiveVideoRegistry>()
             .AddSingleton<HlsStreamRegistry>()
-            .AddSingleton<ClipCache>().AddSingleton<CameraViewerAccess>().AddSingleton<ISimulatedSource>(s => s.GetRequiredService<CameraMonitor>())
+            .AddSingleton<ClipCache>()
+            .AddSingleton<CameraViewerAccess>()
+            .AddSingleton<ISimulatedSource>(s => s.GetRequiredService<CameraMonitor>())
             .AddSingleton<CameraMediaEndpoints>()
             .AddSingleton<CameraSettingsService>()
             .AddSingleton<CameraQueryService>();
-        builder
-            .Services
-            .AddWorker<CameraImageStore>();
+        builder.Services.AddWorker<CameraImageStore>();
         builder.Services.AddWorker<CameraMonitor>();
         builder.Services.ConfigureHttpJsonOptions(o =>
             o.SerializerOptions.TypeInfoResolverChain.Insert(0, CamerasJson.Default)

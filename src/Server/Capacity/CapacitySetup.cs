@@ -5,6 +5,8 @@ internal static class CapacitySetup
     public static void AddCapacity(this IHostApplicationBuilder builder)
     {
         builder.Services.AddSingleton<StorageOutlookService>();
-        builder.Services.ConfigureHttpJsonOptions(o => o.SerializerOptions.TypeInfoResolverChain.Insert(0, CapacityJson.Default));
+        builder.Services.ConfigureHttpJsonOptions(o =>
+            o.SerializerOptions.TypeInfoResolverChain.Insert(0, CapacityJson.Default)
+        );
     }
 }

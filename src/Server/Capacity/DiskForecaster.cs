@@ -65,10 +65,7 @@ internal sealed class DiskForecaster(
         guest switch
         {
             { Type: GuestType.Vm } => getVmUsage(guest.Vmid)?.Recorded,
-            { Disk: > 0 and var used, MaxDisk: > 0 and var total } =>
-            [
-                new(guest.Ref, new("/", used, total)),
-            ],
+            { Disk: > 0 and var used, MaxDisk: > 0 and var total } => [new(guest.Ref, new("/", used, total))],
             _ => null,
         };
 

@@ -11,6 +11,11 @@ internal static class ForecastHistory
 
     /// <summary>Returns the used bytes of a series over the last two weeks.</summary>
     /// <exception cref="HistoryUnavailableException">The history cannot be read. It reports its own failure.</exception>
-    public static Task<HistorySeries> ReadAsync(MetricHistory history, LiveCluster cluster, string series, DateTimeOffset now, CancellationToken cancellationToken) =>
-        history.ReadAsync(cluster.Key, series, [Metric.Disk], now - Window, now, MaxPoints, cancellationToken);
+    public static Task<HistorySeries> ReadAsync(
+        MetricHistory history,
+        LiveCluster cluster,
+        string series,
+        DateTimeOffset now,
+        CancellationToken cancellationToken
+    ) => history.ReadAsync(cluster.Key, series, [Metric.Disk], now - Window, now, MaxPoints, cancellationToken);
 }

@@ -16,7 +16,10 @@ internal sealed class StorageForecastCheck(MetricHistory history, TimeProvider t
 
     public TimeSpan Interval => PeriodicChecks.BackgroundInterval;
 
-    public async Task<IReadOnlyList<AlertCondition>?> EvaluateAsync(AlertCheckContext context, CancellationToken cancellationToken)
+    public async Task<IReadOnlyList<AlertCondition>?> EvaluateAsync(
+        AlertCheckContext context,
+        CancellationToken cancellationToken
+    )
     {
         var cluster = context.Cluster;
         var conditions = context.Previous.ToList();
@@ -25,7 +28,13 @@ internal sealed class StorageForecastCheck(MetricHistory history, TimeProvider t
             HistorySeries series;
             try
             {
-                series = await ForecastHistory.ReadAsync(history, cluster, storage.Ref, time.GetUtcNow(), cancellationToken);
+                series = await ForecastHistory.ReadAsync(
+                    history,
+                    cluster,
+                    storage.Ref,
+                    time.GetUtcNow(),
+                    cancellationToken
+                );
             }
             catch (HistoryUnavailableException)
             {
@@ -47,7 +56,8 @@ internal sealed class StorageForecastCheck(MetricHistory history, TimeProvider t
     private static List<AlertCondition> CheckForecast(
         StorageView storage,
         Forecast forecast,
-        AlertThreshold threshold, AlertSeverity? before
+        AlertThreshold threshold,
+        AlertSeverity? before
     )
     {
         var days = forecast.DaysLeft(storage.Total!.Value - storage.Used!.Value);

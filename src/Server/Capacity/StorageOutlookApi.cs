@@ -9,7 +9,8 @@ namespace Jarvis.Server.Capacity;
 internal static class StorageOutlookApi
 {
     public static void MapStorageOutlookApi(this IEndpointRouteBuilder app) =>
-        app.MapGet("/api/clusters/{key}/storages", ListAsync).AllowScoped()
+        app.MapGet("/api/clusters/{key}/storages", ListAsync)
+            .AllowScoped()
             .WithTags("Cluster")
             .RequireAuthorization("viewer")
             .ProducesProblem(404)

@@ -37,7 +37,8 @@ internal sealed class ClusterHealthCheck(LiveClusters clusters, MetricHistory hi
     private static string? DescribeProblem(ClusterView view) =>
         view.Header switch
         {
-            { UnreachableSince: { } since } header => $"{view.Key} has been unreachable since {since:u}: {header.Error}",
+            { UnreachableSince: { } since } header =>
+                $"{view.Key} has been unreachable since {since:u}: {header.Error}",
             { ObservedAt: null } header =>
                 $"{view.Key} has not been polled yet{(header.Error is { } error ? $": {error}" : "")}",
             _ => null,

@@ -67,15 +67,21 @@ internal static class ClusterSetup
             .AddSingleton<SelfLocator>()
             .AddSingleton<HaReplicaReader>()
             .AddSingleton<CephLocator>()
-            .AddSingleton<UncheckedItems>().AddSingleton<BackgroundReader>()
+            .AddSingleton<UncheckedItems>()
+            .AddSingleton<BackgroundReader>()
             .AddSingleton<WriteAccess>();
         builder
             .Services.AddSingleton<ClusterRepository>()
             .AddSingleton<ClusterActivator>()
             .AddSingleton<ConnectionChangeVerifier>()
-            .AddSingleton<ClusterCleanup>().AddSingleton<ClusterRegistry>()
+            .AddSingleton<ClusterCleanup>()
+            .AddSingleton<ClusterRegistry>()
             .AddWorker<ClusterLoader>();
-        builder.Services.AddSingleton<TargetResolver>().AddSingleton<TargetRefresher>().AddSingleton<ProxmoxTaskRunner>().AddSingleton<FanOutQuery>();
+        builder
+            .Services.AddSingleton<TargetResolver>()
+            .AddSingleton<TargetRefresher>()
+            .AddSingleton<ProxmoxTaskRunner>()
+            .AddSingleton<FanOutQuery>();
         builder.Services.AddHealthChecks().AddCheck<ClusterHealthCheck>("clusters");
         builder.Services.ConfigureHttpJsonOptions(o =>
         {

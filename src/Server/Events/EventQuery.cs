@@ -83,7 +83,9 @@ public sealed record EventLogHealth
 }
 
 /// <summary>The event log cannot be written or read.</summary>
-public sealed class EventLogUnavailableException(string reason, Exception? inner = null) : Exception(reason, inner), IStoreOutage;
+public sealed class EventLogUnavailableException(string reason, Exception? inner = null)
+    : Exception(reason, inner),
+        IStoreOutage;
 
 /// <summary>
 /// A subscriber fell too far behind and must resume with

@@ -9,7 +9,7 @@ namespace Jarvis.Server.Gate;
 internal sealed class ApprovalNotifier() : EventNotifier("approval")
 {
     public override Notification? Create(EventRow row) =>
-row.Event.Correlation is { } id ? CreateApproval(row, id) : null;
+        row.Event.Correlation is { } id ? CreateApproval(row, id) : null;
 
     private static Notification CreateApproval(EventRow row, string id)
     {
@@ -40,5 +40,4 @@ row.Event.Correlation is { } id ? CreateApproval(row, id) : null;
             ExpiresAt = request.ExpiresAt,
         };
     }
-
 }

@@ -5,7 +5,12 @@ using Microsoft.Extensions.Options;
 namespace Jarvis.Server.Gate;
 
 /// <summary>Deletes the audit text of old read-only calls, if a retention is configured.</summary>
-internal sealed class AuditRetentionWorker(SafetyKernel kernel, IOptions<GateOptions> options, TimeProvider time, WorkerSupervisor supervisor) : PeriodicWorker(supervisor, "audit log retention")
+internal sealed class AuditRetentionWorker(
+    SafetyKernel kernel,
+    IOptions<GateOptions> options,
+    TimeProvider time,
+    WorkerSupervisor supervisor
+) : PeriodicWorker(supervisor, "audit log retention")
 {
     /// <summary>Tool calls wait while a batch is deleted.</summary>
     private const int BatchSize = 2_000;
@@ -31,7 +36,9 @@ internal sealed class AuditRetentionWorker(SafetyKernel kernel, IOptions<GateOpt
             return;
         }
 
-        while (kernel.Audit.DeleteReadTextsBefore(now.AddDays(-options.Value.AuditReadTextDays), BatchSize) == BatchSize)
+        while (
+            kernel.Audit.DeleteReadTextsBefore(now.AddDays(-options.Value.AuditReadTextDays), BatchSize) == BatchSize
+        )
         {
             cancellationToken.ThrowIfCancellationRequested();
             await Task.Yield();

@@ -11,7 +11,9 @@ internal sealed partial class ConfigurationWarningService(
     SettingsWarnings settings,
     SafetyKernel kernel,
     LiveClusters clusters,
-    ILogger<ConfigurationWarningService> log, WorkerSupervisor supervisor) : PeriodicWorker(supervisor, "configuration warnings")
+    ILogger<ConfigurationWarningService> log,
+    WorkerSupervisor supervisor
+) : PeriodicWorker(supervisor, "configuration warnings")
 {
     private const string PolicySource = "Settings → Safety";
     private static readonly TimeSpan StartupInterval = TimeSpan.FromSeconds(5);

@@ -26,7 +26,8 @@ internal static class GateSetup
             .AddSingleton<TargetStateProvider>()
             .AddSingleton<ImpactAnalyzer>()
             .AddSingleton<SafetyEventPublisher>()
-            .AddSingleton<ProposedFixSource>().AddSingleton<FixApprovals>()
+            .AddSingleton<ProposedFixSource>()
+            .AddSingleton<FixApprovals>()
             .AddSingleton<TwoPersonRules>()
             .AddSingleton<ApiKeyCallerFactory>()
             .AddSingleton<PassphraseStatusService>()
@@ -39,7 +40,8 @@ internal static class GateSetup
         builder.Services.AddSingleton(s =>
             ToolCatalogue.Of(s.GetRequiredService<PathPolicy>(), ToolDiscovery.ToolClasses.Select(s.GetRequiredService))
         );
-        builder.Services.AddSingleton(services => SafetyOptionsMapper.Map(services.GetRequiredService<IOptions<GateOptions>>().Value)
+        builder.Services.AddSingleton(services =>
+            SafetyOptionsMapper.Map(services.GetRequiredService<IOptions<GateOptions>>().Value)
         );
         builder.Services.AddSingleton(services =>
         {
@@ -49,7 +51,8 @@ internal static class GateSetup
             var guard = services.GetRequiredService<StorageGuard>();
             TryCreateFolder(folder);
             var catalog = services.GetRequiredService<ToolCatalogue>();
-return new SafetyKernel(catalog,
+            return new SafetyKernel(
+                catalog,
                 new()
                 {
                     Find = targets.FindAsync,
@@ -74,7 +77,8 @@ return new SafetyKernel(catalog,
         builder
             .Services.AddWorker<RunReconciliationWorker>()
             .AddWorker<PassphraseResetWatcher>()
-            .AddWorker<SelfProtectionWorker>().AddWorker<AuditRetentionWorker>()
+            .AddWorker<SelfProtectionWorker>()
+            .AddWorker<AuditRetentionWorker>()
             .AddWorker<ConfigurationWarningService>();
         builder.Services.AddSingleton(new SchemaTarget(DataFiles.Safety, "safety", SafetyKernel.StoreVersion));
         builder.Services.AddOAuthServer();

@@ -11,7 +11,9 @@ namespace Jarvis.Server.Gate;
 internal sealed partial class PassphraseResetWatcher(
     DataFolder folder,
     SafetyKernel kernel,
-    ILogger<PassphraseResetWatcher> log, WorkerSupervisor supervisor) : PeriodicWorker(supervisor, "passphrase resets")
+    ILogger<PassphraseResetWatcher> log,
+    WorkerSupervisor supervisor
+) : PeriodicWorker(supervisor, "passphrase resets")
 {
     internal const string SignalFileName = "keyword-reset";
 

@@ -4,13 +4,11 @@ using Jarvis.Server.Platform.Workers;
 namespace Jarvis.Server.Gate;
 
 /// <summary>Periodically determines the outcome of runs whose completion was not observed.</summary>
-internal sealed class RunReconciliationWorker(
-    SafetyKernel kernel,
-     WorkerSupervisor supervisor) : PeriodicWorker(supervisor, "outcomes of unfinished actions")
+internal sealed class RunReconciliationWorker(SafetyKernel kernel, WorkerSupervisor supervisor)
+    : PeriodicWorker(supervisor, "outcomes of unfinished actions")
 {
-
     protected override TimeSpan Period => TimeSpan.FromSeconds(30);
 
-    protected override async Task TickAsync(CancellationToken cancellationToken) => await kernel.ReconcileAsync(cancellationToken);
-
+    protected override async Task TickAsync(CancellationToken cancellationToken) =>
+        await kernel.ReconcileAsync(cancellationToken);
 }

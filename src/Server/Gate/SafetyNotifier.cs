@@ -8,5 +8,5 @@ namespace Jarvis.Server.Gate;
 internal sealed class SafetyNotifier() : EventNotifier("safety")
 {
     public override Notification? Create(EventRow row) =>
-CreateIfProblem(row, DashboardLinks.Activity(row.Event.Cluster));
+        CreateIfProblem(row, DashboardLinks.Activity(row.Event.Cluster));
 }

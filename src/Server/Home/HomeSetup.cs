@@ -18,14 +18,10 @@ internal static class HomeSetup
             .AddSingleton<HomeSettingsStore>()
             .AddSingleton<HomeAssistantClient>()
             .AddSingleton<HomeDeviceController>()
-            .AddSingleton<HomeSettingsService>().AddSingleton<ISimulatedSource>(s => s.GetRequiredService<HomeAssistantStateWorker>());
-        builder
-            .Services
-            .AddWorker<HomeAssistantStateWorker>();
-        builder
-            .Services.AddSingleton<PresenceStore>()
-            .AddSingleton<PhoneScanner>()
-            .AddWorker<PresenceTracker>();
+            .AddSingleton<HomeSettingsService>()
+            .AddSingleton<ISimulatedSource>(s => s.GetRequiredService<HomeAssistantStateWorker>());
+        builder.Services.AddWorker<HomeAssistantStateWorker>();
+        builder.Services.AddSingleton<PresenceStore>().AddSingleton<PhoneScanner>().AddWorker<PresenceTracker>();
         builder.Services.ConfigureHttpJsonOptions(o =>
             o.SerializerOptions.TypeInfoResolverChain.Insert(0, HomeJson.Default)
         );

@@ -37,7 +37,7 @@ public enum PresenceState
 }
 
 /// <summary>
-/// A thermostat. Temperatures are in Home Assistant's unit, and null if not reported. <c>Min</c> and <c>Max</c> are
+/// A thermostat. Temperatures are in Home Assistant's unit, and null if not reported. <c>least</c> and <c>most</c> are
 /// the target limits.
 /// </summary>
 public sealed record ThermostatView(
@@ -57,11 +57,16 @@ public sealed record LockView(string Id, string Name, LockState State, DateTimeO
 /// <summary>Any other exposed entity, with its raw state.</summary>
 public sealed record HomeEntityView(string Id, string Name, string State, string? Unit, DateTimeOffset Since);
 
-/// <summary>A resident. If the presence is unknown, the state is null and <c>Reason</c> gives the reason.</summary>
-public sealed record PersonView(string Name, PresenceState? State, DateTimeOffset? Since, [property: JsonPropertyName("why")] string? Reason);
+/// <summary>A resident. If the presence is unknown, the state is null and <c>why</c> gives the reason.</summary>
+public sealed record PersonView(
+    string Name,
+    PresenceState? State,
+    DateTimeOffset? Since,
+    [property: JsonPropertyName("why")] string? Reason
+);
 
 /// <summary>
-/// The state of the Home Assistant connection and when it last changed. <c>Reason</c> is the error, if any.
+/// The state of the Home Assistant connection and when it last changed. <c>why</c> is the error, if any.
 /// </summary>
 public sealed record HomeLinkView(
     HomeLink State,

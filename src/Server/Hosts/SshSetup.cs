@@ -33,7 +33,9 @@ internal static class SshSetup
         });
         builder
             .Services.AddClusterData<HostKeyStore>()
-            .AddSingleton<SshAccessStore>().AddSingleton<INodeDirectory, ClusterNodeDirectory>().AddSingleton<SimulatedHosts>()
+            .AddSingleton<SshAccessStore>()
+            .AddSingleton<INodeDirectory, ClusterNodeDirectory>()
+            .AddSingleton<SimulatedHosts>()
             .AddClusterData<SshAccessService>()
             .AddSingleton<SshClientFactory>()
             .AddSingleton<SshCommandRunner>()
@@ -41,10 +43,9 @@ internal static class SshSetup
             .AddSingleton<RemoteFileReader>()
             .AddSingleton<FileTransferService>()
             .AddSingleton<UploadBroker>()
-            .AddSingleton<SshHostService>().AddWorker<TemperaturePoller>();
-        builder
-            .Services
-            .AddWorker<SshConnectionPool>();
+            .AddSingleton<SshHostService>()
+            .AddWorker<TemperaturePoller>();
+        builder.Services.AddWorker<SshConnectionPool>();
         builder.Services.ConfigureHttpJsonOptions(o =>
             o.SerializerOptions.TypeInfoResolverChain.Insert(0, SshJson.Default)
         );

@@ -15,9 +15,7 @@ internal static class TerminalSetup
             .ValidateOnStart();
         builder.Services.AddSingleton<GuestConsoleConnector>().AddSingleton<TerminalConnector>();
         builder.Services.AddSingleton<GraphicalConsoleService>();
-        builder
-            .Services
-            .AddWorker<TerminalSessionRegistry>();
+        builder.Services.AddWorker<TerminalSessionRegistry>();
         return builder;
     }
 }

@@ -24,7 +24,10 @@ public static partial class McpSetup
         var services = builder.Services;
         services.AddScoped<McpRequestContext>();
         services.AddSingleton<IMcpTokenValidator, McpTokenValidator>();
-        services.PostConfigure<AuthenticationSchemeOptions>(SessionAuthenticationHandler.Scheme, McpTokenValidator.ForwardAccessTokens);
+        services.PostConfigure<AuthenticationSchemeOptions>(
+            SessionAuthenticationHandler.Scheme,
+            McpTokenValidator.ForwardAccessTokens
+        );
         services.AddSingleton<McpPendingCalls>();
         services.AddSingleton<McpToolCallHandler>();
         new AuthenticationBuilder(services).AddScheme<AuthenticationSchemeOptions, McpAuthenticationHandler>(

@@ -33,7 +33,11 @@ internal static class MonitoringSetup
                 ?? []
         ));
         builder
-            .Services.AddSingleton<AlertStore>().AddClusterData<MonitorSettingsStore>().AddSingleton<GuestStopAnalyzer>().AddSingleton<GuestAgentTracker>().AddSingleton<HealthDataReader>()
+            .Services.AddSingleton<AlertStore>()
+            .AddClusterData<MonitorSettingsStore>()
+            .AddSingleton<GuestStopAnalyzer>()
+            .AddSingleton<GuestAgentTracker>()
+            .AddSingleton<HealthDataReader>()
             .AddSingleton<IncidentStore>()
             .AddSingleton<AlertReconciler>()
             .AddSingleton<ThresholdReplayer>()
@@ -47,18 +51,18 @@ internal static class MonitoringSetup
             .AddSingleton<CheckRunner>()
             .AddSingleton<MonitorCleanup>()
             .AddWorker<ClusterMonitor>();
-        builder
-            .Services.AddSingleton<HealthScanReporter>()
-            .AddWorker<HealthScanWorker>();
+        builder.Services.AddSingleton<HealthScanReporter>().AddWorker<HealthScanWorker>();
         foreach (var step in ServerTypes.GetSubclasses<IHealthScanStep>())
-{
-builder.Services.AddSingleton(typeof(IHealthScanStep), step);
-}
+        {
+            builder.Services.AddSingleton(typeof(IHealthScanStep), step);
+        }
 
-builder.AddRemediation();
+        builder.AddRemediation();
         builder.AddServiceChecks();
         builder.Services.AddHealthChecks().AddCheck<MonitoringHealthCheck>("monitoring");
-        builder.Services.ConfigureHttpJsonOptions(o => o.SerializerOptions.TypeInfoResolverChain.Insert(0, MonitoringJson.Default));
+        builder.Services.ConfigureHttpJsonOptions(o =>
+            o.SerializerOptions.TypeInfoResolverChain.Insert(0, MonitoringJson.Default)
+        );
         return builder;
     }
 

@@ -28,9 +28,7 @@ internal static class RemediationSetup
             .AddSingleton<ProposalPreviewCache>()
             .AddSingleton<FixProposalService>()
             .AddSingleton<IAutonomySetupStatus, AutonomySetupStatus>();
-        builder
-            .Services
-            .AddWorker<IncidentReconciler>();
+        builder.Services.AddWorker<IncidentReconciler>();
         builder.Services.ConfigureHttpJsonOptions(o =>
             o.SerializerOptions.TypeInfoResolverChain.Insert(0, RemediationJson.Default)
         );

@@ -25,7 +25,8 @@ internal sealed class NotificationScheduler(
     IHealthSource health,
     SimulatedSources demo,
     TimeProvider time,
-     WorkerSupervisor supervisor) : PeriodicWorker(supervisor, "reminders and reports")
+    WorkerSupervisor supervisor
+) : PeriodicWorker(supervisor, "reminders and reports")
 {
     public static readonly TimeSpan TickInterval = TimeSpan.FromMinutes(1);
     private const int MaxListed = 20;
@@ -37,29 +38,29 @@ internal sealed class NotificationScheduler(
 
     protected override async Task TickAsync(CancellationToken cancellationToken)
     {
-                var settings = await store.ReadSettingsAsync(cancellationToken);
-                // A missing heartbeat raises the external alarm, so do not send one while the event log is unavailable.
-                if (events.Health.Available)
-                {
-                    await heartbeat.SendIfDueAsync(TimeSpan.FromMinutes(settings.HeartbeatMinutes), cancellationToken);
-                }
+        var settings = await store.ReadSettingsAsync(cancellationToken);
+        // A missing heartbeat raises the external alarm, so do not send one while the event log is unavailable.
+        if (events.Health.Available)
+        {
+            await heartbeat.SendIfDueAsync(TimeSpan.FromMinutes(settings.HeartbeatMinutes), cancellationToken);
+        }
 
-                await consumer.EnqueueAsync(a => a.AddReminders(), null, cancellationToken);
-                await reminderStore.PublishDueAsync(cancellationToken);
-                if (settings.DigestAt is { } at)
-                {
-                    await CreateDigestIfDueAsync(at, NotificationRouter.GetTimeZone(settings), cancellationToken);
-                }
+        await consumer.EnqueueAsync(a => a.AddReminders(), null, cancellationToken);
+        await reminderStore.PublishDueAsync(cancellationToken);
+        if (settings.DigestAt is { } at)
+        {
+            await CreateDigestIfDueAsync(at, NotificationRouter.GetTimeZone(settings), cancellationToken);
+        }
 
-                if (time.GetUtcNow().Minute == 0)
-                {
-                    await outbox.ApplyRetentionAsync(
-                        Math.Min(RetentionDays, eventOptions.KeepNamesDays) * Day,
-                        cancellationToken
-                    );
-                }
+        if (time.GetUtcNow().Minute == 0)
+        {
+            await outbox.ApplyRetentionAsync(
+                Math.Min(RetentionDays, eventOptions.KeepNamesDays) * Day,
+                cancellationToken
+            );
+        }
 
-                await weeklyReport.SendIfDueAsync(settings, cancellationToken);
+        await weeklyReport.SendIfDueAsync(settings, cancellationToken);
     }
 
     /// <summary>Creates the daily digest, unless the event log already contains today's.</summary>
@@ -210,7 +211,6 @@ internal sealed class NotificationScheduler(
 
         return states.All(state => state.Level is HealthLevel.Healthy) ? "all is well" : "health is unknown";
     }
-
 }
 
 /// <summary>The text of the daily digest and its incident counts.</summary>

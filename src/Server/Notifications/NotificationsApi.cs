@@ -58,7 +58,7 @@ public sealed record NotificationsView(
     string PushKey
 );
 
-/// <summary>The result of a successful test: the service's response (<c>Response</c>) and the duration.</summary>
+/// <summary>The result of a successful test: the service's response (<c>said</c>) and the duration.</summary>
 public sealed record ChannelTestResult([property: JsonPropertyName("said")] string Response, long Milliseconds);
 
 internal static class NotificationsApi

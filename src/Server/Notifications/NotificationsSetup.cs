@@ -24,7 +24,8 @@ internal static class NotificationsSetup
             .AddSingleton<ChannelStore>()
             .AddSingleton<NotificationOutbox>()
             .AddSingleton<ChannelSender>()
-            .AddSingleton<Heartbeat>().AddSingleton<SimulatedSources>()
+            .AddSingleton<Heartbeat>()
+            .AddSingleton<SimulatedSources>()
             .AddSingleton<ReminderStore>()
             .AddSingleton<WeeklyReportMailer>()
             .AddSingleton<NotificationConfigService>();

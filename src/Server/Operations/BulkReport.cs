@@ -24,8 +24,13 @@ public sealed record BulkReport(IReadOnlyList<BulkStep> Guests)
             : ResourceRef.FormatGuest(step.Name, step.Vmid);
 }
 
-/// <summary>The outcome for one guest. <c>Detail</c> is the UPID of its task, or the error message.</summary>
-public sealed record BulkStep(int Vmid, string Name, string Outcome, [property: JsonPropertyName("told")] string? Detail)
+/// <summary>The outcome for one guest. <c>told</c> is the UPID of its task, or the error message.</summary>
+public sealed record BulkStep(
+    int Vmid,
+    string Name,
+    string Outcome,
+    [property: JsonPropertyName("told")] string? Detail
+)
 {
     internal const string Done = "done";
     internal const string Failed = "failed";

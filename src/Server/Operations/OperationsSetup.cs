@@ -1,4 +1,3 @@
-using Jarvis.Safety;
 using Jarvis.Server.Operations.Migration;
 using Jarvis.Server.Operations.Nodes;
 using Jarvis.Server.Operations.Packages;
@@ -19,7 +18,10 @@ internal static class OperationsSetup
         builder.Services.AddSingleton<ProvisioningChoicesReader>();
         builder.Services.AddSingleton<CephRebootGuard>().AddSingleton<QDeviceRebootGuard>();
         builder.Services.AddSingleton<PackageUpgrader>().AddSingleton<CephNooutLog>();
-        builder.Services.AddSingleton<SafetySnapshotService>().AddSingleton<ManagedSnapshotStore>().AddClusterTable<ManagedSnapshotEntity>(description: null);
+        builder
+            .Services.AddSingleton<SafetySnapshotService>()
+            .AddSingleton<ManagedSnapshotStore>()
+            .AddClusterTable<ManagedSnapshotEntity>(description: null);
         builder.Services.AddSingleton<IReadOnlyList<WakeOptions>>(s =>
             s.GetRequiredService<IConfiguration>().GetSection(WakeOptions.Section[..^2]).Get<List<WakeOptions>>() ?? []
         );

@@ -26,7 +26,9 @@ internal sealed partial class SetupLink(
     IServer server,
     IOptions<ServerOptions> serverOptions,
     IHostApplicationLifetime lifetime,
-    ILogger<SetupLink> log, WorkerSupervisor supervisor) : PeriodicWorker(supervisor, "setup link")
+    ILogger<SetupLink> log,
+    WorkerSupervisor supervisor
+) : PeriodicWorker(supervisor, "setup link")
 {
     private const int TokenBytes = 32;
     private volatile byte[]? _token;
@@ -75,7 +77,8 @@ internal sealed partial class SetupLink(
         }
     }
 
-    protected override async Task TickAsync(CancellationToken cancellationToken) => _isDone = _isDone || await TryPrintAsync(cancellationToken);
+    protected override async Task TickAsync(CancellationToken cancellationToken) =>
+        _isDone = _isDone || await TryPrintAsync(cancellationToken);
 
     // Returns false if the database is unavailable, so that it is unknown whether an account exists.
     private async Task<bool> TryPrintAsync(CancellationToken cancellationToken)

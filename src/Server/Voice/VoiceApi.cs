@@ -46,14 +46,16 @@ internal static class VoiceApi
                         services.GetService<ServerCertificate>()?.Authority
                     )
                 )
-            ).AllowScoped()
+            )
+            .AllowScoped()
             .RequireAuthorization("viewer")
             .WithSummary(
                 "Gets the voice components with install commands for missing ones, the available voices, and "
                     + "the CA certificate to trust."
             );
         voice
-            .MapGet("/challenge", GetChallenge).AllowScoped()
+            .MapGet("/challenge", GetChallenge)
+            .AllowScoped()
             .RequireAuthorization("operator")
             .WithSummary(
                 "Gets the two words that approve the tool call that was just read aloud. "

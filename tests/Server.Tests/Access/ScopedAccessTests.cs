@@ -49,13 +49,7 @@ public sealed partial class ScopedAccessTests(ScopeFixture fixture) : IClassFixt
         var coverage = ScopeCoverage.Require(
             "route",
             routes.Select(r =>
-                (
-                    r.Name,
-                    ScopeCoverage.Describe(
-                        r.Endpoint.AllowsScope(Pool),
-                        r.Endpoint.AllowsScope(WholeCluster)
-                    )
-                )
+                (r.Name, ScopeCoverage.Describe(r.Endpoint.AllowsScope(Pool), r.Endpoint.AllowsScope(WholeCluster)))
             )
         );
         var user = (await fixture.SignInAsync()).Access;
@@ -99,12 +93,7 @@ public sealed partial class ScopedAccessTests(ScopeFixture fixture) : IClassFixt
         var tools = fixture.Server.Services.GetRequiredService<ToolCatalogue>().Tools;
         var coverage = ScopeCoverage.Require(
             "tool",
-            tools.Select(t =>
-                (
-                    t.Name,
-                    ScopeCoverage.Describe(t.Scope.Allows(Pool), t.Scope.Allows(WholeCluster))
-                )
-            )
+            tools.Select(t => (t.Name, ScopeCoverage.Describe(t.Scope.Allows(Pool), t.Scope.Allows(WholeCluster))))
         );
         var user = (await fixture.SignInAsync()).Access;
         foreach (var tool in tools)

@@ -191,15 +191,15 @@ public sealed class CameraToolsTests
         var image = Assert.Single(allowed.GetProperty("content").EnumerateArray(), c =>
             c.GetProperty("type").GetString() == "image"
         );
-        var image = image.GetProperty("data").GetBytesFromBase64();
+        var bytes = image.GetProperty("data").GetBytesFromBase64();
         Assert.Equal(
             (
                 "image/jpeg",
                 allowed.GetProperty("structuredContent").GetProperty("result").GetProperty("bytes").GetInt32()
             ),
-            (image.GetProperty("mimeType").GetString(), image.Length)
+            (image.GetProperty("mimeType").GetString(), bytes.Length)
         );
-        Assert.Equal([0xFF, 0xD8], image[..2]);
+        Assert.Equal([0xFF, 0xD8], bytes[..2]);
         Assert.Equal("waiting", started.GetProperty("structuredContent").GetProperty("outcome").GetString());
 
         async Task<JsonElement> CallAsync(string call) =>

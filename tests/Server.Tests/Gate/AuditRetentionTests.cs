@@ -11,7 +11,11 @@ public sealed class AuditRetentionTests
     [InlineData(null, false)]
     public async Task Only_old_reads_lose_their_text_and_only_if_a_retention_is_set(string? days, bool isDeleted)
     {
-        await using var cluster = await ClusterRig.StartAsync([1], days is null ? [] : [("Safety:AuditReadTextDays", days)], TestServices.RemoveMonitor);
+        await using var cluster = await ClusterRig.StartAsync(
+            [1],
+            days is null ? [] : [("Safety:AuditReadTextDays", days)],
+            TestServices.RemoveMonitor
+        );
         var audit = cluster.Server.Services.GetRequiredService<SafetyKernel>().Audit;
         await CallAsync(cluster, "get_cluster_status");
         await CallAsync(cluster, "remember", new { text = "The NAS is in the basement." });
@@ -33,13 +37,21 @@ public sealed class AuditRetentionTests
 
         string[] expected = isDeleted ? ["get_cluster_status"] : [];
         Assert.Equal(expected, audit.Read().Where(row => row.Text is null).Select(row => row.Tool).Distinct());
-        Assert.Equal(["get_cluster_status", "get_vms", "no_such_tool", "remember"], audit.Read().Select(row => row.Tool).Distinct().Order());
+        Assert.Equal(
+            ["get_cluster_status", "get_vms", "no_such_tool", "remember"],
+            audit.Read().Select(row => row.Tool).Distinct().Order()
+        );
         Assert.True(audit.Verify(TestContext.Current.CancellationToken).Whole);
     }
 
     private static async Task CallAsync(ClusterRig cluster, string tool, object? args = null)
     {
         var bearer = (await cluster.Server.SignInAsync()).Access;
-        using var response = await cluster.RequestAsync(HttpMethod.Post, "/api/tools/execute", new { tool, args = args ?? new { } }, bearer);
+        using var response = await cluster.RequestAsync(
+            HttpMethod.Post,
+            "/api/tools/execute",
+            new { tool, args = args ?? new { } },
+            bearer
+        );
     }
 }

@@ -72,12 +72,10 @@ internal sealed class CheckHarness(ClusterRig rig, LiveCluster cluster, Simulato
     }
 
     /// <summary>Runs the five-minute checks.</summary>
-    public Task<IReadOnlyList<AlertCondition>> RunRoutineAsync() =>
-        RunAsync(CheckTier.Routine);
+    public Task<IReadOnlyList<AlertCondition>> RunRoutineAsync() => RunAsync(CheckTier.Routine);
 
     /// <summary>Runs the half-hourly checks.</summary>
-    public Task<IReadOnlyList<AlertCondition>> RunBackgroundAsync() =>
-        RunAsync(CheckTier.Background);
+    public Task<IReadOnlyList<AlertCondition>> RunBackgroundAsync() => RunAsync(CheckTier.Background);
 
     public async Task ReadFileSystemsAsync()
     {
@@ -119,7 +117,13 @@ internal sealed class CheckHarness(ClusterRig rig, LiveCluster cluster, Simulato
     {
         // Exempt from pauses and the polling budget, which would wait for the fake clock.
         Get<CheckPacing>().BeginBurst(cluster);
-        _checks ??= new(cluster, ServerTypes.CreateAll<IAlertCheck>(rig.Server.Services), [], Get<CheckPacing>(), rig.Server.Time);
+        _checks ??= new(
+            cluster,
+            ServerTypes.CreateAll<IAlertCheck>(rig.Server.Services),
+            [],
+            Get<CheckPacing>(),
+            rig.Server.Time
+        );
         Assert.Empty(await _checks.RunAsync(tier, new(), Cancellation));
         return _checks.Conditions;
     }

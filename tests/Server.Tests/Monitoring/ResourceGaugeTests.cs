@@ -168,7 +168,12 @@ public sealed partial class ResourceGaugeTests
 
         Assert.Equal(2_500, lines.Count(line => line.StartsWith("jarvis_guest_up{", StringComparison.Ordinal)));
         Assert.Contains("jarvis_metrics_omitted_resources{cluster=\"lab\",type=\"guest\"} 3", lines);
-        Assert.Equal("lab", Assert.Single(new ResourceGauges([new(inputs.View, inputs.Alerts, inputs.AlertsAreComplete)], 2_500).TruncatedClusters));
+        Assert.Equal(
+            "lab",
+            Assert.Single(
+                new ResourceGauges([new(inputs.View, inputs.Alerts, inputs.AlertsAreComplete)], 2_500).TruncatedClusters
+            )
+        );
     }
 
     [Fact]
@@ -234,7 +239,13 @@ public sealed partial class ResourceGaugeTests
     {
         using var page = new StringWriter();
         await PrometheusText.WriteAsync(
-            [.. new ResourceGauges([new(inputs.View, inputs.Alerts, inputs.AlertsAreComplete)], maxResources).GetFamilies(), .. BackupGaugeSource.GetFamilies([(inputs.View, inputs.Backups)], maxResources, Now)],
+            [
+                .. new ResourceGauges(
+                    [new(inputs.View, inputs.Alerts, inputs.AlertsAreComplete)],
+                    maxResources
+                ).GetFamilies(),
+                .. BackupGaugeSource.GetFamilies([(inputs.View, inputs.Backups)], maxResources, Now),
+            ],
             page,
             Cancellation
         );
@@ -304,5 +315,10 @@ public sealed partial class ResourceGaugeTests
     [GeneratedRegex(@"(?<name>jarvis_\w+)(\{((?<label>\w+)[=!~]+""[^""]*"",?)*\})?")]
     private static partial Regex Selector { get; }
 
-    private sealed record GaugeInputs(ClusterView View, IReadOnlyList<Alert> Alerts, bool AlertsAreComplete, BackupInventory? Backups);
+    private sealed record GaugeInputs(
+        ClusterView View,
+        IReadOnlyList<Alert> Alerts,
+        bool AlertsAreComplete,
+        BackupInventory? Backups
+    );
 }

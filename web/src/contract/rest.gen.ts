@@ -2383,8 +2383,8 @@ export interface paths {
         /** Removes a cluster and deletes its data. Each alsoDelete selects optional data to delete. */
         readonly delete: {
             readonly parameters: {
-                readonly query: {
-                    readonly alsoDelete: readonly string[];
+                readonly query?: {
+                    readonly alsoDelete?: readonly string[] | null;
                 };
                 readonly header?: never;
                 readonly path: {
@@ -4126,7 +4126,7 @@ export interface paths {
                         readonly [name: string]: unknown;
                     };
                     content: {
-                        readonly "application/json": components["schemas"]["KeywordView"];
+                        readonly "application/json": components["schemas"]["PassphraseView"];
                     };
                 };
             };
@@ -4141,7 +4141,7 @@ export interface paths {
             };
             readonly requestBody: {
                 readonly content: {
-                    readonly "application/json": components["schemas"]["KeywordRequest"];
+                    readonly "application/json": components["schemas"]["PassphraseRequest"];
                 };
             };
             readonly responses: {
@@ -4151,7 +4151,7 @@ export interface paths {
                         readonly [name: string]: unknown;
                     };
                     content: {
-                        readonly "application/json": components["schemas"]["KeywordView"];
+                        readonly "application/json": components["schemas"]["PassphraseView"];
                     };
                 };
             };
@@ -9216,7 +9216,7 @@ export interface components {
             readonly cause: null | string;
         };
         /**
-         * @description A page of alerts, newest first. Pass `Next` as `before` to get the next page. `Trouble` is the reason
+         * @description A page of alerts, newest first. Pass `Next` as `before` to get the next page. `trouble` is the reason
          *     why alerts cannot be raised, if any.
          */
         readonly AlertPage: {
@@ -9338,7 +9338,7 @@ export interface components {
         };
         /** @enum {string} */
         readonly ApprovalState: "requested" | "approved" | "denied" | "consumed" | "expired" | "unknown";
-        /** @description A pending or past approval request. `Why` is the reason why the call needs approval. */
+        /** @description A pending or past approval request. `Reason` is the reason why the call needs approval. */
         readonly ApprovalView: {
             readonly id: string;
             readonly state: components["schemas"]["ApprovalState"];
@@ -9616,7 +9616,7 @@ export interface components {
             /** @description The reason, 5 to 500 characters. It is recorded and shown to all users. */
             readonly reason: string;
         };
-        /** @description An active break-glass session. `Yours` is true if it is the current session. */
+        /** @description An active break-glass session. `yours` is true if it is the current session. */
         readonly BreakGlassView: {
             readonly user: string;
             readonly reason: string;
@@ -9856,7 +9856,7 @@ export interface components {
             /** @description The IDs of stored secrets to delete. */
             readonly forget?: readonly string[];
         };
-        /** @description The result of a successful test: the service's response (`Said`) and the duration. */
+        /** @description The result of a successful test: the service's response (`said`) and the duration. */
         readonly ChannelTestResult: {
             readonly said: string;
             /** Format: int64 */
@@ -10001,7 +10001,7 @@ export interface components {
         };
         /**
          * @description A cluster in the REST API. CPU is a fraction, sizes are in bytes and uptime is in seconds. Null means unknown.
-         *     `BlindSince` is the time since which the cluster has been unreachable. `Trouble` is the current error, or
+         *     `blindSince` is the time since which the cluster has been unreachable. `trouble` is the current error, or
          *     null.
          */
         readonly ClusterResponse: {
@@ -10065,7 +10065,7 @@ export interface components {
             readonly token: string;
         };
         /**
-         * @description What a token can see of a cluster; a value is null if the token cannot see it. `Cure` lists the commands that
+         * @description What a token can see of a cluster; a value is null if the token cannot see it. `cure` lists the commands that
          *     grant the missing privileges.
          */
         readonly ConnectionTestResponse: {
@@ -10157,7 +10157,7 @@ export interface components {
          * @enum {string}
          */
         readonly DeliveryState: "waiting" | "sending" | "sent" | "failed" | "dropped";
-        /** @description A delivery as shown to users. `Said` is the service's last response. */
+        /** @description A delivery as shown to users. `said` is the service's last response. */
         readonly DeliveryView: {
             /** Format: int64 */
             readonly id: number;
@@ -10315,7 +10315,7 @@ export interface components {
         };
         readonly EventView: Hubs.EventView;
         /**
-         * @description An observed value (`Seen`) with its label (`What`) and its threshold or expected value (`Limit`),
+         * @description An observed value (`seen`) with its label (`what`) and its threshold or expected value (`limit`),
          *     formatted for display.
          */
         readonly Evidence: {
@@ -10403,7 +10403,7 @@ export interface components {
             readonly reason?: null | string;
         };
         /**
-         * @description The unfixed findings, most important first, and each cluster's latest report. `RoundAt` is when the last health
+         * @description The unfixed findings, most important first, and each cluster's latest report. `roundAt` is when the last health
          *     check finished, or null before the first.
          */
         readonly FindingPage: {
@@ -10698,7 +10698,7 @@ export interface components {
         };
         /**
          * @description The state of a cluster at a past time. `ObservedFrom` is the time of the baseline that it was reconstructed
-         *     from, `BlindSince` is set if the cluster was unreachable, and `Gaps` describes missing data.
+         *     from, `blindSince` is set if the cluster was unreachable, and `Gaps` describes missing data.
          */
         readonly HistoricalClusterState: {
             readonly cluster: string;
@@ -10747,7 +10747,7 @@ export interface components {
          * @enum {string}
          */
         readonly HomeLink: "none" | "connecting" | "online" | "offline";
-        /** @description The state of the Home Assistant connection and when it last changed. `Why` is the error, if any. */
+        /** @description The state of the Home Assistant connection and when it last changed. `why` is the error, if any. */
         readonly HomeLinkView: {
             readonly state: components["schemas"]["HomeLink"];
             /** Format: date-time */
@@ -11012,18 +11012,6 @@ export interface components {
         /** @enum {string} */
         readonly InvestigationStepState: "running" | "completed" | "failed" | "refused";
         readonly JsonElement: unknown;
-        readonly KeywordRequest: {
-            /** @description The current user's password. */
-            readonly password: string;
-            /** @description The new approval passphrase of 6 to 128 characters, or null to clear it. */
-            readonly keyword: null | string;
-        };
-        /** @description Whether the approval passphrase is set and, after too many failed attempts, when the lockout ends. */
-        readonly KeywordView: {
-            readonly set: boolean;
-            /** Format: date-time */
-            readonly lockedUntil: null | string;
-        };
         readonly KillSwitchRequest: {
             readonly active: boolean;
         };
@@ -11047,7 +11035,7 @@ export interface components {
             /** Format: double */
             readonly outputPerMillion: number;
         };
-        /** @description Whether a channel accepted its last message (`Taken`), and its response (`Said`). */
+        /** @description Whether a channel accepted its last message (`taken`), and its response (`said`). */
         readonly LastDeliveryAttempt: {
             /** Format: date-time */
             readonly at: string;
@@ -11153,7 +11141,7 @@ export interface components {
             readonly expiresAt: null | string;
         };
         /**
-         * @description A user's memories and their count per tier. `ByMeaning` is false if semantic search is unavailable and only
+         * @description A user's memories and their count per tier. `byMeaning` is false if semantic search is unavailable and only
          *     word search is used.
          */
         readonly MemoryPage: {
@@ -11250,7 +11238,7 @@ export interface components {
             readonly warnings: readonly string[];
         };
         /**
-         * @description A configured model. The API key is never returned. `Trouble` is the reason why the model is unavailable, or
+         * @description A configured model. The API key is never returned. `trouble` is the reason why the model is unavailable, or
          *     null if it is available.
          */
         readonly ModelView: {
@@ -11313,7 +11301,7 @@ export interface components {
             };
         };
         /**
-         * @description The monitor's status per cluster. `Stopped` is the kill switch. `Trouble` is the reason why alerts and
+         * @description The monitor's status per cluster. `Stopped` is the kill switch. `trouble` is the reason why alerts and
          *     fixes are suspended, if any.
          */
         readonly MonitorStatus: {
@@ -11771,6 +11759,18 @@ export interface components {
             /** Format: date-time */
             readonly lastUsedAt: null | string;
         };
+        readonly PassphraseRequest: {
+            /** @description The current user's password. */
+            readonly password: string;
+            /** @description The new approval passphrase of 6 to 128 characters, or null to clear it. */
+            readonly keyword: null | string;
+        };
+        /** @description Whether the approval passphrase is set and, after too many failed attempts, when the lockout ends. */
+        readonly PassphraseView: {
+            readonly set: boolean;
+            /** Format: date-time */
+            readonly lockedUntil: null | string;
+        };
         readonly PasswordRequest: {
             readonly current: string;
             readonly next: string;
@@ -11925,7 +11925,7 @@ export interface components {
             readonly notes: null | string;
             readonly entries: readonly components["schemas"]["PendingConfigEntry"][];
         };
-        /** @description A resident. If the presence is unknown, the state is null and `Why` gives the reason. */
+        /** @description A resident. If the presence is unknown, the state is null and `why` gives the reason. */
         readonly PersonView: {
             readonly name: string;
             readonly state: null | components["schemas"]["PresenceState"];
@@ -12084,7 +12084,7 @@ export interface components {
             readonly code: string;
             readonly traceId: string;
         };
-        /** @description A tool call with its JSON arguments and a description (`InWords`) in the imperative. */
+        /** @description A tool call with its JSON arguments and a description (`inWords`) in the imperative. */
         readonly ProposedCall: {
             readonly tool: string;
             readonly arguments: string;
@@ -12258,7 +12258,7 @@ export interface components {
             /** Format: double */
             readonly share: null | number;
         };
-        /** @description A running call. `Mine` is true if the current caller started it. */
+        /** @description A running call. `mine` is true if the current caller started it. */
         readonly RunView: {
             readonly auditId: string;
             readonly tool: string;
@@ -12344,7 +12344,7 @@ export interface components {
             readonly resolved: boolean;
         };
         /**
-         * @description The result of starting a runbook manually. It either runs under the audit ID or waits for the approval. `Why`
+         * @description The result of starting a runbook manually. It either runs under the audit ID or waits for the approval. `why`
          *     is the reason for the verdict.
          */
         readonly RunbookStarted: {
@@ -12975,7 +12975,7 @@ export interface components {
             readonly tooLarge: boolean;
         };
         /**
-         * @description A thermostat. Temperatures are in Home Assistant's unit, and null if not reported. `Least` and `Most` are
+         * @description A thermostat. Temperatures are in Home Assistant's unit, and null if not reported. `least` and `most` are
          *     the target limits.
          */
         readonly ThermostatView: {
@@ -13281,7 +13281,7 @@ export interface components {
             readonly source: string;
             readonly reason: string;
         };
-        /** @description A storage (`NAME` when shared, else `NODE/NAME`) that could not be read. `Why` is the error. */
+        /** @description A storage (`NAME` when shared, else `NODE/NAME`) that could not be read. `why` is the error. */
         readonly UnreadableStorage: {
             readonly storage: string;
             readonly why: string;
@@ -13688,8 +13688,6 @@ export type InvestigationState = components['schemas']['InvestigationState'];
 export type InvestigationStep = components['schemas']['InvestigationStep'];
 export type InvestigationStepState = components['schemas']['InvestigationStepState'];
 export type JsonElement = components['schemas']['JsonElement'];
-export type KeywordRequest = components['schemas']['KeywordRequest'];
-export type KeywordView = components['schemas']['KeywordView'];
 export type KillSwitchRequest = components['schemas']['KillSwitchRequest'];
 export type KillSwitchView = components['schemas']['KillSwitchView'];
 export type Kind = components['schemas']['Kind'];
@@ -13753,6 +13751,8 @@ export type PasskeyApprovalRequest = components['schemas']['PasskeyApprovalReque
 export type PasskeyChallenge = components['schemas']['PasskeyChallenge'];
 export type PasskeyResponse = components['schemas']['PasskeyResponse'];
 export type PasskeyView = components['schemas']['PasskeyView'];
+export type PassphraseRequest = components['schemas']['PassphraseRequest'];
+export type PassphraseView = components['schemas']['PassphraseView'];
 export type PasswordRequest = components['schemas']['PasswordRequest'];
 export type PbsDatastoreView = components['schemas']['PbsDatastoreView'];
 export type PbsJobStatus = components['schemas']['PbsJobStatus'];

@@ -21,7 +21,9 @@ internal sealed partial class BackgroundActionService(
     ActionHistoryRecorder actionHistory,
     SafetyKernel kernel,
     TimeProvider time,
-    ILogger<BackgroundActionService> log, WorkerSupervisor supervisor) : Worker(supervisor, "recovery of chat actions")
+    ILogger<BackgroundActionService> log,
+    WorkerSupervisor supervisor
+) : Worker(supervisor, "recovery of chat actions")
 {
     /// <summary>How often a model may continue one request. Stops a model that would start actions forever.</summary>
     private const int MaxResumes = 10;

@@ -61,7 +61,8 @@ internal static class ChatApi
     {
         var chat = app.MapGroup("/api/chat").WithTags("Chat").RequireAuthorization("viewer");
         // The request handler validates messages from every transport.
-        chat.MapPost("", SendMessageAsync).AllowScoped()
+        chat.MapPost("", SendMessageAsync)
+            .AllowScoped()
             .DisableValidation()
             .WithMetadata(new RequestSizeLimitAttribute(MaxBodyBytes))
             .Produces<ChatAnswer>()
@@ -70,31 +71,40 @@ internal static class ChatApi
             .ProducesProblem(404)
             .ProducesProblem(409)
             .WithSummary("Sends a chat message. With Accept: text/event-stream, the answer is streamed.");
-        chat.MapGet("/providers", ListProvidersAsync).AllowScoped().WithSummary("Lists the available providers in fallback order.");
-        chat.MapGet("/runs/{id}", Attach).AllowScoped()
+        chat.MapGet("/providers", ListProvidersAsync)
+            .AllowScoped()
+            .WithSummary("Lists the available providers in fallback order.");
+        chat.MapGet("/runs/{id}", Attach)
+            .AllowScoped()
             .ProducesProblem(404)
             .WithSummary("Streams the events of a running or recently finished answer, starting after a cursor.");
-        chat.MapPost("/runs/{id}/cancel", Cancel).AllowScoped()
+        chat.MapPost("/runs/{id}/cancel", Cancel)
+            .AllowScoped()
             .ProducesProblem(404)
             .WithSummary("Stops an answer. Proxmox tasks that have already started keep running.");
-        chat.MapGet("/sessions", ListSessionsAsync).AllowScoped()
+        chat.MapGet("/sessions", ListSessionsAsync)
+            .AllowScoped()
             .ProducesProblem(400)
             .WithSummary(
                 "Lists your conversations, newest first. With search, lists only those that contain the text."
             );
-        chat.MapGet("/sessions/{id}", GetConversationAsync).AllowScoped()
+        chat.MapGet("/sessions/{id}", GetConversationAsync)
+            .AllowScoped()
             .ProducesProblem(404)
             .WithSummary("Returns the last 200 lines of one of your conversations.");
-        chat.MapGet("/sessions/{id}/export", ExportAsync).AllowScoped()
+        chat.MapGet("/sessions/{id}/export", ExportAsync)
+            .AllowScoped()
             .Produces<Stream>(200, "text/markdown", "application/json")
             .ProducesProblem(400)
             .ProducesProblem(404)
             .WithSummary("Exports one of your conversations as Markdown or JSON.");
-        chat.MapPatch("/sessions/{id}", RenameAsync).AllowScoped()
+        chat.MapPatch("/sessions/{id}", RenameAsync)
+            .AllowScoped()
             .ProducesProblem(400)
             .ProducesProblem(404)
             .WithSummary("Renames a conversation.");
-        chat.MapDelete("/sessions/{id}", DeleteAsync).AllowScoped()
+        chat.MapDelete("/sessions/{id}", DeleteAsync)
+            .AllowScoped()
             .ProducesProblem(404)
             .WithSummary("Deletes one of your conversations and stops any answer in progress.");
     }

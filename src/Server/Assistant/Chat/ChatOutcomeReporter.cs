@@ -26,7 +26,9 @@ internal sealed partial class ChatOutcomeReporter(
     ICallerResolver callerResolver,
     ActionHistoryRecorder actionHistory,
     TimeProvider time,
-    ILogger<ChatOutcomeReporter> log, WorkerSupervisor supervisor) : EventConsumer(events, supervisor, "chat action outcomes")
+    ILogger<ChatOutcomeReporter> log,
+    WorkerSupervisor supervisor
+) : EventConsumer(events, supervisor, "chat action outcomes")
 {
     private const int MaxTracked = 1_000;
     private const int MaxOutputLength = 4_000;
@@ -455,7 +457,6 @@ internal sealed partial class ChatOutcomeReporter(
 
     /// <summary>The conversation to which an outcome is posted.</summary>
     private sealed record Destination(string Session, string UserName, string Channel);
-
 
     [LoggerMessage(Level = LogLevel.Warning, Message = "Cannot post the outcome of {Call} to its conversation.")]
     private partial void LogPostFailed(string call, Exception e);

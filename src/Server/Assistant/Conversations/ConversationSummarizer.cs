@@ -15,7 +15,9 @@ internal sealed partial class ConversationSummarizer(
     ConversationStore conversationStore,
     SystemPromptBuilder prompt,
     ToolDeclarations declarations,
-    ILogger<ConversationSummarizer> log, WorkerSupervisor supervisor) : Worker(supervisor, "conversation summaries")
+    ILogger<ConversationSummarizer> log,
+    WorkerSupervisor supervisor
+) : Worker(supervisor, "conversation summaries")
 {
     private const double BackgroundThreshold = 0.7;
     private const int MaxQueued = 100;

@@ -16,7 +16,8 @@ internal sealed class IncidentMemoryWorker(
     MemoryStore memoryStore,
     ICallerResolver callerResolver,
     TimeProvider time,
-     WorkerSupervisor supervisor) : EventConsumer(events, supervisor, "incident memories")
+    WorkerSupervisor supervisor
+) : EventConsumer(events, supervisor, "incident memories")
 {
     /// <summary>The source that is shown for these memories.</summary>
     internal const string Source = "An incident";
@@ -69,5 +70,4 @@ internal sealed class IncidentMemoryWorker(
             );
         }
     }
-
 }

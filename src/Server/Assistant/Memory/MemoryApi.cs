@@ -9,7 +9,7 @@ using Microsoft.AspNetCore.Mvc;
 namespace Jarvis.Server.Assistant.Memory;
 
 /// <summary>
-/// A user's memories and their count per tier. <c>HasSemanticSearch</c> is false if semantic search is unavailable and only
+/// A user's memories and their count per tier. <c>byMeaning</c> is false if semantic search is unavailable and only
 /// word search is used.
 /// </summary>
 public sealed record MemoryPage(
@@ -41,28 +41,42 @@ internal static class MemoryApi
             .WithMetadata(new RequestSizeLimitAttribute(16 * 1024))
             .ProducesProblem(403);
         memory
-            .MapGet("", ListAsync).AllowScoped()
+            .MapGet("", ListAsync)
+            .AllowScoped()
             .ProducesProblem(400)
             .WithSummary(
                 "Lists the current user's memories, proposals first and then newest first. "
                     + "With search, returns the best matches."
             );
-        memory.MapGet("/export", ExportAsync).AllowScoped().WithSummary("Exports the current user's memories as a JSON file.");
-        memory.MapPost("/{id:long}/accept", AcceptAsync).AllowScoped().ProducesProblem(404).WithSummary("Accepts a proposed memory.");
         memory
-            .MapPost("/{id:long}/restore", RestoreAsync).AllowScoped()
+            .MapGet("/export", ExportAsync)
+            .AllowScoped()
+            .WithSummary("Exports the current user's memories as a JSON file.");
+        memory
+            .MapPost("/{id:long}/accept", AcceptAsync)
+            .AllowScoped()
+            .ProducesProblem(404)
+            .WithSummary("Accepts a proposed memory.");
+        memory
+            .MapPost("/{id:long}/restore", RestoreAsync)
+            .AllowScoped()
             .ProducesProblem(404)
             .WithSummary("Restores a memory that was deleted within the last day.");
         memory
-            .MapPatch("/{id:long}", EditAsync).AllowScoped()
+            .MapPatch("/{id:long}", EditAsync)
+            .AllowScoped()
             .ProducesProblem(400)
             .ProducesProblem(404)
             .WithSummary("Replaces the text of a memory.");
         memory
-            .MapDelete("/{id:long}", DeleteAsync).AllowScoped()
+            .MapDelete("/{id:long}", DeleteAsync)
+            .AllowScoped()
             .ProducesProblem(404)
             .WithSummary("Deletes a memory. It can be restored for one day.");
-        memory.MapDelete("", ClearAsync).AllowScoped().WithSummary("Permanently deletes all of the current user's memories.");
+        memory
+            .MapDelete("", ClearAsync)
+            .AllowScoped()
+            .WithSummary("Permanently deletes all of the current user's memories.");
     }
 
     private static async ValueTask<object?> RequireUserAsync(

@@ -1,4 +1,3 @@
-using System.Data.Common;
 using System.Text;
 using Jarvis.Server.Assistant.Conversations;
 using Jarvis.Server.Assistant.Intents.Responses;
@@ -21,7 +20,9 @@ internal sealed partial class MemoryExtractionWorker(
     MemoryStore memoryStore,
     IOptions<MemoryOptions> options,
     TimeProvider time,
-    ILogger<MemoryExtractionWorker> log, WorkerSupervisor supervisor) : PeriodicWorker(supervisor, "conversation memories")
+    ILogger<MemoryExtractionWorker> log,
+    WorkerSupervisor supervisor
+) : PeriodicWorker(supervisor, "conversation memories")
 {
     private const int LineThreshold = 40;
     private const int MaxFacts = 3;
@@ -45,7 +46,9 @@ internal sealed partial class MemoryExtractionWorker(
     protected override async Task TickAsync(CancellationToken cancellationToken)
     {
         var idleSince = time.GetUtcNow() - IdleTime;
-        foreach (var conversation in await conversationStore.GetUnprocessedAsync(idleSince, LineThreshold, cancellationToken))
+        foreach (
+            var conversation in await conversationStore.GetUnprocessedAsync(idleSince, LineThreshold, cancellationToken)
+        )
         {
             try
             {

@@ -1,15 +1,11 @@
-using System.Data.Common;
 using Jarvis.Server.Platform.Workers;
 
 namespace Jarvis.Server.Assistant.Memory;
 
 /// <summary>Deletes expired memories and computes missing embeddings every hour.</summary>
-internal sealed class MemoryMaintenanceWorker(
-    MemoryStore memoryStore,
-    MemorySearch search,
-     WorkerSupervisor supervisor) : PeriodicWorker(supervisor, "memory cleanup")
+internal sealed class MemoryMaintenanceWorker(MemoryStore memoryStore, MemorySearch search, WorkerSupervisor supervisor)
+    : PeriodicWorker(supervisor, "memory cleanup")
 {
-
     protected override TimeSpan Period => TimeSpan.FromHours(1);
 
     protected override async Task TickAsync(CancellationToken cancellationToken)
@@ -17,5 +13,4 @@ internal sealed class MemoryMaintenanceWorker(
         await memoryStore.ExpireAsync(cancellationToken);
         await search.UpdateEmbeddingsAsync(cancellationToken);
     }
-
 }

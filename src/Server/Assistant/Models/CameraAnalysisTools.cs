@@ -9,7 +9,14 @@ using Jarvis.Server.Platform.Tools;
 namespace Jarvis.Server.Assistant.Models;
 
 /// <summary>The tool that shows a camera image to a vision model.</summary>
-internal sealed class CameraAnalysisTools(CameraQueryService queryService, CameraMediaEndpoints media, CameraImageStore images, CameraSettingsStore store, ImageAnalyzer reader, TimeProvider clock)
+internal sealed class CameraAnalysisTools(
+    CameraQueryService queryService,
+    CameraMediaEndpoints media,
+    CameraImageStore images,
+    CameraSettingsStore store,
+    ImageAnalyzer reader,
+    TimeProvider clock
+)
 {
     [Tool(Tier.Yellow, Outside = true, TimeoutSeconds = 200, Plan = nameof(PlanAnalyzeCameraSnapshot)), ClusterWide]
     [Description(
@@ -24,7 +31,9 @@ internal sealed class CameraAnalysisTools(CameraQueryService queryService, Camer
     )
     {
         var cameraInfo = await CameraTools.QueryNvrAsync(() => Task.FromResult(queryService.Find(camera)));
-        var image = await CameraTools.QueryNvrAsync(() => media.GetLatestImageAsync(cameraInfo.Name, cancellationToken));
+        var image = await CameraTools.QueryNvrAsync(() =>
+            media.GetLatestImageAsync(cameraInfo.Name, cancellationToken)
+        );
         var at = clock.GetUtcNow();
         var rules = await store.GetRulesAsync(cancellationToken);
         try
@@ -55,4 +64,10 @@ internal sealed class CameraAnalysisTools(CameraQueryService queryService, Camer
 }
 
 /// <summary>A model's answer about a snapshot.</summary>
-public sealed record SnapshotAnalysis(string Camera, DateTimeOffset At, string Answer, string Model, [property: JsonPropertyName("picture")] string ImageUrl);
+public sealed record SnapshotAnalysis(
+    string Camera,
+    DateTimeOffset At,
+    string Answer,
+    string Model,
+    [property: JsonPropertyName("picture")] string ImageUrl
+);

@@ -11,7 +11,7 @@ namespace Jarvis.Server.Assistant.Models;
 public sealed record ModelsView(IReadOnlyList<ModelView> Models, CapsView Caps, IReadOnlyList<KnownModel> Known);
 
 /// <summary>
-/// A configured model. The API key is never returned. <c>Error</c> is the reason why the model is unavailable, or
+/// A configured model. The API key is never returned. <c>trouble</c> is the reason why the model is unavailable, or
 /// null if it is available.
 /// </summary>
 public sealed record ModelView(

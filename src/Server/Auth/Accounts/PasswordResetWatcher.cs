@@ -10,9 +10,10 @@ internal sealed partial class PasswordResetWatcher(
     DataFolder folder,
     SessionService sessionService,
     EventLog events,
-    ILogger<PasswordResetWatcher> log, WorkerSupervisor supervisor) : PeriodicWorker(supervisor, "password resets")
+    ILogger<PasswordResetWatcher> log,
+    WorkerSupervisor supervisor
+) : PeriodicWorker(supervisor, "password resets")
 {
-
     protected override TimeSpan Period => TimeSpan.FromSeconds(1);
 
     // Not the demo clock, because the user who ran the command waits in real time.

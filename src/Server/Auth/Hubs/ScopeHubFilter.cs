@@ -22,7 +22,13 @@ internal sealed class ScopeHubFilter : IHubFilter
     )
     {
         var scope = GetScope(invocationContext.Context);
-        if (scope is not null && invocationContext.HubMethod.GetCustomAttribute<AllowScopedAttribute>(inherit: false)?.Access.Allows(scope) is not true)
+        if (
+            scope is not null
+            && invocationContext
+                .HubMethod.GetCustomAttribute<AllowScopedAttribute>(inherit: false)
+                ?.Access.Allows(scope)
+                is not true
+        )
         {
             throw new HubException("This is not available to an account with a limited scope.");
         }

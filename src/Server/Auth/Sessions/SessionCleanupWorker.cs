@@ -1,4 +1,3 @@
-using System.Data.Common;
 using Jarvis.Server.Auth.Accounts;
 using Jarvis.Server.Platform.Hosting;
 using Jarvis.Server.Platform.Workers;
@@ -10,9 +9,9 @@ internal sealed class SessionCleanupWorker(
     PasswordAuthenticator authenticator,
     SessionService sessionService,
     IHostApplicationLifetime lifetime,
-     WorkerSupervisor supervisor) : PeriodicWorker(supervisor, "session cleanup")
+    WorkerSupervisor supervisor
+) : PeriodicWorker(supervisor, "session cleanup")
 {
-
     protected override TimeSpan Period => TimeSpan.FromSeconds(30);
 
     protected override TimeSpan FirstDelay => TimeSpan.Zero;
@@ -29,5 +28,4 @@ internal sealed class SessionCleanupWorker(
         await authenticator.EnsureAdminAsync(cancellationToken);
         await sessionService.EndExpiredAsync(cancellationToken);
     }
-
 }

@@ -49,7 +49,16 @@ internal sealed class BulkTools(TargetResolver resolver, ProxmoxTaskRunner taskR
     private const int SixHours = 21_600;
     private static readonly TimeSpan ShutdownTimeout = TimeSpan.FromSeconds(60);
 
-    [Tool(Tier.Red, Outside = true, Scope = ScopeAccess.AnyScope, TimeoutSeconds = SixHours, Plan = nameof(PlanBulkGuestsAsync)), ClusterWide]
+    [
+        Tool(
+            Tier.Red,
+            Outside = true,
+            Scope = ScopeAccess.AnyScope,
+            TimeoutSeconds = SixHours,
+            Plan = nameof(PlanBulkGuestsAsync)
+        ),
+        ClusterWide
+    ]
     [Description(
         "Starts, shuts down, stops, restarts, snapshots or backs up many guests in sequence, selected "
             + "by node, tag, pool or name. Skips guests already in the requested state."
@@ -150,9 +159,7 @@ internal sealed class BulkTools(TargetResolver resolver, ProxmoxTaskRunner taskR
 
         if (planned.Find(g => g.Lock is not null && !IsHibernated(g)) is { } locked)
         {
-            throw new WrongStateException(
-                $"{locked.DisplayName} is locked ({locked.Lock}) by another operation."
-            );
+            throw new WrongStateException($"{locked.DisplayName} is locked ({locked.Lock}) by another operation.");
         }
 
         cancellationToken.ThrowIfCancellationRequested();
@@ -323,7 +330,6 @@ internal sealed class BulkTools(TargetResolver resolver, ProxmoxTaskRunner taskR
             ? (liveCluster, guests)
             : throw new WrongStateException($"No guest in {liveCluster.Entry.Name} matches the selector.");
     }
-
 
     private static Task<Upid> StartAsync(
         BulkAction action,

@@ -8,5 +8,5 @@ namespace Jarvis.Server.Automation.GuestUpdates;
 internal sealed class GuestUpdateNotifier() : EventNotifier("guest-update")
 {
     public override Notification? Create(EventRow row) =>
-CreateIfProblem(row, DashboardLinks.GuestUpdates(row.Event.Cluster));
+        CreateIfProblem(row, DashboardLinks.GuestUpdates(row.Event.Cluster));
 }

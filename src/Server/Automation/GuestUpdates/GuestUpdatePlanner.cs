@@ -60,7 +60,10 @@ internal sealed class GuestUpdatePlanner(
         if (planned.Count == 0)
         {
             throw new WrongStateException(
-                string.Join(' ', skipped.Take(20).Select(c => $"Cannot update {c.Handle.Guest.DisplayName}. {c.SkipReason}"))
+                string.Join(
+                    ' ',
+                    skipped.Take(20).Select(c => $"Cannot update {c.Handle.Guest.DisplayName}. {c.SkipReason}")
+                )
             );
         }
 

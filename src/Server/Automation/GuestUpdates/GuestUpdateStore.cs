@@ -51,7 +51,6 @@ internal sealed class GuestUpdateStore(AppDb db)
             CancellationToken.None
         );
 
-
     private static List<GuestUpdate> Parse(List<string> documents) =>
         documents.ConvertAll(d => JsonSerializer.Deserialize(d, GuestUpdatesJson.Default.GuestUpdate)!);
 

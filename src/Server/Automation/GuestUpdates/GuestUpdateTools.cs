@@ -22,7 +22,16 @@ internal sealed class GuestUpdateTools(
     private const int Day = 86_400;
     private const int MaxGuests = 50;
 
-    [Tool(Tier.Orange, Outside = true, Scope = ScopeAccess.AnyScope, TimeoutSeconds = Day, Plan = nameof(PlanSafeUpdateGuestAsync)), ClusterWide]
+    [
+        Tool(
+            Tier.Orange,
+            Outside = true,
+            Scope = ScopeAccess.AnyScope,
+            TimeoutSeconds = Day,
+            Plan = nameof(PlanSafeUpdateGuestAsync)
+        ),
+        ClusterWide
+    ]
     [Description(
         "Updates Debian or Ubuntu containers and VMs: snapshot, apt upgrade, reboot if needed, service checks, "
             + "and a rollback if the checks fail. Specify guest or selector."

@@ -8,9 +8,14 @@ internal static class GuestUpdatesSetup
     public static IHostApplicationBuilder AddGuestUpdates(this IHostApplicationBuilder builder)
     {
         builder
-            .Services.AddSingleton<GuestUpdateStore>().AddClusterTable<GuestUpdateEntity>("Guest update history")
+            .Services.AddSingleton<GuestUpdateStore>()
+            .AddClusterTable<GuestUpdateEntity>("Guest update history")
             .AddSingleton<GuestUpdateTracker>()
-            .AddSingleton<GuestUpdateGuard>().AddSingleton<GuestUpdatePlanner>().AddSingleton<GuestAptRunner>().AddSingleton<GuestUpdateSteps>().AddSingleton<GuestUpdater>()
+            .AddSingleton<GuestUpdateGuard>()
+            .AddSingleton<GuestUpdatePlanner>()
+            .AddSingleton<GuestAptRunner>()
+            .AddSingleton<GuestUpdateSteps>()
+            .AddSingleton<GuestUpdater>()
             .AddSingleton<GuestUpdateVerifier>()
             .AddSingleton<IRunReconciler, GuestUpdateReconciler>();
         builder.Services.ConfigureHttpJsonOptions(o =>

@@ -8,5 +8,5 @@ namespace Jarvis.Server.Automation.RollingUpdates;
 internal sealed class RollingUpdateNotifier() : EventNotifier("rolling-update")
 {
     public override Notification? Create(EventRow row) =>
-CreateIfProblem(row, DashboardLinks.RollingUpdates(row.Event.Cluster));
+        CreateIfProblem(row, DashboardLinks.RollingUpdates(row.Event.Cluster));
 }

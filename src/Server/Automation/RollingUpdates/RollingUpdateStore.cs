@@ -48,7 +48,6 @@ internal sealed class RollingUpdateStore(AppDb db)
             CancellationToken.None
         );
 
-
     private static IQueryable<RollingUpdateEntity> Query(AppDbContext context, string cluster) =>
         context.Set<RollingUpdateEntity>().Where(e => e.Cluster == cluster).OrderByDescending(e => e.StartedAt);
 }

@@ -19,7 +19,16 @@ internal sealed class RollingUpdateTools(
     private const int Day = 86_400;
     private const int MaxListedUpdates = 5;
 
-    [Tool(Tier.Orange, Outside = true, Scope = ScopeAccess.WholeClusters, TimeoutSeconds = Day, Plan = nameof(PlanRollingUpdateAsync)), ClusterWide]
+    [
+        Tool(
+            Tier.Orange,
+            Outside = true,
+            Scope = ScopeAccess.WholeClusters,
+            TimeoutSeconds = Day,
+            Plan = nameof(PlanRollingUpdateAsync)
+        ),
+        ClusterWide
+    ]
     [Description(
         "Updates a cluster one node at a time: migrates running guests away, upgrades, reboots and migrates them "
             + "back. Checks quorum and Ceph, skips protected nodes, and stops at the first failure."
@@ -35,7 +44,16 @@ internal sealed class RollingUpdateTools(
         CancellationToken cancellationToken = default
     ) => runner.RunAsync(planner.GetApproved(run), run, cancellationToken);
 
-    [Tool(Tier.Orange, Outside = true, Scope = ScopeAccess.WholeClusters, TimeoutSeconds = Day, Plan = nameof(PlanResumeAsync)), ClusterWide]
+    [
+        Tool(
+            Tier.Orange,
+            Outside = true,
+            Scope = ScopeAccess.WholeClusters,
+            TimeoutSeconds = Day,
+            Plan = nameof(PlanResumeAsync)
+        ),
+        ClusterWide
+    ]
     [Description("Continues the cluster's paused, stopped, failed or interrupted rolling update.")]
     public Task<RollingUpdate> ResumeRollingUpdateAsync(
         ToolRun run,

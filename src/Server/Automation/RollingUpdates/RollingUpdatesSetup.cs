@@ -9,10 +9,15 @@ internal static class RollingUpdatesSetup
     public static IHostApplicationBuilder AddRollingUpdates(this IHostApplicationBuilder builder)
     {
         builder
-            .Services.AddSingleton<RollingUpdateStore>().AddClusterTable<RollingUpdateEntity>("Rolling update history")
+            .Services.AddSingleton<RollingUpdateStore>()
+            .AddClusterTable<RollingUpdateEntity>("Rolling update history")
             .AddSingleton<RollingUpdateTracker>()
             .AddSingleton<RollingUpdateReporter>()
-            .AddSingleton<RollingUpdateGuard>().AddSingleton<RollingUpdateChecks>().AddSingleton<RollingUpdatePlanner>().AddSingleton<RollingUpdateSteps>().AddSingleton<RollingUpdateRunner>()
+            .AddSingleton<RollingUpdateGuard>()
+            .AddSingleton<RollingUpdateChecks>()
+            .AddSingleton<RollingUpdatePlanner>()
+            .AddSingleton<RollingUpdateSteps>()
+            .AddSingleton<RollingUpdateRunner>()
             .AddSingleton<Func<SafetyKernel>>(services => services.GetRequiredService<SafetyKernel>)
             .AddSingleton<IRunReconciler, RollingUpdateReconciler>();
         builder.Services.ConfigureHttpJsonOptions(o =>

@@ -8,5 +8,5 @@ namespace Jarvis.Server.Automation.Schedules;
 internal sealed class ScheduleNotifier() : EventNotifier("schedule")
 {
     public override Notification? Create(EventRow row) =>
-CreateIfProblem(row, DashboardLinks.ScheduleRuns(row.Event.Cluster));
+        CreateIfProblem(row, DashboardLinks.ScheduleRuns(row.Event.Cluster));
 }

@@ -161,7 +161,6 @@ internal sealed class ScheduleStore(AppDb db)
             cancellationToken
         );
 
-
     private static void ApplyRetention(AppDbContext context, string scheduleId, DateTimeOffset cutoff)
     {
         var finished = context.Set<ScheduleRunEntity>().Where(e => e.Status != ScheduleRunStatus.Running);

@@ -50,7 +50,10 @@ internal sealed class ScheduleTools(ScheduleService schedules, ChannelStore chan
             )
             : throw new InvalidOperationException("The schedule has no plan.");
 
-    [Tool(Tier.Green, Outside = true, Scope = ScopeAccess.AnyScope), Description("Lists schedules with their next run and last result.")]
+    [
+        Tool(Tier.Green, Outside = true, Scope = ScopeAccess.AnyScope),
+        Description("Lists schedules with their next run and last result.")
+    ]
     public async Task<Rows<ScheduleView>> GetSchedulesAsync(
         ToolRun run,
         ClusterKey? cluster = null,

@@ -9,9 +9,9 @@ internal sealed class ScheduleWorker(
     ScheduleRunner runner,
     LiveClusters clusters,
     TimeProvider time,
-     WorkerSupervisor supervisor) : PeriodicWorker(supervisor, "schedules")
+    WorkerSupervisor supervisor
+) : PeriodicWorker(supervisor, "schedules")
 {
-
     private readonly Dictionary<string, Task> _running = new(StringComparer.Ordinal);
     private long? _version;
     private DateTimeOffset? _nextDue;
@@ -130,5 +130,4 @@ internal sealed class ScheduleWorker(
                 FinishedAt = missedBecause is null ? null : now,
             };
     }
-
 }

@@ -10,7 +10,9 @@ internal static class SchedulesSetup
     {
         builder
             .Services.AddSingleton<GuestSnapshotLock>()
-            .AddSingleton<ScheduleStore>().AddClusterTable<ScheduleEntity>("Schedules and their runs").AddClusterTable<ScheduleRunEntity>(description: null)
+            .AddSingleton<ScheduleStore>()
+            .AddClusterTable<ScheduleEntity>("Schedules and their runs")
+            .AddClusterTable<ScheduleRunEntity>(description: null)
             .AddSingleton<ScheduleService>()
             .AddSingleton<ScheduleRunner>()
             .AddWorker<ScheduleWorker>();

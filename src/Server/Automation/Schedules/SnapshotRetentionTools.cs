@@ -32,7 +32,8 @@ internal sealed class SnapshotRetentionTools(
     [
         Tool(
             Tier.Yellow,
-            Outside = true, Scope = ScopeAccess.AnyScope,
+            Outside = true,
+            Scope = ScopeAccess.AnyScope,
             TimeoutSeconds = TwelveHours,
             Plan = nameof(PlanCreateAsync),
             Raise = nameof(RaiseForRetention)
@@ -188,14 +189,7 @@ internal sealed class SnapshotRetentionTools(
         {
             Summary =
                 $"Delete the safety snapshots in {liveCluster.Entry.Name} that are older than {Plural.Format(olderThanDays, "day")}.",
-            Changes =
-            [
-                .. expired.Select(e => new Change(
-                    e.Guest!.DisplayName,
-                    string.Join(", ", e.Names),
-                    null
-                )),
-            ],
+            Changes = [.. expired.Select(e => new Change(e.Guest!.DisplayName, string.Join(", ", e.Names), null))],
             Touches = [.. expired.Select(e => ToTarget(liveCluster.Key, e.Guest!.Vmid, Effect.Changes))],
             Warnings = ["Only snapshots that Jarvis recorded will be deleted. A deleted snapshot cannot be recovered."],
         };

@@ -37,7 +37,8 @@ internal sealed class BackupTools(TargetResolver resolver, BackupVolumeReader ba
 
     [Tool(
         Tier.Yellow,
-        Outside = true, Scope = ScopeAccess.AnyScope,
+        Outside = true,
+        Scope = ScopeAccess.AnyScope,
         TimeoutSeconds = TwelveHours,
         Plan = nameof(PlanBackupGuestAsync),
         Raise = nameof(RaiseBackupGuest)
@@ -78,7 +79,13 @@ internal sealed class BackupTools(TargetResolver resolver, BackupVolumeReader ba
         );
     }
 
-    [Tool(Tier.Red, Outside = true, Scope = ScopeAccess.WholeClusters, TimeoutSeconds = TwelveHours, Plan = nameof(PlanRestoreBackupAsync))]
+    [Tool(
+        Tier.Red,
+        Outside = true,
+        Scope = ScopeAccess.WholeClusters,
+        TimeoutSeconds = TwelveHours,
+        Plan = nameof(PlanRestoreBackupAsync)
+    )]
     [Description("Restores a backup as a new, stopped guest under a free VMID. Never overwrites an existing guest.")]
     public async Task<RestoreReport> RestoreBackupAsync(
         [Target(Kind.Volume, Effect = Effect.Reads)] VolumeId volume,
@@ -128,7 +135,13 @@ internal sealed class BackupTools(TargetResolver resolver, BackupVolumeReader ba
     }
 
     [
-        Tool(Tier.Red, Outside = true, Scope = ScopeAccess.AnyScope, TimeoutSeconds = 3600, Plan = nameof(PlanDeleteBackupAsync)),
+        Tool(
+            Tier.Red,
+            Outside = true,
+            Scope = ScopeAccess.AnyScope,
+            TimeoutSeconds = 3600,
+            Plan = nameof(PlanDeleteBackupAsync)
+        ),
         Description("Permanently deletes a backup.")
     ]
     public async Task<TaskReport> DeleteBackupAsync(

@@ -19,20 +19,30 @@ internal sealed class FailedBackupCheck(MonitoredBackups backups, BackupDataRead
     // A new listing of the backups can show that a failure has been made up for.
     public bool FollowsOtherChecks => true;
 
-    public async Task<IReadOnlyList<AlertCondition>?> EvaluateAsync(AlertCheckContext context, CancellationToken cancellationToken)
+    public async Task<IReadOnlyList<AlertCondition>?> EvaluateAsync(
+        AlertCheckContext context,
+        CancellationToken cancellationToken
+    )
     {
         var cluster = context.Cluster;
         var view = cluster.Current.View;
         var failedJobs = _failedJobs ??= new(context.Previous);
         var failedGuests = await FindFailedGuestsAsync(context, view, cancellationToken);
-        if (backups.GetJobs(cluster) is null && view.Tasks.Any(t => t is { Type: "vzdump", Target: "", State: TaskState.Failed }))
+        if (
+            backups.GetJobs(cluster) is null
+            && view.Tasks.Any(t => t is { Type: "vzdump", Target: "", State: TaskState.Failed })
+        )
         {
             await backups.RefreshJobsAsync(cluster, cancellationToken);
         }
 
         // A job can fail before it reaches any guest, and its log may be unreadable. The alert is then for the node.
-        var failedNodes = await failedJobs.CheckAsync(view, backups.GetJobs(cluster) ?? [], task => ReadLogAsync(context, task, cancellationToken));
-        foreach (var upid in _logs.Keys.Where(u => view.Tasks.All(t => t.Upid != u) && !failedJobs.Contains(u)).ToList())
+        var failedNodes = await failedJobs.CheckAsync(view, backups.GetJobs(cluster) ?? [], task =>
+            ReadLogAsync(context, task, cancellationToken)
+        );
+        foreach (
+            var upid in _logs.Keys.Where(u => view.Tasks.All(t => t.Upid != u) && !failedJobs.Contains(u)).ToList()
+        )
         {
             _logs.Remove(upid);
         }
@@ -40,9 +50,11 @@ internal sealed class FailedBackupCheck(MonitoredBackups backups, BackupDataRead
         return [.. failedNodes, .. failedGuests];
     }
 
-    private static DateTimeOffset GetStartTime(AlertCondition failure) => failure.GetFacts<FailedBackupFacts>()?.StartedAt ?? default;
+    private static DateTimeOffset GetStartTime(AlertCondition failure) =>
+        failure.GetFacts<FailedBackupFacts>()?.StartedAt ?? default;
 
-    private static GuestView? FindGuest(ClusterView view, int vmid) => ClusterSnapshot.Find(view.Guests, guest => guest.Vmid.CompareTo(vmid));
+    private static GuestView? FindGuest(ClusterView view, int vmid) =>
+        ClusterSnapshot.Find(view.Guests, guest => guest.Vmid.CompareTo(vmid));
 
     private static AlertCondition CreateCondition(GuestView guest, TaskView task, string error, BackupLog? log)
     {
@@ -54,14 +66,26 @@ internal sealed class FailedBackupCheck(MonitoredBackups backups, BackupDataRead
         }
 
         var summary = $"The backup of {guest.DisplayName} failed: {error}";
-        return new(AlertKinds.BackupFailed, guest.Ref, guest.Node, guest.DisplayName, AlertSeverity.Warning, summary, evidence)
+        return new(
+            AlertKinds.BackupFailed,
+            guest.Ref,
+            guest.Node,
+            guest.DisplayName,
+            AlertSeverity.Warning,
+            summary,
+            evidence
+        )
         {
             Facts = AlertFacts.Write(new FailedBackupFacts(task.StartedAt, task.Upid, error, storage)),
         };
     }
 
     /// <summary>Applies the finished backup tasks to the known failures, oldest first.</summary>
-    private async Task<List<AlertCondition>> FindFailedGuestsAsync(AlertCheckContext context, ClusterView view, CancellationToken cancellationToken)
+    private async Task<List<AlertCondition>> FindFailedGuestsAsync(
+        AlertCheckContext context,
+        ClusterView view,
+        CancellationToken cancellationToken
+    )
     {
         var failed = context.Previous.Where(c => c.Resource.Vmid is not null).ToDictionary(c => c.Resource.Vmid!.Value);
         foreach (var task in view.Tasks.Where(t => t.Type == "vzdump" && t.EndedAt is not null).OrderBy(t => t.EndedAt))
@@ -78,7 +102,13 @@ internal sealed class FailedBackupCheck(MonitoredBackups backups, BackupDataRead
         ];
     }
 
-    private async Task ApplyTaskAsync(AlertCheckContext context, ClusterView view, TaskView task, Dictionary<int, AlertCondition> failed, CancellationToken cancellationToken)
+    private async Task ApplyTaskAsync(
+        AlertCheckContext context,
+        ClusterView view,
+        TaskView task,
+        Dictionary<int, AlertCondition> failed,
+        CancellationToken cancellationToken
+    )
     {
         var succeeded = task.State is TaskState.Ok or TaskState.Warning;
         var hasGuest = int.TryParse(task.Target, NumberStyles.None, CultureInfo.InvariantCulture, out var taskVmid);
@@ -88,9 +118,14 @@ internal sealed class FailedBackupCheck(MonitoredBackups backups, BackupDataRead
             return;
         }
 
-        var older = failed.Where(f => f.Value.Node == task.Node && GetStartTime(f.Value) < task.StartedAt).Select(f => f.Key).ToList();
+        var older = failed
+            .Where(f => f.Value.Node == task.Node && GetStartTime(f.Value) < task.StartedAt)
+            .Select(f => f.Key)
+            .ToList();
         // An old failure has either been retried or is covered by the backup age alert.
-        var isIrrelevant = succeeded ? older.Count == 0 : view.Tasks.Max(t => t.EndedAt) - task.EndedAt > FailedBackupJobTracker.MaxAge;
+        var isIrrelevant = succeeded
+            ? older.Count == 0
+            : view.Tasks.Max(t => t.EndedAt) - task.EndedAt > FailedBackupJobTracker.MaxAge;
         if (isIrrelevant)
         {
             return;
@@ -135,9 +170,16 @@ internal sealed class FailedBackupCheck(MonitoredBackups backups, BackupDataRead
     }
 
     private DateTimeOffset? GetNewestBackupTime(LiveCluster cluster, int vmid) =>
-        cluster.Current.Guest(vmid) is { } guest && backups.GetInventory(cluster)?.GetRestorableTimes(guest) is [var newest, ..] ? newest : null;
+        cluster.Current.Guest(vmid) is { } guest
+        && backups.GetInventory(cluster)?.GetRestorableTimes(guest) is [var newest, ..]
+            ? newest
+            : null;
 
-    private async Task<BackupLog?> ReadLogAsync(AlertCheckContext context, TaskView task, CancellationToken cancellationToken)
+    private async Task<BackupLog?> ReadLogAsync(
+        AlertCheckContext context,
+        TaskView task,
+        CancellationToken cancellationToken
+    )
     {
         if (!_logs.TryGetValue(task.Upid, out var log))
         {

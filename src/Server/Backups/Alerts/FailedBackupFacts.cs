@@ -3,11 +3,17 @@ using Jarvis.Server.Monitoring.Alerts;
 namespace Jarvis.Server.Backups.Alerts;
 
 /// <summary>The facts of a guest's failed backup. <c>Storage</c> is null if the task did not name it.</summary>
-internal sealed record FailedBackupFacts(DateTimeOffset StartedAt, string? Upid, string Error, string? Storage) : IAlertFacts<FailedBackupFacts>
+internal sealed record FailedBackupFacts(DateTimeOffset StartedAt, string? Upid, string Error, string? Storage)
+    : IAlertFacts<FailedBackupFacts>
 {
     public static FailedBackupFacts? FromLegacyEvidence(IReadOnlyList<Evidence> evidence) =>
         evidence is [{ At: { } startedAt } error, ..]
-            ? new(startedAt, AlertFacts.FindLegacyValue(evidence, "task"), error.Value, AlertFacts.FindLegacyValue(evidence, "storage"))
+            ? new(
+                startedAt,
+                AlertFacts.FindLegacyValue(evidence, "task"),
+                error.Value,
+                AlertFacts.FindLegacyValue(evidence, "storage")
+            )
             : null;
 }
 

@@ -140,13 +140,36 @@ internal sealed class FailedBackupJobTracker(IEnumerable<AlertCondition> active)
                         new Evidence[]
                         {
                             new("backup job", GetError(task), "OK", task.EndedAt),
-                            new("task", task.Upid, null, task.StartedAt), }), ]) { Facts = AlertFacts.Write(new FailedJobFacts([.. failures.Take(MaxListed).Select(task => new FailedJobTask(task.Upid, task.StartedAt, task.EndedAt, GetError(task)))])) };
+                            new("task", task.Upid, null, task.StartedAt),
+                        }
+                    ),
+            ]
+        )
+        {
+            Facts = AlertFacts.Write(
+                new FailedJobFacts([
+                    .. failures
+                        .Take(MaxListed)
+                        .Select(task => new FailedJobTask(task.Upid, task.StartedAt, task.EndedAt, GetError(task))),
+                ])
+            ),
+        };
 
     private static string GetError(TaskView task) => task.ExitStatus ?? "no exit status";
 
     private static IEnumerable<TaskView> Restore(AlertCondition condition) =>
         condition.Resource.NodeName is { } node && condition.GetFacts<FailedJobFacts>() is { } facts
-            ? facts.Tasks.Select(task => new TaskView(task.Upid, node, "vzdump", "", "", task.StartedAt, task.EndedAt, TaskState.Failed, task.Error))
+            ? facts.Tasks.Select(task => new TaskView(
+                task.Upid,
+                node,
+                "vzdump",
+                "",
+                "",
+                task.StartedAt,
+                task.EndedAt,
+                TaskState.Failed,
+                task.Error
+            ))
             : [];
 
     /// <summary>Unless <c>IsExact</c>, the guests are those of every job that the task could have been.</summary>

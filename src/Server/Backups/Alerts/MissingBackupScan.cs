@@ -13,7 +13,10 @@ internal sealed class MissingBackupScan(BackupDataReader backupData) : IHealthSc
 
     public async Task RunAsync(HealthScan scan, CancellationToken cancellationToken)
     {
-        var backups = await scan.QueryWithRetryAsync(() => backupData.GetBackupsAsync(scan.Cluster, cancellationToken), cancellationToken);
+        var backups = await scan.QueryWithRetryAsync(
+            () => backupData.GetBackupsAsync(scan.Cluster, cancellationToken),
+            cancellationToken
+        );
         if (backups is null)
         {
             return;
@@ -31,7 +34,13 @@ internal sealed class MissingBackupScan(BackupDataReader backupData) : IHealthSc
             scan.Checked.Add((Kind, guest.Ref));
             if (summary is not null)
             {
-                scan.AddFinding(Kind, guest.Ref, summary, [new("backups", times.Count.ToString(CultureInfo.InvariantCulture))], new("backup_guest", HealthScan.CreateGuestArguments(guest), $"Back up {guest.DisplayName}"));
+                scan.AddFinding(
+                    Kind,
+                    guest.Ref,
+                    summary,
+                    [new("backups", times.Count.ToString(CultureInfo.InvariantCulture))],
+                    new("backup_guest", HealthScan.CreateGuestArguments(guest), $"Back up {guest.DisplayName}")
+                );
             }
         }
     }

@@ -11,10 +11,12 @@ internal sealed class MonitoredBackups(BackupDataReader backupData)
     private readonly ConditionalWeakTable<LiveCluster, IReadOnlyList<ScheduledBackup>> _jobs = [];
 
     /// <summary>Null until the backups have been listed.</summary>
-    public BackupInventory? GetInventory(LiveCluster cluster) => _inventories.TryGetValue(cluster, out var inventory) ? inventory : null;
+    public BackupInventory? GetInventory(LiveCluster cluster) =>
+        _inventories.TryGetValue(cluster, out var inventory) ? inventory : null;
 
     /// <summary>Null until the jobs have been read.</summary>
-    public IReadOnlyList<ScheduledBackup>? GetJobs(LiveCluster cluster) => _jobs.TryGetValue(cluster, out var jobs) ? jobs : null;
+    public IReadOnlyList<ScheduledBackup>? GetJobs(LiveCluster cluster) =>
+        _jobs.TryGetValue(cluster, out var jobs) ? jobs : null;
 
     /// <summary>Reads the backups and the jobs again. Returns null if the backups cannot be listed.</summary>
     public async Task<BackupInventory?> RefreshAsync(LiveCluster cluster, CancellationToken cancellationToken)

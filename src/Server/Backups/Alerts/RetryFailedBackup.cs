@@ -103,9 +103,7 @@ internal sealed partial class RetryFailedBackup : Runbook
         new(
             context
                 .Snapshot.View.Tasks.Where(t =>
-                    t.Type == "vzdump"
-                    && t.Target == context.Resource.Id
-                    && t.EndedAt is not null
+                    t.Type == "vzdump" && t.Target == context.Resource.Id && t.EndedAt is not null
                 )
                 .MaxBy(t => t.EndedAt)
                 is { State: TaskState.Ok or TaskState.Warning }

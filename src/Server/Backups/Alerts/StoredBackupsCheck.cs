@@ -13,7 +13,10 @@ internal sealed class StoredBackupsCheck(MonitoredBackups monitored, TimeProvide
 
     public TimeSpan Interval => PeriodicChecks.BackgroundInterval;
 
-    public async Task<IReadOnlyList<AlertCondition>?> EvaluateAsync(AlertCheckContext context, CancellationToken cancellationToken)
+    public async Task<IReadOnlyList<AlertCondition>?> EvaluateAsync(
+        AlertCheckContext context,
+        CancellationToken cancellationToken
+    )
     {
         var cluster = context.Cluster;
         if (await monitored.RefreshAsync(cluster, cancellationToken) is not { } backups)
@@ -24,17 +27,32 @@ internal sealed class StoredBackupsCheck(MonitoredBackups monitored, TimeProvide
         var view = cluster.Current.View;
         var earlier = context.Previous.ToLookup(condition => condition.Resource);
         var storages = view.Storages.Where(s => !s.Missing).Select(s => s.Name).ToHashSet();
-        var visibleJobs = (monitored.GetJobs(cluster) ?? []).Where(job => job.Storage is null || storages.Contains(job.Storage)).ToList();
+        var visibleJobs = (monitored.GetJobs(cluster) ?? [])
+            .Where(job => job.Storage is null || storages.Contains(job.Storage))
+            .ToList();
         List<AlertCondition> conditions = [];
         foreach (var guest in view.Guests.Where(g => !g.Template && !g.Missing))
         {
             var unread = backups.GetUnreadableStorages(guest);
             var threshold = context.Settings.GetThreshold(Measure.BackupAge, cluster.Key, guest.Ref);
             var jobs = visibleJobs.FindAll(job => job.Covers(guest) && backups.CanSee(guest, job.Storage));
-            var overdue = BackupAgeCheck.Check(guest, backups.GetRestorableTimes(guest), jobs, time.GetUtcNow(), threshold);
+            var overdue = BackupAgeCheck.Check(
+                guest,
+                backups.GetRestorableTimes(guest),
+                jobs,
+                time.GetUtcNow(),
+                threshold
+            );
             if (overdue is not null)
             {
-                conditions.Add(unread.Count == 0 ? overdue : overdue with { Evidence = [.. overdue.Evidence, new("could not be checked", string.Join(", ", unread))] });
+                conditions.Add(
+                    unread.Count == 0
+                        ? overdue
+                        : overdue with
+                        {
+                            Evidence = [.. overdue.Evidence, new("could not be checked", string.Join(", ", unread))],
+                        }
+                );
             }
 
             if (BackupConditions.CheckVerification(guest, backups) is { } damaged)

@@ -105,7 +105,10 @@ internal sealed class BackupCoverageTools(
         // A mount point is excluded by default, and a VM disk is included by default.
         var isIncluded = drive["backup"] is { } flag ? flag is "1" or "yes" or "on" or "true" : !isMountPoint;
         return isIncluded
-            ? throw new WrongStateException($"{disk} of {handle.Guest.DisplayName} is already included in backups.", "disk")
+            ? throw new WrongStateException(
+                $"{disk} of {handle.Guest.DisplayName} is already included in backups.",
+                "disk"
+            )
             : config;
     }
 

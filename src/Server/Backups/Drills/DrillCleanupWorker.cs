@@ -17,7 +17,9 @@ internal sealed partial class DrillCleanupWorker(
     DrillCleaner cleaner,
     DrillRecorder recorder,
     TimeProvider time,
-    ILogger<DrillCleanupWorker> log, WorkerSupervisor supervisor) : Worker(supervisor, "restore drill cleanup"), IHostedLifecycleService
+    ILogger<DrillCleanupWorker> log,
+    WorkerSupervisor supervisor
+) : Worker(supervisor, "restore drill cleanup"), IHostedLifecycleService
 {
     private static readonly TimeSpan MinRetryDelay = TimeSpan.FromSeconds(5);
     private static readonly TimeSpan MaxRetryDelay = TimeSpan.FromMinutes(2);
@@ -64,7 +66,7 @@ internal sealed partial class DrillCleanupWorker(
         var delay = MinRetryDelay;
         while (true)
         {
-            if (_isLoaded && _pending.IsEmpty )
+            if (_isLoaded && _pending.IsEmpty)
             {
                 await _wakeUps.Reader.ReadAsync(stoppingToken);
                 delay = MinRetryDelay;
@@ -127,7 +129,6 @@ internal sealed partial class DrillCleanupWorker(
         }
     }
 
-
     private void OnClustersChanged(IReadOnlyList<LiveCluster> current)
     {
         foreach (var added in current.Except(_knownClusters))
@@ -137,7 +138,6 @@ internal sealed partial class DrillCleanupWorker(
                 added.TemporaryGuests.Hide(drill.TemporaryVmid);
             }
         }
-
 
         _knownClusters = current;
     }

@@ -8,5 +8,5 @@ namespace Jarvis.Server.Backups.Drills;
 internal sealed class DrillNotifier() : EventNotifier("drill")
 {
     public override Notification? Create(EventRow row) =>
-CreateIfProblem(row, DashboardLinks.RestoreDrills(row.Event.Cluster));
+        CreateIfProblem(row, DashboardLinks.RestoreDrills(row.Event.Cluster));
 }

@@ -44,7 +44,12 @@ internal sealed partial class DrillRecorder(
             RestoreDrillResult.Interrupted => ("drill.interrupted", Severity.Info, "was interrupted"),
             _ => ("drill.inconclusive", Severity.Warning, "was inconclusive"),
         };
-        Post(drill, type, severity, $"The restore drill of {ResourceRef.FormatGuest(drill.Name, drill.Vmid)} {outcome}. {drill.Message}");
+        Post(
+            drill,
+            type,
+            severity,
+            $"The restore drill of {ResourceRef.FormatGuest(drill.Name, drill.Vmid)} {outcome}. {drill.Message}"
+        );
         return SaveAsync(drill);
     }
 

@@ -98,5 +98,8 @@ internal sealed class RestoreDrillStore(AppDb db) : IRestoreTestHistory, ICluste
 
     /// <summary>Keeps a drill whose guest still exists, so that the guest is removed if the cluster is added again.</summary>
     public void DeleteRows(AppDbContext context, string key) =>
-        context.Set<RestoreDrillEntity>().Where(e => e.Cluster == key && e.Cleanup != RestoreDrillCleanup.Pending).ExecuteDelete();
+        context
+            .Set<RestoreDrillEntity>()
+            .Where(e => e.Cluster == key && e.Cleanup != RestoreDrillCleanup.Pending)
+            .ExecuteDelete();
 }

@@ -26,7 +26,8 @@ internal sealed class RestoreDrillTools(
 
     [Tool(
         Tier.Red,
-        Outside = true, Scope = ScopeAccess.WholeClusters,
+        Outside = true,
+        Scope = ScopeAccess.WholeClusters,
         TimeoutSeconds = TwelveHours,
         Plan = nameof(PlanTestRestoreAsync),
         Raise = nameof(RaiseTestRestore)

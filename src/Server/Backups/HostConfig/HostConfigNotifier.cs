@@ -9,5 +9,7 @@ namespace Jarvis.Server.Backups.HostConfig;
 internal sealed class HostConfigNotifier() : EventNotifier("host-config")
 {
     public override Notification? Create(EventRow row) =>
-row.Event is { Type: "host-config.failed", Actor: null } ? CreateSingle(row, NotificationKind.Problem, DashboardLinks.HostBackups(row.Event.Cluster)) : null;
+        row.Event is { Type: "host-config.failed", Actor: null }
+            ? CreateSingle(row, NotificationKind.Problem, DashboardLinks.HostBackups(row.Event.Cluster))
+            : null;
 }

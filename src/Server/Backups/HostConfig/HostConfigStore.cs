@@ -109,7 +109,10 @@ internal sealed class HostConfigStore(AppDb db, SecretProtector protector, TimeP
 
     /// <summary>Deletes the versions of a node, or of a whole cluster if <paramref name="node"/> is null.</summary>
     public static void Delete(AppDbContext context, string cluster, string? node) =>
-        context.Set<HostConfigEntity>().Where(e => e.Cluster == cluster && (node == null || e.Node == node)).ExecuteDelete();
+        context
+            .Set<HostConfigEntity>()
+            .Where(e => e.Cluster == cluster && (node == null || e.Node == node))
+            .ExecuteDelete();
 
     private static IQueryable<HostConfigEntity> NewestFirst(AppDbContext context, string cluster, string node) =>
         context.Set<HostConfigEntity>().Where(e => e.Cluster == cluster && e.Node == node).OrderByDescending(e => e.Id);

@@ -7,8 +7,11 @@ namespace Jarvis.Server.Backups.HostConfig;
 /// <summary>Runs the daily configuration backups.</summary>
 internal sealed class HostConfigWorker(
     HostConfigService backups,
-    LiveClusters clusters, SshHostResolver hosts, SshAccessStore accessStore,
-     WorkerSupervisor supervisor) : PeriodicWorker(supervisor, "host configuration backups")
+    LiveClusters clusters,
+    SshHostResolver hosts,
+    SshAccessStore accessStore,
+    WorkerSupervisor supervisor
+) : PeriodicWorker(supervisor, "host configuration backups")
 {
     internal static readonly TimeSpan CheckInterval = TimeSpan.FromHours(1);
 
@@ -23,7 +26,6 @@ internal sealed class HostConfigWorker(
         await base.WorkAsync(stoppingToken);
     }
 
-    protected override Task TickAsync(CancellationToken cancellationToken) => backups.BackUpDueNodesAsync(cancellationToken);
-
-
+    protected override Task TickAsync(CancellationToken cancellationToken) =>
+        backups.BackUpDueNodesAsync(cancellationToken);
 }

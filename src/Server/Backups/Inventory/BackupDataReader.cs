@@ -1,7 +1,6 @@
 using System.Globalization;
 using System.Text.RegularExpressions;
 using Jarvis.Proxmox;
-using Jarvis.Proxmox.Wire;
 using Jarvis.Server.Clusters.Queries;
 using Jarvis.Server.Clusters.Queries.Checks;
 using Jarvis.Server.Clusters.State;
@@ -22,7 +21,12 @@ internal sealed record BackupLog(
 );
 
 /// <summary>Reads backups, jobs and task logs within the polling budget. Null means that they could not be read.</summary>
-internal sealed partial class BackupDataReader(LookupService lookupService, BackgroundReader reader, BackupLister backupLister, UncheckedItems uncheckedItems)
+internal sealed partial class BackupDataReader(
+    LookupService lookupService,
+    BackgroundReader reader,
+    BackupLister backupLister,
+    UncheckedItems uncheckedItems
+)
 {
     private const int LogPageLines = 5_000;
     private const int MaxLogPages = 40;

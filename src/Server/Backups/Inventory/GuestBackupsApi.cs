@@ -1,5 +1,4 @@
 using System.Security.Claims;
-using Jarvis.Proxmox;
 using Jarvis.Proxmox.Wire;
 using Jarvis.Server.Clusters.Queries;
 using Jarvis.Server.Clusters.State;
@@ -11,7 +10,8 @@ namespace Jarvis.Server.Backups.Inventory;
 internal static class GuestBackupsApi
 {
     public static void MapGuestBackupsApi(this IEndpointRouteBuilder app) =>
-        app.MapGet("/api/clusters/{key}/guests/{vmid:int}/backups", GetBackupsAsync).AllowScoped()
+        app.MapGet("/api/clusters/{key}/guests/{vmid:int}/backups", GetBackupsAsync)
+            .AllowScoped()
             .WithTags("Cluster")
             .RequireAuthorization("viewer")
             .WithSummary("A guest's backups on all readable storages, newest first.");
@@ -44,5 +44,12 @@ internal static class GuestBackupsApi
     }
 
     private static BackupView ToBackupView(string storage, StorageVolume volume) =>
-        new(volume.VolId, storage, LookupApi.FromUnixTime(volume.CTime), volume.Size, volume.Notes, volume.Protected is true);
+        new(
+            volume.VolId,
+            storage,
+            LookupApi.FromUnixTime(volume.CTime),
+            volume.Size,
+            volume.Notes,
+            volume.Protected is true
+        );
 }

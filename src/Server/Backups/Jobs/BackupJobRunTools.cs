@@ -16,7 +16,16 @@ internal sealed class BackupJobRunTools(TargetResolver resolver, ProxmoxTaskRunn
 {
     private const int TwelveHours = 43_200;
 
-    [Tool(Tier.Red, Outside = true, Scope = ScopeAccess.WholeClusters, TimeoutSeconds = TwelveHours, Plan = nameof(PlanRunBackupJobAsync)), ClusterWide]
+    [
+        Tool(
+            Tier.Red,
+            Outside = true,
+            Scope = ScopeAccess.WholeClusters,
+            TimeoutSeconds = TwelveHours,
+            Plan = nameof(PlanRunBackupJobAsync)
+        ),
+        ClusterWide
+    ]
     [Description("Runs a backup job now, one node at a time, and prunes old backups by the job's retention.")]
     public async Task<BackupJobRunReport> RunBackupJobAsync(
         [Description("ID from get_backup_jobs"), MaxLength(BackupJobTools.MaxIdLength)] string job,

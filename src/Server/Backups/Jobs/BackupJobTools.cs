@@ -33,7 +33,10 @@ internal sealed class BackupJobTools(TargetResolver resolver, BackupJobService j
             : list;
     }
 
-    [Tool(Tier.Red, Outside = false, Scope = ScopeAccess.WholeClusters, Plan = nameof(PlanCreateBackupJob)), ClusterWide]
+    [
+        Tool(Tier.Red, Outside = false, Scope = ScopeAccess.WholeClusters, Plan = nameof(PlanCreateBackupJob)),
+        ClusterWide
+    ]
     [Description("Creates a scheduled backup job. Specify exactly one of guests, pool and all_except.")]
     public async Task<BackupJobChangeReport> CreateBackupJobAsync(
         StorageId storage,
@@ -77,7 +80,10 @@ internal sealed class BackupJobTools(TargetResolver resolver, BackupJobService j
         return new(liveCluster.Key, id);
     }
 
-    [Tool(Tier.Red, Outside = false, Scope = ScopeAccess.WholeClusters, Plan = nameof(PlanUpdateBackupJobAsync)), ClusterWide]
+    [
+        Tool(Tier.Red, Outside = false, Scope = ScopeAccess.WholeClusters, Plan = nameof(PlanUpdateBackupJobAsync)),
+        ClusterWide
+    ]
     [Description(
         "Edits, enables or disables a backup job. Omitted settings stay. guests, pool or all_except replaces the "
             + "job's selection. An empty node, retention or comment removes that setting."
@@ -228,7 +234,9 @@ internal sealed class BackupJobTools(TargetResolver resolver, BackupJobService j
     {
         var (liveCluster, client) = resolver.GetCluster(cluster);
         var before = await ReadJobAsync(client, job, cancellationToken);
-        var subject = guests is [var only] ? resolver.GetGuest(only, cluster).Guest.DisplayName : $"{guests.Count} guests";
+        var subject = guests is [var only]
+            ? resolver.GetGuest(only, cluster).Guest.DisplayName
+            : $"{guests.Count} guests";
         return BackupJobPlans.ForChange(
             $"Add {subject} to backup job {job}.",
             before,

@@ -1,4 +1,3 @@
-using System.Collections.Frozen;
 using System.Globalization;
 using Jarvis.Server.Monitoring.Alerts;
 using Jarvis.Server.Monitoring.Detection;
@@ -60,22 +59,10 @@ internal sealed class PbsAlertConditions(
         $"{ServerTarget}/{type.ToString().ToLowerInvariant()}/{id}";
 
     private List<AlertCondition> KeepAlerts(Func<string, bool> isTarget) =>
-        [
-            .. active
-                .Where(a => isTarget(a.Target))
-                .Select(AlertCondition.From),
-        ];
+        [.. active.Where(a => isTarget(a.Target)).Select(AlertCondition.From)];
 
     private AlertCondition CreateUnavailable(string target, string summary, string error) =>
-        new(
-            UnavailableKind,
-            target,
-            null,
-            server.Name,
-            AlertSeverity.Warning,
-            summary,
-            [new("error", error)]
-        );
+        new(UnavailableKind, target, null, server.Name, AlertSeverity.Warning, summary, [new("error", error)]);
 
     private List<AlertCondition> CheckDatastore(PbsDatastoreState store)
     {

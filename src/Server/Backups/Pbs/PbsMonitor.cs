@@ -1,4 +1,3 @@
-using System.Data.Common;
 using System.Threading.Channels;
 using Jarvis.Server.Monitoring.Alerts;
 using Jarvis.Server.Platform.Workers;
@@ -11,7 +10,8 @@ internal sealed class PbsMonitor(
     AlertStore alerts,
     AlertReconciler reconciler,
     MonitorSettingsStore settingsStore,
-     WorkerSupervisor supervisor) : PeriodicWorker(supervisor, "backup server refresh")
+    WorkerSupervisor supervisor
+) : PeriodicWorker(supervisor, "backup server refresh")
 {
     private readonly Channel<bool> _changes = Channel.CreateBounded<bool>(1);
 
@@ -32,7 +32,6 @@ internal sealed class PbsMonitor(
 
     protected override Task WorkAsync(CancellationToken stoppingToken) =>
         Task.WhenAll(base.WorkAsync(stoppingToken), RunAlertLoopAsync(stoppingToken));
-
 
     private async Task RunAlertLoopAsync(CancellationToken stoppingToken)
     {
@@ -77,6 +76,4 @@ internal sealed class PbsMonitor(
             cancellationToken
         );
     }
-
-
 }

@@ -1,5 +1,4 @@
 using System.Collections.Immutable;
-using System.Data.Common;
 using Jarvis.Server.Demo;
 using Jarvis.Server.Events;
 using Jarvis.Server.Monitoring.Alerts;
@@ -12,7 +11,8 @@ namespace Jarvis.Server.Backups.Pbs;
 /// unavailable.
 /// </summary>
 internal sealed class PbsRegistry(PbsServerStore store, DemoSimulator demo, TimeProvider time)
-    : IPbsStateSource, ISimulatedSource,
+    : IPbsStateSource,
+        ISimulatedSource,
         IDisposable
 {
     public const string DemoKey = "demo";
@@ -26,7 +26,8 @@ internal sealed class PbsRegistry(PbsServerStore store, DemoSimulator demo, Time
     /// <summary>Whether the connections are loaded and there are none.</summary>
     public bool IsEmpty => Volatile.Read(ref _connections) is { Count: 0 };
 
-    public bool IsSimulated(NewEvent source) => source.Cluster is Alert.BackupServerCluster && source.Target?.Split('/') is [_, DemoKey, ..];
+    public bool IsSimulated(NewEvent source) =>
+        source.Cluster is Alert.BackupServerCluster && source.Target?.Split('/') is [_, DemoKey, ..];
 
     public async Task<IReadOnlyList<PbsServerState>> GetAllAsync(CancellationToken cancellationToken)
     {

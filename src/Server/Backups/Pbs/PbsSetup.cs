@@ -11,7 +11,8 @@ internal static class PbsSetup
             .Services.AddSingleton<PbsServerStore>()
             .AddSingleton<PbsRegistry>()
             .AddSingleton<IPbsStateSource>(services => services.GetRequiredService<PbsRegistry>())
-            .AddSingleton<ISimulatedSource>(services => services.GetRequiredService<PbsRegistry>()).AddSingleton<PbsConnectionTester>()
+            .AddSingleton<ISimulatedSource>(services => services.GetRequiredService<PbsRegistry>())
+            .AddSingleton<PbsConnectionTester>()
             .AddSingleton<PbsConnectionService>()
             .AddWorker<PbsMonitor>();
         builder.Services.ConfigureHttpJsonOptions(o =>

@@ -162,7 +162,10 @@ internal sealed class FanOutQuery(TargetResolver resolver)
             throw new ReadFailedException(
                 targets.Count == 0
                     ? "Nothing could be read: no nodes are known yet."
-                    : string.Join(' ', unread.Select(u => targets.Count == 1 ? u.Reason : $"{u.Source}: {u.Reason}").Distinct())
+                    : string.Join(
+                        ' ',
+                        unread.Select(u => targets.Count == 1 ? u.Reason : $"{u.Source}: {u.Reason}").Distinct()
+                    )
             );
         }
 

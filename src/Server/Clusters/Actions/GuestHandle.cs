@@ -17,5 +17,4 @@ internal sealed record GuestHandle(LiveCluster Cluster, GuestView Guest, Proxmox
 
     /// <summary>The name used in messages, such as <c>web (101) on pve1</c>.</summary>
     public string DisplayName => $"{Guest.DisplayName} on {Guest.Node}";
-
 }

@@ -32,10 +32,7 @@ internal sealed class TargetResolver(LiveClusters clusters, LiveStateReader fact
     public static UnreadSource? GetReadProblem(LiveCluster cluster) =>
         cluster.Current.View.Header switch
         {
-            { ObservedAt: null, Error: var error } => new(
-                cluster.Key,
-                error ?? "The cluster has not been polled yet."
-            ),
+            { ObservedAt: null, Error: var error } => new(cluster.Key, error ?? "The cluster has not been polled yet."),
             { UnreachableSince: { } since, ObservedAt: { } observedAt } => new(
                 cluster.Key,
                 $"The cluster has been unreachable since {since:u}. The data shown is from {observedAt:u}."

@@ -4,7 +4,7 @@ namespace Jarvis.Server.Clusters.History;
 
 /// <summary>
 /// The state of a cluster at a past time. <c>ObservedFrom</c> is the time of the baseline that it was reconstructed
-/// from, <c>UnreachableSince</c> is set if the cluster was unreachable, and <c>Gaps</c> describes missing data.
+/// from, <c>blindSince</c> is set if the cluster was unreachable, and <c>Gaps</c> describes missing data.
 /// </summary>
 public sealed record HistoricalClusterState(
     string Cluster,

@@ -81,5 +81,10 @@ public sealed record HistorySeries(
     }
 }
 
-/// <summary>The status of the metric history store. <c>Error</c> is the current error, or null.</summary>
-public sealed record HistoryHealth(bool Available, [property: JsonPropertyName("trouble")] string? Error, long LostBlocks, int Targets);
+/// <summary>The status of the metric history store. <c>trouble</c> is the current error, or null.</summary>
+public sealed record HistoryHealth(
+    bool Available,
+    [property: JsonPropertyName("trouble")] string? Error,
+    long LostBlocks,
+    int Targets
+);

@@ -59,5 +59,4 @@ internal sealed class HistorySampleBuilder
         _points.AddRange(fileSystems);
         return new(view.Key, view.Header.ObservedAt ?? default, _points);
     }
-
 }

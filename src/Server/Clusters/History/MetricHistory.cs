@@ -12,8 +12,10 @@ namespace Jarvis.Server.Clusters.History;
 internal sealed partial class MetricHistory(
     DataFolder folder,
     TimeProvider time,
-    ILogger<MetricHistory> log, WorkerSupervisor supervisor,
-    StorageGuard? guard = null) : Worker(supervisor, "metric history")
+    ILogger<MetricHistory> log,
+    WorkerSupervisor supervisor,
+    StorageGuard? guard = null
+) : Worker(supervisor, "metric history")
 {
     private const int MaxPendingMinutes = 4;
     private static readonly TimeSpan MaxClockSkew = TimeSpan.FromDays(1);

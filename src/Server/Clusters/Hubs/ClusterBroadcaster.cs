@@ -19,9 +19,10 @@ internal sealed partial class ClusterBroadcaster(
     IOptions<HubsOptions> options,
     HubMetrics meters,
     TimeProvider clock,
-    ILogger<ClusterBroadcaster> logger, WorkerSupervisor supervisor) : PeriodicWorker(supervisor, "dashboard updates")
+    ILogger<ClusterBroadcaster> logger,
+    WorkerSupervisor supervisor
+) : PeriodicWorker(supervisor, "dashboard updates")
 {
-
     private readonly ConnectionLimiter _limiter = new(options.Value);
     private readonly ConcurrentDictionary<string, ClusterHubConnection> _connections = new(StringComparer.Ordinal);
 

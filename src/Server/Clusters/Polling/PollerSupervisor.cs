@@ -29,14 +29,7 @@ internal sealed partial class PollerSupervisor(
         var cancellation = new CancellationTokenSource();
         // The poller is reused after a crash. It must keep the time of the last successful poll, or an unreachable
         // cluster would go unnoticed.
-        var poller = new ClusterPoller(
-            cluster,
-            connection,
-            onEndpointsLearned,
-            recorder,
-            clock,
-            logger
-        );
+        var poller = new ClusterPoller(cluster, connection, onEndpointsLearned, recorder, clock, logger);
         _running[cluster] = (cancellation, Task.Run(() => SuperviseAsync(poller, cluster.Key, cancellation.Token)));
     }
 

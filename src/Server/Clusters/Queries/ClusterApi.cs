@@ -22,19 +22,26 @@ internal static class ClusterApi
     public static RouteGroupBuilder MapClusterApi(this IEndpointRouteBuilder app)
     {
         var api = app.MapGroup("/api").WithTags("Cluster").RequireAuthorization("viewer");
-        api.MapGet("/clusters", ListClusters).AllowScoped().WithSummary("Lists the clusters that this server monitors.");
+        api.MapGet("/clusters", ListClusters)
+            .AllowScoped()
+            .WithSummary("Lists the clusters that this server monitors.");
         foreach (var prefix in (string[])["", "/clusters/{key}"])
         {
             var summarySuffix = prefix.Length > 0 ? " of the cluster with this key" : "";
-            api.MapGet(prefix + (summarySuffix.Length > 0 ? "" : "/cluster"), GetCluster).AllowScoped()
+            api.MapGet(prefix + (summarySuffix.Length > 0 ? "" : "/cluster"), GetCluster)
+                .AllowScoped()
                 .Produces<ClusterResponse>()
                 .WithSummary($"The full state{summarySuffix}.");
-            api.MapGet(prefix + (summarySuffix.Length > 0 ? "/at" : "/cluster/at"), GetClusterAt).AllowScoped(ScopeAccess.WholeClusters)
+            api.MapGet(prefix + (summarySuffix.Length > 0 ? "/at" : "/cluster/at"), GetClusterAt)
+                .AllowScoped(ScopeAccess.WholeClusters)
                 .WithSummary($"The state{summarySuffix} at a past time, as far as it was recorded.");
             api.MapGet(prefix + "/nodes/{node}", GetNode).AllowScoped().WithSummary($"One node{summarySuffix}.");
             api.MapGet(prefix + "/guests/{vmid:int}", GetGuest).AllowScoped().WithSummary($"One guest{summarySuffix}.");
-            api.MapGet(prefix + "/observer", GetApiUsage).AllowScoped(ScopeAccess.WholeClusters).WithSummary($"Proxmox API usage{summarySuffix}.");
-            api.MapGet(prefix + "/metrics/{**target}", GetMetrics).AllowScoped()
+            api.MapGet(prefix + "/observer", GetApiUsage)
+                .AllowScoped(ScopeAccess.WholeClusters)
+                .WithSummary($"Proxmox API usage{summarySuffix}.");
+            api.MapGet(prefix + "/metrics/{**target}", GetMetrics)
+                .AllowScoped()
                 .WithSummary($"History of node/NAME, guest/VMID or storage/ID{summarySuffix}.");
         }
 

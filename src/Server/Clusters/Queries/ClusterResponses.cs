@@ -6,7 +6,7 @@ namespace Jarvis.Server.Clusters.Queries;
 
 /// <summary>
 /// A cluster in the REST API. CPU is a fraction, sizes are in bytes and uptime is in seconds. Null means unknown.
-/// <c>UnreachableSince</c> is the time since which the cluster has been unreachable. <c>Error</c> is the current error, or
+/// <c>blindSince</c> is the time since which the cluster has been unreachable. <c>trouble</c> is the current error, or
 /// null.
 /// </summary>
 public sealed record ClusterResponse(

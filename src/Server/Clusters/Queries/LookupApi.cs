@@ -22,7 +22,8 @@ internal static class LookupApi
         var api = app.MapGroup("/api/clusters/{key}").WithTags("Cluster").RequireAuthorization("viewer");
         api.MapGet("/guests/{vmid:int}/config", GetConfigAsync).AllowScoped().WithSummary("A guest's settings.");
         api.MapGet("/guests/{vmid:int}/snapshots", GetSnapshotsAsync).AllowScoped().WithSummary("A guest's snapshots.");
-        api.MapGet("/storages/{storage}/content", GetStorageContentAsync).AllowScoped()
+        api.MapGet("/storages/{storage}/content", GetStorageContentAsync)
+            .AllowScoped()
             .WithSummary("The volumes on a storage, newest first.");
         api.MapGet("/tasks/{upid}/log", GetTaskLogAsync).AllowScoped().WithSummary("The log of a task.");
     }
@@ -92,7 +93,6 @@ internal static class LookupApi
         );
         return ToHttpResult(LookupRedaction.Apply(result, user));
     }
-
 
     private static async Task<Results<Ok<VolumePage>, ProblemHttpResult>> GetStorageContentAsync(
         string key,
@@ -268,7 +268,6 @@ internal static class LookupApi
                     r.Name == "current"
                 )),
         ];
-
 
     private static VolumePage ToVolumePage(IReadOnlyList<StorageVolume> rows) =>
         new(

@@ -34,7 +34,7 @@ public sealed record BackupView(
 public sealed record BackupList(IReadOnlyList<BackupView> Items, IReadOnlyList<UnreadableStorage> Unread);
 
 /// <summary>
-/// A storage (<c>NAME</c> when shared, else <c>NODE/NAME</c>) that could not be read. <c>Reason</c> is the error.
+/// A storage (<c>NAME</c> when shared, else <c>NODE/NAME</c>) that could not be read. <c>why</c> is the error.
 /// </summary>
 public sealed record UnreadableStorage(string Storage, [property: JsonPropertyName("why")] string Reason);
 

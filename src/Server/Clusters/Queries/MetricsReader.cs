@@ -1,4 +1,3 @@
-using System.Globalization;
 using Jarvis.Proxmox;
 using Jarvis.Proxmox.Wire;
 using Jarvis.Server.Clusters.History;
@@ -31,10 +30,11 @@ internal sealed class MetricsReader(MetricHistory history, LookupService lookupS
 
     /// <summary>Returns null if the cluster has the target, otherwise an error message.</summary>
     public static string? ValidateTarget(ClusterSnapshot snapshot, string target) =>
-        ResourceRef.Parse(target) switch {
-{ NodeName: { } name } => snapshot.Node(name) is null ? $"There is no node '{name}'." : null,
+        ResourceRef.Parse(target) switch
+        {
+            { NodeName: { } name } => snapshot.Node(name) is null ? $"There is no node '{name}'." : null,
             { Vmid: { } vmid } when snapshot.Guest(vmid) is not null => null,
-{ Kind: ResourceKind.Guest, Id: var id } => $"There is no guest '{id}'.",
+            { Kind: ResourceKind.Guest, Id: var id } => $"There is no guest '{id}'.",
             { StorageId: { } id } => snapshot.Storage(id) is null ? $"There is no storage '{id}'." : null,
             _ => "The target must be node/NAME, guest/VMID or storage/ID.",
         };
@@ -123,12 +123,13 @@ internal sealed class MetricsReader(MetricHistory history, LookupService lookupS
         var timeframe = Enum.Parse<RrdSpan>(range, ignoreCase: true);
         var snapshot = cluster.Current;
         var resource = ResourceRef.Parse(target);
-switch (resource.Kind)
-{
-case ResourceKind.Node:
-                return client => client.GetNodeRrdAsync(resource.Id!, timeframe, RrdFold.Average, CancellationToken.None);
+        switch (resource.Kind)
+        {
+            case ResourceKind.Node:
+                return client =>
+                    client.GetNodeRrdAsync(resource.Id!, timeframe, RrdFold.Average, CancellationToken.None);
             case ResourceKind.Guest:
-var guest = snapshot.Guest(resource.Vmid!.Value)!;
+                var guest = snapshot.Guest(resource.Vmid!.Value)!;
                 return client =>
                     client.GetGuestRrdAsync(
                         guest.Node,

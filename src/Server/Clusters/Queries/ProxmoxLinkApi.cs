@@ -1,4 +1,3 @@
-using System.Globalization;
 using Jarvis.Server.Clusters.Registry;
 using Jarvis.Server.Clusters.State;
 using Jarvis.Server.Platform.Callers;
@@ -14,7 +13,8 @@ public sealed record ProxmoxLink(string? Url);
 internal static class ProxmoxLinkApi
 {
     public static void MapProxmoxLinkApi(this IEndpointRouteBuilder app) =>
-        app.MapGet("/api/clusters/{key}/proxmox-link", GetLink).AllowScoped()
+        app.MapGet("/api/clusters/{key}/proxmox-link", GetLink)
+            .AllowScoped()
             .WithTags("Cluster")
             .RequireAuthorization("viewer")
             .ProducesProblem(404)
@@ -55,8 +55,10 @@ internal static class ProxmoxLinkApi
 
     /// <summary>Returns the target's ID in Proxmox's resource tree.</summary>
     private static string? FindResourceId(ClusterSnapshot snapshot, string target) =>
-        ResourceRef.Parse(target) switch {
-{ Vmid: { } vmid } when snapshot.Guest(vmid) is { } guest => $"{(guest.Type is GuestType.Vm ? "qemu" : "lxc")}/{vmid}",
+        ResourceRef.Parse(target) switch
+        {
+            { Vmid: { } vmid } when snapshot.Guest(vmid) is { } guest =>
+                $"{(guest.Type is GuestType.Vm ? "qemu" : "lxc")}/{vmid}",
             { NodeName: { } name } when snapshot.Node(name) is not null => $"node/{name}",
             { StorageId: { } id } when snapshot.Storage(id) is { } storage =>
                 $"storage/{storage.Node ?? storage.QueryNode}/{storage.Name}",

@@ -61,7 +61,12 @@ internal sealed class ClusterActivator(
         }
 
         var view = cluster.Current.View;
-        cluster.Publish(view with { Header = view.Header with { UnreachableSince = clock.GetUtcNow(), Error = reason } });
+        cluster.Publish(
+            view with
+            {
+                Header = view.Header with { UnreachableSince = clock.GetUtcNow(), Error = reason },
+            }
+        );
     }
 
     /// <summary>

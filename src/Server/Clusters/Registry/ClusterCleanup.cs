@@ -7,7 +7,11 @@ namespace Jarvis.Server.Clusters.Registry;
 /// <param name="Deleted">What is always deleted.</param>
 /// <param name="Optional">What is kept unless the request for the removal has its option.</param>
 /// <param name="Kept">What is never deleted with a cluster.</param>
-public sealed record ClusterRemoval(IReadOnlyList<string> Deleted, IReadOnlyList<RemovalOption> Optional, IReadOnlyList<string> Kept);
+public sealed record ClusterRemoval(
+    IReadOnlyList<string> Deleted,
+    IReadOnlyList<RemovalOption> Optional,
+    IReadOnlyList<string> Kept
+);
 
 /// <summary><c>Id</c> is a value of the parameter <c>alsoDelete</c>.</summary>
 public sealed record RemovalOption(string Id, string Description);
@@ -24,7 +28,10 @@ internal sealed partial class ClusterCleanup(IEnumerable<IClusterData> data, App
     public ClusterRemoval Describe() =>
         new(
             ["Stored API token", .. Select([]).Select(item => item.Description).OfType<string>()],
-            [.. data.Where(item => item.Option is not null).Select(item => new RemovalOption(item.Option!, item.Description!))],
+            [
+                .. data.Where(item => item.Option is not null)
+                    .Select(item => new RemovalOption(item.Option!, item.Description!)),
+            ],
             Kept
         );
 
@@ -34,7 +41,10 @@ internal sealed partial class ClusterCleanup(IEnumerable<IClusterData> data, App
         var known = data.Select(item => item.Option).OfType<string>().ToList();
         return options.All(known.Contains)
             ? null
-            : ApiError.BadRequest("REMOVAL_OPTION_UNKNOWN", $"alsoDelete must be one of: {string.Join(", ", known)}. Nothing was removed.");
+            : ApiError.BadRequest(
+                "REMOVAL_OPTION_UNKNOWN",
+                $"alsoDelete must be one of: {string.Join(", ", known)}. Nothing was removed."
+            );
     }
 
     /// <summary>Returns the data that a removal with these options deletes.</summary>

@@ -18,9 +18,10 @@ internal sealed partial class ClusterLoader(
     ClusterStore store,
     TokenFiles tokens,
     IOptions<DemoOptions> demoOptions,
-    ILogger<ClusterLoader> log, WorkerSupervisor supervisor) : PeriodicWorker(supervisor, "loading of clusters")
+    ILogger<ClusterLoader> log,
+    WorkerSupervisor supervisor
+) : PeriodicWorker(supervisor, "loading of clusters")
 {
-
     private bool _loaded;
 
     public override async Task StartAsync(CancellationToken cancellationToken)
@@ -54,7 +55,9 @@ internal sealed partial class ClusterLoader(
 
     /// <summary>Retries loading the stored clusters until the database is readable.</summary>
     protected override Task TickAsync(CancellationToken cancellationToken) =>
-        _loaded ? Task.CompletedTask : repository.WithLockAsync(() => TryLoadAsync(cancellationToken), cancellationToken);
+        _loaded
+            ? Task.CompletedTask
+            : repository.WithLockAsync(() => TryLoadAsync(cancellationToken), cancellationToken);
 
     private async Task TryLoadAsync(CancellationToken cancellationToken)
     {

@@ -144,7 +144,12 @@ internal sealed class ClusterRegistry(
         );
 
     /// <summary>Returns null on success. <paramref name="options"/> selects optional data to delete.</summary>
-    public Task<ApiError?> RemoveAsync(string key, IReadOnlyList<string> options, string actor, CancellationToken cancellationToken) =>
+    public Task<ApiError?> RemoveAsync(
+        string key,
+        IReadOnlyList<string> options,
+        string actor,
+        CancellationToken cancellationToken
+    ) =>
         repository.WithLockAsync<ApiError?>(
             async () =>
             {
@@ -159,14 +164,14 @@ internal sealed class ClusterRegistry(
                 }
 
                 if (cleanup.Validate(options) is { } invalid)
-{
-return invalid;
-}
+                {
+                    return invalid;
+                }
 
-var data = cleanup.Select(options);
-try
-{
-await repository.RemoveAsync(stored, data, () => activator.StopPollingAsync(cluster));
+                var data = cleanup.Select(options);
+                try
+                {
+                    await repository.RemoveAsync(stored, data, () => activator.StopPollingAsync(cluster));
                 }
                 catch (Exception e) when (ClusterRepository.IsStorageException(e))
                 {
@@ -180,8 +185,14 @@ await repository.RemoveAsync(stored, data, () => activator.StopPollingAsync(clus
                     await activator.StopDemoAsync();
                 }
 
-                var optional = data.Where(item => item.Option is not null).Select(item => $" Also deleted: {item.Description}.");
-PostEvent("cluster.removed", cluster, actor, $"Removed cluster {cluster.Entry.Name}.{string.Concat(optional)}");
+                var optional = data.Where(item => item.Option is not null)
+                    .Select(item => $" Also deleted: {item.Description}.");
+                PostEvent(
+                    "cluster.removed",
+                    cluster,
+                    actor,
+                    $"Removed cluster {cluster.Entry.Name}.{string.Concat(optional)}"
+                );
                 return null;
             },
             cancellationToken
@@ -213,7 +224,11 @@ PostEvent("cluster.removed", cluster, actor, $"Removed cluster {cluster.Entry.Na
         return null;
     }
 
-    private async Task<ApiResult<LiveCluster>> CompleteAddAsync(StoredCluster stored, ClusterOptions options, string actor)
+    private async Task<ApiResult<LiveCluster>> CompleteAddAsync(
+        StoredCluster stored,
+        ClusterOptions options,
+        string actor
+    )
     {
         await cleanup.PrepareForAddAsync(stored.Key);
         var cluster = activator.Register(stored, options);

@@ -27,8 +27,10 @@ internal static class ClusterRegistryApi
         api.MapGet("/clusters/{key}/settings", GetSettings).WithSummary("A cluster's connection and polling settings.");
         api.MapPatch("/clusters/{key}", ChangeAsync)
             .WithSummary("Renames, pauses or resumes a cluster, or changes its address, certificate or token.");
-        api.MapGet("/clusters/{key}/removal", GetRemoval).WithSummary("Lists what the removal of a cluster deletes and keeps.");
-        api.MapDelete("/clusters/{key}", RemoveAsync).WithSummary("Removes a cluster and deletes its data. Each alsoDelete selects optional data to delete.");
+        api.MapGet("/clusters/{key}/removal", GetRemoval)
+            .WithSummary("Lists what the removal of a cluster deletes and keeps.");
+        api.MapDelete("/clusters/{key}", RemoveAsync)
+            .WithSummary("Removes a cluster and deletes its data. Each alsoDelete selects optional data to delete.");
     }
 
     private static async Task<Results<Ok<ProbeResponse>, ProblemHttpResult>> ProbeAsync(
@@ -91,10 +93,18 @@ internal static class ClusterRegistryApi
             : changed.Error!.ToProblem();
     }
 
-    private static Results<Ok<ClusterRemoval>, ProblemHttpResult> GetRemoval(string key, LiveClusters clusters, ClusterCleanup cleanup) =>
-        clusters.Find(key) is null ? UnknownCluster(key) : TypedResults.Ok(cleanup.Describe());
+    private static Results<Ok<ClusterRemoval>, ProblemHttpResult> GetRemoval(
+        string key,
+        LiveClusters clusters,
+        ClusterCleanup cleanup
+    ) => clusters.Find(key) is null ? UnknownCluster(key) : TypedResults.Ok(cleanup.Describe());
 
-    private static async Task<Results<NoContent, ProblemHttpResult>> RemoveAsync(string key, ClusterRegistry registry, ClaimsPrincipal user, [FromQuery] string[]? alsoDelete = null, CancellationToken cancellationToken = default
+    private static async Task<Results<NoContent, ProblemHttpResult>> RemoveAsync(
+        string key,
+        ClusterRegistry registry,
+        ClaimsPrincipal user,
+        [FromQuery] string[]? alsoDelete = null,
+        CancellationToken cancellationToken = default
     ) =>
         await registry.RemoveAsync(key, alsoDelete ?? [], GetUserName(user), cancellationToken) is { } error
             ? error.ToProblem()

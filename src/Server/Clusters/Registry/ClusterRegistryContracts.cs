@@ -58,7 +58,7 @@ public sealed record ConnectionTestRequest
 }
 
 /// <summary>
-/// What a token can see of a cluster; a value is null if the token cannot see it. <c>FixCommands</c> lists the commands that
+/// What a token can see of a cluster; a value is null if the token cannot see it. <c>cure</c> lists the commands that
 /// grant the missing privileges.
 /// </summary>
 public sealed record ConnectionTestResponse(

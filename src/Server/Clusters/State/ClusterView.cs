@@ -48,7 +48,7 @@ public sealed record ClusterHeader
 }
 
 /// <summary>
-/// The token's read access. <c>Missing</c> lists the missing privileges, and <c>FixCommands</c> the commands that grant them.
+/// The token's read access. <c>Missing</c> lists the missing privileges, and <c>cure</c> the commands that grant them.
 /// </summary>
 public sealed record AccessView(
     bool CanSeeNodes,

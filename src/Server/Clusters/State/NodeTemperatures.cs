@@ -18,7 +18,10 @@ internal sealed class NodeTemperatures
     {
         return view.Nodes.All(n => n.Temperature == GetTemperature(n))
             ? view
-            : view with { Nodes = [.. view.Nodes.Select(n => n with { Temperature = GetTemperature(n) })] };
+            : view with
+            {
+                Nodes = [.. view.Nodes.Select(n => n with { Temperature = GetTemperature(n) })],
+            };
 
         double? GetTemperature(NodeView node) =>
             node.Status is NodeStatus.Online && Find(node.Name) is { } reading && now - reading.At < MaxAge

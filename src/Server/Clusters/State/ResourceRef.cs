@@ -37,7 +37,7 @@ internal readonly record struct ResourceRef
             _ when _text.StartsWith("guest/", StringComparison.Ordinal) => ResourceKind.Guest,
             _ when _text.StartsWith("node/", StringComparison.Ordinal) => ResourceKind.Node,
             _ when _text.StartsWith("storage/", StringComparison.Ordinal) => ResourceKind.Storage,
-_ when _text.StartsWith("task/", StringComparison.Ordinal) => ResourceKind.Task,
+            _ when _text.StartsWith("task/", StringComparison.Ordinal) => ResourceKind.Task,
             _ => ResourceKind.Other,
         };
 
@@ -76,7 +76,8 @@ _ when _text.StartsWith("task/", StringComparison.Ordinal) => ResourceKind.Task,
     public static ResourceRef Parse(string? text) => new(text);
 
     /// <summary>The name of a guest in every text for users: "immich (111)".</summary>
-    public static string FormatGuest(string? name, int vmid) => FormatGuest(name, vmid.ToString(CultureInfo.InvariantCulture));
+    public static string FormatGuest(string? name, int vmid) =>
+        FormatGuest(name, vmid.ToString(CultureInfo.InvariantCulture));
 
     /// <summary>The same for the safety gate's targets, whose IDs are text.</summary>
     public static string FormatGuest(string? name, string vmid) => $"{name} ({vmid})";

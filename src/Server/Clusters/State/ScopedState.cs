@@ -55,9 +55,10 @@ internal static class ScopedState
     /// can name any guest.
     /// </summary>
     public static bool CanSeeRecordsOf(this LiveCluster cluster, string? target) =>
-        ResourceRef.Parse(target) switch {
-{ Kind: ResourceKind.Guest, Id: { } id } => cluster.CanSeeGuest(ParseVmid(id)),
-{ Kind: ResourceKind.Task, Id: { } upid } => cluster.CanSeeTask(upid),
+        ResourceRef.Parse(target) switch
+        {
+            { Kind: ResourceKind.Guest, Id: { } id } => cluster.CanSeeGuest(ParseVmid(id)),
+            { Kind: ResourceKind.Task, Id: { } upid } => cluster.CanSeeTask(upid),
             _ => cluster.CanSeeAll(),
         };
 

@@ -148,7 +148,7 @@ internal sealed class ClusterTools(TargetResolver resolver, IHealthSource health
     }
 }
 
-/// <summary>A cluster overview. Unknown values are null. <c>Error</c> is the current error, or null.</summary>
+/// <summary>A cluster overview. Unknown values are null. <c>trouble</c> is the current error, or null.</summary>
 public sealed record ClusterSummary(
     string Cluster,
     string Name,

@@ -180,7 +180,10 @@ internal sealed class GuestTools(TargetResolver resolver, TimeProvider time)
         bool HasGuestText = false
     );
 
-    [Tool(Tier.Green, Outside = true, Scope = ScopeAccess.AnyScope), Description("Lists a guest's snapshots, oldest first.")]
+    [
+        Tool(Tier.Green, Outside = true, Scope = ScopeAccess.AnyScope),
+        Description("Lists a guest's snapshots, oldest first.")
+    ]
     public async Task<IReadOnlyList<SnapshotRow>> GetSnapshotsAsync(
         [Target(Kind.Guest, Effect = Effect.Reads)] GuestRef guest,
         ClusterKey? cluster = null,

@@ -1,5 +1,4 @@
 using System.ComponentModel;
-using System.ComponentModel.DataAnnotations;
 using Jarvis.Safety;
 using Jarvis.Server.Clusters.Actions;
 using Jarvis.Server.Clusters.Privileges;
@@ -11,7 +10,6 @@ namespace Jarvis.Server.Clusters.Tools;
 /// <summary>The read-only tool for the content of storages.</summary>
 internal sealed class StorageTools(TargetResolver resolver)
 {
-
     [
         Tool(Tier.Green, Outside = false, Scope = ScopeAccess.AnyScope),
         Description("Lists a storage's content, newest first: disk images, ISO images, container templates, backups.")
@@ -135,8 +133,6 @@ internal sealed class StorageTools(TargetResolver resolver)
                 $"Cannot list storage {match.Storage.Id}: it is not available, or its state is unknown."
             );
     }
-
-
 }
 
 /// <summary>The content type of a volume.</summary>
@@ -150,9 +146,6 @@ public enum VolumeKind
     Snippets,
     Import,
 }
-
-
-
 
 /// <summary>
 /// The content of a storage (<c>NAME</c> if shared, otherwise <c>NODE/NAME</c>). <c>Partial</c> explains why the list

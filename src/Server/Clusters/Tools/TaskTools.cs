@@ -56,7 +56,10 @@ internal sealed class TaskTools(FanOutQuery fanOut, LiveClusters clusters)
         return new(newest, limitReached || visible.Count > newest.Count, rows.Unread);
     }
 
-    [Tool(Tier.Green, Outside = true, Scope = ScopeAccess.AnyScope), Description("The last lines of a task's log, and its exit status.")]
+    [
+        Tool(Tier.Green, Outside = true, Scope = ScopeAccess.AnyScope),
+        Description("The last lines of a task's log, and its exit status.")
+    ]
     public Task<TaskLogExcerpt> GetTaskLogAsync(
         TaskId upid,
         [Range(1, 500)] int limit = 100,

@@ -16,7 +16,9 @@ internal sealed partial class EventBroadcaster(
     IHubContext<EventsHub, IEventsClient> hub,
     IOptions<HubsOptions> options,
     HubMetrics meters,
-    ILogger<EventBroadcaster> logger, WorkerSupervisor supervisor) : EventConsumer(events, supervisor, "event broadcast")
+    ILogger<EventBroadcaster> logger,
+    WorkerSupervisor supervisor
+) : EventConsumer(events, supervisor, "event broadcast")
 {
     private const int QueueLength = 256;
 
@@ -72,7 +74,6 @@ internal sealed partial class EventBroadcaster(
         return Task.CompletedTask;
     }
 
-
     private async Task PumpAsync(Channel<EventRow> queue, HubCallerContext context)
     {
         var client = hub.Clients.Client(context.ConnectionId);
@@ -98,8 +99,6 @@ internal sealed partial class EventBroadcaster(
             context.Abort();
         }
     }
-
-
 
     [LoggerMessage(Level = LogLevel.Error, Message = "Cannot send events to connection {ConnectionId}. It was closed.")]
     private partial void LogConnectionFailed(Exception failure, string connectionId);

@@ -20,28 +20,37 @@ internal static class ApprovalsApi
             .RequireAuthorization("operator")
             .AddEndpointFilter(VerdictResults.HandleStoreUnavailableAsync);
         approvals
-            .MapGet("", List).AllowScoped()
+            .MapGet("", List)
+            .AllowScoped()
             .WithSummary("Calls and proposed fixes that await approval; with all=true, also past requests.");
-        approvals.MapGet("/{id}", Get).AllowScoped().ProducesProblem(404).WithSummary("Returns a pending or past approval request.");
         approvals
-            .MapPost("/{id:maxlength(128)}/passkey-challenge", CreatePasskeyChallengeAsync).AllowScoped()
+            .MapGet("/{id}", Get)
+            .AllowScoped()
+            .ProducesProblem(404)
+            .WithSummary("Returns a pending or past approval request.");
+        approvals
+            .MapPost("/{id:maxlength(128)}/passkey-challenge", CreatePasskeyChallengeAsync)
+            .AllowScoped()
             .AddEndpointFilter(DatabaseErrorFilter.InvokeAsync)
             .ProducesProblem(403)
             .ProducesProblem(409)
             .WithSummary("Creates a passkey challenge that can approve only this request, with this plan.");
         approvals
-            .MapPost("/{id}/decide", DecideAsync).AllowScoped()
+            .MapPost("/{id}/decide", DecideAsync)
+            .AllowScoped()
             .ProducesProblem(400)
             .ProducesProblem(403)
             .ProducesProblem(409)
             .WithSummary("Approves, denies or edits a pending request.");
         approvals
-            .MapPost("/{id}/extend", ExtendAsync).AllowScoped()
+            .MapPost("/{id}/extend", ExtendAsync)
+            .AllowScoped()
             .ProducesProblem(403)
             .ProducesProblem(409)
             .WithSummary("Restarts the expiry period of a pending request.");
         approvals
-            .MapPost("/{id}/undo-denial", UndoDenialAsync).AllowScoped()
+            .MapPost("/{id}/undo-denial", UndoDenialAsync)
+            .AllowScoped()
             .ProducesProblem(403)
             .ProducesProblem(409)
             .WithSummary("Lifts a denial, so that the same call can be requested again.");

@@ -88,8 +88,13 @@ internal static class BreakGlassApi
         new(breakGlass.User, breakGlass.Reason, breakGlass.Until, breakGlass.Session == user.Session.ToString("N"));
 }
 
-/// <summary>An active break-glass session. <c>IsOwnSession</c> is true if it is the current session.</summary>
-public sealed record BreakGlassView(string User, string Reason, DateTimeOffset Until, [property: JsonPropertyName("yours")] bool IsOwnSession);
+/// <summary>An active break-glass session. <c>yours</c> is true if it is the current session.</summary>
+public sealed record BreakGlassView(
+    string User,
+    string Reason,
+    DateTimeOffset Until,
+    [property: JsonPropertyName("yours")] bool IsOwnSession
+);
 
 [JsonUnmappedMemberHandling(JsonUnmappedMemberHandling.Disallow)]
 public sealed record BreakGlassRequest

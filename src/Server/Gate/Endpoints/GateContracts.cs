@@ -124,7 +124,7 @@ public sealed record ToolCallResponse
         };
 }
 
-/// <summary>A running call. <c>IsOwnRun</c> is true if the current caller started it.</summary>
+/// <summary>A running call. <c>mine</c> is true if the current caller started it.</summary>
 public sealed record RunView(
     string AuditId,
     string Tool,

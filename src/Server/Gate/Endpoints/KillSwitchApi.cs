@@ -13,7 +13,8 @@ internal static class KillSwitchApi
     {
         var monitor = app.MapGroup("/api/monitor").WithTags("Safety");
         monitor
-            .MapGet("/killswitch", Get).AllowScoped()
+            .MapGet("/killswitch", Get)
+            .AllowScoped()
             .RequireAuthorization("viewer")
             .WithSummary("Returns the state of the kill switch.");
         monitor

@@ -21,9 +21,14 @@ internal static class ToolsApi
     public static void MapToolsApi(this IEndpointRouteBuilder app)
     {
         var tools = app.MapGroup("/api/tools").WithTags("Tools").RequireAuthorization("viewer");
-        tools.MapGet("", List).AllowScoped().AllowApiKeys().WithSummary("Lists all tools with their parameters and risk tiers.");
         tools
-            .MapPost("/execute", ExecuteAsync).AllowScoped()
+            .MapGet("", List)
+            .AllowScoped()
+            .AllowApiKeys()
+            .WithSummary("Lists all tools with their parameters and risk tiers.");
+        tools
+            .MapPost("/execute", ExecuteAsync)
+            .AllowScoped()
             .AllowApiKeys()
             .WithMetadata(new RequestSizeLimitAttribute(MaxBodyBytes))
             .Accepts<ExecuteBody>("application/json")
@@ -33,24 +38,28 @@ internal static class ToolsApi
             .ProducesProblem(429)
             .WithSummary("Evaluates a tool call and runs it if it is allowed.");
         tools
-            .MapGet("/runs", ListRunsAsync).AllowScoped()
+            .MapGet("/runs", ListRunsAsync)
+            .AllowScoped()
             .AllowApiKeys()
             .AddEndpointFilter(VerdictResults.HandleStoreUnavailableAsync)
             .ProducesProblem(503)
             .WithSummary("Lists running calls. Operators see all calls; other callers see their own.");
         tools
-            .MapGet("/runs/{auditId}", GetRunAsync).AllowScoped()
+            .MapGet("/runs/{auditId}", GetRunAsync)
+            .AllowScoped()
             .AllowApiKeys()
             .ProducesProblem(404)
             .WithSummary("Returns the status or outcome of a run.");
         tools
-            .MapGet("/output/{handle}", GetOutputAsync).AllowScoped()
+            .MapGet("/output/{handle}", GetOutputAsync)
+            .AllowScoped()
             .AllowApiKeys()
             .Produces<string>(contentType: "text/plain")
             .ProducesProblem(404)
             .WithSummary("Returns another part of a truncated result. Results are kept for 15 minutes.");
         tools
-            .MapPost("/runs/{auditId}/cancel", CancelAsync).AllowScoped()
+            .MapPost("/runs/{auditId}/cancel", CancelAsync)
+            .AllowScoped()
             .AllowApiKeys()
             .ProducesProblem(404)
             .WithSummary("Requests cancellation of a run.");

@@ -16,7 +16,9 @@ internal sealed partial class SelfProtectionWorker(
     SafetyKernel kernel,
     EventLog events,
     TimeProvider time,
-    ILogger<SelfProtectionWorker> log, WorkerSupervisor supervisor) : PeriodicWorker(supervisor, "self-protection")
+    ILogger<SelfProtectionWorker> log,
+    WorkerSupervisor supervisor
+) : PeriodicWorker(supervisor, "self-protection")
 {
     private static readonly TimeSpan RetryInterval = TimeSpan.FromMinutes(10);
     private readonly Dictionary<LiveCluster, (DateTimeOffset NextLook, TargetRule? Own)> _results = [];
@@ -27,27 +29,27 @@ internal sealed partial class SelfProtectionWorker(
 
     protected override async Task TickAsync(CancellationToken cancellationToken)
     {
-            foreach (var removedCluster in _results.Keys.Except(clusters.All).ToList())
-            {
-                _results.Remove(removedCluster);
-            }
+        foreach (var removedCluster in _results.Keys.Except(clusters.All).ToList())
+        {
+            _results.Remove(removedCluster);
+        }
 
-            // Jarvis cannot be running on a simulated demo cluster.
-            foreach (
-                var cluster in clusters.All.Where(c =>
-                    c.Entry is { Paused: false, IsDemo: false } && c.Current.View.Header.ObservedAt is not null
-                )
+        // Jarvis cannot be running on a simulated demo cluster.
+        foreach (
+            var cluster in clusters.All.Where(c =>
+                c.Entry is { Paused: false, IsDemo: false } && c.Current.View.Header.ObservedAt is not null
             )
+        )
+        {
+            if (!_results.TryGetValue(cluster, out var last) || last.NextLook <= time.GetUtcNow())
             {
-                if (!_results.TryGetValue(cluster, out var last) || last.NextLook <= time.GetUtcNow())
-                {
-                    await LocateAsync(cluster, cancellationToken);
-                }
-
-                ApplyRules();
+                await LocateAsync(cluster, cancellationToken);
             }
 
             ApplyRules();
+        }
+
+        ApplyRules();
     }
 
     private void ApplyRules()

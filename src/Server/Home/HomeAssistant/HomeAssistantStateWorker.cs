@@ -41,7 +41,9 @@ internal sealed partial class HomeAssistantStateWorker(
     DemoSimulator demo,
     EventLog events,
     TimeProvider time,
-    ILogger<HomeAssistantStateWorker> log, WorkerSupervisor supervisor) : Worker(supervisor, "Home Assistant connection"), ISimulatedSource
+    ILogger<HomeAssistantStateWorker> log,
+    WorkerSupervisor supervisor
+) : Worker(supervisor, "Home Assistant connection"), ISimulatedSource
 {
     private static readonly TimeSpan ConnectTimeout = TimeSpan.FromSeconds(30);
     private static readonly TimeSpan MaxRetryDelay = TimeSpan.FromMinutes(1);

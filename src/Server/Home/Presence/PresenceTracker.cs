@@ -17,9 +17,11 @@ internal sealed class PresenceTracker(
     PresenceStore history,
     PhoneScanner phoneScanner,
     CameraSettingsStore cameraSettings,
-    EventLog events, DemoSimulator demo,
+    EventLog events,
+    DemoSimulator demo,
     TimeProvider time,
-     WorkerSupervisor supervisor) : PeriodicWorker(supervisor, "presence detection")
+    WorkerSupervisor supervisor
+) : PeriodicWorker(supervisor, "presence detection")
 {
     private const string FaceEventType = "camera.face";
     internal static readonly TimeSpan UpdateInterval = TimeSpan.FromSeconds(5);
@@ -241,5 +243,4 @@ internal sealed class PresenceTracker(
             }
         );
     }
-
 }

@@ -4,7 +4,8 @@ using Jarvis.Server.Platform.Workers;
 namespace Jarvis.Server.Hosts.Ssh;
 
 /// <summary>Holds the connections to all hosts. A failure of one does not affect the others.</summary>
-internal sealed class SshConnectionPool(SshClientFactory clients, TimeProvider time, WorkerSupervisor supervisor) : PeriodicWorker(supervisor, "SSH connection cleanup")
+internal sealed class SshConnectionPool(SshClientFactory clients, TimeProvider time, WorkerSupervisor supervisor)
+    : PeriodicWorker(supervisor, "SSH connection cleanup")
 {
     private readonly ConcurrentDictionary<(SshHost Host, SshPurpose Purpose), SshConnection> _connections = new();
 
@@ -19,10 +20,10 @@ internal sealed class SshConnectionPool(SshClientFactory clients, TimeProvider t
         }
 
         var connection = _connections.GetOrAdd(
-                (host, purpose),
-                static (key, state) => new(key.Host, key.Purpose, state.clients, state.time),
-                (clients, time)
-            );
+            (host, purpose),
+            static (key, state) => new(key.Host, key.Purpose, state.clients, state.time),
+            (clients, time)
+        );
         Wake();
         return connection.AcquireAsync(cancellationToken);
     }

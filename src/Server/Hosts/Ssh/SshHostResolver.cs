@@ -48,7 +48,9 @@ internal sealed class SshHostResolver(
     /// <summary>Whether SSH is set up for any node. A key that cannot be read now counts too.</summary>
     public bool IsSetUp =>
         configured.Count > 0
-        || nodes.GetClusters().Any(cluster => IsSimulated(cluster.Key) || accessStore.Load(cluster.Key) is not (null, null));
+        || nodes
+            .GetClusters()
+            .Any(cluster => IsSimulated(cluster.Key) || accessStore.Load(cluster.Key) is not (null, null));
 
     /// <summary>Says that SSH is not set up for a node, and what to do about it.</summary>
     public static string DescribeNotSetUp(string node) =>

@@ -8,5 +8,7 @@ namespace Jarvis.Server.Hosts.Ssh;
 internal sealed class SshNotifier() : EventNotifier("ssh")
 {
     public override Notification? Create(EventRow row) =>
-row.Event.Severity >= Severity.Critical ? CreateSingle(row, NotificationKind.Problem, DashboardLinks.SshSettings) : null;
+        row.Event.Severity >= Severity.Critical
+            ? CreateSingle(row, NotificationKind.Problem, DashboardLinks.SshSettings)
+            : null;
 }

@@ -1,4 +1,3 @@
-using System.Collections.Concurrent;
 using Jarvis.Server.Clusters.State;
 using Jarvis.Server.Hosts.Commands;
 using Jarvis.Server.Hosts.Ssh;
@@ -12,10 +11,13 @@ namespace Jarvis.Server.Hosts.Temperatures;
 /// </summary>
 internal sealed partial class TemperaturePoller(
     LiveClusters clusters,
-    SshHostResolver hosts, SshAccessStore accessStore,
+    SshHostResolver hosts,
+    SshAccessStore accessStore,
     SshCommandRunner commands,
     TimeProvider time,
-    ILogger<TemperaturePoller> log, WorkerSupervisor supervisor) : PeriodicWorker(supervisor, "CPU temperatures")
+    ILogger<TemperaturePoller> log,
+    WorkerSupervisor supervisor
+) : PeriodicWorker(supervisor, "CPU temperatures")
 {
     private const int MaxConcurrentReads = 4;
 
@@ -24,8 +26,6 @@ internal sealed partial class TemperaturePoller(
     /// stays open without a reading.
     /// </summary>
     private static readonly TimeSpan RetryInterval = TimeSpan.FromMinutes(7);
-
-
 
     protected override TimeSpan Period => TimeSpan.FromSeconds(30);
 
@@ -53,7 +53,8 @@ internal sealed partial class TemperaturePoller(
         await Parallel.ForEachAsync(
             due.ToList(),
             new ParallelOptions { MaxDegreeOfParallelism = MaxConcurrentReads, CancellationToken = cancellationToken },
-            (node, token) => ReadAsync(node.Host, node.Temperatures, token));
+            (node, token) => ReadAsync(node.Host, node.Temperatures, token)
+        );
     }
 
     private bool IsDue(NodeTemperatures.Reading? last) =>

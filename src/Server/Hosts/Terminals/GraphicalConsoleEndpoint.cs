@@ -22,7 +22,9 @@ internal static class GraphicalConsoleEndpoint
         pipeline.Run(ServeAsync);
 
         // A WebSocket starts with GET over HTTP/1.1 and with CONNECT over HTTP/2.
-        app.Map("/hubs/console/{cluster}/{vmid:int}", pipeline.Build()).AllowScoped().RequireAuthorization(Policies.Operator);
+        app.Map("/hubs/console/{cluster}/{vmid:int}", pipeline.Build())
+            .AllowScoped()
+            .RequireAuthorization(Policies.Operator);
     }
 
     private static async Task ServeAsync(HttpContext context)

@@ -133,13 +133,7 @@ internal sealed class TerminalConnector(
         isConsole |=
             guest.Type is GuestType.Vm || hosts.IsSimulated(clusterKey) || hosts.Find(clusterKey, guest.Node) is null;
         return (
-            new(
-                clusterKey,
-                guest.Node,
-                guest.Vmid,
-                $"{guest.DisplayName}{(isConsole ? " console" : "")}",
-                isConsole
-            ),
+            new(clusterKey, guest.Node, guest.Vmid, $"{guest.DisplayName}{(isConsole ? " console" : "")}", isConsole),
             null
         );
     }

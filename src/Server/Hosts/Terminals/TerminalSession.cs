@@ -11,10 +11,7 @@ namespace Jarvis.Server.Hosts.Terminals;
 public sealed record TerminalTarget(string Cluster, string Node, int? Vmid, string Title, bool IsConsole = false)
 {
     /// <summary>The target in the format that events use.</summary>
-    internal string Target =>
-        Vmid is { } vmid
-            ? ResourceRef.Guest(vmid)
-            : ResourceRef.Node(Node);
+    internal string Target => Vmid is { } vmid ? ResourceRef.Guest(vmid) : ResourceRef.Node(Node);
 }
 
 /// <summary>An event that a terminal sends to its client.</summary>

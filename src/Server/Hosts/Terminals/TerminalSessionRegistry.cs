@@ -21,7 +21,9 @@ internal sealed class TerminalSessionRegistry(
     EventLog events,
     DataFolder data,
     IOptions<TerminalOptions> options,
-    TimeProvider time, WorkerSupervisor supervisor) : PeriodicWorker(supervisor, "terminal timeouts")
+    TimeProvider time,
+    WorkerSupervisor supervisor
+) : PeriodicWorker(supervisor, "terminal timeouts")
 {
     public const int MaxColumns = 1_000;
 
@@ -133,25 +135,25 @@ internal sealed class TerminalSessionRegistry(
 
     protected override Task TickAsync(CancellationToken cancellationToken)
     {
-            foreach (var session in _terminals.Values)
+        foreach (var session in _terminals.Values)
+        {
+            session.CloseIfDisconnected();
+            if (session.DetachedTime >= ReattachTimeout)
             {
-                session.CloseIfDisconnected();
-                if (session.DetachedTime >= ReattachTimeout)
+                if (!TryRemove(session))
                 {
-                    if (!TryRemove(session))
-                    {
-                        session.Close("The client did not reconnect.");
-                    }
-                }
-                else if (connector.HasLostAccess(session.Target))
-                {
-                    session.Close("An administrator turned off SSH.");
-                }
-                else if (session.IdleTime >= TimeSpan.FromMinutes(options.Value.IdleMinutes))
-                {
-                    session.Close($"No input or output for {options.Value.IdleMinutes} minutes.");
+                    session.Close("The client did not reconnect.");
                 }
             }
+            else if (connector.HasLostAccess(session.Target))
+            {
+                session.Close("An administrator turned off SSH.");
+            }
+            else if (session.IdleTime >= TimeSpan.FromMinutes(options.Value.IdleMinutes))
+            {
+                session.Close($"No input or output for {options.Value.IdleMinutes} minutes.");
+            }
+        }
 
         return Task.CompletedTask;
     }
@@ -396,6 +398,7 @@ internal sealed record TerminalEventData
 
     public long? Seconds { get; init; }
     public long? BytesTyped { get; init; }
+
     [JsonPropertyName("bytesSaid")]
     public long? OutputBytes { get; init; }
     public int? ExitCode { get; init; }

@@ -20,7 +20,13 @@ internal sealed class GuestCommandTools(
     /// <summary>Binds an approval to the shell that its plan named.</summary>
     private const string PowerShellBinding = "shell: PowerShell";
 
-    [Tool(Tier.Yellow, Outside = true, Scope = ScopeAccess.AnyScope, TimeoutSeconds = 180, Plan = nameof(PlanInspectGuestAsync))]
+    [Tool(
+        Tier.Yellow,
+        Outside = true,
+        Scope = ScopeAccess.AnyScope,
+        TimeoutSeconds = 180,
+        Plan = nameof(PlanInspectGuestAsync)
+    )]
     [Description(
         "Runs one read-only command inside a guest and returns its output: "
             + "disk space, memory, processes, logs, services, network. A VM needs the guest agent; "
@@ -41,7 +47,8 @@ internal sealed class GuestCommandTools(
 
     [Tool(
         Tier.Orange,
-        Outside = true, Scope = ScopeAccess.AnyScope,
+        Outside = true,
+        Scope = ScopeAccess.AnyScope,
         TimeoutSeconds = 660,
         Plan = nameof(PlanExecuteInGuestAsync),
         Raise = nameof(RaiseExecuteInGuest)

@@ -15,14 +15,14 @@ internal static class InvestigationSetup
             .ValidateDataAnnotations()
             .ValidateOnStart();
         builder
-            .Services.AddSingleton<InvestigationStore>().AddClusterTable<InvestigationEntity>("Investigations")
+            .Services.AddSingleton<InvestigationStore>()
+            .AddClusterTable<InvestigationEntity>("Investigations")
             .AddSingleton<InvestigationToolbox>()
             .AddSingleton<InvestigationEvidenceReader>()
             .AddSingleton<ModelInvestigator>()
             .AddSingleton<IncidentCausePublisher>()
             .AddSingleton<IIncidentInvestigator>(s => s.GetRequiredService<InvestigationWorker>())
-            .AddWorker<InvestigationWorker>()
-            ;
+            .AddWorker<InvestigationWorker>();
         // These need the safety gate, which needs the tool that uses them.
         builder
             .Services.AddSingleton(s => new Lazy<InvestigationEvidenceReader>(

@@ -42,5 +42,4 @@ internal sealed class InvestigationStore(AppDb db)
             },
             cancellationToken
         );
-
 }

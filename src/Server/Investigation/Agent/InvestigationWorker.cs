@@ -20,7 +20,9 @@ internal sealed partial class InvestigationWorker(
     IOptions<InvestigationOptions> options,
     IOptions<MonitoringOptions> monitoringOptions,
     TimeProvider time,
-    ILogger<InvestigationWorker> log, WorkerSupervisor supervisor) : Worker(supervisor, "investigations"), IIncidentInvestigator
+    ILogger<InvestigationWorker> log,
+    WorkerSupervisor supervisor
+) : Worker(supervisor, "investigations"), IIncidentInvestigator
 {
     public const int MaxQueued = 16;
     private const int MaxConcurrent = 4;

@@ -7,7 +7,9 @@ internal static class ChangesSetup
 {
     public static IHostApplicationBuilder AddChanges(this IHostApplicationBuilder builder)
     {
-        builder.Services.AddSingleton<ConfigVersionStore>().AddClusterTable<ConfigVersionEntity>("Configuration history");
+        builder
+            .Services.AddSingleton<ConfigVersionStore>()
+            .AddClusterTable<ConfigVersionEntity>("Configuration history");
         builder.Services.AddSingleton<ChangeSourceReader>();
         builder.Services.AddSingleton<ConfigRecorder>();
         builder.Services.AddSingleton<IChangeTimeline, ChangeTimeline>();

@@ -1,5 +1,3 @@
-using System.Collections.Concurrent;
-using System.Data.Common;
 using System.Runtime.CompilerServices;
 using Jarvis.Server.Clusters.Registry;
 using Jarvis.Server.Clusters.State;
@@ -15,7 +13,8 @@ internal sealed class ConfigTrackingWorker(
     ConfigRecorder recorder,
     ConfigVersionStore store,
     TimeProvider clock,
-     WorkerSupervisor supervisor) : PeriodicWorker(supervisor, "configuration history")
+    WorkerSupervisor supervisor
+) : PeriodicWorker(supervisor, "configuration history")
 {
     /// <summary>Leaves the budget to the health checks after a start.</summary>
     public static readonly TimeSpan StartDelay = TimeSpan.FromMinutes(5);
@@ -49,7 +48,6 @@ internal sealed class ConfigTrackingWorker(
         }
     }
 
-
     private async Task TrackAsync(LiveCluster cluster, CancellationToken cancellationToken)
     {
         if (
@@ -80,6 +78,4 @@ internal sealed class ConfigTrackingWorker(
             budget.GetSpareBackgroundCalls(cluster.Unfiltered.View.Nodes.Count)
             >= ConfigRecorder.MaxCallsPerRecording + ReservedCalls;
     }
-
-
 }

@@ -103,7 +103,6 @@ internal sealed class ConfigVersionStore(AppDb db)
             cancellationToken
         );
 
-
     private static IQueryable<ConfigVersionEntity> GetVersions(
         AppDbContext context,
         string cluster,

@@ -43,7 +43,8 @@ internal static class TaskEntries
         {
             var observed = CreateForEvent(row);
             var resource = ResourceRef.Parse(row.Event.Target);
-var cause = tasksByTarget[resource.Id ?? ""].Where(task => resource.Kind is ResourceKind.Guest && Explains(task, row))
+            var cause = tasksByTarget[resource.Id ?? ""]
+                .Where(task => resource.Kind is ResourceKind.Guest && Explains(task, row))
                 .MaxBy(task => task.StartedAt);
             if (cause is null)
             {

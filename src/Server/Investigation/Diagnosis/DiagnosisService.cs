@@ -1,4 +1,3 @@
-using System.Globalization;
 using Jarvis.Server.Clusters.History;
 using Jarvis.Server.Clusters.Queries;
 using Jarvis.Server.Clusters.State;
@@ -38,11 +37,9 @@ internal sealed class DiagnosisService(
         }
 
         var resource = ResourceRef.Parse(request.Target);
-var guest = resource.Vmid is { } vmid ? snapshot.Guest(vmid) : null;
-var node = resource.NodeName ?? resource.StorageParts?.Node;
-        var target = guest is null
-            ? request.Target
-            : guest.Ref;
+        var guest = resource.Vmid is { } vmid ? snapshot.Guest(vmid) : null;
+        var node = resource.NodeName ?? resource.StorageParts?.Node;
+        var target = guest is null ? request.Target : guest.Ref;
         var now = time.GetUtcNow();
         var at = request.At ?? await FindFaultTimeAsync(request, snapshot.Node(node ?? ""), cancellationToken) ?? now;
         at = at < now ? at : now;

@@ -1,4 +1,3 @@
-using System.Globalization;
 using Jarvis.Server.Clusters.State;
 using Jarvis.Server.Investigation.Diagnosis.Facts;
 

@@ -15,7 +15,9 @@ internal static class AlertCatalog
             .ToFrozenDictionary(StringComparer.Ordinal);
 
     public static IReadOnlySet<string> GetDeclaredKinds(Type type) =>
-        type.GetCustomAttributes<AlertKindAttribute>(inherit: false).Select(kind => kind.Name).ToHashSet(StringComparer.Ordinal);
+        type.GetCustomAttributes<AlertKindAttribute>(inherit: false)
+            .Select(kind => kind.Name)
+            .ToHashSet(StringComparer.Ordinal);
 
     public static string GetClearedSummary(Alert alert) =>
         Kinds.GetValueOrDefault(alert.Kind)?.Cleared?.Replace("{name}", alert.Name, StringComparison.Ordinal)

@@ -16,7 +16,8 @@ internal interface IAlertFacts<TSelf>
 internal static class AlertFacts
 {
     public static JsonElement Write<TFacts>(TFacts facts)
-        where TFacts : class, IAlertFacts<TFacts> => JsonSerializer.SerializeToElement(facts, JsonSerializerOptions.Web);
+        where TFacts : class, IAlertFacts<TFacts> =>
+        JsonSerializer.SerializeToElement(facts, JsonSerializerOptions.Web);
 
     public static TFacts? Read<TFacts>(JsonElement? facts, IReadOnlyList<Evidence> evidence)
         where TFacts : class, IAlertFacts<TFacts> =>

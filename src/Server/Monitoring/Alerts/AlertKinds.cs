@@ -56,7 +56,6 @@ public static class AlertKinds
     public const string BackupFailed = "backup-failed";
     public const string BackupOverdue = "backup-old";
 
-
     /// <summary>A check has failed repeatedly, so a problem could go unnoticed.</summary>
     public const string CheckFailed = "check-failed";
     public const string Certificate = "certificate";

@@ -13,7 +13,9 @@ internal sealed class AlertNotifier() : EventNotifier("alert")
     private const int MaxEvidence = 4;
 
     public override Notification? Create(EventRow row) =>
-row.Event.Data?.Deserialize(MonitoringJson.Default.AlertEventData) is { Cause: null } alert ? Create(row, alert) : null;
+        row.Event.Data?.Deserialize(MonitoringJson.Default.AlertEventData) is { Cause: null } alert
+            ? Create(row, alert)
+            : null;
 
     internal static Severity ParseSeverity(string severity) =>
         severity.Equals("critical", StringComparison.OrdinalIgnoreCase) ? Severity.Critical : Severity.Warning;
@@ -52,4 +54,8 @@ internal sealed record AlertEventData
     public string? Cause { get; init; }
 }
 
-internal sealed record EvidenceEventData([property: JsonPropertyName("what")] string Label, [property: JsonPropertyName("seen")] string Value, [property: JsonPropertyName("limit")] string? Expected = null);
+internal sealed record EvidenceEventData(
+    [property: JsonPropertyName("what")] string Label,
+    [property: JsonPropertyName("seen")] string Value,
+    [property: JsonPropertyName("limit")] string? Expected = null
+);

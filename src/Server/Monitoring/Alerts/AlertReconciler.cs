@@ -66,7 +66,8 @@ internal sealed class AlertReconciler(
                         {
                             Severity = condition.Severity,
                             Summary = condition.Summary,
-                            Evidence = condition.Evidence, Facts = condition.Facts,
+                            Evidence = condition.Evidence,
+                            Facts = condition.Facts,
                             Cause = cause,
                             Node = condition.Node,
                         },
@@ -109,9 +110,9 @@ internal sealed class AlertReconciler(
             Name = condition.Name,
             Severity = condition.Severity,
             Summary = condition.Summary,
-            Evidence = condition.Evidence, Facts = condition.Facts,
+            Evidence = condition.Evidence,
+            Facts = condition.Facts,
             RaisedAt = time.GetUtcNow(),
             Cause = cause,
         };
-
 }

@@ -17,10 +17,14 @@ using Microsoft.AspNetCore.Mvc;
 namespace Jarvis.Server.Monitoring.Alerts;
 
 /// <summary>
-/// A page of alerts, newest first. Pass <c>Next</c> as <c>before</c> to get the next page. <c>Error</c> is the reason
+/// A page of alerts, newest first. Pass <c>Next</c> as <c>before</c> to get the next page. <c>trouble</c> is the reason
 /// why alerts cannot be raised, if any.
 /// </summary>
-public sealed record AlertPage(IReadOnlyList<Alert> Items, string? Next, [property: JsonPropertyName("trouble")] string? Error);
+public sealed record AlertPage(
+    IReadOnlyList<Alert> Items,
+    string? Next,
+    [property: JsonPropertyName("trouble")] string? Error
+);
 
 /// <summary>Everything whose last check failed.</summary>
 public sealed record UncheckedPage(IReadOnlyList<UncheckedItem> Items);
@@ -72,16 +76,19 @@ internal static class AlertsApi
             .WithMetadata(new RequestSizeLimitAttribute(8 * 1024))
             .ProducesProblem(503);
         alerts
-            .MapGet("", ListAsync).AllowScoped()
+            .MapGet("", ListAsync)
+            .AllowScoped()
             .RequireAuthorization("viewer")
             .WithSummary("Lists alerts, newest first. With active=true, lists only active alerts.");
         alerts
-            .MapPost("/{id}/acknowledge", AcknowledgeAsync).AllowScoped()
+            .MapPost("/{id}/acknowledge", AcknowledgeAsync)
+            .AllowScoped()
             .RequireAuthorization("operator")
             .ProducesProblem(404)
             .WithSummary("Acknowledges an alert and stops its reminders.");
         alerts
-            .MapPost("/{id}/silence", SilenceAsync).AllowScoped()
+            .MapPost("/{id}/silence", SilenceAsync)
+            .AllowScoped()
             .RequireAuthorization("operator")
             .ProducesProblem(404)
             .WithSummary("Silences notifications for an alert for a given time.");
@@ -91,11 +98,13 @@ internal static class AlertsApi
             .WithMetadata(new RequestSizeLimitAttribute(256 * 1024))
             .ProducesProblem(503);
         monitor
-            .MapGet("/health", ListHealth).AllowScoped()
+            .MapGet("/health", ListHealth)
+            .AllowScoped()
             .RequireAuthorization("viewer")
             .WithSummary("Returns the health of each cluster, with its worst problems and pending fixes.");
         monitor
-            .MapGet("/unchecked", ListUnchecked).AllowScoped()
+            .MapGet("/unchecked", ListUnchecked)
+            .AllowScoped()
             .RequireAuthorization("viewer")
             .WithSummary("Lists what monitoring could not check, with the reason.");
         monitor

@@ -75,5 +75,6 @@ public sealed record MonitorSettings
     internal const int MaxTargets = 500;
 
     private static bool IsValidTarget(string target) =>
-        ResourceRef.Parse(target) is { Kind: ResourceKind.Node or ResourceKind.Guest or ResourceKind.Storage, Id.Length: > 0 };
+        ResourceRef.Parse(target)
+            is { Kind: ResourceKind.Node or ResourceKind.Guest or ResourceKind.Storage, Id.Length: > 0 };
 }

@@ -6,7 +6,8 @@ using Jarvis.Server.Platform.Persistence;
 namespace Jarvis.Server.Monitoring.Alerts;
 
 /// <summary>Stores the alert thresholds that users set. They take precedence over the configured ones.</summary>
-internal sealed class MonitorSettingsStore(AppDb db, EventLog events, IReadOnlyList<LimitOptions> configured) : IClusterData
+internal sealed class MonitorSettingsStore(AppDb db, EventLog events, IReadOnlyList<LimitOptions> configured)
+    : IClusterData
 {
     private volatile MonitorSettings? _cached;
 
@@ -64,7 +65,13 @@ internal sealed class MonitorSettingsStore(AppDb db, EventLog events, IReadOnlyL
 
         var settings = JsonSerializer.Deserialize(row.Json, MonitoringJson.Default.MonitorSettings)!;
         var remaining = settings.Targets.Where(t => !t.Key.StartsWith($"{key} ", StringComparison.Ordinal));
-        row.Json = JsonSerializer.Serialize(settings with { Targets = remaining.ToDictionary() }, MonitoringJson.Default.MonitorSettings);
+        row.Json = JsonSerializer.Serialize(
+            settings with
+            {
+                Targets = remaining.ToDictionary(),
+            },
+            MonitoringJson.Default.MonitorSettings
+        );
         context.Save(row);
     }
 

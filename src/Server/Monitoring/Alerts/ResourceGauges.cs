@@ -8,11 +8,7 @@ namespace Jarvis.Server.Monitoring.Alerts;
 /// <param name="View">The last polled state.</param>
 /// <param name="Alerts">The cluster's active alerts.</param>
 /// <param name="AlertsAreComplete">Whether every check has run, so that no alert means no known problem.</param>
-internal sealed record ClusterGaugeInputs(
-    ClusterView View,
-    IReadOnlyList<Alert> Alerts,
-    bool AlertsAreComplete
-)
+internal sealed record ClusterGaugeInputs(ClusterView View, IReadOnlyList<Alert> Alerts, bool AlertsAreComplete)
 {
     public bool IsReachable => View.Header is { ObservedAt: not null, UnreachableSince: null };
 }
@@ -42,7 +38,11 @@ internal sealed class ResourceGauges
     public IReadOnlySet<string> TruncatedClusters => _truncatedClusters;
 
     public static string GetGuestLabels(string cluster, GuestView guest) =>
-        PrometheusText.Labels(("cluster", cluster), ("vmid", guest.Vmid.ToString(CultureInfo.InvariantCulture)), ("name", guest.Name));
+        PrometheusText.Labels(
+            ("cluster", cluster),
+            ("vmid", guest.Vmid.ToString(CultureInfo.InvariantCulture)),
+            ("name", guest.Name)
+        );
 
     public IEnumerable<GaugeFamily> GetFamilies() =>
         [
@@ -86,7 +86,7 @@ internal sealed class ResourceGauges
         ];
 
     private GaugeFamily[] GetGuestFamilies() =>
-[
+        [
             Info("jarvis_guest_info", _guests, g =>
                 PrometheusText.Labels(
                     ("node", g.Node),
@@ -118,7 +118,7 @@ internal sealed class ResourceGauges
                 g.StartedAt?.ToUnixTimeSeconds()
             ),
             AlertCounts("jarvis_guest_alerts", _guests, g => g.Status is not GuestStatus.Unknown),
-];
+        ];
 
     private GaugeFamily[] GetStorageFamilies() =>
         [
@@ -142,9 +142,7 @@ internal sealed class ResourceGauges
         _clusters.Add(new(inputs, inputs, PrometheusText.Labels(cluster), inputs.Alerts));
         foreach (var node in Limit(view.Key, "node", view.Nodes.Where(n => !n.Missing)))
         {
-            _nodes.Add(
-                new(inputs, node, PrometheusText.Labels(cluster, ("node", node.Name)), alerts[node.Ref])
-            );
+            _nodes.Add(new(inputs, node, PrometheusText.Labels(cluster, ("node", node.Name)), alerts[node.Ref]));
         }
 
         foreach (var guest in Limit(view.Key, "guest", view.Guests.Where(g => !g.Missing)))
@@ -185,7 +183,6 @@ internal sealed class ResourceGauges
 
         return all;
     }
-
 
     private static double Flag(bool value) => value ? 1 : 0;
 

@@ -1,4 +1,3 @@
-using System.Globalization;
 using Jarvis.Server.Clusters.History;
 using Jarvis.Server.Clusters.Queries.Guests;
 using Jarvis.Server.Clusters.State;
@@ -138,7 +137,9 @@ internal sealed class ThresholdReplayer(MetricHistory history, GuestFileSystems 
             { NodeName: { } name } when snapshot.Node(name) is { } node => metric is Metric.Memory
                 ? node.MaxMemory
                 : node.RootTotal,
-            { Vmid: { } vmid } when snapshot.Guest(vmid) is { } guest => metric is Metric.Memory ? guest.MaxMemory : guest.MaxDisk,
+            { Vmid: { } vmid } when snapshot.Guest(vmid) is { } guest => metric is Metric.Memory
+                ? guest.MaxMemory
+                : guest.MaxDisk,
             { StorageId: { } id } => snapshot.Storage(id)?.Total,
             _ => null,
         };

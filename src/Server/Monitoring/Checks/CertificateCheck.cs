@@ -15,10 +15,17 @@ internal sealed class CertificateCheck(HealthDataReader healthData, TimeProvider
 
     public override TimeSpan Interval => TimeSpan.FromHours(12);
 
-    protected override async Task<IReadOnlyList<AlertCondition>?> EvaluateNodeAsync(AlertCheckContext context, string node, CancellationToken cancellationToken) =>
- await healthData.GetCertificatesAsync(context.Cluster, node, cancellationToken) is { } certificates ? CreateConditions(context, node, certificates) : null;
+    protected override async Task<IReadOnlyList<AlertCondition>?> EvaluateNodeAsync(
+        AlertCheckContext context,
+        string node,
+        CancellationToken cancellationToken
+    ) =>
+        await healthData.GetCertificatesAsync(context.Cluster, node, cancellationToken) is { } certificates
+            ? CreateConditions(context, node, certificates)
+            : null;
 
-    private List<AlertCondition> CreateConditions(AlertCheckContext context, 
+    private List<AlertCondition> CreateConditions(
+        AlertCheckContext context,
         string node,
         IReadOnlyList<NodeCertificate> certificates
     )
@@ -75,5 +82,4 @@ internal sealed class CertificateCheck(HealthDataReader healthData, TimeProvider
                 },
             ];
     }
-
 }

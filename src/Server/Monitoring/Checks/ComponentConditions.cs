@@ -17,10 +17,19 @@ internal sealed record ComponentState(string Name, string State);
 /// <summary>Combines the unhealthy disks or pools of a node into one condition.</summary>
 internal static class ComponentConditions
 {
-    public static IReadOnlyList<AlertCondition> Create(string kind, string node, string componentType, IReadOnlyList<ComponentHealth> components, IReadOnlyList<AlertCondition> previous)
+    public static IReadOnlyList<AlertCondition> Create(
+        string kind,
+        string node,
+        string componentType,
+        IReadOnlyList<ComponentHealth> components,
+        IReadOnlyList<AlertCondition> previous
+    )
     {
         var earlier = previous.FirstOrDefault(condition => condition.Node == node);
-        var bad = components.Select(component => WithEarlierProblem(component, earlier)).Where(component => component.HasProblem).ToList();
+        var bad = components
+            .Select(component => WithEarlierProblem(component, earlier))
+            .Where(component => component.HasProblem)
+            .ToList();
         if (bad.Count == 0)
         {
             return [];
@@ -47,7 +56,11 @@ internal static class ComponentConditions
     /// <summary>A component that cannot be checked now keeps the problem that it had.</summary>
     private static ComponentHealth WithEarlierProblem(ComponentHealth component, AlertCondition? earlier)
     {
-        var known = component.IsUnknown ? earlier?.GetFacts<ComponentFacts>()?.Components.FirstOrDefault(c => c.Name == component.Name) : null;
-        return known is null ? component : new(known.Name, known.State, true) { IsWarning = earlier!.Severity is AlertSeverity.Warning };
+        var known = component.IsUnknown
+            ? earlier?.GetFacts<ComponentFacts>()?.Components.FirstOrDefault(c => c.Name == component.Name)
+            : null;
+        return known is null
+            ? component
+            : new(known.Name, known.State, true) { IsWarning = earlier!.Severity is AlertSeverity.Warning };
     }
 }

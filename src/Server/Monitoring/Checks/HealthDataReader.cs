@@ -1,5 +1,3 @@
-using System.Globalization;
-using System.Text.RegularExpressions;
 using Jarvis.Proxmox;
 using Jarvis.Proxmox.Wire;
 using Jarvis.Server.Clusters;
@@ -10,11 +8,8 @@ using Jarvis.Server.Clusters.Queries.Hardware;
 using Jarvis.Server.Clusters.Registry;
 using Jarvis.Server.Clusters.State;
 using Jarvis.Server.Monitoring.HealthChecks.Audit;
-using NodeStatus = Jarvis.Server.Clusters.State.NodeStatus;
-using StorageStatus = Jarvis.Server.Clusters.State.StorageStatus;
 
 namespace Jarvis.Server.Monitoring.Checks;
-
 
 /// <summary>A node's certificate; <c>RenewalDays</c> is how many days before expiry Proxmox renews it, or null if it does not.</summary>
 internal sealed record NodeCertificate(string File, DateTimeOffset ExpiresAt, int? RenewalDays);
@@ -49,7 +44,6 @@ internal sealed partial class HealthDataReader(
     private static readonly TimeSpan CacheDuration = TimeSpan.FromSeconds(30);
 
     public CheckPacing Pacing => pacing;
-
 
     public Task<IReadOnlyList<ComponentHealth>?> GetServicesAsync(
         LiveCluster cluster,
@@ -229,7 +223,6 @@ internal sealed partial class HealthDataReader(
             cancellationToken
         );
 
-
     /// <summary>The QDevice's state, or null if it could not be read.</summary>
     public Task<QDeviceView?> GetQDeviceAsync(LiveCluster cluster, CancellationToken cancellationToken) =>
         reader.CheckAsync(
@@ -303,8 +296,6 @@ internal sealed partial class HealthDataReader(
                 ],
             cancellationToken
         );
-
-
 
     /// <summary>Returns the available package updates, as of the node's last package index refresh.</summary>
     public async Task<IReadOnlyList<string>?> GetUpdatesAsync(
@@ -474,9 +465,6 @@ internal sealed partial class HealthDataReader(
             cancellationToken
         );
 
-
-
-
     /// <summary>Proxmox's daily update job renews certificates from the cluster's own CA, and those ordered by ACME.</summary>
     private static int? GetRenewalDays(CertificateInfo certificate) =>
         certificate switch
@@ -487,6 +475,4 @@ internal sealed partial class HealthDataReader(
                 when issuer.Contains("Let's Encrypt", StringComparison.Ordinal) => 30,
             _ => null,
         };
-
 }
-

@@ -28,4 +28,9 @@ internal interface IAlertCheck
 /// <param name="Settings">The thresholds.</param>
 /// <param name="Previous">The check's last result. After a start of the server, these are its active alerts.</param>
 /// <param name="PauseAsync">Call it between API calls, to leave the call budget to polling.</param>
-internal sealed record AlertCheckContext(LiveCluster Cluster, MonitorSettings Settings, IReadOnlyList<AlertCondition> Previous, Func<CancellationToken, Task> PauseAsync);
+internal sealed record AlertCheckContext(
+    LiveCluster Cluster,
+    MonitorSettings Settings,
+    IReadOnlyList<AlertCondition> Previous,
+    Func<CancellationToken, Task> PauseAsync
+);

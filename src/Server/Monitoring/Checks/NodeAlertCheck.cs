@@ -16,7 +16,10 @@ internal abstract class NodeAlertCheck(TimeProvider time) : IAlertCheck
     // Nodes become due separately, so this check takes part in every pass of its tier.
     TimeSpan IAlertCheck.Interval => PeriodicChecks.GetPassInterval(Interval);
 
-    public virtual async Task<IReadOnlyList<AlertCondition>?> EvaluateAsync(AlertCheckContext context, CancellationToken cancellationToken)
+    public virtual async Task<IReadOnlyList<AlertCondition>?> EvaluateAsync(
+        AlertCheckContext context,
+        CancellationToken cancellationToken
+    )
     {
         var nodes = context.Cluster.Current.View.Nodes.Where(node => !node.Missing).ToList();
         // A node that returns under the same name may have different hardware.
@@ -28,7 +31,10 @@ internal abstract class NodeAlertCheck(TimeProvider time) : IAlertCheck
         var conditions = context.Previous.ToList();
         foreach (var node in nodes.Where(node => node.Status is NodeStatus.Online).Select(node => node.Name))
         {
-            if (_checkedAt.TryGetValue(node, out var checkedAt) && !PeriodicChecks.IsDue(time.GetElapsedTime(checkedAt), Interval))
+            if (
+                _checkedAt.TryGetValue(node, out var checkedAt)
+                && !PeriodicChecks.IsDue(time.GetElapsedTime(checkedAt), Interval)
+            )
             {
                 continue;
             }
@@ -47,5 +53,9 @@ internal abstract class NodeAlertCheck(TimeProvider time) : IAlertCheck
     }
 
     /// <summary>Returns the problems of a node, each with that node as its <c>Node</c>. Null if it could not be read.</summary>
-    protected abstract Task<IReadOnlyList<AlertCondition>?> EvaluateNodeAsync(AlertCheckContext context, string node, CancellationToken cancellationToken);
+    protected abstract Task<IReadOnlyList<AlertCondition>?> EvaluateNodeAsync(
+        AlertCheckContext context,
+        string node,
+        CancellationToken cancellationToken
+    );
 }

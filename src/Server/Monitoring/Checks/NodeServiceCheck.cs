@@ -11,8 +11,14 @@ internal sealed class NodeServiceCheck(HealthDataReader healthData, TimeProvider
 {
     public override TimeSpan Interval => PeriodicChecks.RoutineInterval;
 
-    protected override async Task<IReadOnlyList<AlertCondition>?> EvaluateNodeAsync(AlertCheckContext context, string node, CancellationToken cancellationToken) =>
- await healthData.GetServicesAsync(context.Cluster, node, cancellationToken) is { } services ? CreateConditions(node, services) : null;
+    protected override async Task<IReadOnlyList<AlertCondition>?> EvaluateNodeAsync(
+        AlertCheckContext context,
+        string node,
+        CancellationToken cancellationToken
+    ) =>
+        await healthData.GetServicesAsync(context.Cluster, node, cancellationToken) is { } services
+            ? CreateConditions(node, services)
+            : null;
 
     private static List<AlertCondition> CreateConditions(string node, IReadOnlyList<ComponentHealth> services)
     {
@@ -32,5 +38,4 @@ internal sealed class NodeServiceCheck(HealthDataReader healthData, TimeProvider
                 ),
             ];
     }
-
 }

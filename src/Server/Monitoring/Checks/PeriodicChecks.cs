@@ -27,7 +27,13 @@ internal sealed class PeriodicChecks
     private readonly TimeProvider _time;
     private readonly List<Entry> _entries;
 
-    public PeriodicChecks(LiveCluster cluster, IEnumerable<IAlertCheck> checks, IReadOnlyList<Alert> active, CheckPacing pacing, TimeProvider time)
+    public PeriodicChecks(
+        LiveCluster cluster,
+        IEnumerable<IAlertCheck> checks,
+        IReadOnlyList<Alert> active,
+        CheckPacing pacing,
+        TimeProvider time
+    )
     {
         _cluster = cluster;
         _pacing = pacing;
@@ -38,10 +44,12 @@ internal sealed class PeriodicChecks
 
     public IReadOnlySet<string> Kinds { get; }
 
-    public IReadOnlyList<AlertCondition> Conditions => [.. _entries.SelectMany(entry => entry.Conditions).DistinctBy(condition => condition.Key)];
+    public IReadOnlyList<AlertCondition> Conditions =>
+        [.. _entries.SelectMany(entry => entry.Conditions).DistinctBy(condition => condition.Key)];
 
     /// <summary>Returns the interval of the tier that runs a check with the given interval.</summary>
-    public static TimeSpan GetPassInterval(TimeSpan interval) => interval < BackgroundInterval ? RoutineInterval : BackgroundInterval;
+    public static TimeSpan GetPassInterval(TimeSpan interval) =>
+        interval < BackgroundInterval ? RoutineInterval : BackgroundInterval;
 
     public static bool IsDue(TimeSpan sinceLastRun, TimeSpan interval)
     {
@@ -50,7 +58,11 @@ internal sealed class PeriodicChecks
     }
 
     /// <summary>Runs the due checks of a tier. An exception does not stop the other checks; all are returned.</summary>
-    public async Task<IReadOnlyList<Exception>> RunAsync(CheckTier tier, MonitorSettings settings, CancellationToken cancellationToken)
+    public async Task<IReadOnlyList<Exception>> RunAsync(
+        CheckTier tier,
+        MonitorSettings settings,
+        CancellationToken cancellationToken
+    )
     {
         var pass = tier is CheckTier.Routine ? RoutineInterval : BackgroundInterval;
         List<Exception> errors = [];
@@ -112,7 +124,12 @@ internal sealed class PeriodicChecks
         {
             Check = check;
             Kinds = AlertCatalog.GetDeclaredKinds(check.GetType());
-            Conditions = [.. active.Where(alert => Kinds.Contains(alert.Kind)).Select(alert => AlertCondition.From(alert) with { HasVolatileSummary = true })];
+            Conditions =
+            [
+                .. active
+                    .Where(alert => Kinds.Contains(alert.Kind))
+                    .Select(alert => AlertCondition.From(alert) with { HasVolatileSummary = true }),
+            ];
         }
 
         public IAlertCheck Check { get; }
@@ -128,7 +145,9 @@ internal sealed class PeriodicChecks
             // An alert of an undeclared kind would have no title, and would never be cleared.
             if (conditions.FirstOrDefault(condition => !Kinds.Contains(condition.Kind)) is { } undeclared)
             {
-                throw new InvalidOperationException($"{Check.GetType().Name} needs an [AlertKind] attribute for '{undeclared.Kind}'.");
+                throw new InvalidOperationException(
+                    $"{Check.GetType().Name} needs an [AlertKind] attribute for '{undeclared.Kind}'."
+                );
             }
 
             Conditions = conditions;

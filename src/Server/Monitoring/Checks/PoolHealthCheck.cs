@@ -11,7 +11,10 @@ internal sealed class PoolHealthCheck(HealthDataReader healthData, TimeProvider 
 {
     public override TimeSpan Interval => PeriodicChecks.RoutineInterval;
 
-    public override async Task<IReadOnlyList<AlertCondition>?> EvaluateAsync(AlertCheckContext context, CancellationToken cancellationToken)
+    public override async Task<IReadOnlyList<AlertCondition>?> EvaluateAsync(
+        AlertCheckContext context,
+        CancellationToken cancellationToken
+    )
     {
         var conditions = await base.EvaluateAsync(context, cancellationToken) ?? context.Previous;
         if (await healthData.GetCephHealthAsync(context.Cluster, cancellationToken) is not { } ceph)
@@ -23,9 +26,23 @@ internal sealed class PoolHealthCheck(HealthDataReader healthData, TimeProvider 
         return ceph.HasProblem ? [.. pools, CreateCephCondition(context.Cluster, ceph)] : [.. pools];
     }
 
-    protected override async Task<IReadOnlyList<AlertCondition>?> EvaluateNodeAsync(AlertCheckContext context, string node, CancellationToken cancellationToken) =>
- await healthData.GetZfsPoolsAsync(context.Cluster, node, cancellationToken) is { } pools ? ComponentConditions.Create(AlertKinds.PoolHealth, node, "ZFS pool", pools, context.Previous) : null;
+    protected override async Task<IReadOnlyList<AlertCondition>?> EvaluateNodeAsync(
+        AlertCheckContext context,
+        string node,
+        CancellationToken cancellationToken
+    ) =>
+        await healthData.GetZfsPoolsAsync(context.Cluster, node, cancellationToken) is { } pools
+            ? ComponentConditions.Create(AlertKinds.PoolHealth, node, "ZFS pool", pools, context.Previous)
+            : null;
 
     private static AlertCondition CreateCephCondition(LiveCluster cluster, ComponentHealth ceph) =>
-        new(AlertKinds.PoolHealth, ResourceRef.Cluster, null, cluster.Entry.Name, ceph.State is "HEALTH_ERR" ? AlertSeverity.Critical : AlertSeverity.Warning, $"Ceph is unhealthy: {ceph.Name}", [new("health", ceph.State, "HEALTH_OK")]);
+        new(
+            AlertKinds.PoolHealth,
+            ResourceRef.Cluster,
+            null,
+            cluster.Entry.Name,
+            ceph.State is "HEALTH_ERR" ? AlertSeverity.Critical : AlertSeverity.Warning,
+            $"Ceph is unhealthy: {ceph.Name}",
+            [new("health", ceph.State, "HEALTH_OK")]
+        );
 }

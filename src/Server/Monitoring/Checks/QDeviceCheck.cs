@@ -22,7 +22,10 @@ internal sealed class QDeviceCheck(HealthDataReader healthData, TimeProvider tim
 
     public TimeSpan Interval => PeriodicChecks.RoutineInterval;
 
-    public async Task<IReadOnlyList<AlertCondition>?> EvaluateAsync(AlertCheckContext context, CancellationToken cancellationToken)
+    public async Task<IReadOnlyList<AlertCondition>?> EvaluateAsync(
+        AlertCheckContext context,
+        CancellationToken cancellationToken
+    )
     {
         var cluster = context.Cluster;
         var nodes = cluster.Current.View.Nodes;

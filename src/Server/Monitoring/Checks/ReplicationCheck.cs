@@ -13,8 +13,14 @@ internal sealed class ReplicationCheck(HealthDataReader healthData, TimeProvider
 
     public override TimeSpan Interval => PeriodicChecks.RoutineInterval;
 
-    protected override async Task<IReadOnlyList<AlertCondition>?> EvaluateNodeAsync(AlertCheckContext context, string node, CancellationToken cancellationToken) =>
- await healthData.GetFailingReplicationsAsync(context.Cluster, node, cancellationToken) is { } failing ? [.. failing.Select(job => CreateCondition(context.Cluster, node, job))] : null;
+    protected override async Task<IReadOnlyList<AlertCondition>?> EvaluateNodeAsync(
+        AlertCheckContext context,
+        string node,
+        CancellationToken cancellationToken
+    ) =>
+        await healthData.GetFailingReplicationsAsync(context.Cluster, node, cancellationToken) is { } failing
+            ? [.. failing.Select(job => CreateCondition(context.Cluster, node, job))]
+            : null;
 
     /// <summary>
     /// Replication to an offline node cannot succeed, so that failure is grouped under the node's alert.
@@ -42,5 +48,4 @@ internal sealed class ReplicationCheck(HealthDataReader healthData, TimeProvider
             Parent = offlineNode is null ? null : (AlertKinds.NodeOffline, ResourceRef.Node(offlineNode)),
         };
     }
-
 }

@@ -15,12 +15,17 @@ internal sealed class UncheckedItemsCheck(UncheckedItems uncheckedItems) : IAler
 
     public bool FollowsOtherChecks => true;
 
-    public Task<IReadOnlyList<AlertCondition>?> EvaluateAsync(AlertCheckContext context, CancellationToken cancellationToken)
+    public Task<IReadOnlyList<AlertCondition>?> EvaluateAsync(
+        AlertCheckContext context,
+        CancellationToken cancellationToken
+    )
     {
         var alerted = context.Previous.Select(condition => condition.Target).ToHashSet();
         var conditions = uncheckedItems
             .List(context.Cluster)
-            .Where(item => item.IsError && (item.LastAttempt - item.Since >= MinFailureTime || alerted.Contains(item.Target)))
+            .Where(item =>
+                item.IsError && (item.LastAttempt - item.Since >= MinFailureTime || alerted.Contains(item.Target))
+            )
             .GroupBy(item => ResourceRef.Parse(item.Target))
             .Select(items => CreateCondition(context.Cluster, items));
         return Task.FromResult<IReadOnlyList<AlertCondition>?>([.. conditions]);
@@ -29,6 +34,14 @@ internal sealed class UncheckedItemsCheck(UncheckedItems uncheckedItems) : IAler
     private static AlertCondition CreateCondition(LiveCluster cluster, IGrouping<ResourceRef, UncheckedItem> items)
     {
         var name = items.Key.Id ?? cluster.Entry.Name;
-        return new(AlertKinds.CheckFailed, items.Key, items.Key.NodeName, name, AlertSeverity.Warning, $"Cannot check {string.Join(", ", items.Select(item => item.Check))} on {name}.", [.. items.Select(item => new Evidence(item.Check, item.Reason, At: item.Since))]);
+        return new(
+            AlertKinds.CheckFailed,
+            items.Key,
+            items.Key.NodeName,
+            name,
+            AlertSeverity.Warning,
+            $"Cannot check {string.Join(", ", items.Select(item => item.Check))} on {name}.",
+            [.. items.Select(item => new Evidence(item.Check, item.Reason, At: item.Since))]
+        );
     }
 }

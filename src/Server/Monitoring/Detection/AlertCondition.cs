@@ -34,7 +34,10 @@ internal sealed record AlertCondition(
 
     /// <summary>Returns the condition that keeps an alert as it is.</summary>
     public static AlertCondition From(Alert alert) =>
-        new(alert.Kind, alert.Target, alert.Node, alert.Name, alert.Severity, alert.Summary, alert.Evidence) { Facts = alert.Facts };
+        new(alert.Kind, alert.Target, alert.Node, alert.Name, alert.Severity, alert.Summary, alert.Evidence)
+        {
+            Facts = alert.Facts,
+        };
 
     public TFacts? GetFacts<TFacts>()
         where TFacts : class, IAlertFacts<TFacts> => AlertFacts.Read<TFacts>(Facts, Evidence);

@@ -57,8 +57,16 @@ internal sealed class CheckRunner(
 
         state.FirstChecksStarted = true;
         pacing.BeginBurst(state.Cluster);
-        await supervisor.RunAsync(RoutineJob, token => RunChecksAsync(state, CheckTier.Routine, token), cancellationToken);
-        await supervisor.RunAsync(BackgroundJob, token => RunChecksAsync(state, CheckTier.Background, token), cancellationToken);
+        await supervisor.RunAsync(
+            RoutineJob,
+            token => RunChecksAsync(state, CheckTier.Routine, token),
+            cancellationToken
+        );
+        await supervisor.RunAsync(
+            BackgroundJob,
+            token => RunChecksAsync(state, CheckTier.Background, token),
+            cancellationToken
+        );
     }
 
     /// <summary>
@@ -75,7 +83,8 @@ internal sealed class CheckRunner(
         state.FirstFileSystemReadStarted = true;
         pacing.BeginBurst(state.Cluster);
         await Task.WhenAny(
-            supervisor.RunAsync(FileSystemsJob,
+            supervisor.RunAsync(
+                FileSystemsJob,
                 token => fileSystems.RefreshAsync(state.Cluster, token),
                 cancellationToken
             ),
@@ -83,14 +92,8 @@ internal sealed class CheckRunner(
         );
     }
 
-
-
     /// <summary>Runs a tier of the periodic checks, and throws their errors after storing the alerts of the others.</summary>
-    public async Task RunChecksAsync(
-        ClusterMonitorState state,
-        CheckTier tier,
-        CancellationToken cancellationToken
-    )
+    public async Task RunChecksAsync(ClusterMonitorState state, CheckTier tier, CancellationToken cancellationToken)
     {
         // An unreachable cluster cannot be checked, so its alerts stay as they are.
         if (!state.IsReachable)
@@ -102,7 +105,11 @@ internal sealed class CheckRunner(
         await state.ChecksLock.WaitAsync(cancellationToken);
         try
         {
-            var errors = await state.Checks.RunAsync(tier, await settings.ReadAsync(cancellationToken), cancellationToken);
+            var errors = await state.Checks.RunAsync(
+                tier,
+                await settings.ReadAsync(cancellationToken),
+                cancellationToken
+            );
             await alertReconciler.ReconcileAsync(
                 state.Cluster.Key,
                 state.Checks.Kinds,
@@ -114,11 +121,11 @@ internal sealed class CheckRunner(
                 cancellationToken
             );
             if (errors.Count > 0)
-{
-throw new AggregateException(errors);
-}
+            {
+                throw new AggregateException(errors);
+            }
 
-checkTracker.Record(state.Cluster, tier);
+            checkTracker.Record(state.Cluster, tier);
         }
         finally
         {

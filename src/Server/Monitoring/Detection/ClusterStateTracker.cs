@@ -30,16 +30,40 @@ internal sealed record EvaluationResult(
 /// <see cref="GuestCrashDetector"/> for each guest. It does no I/O and reads no clock, so the same inputs give the same
 /// results.
 /// </summary>
-[AlertKind(AlertKinds.GuestCrashed, "stopped unexpectedly", Cleared = "{name} is running again or is intentionally off.")]
+[AlertKind(
+    AlertKinds.GuestCrashed,
+    "stopped unexpectedly",
+    Cleared = "{name} is running again or is intentionally off."
+)]
 [AlertKind(AlertKinds.GuestFlapping, "keeps stopping", Cleared = "{name} has not crashed recently.")]
 [AlertKind(AlertKinds.GuestPaused, "is paused", Cleared = "{name} is running again or is intentionally off.")]
-[AlertKind(AlertKinds.GuestDiskError, "is halted by an I/O error", Cleared = "{name} is running again or is intentionally off.")]
-[AlertKind(AlertKinds.GuestInternalError, "is halted by an internal error", Cleared = "{name} is running again or is intentionally off.")]
-[AlertKind(AlertKinds.GuestMissing, "is no longer listed by Proxmox", Cleared = "{name} is listed again or was removed.")]
+[AlertKind(
+    AlertKinds.GuestDiskError,
+    "is halted by an I/O error",
+    Cleared = "{name} is running again or is intentionally off."
+)]
+[AlertKind(
+    AlertKinds.GuestInternalError,
+    "is halted by an internal error",
+    Cleared = "{name} is running again or is intentionally off."
+)]
+[AlertKind(
+    AlertKinds.GuestMissing,
+    "is no longer listed by Proxmox",
+    Cleared = "{name} is listed again or was removed."
+)]
 [AlertKind(AlertKinds.GuestUnreachable, "is in an unknown state", Cleared = "{name} is reachable again.")]
 [AlertKind(AlertKinds.NodeOffline, "is offline", Cleared = "{name} is online again or is intentionally off.")]
-[AlertKind(AlertKinds.NodeMissing, "is no longer listed by Proxmox", Cleared = "{name} is listed again or was removed.")]
-[AlertKind(AlertKinds.NodeNotReporting, "does not report its status", Cleared = "{name} is reporting again or is offline.")]
+[AlertKind(
+    AlertKinds.NodeMissing,
+    "is no longer listed by Proxmox",
+    Cleared = "{name} is listed again or was removed."
+)]
+[AlertKind(
+    AlertKinds.NodeNotReporting,
+    "does not report its status",
+    Cleared = "{name} is reporting again or is offline."
+)]
 [AlertKind(AlertKinds.QuorumLost, "has no quorum", Cleared = "{name} has quorum again.")]
 [AlertKind(AlertKinds.ClusterUnreachable, "is unreachable", Cleared = "{name} is reachable again.")]
 internal sealed class ClusterStateTracker(IReadOnlyList<Alert> active, IReadOnlyList<LastKnownState> lastKnown)
@@ -151,10 +175,7 @@ internal sealed class ClusterStateTracker(IReadOnlyList<Alert> active, IReadOnly
 
             if (!_guests.TryGetValue(guest.Vmid, out var detector))
             {
-                _guests[guest.Vmid] = detector = GuestConditions.RestoreDetector(
-                    _activeAlerts[guest.Ref],
-                    context
-                );
+                _guests[guest.Vmid] = detector = GuestConditions.RestoreDetector(_activeAlerts[guest.Ref], context);
                 if (_stored.Remove(guest.Ref, out var stored))
                 {
                     detector.Restore(stored);

@@ -1,4 +1,3 @@
-using System.Globalization;
 using System.Text.Json;
 using Jarvis.Server.Clusters.State;
 using Jarvis.Server.Monitoring.Alerts;
@@ -67,7 +66,10 @@ internal static class GuestConditions
                             $"{GuestCrashDetector.CrashLoopCount}",
                             context.Now
                         ),
-                        .. GetStopEvidence(detector), ], GetStopFacts(detector))
+                        .. GetStopEvidence(detector),
+                    ],
+                    GetStopFacts(detector)
+                )
             );
         }
         else if (detector.State is TrackedGuestState.Crashed)
@@ -85,7 +87,9 @@ internal static class GuestConditions
                     isConfirmed ? AlertSeverity.Critical : AlertSeverity.Warning,
                     detector.InterruptedBy is { } interruption
                         ? $"{name} did not restart after {interruption}."
-                        : $"{name} stopped unexpectedly.", GetStopEvidence(detector), GetStopFacts(detector)
+                        : $"{name} stopped unexpectedly.",
+                    GetStopEvidence(detector),
+                    GetStopFacts(detector)
                 )
             );
         }
@@ -97,7 +101,9 @@ internal static class GuestConditions
                     GetHaltKind(detector.Halt),
                     isFault ? AlertSeverity.Critical : AlertSeverity.Warning,
                     $"{name} is {HaltReasons.Describe(detector.Halt)}{(isFault ? "" : ", and no task requested it")}.",
-                    [new("state", detector.Halt ?? HaltReasons.Paused, "running", detector.ChangedAtUtc)], AlertFacts.Write(new GuestHaltFacts(detector.Halt ?? HaltReasons.Paused)))
+                    [new("state", detector.Halt ?? HaltReasons.Paused, "running", detector.ChangedAtUtc)],
+                    AlertFacts.Write(new GuestHaltFacts(detector.Halt ?? HaltReasons.Paused))
+                )
             );
         }
 
@@ -105,7 +111,9 @@ internal static class GuestConditions
             string kind,
             AlertSeverity severity,
             string summary,
-            IReadOnlyList<Evidence> evidence, JsonElement? facts = null) => new(kind, guest.Ref, guest.Node, name, severity, summary, evidence) { Facts = facts };
+            IReadOnlyList<Evidence> evidence,
+            JsonElement? facts = null
+        ) => new(kind, guest.Ref, guest.Node, name, severity, summary, evidence) { Facts = facts };
     }
 
     private static string GetHaltKind(string? halt) =>

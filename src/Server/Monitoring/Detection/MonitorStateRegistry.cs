@@ -6,7 +6,6 @@ using Jarvis.Server.Clusters.State;
 using Jarvis.Server.Monitoring.Alerts;
 using Jarvis.Server.Monitoring.Checks;
 using Jarvis.Server.Platform.Hosting;
-using Microsoft.Extensions.Options;
 
 namespace Jarvis.Server.Monitoring.Detection;
 
@@ -17,7 +16,8 @@ internal sealed class MonitorStateRegistry(
     LastKnownStateStore lastKnownStates,
     GuestStopAnalyzer stopAnalyzer,
     GuestFileSystems fileSystems,
-    CheckPacing pacing, IServiceProvider services,
+    CheckPacing pacing,
+    IServiceProvider services,
     TimeProvider time
 )
 {
@@ -43,7 +43,6 @@ internal sealed class MonitorStateRegistry(
     /// </summary>
     public DateTimeOffset? GetLastEvaluatedAt(LiveCluster cluster) =>
         _states.FirstOrDefault(e => e.Cluster == cluster)?.LastEvaluatedAt;
-
 
     /// <summary>
     /// Whether the cluster's alerts reflect its current state, not only its state when the server last stopped.

@@ -24,7 +24,8 @@ internal sealed class NodeTracker(string name, bool wasUp, Alert? alert)
     private TimeSpan? _reportingSince;
 
     // After a start of the server, stale statistics look current until they have been read a few times.
-    private AlertCondition? _stale = alert?.GetFacts<NodeStatusFacts>()?.HasStaleStatistics is true ? AlertCondition.From(alert)
+    private AlertCondition? _stale = alert?.GetFacts<NodeStatusFacts>()?.HasStaleStatistics is true
+        ? AlertCondition.From(alert)
         : null;
 
     /// <summary>Null if the node is intentionally off.</summary>
@@ -117,7 +118,19 @@ internal sealed class NodeTracker(string name, bool wasUp, Alert? alert)
             AlertSeverity.Warning,
             $"The statistics of {name} are stale, so the state of its guests and storages is unknown. "
                 + "Check the service pvestatd, which an unresponsive storage can block.",
-            new("last statistics", string.Create(CultureInfo.InvariantCulture, $"{since:u}"), At: since), isStale: true);
+            new("last statistics", string.Create(CultureInfo.InvariantCulture, $"{since:u}"), At: since),
+            isStale: true
+        );
 
-    private AlertCondition CreateCondition(string kind, AlertSeverity severity, string summary, Evidence evidence, bool isStale = false) => new(kind, _online.Target, name, name, severity, summary, [evidence]) { Facts = AlertFacts.Write(new NodeStatusFacts(isStale)) };
+    private AlertCondition CreateCondition(
+        string kind,
+        AlertSeverity severity,
+        string summary,
+        Evidence evidence,
+        bool isStale = false
+    ) =>
+        new(kind, _online.Target, name, name, severity, summary, [evidence])
+        {
+            Facts = AlertFacts.Write(new NodeStatusFacts(isStale)),
+        };
 }

@@ -83,7 +83,10 @@ internal sealed partial class StatusEvaluator(
         }
     }
 
-    [LoggerMessage(Level = LogLevel.Critical, Message = "Alerts and fixes are suspended because the event store is unavailable: {Reason}")]
+    [LoggerMessage(
+        Level = LogLevel.Critical,
+        Message = "Alerts and fixes are suspended because the event store is unavailable: {Reason}"
+    )]
     private partial void LogStoreUnavailable(string reason);
 
     [LoggerMessage(Level = LogLevel.Information, Message = "The alert and incident stores are available again")]

@@ -6,7 +6,8 @@ namespace Jarvis.Server.Monitoring.Detection;
 /// <param name="ProofOfCrash">What distinguishes the crash from a shutdown inside the guest, if anything does.</param>
 /// <param name="StartsOnBoot">Whether the guest starts with its node. Null if that could not be read.</param>
 /// <param name="InterruptedBy">The operation after which the guest did not restart.</param>
-internal sealed record GuestStopFacts(string? ProofOfCrash, bool? StartsOnBoot, string? InterruptedBy) : IAlertFacts<GuestStopFacts>
+internal sealed record GuestStopFacts(string? ProofOfCrash, bool? StartsOnBoot, string? InterruptedBy)
+    : IAlertFacts<GuestStopFacts>
 {
     public static GuestStopFacts FromLegacyEvidence(IReadOnlyList<Evidence> evidence) =>
         new(
@@ -24,7 +25,8 @@ internal sealed record GuestStopFacts(string? ProofOfCrash, bool? StartsOnBoot, 
 /// <summary>The facts of a guest that is paused or halted. <c>State</c> is QEMU's run state.</summary>
 internal sealed record GuestHaltFacts(string? State) : IAlertFacts<GuestHaltFacts>
 {
-    public static GuestHaltFacts FromLegacyEvidence(IReadOnlyList<Evidence> evidence) => new(AlertFacts.FindLegacyValue(evidence, "state"));
+    public static GuestHaltFacts FromLegacyEvidence(IReadOnlyList<Evidence> evidence) =>
+        new(AlertFacts.FindLegacyValue(evidence, "state"));
 }
 
 /// <summary>The facts of a node that is down or does not report.</summary>

@@ -45,14 +45,7 @@ internal sealed class ThresholdEvaluator(
         .Where(a => a.Cluster == cluster && DelayedKinds.Contains(a.Kind))
         .ToDictionary(
             a => (a.Kind, a.Target),
-            a =>
-                (
-                    AlertCondition.From(a) with
-                    {
-                        HasVolatileSummary = true,
-                    },
-                    (TimeSpan?)null
-                )
+            a => (AlertCondition.From(a) with { HasVolatileSummary = true }, (TimeSpan?)null)
         );
 
     /// <summary>Disk alerts from before the server started. That of a VM holds until its agent has been read.</summary>
@@ -364,9 +357,7 @@ internal sealed class ThresholdEvaluator(
         {
             if (_diskAlerts.TryGetValue(target.Id, out var alert))
             {
-                conditions.Add(
-                    AlertCondition.From(alert)
-                );
+                conditions.Add(AlertCondition.From(alert));
             }
 
             return;
@@ -735,7 +726,6 @@ internal sealed class ThresholdEvaluator(
 
     private readonly record struct Target(string Id, string Name, string? Node, int? Vmid)
     {
-        public string DisplayName =>
-            Vmid is { } vmid ? ResourceRef.FormatGuest(Name, vmid) : Name;
+        public string DisplayName => Vmid is { } vmid ? ResourceRef.FormatGuest(Name, vmid) : Name;
     }
 }

@@ -48,7 +48,8 @@ public sealed record Finding : IProjectedEntry<Finding>
     [JsonIgnore]
     public bool IsOpen => State is not FindingState.Fixed;
 
-    public Finding? Shrink() => Evidence.Count == 0 ? null : this with { Evidence = [.. Evidence.Take(Evidence.Count / 2)] };
+    public Finding? Shrink() =>
+        Evidence.Count == 0 ? null : this with { Evidence = [.. Evidence.Take(Evidence.Count / 2)] };
 }
 
 [JsonConverter(typeof(CamelCaseEnumConverter<FindingState>))]

@@ -11,7 +11,7 @@ using Microsoft.AspNetCore.Mvc;
 namespace Jarvis.Server.Monitoring.HealthChecks;
 
 /// <summary>
-/// The unfixed findings, most important first, and each cluster's latest report. <c>LastCheckAt</c> is when the last health
+/// The unfixed findings, most important first, and each cluster's latest report. <c>roundAt</c> is when the last health
 /// check finished, or null before the first.
 /// </summary>
 public sealed record FindingPage(
@@ -34,7 +34,8 @@ internal static class FindingsApi
             .WithMetadata(new RequestSizeLimitAttribute(8 * 1024))
             .ProducesProblem(503);
         findings
-            .MapGet("", ListAsync).AllowScoped()
+            .MapGet("", ListAsync)
+            .AllowScoped()
             .RequireAuthorization("viewer")
             .WithSummary("Lists the open findings of the latest health checks.");
         findings

@@ -12,6 +12,7 @@ internal sealed record HealthInputs(ClusterSnapshot Snapshot)
     public bool IsPaused { get; init; }
     public bool FirstChecksFinished { get; init; }
     public bool IsStoreUnavailable { get; init; }
+
     /// <summary>The background jobs of the server that are failing.</summary>
     public IReadOnlyList<string> FailingJobs { get; init; } = [];
 
@@ -145,10 +146,21 @@ internal static class HealthEvaluator
         if (inputs.FailingJobs.Count > 0 && !inputs.IsStoreUnavailable)
         {
             var title = $"Jarvis cannot run its background work: {string.Join(", ", inputs.FailingJobs)}";
-            problems.Add(new(HealthLevel.Warning, ResourceRef.Cluster, title, "Jarvis keeps retrying. The server log has the cause.", null));
+            problems.Add(
+                new(
+                    HealthLevel.Warning,
+                    ResourceRef.Cluster,
+                    title,
+                    "Jarvis keeps retrying. The server log has the cause.",
+                    null
+                )
+            );
         }
 
-        return [ .. problems.OrderByDescending(problem => problem.Level)
+        return
+        [
+            .. problems
+                .OrderByDescending(problem => problem.Level)
                 .ThenByDescending(problem => problem.Target == ResourceRef.Cluster)
                 .ThenByDescending(problem => ResourceRef.Parse(problem.Target).Kind is ResourceKind.Node)
                 .ThenBy(problem => problem.Title, StringComparer.Ordinal),

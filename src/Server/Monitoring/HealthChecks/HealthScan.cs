@@ -47,10 +47,10 @@ internal sealed class HealthScan(
 
     public async Task RunAsync(IEnumerable<IHealthScanStep> steps, CancellationToken cancellationToken)
     {
- foreach (var step in steps)
-{
-await step.RunAsync(this, cancellationToken);
-}
+        foreach (var step in steps)
+        {
+            await step.RunAsync(this, cancellationToken);
+        }
 
         await CheckCrashesAsync(cancellationToken);
         await CheckNodesAsync(cancellationToken);
@@ -58,8 +58,6 @@ await step.RunAsync(this, cancellationToken);
         await CheckSnapshotsAsync(cancellationToken);
         await CheckSizingAsync(cancellationToken);
     }
-
-
 
     /// <summary>Finds guests that crash repeatedly, which automatic restarts can hide.</summary>
     private async Task CheckCrashesAsync(CancellationToken cancellationToken)
@@ -289,10 +287,7 @@ await step.RunAsync(this, cancellationToken);
                 .Take(MaxGuests)
         )
         {
-            if (
-                await ReadHistoryAsync(guest.Ref, [Metric.Cpu, Metric.Memory], cancellationToken)
-                is not { } series
-            )
+            if (await ReadHistoryAsync(guest.Ref, [Metric.Cpu, Metric.Memory], cancellationToken) is not { } series)
             {
                 continue;
             }
@@ -436,10 +431,8 @@ await step.RunAsync(this, cancellationToken);
             $"Delete the snapshot {snapshot} of {guest.DisplayName}"
         );
 
-
     public static string CreateGuestArguments(GuestView guest) =>
         string.Create(CultureInfo.InvariantCulture, $$"""{"guest":{{guest.Vmid}}}""");
-
 
     private static string FormatNumber(int number) => number.ToString(CultureInfo.InvariantCulture);
 }

@@ -20,10 +20,12 @@ internal sealed class HealthScanWorker(
     HealthDataReader healthData,
     MetricHistory history,
     AlertStore alerts,
-    HealthScanReporter reporter, IEnumerable<IHealthScanStep> steps,
+    HealthScanReporter reporter,
+    IEnumerable<IHealthScanStep> steps,
     IOptions<MonitoringOptions> options,
     TimeProvider time,
-     WorkerSupervisor supervisor) : Worker(supervisor, "health checks")
+    WorkerSupervisor supervisor
+) : Worker(supervisor, "health checks")
 {
     public static Projection<Finding> Projection { get; } = new("finding", MonitoringJson.Default.Finding);
     private readonly SemaphoreSlim _scanLock = new(1, 1);
@@ -197,7 +199,10 @@ internal sealed class HealthScanWorker(
         // The evidence of the other checks includes ages and rates, which change with every run.
         bool HasChanged(Finding previous, Finding finding) =>
             previous.Summary != finding.Summary
-            || (audit.Checked.Contains((finding.Kind, finding.Target)) && !previous.Evidence.SequenceEqual(finding.Evidence));
+            || (
+                audit.Checked.Contains((finding.Kind, finding.Target))
+                && !previous.Evidence.SequenceEqual(finding.Evidence)
+            );
 
         bool IsResolved(Finding previous)
         {
@@ -231,5 +236,4 @@ internal sealed class HealthScanWorker(
             Target = finding.Target,
             Correlation = finding.Id,
         };
-
 }

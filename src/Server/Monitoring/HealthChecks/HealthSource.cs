@@ -12,7 +12,8 @@ internal sealed class HealthSource(
     AlertStore alerts,
     IncidentStore incidents,
     UncheckedItems uncheckedItems,
-    FirstCheckTracker checkTracker, WorkerSupervisor workers
+    FirstCheckTracker checkTracker,
+    WorkerSupervisor workers
 ) : IHealthSource
 {
     public HealthDetails GetHealth(LiveCluster cluster)
@@ -28,7 +29,7 @@ internal sealed class HealthSource(
                 Alerts = [.. alerts.Active.Where(alert => alert.Cluster == cluster.Key)],
                 Incidents = [.. incidents.Open.Where(incident => incident.Cluster == cluster.Key)],
                 FailingJobs = workers.FailingJobs,
-Unchecked = uncheckedItems.List(cluster),
+                Unchecked = uncheckedItems.List(cluster),
             }
         );
     }

@@ -31,7 +31,8 @@ internal sealed class EvidenceCollector(EventLog events, MetricHistory history, 
             .. await CollectEventsAsync(cluster, context, at, cancellationToken),
             .. await CollectMetricsAsync(cluster, context, at, cancellationToken),
             .. await CollectTaskLogAsync(context, at, cancellationToken),
-            .. GetAgentResponseTime(cluster, context) is { } answeredAt ? [new Evidence("guest agent", "answered", null, answeredAt)]
+            .. GetAgentResponseTime(cluster, context) is { } answeredAt
+                ? [new Evidence("guest agent", "answered", null, answeredAt)]
                 : (Evidence[])[],
         ];
 

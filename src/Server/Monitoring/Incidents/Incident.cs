@@ -123,8 +123,12 @@ public enum IncidentState
     Escalated,
 }
 
-/// <summary>A tool call with its JSON arguments and a description (<c>Description</c>) in the imperative.</summary>
-public sealed record ProposedCall(string Tool, string Arguments, [property: JsonPropertyName("inWords")] string Description);
+/// <summary>A tool call with its JSON arguments and a description (<c>inWords</c>) in the imperative.</summary>
+public sealed record ProposedCall(
+    string Tool,
+    string Arguments,
+    [property: JsonPropertyName("inWords")] string Description
+);
 
 /// <summary>One run of a runbook for an incident. The audit ID identifies the tool call and its result.</summary>
 public sealed record RemediationAttempt(DateTimeOffset At, string Runbook, string? AuditId, string? Outcome)

@@ -12,7 +12,9 @@ namespace Jarvis.Server.Monitoring.Incidents;
 internal sealed class IncidentNotifier() : EventNotifier("incident")
 {
     public override Notification? Create(EventRow row) =>
-row.Event.Data?.Deserialize(MonitoringJson.Default.IncidentEventData) is { } incident ? Create(row, incident) : null;
+        row.Event.Data?.Deserialize(MonitoringJson.Default.IncidentEventData) is { } incident
+            ? Create(row, incident)
+            : null;
 
     private static Notification Create(EventRow row, IncidentEventData incident) =>
         CreateBasic(
@@ -73,6 +75,7 @@ internal sealed record IncidentEventData
     public DateTimeOffset? SilencedUntil { get; init; }
     public IReadOnlyList<EvidenceEventData>? Evidence { get; init; }
     public string? LikelyCause { get; init; }
+
     [JsonPropertyName("guess")]
     public string? ModelCause { get; init; }
     public ProposalEventData? Proposal { get; init; }

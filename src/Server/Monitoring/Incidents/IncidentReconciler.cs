@@ -17,7 +17,9 @@ internal sealed partial class IncidentReconciler(
     RunbookResolver runbookResolver,
     RemediationEngine remediation,
     TimeProvider time,
-    ILogger<IncidentReconciler> log, WorkerSupervisor supervisor) : PeriodicWorker(supervisor, "incidents and fixes")
+    ILogger<IncidentReconciler> log,
+    WorkerSupervisor supervisor
+) : PeriodicWorker(supervisor, "incidents and fixes")
 {
     private const int MaxStepsPerTick = 6;
     private const int MaxAlertsPerIncident = 100;
@@ -44,14 +46,14 @@ internal sealed partial class IncidentReconciler(
         }
 
         if (alerts.Active.Count > 0 || incidents.Open.Count > 0)
-            {
-                await runbookResolver.RefreshAsync(cancellationToken);
-            }
+        {
+            await runbookResolver.RefreshAsync(cancellationToken);
+        }
 
-            await OpenIncidentsAsync(alerts.Active, cancellationToken);
-            await Task.WhenAll(
-                incidents.Open.GroupBy(i => i.Cluster).Select(group => ProcessAsync([.. group], cancellationToken))
-            );
+        await OpenIncidentsAsync(alerts.Active, cancellationToken);
+        await Task.WhenAll(
+            incidents.Open.GroupBy(i => i.Cluster).Select(group => ProcessAsync([.. group], cancellationToken))
+        );
     }
 
     private async Task OpenIncidentsAsync(IReadOnlyList<Alert> active, CancellationToken cancellationToken)

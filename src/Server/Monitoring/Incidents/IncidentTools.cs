@@ -181,7 +181,7 @@ internal sealed class IncidentTools(
             : throw new WrongStateException($"No active alert has the ID {id}.");
 }
 
-/// <summary>An active alert. <c>Cause</c> is the alert that caused it. <c>Evidence</c> is the evidence.</summary>
+/// <summary>An active alert. <c>Cause</c> is the alert that caused it. <c>why</c> is the evidence.</summary>
 public sealed record AlertRow(
     string Id,
     string Cluster,
@@ -198,7 +198,7 @@ public sealed record AlertRow(
 );
 
 /// <summary>
-/// An incident. <c>Proposal</c> is the fix that awaits approval. <c>ModelCause</c> is a model's unverified hypothesis.
+/// An incident. <c>Proposal</c> is the fix that awaits approval. <c>modelGuess</c> is a model's unverified hypothesis.
 /// </summary>
 public sealed record IncidentRow(
     string Id,

@@ -24,7 +24,11 @@ public sealed record IncidentPage(IReadOnlyList<Incident> Items, string? Next);
 public sealed record IncidentDetails(Incident Incident, IReadOnlyList<EventView> Events);
 
 /// <summary>The approval request for a proposed fix. Read and decide it under <c>/api/approvals</c>.</summary>
-public sealed record PlannedFix(string ApprovalId, DateTimeOffset ExpiresAt, [property: JsonPropertyName("inWords")] string Description);
+public sealed record PlannedFix(
+    string ApprovalId,
+    DateTimeOffset ExpiresAt,
+    [property: JsonPropertyName("inWords")] string Description
+);
 
 /// <summary>Endpoints for incidents.</summary>
 internal static class IncidentsApi
@@ -40,24 +44,28 @@ internal static class IncidentsApi
             .WithMetadata(new RequestSizeLimitAttribute(8 * 1024))
             .ProducesProblem(503);
         incidents
-            .MapGet("", ListAsync).AllowScoped()
+            .MapGet("", ListAsync)
+            .AllowScoped()
             .RequireAuthorization("viewer")
             .ProducesProblem(400)
             .WithSummary(
                 "Lists incidents, newest first. The state filter is open, resolved or another incident state."
             );
         incidents
-            .MapGet("/{id}", GetAsync).AllowScoped()
+            .MapGet("/{id}", GetAsync)
+            .AllowScoped()
             .RequireAuthorization("viewer")
             .ProducesProblem(404)
             .WithSummary("Returns an incident and its events.");
         incidents
-            .MapPost("/{id}/acknowledge", AcknowledgeAsync).AllowScoped()
+            .MapPost("/{id}/acknowledge", AcknowledgeAsync)
+            .AllowScoped()
             .RequireAuthorization("operator")
             .ProducesProblem(404)
             .WithSummary("Acknowledges an incident and stops its reminders.");
         incidents
-            .MapPost("/{id}/silence", SilenceAsync).AllowScoped()
+            .MapPost("/{id}/silence", SilenceAsync)
+            .AllowScoped()
             .RequireAuthorization("operator")
             .ProducesProblem(404)
             .WithSummary("Silences notifications for an incident for a given time.");

@@ -9,7 +9,6 @@ namespace Jarvis.Server.Monitoring.Remediation;
 /// </summary>
 public sealed record MaintenanceWindow
 {
-
     /// <summary>A unique ID of 1 to 64 characters that is never reused.</summary>
     public required string Id { get; init; }
     public required string Cluster { get; init; }

@@ -17,10 +17,14 @@ using Microsoft.AspNetCore.Mvc;
 namespace Jarvis.Server.Monitoring.Remediation;
 
 /// <summary>
-/// The monitor's status per cluster. <c>Stopped</c> is the kill switch. <c>Error</c> is the reason why alerts and
+/// The monitor's status per cluster. <c>Stopped</c> is the kill switch. <c>trouble</c> is the reason why alerts and
 /// fixes are suspended, if any.
 /// </summary>
-public sealed record MonitorStatus(bool Stopped, [property: JsonPropertyName("trouble")] string? Error, IReadOnlyList<MonitoredCluster> Clusters);
+public sealed record MonitorStatus(
+    bool Stopped,
+    [property: JsonPropertyName("trouble")] string? Error,
+    IReadOnlyList<MonitoredCluster> Clusters
+);
 
 /// <param name="Cluster">The cluster key.</param>
 /// <param name="Demo">Whether this is the simulated demo cluster.</param>
@@ -32,7 +36,7 @@ public sealed record MonitorStatus(bool Stopped, [property: JsonPropertyName("tr
 /// <param name="MayAct">False if the API token is monitor-only, or null if that is unknown.</param>
 /// <param name="Alerts">The number of active alerts.</param>
 /// <param name="Incidents">The number of open incidents.</param>
-/// <param name="LookedAt">When nodes and guests were last evaluated, or null before the first evaluation.</param>
+/// <param name="LastEvaluatedAt">When nodes and guests were last evaluated, or null before the first evaluation.</param>
 public sealed record MonitoredCluster(
     string Cluster,
     bool Demo,
@@ -42,7 +46,7 @@ public sealed record MonitoredCluster(
     bool? MayAct,
     int Alerts,
     int Incidents,
-    DateTimeOffset? LookedAt
+    [property: JsonPropertyName("lookedAt")] DateTimeOffset? LastEvaluatedAt
 );
 
 /// <summary>
@@ -233,10 +237,7 @@ internal static partial class MonitorApi
         var now = time.GetUtcNow();
         var target = request.Target ?? ResourceRef.Cluster;
         var from = request.From ?? now;
-        if (
-            target != ResourceRef.Cluster
-            && MetricsReader.ValidateTarget(cluster.Current, target) is { } error
-        )
+        if (target != ResourceRef.Cluster && MetricsReader.ValidateTarget(cluster.Current, target) is { } error)
         {
             return ApiError
                 .BadRequest("WINDOW_TARGET", $"{error} For the whole cluster, use '{ResourceRef.Cluster}'.")

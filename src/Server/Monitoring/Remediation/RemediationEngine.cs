@@ -196,7 +196,13 @@ internal sealed class RemediationEngine(
             incident.Id,
             "incident.diagnosed",
             $"{incident.Name}: collected {Plural.Format(evidence.Count, "fact")} for diagnosis.",
-            i => i with { State = IncidentState.Diagnosing, Evidence = evidence, HadGuestAgent = evidenceCollector.GetAgentResponseTime(incident.Cluster, context) is not null },
+            i =>
+                i with
+                {
+                    State = IncidentState.Diagnosing,
+                    Evidence = evidence,
+                    HadGuestAgent = evidenceCollector.GetAgentResponseTime(incident.Cluster, context) is not null,
+                },
             null,
             cancellationToken
         );

@@ -62,9 +62,7 @@ internal sealed class RemediationRuleStore(AppDb db, EventLog events, TimeProvid
     public Task<IReadOnlyList<MaintenanceWindow>> GetWindowsAsync(CancellationToken cancellationToken) =>
         db.ReadAsync<IReadOnlyList<MaintenanceWindow>>(
             context =>
-                ReadWindows(context).OrderByDescending(w => w.From)
-                    .ThenBy(w => w.Id, StringComparer.Ordinal)
-                    .ToList(),
+                ReadWindows(context).OrderByDescending(w => w.From).ThenBy(w => w.Id, StringComparer.Ordinal).ToList(),
             cancellationToken
         );
 

@@ -50,7 +50,8 @@ internal sealed class RunbookResolver(
             ? context with
             {
                 OpenedAt = incident.OpenedAt,
-                HadGuestAgent = incident.HadGuestAgent ?? AlertFacts.FindLegacyValue(incident.Evidence, "guest agent") is not null,
+                HadGuestAgent = incident.HadGuestAgent
+                    ?? AlertFacts.FindLegacyValue(incident.Evidence, "guest agent") is not null,
                 Severity = incident.Severity,
                 Attempts = incident.Attempts,
             }
@@ -62,7 +63,8 @@ internal sealed class RunbookResolver(
         string kind,
         string target,
         string? node,
-        string incident, Alert? alert = null
+        string incident,
+        Alert? alert = null
     )
     {
         if (clusters.Find(cluster) is not { } live)
@@ -76,7 +78,8 @@ internal sealed class RunbookResolver(
             Kind = kind,
             Target = target,
             Node = node,
-            AlertEvidence = alert?.Evidence ?? [], Facts = alert?.Facts,
+            AlertEvidence = alert?.Evidence ?? [],
+            Facts = alert?.Facts,
             Snapshot = snapshot,
             UnprovenStops = UnprovenStops.Find(snapshot, alerts.Active),
             WritesPerIncident = invoker.WritesPerIncident,

@@ -44,9 +44,7 @@ internal sealed class RebalanceHotNode : Runbook
             || source.MemoryWithoutArc() is not { } used
         )
         {
-            return new(
-                new RemediationPlan.Blocked($"The memory usage of {context.Resource.Describe()} is unknown.")
-            );
+            return new(new RemediationPlan.Blocked($"The memory usage of {context.Resource.Describe()} is unknown."));
         }
 
         if (view.Header.ObservedAt - context.OpenedAt < MinDuration)

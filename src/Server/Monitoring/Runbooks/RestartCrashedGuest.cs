@@ -53,7 +53,9 @@ internal abstract class RestartCrashedGuest(GuestType type) : Runbook
         return new RemediationPlan.Call(
             new() { ["guest"] = guest.Vmid },
             $"Start {guest.DisplayName} on {guest.Node}",
-            context.GetAlertFacts<GuestStopFacts>()?.ProofOfCrash is null ? UnprovenStops.GetApprovalReason(guest) : null
+            context.GetAlertFacts<GuestStopFacts>()?.ProofOfCrash is null
+                ? UnprovenStops.GetApprovalReason(guest)
+                : null
         );
     }
 }

@@ -1,4 +1,3 @@
-using System.Globalization;
 using System.Text.Json;
 using System.Text.Json.Nodes;
 using Jarvis.Safety;
@@ -59,11 +58,7 @@ internal sealed record RunbookContext
         static (_, _) => Task.FromResult(new Preview(new(VerdictCode.DenyState, "No runbook is selected."), null));
 
     /// <summary>Null if the target is not a guest or no longer exists.</summary>
-    public GuestView? Guest =>
-        Resource.Vmid is { } vmid
-            ? Snapshot.Guest(vmid)
-            : null;
-
+    public GuestView? Guest => Resource.Vmid is { } vmid ? Snapshot.Guest(vmid) : null;
 
     public NodeView? TargetNode => Resource.NodeName is { } name ? Snapshot.Node(name) : null;
 

@@ -75,10 +75,15 @@ public sealed record RunbookPlan(
 );
 
 /// <summary>
-/// The result of starting a runbook manually. It either runs under the audit ID or waits for the approval. <c>Reason</c>
+/// The result of starting a runbook manually. It either runs under the audit ID or waits for the approval. <c>why</c>
 /// is the reason for the verdict.
 /// </summary>
-public sealed record RunbookStarted(string Verdict, [property: JsonPropertyName("why")] string Reason, string AuditId, string? ApprovalId);
+public sealed record RunbookStarted(
+    string Verdict,
+    [property: JsonPropertyName("why")] string Reason,
+    string AuditId,
+    string? ApprovalId
+);
 
 /// <summary>Endpoints to list, enable, dry-run and start runbooks.</summary>
 internal static class RunbooksApi

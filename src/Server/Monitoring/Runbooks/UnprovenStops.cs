@@ -11,7 +11,6 @@ namespace Jarvis.Server.Monitoring.Runbooks;
 /// </summary>
 internal static class UnprovenStops
 {
-
     public static string GetApprovalReason(GuestView guest) =>
         $"Nothing proves that {guest.DisplayName} crashed: it may have been shut down from inside. "
         + "Approve only if it should be running.";

@@ -16,7 +16,8 @@ internal sealed class ServiceCheckAlerter(
     private ImmutableList<(string Cluster, int Vmid)> _suppressed = [];
 
     /// <summary>Whether a service check has an alert, or the alerts are unknown.</summary>
-    public bool MayHaveAlerts => alerts.Error is not null || alerts.Active.Any(a => ServiceCheckConditions.Kinds.Contains(a.Kind));
+    public bool MayHaveAlerts =>
+        alerts.Error is not null || alerts.Active.Any(a => ServiceCheckConditions.Kinds.Contains(a.Kind));
 
     public IDisposable Suppress(string cluster, int vmid)
     {

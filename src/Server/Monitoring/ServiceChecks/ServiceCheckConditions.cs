@@ -6,7 +6,11 @@ using Jarvis.Server.Monitoring.Detection;
 namespace Jarvis.Server.Monitoring.ServiceChecks;
 
 /// <summary>Derives the alert conditions of a guest from its checks. One alert of each kind lists all affected checks.</summary>
-[AlertKind(AlertKinds.ServiceDown, "has a failing service check", Cleared = "The service checks of {name} pass again or no longer apply.")]
+[AlertKind(
+    AlertKinds.ServiceDown,
+    "has a failing service check",
+    Cleared = "The service checks of {name} pass again or no longer apply."
+)]
 [AlertKind(AlertKinds.ServiceUnknown, "has a service check that cannot run")]
 [AlertKind(AlertKinds.ServiceCertificate, "has a service with an expired or expiring certificate")]
 internal static class ServiceCheckConditions
@@ -24,7 +28,6 @@ internal static class ServiceCheckConditions
     public static IReadOnlySet<string> Kinds { get; } = AlertCatalog.GetDeclaredKinds(typeof(ServiceCheckConditions));
 
     public static bool IsStopped(GuestView guest) => guest.Status is GuestStatus.Paused || guest.WasLastSeenOff();
-
 
     /// <summary>Returns the alert for an outage of the guest or its node, or else for the unreachable cluster.</summary>
     public static Alert? FindOutage(GuestView guest, IReadOnlyList<Alert> clusterAlerts) =>
@@ -65,9 +68,11 @@ internal static class ServiceCheckConditions
             var outageEnded = isGrouped && outage is null;
             var held = outageEnded && active?.Cause is not null ? null : active;
             var listed = held?.GetFacts<ServiceCheckFacts>();
-var problems = checks
+            var problems = checks
                 .Where(check => !(outageEnded && check.State.IsFromOutage))
-                .Select(check => FindProblem(rule, check, listed, now)).OfType<ServiceCheckProblem>().OrderBy(problem => problem.Name, StringComparer.Ordinal)
+                .Select(check => FindProblem(rule, check, listed, now))
+                .OfType<ServiceCheckProblem>()
+                .OrderBy(problem => problem.Name, StringComparer.Ordinal)
                 .ToList();
             if (problems.Count == 0 || (active is null && isSuppressed))
             {
@@ -76,16 +81,26 @@ var problems = checks
 
             var name = guest.DisplayName;
             var summary = $"{rule.Title} on {name}: {string.Join(", ", problems.Select(problem => problem.Name))}.";
-var evidence = problems.ConvertAll(problem => new Evidence(problem.Name, problem.Problem, At: problem.CheckedAt));
+            var evidence = problems.ConvertAll(problem => new Evidence(
+                problem.Name,
+                problem.Problem,
+                At: problem.CheckedAt
+            ));
             yield return new(rule.Kind, target, guest.Node, name, rule.Severity, summary, evidence)
             {
-                Parent = outage is null ? null : (outage.Kind, outage.Target), Facts = AlertFacts.Write(new ServiceCheckFacts(problems)),
+                Parent = outage is null ? null : (outage.Kind, outage.Target),
+                Facts = AlertFacts.Write(new ServiceCheckFacts(problems)),
             };
         }
     }
 
     // Without a verdict, such as after a restart, a check stays in the alert that already lists it.
-    private static ServiceCheckProblem? FindProblem(Rule rule, TrackedCheck check, ServiceCheckFacts? listed, DateTimeOffset now)
+    private static ServiceCheckProblem? FindProblem(
+        Rule rule,
+        TrackedCheck check,
+        ServiceCheckFacts? listed,
+        DateTimeOffset now
+    )
     {
         var state = check.State;
         return rule.Evaluate(check.Settings, state, now) switch

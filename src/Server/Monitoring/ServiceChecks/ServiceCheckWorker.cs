@@ -1,5 +1,3 @@
-using System.Collections.Concurrent;
-using System.Data.Common;
 using Jarvis.Server.Clusters.State;
 using Jarvis.Server.Monitoring.Detection;
 using Jarvis.Server.Monitoring.ServiceChecks.Storage;
@@ -16,7 +14,9 @@ internal sealed class ServiceCheckWorker(
     ServiceCheckHistoryStore history,
     LiveClusters clusters,
     MonitorStateRegistry monitorStates,
-    TimeProvider time, WorkerSupervisor supervisor) : PeriodicWorker(supervisor, "service checks")
+    TimeProvider time,
+    WorkerSupervisor supervisor
+) : PeriodicWorker(supervisor, "service checks")
 {
     private const int MaxConcurrentNetworkChecks = 256;
 
@@ -73,7 +73,6 @@ internal sealed class ServiceCheckWorker(
 
     private async Task SeedDemoAsync(CancellationToken cancellationToken)
     {
-
         foreach (var cluster in clusters.All)
         {
             if (
@@ -98,7 +97,11 @@ internal sealed class ServiceCheckWorker(
             if (isDue)
             {
                 check.StartedAt = now;
-                check.ScheduledRun = Supervisor.RunAsync("service check probes", token => RunAsync(check, token), cancellationToken);
+                check.ScheduledRun = Supervisor.RunAsync(
+                    "service check probes",
+                    token => RunAsync(check, token),
+                    cancellationToken
+                );
                 _runs.Add(check.ScheduledRun);
             }
         }

@@ -1,4 +1,3 @@
-using System.Globalization;
 using System.Security.Claims;
 using Jarvis.Server.Clusters.Queries;
 using Jarvis.Server.Clusters.State;

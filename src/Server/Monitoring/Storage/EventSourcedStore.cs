@@ -322,4 +322,5 @@ internal sealed class EventSourcedStore<T>(Projection<T> projection, AppDb db, E
 
 /// <summary>A monitoring event cannot be stored. The action that it would have recorded must not run.</summary>
 internal sealed class EventStoreUnavailableException(string reason, Exception? inner = null)
-    : Exception($"The event store is unavailable: {reason}", inner), IStoreOutage;
+    : Exception($"The event store is unavailable: {reason}", inner),
+        IStoreOutage;

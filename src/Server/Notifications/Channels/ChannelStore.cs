@@ -22,8 +22,12 @@ internal sealed record StoredChannel(
     LastDeliveryAttempt? LastAttempt
 );
 
-/// <summary>Whether a channel accepted its last message (<c>Accepted</c>), and its response (<c>Response</c>).</summary>
-public sealed record LastDeliveryAttempt(DateTimeOffset At, [property: JsonPropertyName("taken")] bool Accepted, [property: JsonPropertyName("said")] string Response);
+/// <summary>Whether a channel accepted its last message (<c>taken</c>), and its response (<c>said</c>).</summary>
+public sealed record LastDeliveryAttempt(
+    DateTimeOffset At,
+    [property: JsonPropertyName("taken")] bool Accepted,
+    [property: JsonPropertyName("said")] string Response
+);
 
 /// <summary>
 /// Stores channels and notification settings. Every method throws <see cref="DbException"/> if the database is

@@ -174,7 +174,11 @@ internal sealed class NotificationAggregator(
                         message,
                         shouldAlert,
                         path.QuietUntil
-                            ?? (notification.IsResolved || notification.Urgent ? now : now.AddSeconds(_settings.GroupSeconds))
+                            ?? (
+                                notification.IsResolved || notification.Urgent
+                                    ? now
+                                    : now.AddSeconds(_settings.GroupSeconds)
+                            )
                     );
                 }
             }

@@ -1,4 +1,3 @@
-using System.Data.Common;
 using System.Text.Json;
 using Jarvis.Server.Clusters.State;
 using Jarvis.Server.Events;
@@ -17,7 +16,9 @@ internal sealed partial class NotificationEventConsumer(
     LiveClusters clusters,
     SimulatedSources demo,
     TimeProvider time,
-    ILogger<NotificationEventConsumer> log, WorkerSupervisor supervisor) : EventConsumer(events, supervisor, "notifications")
+    ILogger<NotificationEventConsumer> log,
+    WorkerSupervisor supervisor
+) : EventConsumer(events, supervisor, "notifications")
 {
     private const int CursorSaveInterval = 1_000;
     private static readonly TimeSpan MaxEventAge = TimeSpan.FromDays(1);
@@ -61,7 +62,6 @@ internal sealed partial class NotificationEventConsumer(
 
     protected override Task HandleAsync(EventRow row, CancellationToken cancellationToken) =>
         row.Id > _lastReadId ? ProcessAsync([row], cancellationToken) : Task.CompletedTask;
-
 
     /// <summary>
     /// Processes the events since the saved cursor. On the first start, or if the log was replaced, past events are
@@ -144,8 +144,9 @@ internal sealed partial class NotificationEventConsumer(
         };
 
     private IReadOnlyList<string> GetGuestTags(Notification notification) =>
-        notification.Cluster is { } key && ResourceRef.Parse(notification.Target).Vmid is { } vmid ? clusters.Find(key)?.Current.Guest(vmid)?.Tags ?? [] : [];
-
+        notification.Cluster is { } key && ResourceRef.Parse(notification.Target).Vmid is { } vmid
+            ? clusters.Find(key)?.Current.Guest(vmid)?.Tags ?? []
+            : [];
 
     [LoggerMessage(
         Level = LogLevel.Error,

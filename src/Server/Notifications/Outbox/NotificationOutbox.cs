@@ -34,7 +34,7 @@ internal sealed record Delivery(
     string? PreviousMessageId
 );
 
-/// <summary>A delivery as shown to users. <c>Response</c> is the service's last response.</summary>
+/// <summary>A delivery as shown to users. <c>said</c> is the service's last response.</summary>
 public sealed record DeliveryView(
     long Id,
     string Title,

@@ -12,7 +12,9 @@ internal sealed partial class OutboxDispatcher(
     ChannelStore store,
     ChannelSender sender,
     TimeProvider time,
-    ILogger<OutboxDispatcher> log, WorkerSupervisor supervisor) : Worker(supervisor, "notification delivery")
+    ILogger<OutboxDispatcher> log,
+    WorkerSupervisor supervisor
+) : Worker(supervisor, "notification delivery")
 {
     private const int BatchThreshold = 6;
     private const int MaxConsecutiveFailures = 2;

@@ -9,19 +9,23 @@ internal sealed class DigestNotifier() : EventNotifier("digest")
     public override Notification Create(EventRow row)
     {
         var digest = row.Event.Data?.Deserialize(NotificationsJson.Default.DigestView);
-        return CreateSingle(row, NotificationKind.Digest, DashboardLinks.Overview) with { Text = digest?.Text ?? "", Simulated = digest?.Simulated is true };
+        return CreateSingle(row, NotificationKind.Digest, DashboardLinks.Overview) with
+        {
+            Text = digest?.Text ?? "",
+            Simulated = digest?.Simulated is true,
+        };
     }
 }
 
 internal sealed class ReminderNotifier() : EventNotifier("reminder")
 {
     public override Notification? Create(EventRow row) =>
-CreateSingle(row, NotificationKind.Message, DashboardLinks.Overview);
+        CreateSingle(row, NotificationKind.Message, DashboardLinks.Overview);
 }
 
 /// <summary>Reports problems of the event log itself.</summary>
 internal sealed class EventLogNotifier() : EventNotifier("events")
 {
     public override Notification? Create(EventRow row) =>
-CreateIfProblem(row, DashboardLinks.Activity(row.Event.Cluster));
+        CreateIfProblem(row, DashboardLinks.Activity(row.Event.Cluster));
 }

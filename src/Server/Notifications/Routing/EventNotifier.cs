@@ -27,7 +27,8 @@ internal abstract class EventNotifier(string family)
         };
 
     /// <summary>Creates a notification in a thread of its own.</summary>
-    protected static Notification CreateSingle(EventRow row, NotificationKind kind, string path) => CreateBasic(row, $"event {row.Id}", kind, path);
+    protected static Notification CreateSingle(EventRow row, NotificationKind kind, string path) =>
+        CreateBasic(row, $"event {row.Id}", kind, path);
 
     /// <summary>Reports a one-time problem. Returns null for an event that is only informational.</summary>
     protected static Notification? CreateIfProblem(EventRow row, string path) =>

@@ -13,5 +13,6 @@ internal static class NotificationFactory
         .ToFrozenDictionary(StringComparer.Ordinal);
 
     /// <summary>Returns null if the event needs no notification.</summary>
-    public static Notification? FromEvent(EventRow row) => Notifiers.GetValueOrDefault(row.Event.Type.Split('.')[0])?.Create(row);
+    public static Notification? FromEvent(EventRow row) =>
+        Notifiers.GetValueOrDefault(row.Event.Type.Split('.')[0])?.Create(row);
 }

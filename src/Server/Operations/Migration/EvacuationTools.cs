@@ -25,7 +25,13 @@ internal sealed class EvacuationTools(
     private static readonly TimeSpan RetryDelay = TimeSpan.FromSeconds(10);
     private static readonly TimeSpan RetryTimeout = TimeSpan.FromMinutes(10);
 
-    [Tool(Tier.Red, Outside = true, Scope = ScopeAccess.WholeClusters, TimeoutSeconds = Day, Plan = nameof(PlanEvacuateNodeAsync))]
+    [Tool(
+        Tier.Red,
+        Outside = true,
+        Scope = ScopeAccess.WholeClusters,
+        TimeoutSeconds = Day,
+        Plan = nameof(PlanEvacuateNodeAsync)
+    )]
     [Description(
         "Drains a node for maintenance: migrates all its guests to other nodes, one at a time. "
             + "Guests that cannot move stay and are listed. Stops at the first failure."
@@ -82,7 +88,13 @@ internal sealed class EvacuationTools(
         return ReportOrThrow(node, steps);
     }
 
-    [Tool(Tier.Red, Outside = true, Scope = ScopeAccess.WholeClusters, TimeoutSeconds = Day, Plan = nameof(PlanReturnGuestsAsync))]
+    [Tool(
+        Tier.Red,
+        Outside = true,
+        Scope = ScopeAccess.WholeClusters,
+        TimeoutSeconds = Day,
+        Plan = nameof(PlanReturnGuestsAsync)
+    )]
     [Description(
         "Migrates guests back to a node after maintenance, one at a time. "
             + "The result of evacuate_node lists them. Stops at the first failure."
@@ -319,7 +331,11 @@ internal sealed class EvacuationTools(
                 + "to other nodes, one at a time.",
             Changes =
             [
-                .. migrations.Select(p => new Change(ResourceRef.FormatGuest(p.Handle.Guest.Name, p.Handle.Vmid), node.Value, p.Target)),
+                .. migrations.Select(p => new Change(
+                    ResourceRef.FormatGuest(p.Handle.Guest.Name, p.Handle.Vmid),
+                    node.Value,
+                    p.Target
+                )),
             ],
             Touches =
             [
@@ -602,7 +618,8 @@ internal sealed class EvacuationTools(
 /// <summary>The outcome for each guest of a node, in migration order.</summary>
 public sealed record EvacuationReport(string Node, IReadOnlyList<EvacuationStep> Guests)
 {
-    internal string Describe() => string.Join(' ', Guests.Select(g => $"{ResourceRef.FormatGuest(g.Name, g.Vmid)}: {DescribeOutcome(g)}."));
+    internal string Describe() =>
+        string.Join(' ', Guests.Select(g => $"{ResourceRef.FormatGuest(g.Name, g.Vmid)}: {DescribeOutcome(g)}."));
 
     private static string DescribeOutcome(EvacuationStep step) =>
         step switch
@@ -614,6 +631,12 @@ public sealed record EvacuationReport(string Node, IReadOnlyList<EvacuationStep>
 }
 
 /// <summary>
-/// The outcome and target node of one guest. <c>Detail</c> is the UPID of its task, or the error message.
+/// The outcome and target node of one guest. <c>told</c> is the UPID of its task, or the error message.
 /// </summary>
-public sealed record EvacuationStep(int Vmid, string Name, string? Target, string Outcome, [property: JsonPropertyName("told")] string? Detail);
+public sealed record EvacuationStep(
+    int Vmid,
+    string Name,
+    string? Target,
+    string Outcome,
+    [property: JsonPropertyName("told")] string? Detail
+);

@@ -16,7 +16,13 @@ internal sealed class MigrateAndCloneTools(
 {
     private const int SixHours = 21_600;
 
-    [Tool(Tier.Red, Outside = true, Scope = ScopeAccess.AnyScope, TimeoutSeconds = SixHours, Plan = nameof(PlanMigrateGuestAsync))]
+    [Tool(
+        Tier.Red,
+        Outside = true,
+        Scope = ScopeAccess.AnyScope,
+        TimeoutSeconds = SixHours,
+        Plan = nameof(PlanMigrateGuestAsync)
+    )]
     [Description(
         "Migrates a guest to another node. A running VM moves live; "
             + "a running container is stopped and restarted on the target."
@@ -42,7 +48,13 @@ internal sealed class MigrateAndCloneTools(
             : await migrator.MigrateAsync(migration, run, cancellationToken);
     }
 
-    [Tool(Tier.Red, Outside = true, Scope = ScopeAccess.WholeClusters, TimeoutSeconds = SixHours, Plan = nameof(PlanCloneGuestAsync))]
+    [Tool(
+        Tier.Red,
+        Outside = true,
+        Scope = ScopeAccess.WholeClusters,
+        TimeoutSeconds = SixHours,
+        Plan = nameof(PlanCloneGuestAsync)
+    )]
     [Description(
         "Clones a guest under a new VMID and name. Does not start the copy. "
             + "A template gets a linked clone unless full is set."

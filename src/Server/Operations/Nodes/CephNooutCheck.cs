@@ -16,8 +16,13 @@ internal sealed class CephNooutCheck(CephNooutLog nooutLog, CephLocator ceph, Ba
 
     public TimeSpan Interval => PeriodicChecks.RoutineInterval;
 
-    public async Task<IReadOnlyList<AlertCondition>?> EvaluateAsync(AlertCheckContext context, CancellationToken cancellationToken) =>
- await FindAbandonedNooutAsync(context.Cluster, cancellationToken) is { } flags ? [.. flags.Select(flag => CreateCondition(context.Cluster, flag))] : null;
+    public async Task<IReadOnlyList<AlertCondition>?> EvaluateAsync(
+        AlertCheckContext context,
+        CancellationToken cancellationToken
+    ) =>
+        await FindAbandonedNooutAsync(context.Cluster, cancellationToken) is { } flags
+            ? [.. flags.Select(flag => CreateCondition(context.Cluster, flag))]
+            : null;
 
     /// <summary>The noout flag that an interrupted node reboot left set, if any. Null if it could not be checked.</summary>
     private async Task<IReadOnlyList<NooutRecord>?> FindAbandonedNooutAsync(

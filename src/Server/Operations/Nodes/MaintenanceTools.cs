@@ -24,7 +24,13 @@ internal sealed class MaintenanceTools(
 {
     private const int Day = 86_400;
 
-    [Tool(Tier.Orange, Outside = true, Scope = ScopeAccess.WholeClusters, TimeoutSeconds = Day, Plan = nameof(PlanMaintainNodeAsync))]
+    [Tool(
+        Tier.Orange,
+        Outside = true,
+        Scope = ScopeAccess.WholeClusters,
+        TimeoutSeconds = Day,
+        Plan = nameof(PlanMaintainNodeAsync)
+    )]
     [Description(
         "Runs node maintenance: migrates running guests away, upgrades packages, reboots, and "
             + "migrates the guests back. Guests that cannot move shut down with the node and are started "
@@ -317,5 +323,8 @@ internal sealed class MaintenanceTools(
 /// <summary>The steps of a node's maintenance, in order.</summary>
 public sealed record MaintenanceReport(string Cluster, string Node, IReadOnlyList<MaintenanceStep> Steps);
 
-/// <summary>A maintenance step. <c>Description</c> is its name and <c>Detail</c> its result.</summary>
-public sealed record MaintenanceStep([property: JsonPropertyName("what")] string Description, [property: JsonPropertyName("told")] string Detail);
+/// <summary>A maintenance step. <c>what</c> is its name and <c>told</c> its result.</summary>
+public sealed record MaintenanceStep(
+    [property: JsonPropertyName("what")] string Description,
+    [property: JsonPropertyName("told")] string Detail
+);

@@ -35,7 +35,13 @@ internal sealed class RebootTools(
         Unknown,
     }
 
-    [Tool(Tier.Orange, Outside = false, Scope = ScopeAccess.WholeClusters, TimeoutSeconds = TwoHours, Plan = nameof(PlanRebootNodeAsync))]
+    [Tool(
+        Tier.Orange,
+        Outside = false,
+        Scope = ScopeAccess.WholeClusters,
+        TimeoutSeconds = TwoHours,
+        Plan = nameof(PlanRebootNodeAsync)
+    )]
     [Description(
         "Shuts down a node's guests, reboots the node, and waits for it and its start-at-boot guests. "
             + "With delay_s it waits first and can be cancelled meanwhile. "

@@ -25,7 +25,13 @@ internal sealed class PackageTools(TargetResolver resolver, ProxmoxTaskRunner ta
     ];
 
     [
-        Tool(Tier.Yellow, Outside = true, Scope = ScopeAccess.WholeClusters, TimeoutSeconds = 900, Plan = nameof(PlanRefreshUpdates)),
+        Tool(
+            Tier.Yellow,
+            Outside = true,
+            Scope = ScopeAccess.WholeClusters,
+            TimeoutSeconds = 900,
+            Plan = nameof(PlanRefreshUpdates)
+        ),
         Description("Refreshes a node's package lists (apt update). get_updates then lists the updates.")
     ]
     public Task<TaskReport> RefreshUpdatesAsync(

@@ -54,7 +54,13 @@ internal sealed class UpgradeTools(
     }
 
     [
-        Tool(Tier.Yellow, Outside = true, Scope = ScopeAccess.AnyScope, TimeoutSeconds = 330, Plan = nameof(PlanRefreshContainerUpdates)),
+        Tool(
+            Tier.Yellow,
+            Outside = true,
+            Scope = ScopeAccess.AnyScope,
+            TimeoutSeconds = 330,
+            Plan = nameof(PlanRefreshContainerUpdates)
+        ),
         Description(
             "Refreshes the package lists (apt update) of a running container. "
                 + "get_container_updates then lists the updates."
@@ -78,7 +84,13 @@ internal sealed class UpgradeTools(
         return await GetContainerUpdateAsync(host.Shell, handle.Guest, cancellationToken);
     }
 
-    [Tool(Tier.Orange, Outside = true, Scope = ScopeAccess.WholeClusters, TimeoutSeconds = ThreeHours, Plan = nameof(PlanUpgradeNodeAsync))]
+    [Tool(
+        Tier.Orange,
+        Outside = true,
+        Scope = ScopeAccess.WholeClusters,
+        TimeoutSeconds = ThreeHours,
+        Plan = nameof(PlanUpgradeNodeAsync)
+    )]
     [Description(
         "Upgrades all packages on a node and reports whether it needs a reboot; "
             + "reboot_if_needed then reboots it. Keeps modified configuration files. "
@@ -114,7 +126,8 @@ internal sealed class UpgradeTools(
 
     [Tool(
         Tier.Orange,
-        Outside = true, Scope = ScopeAccess.AnyScope,
+        Outside = true,
+        Scope = ScopeAccess.AnyScope,
         SnapshotFirst = true,
         TimeoutSeconds = ThreeHours,
         Plan = nameof(PlanUpgradeContainerAsync)
@@ -250,7 +263,7 @@ internal sealed class UpgradeTools(
 public sealed record ContainerUpdates(string Cluster, string Node, IReadOnlyList<ContainerUpdate> Containers);
 
 /// <summary>
-/// The updates of one container: the total, the security updates and the first package names. <c>Reason</c> is the error
+/// The updates of one container: the total, the security updates and the first package names. <c>why</c> is the error
 /// if they could not be read.
 /// </summary>
 public sealed record ContainerUpdate(

@@ -21,15 +21,20 @@ internal static class PickersApi
             .RequireAuthorization("viewer")
             .ProducesProblem(404)
             .ProducesProblem(409);
-        api.MapGet("/guests/{vmid:int}/migration-targets", GetMigrationTargetsAsync).AllowScoped()
+        api.MapGet("/guests/{vmid:int}/migration-targets", GetMigrationTargetsAsync)
+            .AllowScoped()
             .WithSummary("The nodes that a guest can migrate to, and why the others are unavailable.");
-        api.MapGet("/guests/{vmid:int}/denied-actions", GetGuestDeniedActionsAsync).AllowScoped()
+        api.MapGet("/guests/{vmid:int}/denied-actions", GetGuestDeniedActionsAsync)
+            .AllowScoped()
             .WithSummary("The tools that the API token cannot run on a guest.");
-        api.MapGet("/nodes/{node}/denied-actions", GetNodeDeniedActionsAsync).AllowScoped()
+        api.MapGet("/nodes/{node}/denied-actions", GetNodeDeniedActionsAsync)
+            .AllowScoped()
             .WithSummary("The tools that the API token cannot run on a node.");
-        api.MapGet("/nodes/{node}/provisioning-options", GetProvisioningOptionsAsync).AllowScoped(ScopeAccess.WholeClusters)
+        api.MapGet("/nodes/{node}/provisioning-options", GetProvisioningOptionsAsync)
+            .AllowScoped(ScopeAccess.WholeClusters)
             .WithSummary("A node's storages, bridges, templates and images, and the next free VMID.");
-        api.MapGet("/nodes/{node}/downloadable-templates", GetDownloadableTemplatesAsync).AllowScoped(ScopeAccess.WholeClusters)
+        api.MapGet("/nodes/{node}/downloadable-templates", GetDownloadableTemplatesAsync)
+            .AllowScoped(ScopeAccess.WholeClusters)
             .WithSummary("The container templates that a node can download.");
     }
 

@@ -13,7 +13,14 @@ internal sealed class PowerTools(TargetResolver resolver, ProxmoxTaskRunner task
     private static readonly TimeSpan RestartTimeout = TimeSpan.FromSeconds(60);
 
     [
-        Tool(Tier.Yellow, Outside = true, Scope = ScopeAccess.AnyScope, Unrecorded = true, TimeoutSeconds = Hour, Plan = nameof(PlanStartVmAsync)),
+        Tool(
+            Tier.Yellow,
+            Outside = true,
+            Scope = ScopeAccess.AnyScope,
+            Unrecorded = true,
+            TimeoutSeconds = Hour,
+            Plan = nameof(PlanStartVmAsync)
+        ),
         Description("Starts a virtual machine.")
     ]
     public Task<TaskReport> StartVmAsync(
@@ -26,7 +33,8 @@ internal sealed class PowerTools(TargetResolver resolver, ProxmoxTaskRunner task
     [
         Tool(
             Tier.Yellow,
-            Outside = true, Scope = ScopeAccess.AnyScope,
+            Outside = true,
+            Scope = ScopeAccess.AnyScope,
             Unrecorded = true,
             TimeoutSeconds = Hour,
             Plan = nameof(PlanStartContainerAsync)
@@ -41,7 +49,14 @@ internal sealed class PowerTools(TargetResolver resolver, ProxmoxTaskRunner task
     ) => StartAsync(resolver.GetGuest(guest, cluster), run, cancellationToken);
 
     [
-        Tool(Tier.Red, Outside = true, Scope = ScopeAccess.AnyScope, Unrecorded = true, TimeoutSeconds = Hour, Plan = nameof(PlanShutdownVmAsync)),
+        Tool(
+            Tier.Red,
+            Outside = true,
+            Scope = ScopeAccess.AnyScope,
+            Unrecorded = true,
+            TimeoutSeconds = Hour,
+            Plan = nameof(PlanShutdownVmAsync)
+        ),
         Description("Shuts down a virtual machine gracefully. Can force a stop after the timeout.")
     ]
     public Task<TaskReport> ShutdownVmAsync(
@@ -56,7 +71,8 @@ internal sealed class PowerTools(TargetResolver resolver, ProxmoxTaskRunner task
     [
         Tool(
             Tier.Red,
-            Outside = true, Scope = ScopeAccess.AnyScope,
+            Outside = true,
+            Scope = ScopeAccess.AnyScope,
             Unrecorded = true,
             TimeoutSeconds = Hour,
             Plan = nameof(PlanShutdownContainerAsync)
@@ -73,7 +89,14 @@ internal sealed class PowerTools(TargetResolver resolver, ProxmoxTaskRunner task
     ) => ShutDownAsync(resolver.GetGuest(guest, cluster), timeoutS, forceAfterTimeout, run, cancellationToken);
 
     [
-        Tool(Tier.Red, Outside = true, Scope = ScopeAccess.AnyScope, Unrecorded = true, TimeoutSeconds = Hour, Plan = nameof(PlanStopVmAsync)),
+        Tool(
+            Tier.Red,
+            Outside = true,
+            Scope = ScopeAccess.AnyScope,
+            Unrecorded = true,
+            TimeoutSeconds = Hour,
+            Plan = nameof(PlanStopVmAsync)
+        ),
         Description("Force stops (powers off) a virtual machine. Unsaved data is lost. Prefer shutdown_vm.")
     ]
     public Task<TaskReport> StopVmAsync(
@@ -84,7 +107,14 @@ internal sealed class PowerTools(TargetResolver resolver, ProxmoxTaskRunner task
     ) => StopAsync(resolver.GetGuest(guest, cluster), run, cancellationToken);
 
     [
-        Tool(Tier.Red, Outside = true, Scope = ScopeAccess.AnyScope, Unrecorded = true, TimeoutSeconds = Hour, Plan = nameof(PlanStopContainerAsync)),
+        Tool(
+            Tier.Red,
+            Outside = true,
+            Scope = ScopeAccess.AnyScope,
+            Unrecorded = true,
+            TimeoutSeconds = Hour,
+            Plan = nameof(PlanStopContainerAsync)
+        ),
         Description("Force stops (powers off) a container. Unsaved data is lost. Prefer shutdown_container.")
     ]
     public Task<TaskReport> StopContainerAsync(
@@ -95,7 +125,13 @@ internal sealed class PowerTools(TargetResolver resolver, ProxmoxTaskRunner task
     ) => StopAsync(resolver.GetGuest(guest, cluster), run, cancellationToken);
 
     [
-        Tool(Tier.Red, Outside = true, Scope = ScopeAccess.AnyScope, TimeoutSeconds = Hour, Plan = nameof(PlanRestartVmAsync)),
+        Tool(
+            Tier.Red,
+            Outside = true,
+            Scope = ScopeAccess.AnyScope,
+            TimeoutSeconds = Hour,
+            Plan = nameof(PlanRestartVmAsync)
+        ),
         Description("Restarts (reboots) a virtual machine.")
     ]
     public Task<TaskReport> RestartVmAsync(
@@ -106,7 +142,13 @@ internal sealed class PowerTools(TargetResolver resolver, ProxmoxTaskRunner task
     ) => RestartAsync(resolver.GetGuest(guest, cluster), run, cancellationToken);
 
     [
-        Tool(Tier.Red, Outside = true, Scope = ScopeAccess.AnyScope, TimeoutSeconds = Hour, Plan = nameof(PlanRestartContainerAsync)),
+        Tool(
+            Tier.Red,
+            Outside = true,
+            Scope = ScopeAccess.AnyScope,
+            TimeoutSeconds = Hour,
+            Plan = nameof(PlanRestartContainerAsync)
+        ),
         Description("Restarts (reboots) a container.")
     ]
     public Task<TaskReport> RestartContainerAsync(
@@ -117,7 +159,13 @@ internal sealed class PowerTools(TargetResolver resolver, ProxmoxTaskRunner task
     ) => RestartAsync(resolver.GetGuest(guest, cluster), run, cancellationToken);
 
     [
-        Tool(Tier.Red, Outside = true, Scope = ScopeAccess.AnyScope, TimeoutSeconds = Hour, Plan = nameof(PlanSuspendVmAsync)),
+        Tool(
+            Tier.Red,
+            Outside = true,
+            Scope = ScopeAccess.AnyScope,
+            TimeoutSeconds = Hour,
+            Plan = nameof(PlanSuspendVmAsync)
+        ),
         Description("Pauses a virtual machine in memory.")
     ]
     public Task<TaskReport> SuspendVmAsync(
@@ -138,7 +186,13 @@ internal sealed class PowerTools(TargetResolver resolver, ProxmoxTaskRunner task
     }
 
     [
-        Tool(Tier.Yellow, Outside = true, Scope = ScopeAccess.AnyScope, TimeoutSeconds = Hour, Plan = nameof(PlanResumeVmAsync)),
+        Tool(
+            Tier.Yellow,
+            Outside = true,
+            Scope = ScopeAccess.AnyScope,
+            TimeoutSeconds = Hour,
+            Plan = nameof(PlanResumeVmAsync)
+        ),
         Description("Resumes a paused virtual machine.")
     ]
     public Task<TaskReport> ResumeVmAsync(

@@ -16,7 +16,13 @@ internal sealed class UnlockTools(TargetResolver resolver, ProxmoxTaskRunner tas
 {
     private const int MaxTasks = 500;
 
-    [Tool(Tier.Red, Outside = true, Scope = ScopeAccess.AnyScope, TimeoutSeconds = 60, Plan = nameof(PlanUnlockGuestAsync))]
+    [Tool(
+        Tier.Red,
+        Outside = true,
+        Scope = ScopeAccess.AnyScope,
+        TimeoutSeconds = 60,
+        Plan = nameof(PlanUnlockGuestAsync)
+    )]
     [Description(
         "Removes a stale lock from a guest, only if no running task could hold it. "
             + "Needs SSH to the node; without it, returns the command to run there."

@@ -10,7 +10,13 @@ internal sealed class CreateGuestTools(TargetResolver resolver, ProxmoxTaskRunne
 {
     private const int Hour = 3600;
 
-    [Tool(Tier.Red, Outside = true, Scope = ScopeAccess.WholeClusters, TimeoutSeconds = Hour, Plan = nameof(PlanCreateContainerAsync))]
+    [Tool(
+        Tier.Red,
+        Outside = true,
+        Scope = ScopeAccess.WholeClusters,
+        TimeoutSeconds = Hour,
+        Plan = nameof(PlanCreateContainerAsync)
+    )]
     [Description("Creates an unprivileged container from a template on a storage. Starts it only if start is set.")]
     public Task<CreateReport> CreateContainerAsync(
         [Target(Kind.Node, Effect = Effect.Adds)] NodeName node,
@@ -52,7 +58,13 @@ internal sealed class CreateGuestTools(TargetResolver resolver, ProxmoxTaskRunne
             cancellationToken
         );
 
-    [Tool(Tier.Red, Outside = true, Scope = ScopeAccess.WholeClusters, TimeoutSeconds = Hour, Plan = nameof(PlanCreateVmAsync))]
+    [Tool(
+        Tier.Red,
+        Outside = true,
+        Scope = ScopeAccess.WholeClusters,
+        TimeoutSeconds = Hour,
+        Plan = nameof(PlanCreateVmAsync)
+    )]
     [Description(
         "Creates a virtual machine, either with an empty disk and an installation ISO, or from a cloud image. "
             + "The login and a static address need a cloud image. Starts it only if start is set."

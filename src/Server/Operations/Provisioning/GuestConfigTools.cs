@@ -16,7 +16,13 @@ internal sealed class GuestConfigTools(TargetResolver resolver, ProxmoxTaskRunne
     private const int TenMinutes = 600;
     private const string FileSystemError = "Failed to update the container's filesystem";
 
-    [Tool(Tier.Red, Outside = true, Scope = ScopeAccess.AnyScope, TimeoutSeconds = TenMinutes, Plan = nameof(PlanUpdateGuestAsync))]
+    [Tool(
+        Tier.Red,
+        Outside = true,
+        Scope = ScopeAccess.AnyScope,
+        TimeoutSeconds = TenMinutes,
+        Plan = nameof(PlanUpdateGuestAsync)
+    )]
     [Description(
         "Changes a guest's settings; omitted ones stay as they are. "
             + "Changes that a running guest cannot apply are listed as pending until its next start."
@@ -78,7 +84,13 @@ internal sealed class GuestConfigTools(TargetResolver resolver, ProxmoxTaskRunne
         };
     }
 
-    [Tool(Tier.Red, Outside = true, Scope = ScopeAccess.AnyScope, TimeoutSeconds = TenMinutes, Plan = nameof(PlanResizeDiskAsync))]
+    [Tool(
+        Tier.Red,
+        Outside = true,
+        Scope = ScopeAccess.AnyScope,
+        TimeoutSeconds = TenMinutes,
+        Plan = nameof(PlanResizeDiskAsync)
+    )]
     [Description("Grows a guest's disk. Disks cannot be shrunk again.")]
     public async Task<TaskReport> ResizeDiskAsync(
         [Target(Kind.Guest, Effect = Effect.Changes)] GuestRef guest,

@@ -11,7 +11,13 @@ internal sealed class GuestDeviceTools(TargetResolver resolver, ProxmoxTaskRunne
 {
     private const int TenMinutes = 600;
 
-    [Tool(Tier.Red, Outside = true, Scope = ScopeAccess.AnyScope, TimeoutSeconds = TenMinutes, Plan = nameof(PlanAddDiskAsync))]
+    [Tool(
+        Tier.Red,
+        Outside = true,
+        Scope = ScopeAccess.AnyScope,
+        TimeoutSeconds = TenMinutes,
+        Plan = nameof(PlanAddDiskAsync)
+    )]
     [Description("Adds an empty disk to a virtual machine, or a mount point to a container.")]
     public async Task<DeviceReport> AddDiskAsync(
         [Target(Kind.Guest, Effect = Effect.Changes)] GuestRef guest,
@@ -34,7 +40,13 @@ internal sealed class GuestDeviceTools(TargetResolver resolver, ProxmoxTaskRunne
         return await ApplyAsync(handle, config, change, run, cancellationToken);
     }
 
-    [Tool(Tier.Red, Outside = true, Scope = ScopeAccess.WholeClusters, TimeoutSeconds = TenMinutes, Plan = nameof(PlanSetNetworkInterfaceAsync))]
+    [Tool(
+        Tier.Red,
+        Outside = true,
+        Scope = ScopeAccess.WholeClusters,
+        TimeoutSeconds = TenMinutes,
+        Plan = nameof(PlanSetNetworkInterfaceAsync)
+    )]
     [Description("Changes a guest's network interface, or adds one. Omitted settings stay as they are.")]
     public async Task<DeviceReport> SetNetworkInterfaceAsync(
         [Target(Kind.Guest, Effect = Effect.Changes)] GuestRef guest,
@@ -65,7 +77,13 @@ internal sealed class GuestDeviceTools(TargetResolver resolver, ProxmoxTaskRunne
         );
     }
 
-    [Tool(Tier.Red, Outside = true, Scope = ScopeAccess.WholeClusters, TimeoutSeconds = TenMinutes, Plan = nameof(PlanRemoveNetworkInterfaceAsync))]
+    [Tool(
+        Tier.Red,
+        Outside = true,
+        Scope = ScopeAccess.WholeClusters,
+        TimeoutSeconds = TenMinutes,
+        Plan = nameof(PlanRemoveNetworkInterfaceAsync)
+    )]
     [Description("Removes a network interface from a guest.")]
     public async Task<DeviceReport> RemoveNetworkInterfaceAsync(
         [Target(Kind.Guest, Effect = Effect.Interrupts)] GuestRef guest,

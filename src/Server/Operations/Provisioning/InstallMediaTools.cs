@@ -16,7 +16,13 @@ internal sealed class InstallMediaTools(TargetResolver resolver, ProxmoxTaskRunn
     private static readonly string[] ContentTypes = ["iso", "vztmpl"];
 
     [
-        Tool(Tier.Red, Outside = true, Scope = ScopeAccess.WholeClusters, TimeoutSeconds = 600, Plan = nameof(PlanDeleteInstallMediaAsync)),
+        Tool(
+            Tier.Red,
+            Outside = true,
+            Scope = ScopeAccess.WholeClusters,
+            TimeoutSeconds = 600,
+            Plan = nameof(PlanDeleteInstallMediaAsync)
+        ),
         Description(
             "Deletes an ISO image or container template from a storage. "
                 + "A downloaded file can be downloaded again; a custom one cannot be recovered."

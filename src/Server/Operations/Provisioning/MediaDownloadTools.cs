@@ -17,7 +17,13 @@ internal sealed class MediaDownloadTools(
     private const int SixHours = 21_600;
     private const string Undo = "delete the file from the storage";
 
-    [Tool(Tier.Yellow, Outside = true, Scope = ScopeAccess.WholeClusters, TimeoutSeconds = SixHours, Plan = nameof(PlanDownloadTemplateAsync))]
+    [Tool(
+        Tier.Yellow,
+        Outside = true,
+        Scope = ScopeAccess.WholeClusters,
+        TimeoutSeconds = SixHours,
+        Plan = nameof(PlanDownloadTemplateAsync)
+    )]
     [Description("Downloads a container template from Proxmox's template index to a storage.")]
     public async Task<MediaDownloadReport> DownloadTemplateAsync(
         [Target(Kind.Node, Effect = Effect.Adds)] NodeName node,
@@ -40,7 +46,14 @@ internal sealed class MediaDownloadTools(
         return new($"{storage}:vztmpl/{template}", report);
     }
 
-    [Tool(Tier.Red, Outside = true, Scope = ScopeAccess.WholeClusters, Sends = true, TimeoutSeconds = SixHours, Plan = nameof(PlanDownloadImageAsync))]
+    [Tool(
+        Tier.Red,
+        Outside = true,
+        Scope = ScopeAccess.WholeClusters,
+        Sends = true,
+        TimeoutSeconds = SixHours,
+        Plan = nameof(PlanDownloadImageAsync)
+    )]
     [Description("Makes a node download an ISO image or a cloud image from a URL to a storage. Never overwrites.")]
     public async Task<MediaDownloadReport> DownloadImageAsync(
         [Target(Kind.Node, Effect = Effect.Adds)] NodeName node,

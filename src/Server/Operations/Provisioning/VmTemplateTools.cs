@@ -14,7 +14,13 @@ internal sealed class VmTemplateTools(TargetResolver resolver, ProxmoxTaskRunner
 {
     private const int SixHours = 21_600;
 
-    [Tool(Tier.Red, Outside = true, Scope = ScopeAccess.WholeClusters, TimeoutSeconds = SixHours, Plan = nameof(PlanCreateVmFromTemplateAsync))]
+    [Tool(
+        Tier.Red,
+        Outside = true,
+        Scope = ScopeAccess.WholeClusters,
+        TimeoutSeconds = SixHours,
+        Plan = nameof(PlanCreateVmFromTemplateAsync)
+    )]
     [Description(
         "Creates a virtual machine from a VM template, and sets its login and address with cloud-init. "
             + "Omitted settings stay as in the template."

@@ -69,5 +69,4 @@ internal sealed class ManagedSnapshotStore(AppDb db, TimeProvider time)
             context => context.Set<ManagedSnapshotEntity>().Where(e => e.Id == id).ExecuteDelete(),
             cancellationToken
         );
-
 }

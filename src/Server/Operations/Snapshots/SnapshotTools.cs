@@ -13,7 +13,13 @@ internal sealed class SnapshotTools(TargetResolver resolver, ProxmoxTaskRunner t
     private const int Hour = 3600;
 
     [
-        Tool(Tier.Yellow, Outside = true, Scope = ScopeAccess.AnyScope, TimeoutSeconds = Hour, Plan = nameof(PlanCreateAsync)),
+        Tool(
+            Tier.Yellow,
+            Outside = true,
+            Scope = ScopeAccess.AnyScope,
+            TimeoutSeconds = Hour,
+            Plan = nameof(PlanCreateAsync)
+        ),
         Description("Creates a snapshot of a guest for a later rollback.")
     ]
     public Task<TaskReport> CreateSnapshotAsync(
@@ -46,7 +52,13 @@ internal sealed class SnapshotTools(TargetResolver resolver, ProxmoxTaskRunner t
     }
 
     [
-        Tool(Tier.Red, Outside = true, Scope = ScopeAccess.AnyScope, TimeoutSeconds = Hour, Plan = nameof(PlanRollbackAsync)),
+        Tool(
+            Tier.Red,
+            Outside = true,
+            Scope = ScopeAccess.AnyScope,
+            TimeoutSeconds = Hour,
+            Plan = nameof(PlanRollbackAsync)
+        ),
         Description("Rolls a guest back to a snapshot. All changes since then are lost.")
     ]
     public Task<TaskReport> RollbackSnapshotAsync(
@@ -63,7 +75,13 @@ internal sealed class SnapshotTools(TargetResolver resolver, ProxmoxTaskRunner t
     }
 
     [
-        Tool(Tier.Red, Outside = true, Scope = ScopeAccess.AnyScope, TimeoutSeconds = Hour, Plan = nameof(PlanDeleteAsync)),
+        Tool(
+            Tier.Red,
+            Outside = true,
+            Scope = ScopeAccess.AnyScope,
+            TimeoutSeconds = Hour,
+            Plan = nameof(PlanDeleteAsync)
+        ),
         Description("Deletes a snapshot of a guest. The guest itself is unchanged.")
     ]
     public Task<TaskReport> DeleteSnapshotAsync(

@@ -8,7 +8,8 @@ internal static class ServerTypes
     [.. typeof(ServerTypes).Assembly.GetTypes().Where(type => !type.IsNested)];
 
     /// <summary>The top-level classes that can be instantiated.</summary>
-    public static IReadOnlyList<Type> Classes { get; } = [.. TopLevel.Where(type => type is { IsClass: true, IsAbstract: false })];
+    public static IReadOnlyList<Type> Classes { get; } =
+    [.. TopLevel.Where(type => type is { IsClass: true, IsAbstract: false })];
 
     /// <summary>The classes that derive from a class or implement an interface.</summary>
     public static IEnumerable<Type> GetSubclasses<TBase>() =>

@@ -38,7 +38,8 @@ internal static class SystemdSetup
                 timeout,
                 cancellationToken => ProbeAsync(s, cancellationToken),
                 TimeProvider.System,
-                s.GetRequiredService<ILogger<SystemdWatchdog>>(), s.GetRequiredService<WorkerSupervisor>()
+                s.GetRequiredService<ILogger<SystemdWatchdog>>(),
+                s.GetRequiredService<WorkerSupervisor>()
             ));
         }
     }

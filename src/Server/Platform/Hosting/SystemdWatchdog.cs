@@ -20,7 +20,9 @@ internal sealed partial class SystemdWatchdog(
     TimeSpan timeout,
     Func<CancellationToken, Task<HttpStatusCode>> probe,
     TimeProvider time,
-    ILogger<SystemdWatchdog> logger, WorkerSupervisor supervisor) : PeriodicWorker(supervisor, "systemd watchdog")
+    ILogger<SystemdWatchdog> logger,
+    WorkerSupervisor supervisor
+) : PeriodicWorker(supervisor, "systemd watchdog")
 {
     /// <summary>Several probes fit into the timeout, so that one slow response causes no restart.</summary>
     private const int ProbesPerTimeout = 4;

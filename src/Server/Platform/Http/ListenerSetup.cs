@@ -43,7 +43,8 @@ internal static class ListenerSetup
                 server.AllowedHosts,
                 folder,
                 s.GetRequiredService<SecretProtector>(),
-                s.GetRequiredService<ILogger<ServerCertificate>>(), s.GetRequiredService<WorkerSupervisor>()
+                s.GetRequiredService<ILogger<ServerCertificate>>(),
+                s.GetRequiredService<WorkerSupervisor>()
             ));
             builder.Services.AddWorker<ServerCertificate>();
         }

@@ -9,7 +9,8 @@ namespace Jarvis.Server.Platform.Persistence;
 /// fails, it is retried periodically.
 /// </summary>
 public sealed partial class AppDb(DataFolder folder, TimeProvider time, ILogger<AppDb> log, StorageGuard? guard = null)
-    : IHostedLifecycleService, IDisposable
+    : IHostedLifecycleService,
+        IDisposable
 {
     internal const string Name = "jarvis.db";
     private const int SqliteCantOpen = 14;

@@ -2,7 +2,8 @@ using Jarvis.Server.Platform.Workers;
 
 namespace Jarvis.Server.Platform.Persistence;
 
-internal sealed class AppDbMaintenanceWorker(AppDb db, WorkerSupervisor supervisor) : PeriodicWorker(supervisor, "database maintenance")
+internal sealed class AppDbMaintenanceWorker(AppDb db, WorkerSupervisor supervisor)
+    : PeriodicWorker(supervisor, "database maintenance")
 {
     protected override TimeSpan Period => TimeSpan.FromSeconds(5);
 

@@ -9,7 +9,8 @@ internal static class ClusterDataSetup
     /// <param name="services">The services.</param>
     /// <param name="description">See <see cref="IClusterData.Description"/>.</param>
     public static IServiceCollection AddClusterTable<TEntity>(this IServiceCollection services, string? description)
-        where TEntity : class, IClusterOwned => services.AddSingleton<IClusterData>(new ClusterTable<TEntity>(description));
+        where TEntity : class, IClusterOwned =>
+        services.AddSingleton<IClusterData>(new ClusterTable<TEntity>(description));
 
     /// <summary>Registers a singleton that deletes its own data when a cluster is removed.</summary>
     public static IServiceCollection AddClusterData<TService>(this IServiceCollection services)

@@ -31,7 +31,10 @@ internal sealed partial class ServerCertificate : PeriodicWorker
         IReadOnlyList<string> allowedHosts,
         string folder,
         SecretProtector protector,
-        ILogger<ServerCertificate> log, WorkerSupervisor supervisor) : base(supervisor, "TLS certificate renewal")
+        ILogger<ServerCertificate> log,
+        WorkerSupervisor supervisor
+    )
+        : base(supervisor, "TLS certificate renewal")
     {
         _tls = tls;
         _log = log;

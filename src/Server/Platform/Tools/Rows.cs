@@ -8,5 +8,8 @@ namespace Jarvis.Server.Platform.Tools;
 /// </summary>
 public sealed record Rows<T>(IReadOnlyList<T> Items, int NotShown, IReadOnlyList<UnreadSource> Unread);
 
-/// <summary>A node, storage or cluster (<c>Source</c>) that could not be read, and the error (<c>Reason</c>).</summary>
-public sealed record UnreadSource([property: JsonPropertyName("what")] string Source, [property: JsonPropertyName("why")] string Reason);
+/// <summary>A node, storage or cluster (<c>what</c>) that could not be read, and the error (<c>why</c>).</summary>
+public sealed record UnreadSource(
+    [property: JsonPropertyName("what")] string Source,
+    [property: JsonPropertyName("why")] string Reason
+);

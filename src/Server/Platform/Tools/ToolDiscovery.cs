@@ -22,10 +22,10 @@ internal static class ToolDiscovery
     public static IReadOnlyList<Type> ToolClasses { get; } =
     [
         // The name is checked first, because reading the methods of every type would slow down startup.
-.. ServerTypes.TopLevel.Where(type => type.Name.EndsWith("Tools", StringComparison.Ordinal) && DeclaresTools(type))
+        .. ServerTypes
+            .TopLevel.Where(type => type.Name.EndsWith("Tools", StringComparison.Ordinal) && DeclaresTools(type))
             .OrderBy(type => type.FullName, StringComparer.Ordinal),
     ];
-
 
     private static bool DeclaresTools(Type type) =>
         Array.Exists(type.GetMethods(DeclaredMethods), method => method.IsDefined(typeof(ToolAttribute), false));

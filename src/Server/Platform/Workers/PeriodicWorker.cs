@@ -76,9 +76,9 @@ internal abstract class PeriodicWorker(WorkerSupervisor supervisor, string job) 
                 SetPeriod(IsIdle ? Timeout.InfiniteTimeSpan : Period);
             }
             else
-{
-SetPeriod(RetryDelay);
-}
+            {
+                SetPeriod(RetryDelay);
+            }
         }
     }
 

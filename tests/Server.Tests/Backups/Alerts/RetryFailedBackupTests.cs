@@ -43,7 +43,11 @@ public sealed class RetryFailedBackupTests
 
     private static async Task<RemediationPlan> PrepareAsync(CheckHarness lab, int vmid, string storage = "nfs")
     {
-        var context = lab.Get<RunbookResolver>().CreateContext("lab1", AlertKinds.BackupFailed, $"guest/{vmid}", null, "incident")! with { Facts = AlertFacts.Write(new FailedBackupFacts(default, null, "job errors", storage)) };
+        var context = lab.Get<RunbookResolver>()
+            .CreateContext("lab1", AlertKinds.BackupFailed, $"guest/{vmid}", null, "incident")! with
+        {
+            Facts = AlertFacts.Write(new FailedBackupFacts(default, null, "job errors", storage)),
+        };
         return await new RetryFailedBackup().PlanAsync(context, CheckHarness.Cancellation);
     }
 

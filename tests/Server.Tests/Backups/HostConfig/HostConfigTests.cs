@@ -131,7 +131,12 @@ public sealed class HostConfigTests
 
         Assert.True(removed.IsSuccessStatusCode);
         var nodes = (await rig.RequestAsync("/api/host-config/nodes")).EnumerateArray();
-        Assert.Equal(remaining, nodes.Where(node => node.GetProperty("versions").GetArrayLength() > 0).Select(node => node.GetProperty("cluster").GetString()));
+        Assert.Equal(
+            remaining,
+            nodes
+                .Where(node => node.GetProperty("versions").GetArrayLength() > 0)
+                .Select(node => node.GetProperty("cluster").GetString())
+        );
     }
 
     private static HostConfigSnapshot CreateSnapshot(string text) =>

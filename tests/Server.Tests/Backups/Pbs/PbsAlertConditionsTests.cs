@@ -86,7 +86,9 @@ public sealed class PbsAlertConditionsTests
             },
         ];
 
-        Assert.All(undecided, state => Assert.Contains(PbsAlertConditions.JobFailedKind, Evaluate(state, active: alert)));
+        Assert.All(undecided, state =>
+            Assert.Contains(PbsAlertConditions.JobFailedKind, Evaluate(state, active: alert))
+        );
         Assert.Empty(Evaluate(Server with { Jobs = [CreateJob("OK", 60)] }, active: alert));
     }
 

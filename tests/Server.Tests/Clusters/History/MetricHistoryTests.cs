@@ -282,7 +282,13 @@ public sealed class MetricHistoryTests : IAsyncDisposable
     private static IEnumerable<double?> Rounded(IEnumerable<double?> values) =>
         values.Select(v => v is null ? v : Math.Round(v.Value));
 
-    private MetricHistory NewHistory() => new(new DataFolder(_folder.Path), _time, NullLogger<MetricHistory>.Instance, new(TimeProvider.System, NullLogger<WorkerSupervisor>.Instance));
+    private MetricHistory NewHistory() =>
+        new(
+            new DataFolder(_folder.Path),
+            _time,
+            NullLogger<MetricHistory>.Instance,
+            new(TimeProvider.System, NullLogger<WorkerSupervisor>.Instance)
+        );
 
     private async Task OpenAsync()
     {

@@ -21,7 +21,10 @@ public sealed class PermissionEvaluatorTests
 
         Assert.Equal((false, false, false), (access.CanSeeNodes, access.CanSeeGuests, access.CanSeeStorage));
         Assert.Equal(["Sys.Audit", "VM.Audit", "Datastore.Audit"], access.Missing);
-        Assert.Equal(["pveum acl modify / --roles PVEAuditor --users mon@pve --tokens 'mon@pve!jarvis'"], access.FixCommands);
+        Assert.Equal(
+            ["pveum acl modify / --roles PVEAuditor --users mon@pve --tokens 'mon@pve!jarvis'"],
+            access.FixCommands
+        );
     }
 
     [Fact]

@@ -29,7 +29,11 @@ public sealed class ClusterRemovalTests
         var db = rig.Server.Services.GetRequiredService<AppDb>();
         // Loaded first, because the sample rows have no valid content.
         await rig.Server.Services.GetRequiredService<ServiceCheckRegistry>().GetAllAsync(Cancellation);
-        var tables = await db.ReadAsync(context => context.Model.GetRelationalModel().Tables.Where(t => t.FindColumn("cluster") is not null).ToList(), Cancellation);
+        var tables = await db.ReadAsync(
+            context =>
+                context.Model.GetRelationalModel().Tables.Where(t => t.FindColumn("cluster") is not null).ToList(),
+            Cancellation
+        );
         await db.WriteAsync(context => tables.ForEach(table => InsertSamples(context, table)), Cancellation);
 
         using var removed = await rig.RequestAsync(HttpMethod.Delete, "/api/clusters/lab");
@@ -39,7 +43,10 @@ public sealed class ClusterRemovalTests
         Assert.Equal(tables.Select(table => table.Name).Order(), await FindTablesWithRowsAsync("other"));
 
         Task<List<string>> FindTablesWithRowsAsync(string cluster) =>
-            db.ReadAsync(context => tables.Select(t => t.Name).Where(name => Count(context, name, cluster) > 0).Order().ToList(), Cancellation);
+            db.ReadAsync(
+                context => tables.Select(t => t.Name).Where(name => Count(context, name, cluster) > 0).Order().ToList(),
+                Cancellation
+            );
     }
 
     [Fact]
@@ -54,14 +61,47 @@ public sealed class ClusterRemovalTests
         var checks = services.GetRequiredService<ServiceCheckRegistry>();
         var threshold = new Dictionary<string, AlertThreshold> { ["guest-memory"] = new() { Warning = 50 } };
         await SendAsync(rig, HttpMethod.Put, "/api/monitor/autonomy", new { level = 4, cluster = "lab" });
-        await SendAsync(rig, HttpMethod.Post, "/api/monitor/windows", new { cluster = "lab", until = rig.Server.Time.GetUtcNow().AddHours(1) });
-        await SendAsync(rig, HttpMethod.Post, "/api/service-checks", new { cluster = "lab", vmid = 100, settings = new { name = "web", kind = "tcp", target = "127.0.0.1", port = 9, enabled = false } });
-        await settings.SaveAsync(new() { Targets = new Dictionary<string, IReadOnlyDictionary<string, AlertThreshold>> { ["lab guest/100"] = threshold, ["lab2 guest/100"] = threshold } }, "admin", Cancellation);
+        await SendAsync(
+            rig,
+            HttpMethod.Post,
+            "/api/monitor/windows",
+            new { cluster = "lab", until = rig.Server.Time.GetUtcNow().AddHours(1) }
+        );
+        await SendAsync(
+            rig,
+            HttpMethod.Post,
+            "/api/service-checks",
+            new
+            {
+                cluster = "lab",
+                vmid = 100,
+                settings = new
+                {
+                    name = "web",
+                    kind = "tcp",
+                    target = "127.0.0.1",
+                    port = 9,
+                    enabled = false,
+                },
+            }
+        );
+        await settings.SaveAsync(
+            new()
+            {
+                Targets = new Dictionary<string, IReadOnlyDictionary<string, AlertThreshold>>
+                {
+                    ["lab guest/100"] = threshold,
+                    ["lab2 guest/100"] = threshold,
+                },
+            },
+            "admin",
+            Cancellation
+        );
 
         await SendAsync(rig, HttpMethod.Delete, "/api/clusters/lab");
         await rig.AddAsync("lab", simulator);
 
-        var autonomy = await rig.RequestAsync("/api/monitor/autonomy?cluster=lab");
+        var autonomy = (await rig.RequestAsync("/api/monitor/status")).GetProperty("clusters")[0];
         Assert.Equal(2, autonomy.GetProperty("level").GetInt32());
         Assert.False(autonomy.GetProperty("chosen").GetBoolean());
         Assert.Empty(await rules.GetWindowsAsync(Cancellation));
@@ -80,8 +120,12 @@ public sealed class ClusterRemovalTests
 
         Assert.Superset(
             new HashSet<string?> { "Stored API token", "Metric history", "Schedules and their runs", "Investigations" },
-            removal.GetProperty("deleted").EnumerateArray().Select(item => item.GetString()).ToHashSet());
-        Assert.Equal("host-config-backups", Assert.Single(removal.GetProperty("optional").EnumerateArray()).GetProperty("id").GetString());
+            removal.GetProperty("deleted").EnumerateArray().Select(item => item.GetString()).ToHashSet()
+        );
+        Assert.Equal(
+            "host-config-backups",
+            Assert.Single(removal.GetProperty("optional").EnumerateArray()).GetProperty("id").GetString()
+        );
         Assert.Equal(HttpStatusCode.BadRequest, refused.StatusCode);
         Assert.NotNull(rig.Clusters.Find("lab"));
     }
@@ -98,7 +142,8 @@ public sealed class ClusterRemovalTests
         foreach (var (cluster, number) in new[] { ("lab", 900_001), ("other", 900_002) })
         {
             var values = columns.Select(column => column.Name == "cluster" ? $"'{cluster}'" : $"{number}");
-            var sql = $"INSERT INTO {table.Name} ({string.Join(", ", columns.Select(column => $"[{column.Name}]"))}) VALUES ({string.Join(", ", values)})";
+            var sql =
+                $"INSERT INTO {table.Name} ({string.Join(", ", columns.Select(column => $"[{column.Name}]"))}) VALUES ({string.Join(", ", values)})";
             context.Database.ExecuteSqlRaw(sql);
         }
     }

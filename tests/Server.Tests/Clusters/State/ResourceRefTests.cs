@@ -13,11 +13,20 @@ public sealed class ResourceRefTests
     [InlineData("cluster", "Cluster", null, null, null)]
     [InlineData("pbs/main/datastore/a", "Other", null, null, null)]
     [InlineData("", "Other", null, null, null)]
-    public void A_target_is_parsed_and_keeps_its_text(string text, string kind, int? vmid, string? node, string? storage)
+    public void A_target_is_parsed_and_keeps_its_text(
+        string text,
+        string kind,
+        int? vmid,
+        string? node,
+        string? storage
+    )
     {
         var resource = ResourceRef.Parse(text);
 
-        Assert.Equal((kind, vmid, node, storage), (resource.Kind.ToString(), resource.Vmid, resource.NodeName, resource.StorageId));
+        Assert.Equal(
+            (kind, vmid, node, storage),
+            (resource.Kind.ToString(), resource.Vmid, resource.NodeName, resource.StorageId)
+        );
         Assert.Equal(text, resource.ToString());
     }
 

@@ -258,10 +258,7 @@ public sealed class DataCompatibilityTests : IDisposable
     private async Task VerifyFilesAsync(JsonNode expected, JsonClient admin)
     {
         using var image = await admin.SendAsync(HttpMethod.Get, $"{expected["picture"]!["path"]}");
-        Assert.Equal(
-            $"{expected["picture"]!["sha256"]}",
-            Hash(await image.Content.ReadAsByteArrayAsync(Cancellation))
-        );
+        Assert.Equal($"{expected["picture"]!["sha256"]}", Hash(await image.Content.ReadAsByteArrayAsync(Cancellation)));
 
         // The server uses its certificate authority only beyond loopback, where a test must not listen.
         var tls = Path.Combine(DataFolder, "tls");

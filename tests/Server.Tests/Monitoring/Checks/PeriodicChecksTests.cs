@@ -11,7 +11,15 @@ public sealed class PeriodicChecksTests
 {
     private const string Kind = "test-problem";
 
-    private static readonly AlertCondition Problem = new(Kind, ResourceRef.Cluster, null, "lab", AlertSeverity.Warning, "A problem.", []);
+    private static readonly AlertCondition Problem = new(
+        Kind,
+        ResourceRef.Cluster,
+        null,
+        "lab",
+        AlertSeverity.Warning,
+        "A problem.",
+        []
+    );
 
     private readonly FakeTimeProvider _time = new();
     private readonly LiveCluster _cluster = new(new("lab", "lab", false, ClusterOrigin.Configuration), 10);
@@ -19,7 +27,10 @@ public sealed class PeriodicChecksTests
     [Fact]
     public async Task A_check_that_throws_does_not_stop_the_others()
     {
-        var checks = Create(new TestCheck(5, _ => throw new InvalidOperationException("A defect.")), new TestCheck(5, _ => [Problem]));
+        var checks = Create(
+            new TestCheck(5, _ => throw new InvalidOperationException("A defect.")),
+            new TestCheck(5, _ => [Problem])
+        );
 
         Assert.Equal("A defect.", Assert.Single(await RunAsync(checks)).Message);
         Assert.Equal([Problem], checks.Conditions);
@@ -30,14 +41,21 @@ public sealed class PeriodicChecksTests
     {
         var checks = Create(new TestCheck(5, _ => [Problem with { Kind = "other" }]));
 
-        Assert.Equal("TestCheck needs an [AlertKind] attribute for 'other'.", Assert.Single(await RunAsync(checks)).Message);
+        Assert.Equal(
+            "TestCheck needs an [AlertKind] attribute for 'other'.",
+            Assert.Single(await RunAsync(checks)).Message
+        );
         Assert.Empty(checks.Conditions);
     }
 
     [Fact]
     public async Task An_unreadable_cluster_keeps_the_result_and_an_empty_result_clears_it()
     {
-        var results = new Queue<IReadOnlyList<AlertCondition>?>([[Problem], null, []]);
+        var results = new Queue<IReadOnlyList<AlertCondition>?>([
+            [Problem],
+            null,
+            [],
+        ]);
         var checks = Create(new TestCheck(5, _ => results.Dequeue()));
         List<int> counts = [];
 
@@ -76,7 +94,9 @@ public sealed class PeriodicChecksTests
 
     [Fact]
     public void Every_check_declares_a_kind() =>
-        Assert.All(ServerTypes.GetSubclasses<IAlertCheck>(), check => Assert.NotEmpty(AlertCatalog.GetDeclaredKinds(check)));
+        Assert.All(ServerTypes.GetSubclasses<IAlertCheck>(), check =>
+            Assert.NotEmpty(AlertCatalog.GetDeclaredKinds(check))
+        );
 
     private static Task<IReadOnlyList<Exception>> RunAsync(PeriodicChecks checks, CheckTier tier = CheckTier.Routine) =>
         checks.RunAsync(tier, new(), TestContext.Current.CancellationToken);
@@ -85,13 +105,17 @@ public sealed class PeriodicChecksTests
     private PeriodicChecks Create(params IAlertCheck[] checks) => new(_cluster, checks, [], pacing: null!, _time);
 
     [AlertKind(Kind, "has a problem")]
-    private sealed class TestCheck(int minutes, Func<AlertCheckContext, IReadOnlyList<AlertCondition>?> evaluate) : IAlertCheck
+    private sealed class TestCheck(int minutes, Func<AlertCheckContext, IReadOnlyList<AlertCondition>?> evaluate)
+        : IAlertCheck
     {
         public int Runs { get; private set; }
 
         public TimeSpan Interval => TimeSpan.FromMinutes(minutes);
 
-        public Task<IReadOnlyList<AlertCondition>?> EvaluateAsync(AlertCheckContext context, CancellationToken cancellationToken)
+        public Task<IReadOnlyList<AlertCondition>?> EvaluateAsync(
+            AlertCheckContext context,
+            CancellationToken cancellationToken
+        )
         {
             Runs++;
             return Task.FromResult(evaluate(context));

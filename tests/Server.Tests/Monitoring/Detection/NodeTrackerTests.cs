@@ -215,7 +215,10 @@ public sealed class NodeTrackerTests
             Header = harness.View.Header with { UnreachableSince = Readings.Start, Error = "timeout" },
         };
         Assert.Equal(["cluster-blind cluster"], harness.Evaluate());
-        harness.View = harness.View with { Header = harness.View.Header with { UnreachableSince = null, Error = null } };
+        harness.View = harness.View with
+        {
+            Header = harness.View.Header with { UnreachableSince = null, Error = null },
+        };
         Assert.Empty(harness.Evaluate());
     }
 }

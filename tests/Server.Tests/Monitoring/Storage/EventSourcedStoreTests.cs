@@ -174,7 +174,12 @@ public sealed class EventSourcedStoreTests : IDisposable
                 .Range(0, 50)
                 .Select(i =>
                     GetAlertStore(server)
-                        .ChangeAsync(alert.Id, a => a with { Evidence = [.. a.Evidence, new($"{i}", "")] }, null, Cancellation)
+                        .ChangeAsync(
+                            alert.Id,
+                            a => a with { Evidence = [.. a.Evidence, new($"{i}", "")] },
+                            null,
+                            Cancellation
+                        )
                 )
         );
         Assert.Equal(50, Assert.Single(GetAlertStore(server).Active).Evidence.Count);

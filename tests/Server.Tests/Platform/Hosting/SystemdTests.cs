@@ -23,7 +23,8 @@ public sealed class SystemdTests
             TimeSpan.FromMinutes(2),
             _ => Task.FromResult(status ?? throw new HttpRequestException("No response.")),
             TimeProvider.System,
-            NullLogger<SystemdWatchdog>.Instance, new(TimeProvider.System, NullLogger<WorkerSupervisor>.Instance)
+            NullLogger<SystemdWatchdog>.Instance,
+            new(TimeProvider.System, NullLogger<WorkerSupervisor>.Instance)
         );
 
         await watchdog.CheckAsync(TestContext.Current.CancellationToken);

@@ -141,7 +141,10 @@ public sealed class HttpResponseTests(SharedServers shared) : IClassFixture<Shar
             .GetProperty("checks")
             .EnumerateArray()
             .ToDictionary(c => c.GetProperty("name").GetString()!, c => c.GetProperty("description").GetString());
-        Assert.Equal(["accounts", "clusters", "events", "monitoring", "moon", "safety", "storage", "sun", "workers"], checks.Keys);
+        Assert.Equal(
+            ["accounts", "clusters", "events", "monitoring", "moon", "safety", "storage", "sun", "workers"],
+            checks.Keys
+        );
         Assert.Equal("It is waning.", checks["moon"]);
     }
 

@@ -101,7 +101,12 @@ public sealed class StorageFailureTests : IDisposable
     {
         var time = new FakeTimeProvider();
         await File.WriteAllTextAsync(_folder.File("history.db"), new string('x', 8192), Cancellation);
-        using var history = new MetricHistory(new(_folder.Path), time, NullLogger<MetricHistory>.Instance, new(time, NullLogger<WorkerSupervisor>.Instance));
+        using var history = new MetricHistory(
+            new(_folder.Path),
+            time,
+            NullLogger<MetricHistory>.Instance,
+            new(time, NullLogger<WorkerSupervisor>.Instance)
+        );
         await history.StartAsync(Cancellation);
         await history.FlushAsync(Cancellation);
         Assert.False(history.Health.Available);

@@ -61,7 +61,9 @@ public sealed class WorkerTests : IDisposable
     [Fact]
     public async Task An_event_subscription_that_ends_is_renewed_at_once()
     {
-        using var consumer = new TestConsumer(_supervisor, (call, token) => call < 3 ? AsyncEnumerable.Empty<EventRow>() : EndlessStream(token));
+        using var consumer = new TestConsumer(_supervisor, (call, token) =>
+            call < 3 ? AsyncEnumerable.Empty<EventRow>() : EndlessStream(token)
+        );
 
         await consumer.StartAsync(Cancellation);
         await WaitUntilAsync(() => consumer.CatchUps == 3);
@@ -75,7 +77,9 @@ public sealed class WorkerTests : IDisposable
     [Fact]
     public async Task An_event_consumer_that_throws_is_restarted_and_counts_as_failing_for_a_minute()
     {
-        using var consumer = new TestConsumer(_supervisor, (call, token) => call < 3 ? throw new EventLogUnavailableException("disk") : EndlessStream(token));
+        using var consumer = new TestConsumer(_supervisor, (call, token) =>
+            call < 3 ? throw new EventLogUnavailableException("disk") : EndlessStream(token)
+        );
         await consumer.StartAsync(Cancellation);
         await WaitUntilAsync(() => _supervisor.FailingJobs is ["test consumer"]);
 
@@ -87,7 +91,9 @@ public sealed class WorkerTests : IDisposable
         Assert.Equal(["test consumer"], _supervisor.FailingJobs);
         await AdvanceAsync(WorkerSupervisor.RecoveryTime);
         Assert.Empty(_supervisor.FailingJobs);
-        Assert.Single(_log.All, line => line.Contains("'test consumer' is waiting for storage: disk", StringComparison.Ordinal));
+        Assert.Single(_log.All, line =>
+            line.Contains("'test consumer' is waiting for storage: disk", StringComparison.Ordinal)
+        );
         await consumer.StopAsync(Cancellation);
     }
 
@@ -100,7 +106,9 @@ public sealed class WorkerTests : IDisposable
         }
     }
 
-    private static async IAsyncEnumerable<EventRow> EndlessStream([EnumeratorCancellation] CancellationToken cancellationToken)
+    private static async IAsyncEnumerable<EventRow> EndlessStream(
+        [EnumeratorCancellation] CancellationToken cancellationToken
+    )
     {
         await Task.Delay(Timeout.InfiniteTimeSpan, TimeProvider.System, cancellationToken);
         yield break;
@@ -151,13 +159,17 @@ public sealed class WorkerTests : IDisposable
         }
     }
 
-    private sealed class TestConsumer(WorkerSupervisor supervisor, Func<int, CancellationToken, IAsyncEnumerable<EventRow>> subscribe) : EventConsumer(null!, supervisor, "test consumer")
+    private sealed class TestConsumer(
+        WorkerSupervisor supervisor,
+        Func<int, CancellationToken, IAsyncEnumerable<EventRow>> subscribe
+    ) : EventConsumer(null!, supervisor, "test consumer")
     {
         private int _subscriptions;
 
         public int CatchUps { get; private set; }
 
-        protected override IAsyncEnumerable<EventRow> SubscribeAsync(CancellationToken cancellationToken) => subscribe(++_subscriptions, cancellationToken);
+        protected override IAsyncEnumerable<EventRow> SubscribeAsync(CancellationToken cancellationToken) =>
+            subscribe(++_subscriptions, cancellationToken);
 
         protected override Task CatchUpAsync(CancellationToken cancellationToken)
         {

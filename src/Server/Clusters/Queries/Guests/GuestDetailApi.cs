@@ -23,13 +23,16 @@ internal static class GuestDetailApi
             .WithTags("Cluster")
             .RequireAuthorization("viewer")
             .ProducesProblem(404);
-        api.MapGet("/guest-addresses", GetAddressesAsync).AllowScoped()
+        api.MapGet("/guest-addresses", GetAddressesAsync)
+            .AllowScoped()
             .ProducesProblem(400)
             .WithSummary("The cached IP addresses of running guests. Repeat the request while some are pending.");
-        api.MapGet("/guests/{vmid:int}/system", GetSystemAsync).AllowScoped()
+        api.MapGet("/guests/{vmid:int}/system", GetSystemAsync)
+            .AllowScoped()
             .ProducesProblem(409)
             .WithSummary("A guest's IP addresses and file systems.");
-        api.MapGet("/guests/{vmid:int}/pending", GetPendingAsync).AllowScoped()
+        api.MapGet("/guests/{vmid:int}/pending", GetPendingAsync)
+            .AllowScoped()
             .ProducesProblem(403)
             .ProducesProblem(409)
             .ProducesProblem(502)

@@ -1,4 +1,3 @@
-using System.Globalization;
 using Jarvis.Server.Clusters.State;
 
 namespace Jarvis.Server.Investigation.Diagnosis.Facts;

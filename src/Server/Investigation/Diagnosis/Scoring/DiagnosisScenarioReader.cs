@@ -1,4 +1,3 @@
-using System.Globalization;
 using System.Text.Json;
 using System.Text.Json.Nodes;
 using System.Text.Json.Serialization;
@@ -92,12 +91,13 @@ internal static class DiagnosisScenarioReader
             Storages = scenario.Storages,
             Tasks = [.. scenario.Tasks.Select(ToFacts)],
         };
-        var exists = ResourceRef.Parse(scenario.Target) switch {
-{ Kind: ResourceKind.Cluster } => true,
-{ Vmid: { } vmid } => facts.Guests.Any(guest => guest.Vmid == vmid),
-{ NodeName: { } node } => facts.Nodes.Any(n => n.Name == node),
-{ StorageParts.Name: { } name } => facts.Storages.Any(storage => storage.Name == name),
-_ => false,
+        var exists = ResourceRef.Parse(scenario.Target) switch
+        {
+            { Kind: ResourceKind.Cluster } => true,
+            { Vmid: { } vmid } => facts.Guests.Any(guest => guest.Vmid == vmid),
+            { NodeName: { } node } => facts.Nodes.Any(n => n.Name == node),
+            { StorageParts.Name: { } name } => facts.Storages.Any(storage => storage.Name == name),
+            _ => false,
         };
         if (!exists)
         {
@@ -154,10 +154,11 @@ _ => false,
             User = change.User,
             Settings = ParseDiff(change.Diff),
         };
-        return ResourceRef.Parse(change.Target) switch {
-{ Vmid: { } vmid } => entry with { Vmid = vmid },
-{ NodeName: { } node } => entry with { Node = node },
-{ StorageParts.Name: { } storage } => entry with { Storage = storage },
+        return ResourceRef.Parse(change.Target) switch
+        {
+            { Vmid: { } vmid } => entry with { Vmid = vmid },
+            { NodeName: { } node } => entry with { Node = node },
+            { StorageParts.Name: { } storage } => entry with { Storage = storage },
             _ => throw new FormatException($"unknown target of a change '{change.Target}'."),
         };
     }

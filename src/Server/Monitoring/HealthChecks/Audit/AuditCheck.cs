@@ -20,16 +20,19 @@ internal interface IAuditCheckSet
 /// <summary>A check of the configuration. It returns no result for a target whose data could not be read.</summary>
 internal sealed record AuditCheck(string Kind, Func<AuditFacts, IEnumerable<AuditResult>> Run)
 {
-
-    public static IReadOnlyList<AuditCheck> All { get; } = [.. ServerTypes.CreateAll<IAuditCheckSet>().OrderBy(set => set.GetType().FullName, StringComparer.Ordinal).SelectMany(set => set.All)];
+    public static IReadOnlyList<AuditCheck> All { get; } =
+    [
+        .. ServerTypes
+            .CreateAll<IAuditCheckSet>()
+            .OrderBy(set => set.GetType().FullName, StringComparer.Ordinal)
+            .SelectMany(set => set.All),
+    ];
 
     public static AuditCheck ForCluster(string kind, Func<AuditContext, IEnumerable<Evidence>> find) =>
         new(kind, facts => Evaluate(new(facts), ResourceRef.Cluster, null, find));
 
     public static AuditCheck ForNodes(string kind, Func<AuditContext, IEnumerable<Evidence>> find) =>
-        new(kind, facts =>
-            facts.Nodes.SelectMany(node => Evaluate(new(facts, node.Name), node.Ref, node.Name, find))
-        );
+        new(kind, facts => facts.Nodes.SelectMany(node => Evaluate(new(facts, node.Name), node.Ref, node.Name, find)));
 
     /// <summary>Creates a check with one finding per guest. Guests that are not of <paramref name="type"/> pass.</summary>
     public static AuditCheck ForGuests(

@@ -1,4 +1,3 @@
-using System.Globalization;
 using Jarvis.Server.Clusters.State;
 
 namespace Jarvis.Server.Monitoring.HealthChecks.Audit;
@@ -16,8 +15,7 @@ internal sealed class AuditContext(AuditFacts facts, string node = "")
 
     public bool IsIncomplete { get; private set; }
 
-    public static string Describe(GuestView guest) =>
-        guest.DisplayName;
+    public static string Describe(GuestView guest) => guest.DisplayName;
 
     public ApiValue Read(AuditSource source, string name = "") => Read(source.GetKey(node, name));
 

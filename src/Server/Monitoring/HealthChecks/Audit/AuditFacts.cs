@@ -1,4 +1,3 @@
-using System.Globalization;
 using System.Text.Json.Serialization;
 using Jarvis.Server.Clusters.State;
 
@@ -28,6 +27,5 @@ internal sealed record AuditFacts(ClusterView View, DateTimeOffset Now, IReadOnl
 
     public IEnumerable<GuestView> Guests => View.Guests.Where(guest => !guest.Template && !guest.Missing);
 
-    public static string GetTarget(GuestView guest) =>
-        guest.Ref;
+    public static string GetTarget(GuestView guest) => guest.Ref;
 }

@@ -14,8 +14,8 @@ internal static class RunbookSchema
     /// <summary>All alert kinds, except those during which the guardrails block every fix.</summary>
     public static IReadOnlyList<string> TriggerKinds { get; } =
     [
-        .. AlertCatalog.Kinds.Keys
-            .Except([AlertKinds.GuestFlapping, AlertKinds.QuorumLost, AlertKinds.ClusterUnreachable])
+        .. AlertCatalog
+            .Kinds.Keys.Except([AlertKinds.GuestFlapping, AlertKinds.QuorumLost, AlertKinds.ClusterUnreachable])
             .Order(StringComparer.Ordinal),
     ];
 
