@@ -5,6 +5,7 @@ using System.Text.Json;
 using Jarvis.Server.Cameras.Frigate;
 using Jarvis.Server.Cameras.Streaming;
 using Jarvis.Server.Cameras.Visitors;
+using Jarvis.Server.Demo;
 using Jarvis.Server.Events;
 using Jarvis.Server.Notifications.Routing;
 using Jarvis.Server.Platform.Inputs;
@@ -18,6 +19,7 @@ namespace Jarvis.Server.Cameras;
 /// </summary>
 internal sealed partial class CameraMonitor(
     NvrConnectionProvider connections,
+    DemoSimulator demo,
     CameraSettingsStore store,
     VisitorAlertDebouncer debouncer,
     EventLog events,
@@ -60,6 +62,9 @@ internal sealed partial class CameraMonitor(
 
     protected override async Task WorkAsync(CancellationToken stoppingToken)
     {
+        // A restart of the worker must not subscribe twice.
+        demo.Changed -= connections.SignalChange;
+        demo.Changed += connections.SignalChange;
         _historyRestored = RestoreHistoryAsync(stoppingToken);
         // Visitors who arrived during a server restart are still reported.
         var since = time.GetUtcNow() - VisitorAlertDebouncer.MaxDetectionAge;
@@ -82,6 +87,11 @@ internal sealed partial class CameraMonitor(
                 else
                 {
                     _status = new();
+                    if (!demo.IsRunning)
+                    {
+                        await changed.WaitAsync(stoppingToken);
+                    }
+
                     since = time.GetUtcNow();
                 }
             }

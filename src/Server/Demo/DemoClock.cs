@@ -1,3 +1,5 @@
+using System.Diagnostics.CodeAnalysis;
+using System.Runtime.CompilerServices;
 using Jarvis.Simulator;
 using Microsoft.Extensions.DependencyInjection.Extensions;
 
@@ -13,9 +15,17 @@ internal static class DemoClock
     {
         var demo = builder.Configuration.GetSection("Demo").Get<DemoOptions>() ?? new();
         builder.Services.TryAddSingleton(
-            demo.ClockSpeed is 1 && demo.ClockOrigin is null
-                ? TimeProvider.System
-                : new ScaledTimeProvider(demo.ClockOrigin ?? TimeProvider.System.GetUtcNow(), demo.ClockSpeed)
+            demo.ClockSpeed is 1 && demo.ClockOrigin is null ? TimeProvider.System : CreateScaledClock(demo)
         );
     }
+
+    // A separate method, so that the simulator assembly is only loaded when it is used.
+    [MethodImpl(MethodImplOptions.NoInlining)]
+    [SuppressMessage(
+        "Performance",
+        "CA1859",
+        Justification = "The concrete return type would load the assembly in the caller."
+    )]
+    private static TimeProvider CreateScaledClock(DemoOptions demo) =>
+        new ScaledTimeProvider(demo.ClockOrigin ?? TimeProvider.System.GetUtcNow(), demo.ClockSpeed);
 }

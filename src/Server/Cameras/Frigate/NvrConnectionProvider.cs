@@ -84,8 +84,11 @@ internal sealed class NvrConnectionProvider(CameraSettingsStore store, CameraSec
             _gate.Release();
         }
 
-        Interlocked.Exchange(ref _changed, CreateSignal()).TrySetResult();
+        SignalChange();
     }
+
+    /// <summary>Completes <see cref="Changed"/>.</summary>
+    public void SignalChange() => Interlocked.Exchange(ref _changed, CreateSignal()).TrySetResult();
 
     public void Dispose()
     {

@@ -156,7 +156,7 @@ public static class HostingSetup
         services.TryAddSingleton<WorkerSupervisor>();
         services.AddHealthChecks().AddCheck<WorkerHealthCheck>("workers");
         services.AddSingleton<WebAppFileServer>();
-        return builder.AddListener().AddProblems().AddRateLimits().AddTelemetry().AddApiDescription();
+        return builder.AddListener().AddProblems().AddTelemetry().AddApiDescription();
     }
 
     /// <summary>Adds the middleware pipeline. Call it before the features map their endpoints.</summary>

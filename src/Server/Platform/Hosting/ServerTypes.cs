@@ -1,11 +1,18 @@
+using System.Reflection;
+using System.Reflection.Metadata;
+using System.Reflection.Metadata.Ecma335;
+using System.Reflection.PortableExecutable;
+
 namespace Jarvis.Server.Platform.Hosting;
 
 /// <summary>Finds the classes that features register by convention.</summary>
 internal static class ServerTypes
 {
-    /// <summary>The types that are not nested. The search runs once per process.</summary>
-    public static IReadOnlyList<Type> TopLevel { get; } =
-    [.. typeof(ServerTypes).Assembly.GetTypes().Where(type => !type.IsNested)];
+    /// <summary>The types that the source code declares, other than private ones. The search runs once per process.</summary>
+    public static IReadOnlyList<Type> Declared { get; } = LoadDeclaredTypes();
+
+    /// <summary>The types that are not nested.</summary>
+    public static IReadOnlyList<Type> TopLevel { get; } = [.. Declared.Where(type => !type.IsNested)];
 
     /// <summary>The top-level classes that can be instantiated.</summary>
     public static IReadOnlyList<Type> Classes { get; } =
@@ -22,4 +29,29 @@ internal static class ServerTypes
     /// <summary>Creates one instance of each subclass with its parameterless constructor.</summary>
     public static IReadOnlyList<TBase> CreateAll<TBase>() =>
         [.. GetSubclasses<TBase>().Select(type => (TBase)Activator.CreateInstance(type)!)];
+
+    /// <summary>
+    /// <c>Assembly.GetTypes</c> would also load private and generated types, and with them the libraries
+    /// of features that are not in use.
+    /// </summary>
+    private static Type[] LoadDeclaredTypes()
+    {
+        var module = typeof(ServerTypes).Module;
+        using var file = new PEReader(File.OpenRead(module.Assembly.Location));
+        var metadata = file.GetMetadataReader();
+        return
+        [
+            .. from handle in metadata.TypeDefinitions
+            where !IsPrivate(metadata, handle)
+            select module.ResolveType(MetadataTokens.GetToken(handle)),
+        ];
+    }
+
+    private static bool IsPrivate(MetadataReader metadata, TypeDefinitionHandle handle)
+    {
+        var type = metadata.GetTypeDefinition(handle);
+        return metadata.StringComparer.StartsWith(type.Name, "<")
+            || (type.Attributes & TypeAttributes.VisibilityMask) == TypeAttributes.NestedPrivate
+            || (type.IsNested && IsPrivate(metadata, type.GetDeclaringType()));
+    }
 }

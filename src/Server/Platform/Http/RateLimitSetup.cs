@@ -26,31 +26,20 @@ public sealed class RateLimitOptions
     public int AddressBurst { get; set; } = 200;
 }
 
-/// <summary>
-/// Rate limiting middleware. ASP.NET Core's middleware never disposes its limiters' timers, which would keep every
-/// stopped server instance in memory.
-/// </summary>
+/// <summary>Rate limiting middleware.</summary>
 internal static class RateLimitSetup
 {
     private static readonly PathString[] LimitedPaths = ["/api", "/hubs", "/mcp", "/openapi", "/metrics"];
 
-    public static WebApplicationBuilder AddRateLimits(this WebApplicationBuilder builder)
-    {
-        var options = builder.Configuration.GetSection(RateLimitOptions.Section).Get<RateLimitOptions>() ?? new();
-        builder.Services.AddSingleton(_ =>
-            PartitionedRateLimiter.Create<HttpContext, string>(context => GetPartition(context, options))
-        );
-        return builder;
-    }
-
     public static IApplicationBuilder UseRateLimits(this WebApplication app)
     {
-        var limiter = app.Services.GetRequiredService<PartitionedRateLimiter<HttpContext>>();
+        var options = app.Configuration.GetSection(RateLimitOptions.Section).Get<RateLimitOptions>() ?? new();
+        var buckets = new RequestBuckets(TimeProvider.System);
         return app.Use(
             async (context, next) =>
             {
-                using var lease = limiter.AttemptAcquire(context);
-                if (lease.IsAcquired)
+                using var lease = AttemptAcquire(context, buckets, options);
+                if (lease is null or { IsAcquired: true })
                 {
                     await next(context);
                     return;
@@ -70,30 +59,25 @@ internal static class RateLimitSetup
         );
     }
 
-    private static RateLimitPartition<string> GetPartition(HttpContext context, RateLimitOptions options)
+    /// <summary>Returns null for a path without a limit.</summary>
+    private static RateLimitLease? AttemptAcquire(HttpContext context, RequestBuckets buckets, RateLimitOptions options)
     {
         if (!Array.Exists(LimitedPaths, p => context.Request.Path.StartsWithSegments(p)))
         {
-            return RateLimitPartition.GetNoLimiter("");
+            return null;
+        }
+
+        if (context.User.Identity is not { IsAuthenticated: true, Name: { } user })
+        {
+            return buckets.AttemptAcquire(
+                $"from {context.Connection.RemoteIpAddress}",
+                options.PerAddress,
+                options.AddressBurst
+            );
         }
 
         // Wall displays may share a name, so each session gets its own bucket.
-        return context.User.Identity is { IsAuthenticated: true, Name: { } user }
-            ? RateLimitPartition.GetTokenBucketLimiter(
-                $"user {user}{(user.StartsWith("wall:", StringComparison.Ordinal) ? context.User.FindFirst("sid")?.Value : null)}",
-                _ => CreateBucketOptions(options.PerUser, options.UserBurst)
-            )
-            : RateLimitPartition.GetTokenBucketLimiter($"from {context.Connection.RemoteIpAddress}", _ =>
-                CreateBucketOptions(options.PerAddress, options.AddressBurst)
-            );
+        var session = user.StartsWith("wall:", StringComparison.Ordinal) ? context.User.FindFirst("sid")?.Value : null;
+        return buckets.AttemptAcquire($"user {user}{session}", options.PerUser, options.UserBurst);
     }
-
-    private static TokenBucketRateLimiterOptions CreateBucketOptions(int perSecond, int burst) =>
-        new()
-        {
-            TokensPerPeriod = perSecond,
-            TokenLimit = Math.Max(burst, perSecond),
-            ReplenishmentPeriod = TimeSpan.FromSeconds(1),
-            QueueLimit = 0,
-        };
 }
