@@ -53,7 +53,8 @@ internal sealed class CallGraph
     }
 
     /// <summary>
-    /// Walks from the targets up to the methods that nothing calls, and returns one chain of calls from each of them.
+    /// Walks from the targets up to the methods that nothing calls, or that only a recursion calls, and returns one chain
+    /// of calls from each of them.
     /// </summary>
     public IEnumerable<List<MethodDefinition>> FindEntryPoints(
         IEnumerable<MethodDefinition> targets,
@@ -69,18 +70,28 @@ internal sealed class CallGraph
                 continue;
             }
 
-            var callers = _callers.GetValueOrDefault(method) ?? [];
-            if (callers.Count == 0)
-            {
-                yield return chains[method];
-            }
-
-            foreach (var caller in callers.Where(caller => chains.TryAdd(caller, [caller, .. chains[method]])))
+            foreach (
+                var caller in GetCallers(method).Where(caller => chains.TryAdd(caller, [caller, .. chains[method]]))
+            )
             {
                 queue.Enqueue(caller);
             }
         }
+
+        var entryPoints = chains.Keys.Where(method => !isExempt(method) && GetCallers(method).Count == 0).ToList();
+        HashSet<MethodDefinition> reached = [.. entryPoints, .. chains.Keys.Where(isExempt)];
+        while (
+            chains.Keys.Where(method => !reached.Contains(method) && GetCallers(method).Overlaps(reached)).ToList()
+                is [_, ..] next
+        )
+        {
+            reached.UnionWith(next);
+        }
+
+        return entryPoints.Concat(chains.Keys.Except(reached)).Select(method => chains[method]);
     }
+
+    private HashSet<MethodDefinition> GetCallers(MethodDefinition method) => _callers.GetValueOrDefault(method) ?? [];
 
     // Overloads with the same number of parameters are told apart by their types, as declared.
     private static string GetKey(MethodReference reference)

@@ -45,6 +45,7 @@ internal static class DependencyRules
 
     /// <summary>
     /// The methods and types that write or run commands without being called by a tool, each with the reason why that is safe.
+    /// Anything may call them, so list the code that decides on the command, not the code that runs any command.
     /// </summary>
     public static readonly Dictionary<string, string> WritesOutsideTools = new()
     {
@@ -55,8 +56,8 @@ internal static class DependencyRules
         ["Hosts.Temperatures.TemperaturePoller"] = "Runs one fixed command that reads sensors.",
         ["Hosts.Terminals.GuestConsoleConnector"] = "Requests console tickets. Terminals bypass the gate by design.",
         ["Monitoring.Detection.GuestStopAnalyzer"] = "Runs fixed commands that read the journal.",
-        ["Monitoring.ServiceChecks.Probes.GuestProbeShell"] = "Runs the fixed, read-only commands of service checks.",
-        ["Operations.Snapshots.SafetySnapshotService"] = "The gate itself calls it before an approved change.",
+        ["Monitoring.ServiceChecks.Probes.ServiceProber"] = "Runs the fixed, read-only commands of service checks.",
+        ["Gate.Targets.TargetStateProvider.SnapshotAsync"] = "The gate itself calls it before an approved change.",
     };
 
     /// <summary>External namespace => the namespaces and types that may use it.</summary>

@@ -18,6 +18,22 @@ internal static class WriteRuleProbe
 
     public static Task CallToolDirectlyAsync(ProbeTools tools, ProxmoxClient client) => tools.StartAsync(client);
 
+    public static async Task StartWithRetryAsync(ProxmoxClient client)
+    {
+        try
+        {
+            await client.StartGuestAsync("pve1", GuestType.Qemu, 100, CancellationToken.None);
+        }
+        catch (HttpRequestException)
+        {
+            await StartWithRetryAsync(client);
+        }
+    }
+
+    [Tool(Tier.Green, Outside = false)]
+    public static Task StartInReadOnlyToolAsync(ProxmoxClient client) =>
+        client.StartGuestAsync("pve1", GuestType.Qemu, 100, CancellationToken.None);
+
     internal sealed class Starter : IStarter
     {
         public Task StartAsync(ProxmoxClient client) =>

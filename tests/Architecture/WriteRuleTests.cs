@@ -9,7 +9,7 @@ namespace Jarvis.Architecture;
 
 /// <summary>
 /// Checks that every change to a cluster passes the safety gate, in whichever folder its code is: each chain of calls that
-/// ends in a write must start at a tool, which only the gate can invoke.
+/// ends in a write must start at a tool above GREEN, which only the gate can invoke.
 /// </summary>
 public sealed class WriteRuleTests
 {
@@ -35,13 +35,19 @@ public sealed class WriteRuleTests
     [InlineData(nameof(WriteRuleProbe.StartInLambdaAsync))]
     [InlineData(nameof(WriteRuleProbe.StartThroughInterfaceAsync))]
     [InlineData(nameof(WriteRuleProbe.CallToolDirectlyAsync))]
+    [InlineData(nameof(WriteRuleProbe.StartWithRetryAsync))]
+    [InlineData(nameof(WriteRuleProbe.StartInReadOnlyToolAsync))]
     public void The_rule_finds_a_write_outside_a_tool(string method) =>
         Assert.Contains(FindViolations(Exemptions, typeof(WriteRuleProbe).FullName!), chain =>
             chain.StartsWith($"WriteRuleProbe.{method} ->", StringComparison.Ordinal)
         );
 
-    private static bool IsTool(MethodDefinition method) =>
-        method.CustomAttributes.Any(a => a.AttributeType.FullName == typeof(ToolAttribute).FullName);
+    /// <summary>Returns null if the method is not a tool.</summary>
+    private static Tier? GetTier(MethodDefinition method) =>
+        method.CustomAttributes.FirstOrDefault(a => a.AttributeType.FullName == typeof(ToolAttribute).FullName)
+            is { } tool
+            ? (Tier)(int)tool.ConstructorArguments[0].Value
+            : null;
 
     /// <summary>A plan is also invoked only by the gate, but before the approval.</summary>
     private static bool IsPlan(MethodDefinition method) =>
@@ -78,6 +84,7 @@ public sealed class WriteRuleTests
         {
             nameof(FileTransferService) => method.Name
                 is nameof(FileTransferService.WriteAsync)
+                    or nameof(FileTransferService.ReceiveAsync)
                     or nameof(FileTransferService.CopyAsync)
                     or nameof(FileTransferService.DeleteAsync),
             nameof(HomeDeviceController) => method.Name is nameof(HomeDeviceController.CallServiceAsync),
@@ -95,12 +102,14 @@ public sealed class WriteRuleTests
 
     private static List<string> FindViolations(string[] exemptions, string entryPrefix)
     {
-        var writes = Graph.FindEntryPoints(Writes, IsExempt);
-        var commands = Graph.FindEntryPoints(Commands, IsExempt).Where(chain => !IsPlan(chain[0]));
+        var writes = Graph.FindEntryPoints(Writes, IsExempt).Where(chain => GetTier(chain[0]) is null or Tier.Green);
+        var commands = Graph
+            .FindEntryPoints(Commands, IsExempt)
+            .Where(chain => GetTier(chain[0]) is null && !IsPlan(chain[0]));
         return
         [
             .. from chain in writes.Concat(commands)
-            where !IsTool(chain[0]) && GetName(chain[0]).StartsWith(entryPrefix, StringComparison.Ordinal)
+            where GetName(chain[0]).StartsWith(entryPrefix, StringComparison.Ordinal)
             select string.Join(
                 " -> ",
                 chain.Where(m => m.Name != "MoveNext").Select(m => string.Join('.', GetName(m).Split('.')[^2..]))
