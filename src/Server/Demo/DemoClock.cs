@@ -1,4 +1,3 @@
-using System.Diagnostics.CodeAnalysis;
 using System.Runtime.CompilerServices;
 using Jarvis.Simulator;
 using Microsoft.Extensions.DependencyInjection.Extensions;
@@ -14,18 +13,20 @@ internal static class DemoClock
     public static void AddClock(this WebApplicationBuilder builder)
     {
         var demo = builder.Configuration.GetSection("Demo").Get<DemoOptions>() ?? new();
-        builder.Services.TryAddSingleton(
-            demo.ClockSpeed is 1 && demo.ClockOrigin is null ? TimeProvider.System : CreateScaledClock(demo)
-        );
+        if (demo.ClockSpeed is 1 && demo.ClockOrigin is null)
+        {
+            builder.Services.TryAddSingleton(TimeProvider.System);
+        }
+        else
+        {
+            AddScaledClock(builder.Services, demo);
+        }
     }
 
     // A separate method, so that the simulator assembly is only loaded when it is used.
     [MethodImpl(MethodImplOptions.NoInlining)]
-    [SuppressMessage(
-        "Performance",
-        "CA1859",
-        Justification = "The concrete return type would load the assembly in the caller."
-    )]
-    private static TimeProvider CreateScaledClock(DemoOptions demo) =>
-        new ScaledTimeProvider(demo.ClockOrigin ?? TimeProvider.System.GetUtcNow(), demo.ClockSpeed);
+    private static void AddScaledClock(IServiceCollection services, DemoOptions demo) =>
+        services.TryAddSingleton<TimeProvider>(
+            new ScaledTimeProvider(demo.ClockOrigin ?? TimeProvider.System.GetUtcNow(), demo.ClockSpeed)
+        );
 }

@@ -14,6 +14,24 @@ internal sealed class OidcClient(IHttpClientFactory clients)
     private const int MaxResponseBytes = 1024 * 1024;
     private static readonly TimeSpan RequestTimeout = TimeSpan.FromSeconds(10);
 
+    /// <summary>Checks the provider and the client's credentials without signing anyone in.</summary>
+    public async Task<OidcConnectionTest> TestAsync(
+        OidcSettings settings,
+        string? secret,
+        string redirectUri,
+        CancellationToken cancellationToken
+    )
+    {
+        var configuration = await DiscoverAsync(settings, cancellationToken);
+        await CheckClientAsync(configuration, settings.ClientId, secret, redirectUri, cancellationToken);
+        var warnings = settings
+            .Scopes.Split(' ', StringSplitOptions.RemoveEmptyEntries)
+            .Where(scope => configuration.ScopesSupported.Count > 0 && !configuration.ScopesSupported.Contains(scope))
+            .Select(scope => $"The provider does not list the scope {scope}.")
+            .ToList();
+        return new(configuration.SigningKeys.Count, warnings);
+    }
+
     /// <summary>
     /// Reads the discovery document and the signing keys. Nothing is cached, because sign-ins are rare and a withdrawn
     /// key must stop working at once.

@@ -89,16 +89,8 @@ internal static class OidcSettingsApi
     )
     {
         var secret = await ValidateAndResolveSecretAsync(request, store, protector, cancellationToken);
-        var settings = request.Settings;
-        var configuration = await client.DiscoverAsync(settings, cancellationToken);
         var redirectUri = OidcFlowContext.GetRedirectUri(context.Request);
-        await client.CheckClientAsync(configuration, settings.ClientId, secret, redirectUri, cancellationToken);
-        var warnings = settings
-            .Scopes.Split(' ', StringSplitOptions.RemoveEmptyEntries)
-            .Where(scope => configuration.ScopesSupported.Count > 0 && !configuration.ScopesSupported.Contains(scope))
-            .Select(scope => $"The provider does not list the scope {scope}.")
-            .ToList();
-        return TypedResults.Ok(new OidcConnectionTest(configuration.SigningKeys.Count, warnings));
+        return TypedResults.Ok(await client.TestAsync(request.Settings, secret, redirectUri, cancellationToken));
     }
 
     private static async Task<Ok<OidcAuthorization>> StartTestAsync(
