@@ -21,7 +21,14 @@ internal abstract class EventConsumer(EventLog events, WorkerSupervisor supervis
         // A subscription ends when the log's file is replaced.
         while (!stoppingToken.IsCancellationRequested)
         {
-            await ConsumeAsync(stoppingToken);
+            try
+            {
+                await ConsumeAsync(stoppingToken);
+            }
+            catch (SubscriberLaggedException)
+            {
+                Supervisor.ReportLag(Job);
+            }
         }
     }
 

@@ -25,9 +25,7 @@ public sealed class FailingWorkerTests
         var health = rig
             .Cluster.Server.Services.GetRequiredService<IHealthSource>()
             .GetHealth(rig.Cluster.Clusters.Find(rig.Lab)!);
-        Assert.Contains(health.Problems, problem =>
-            problem.Title == "Jarvis cannot run its background work: broken job"
-        );
+        Assert.Contains(health.Problems, problem => problem.Title == "Errors in Jarvis's background work: broken job");
         var checks = (await rig.SendAsync(HttpMethod.Get, "/api/health")).GetProperty("checks").EnumerateArray();
         var workers = checks.Single(check => check.GetProperty("name").GetString() == "workers");
         Assert.Equal("degraded", workers.GetProperty("status").GetString());

@@ -43,10 +43,12 @@ internal sealed class PbsMonitor(
 
     protected override async Task TickAsync(CancellationToken cancellationToken)
     {
-        foreach (var connection in await registry.ListAsync(cancellationToken))
+        var connections = await registry.ListAsync(cancellationToken);
+        Supervisor.ForgetOtherSubjects(Job, connections.Select(connection => connection.Settings.Key));
+        foreach (var connection in connections)
         {
             // Not awaited, so that a slow server does not delay the next refresh of the others.
-            _ = RunStepAsync(_ => connection.RefreshAsync(), cancellationToken);
+            _ = Supervisor.RunAsync(Job, connection.Settings.Key, _ => connection.RefreshAsync(), cancellationToken);
         }
 
         // Clears the alerts of a server that is gone after a restart, such as the demo's.

@@ -18,7 +18,7 @@ public sealed record Alert : IProjectedEntry<Alert>
     /// <summary>A unique ID of 1 to 64 characters that is never reused.</summary>
     public required string Id { get; init; }
 
-    /// <summary>One of <see cref="AlertKinds"/>.</summary>
+    /// <summary>The kind of problem, such as <c>guest-crashed</c>.</summary>
     public required string Kind { get; init; }
     public required string Cluster { get; init; }
 

@@ -11,7 +11,7 @@ internal sealed class MonitorSettingsStore(AppDb db, EventLog events, IReadOnlyL
 {
     private volatile MonitorSettings? _cached;
 
-    string IClusterData.Description => "Alert thresholds of single nodes, guests and storages";
+    string IClusterData.Description => "Alert thresholds of individual nodes, guests and storages";
 
     /// <summary>Returns the current settings, or the configured ones if the database cannot be read.</summary>
     public async ValueTask<MonitorSettings> ReadAsync(CancellationToken cancellationToken)

@@ -39,11 +39,18 @@ internal abstract class NodeAlertCheck(TimeProvider time) : IAlertCheck
                 continue;
             }
 
-            if (await EvaluateNodeAsync(context, node, cancellationToken) is { } found)
+            try
             {
-                conditions.RemoveAll(condition => condition.Node == node);
-                conditions.AddRange(found);
-                _checkedAt[node] = time.GetTimestamp();
+                if (await EvaluateNodeAsync(context, node, cancellationToken) is { } found)
+                {
+                    conditions.RemoveAll(condition => condition.Node == node);
+                    conditions.AddRange(found);
+                    _checkedAt[node] = time.GetTimestamp();
+                }
+            }
+            catch (Exception exception) when (!cancellationToken.IsCancellationRequested)
+            {
+                context.ReportError(exception);
             }
 
             await context.PauseAsync(cancellationToken);

@@ -77,7 +77,7 @@ internal sealed class PeriodicChecks
 
             try
             {
-                var context = new AlertCheckContext(_cluster, settings, entry.Conditions, PauseAsync);
+                var context = new AlertCheckContext(_cluster, settings, entry.Conditions, PauseAsync, errors.Add);
                 if (await entry.Check.EvaluateAsync(context, cancellationToken) is { } conditions)
                 {
                     entry.Update(conditions, _time.GetTimestamp());

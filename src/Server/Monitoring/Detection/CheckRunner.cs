@@ -59,11 +59,13 @@ internal sealed class CheckRunner(
         pacing.BeginBurst(state.Cluster);
         await supervisor.RunAsync(
             RoutineJob,
+            state.Cluster.Key,
             token => RunChecksAsync(state, CheckTier.Routine, token),
             cancellationToken
         );
         await supervisor.RunAsync(
             BackgroundJob,
+            state.Cluster.Key,
             token => RunChecksAsync(state, CheckTier.Background, token),
             cancellationToken
         );
@@ -85,6 +87,7 @@ internal sealed class CheckRunner(
         await Task.WhenAny(
             supervisor.RunAsync(
                 FileSystemsJob,
+                state.Cluster.Key,
                 token => fileSystems.RefreshAsync(state.Cluster, token),
                 cancellationToken
             ),

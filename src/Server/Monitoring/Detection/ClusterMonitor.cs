@@ -40,32 +40,24 @@ internal sealed class ClusterMonitor(
         {
             await Task.WhenAll(
                 RunStatusLoopAsync(stoppingToken),
-                RunTierAsync("first checks", FirstChecksDelay, ForEachCluster(checks.RunFirstChecksAsync)),
-                RunTierAsync(
+                RunForEachClusterAsync("first checks", FirstChecksDelay, checks.RunFirstChecksAsync),
+                RunForEachClusterAsync(
                     "thresholds",
                     ThresholdInterval,
-                    ForEachCluster(checks.EvaluateThresholdsAsync),
+                    checks.EvaluateThresholdsAsync,
                     FirstChecksDelay
                 ),
-                RunTierAsync(
-                    CheckRunner.RoutineJob,
-                    routine,
-                    ForEachCluster((state, token) => checks.RunChecksAsync(state, CheckTier.Routine, token))
+                RunForEachClusterAsync(CheckRunner.RoutineJob, routine, (state, token) =>
+                    checks.RunChecksAsync(state, CheckTier.Routine, token)
                 ),
-                RunTierAsync(
-                    CheckRunner.BackgroundJob,
-                    background,
-                    ForEachCluster((state, token) => checks.RunChecksAsync(state, CheckTier.Background, token))
+                RunForEachClusterAsync(CheckRunner.BackgroundJob, background, (state, token) =>
+                    checks.RunChecksAsync(state, CheckTier.Background, token)
                 ),
-                RunTierAsync(
-                    "guest agents",
-                    routine,
-                    ForEachCluster((state, token) => agents.RefreshAsync(state.Cluster, token))
+                RunForEachClusterAsync("guest agents", routine, (state, token) =>
+                    agents.RefreshAsync(state.Cluster, token)
                 ),
-                RunTierAsync(
-                    CheckRunner.FileSystemsJob,
-                    routine,
-                    ForEachCluster((state, token) => fileSystems.RefreshAsync(state.Cluster, token))
+                RunForEachClusterAsync(CheckRunner.FileSystemsJob, routine, (state, token) =>
+                    fileSystems.RefreshAsync(state.Cluster, token)
                 ),
                 RunTierAsync("alert retention", background, cleanup.RunAsync)
             );
@@ -74,6 +66,29 @@ internal sealed class ClusterMonitor(
         {
             registry.Stop();
         }
+
+        // Clusters run in parallel, so a slow one does not delay the others.
+        Task RunForEachClusterAsync(
+            string job,
+            TimeSpan period,
+            Func<ClusterMonitorState, CancellationToken, Task> check,
+            TimeSpan? firstDelay = null
+        ) =>
+            RunTierAsync(
+                job,
+                period,
+                tickToken =>
+                {
+                    var states = registry.Active.ToList();
+                    Supervisor.ForgetOtherSubjects(job, states.Select(state => state.Cluster.Key));
+                    return Task.WhenAll(
+                        states.Select(state =>
+                            Supervisor.RunAsync(job, state.Cluster.Key, token => check(state, token), tickToken)
+                        )
+                    );
+                },
+                firstDelay
+            );
 
         async Task RunTierAsync(
             string job,
@@ -94,10 +109,6 @@ internal sealed class ClusterMonitor(
             await RunStepAsync(status.EvaluateAsync, stoppingToken);
         }
     }
-
-    // Clusters run in parallel, so a slow one does not delay the others.
-    private Func<CancellationToken, Task> ForEachCluster(Func<ClusterMonitorState, CancellationToken, Task> check) =>
-        token => Task.WhenAll(registry.Active.Select(async state => await check(state, token)));
 
     private sealed class MonitorTier(
         WorkerSupervisor supervisor,

@@ -145,7 +145,7 @@ internal static class HealthEvaluator
         // Without the stores, the state is unknown, and their outage explains the jobs.
         if (inputs.FailingJobs.Count > 0 && !inputs.IsStoreUnavailable)
         {
-            var title = $"Jarvis cannot run its background work: {string.Join(", ", inputs.FailingJobs)}";
+            var title = $"Errors in Jarvis's background work: {string.Join(", ", inputs.FailingJobs)}";
             problems.Add(
                 new(
                     HealthLevel.Warning,

@@ -15,7 +15,7 @@ public sealed record Incident : IProjectedEntry<Incident>
     public required string Id { get; init; }
     public required IncidentState State { get; init; }
 
-    /// <summary>One of <see cref="AlertKinds"/>.</summary>
+    /// <summary>The kind of problem, such as <c>guest-crashed</c>.</summary>
     public required string Kind { get; init; }
     public required string Cluster { get; init; }
     public required string Target { get; init; }

@@ -20,7 +20,7 @@ internal readonly record struct ToolReadResult(JsonElement? Value, string? Error
 /// <summary>The problem that a runbook should fix, and the current state of the cluster.</summary>
 internal sealed record RunbookContext
 {
-    /// <summary>One of <see cref="AlertKinds"/>. For a manual run, the kind that the runbook handles.</summary>
+    /// <summary>A kind of the <see cref="AlertCatalog"/>. For a manual run, the kind that the runbook handles.</summary>
     public required string Kind { get; init; }
     public required string Target { get; init; }
 

@@ -89,6 +89,7 @@ internal sealed class ServiceCheckWorker(
     {
         var now = time.GetTimestamp();
         var firstRuns = 0;
+        Supervisor.ForgetOtherSubjects(Job, checks.Select(GetSubject));
         foreach (var check in checks.Where(c => c.ScheduledRun.IsCompleted))
         {
             var isDue = check.StartedAt is { } startedAt
@@ -98,7 +99,8 @@ internal sealed class ServiceCheckWorker(
             {
                 check.StartedAt = now;
                 check.ScheduledRun = Supervisor.RunAsync(
-                    "service check probes",
+                    Job,
+                    GetSubject(check),
                     token => RunAsync(check, token),
                     cancellationToken
                 );
@@ -106,6 +108,8 @@ internal sealed class ServiceCheckWorker(
             }
         }
     }
+
+    private static string GetSubject(TrackedCheck check) => $"check {check.Definition.Id}";
 
     // A check that does not pass is retried sooner, so that a long interval delays neither the alert nor its end.
     private static TimeSpan GetInterval(TrackedCheck check)

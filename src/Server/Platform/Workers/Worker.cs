@@ -12,6 +12,8 @@ internal abstract class Worker(WorkerSupervisor supervisor, string job) : Backgr
 
     protected WorkerSupervisor Supervisor => supervisor;
 
+    protected string Job => job;
+
     /// <summary>Runs until the server stops, or returns when there is nothing left to do.</summary>
     protected abstract Task WorkAsync(CancellationToken stoppingToken);
 

@@ -1,5 +1,6 @@
 using System.Collections.Concurrent;
 using System.Data.Common;
+using System.Reflection;
 
 namespace Jarvis.Server.Platform.Workers;
 
@@ -15,16 +16,55 @@ internal sealed partial class WorkerSupervisor(TimeProvider time, ILogger<Worker
     /// <summary>How long a restarted worker must run without an exception to count as recovered.</summary>
     internal static readonly TimeSpan RecoveryTime = TimeSpan.FromMinutes(1);
 
-    private readonly ConcurrentDictionary<string, Failure> _failures = new(StringComparer.Ordinal);
+    private readonly ConcurrentDictionary<JobKey, Failure> _failures = new();
 
     public TimeProvider Clock => time;
 
     /// <summary>The names of the jobs whose last run failed, in alphabetical order.</summary>
     public IReadOnlyList<string> FailingJobs =>
-        [.. _failures.Where(entry => IsCurrent(entry.Value)).Select(entry => entry.Key).Order(StringComparer.Ordinal)];
+        [
+            .. _failures
+                .Where(entry => IsCurrent(entry.Value))
+                .Select(entry => entry.Key.Job)
+                .Distinct()
+                .Order(StringComparer.Ordinal),
+        ];
 
     /// <summary>Runs one step of a job. Returns false if the step failed or was canceled.</summary>
-    public async Task<bool> RunAsync(string job, Func<CancellationToken, Task> step, CancellationToken stoppingToken)
+    public Task<bool> RunAsync(string job, Func<CancellationToken, Task> step, CancellationToken stoppingToken) =>
+        RunAsync(new JobKey(job, null), step, stoppingToken);
+
+    /// <summary>
+    /// Runs the step for one of several subjects, such as clusters. The job is failing while it fails for any of them.
+    /// Call <see cref="ForgetOtherSubjects"/> regularly if subjects can be removed.
+    /// </summary>
+    public Task<bool> RunAsync(
+        string job,
+        string subject,
+        Func<CancellationToken, Task> step,
+        CancellationToken stoppingToken
+    ) => RunAsync(new JobKey(job, subject), step, stoppingToken);
+
+    /// <summary>Drops the failures of subjects that no longer exist.</summary>
+    public void ForgetOtherSubjects(string job, IEnumerable<string> subjects)
+    {
+        foreach (var (key, _) in _failures)
+        {
+            if (key.Job == job && key.Subject is not null && !subjects.Contains(key.Subject))
+            {
+                _failures.TryRemove(key, out _);
+            }
+        }
+    }
+
+    /// <summary>Reports a worker that ended with an exception and will be restarted.</summary>
+    public void ReportRestart(string job, Exception exception) =>
+        Report(new(job, null), exception, time.GetTimestamp());
+
+    /// <summary>Reports a consumer that could not keep up with the events. That is not a failure.</summary>
+    public void ReportLag(string job) => LogLagged(job);
+
+    private async Task<bool> RunAsync(JobKey job, Func<CancellationToken, Task> step, CancellationToken stoppingToken)
     {
         try
         {
@@ -42,32 +82,29 @@ internal sealed partial class WorkerSupervisor(TimeProvider time, ILogger<Worker
 
         if (_failures.TryRemove(job, out var failure) && IsCurrent(failure))
         {
-            LogRecovered(job);
+            LogRecovered(job.Name);
         }
 
         return true;
     }
 
-    /// <summary>Reports a worker that ended with an exception and will be restarted.</summary>
-    public void ReportRestart(string job, Exception exception) => Report(job, exception, time.GetTimestamp());
-
-    private void Report(string job, Exception exception, long? restartedAt)
+    private void Report(JobKey job, Exception exception, long? restartedAt)
     {
-        var isRepeated =
-            _failures.TryGetValue(job, out var previous) && IsCurrent(previous) && previous.Type == exception.GetType();
-        _failures[job] = new(exception.GetType(), restartedAt);
-        if (isRepeated)
+        var errors = exception is AggregateException aggregate
+            ? [.. aggregate.Flatten().InnerExceptions]
+            : new[] { exception };
+        var logged = _failures.TryGetValue(job, out var previous) && IsCurrent(previous) ? previous.Causes : [];
+        _failures[job] = new([.. errors.Select(Cause.Of)], restartedAt);
+        foreach (var error in errors.ExceptBy(logged, Cause.Of))
         {
-            return;
-        }
-
-        if (exception is DbException or IStoreOutage)
-        {
-            LogStoreUnavailable(job, exception.Message);
-        }
-        else
-        {
-            LogFailed(exception, job);
+            if (error is DbException or IStoreOutage)
+            {
+                LogStoreUnavailable(job.Name, error.Message);
+            }
+            else
+            {
+                LogFailed(error, job.Name);
+            }
         }
     }
 
@@ -83,5 +120,19 @@ internal sealed partial class WorkerSupervisor(TimeProvider time, ILogger<Worker
     [LoggerMessage(Level = LogLevel.Information, Message = "The background job '{Job}' works again")]
     private partial void LogRecovered(string job);
 
-    private sealed record Failure(Type Type, long? RestartedAt);
+    [LoggerMessage(Level = LogLevel.Warning, Message = "The background job '{Job}' fell behind the events and resumes")]
+    private partial void LogLagged(string job);
+
+    private sealed record JobKey(string Job, string? Subject)
+    {
+        public string Name => Subject is null ? Job : $"{Job} ({Subject})";
+    }
+
+    /// <summary>Identifies a repeated exception. Messages are not compared, because they can contain times and IDs.</summary>
+    private sealed record Cause(Type Type, MethodBase? Origin)
+    {
+        public static Cause Of(Exception exception) => new(exception.GetType(), exception.TargetSite);
+    }
+
+    private sealed record Failure(Cause[] Causes, long? RestartedAt);
 }

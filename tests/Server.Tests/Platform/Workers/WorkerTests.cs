@@ -97,6 +97,52 @@ public sealed class WorkerTests : IDisposable
         await consumer.StopAsync(Cancellation);
     }
 
+    [Fact]
+    public async Task An_event_consumer_that_falls_behind_resumes_at_once_and_does_not_count_as_failing()
+    {
+        using var consumer = new TestConsumer(_supervisor, (call, token) =>
+            call == 1 ? throw new SubscriberLaggedException(7) : EndlessStream(token)
+        );
+
+        await consumer.StartAsync(Cancellation);
+        await WaitUntilAsync(() => consumer.CatchUps == 1);
+
+        Assert.Empty(_supervisor.FailingJobs);
+        Assert.Contains("'test consumer' fell behind", Assert.Single(_log.All), StringComparison.Ordinal);
+        await consumer.StopAsync(Cancellation);
+    }
+
+    [Fact]
+    public async Task A_job_fails_until_its_failing_subject_works_or_is_removed()
+    {
+        await _supervisor.RunAsync("checks", "lab", _ => throw new InvalidOperationException(), Cancellation);
+        await _supervisor.RunAsync("checks", "office", _ => Task.CompletedTask, Cancellation);
+        _supervisor.ForgetOtherSubjects("checks", ["lab", "office"]);
+
+        Assert.Equal(["checks"], _supervisor.FailingJobs);
+        Assert.Contains("'checks (lab)' failed", Assert.Single(_log.All), StringComparison.Ordinal);
+        _supervisor.ForgetOtherSubjects("checks", ["office"]);
+        Assert.Empty(_supervisor.FailingJobs);
+    }
+
+    [Fact]
+    public async Task Each_cause_in_a_group_of_errors_is_logged_once()
+    {
+        var defect = new InvalidOperationException();
+        var outage = new EventLogUnavailableException("disk");
+
+        foreach (var errors in new Exception[][] { [defect], [defect, outage], [defect, outage] })
+        {
+            await _supervisor.RunAsync("checks", _ => throw new AggregateException(errors), Cancellation);
+        }
+
+        Assert.Collection(
+            _log.All,
+            line => Assert.Contains("'checks' failed", line, StringComparison.Ordinal),
+            line => Assert.Contains("'checks' is waiting for storage: disk", line, StringComparison.Ordinal)
+        );
+    }
+
     private static async Task WaitUntilAsync(Func<bool> condition)
     {
         using var timeout = new CancellationTokenSource(TestTimeout.Hang, TimeProvider.System);

@@ -8,7 +8,7 @@ internal sealed class BackgroundReader(LookupService lookupService, UncheckedIte
 {
     private static readonly TimeSpan CacheDuration = TimeSpan.FromSeconds(30);
 
-    /// <summary>Returns null if the query failed.</summary>
+    /// <summary>Returns null if the query failed. <c>calls</c> is the number of API requests that the query makes.</summary>
     public async Task<T?> QueryAsync<T>(
         LiveCluster cluster,
         string cacheKey,
@@ -25,7 +25,7 @@ internal sealed class BackgroundReader(LookupService lookupService, UncheckedIte
             )
         ).Value;
 
-    /// <summary>Like <see cref="QueryAsync"/>, and records whether the check could be performed.</summary>
+    /// <summary>Like <see cref="QueryAsync"/>, and shows a failure to users as "not checked". Prefer it in alert checks.</summary>
     public async Task<T?> CheckAsync<T>(
         LiveCluster cluster,
         string target,
