@@ -431,9 +431,8 @@ internal static class ChangeEventFactory
     private static string FormatGuest(GuestView guest) =>
         (guest.Type, HasName(guest)) switch
         {
-            (GuestType.Vm, true) => $"{guest.Name} (VM {guest.Vmid})",
+            (_, true) => guest.DisplayName,
             (GuestType.Vm, false) => $"VM {guest.Vmid}",
-            (_, true) => $"{guest.Name} (container {guest.Vmid})",
             (_, false) => $"Container {guest.Vmid}",
         };
 

@@ -91,7 +91,7 @@ public sealed class ChangeEventFactoryTests
         Assert.Equal("Container 109 appeared on pve1.", Assert.Single(EventsOfLastReading(before, listed)).Summary);
         var reported = Assert.Single(EventsOfLastReading(before, listed, Reading(20, Node("pve1"), container)));
         Assert.Equal(
-            (Severity.Info, "guest-109 (container 109) is on pve1 and is not running."),
+            (Severity.Info, "guest-109 (109) is on pve1 and is not running."),
             (reported.Severity, reported.Summary)
         );
     }
@@ -142,9 +142,9 @@ public sealed class ChangeEventFactoryTests
         Assert.Equal(
             [
                 "40 s: The statistics of node pve1 are stale.",
-                "40 s: The state of guest-100 (VM 100) is unknown.",
+                "40 s: The state of guest-100 (100) is unknown.",
                 "400 s: Node pve1 is online.",
-                "400 s: guest-100 (VM 100) is running.",
+                "400 s: guest-100 (100) is running.",
             ],
             events
         );

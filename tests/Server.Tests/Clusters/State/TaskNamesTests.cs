@@ -14,7 +14,7 @@ public sealed class TaskNamesTests
     [InlineData("hamigrate", "103", "HA migration of 103")]
     [InlineData("qmmove", "103", "Disk move of 103")]
     [InlineData("srvrestart", "pveproxy", "Restart of pveproxy")]
-    [InlineData("vncproxy", "web (VM 100)", "Console session of web (VM 100)")]
+    [InlineData("vncproxy", "web (100)", "Console session of web (100)")]
     [InlineData("aptupdate", "", "Update of package lists")]
     [InlineData("ceph-pool-new", "7", "ceph-pool-new 7")]
     [InlineData("qmnew", "", "qmnew")]
