@@ -234,6 +234,48 @@ public sealed class Approvals
         return withdrawn;
     }
 
+    /// <summary>
+    /// Closes the open requests that have a target in a removed cluster, so that none runs on a later cluster with its key.
+    /// </summary>
+    public void WithdrawForCluster(string cluster)
+    {
+        const string reason = "the cluster was removed";
+        var withdrawn = _context.Store.Write(transaction =>
+        {
+            transaction.Approvals.Expire(_context.Clock.Now);
+            var approvals = transaction
+                .Approvals.List(openOnly: true, int.MaxValue)
+                .Where(approval =>
+                    JsonSerializer
+                        .Deserialize(approval.Targets, SafetyJson.Default.ListTarget)!
+                        .Any(target => target.Cluster == cluster)
+                )
+                .ToList();
+            foreach (var approval in approvals)
+            {
+                var requester = JsonSerializer.Deserialize(approval.Caller, SafetyJson.Default.Caller)!;
+                transaction.Approvals.Decide(approval.Id, ApprovalState.Denied, "Jarvis", reason, _context.Clock.Now);
+                AppendAudit(
+                    transaction,
+                    _context.AuditEntries.NewId(),
+                    requester,
+                    approval.Id,
+                    approval.Tool,
+                    "DENIED",
+                    reason
+                );
+            }
+
+            return approvals;
+        });
+        foreach (var approval in withdrawn)
+        {
+            _context.Host.Tell(
+                new Notice(NoticeKind.ApprovalDecided, approval.Id, $"Approval request withdrawn: {reason}")
+            );
+        }
+    }
+
     private (Verdict Verdict, Approval? Decided) Decide(string id, Decision decision, Caller by, string auditId) =>
         _context.Store.Write(transaction =>
         {

@@ -24,6 +24,7 @@ internal static class GateSetup
             .Services.AddSingleton<CallerFactory>()
             .AddSingleton<ICallerResolver, CallerResolver>()
             .AddSingleton<TargetStateProvider>()
+            .AddClusterData<ClusterApprovalCleanup>()
             .AddSingleton<ImpactAnalyzer>()
             .AddSingleton<SafetyEventPublisher>()
             .AddSingleton<ProposedFixSource>()

@@ -2380,7 +2380,7 @@ export interface paths {
         };
         readonly put?: never;
         readonly post?: never;
-        /** Removes a cluster and deletes its data. Each alsoDelete selects optional data to delete. */
+        /** Removes a cluster and deletes its data. Each alsoDelete selects optional data, and needs a recent sign-in. */
         readonly delete: {
             readonly parameters: {
                 readonly query?: {
@@ -9188,7 +9188,7 @@ export interface components {
         readonly Alert: {
             /** @description A unique ID of 1 to 64 characters that is never reused. */
             readonly id: string;
-            /** @description One of AlertKinds. */
+            /** @description The kind of problem, such as `guest-crashed`. */
             readonly kind: string;
             readonly cluster: string;
             /** @description `node/NAME`, `guest/VMID`, `storage/ID` or `cluster`. */
@@ -10900,7 +10900,7 @@ export interface components {
              */
             readonly id: string;
             readonly state: components["schemas"]["IncidentState"];
-            /** @description One of AlertKinds. */
+            /** @description The kind of problem, such as `guest-crashed`. */
             readonly kind: string;
             readonly cluster: string;
             readonly target: string;

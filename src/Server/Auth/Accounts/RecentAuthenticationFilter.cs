@@ -12,12 +12,9 @@ internal static class RecentAuthenticationFilter
     public static RouteGroupBuilder RequireRecentAdminAuthentication(this RouteGroupBuilder group) =>
         group.RequireAuthorization(Policies.Admin).AddEndpointFilter(InvokeAsync).ProducesProblem(403);
 
-    private static async ValueTask<object?> InvokeAsync(
-        EndpointFilterInvocationContext context,
-        EndpointFilterDelegate next
-    )
+    /// <summary>For an endpoint that needs a recent sign-in only for some requests. Returns the error, or null.</summary>
+    public static async Task<ApiError?> CheckAsync(HttpContext http)
     {
-        var http = context.HttpContext;
         var now = http.RequestServices.GetRequiredService<TimeProvider>().GetUtcNow();
         var session = CurrentUser.From(http.User) is { } user
             ? await http
@@ -26,16 +23,19 @@ internal static class RecentAuthenticationFilter
             : null;
         if (session is null || now - session.AuthenticatedAt > TimeSpan.FromMinutes(MaxAgeMinutes))
         {
-            return ApiError
-                .Forbidden(
-                    "PASSWORD_NEEDED",
-                    $"Confirm your identity to continue. A confirmation is valid for {MaxAgeMinutes} minutes."
-                )
-                .ToProblem();
+            return ApiError.Forbidden(
+                "PASSWORD_NEEDED",
+                $"Confirm your identity to continue. A confirmation is valid for {MaxAgeMinutes} minutes."
+            );
         }
 
         // A long download must not outlive its session.
-        using var registration = session.Ended.Register(http.Abort);
-        return await next(context);
+        http.Response.RegisterForDispose(session.Ended.Register(http.Abort));
+        return null;
     }
+
+    private static async ValueTask<object?> InvokeAsync(
+        EndpointFilterInvocationContext context,
+        EndpointFilterDelegate next
+    ) => await CheckAsync(context.HttpContext) is { } error ? error.ToProblem() : await next(context);
 }

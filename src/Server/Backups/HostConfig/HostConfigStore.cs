@@ -95,7 +95,7 @@ internal sealed class HostConfigStore(AppDb db, SecretProtector protector, TimeP
                 var cutoff = now - Retention;
                 context
                     .Set<HostConfigEntity>()
-                    .Where(e => surplus.Contains(e.Id) || e.CheckedAt < cutoff)
+                    .Where(e => surplus.Contains(e.Id) || (e.Cluster == cluster && e.CheckedAt < cutoff))
                     .ExecuteDelete();
             },
             cancellationToken

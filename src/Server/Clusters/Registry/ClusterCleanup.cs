@@ -1,3 +1,4 @@
+using Jarvis.Safety;
 using Jarvis.Server.Platform.Http;
 using Jarvis.Server.Platform.Persistence;
 
@@ -72,7 +73,7 @@ internal sealed partial class ClusterCleanup(IEnumerable<IClusterData> data, App
             {
                 await delete();
             }
-            catch (Exception e) when (ClusterRepository.IsStorageException(e))
+            catch (Exception e) when (ClusterRepository.IsStorageException(e) || e is StoreUnavailableException)
             {
                 LogNotDeleted(key, e.Message);
             }

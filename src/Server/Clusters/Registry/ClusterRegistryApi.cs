@@ -1,4 +1,5 @@
 using System.Security.Claims;
+using Jarvis.Server.Auth.Accounts;
 using Jarvis.Server.Clusters.Queries;
 using Jarvis.Server.Clusters.State;
 using Jarvis.Server.Platform.Http;
@@ -30,7 +31,9 @@ internal static class ClusterRegistryApi
         api.MapGet("/clusters/{key}/removal", GetRemoval)
             .WithSummary("Lists what the removal of a cluster deletes and keeps.");
         api.MapDelete("/clusters/{key}", RemoveAsync)
-            .WithSummary("Removes a cluster and deletes its data. Each alsoDelete selects optional data to delete.");
+            .WithSummary(
+                "Removes a cluster and deletes its data. Each alsoDelete selects optional data, and needs a recent sign-in."
+            );
     }
 
     private static async Task<Results<Ok<ProbeResponse>, ProblemHttpResult>> ProbeAsync(
@@ -102,13 +105,16 @@ internal static class ClusterRegistryApi
     private static async Task<Results<NoContent, ProblemHttpResult>> RemoveAsync(
         string key,
         ClusterRegistry registry,
-        ClaimsPrincipal user,
+        HttpContext http,
         [FromQuery] string[]? alsoDelete = null,
         CancellationToken cancellationToken = default
-    ) =>
-        await registry.RemoveAsync(key, alsoDelete ?? [], GetUserName(user), cancellationToken) is { } error
-            ? error.ToProblem()
-            : TypedResults.NoContent();
+    )
+    {
+        // The optional data is protected like this everywhere else.
+        var error = alsoDelete is [_, ..] ? await RecentAuthenticationFilter.CheckAsync(http) : null;
+        error ??= await registry.RemoveAsync(key, alsoDelete ?? [], GetUserName(http.User), cancellationToken);
+        return error is null ? TypedResults.NoContent() : error.ToProblem();
+    }
 
     private static Results<Created<ClusterListing>, ProblemHttpResult> ToCreatedResult(ApiResult<LiveCluster> added) =>
         added.Value is { } cluster

@@ -19,7 +19,7 @@ internal sealed partial class SshAccessService(
 {
     public IReadOnlyList<SshClusterView> List() => [.. nodes.GetClusters().Select(c => CreateView(c.Key, c.Name))];
 
-    string IClusterData.Description => "SSH key";
+    string IClusterData.Description => "Jarvis's SSH key";
 
     bool IClusterData.IsDeletedOnAdd => true;
 

@@ -1,4 +1,6 @@
 using System.Net;
+using Jarvis.Safety;
+using Jarvis.Server.Auth.Accounts;
 using Jarvis.Server.Monitoring.Alerts;
 using Jarvis.Server.Monitoring.Remediation;
 using Jarvis.Server.Monitoring.ServiceChecks;
@@ -128,6 +130,51 @@ public sealed class ClusterRemovalTests
         );
         Assert.Equal(HttpStatusCode.BadRequest, refused.StatusCode);
         Assert.NotNull(rig.Clusters.Find("lab"));
+    }
+
+    [Fact]
+    public async Task The_removal_withdraws_the_approval_requests_of_that_cluster_only()
+    {
+        await using var rig = await ClusterRig.StartAsync([1], [], TestServices.RemoveMonitor);
+        await rig.WaitForViewAsync(await rig.AddAsync("lab", await rig.SimulateAsync(2)), view =>
+            view.Guests.Count > 0
+        );
+        await rig.WaitForViewAsync(rig.Clusters.Find("lab1")!, view => view.Guests.Count > 0);
+        var approvals = rig.Server.Services.GetRequiredService<SafetyKernel>().Approvals;
+        foreach (var cluster in new[] { "lab", "lab1" })
+        {
+            using var asked = await rig.RequestAsync(
+                HttpMethod.Post,
+                "/api/tools/execute",
+                new { tool = "stop_vm", args = new { cluster, guest = 104 } }
+            );
+        }
+
+        var requests = approvals.List();
+        Assert.Equal(2, requests.Count);
+
+        await SendAsync(rig, HttpMethod.Delete, "/api/clusters/lab");
+
+        var open = Assert.Single(approvals.List());
+        Assert.EndsWith(" in lab1", open.Plan.Targets[0].Text, StringComparison.Ordinal);
+        var closed = approvals.Find(requests.Single(request => request.Id != open.Id).Id)!;
+        Assert.Equal((ApprovalState.Denied, "the cluster was removed"), (closed.State, closed.Reason));
+    }
+
+    [Fact]
+    public async Task Deleting_optional_data_needs_a_recent_sign_in()
+    {
+        await using var rig = await ClusterRig.StartAsync([], [], TestServices.RemoveMonitor);
+        await rig.AddAsync("lab", await rig.SimulateAsync(1));
+        rig.Server.Time.Advance(TimeSpan.FromMinutes(RecentAuthenticationFilter.MaxAgeMinutes + 1));
+
+        using var refused = await rig.RequestAsync(
+            HttpMethod.Delete,
+            "/api/clusters/lab?alsoDelete=host-config-backups"
+        );
+
+        await Problem.AssertAsync(HttpStatusCode.Forbidden, "PASSWORD_NEEDED", refused);
+        await SendAsync(rig, HttpMethod.Delete, "/api/clusters/lab");
     }
 
     private static async Task SendAsync(ClusterRig rig, HttpMethod method, string path, object? body = null)

@@ -93,6 +93,29 @@ it.each([
   await vi.waitFor(() => expect(screen.queryByRole('dialog')).toBeNull())
 })
 
+it('asks for the password when the server needs a recent sign-in to delete optional data', async () => {
+  const request = 'DELETE /api/clusters/lab?alsoDelete=host-config-backups'
+  const list = { 'GET /api/clusters': { status: 200, body: [listing('lab', 'added')] } }
+  mockFetch({
+    ...list,
+    'GET /api/clusters/lab/removal': { status: 200, body: removal },
+    [request]: problemResponse(403, 'PASSWORD_NEEDED', 'Confirm your identity.'),
+  })
+  renderWithProviders(<ClusterSettings />)
+  fireEvent.click(await screen.findByRole('button', { name: 'Remove lab' }))
+  fireEvent.click(await screen.findByLabelText('Also delete: Host configuration backups'))
+  fireEvent.click(screen.getByRole('button', { name: 'Remove cluster' }))
+  const confirm = await screen.findByRole('button', { name: 'Confirm' })
+
+  mockFetch({ ...list, 'POST /api/auth/confirm': { status: 204 }, [request]: { status: 204 } })
+  fireEvent.change(screen.getByLabelText(/password/i, { selector: 'input' }), {
+    target: { value: 'a long password' },
+  })
+  fireEvent.click(confirm)
+
+  await vi.waitFor(() => expect(screen.queryByRole('dialog')).toBeNull())
+})
+
 it('does not remove a cluster while it is unknown what would be deleted', async () => {
   mockFetch({
     'GET /api/clusters': { status: 200, body: [listing('lab', 'added')] },

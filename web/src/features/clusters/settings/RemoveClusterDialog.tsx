@@ -1,9 +1,10 @@
-import { useQuery } from '@tanstack/react-query'
+import { useMutation, useQuery } from '@tanstack/react-query'
 import { useState } from 'react'
 import { Checkbox } from '../../../components/Checkbox.tsx'
 import { QueryBoundary } from '../../../components/QueryBoundary.tsx'
-import { RemoveDialog } from '../../../components/RemoveDialog.tsx'
+import { ConfirmDialog, TitledDialog } from '../../../components/TitledDialog.tsx'
 import type { ClusterListing, RemovalOption } from '../../../contract/rest.gen.ts'
+import { ConfirmIdentityForm, needsReauthentication } from '../../auth/ConfirmIdentityForm.tsx'
 import { deleteCluster, getClusterRemoval } from '../api.ts'
 import './remove-cluster.css'
 
@@ -27,22 +28,40 @@ function DataList({ title, items }: { readonly title: string; readonly items: re
 }
 
 export function RemoveClusterDialog({ cluster, onDone, onClose }: Props) {
+  const [alsoDelete, setAlsoDelete] = useState<readonly string[]>([])
+  const remove = useMutation({
+    mutationFn: () => deleteCluster(cluster.key, alsoDelete),
+    onSuccess: () => onDone(),
+  })
   const removal = useQuery({
     queryKey: ['clusterRemoval', cluster.key],
     queryFn: () => getClusterRemoval(cluster.key),
+    enabled: !remove.isPending && !remove.isSuccess,
   })
-  const [alsoDelete, setAlsoDelete] = useState<readonly string[]>([])
   const select = (id: string, checked: boolean) =>
     setAlsoDelete(checked ? [...alsoDelete, id] : alsoDelete.filter((other) => other !== id))
   const getDescriptions = (options: readonly RemovalOption[], selected: boolean) =>
     options.filter(({ id }) => alsoDelete.includes(id) === selected).map((option) => option.description)
+  const title = `Remove ${cluster.name}?`
+  if (remove.error && needsReauthentication(remove.error)) {
+    return (
+      <TitledDialog title={title} onClose={onClose}>
+        <ConfirmIdentityForm
+          purpose="delete the selected data with the cluster"
+          onConfirmed={() => remove.mutate()}
+          onCancel={remove.reset}
+        />
+      </TitledDialog>
+    )
+  }
   return (
-    <RemoveDialog
-      title={`Remove ${cluster.name}?`}
+    <ConfirmDialog
+      title={title}
       confirmLabel="Remove cluster"
       disabled={!removal.data}
-      remove={() => deleteCluster(cluster.key, alsoDelete)}
-      onDone={onDone}
+      busy={remove.isPending}
+      error={remove.error}
+      onConfirm={() => remove.mutate()}
       onClose={onClose}
     >
       <p>
@@ -65,6 +84,6 @@ export function RemoveClusterDialog({ cluster, onDone, onClose }: Props) {
           </>
         )}
       </QueryBoundary>
-    </RemoveDialog>
+    </ConfirmDialog>
   )
 }
