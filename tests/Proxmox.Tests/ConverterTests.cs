@@ -100,12 +100,12 @@ public sealed class ConverterTests
         });
 
     [Fact]
-    public void Pooling_preserves_every_string() =>
+    public void Reading_preserves_every_string() =>
         Gen
             .String.Array[1, 20]
             .Sample(texts =>
             {
-                foreach (var text in texts.Concat(texts))
+                foreach (var text in texts)
                 {
                     var sent = JsonSerializer.Serialize(text);
                     Assert.Equal(
@@ -114,15 +114,6 @@ public sealed class ConverterTests
                     );
                 }
             });
-
-    [Fact]
-    public void Repeated_strings_share_one_instance()
-    {
-        const string Line = """{"id":"qemu/1","type":"qemu","node":"pve1","status":"running"}""";
-        var (first, second) = (ParseRow(Line), ParseRow(Line));
-        Assert.Same(first.Node, second.Node);
-        Assert.Same(first.Status, second.Status);
-    }
 
     private ClusterResource ParseRow(string text) => JsonSerializer.Deserialize(text, json.ClusterResource)!;
 }

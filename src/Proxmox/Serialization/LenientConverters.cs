@@ -1,5 +1,4 @@
 using System.Buffers.Text;
-using System.Diagnostics.CodeAnalysis;
 using System.Globalization;
 using System.Text;
 using System.Text.Json;
@@ -106,17 +105,13 @@ internal static class LenientScalars
     private static double? NullIfNotFinite(double number) => double.IsFinite(number) ? number : null;
 }
 
-/// <summary>Reads a string, number or boolean as a string, and reuses one instance for repeated values.</summary>
-internal sealed class PooledStringConverter : JsonConverter<string>
+/// <summary>Reads a string, number or boolean as a string.</summary>
+internal sealed class LenientStringConverter : JsonConverter<string>
 {
-    private const int Slots = 4096;
-    private const int MaxPooledLength = 48;
-    private readonly string?[] pool = new string?[Slots];
-
     public override string? Read(ref Utf8JsonReader reader, Type typeToConvert, JsonSerializerOptions options) =>
         reader.TokenType switch
         {
-            JsonTokenType.String => ReadText(ref reader),
+            JsonTokenType.String => reader.GetString(),
             JsonTokenType.Number => Encoding.ASCII.GetString(
                 reader.HasValueSequence
                     ? System.Buffers.BuffersExtensions.ToArray(reader.ValueSequence)
@@ -134,32 +129,5 @@ internal sealed class PooledStringConverter : JsonConverter<string>
         ref Utf8JsonReader reader,
         Type typeToConvert,
         JsonSerializerOptions options
-    ) => ReadText(ref reader);
-
-    private string ReadText(ref Utf8JsonReader reader)
-    {
-        if (reader.HasValueSequence || reader.ValueIsEscaped || reader.ValueSpan.Length > MaxPooledLength)
-        {
-            return reader.GetString()!;
-        }
-
-        var hash = new HashCode();
-        hash.AddBytes(reader.ValueSpan);
-        // Two slots per hash. With one, two colliding strings that occur in every row would keep evicting each other.
-        var first = hash.ToHashCode() & (Slots - 2);
-        var latest = Volatile.Read(ref pool[first]);
-        if (ValueEquals(ref reader, latest))
-        {
-            return latest;
-        }
-
-        var previous = Volatile.Read(ref pool[first + 1]);
-        var text = ValueEquals(ref reader, previous) ? previous : reader.GetString()!;
-        Volatile.Write(ref pool[first + 1], latest);
-        Volatile.Write(ref pool[first], text);
-        return text;
-    }
-
-    private static bool ValueEquals(ref Utf8JsonReader reader, [NotNullWhen(true)] string? text) =>
-        text is not null && Ascii.Equals(reader.ValueSpan, text);
+    ) => reader.GetString()!;
 }

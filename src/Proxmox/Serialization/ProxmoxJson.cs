@@ -106,7 +106,7 @@ internal sealed partial class ProxmoxJson : JsonSerializerContext
                     new LenientConverter<long>(LenientScalars.ReadInt64),
                     new LenientNullableConverter<double>(LenientScalars.ReadDouble),
                     new LenientConverter<double>(LenientScalars.ReadDouble),
-                    new PooledStringConverter(),
+                    new LenientStringConverter(),
                 },
             }
         );
