@@ -14,6 +14,9 @@ internal sealed record FindingKind(string Kind, string Topic, int Rank, string T
 {
     public static FrozenDictionary<string, FindingKind> All { get; } = Load();
 
+    /// <summary>The row's position in the file. The checks run in this order.</summary>
+    public int Position { get; private init; }
+
     private static FrozenDictionary<string, FindingKind> Load()
     {
         using var reader = new StreamReader(
@@ -32,6 +35,7 @@ internal sealed record FindingKind(string Kind, string Topic, int Rank, string T
                 row[4],
                 row[5]
             ))
+            .Select((kind, position) => kind with { Position = position })
             .ToFrozenDictionary(kind => kind.Kind, StringComparer.Ordinal);
     }
 }

@@ -128,7 +128,7 @@ public sealed class BackupPreflightTests
             StringComparison.Ordinal
         );
         Assert.Contains(
-            "Proxmox will suspend container 106",
+            "Proxmox will suspend files (106)",
             await rig.PlanTextAsync("bulk_guests", new { action = "backup", selector = new { node = "pve3" } }),
             StringComparison.Ordinal
         );

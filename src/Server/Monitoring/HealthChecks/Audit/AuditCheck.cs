@@ -24,8 +24,8 @@ internal sealed record AuditCheck(string Kind, Func<AuditFacts, IEnumerable<Audi
     [
         .. ServerTypes
             .CreateAll<IAuditCheckSet>()
-            .OrderBy(set => set.GetType().FullName, StringComparer.Ordinal)
-            .SelectMany(set => set.All),
+            .SelectMany(set => set.All)
+            .OrderBy(check => FindingKind.All[check.Kind].Position),
     ];
 
     public static AuditCheck ForCluster(string kind, Func<AuditContext, IEnumerable<Evidence>> find) =>
