@@ -12,11 +12,12 @@ import { SshHostList } from './SshHostList.tsx'
 interface Props {
   readonly setup: SshClusterView
   readonly hosts: readonly SshHostView[]
+  readonly heading: 'h2' | 'h3'
   readonly onChange: () => Promise<void>
 }
 
 /** Generates a cluster's key, shows the setup command, tests the nodes and turns SSH off again. */
-export function SshClusterSetup({ setup, hosts, onChange }: Props) {
+export function SshClusterSetup({ setup, hosts, heading: Heading, onChange }: Props) {
   const { cluster, name, keySource, setupCommand } = setup
   const [dialog, setDialog] = useState<'addresses' | 'turnOff' | null>(null)
   const close = () => setDialog(null)
@@ -37,7 +38,7 @@ export function SshClusterSetup({ setup, hosts, onChange }: Props) {
     hosts.length > 0 && hosts.every(({ state, trouble: error }) => state === 'ready' && !error)
   return (
     <section className="stack ssh-cluster" aria-label={`SSH for ${name}`}>
-      <h3>{name}</h3>
+      <Heading>{name}</Heading>
       {keySource === 'simulated' && <p className="dim">A simulated cluster needs no setup.</p>}
       {keySource === 'configured' && <p className="dim">All nodes use a key from the configuration file.</p>}
       <ErrorMessage error={setup.error && `${setup.error} A new key replaces it.`} />

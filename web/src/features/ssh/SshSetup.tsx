@@ -7,8 +7,14 @@ import { SshClusterSetup } from './SshClusterSetup.tsx'
 import '../../components/settings.css'
 import './ssh.css'
 
+interface Props {
+  readonly cluster?: string | undefined
+  /** The element of each cluster's heading. */
+  readonly heading?: 'h2' | 'h3'
+}
+
 /** The SSH setup of one cluster, or of all. The settings, the wizard and the dialog all show it. */
-export function SshSetup({ cluster }: { readonly cluster?: string | undefined }) {
+export function SshSetup({ cluster, heading = 'h3' }: Props) {
   const client = useQueryClient()
   // A cluster that was just added has no nodes until its first poll.
   const nodeCount = useClusterStore(({ clusters }) =>
@@ -42,6 +48,7 @@ export function SshSetup({ cluster }: { readonly cluster?: string | undefined })
                   key={entry.cluster}
                   setup={entry}
                   hosts={hosts.filter((host) => host.cluster === entry.cluster)}
+                  heading={heading}
                   onChange={refresh}
                 />
               ))}

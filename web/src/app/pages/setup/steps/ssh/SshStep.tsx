@@ -8,7 +8,7 @@ export default function SshStep({ onDone, onBack }: StepProps) {
   const isComplete = useNodesWithoutSsh()?.length === 0
   return (
     <div className="stack">
-      <SshSetup />
+      <SshSetup heading="h2" />
       <p className="dim">This step is optional. You can set up SSH later under Settings → SSH.</p>
       <StepButtons onBack={onBack}>
         <button type="button" className={isComplete ? 'btn btn-strong' : 'btn'} onClick={onDone}>
