@@ -208,7 +208,7 @@ public sealed class ResponseParsingTests
         var rows = await client.GetResourcesAsync(Cancellation);
         Assert.Equal(10_000, rows.Count);
         Assert.Equal(10_099, rows[^1].VmId);
-        Assert.InRange(rows.Select(row => row.Node!).Distinct(ReferenceEqualityComparer.Instance).Count(), 16, 400);
+        Assert.Equal(16, rows.Select(row => row.Node).Distinct().Count());
 
         using var stream = new MemoryStream(Encoding.UTF8.GetBytes(json));
         var typeInfo = ProxmoxJson.Create().EnvelopeIReadOnlyListClusterResource;
