@@ -3,6 +3,7 @@ using System.Text.Json.Serialization;
 using Jarvis.Server.Monitoring.Alerts;
 using Jarvis.Server.Monitoring.HealthChecks;
 using Jarvis.Server.Monitoring.Incidents;
+using Jarvis.Server.Monitoring.Problems;
 
 namespace Jarvis.Server.Monitoring;
 
@@ -13,6 +14,7 @@ namespace Jarvis.Server.Monitoring;
 [JsonSerializable(typeof(IncidentEventData))]
 [JsonSerializable(typeof(MonitorSettings))]
 [JsonSerializable(typeof(AlertPage))]
+[JsonSerializable(typeof(AcknowledgeRequest))]
 [JsonSerializable(typeof(UncheckedPage))]
 [JsonSerializable(typeof(HealthPage))]
 [JsonSerializable(typeof(SilenceRequest))]

@@ -5,6 +5,7 @@ using Jarvis.Server.Monitoring.Checks;
 using Jarvis.Server.Monitoring.Detection;
 using Jarvis.Server.Monitoring.HealthChecks;
 using Jarvis.Server.Monitoring.Incidents;
+using Jarvis.Server.Monitoring.Problems;
 using Jarvis.Server.Monitoring.Remediation;
 using Jarvis.Server.Monitoring.Runbooks;
 using Jarvis.Server.Monitoring.Runbooks.Custom;
@@ -42,7 +43,10 @@ internal static class MonitoringSetup
             .AddSingleton<AlertReconciler>()
             .AddSingleton<ThresholdReplayer>()
             .AddSingleton<FirstCheckTracker>()
-            .AddSingleton<IHealthSource, HealthSource>()
+            .AddSingleton<HealthSource>()
+            .AddSingleton<IHealthSource>(s => s.GetRequiredService<HealthSource>())
+            .AddSingleton<ProblemService>()
+            .AddSingleton<ProblemActions>()
             .AddSingleton<IGaugeSource, ResourceGaugeSource>()
             .AddClusterData<LastKnownStateStore>()
             .AddSingleton<MonitorStateRegistry>()
@@ -68,6 +72,7 @@ internal static class MonitoringSetup
 
     public static void MapMonitoring(this WebApplication app)
     {
+        app.MapProblemsApi();
         app.MapAlertsApi();
         app.MapFindingsApi();
         app.MapIncidentsApi();

@@ -101,6 +101,30 @@ internal sealed record Notification
     /// <summary>The notification comes from an incident, and supersedes those of the incident's alert.</summary>
     public bool Incident { get; init; }
 
+    /// <summary>The alert that this is about. The parts of a thread are combined into its message.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public string? Part { get; init; }
+
+    /// <summary>The latest notification of each part. Null if the thread has only one.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public IReadOnlyList<Notification>? Parts { get; init; }
+
+    /// <summary>The open part with the lowest rank gives the message its title.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public int Rank { get; init; }
+
+    /// <summary>The part now belongs to another problem. It ends without a message.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public bool IsMerged { get; init; }
+
+    /// <summary>The cause or the fix has changed, which is worth replacing the message on a phone.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public bool IsNews { get; init; }
+
+    /// <summary>A fix was tried, so the last message may have said that no operator is needed.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public bool IsAfterFix { get; init; }
+
     /// <summary>The title, prefixed with the severity or state.</summary>
     [JsonIgnore]
     public string Headline => MarkSimulated(TitleWithState, Simulated);

@@ -140,8 +140,7 @@ internal sealed class NotificationScheduler(
         );
         var isSimulated =
             monitored.Count > 0 && monitored.TrueForAll(c => c.Entry.IsDemo) && open.All(n => n.Simulated);
-        var summary =
-            $"Daily digest: {GetDigestHeadline(await outbox.CountOpenThreadsAsync(cancellationToken), states)}";
+        var summary = $"Daily digest: {GetDigestHeadline(health.CountAllProblems(), states)}";
         await events.AppendAsync(
             new()
             {
@@ -194,11 +193,10 @@ internal sealed class NotificationScheduler(
         );
     }
 
-    /// <param name="openThreads">Open notification threads; they also cover problems outside any cluster.</param>
+    /// <param name="count">The number of open problems.</param>
     /// <param name="states">The health of every cluster.</param>
-    internal static string GetDigestHeadline(int openThreads, IReadOnlyList<HealthState> states)
+    internal static string GetDigestHeadline(int count, IReadOnlyList<HealthState> states)
     {
-        var count = Math.Max(openThreads, states.Sum(state => state.ProblemCount));
         if (count > 0)
         {
             return $"{count} {(count == 1 ? "problem needs" : "problems need")} attention";

@@ -16,6 +16,9 @@ internal sealed record OutboundMessage(
     bool IsPossibleDuplicate = false
 )
 {
+    /// <summary>The message updates an earlier one, and should make no sound.</summary>
+    public bool IsQuiet { get; init; }
+
     /// <summary>The text below the headline.</summary>
     public string Text =>
         IsPossibleDuplicate

@@ -6001,6 +6001,168 @@ export interface paths {
         };
         readonly trace?: never;
     };
+    readonly "/api/problems": {
+        readonly parameters: {
+            readonly query?: never;
+            readonly header?: never;
+            readonly path?: never;
+            readonly cookie?: never;
+        };
+        /** Lists open problems, worst first, or with state=resolved the latest that ended. */
+        readonly get: {
+            readonly parameters: {
+                readonly query?: {
+                    readonly cluster?: string | null;
+                    readonly target?: string | null;
+                    readonly state?: string | null;
+                };
+                readonly header?: never;
+                readonly path?: never;
+                readonly cookie?: never;
+            };
+            readonly requestBody?: never;
+            readonly responses: {
+                /** @description OK */
+                readonly 200: {
+                    headers: {
+                        readonly [name: string]: unknown;
+                    };
+                    content: {
+                        readonly "application/json": components["schemas"]["ProblemPage"];
+                    };
+                };
+            };
+        };
+        readonly put?: never;
+        readonly post?: never;
+        readonly delete?: never;
+        readonly options?: never;
+        readonly head?: never;
+        readonly patch?: never;
+        readonly trace?: never;
+    };
+    readonly "/api/problems/{id}": {
+        readonly parameters: {
+            readonly query?: never;
+            readonly header?: never;
+            readonly path?: never;
+            readonly cookie?: never;
+        };
+        /** Returns a problem and its history, by its own ID or that of an alert or incident. */
+        readonly get: {
+            readonly parameters: {
+                readonly query?: never;
+                readonly header?: never;
+                readonly path: {
+                    readonly id: string;
+                };
+                readonly cookie?: never;
+            };
+            readonly requestBody?: never;
+            readonly responses: {
+                /** @description OK */
+                readonly 200: {
+                    headers: {
+                        readonly [name: string]: unknown;
+                    };
+                    content: {
+                        readonly "application/json": components["schemas"]["ProblemHistory"];
+                    };
+                };
+            };
+        };
+        readonly put?: never;
+        readonly post?: never;
+        readonly delete?: never;
+        readonly options?: never;
+        readonly head?: never;
+        readonly patch?: never;
+        readonly trace?: never;
+    };
+    readonly "/api/problems/{id}/acknowledge": {
+        readonly parameters: {
+            readonly query?: never;
+            readonly header?: never;
+            readonly path?: never;
+            readonly cookie?: never;
+        };
+        readonly get?: never;
+        readonly put?: never;
+        /** Acknowledges a problem and stops its reminders. */
+        readonly post: {
+            readonly parameters: {
+                readonly query?: never;
+                readonly header?: never;
+                readonly path: {
+                    readonly id: string;
+                };
+                readonly cookie?: never;
+            };
+            readonly requestBody?: {
+                readonly content: {
+                    readonly "application/json": null | components["schemas"]["AcknowledgeRequest"];
+                };
+            };
+            readonly responses: {
+                /** @description OK */
+                readonly 200: {
+                    headers: {
+                        readonly [name: string]: unknown;
+                    };
+                    content: {
+                        readonly "application/json": components["schemas"]["Problem"];
+                    };
+                };
+            };
+        };
+        readonly delete?: never;
+        readonly options?: never;
+        readonly head?: never;
+        readonly patch?: never;
+        readonly trace?: never;
+    };
+    readonly "/api/problems/{id}/silence": {
+        readonly parameters: {
+            readonly query?: never;
+            readonly header?: never;
+            readonly path?: never;
+            readonly cookie?: never;
+        };
+        readonly get?: never;
+        readonly put?: never;
+        /** Silences notifications for a problem for a given time. */
+        readonly post: {
+            readonly parameters: {
+                readonly query?: never;
+                readonly header?: never;
+                readonly path: {
+                    readonly id: string;
+                };
+                readonly cookie?: never;
+            };
+            readonly requestBody: {
+                readonly content: {
+                    readonly "application/json": components["schemas"]["SilenceRequest"];
+                };
+            };
+            readonly responses: {
+                /** @description OK */
+                readonly 200: {
+                    headers: {
+                        readonly [name: string]: unknown;
+                    };
+                    content: {
+                        readonly "application/json": components["schemas"]["Problem"];
+                    };
+                };
+            };
+        };
+        readonly delete?: never;
+        readonly options?: never;
+        readonly head?: never;
+        readonly patch?: never;
+        readonly trace?: never;
+    };
     readonly "/api/alerts": {
         readonly parameters: {
             readonly query?: never;
@@ -6061,7 +6223,11 @@ export interface paths {
                 };
                 readonly cookie?: never;
             };
-            readonly requestBody?: never;
+            readonly requestBody?: {
+                readonly content: {
+                    readonly "application/json": null | components["schemas"]["AcknowledgeRequest"];
+                };
+            };
             readonly responses: {
                 /** @description OK */
                 readonly 200: {
@@ -6506,7 +6672,11 @@ export interface paths {
                 };
                 readonly cookie?: never;
             };
-            readonly requestBody?: never;
+            readonly requestBody?: {
+                readonly content: {
+                    readonly "application/json": null | components["schemas"]["AcknowledgeRequest"];
+                };
+            };
             readonly responses: {
                 /** @description OK */
                 readonly 200: {
@@ -9166,6 +9336,10 @@ export interface components {
             readonly tags?: readonly string[];
         };
         readonly AccessView: Hubs.AccessView;
+        /** @description The reason is shown with the problem. */
+        readonly AcknowledgeRequest: {
+            readonly reason?: null | string;
+        };
         readonly AddClusterRequest: {
             readonly key: string;
             readonly name?: null | string;
@@ -9181,8 +9355,13 @@ export interface components {
             readonly challengeId: string;
             readonly code: string;
         };
+        /** @description A guest, node or storage, with its display name. */
+        readonly AffectedResource: {
+            readonly target: string;
+            readonly name: string;
+        };
         /**
-         * @description A current or past problem. At most one alert is active per kind and target; its severity can change while it is
+         * @description A current or past symptom of a problem. At most one alert is active per kind and target; its severity can change while it is
          *     active.
          */
         readonly Alert: {
@@ -9207,13 +9386,19 @@ export interface components {
             /** Format: date-time */
             readonly clearedAt: null | string;
             readonly acknowledgedBy: null | string;
+            readonly acknowledgeReason?: null | string;
             /** Format: date-time */
             readonly silencedUntil: null | string;
+            /** @description Null if the autonomy level set the silence. */
+            readonly silencedBy?: null | string;
+            readonly silenceReason?: null | string;
             /**
              * @description The ID of the parent alert, such as that of a guest's offline node. An alert with a parent gets no notification
              *     of its own.
              */
             readonly cause: null | string;
+            /** @description The ID of the problem. Missing in data formats 1 and 2. */
+            readonly problemId?: null | string;
         };
         /**
          * @description A page of alerts, newest first. Pass `Next` as `before` to get the next page. `trouble` is the reason
@@ -10616,6 +10801,8 @@ export interface components {
             readonly detail: null | string;
             /** @description The open incident for this problem. */
             readonly incidentId: null | string;
+            /** @description The ID under `/api/problems`. */
+            readonly id: string;
         };
         /** @description The result of a health check of one cluster. */
         readonly HealthScanReport: {
@@ -10653,7 +10840,7 @@ export interface components {
             readonly firstChecksFinished: boolean;
             /**
              * Format: int32
-             * @description Distinct problems. An alert caused by another open alert is not counted.
+             * @description Open problems, including those of backup servers and of Jarvis itself. One cause counts once.
              */
             readonly problemCount: number;
             /**
@@ -10915,8 +11102,12 @@ export interface components {
             /** Format: date-time */
             readonly resolvedAt: null | string;
             readonly acknowledgedBy: null | string;
+            readonly acknowledgeReason?: null | string;
             /** Format: date-time */
             readonly silencedUntil: null | string;
+            /** @description Null if the autonomy level set the silence. */
+            readonly silencedBy?: null | string;
+            readonly silenceReason?: null | string;
             /** @description The silence was set by the autonomy level, not by a user. It ends when an operator is needed. */
             readonly quiet: boolean;
             /** @description The facts collected by the monitor, without a language model. */
@@ -10936,6 +11127,8 @@ export interface components {
             /** @description The reason why no fix is running. The monitor rechecks it periodically. */
             readonly blocked: null | string;
             readonly attempts: readonly components["schemas"]["RemediationAttempt"][];
+            /** @description The ID of the problem. Missing in data formats 1 and 2. */
+            readonly problemId?: null | string;
         };
         /** @description An incident and its events, oldest first. */
         readonly IncidentDetails: {
@@ -12074,6 +12267,55 @@ export interface components {
             readonly version: null | string;
             readonly tokenSetup: components["schemas"]["TokenSetup"];
         };
+        /** @description One thing that is wrong: all alerts and incidents with the same cause. It is derived, not stored. */
+        readonly Problem: {
+            /** @description The ID of the problem's first alert. A problem that returns within minutes keeps it. */
+            readonly id: string;
+            /** @description The cluster's key, `_pbs` for a backup server, or null for Jarvis itself. */
+            readonly cluster: null | string;
+            /** @description Warning or critical. */
+            readonly level: components["schemas"]["HealthLevel"];
+            readonly kind: string;
+            readonly target: string;
+            /** @description A short statement without untrusted text and without a final period. */
+            readonly title: string;
+            /** @description The most specific description. May contain untrusted text. */
+            readonly summary: string;
+            /** @description The summaries of the other alerts with the same cause. */
+            readonly related: readonly string[];
+            /** @description The target, followed by the other affected resources. int Problem.AffectedCount is the total. */
+            readonly affected: readonly components["schemas"]["AffectedResource"][];
+            /** Format: int32 */
+            readonly affectedCount: number;
+            /** @description The cause that the diagnosis found without a language model. */
+            readonly cause: null | string;
+            /** @description A cause that a language model suggested. It is always labeled as model output. */
+            readonly modelCause: null | string;
+            /** @description The measurements and facts that raised the problem. */
+            readonly evidence: readonly components["schemas"]["Evidence"][];
+            readonly fix: components["schemas"]["ProblemFix"];
+            /**
+             * Format: date-time
+             * @description Null for a fault that has no alert.
+             */
+            readonly since: null | string;
+            /** Format: date-time */
+            readonly resolvedAt: null | string;
+            readonly acknowledgedBy: null | string;
+            readonly acknowledgeReason: null | string;
+            /**
+             * Format: date-time
+             * @description Set only while the silence lasts.
+             */
+            readonly silencedUntil: null | string;
+            /** @description Null if the autonomy level set the silence. */
+            readonly silencedBy: null | string;
+            readonly silenceReason: null | string;
+            /** @description The leading alert. A problem with neither an alert nor an incident cannot be acknowledged or silenced. */
+            readonly alertId: null | string;
+            /** @description The incident that holds the diagnosis and the fix. */
+            readonly incidentId: null | string;
+        };
         readonly ProblemDetails: {
             readonly type?: null | string;
             readonly title?: null | string;
@@ -12083,6 +12325,40 @@ export interface components {
             readonly instance?: null | string;
             readonly code: string;
             readonly traceId: string;
+        };
+        /** @description One step in the history of a problem. `Actor` is the user who took it. */
+        readonly ProblemEvent: {
+            /** Format: date-time */
+            readonly at: string;
+            readonly summary: string;
+            readonly actor: null | string;
+        };
+        /** @description What to do about a problem. */
+        readonly ProblemFix: {
+            /** @description Who acts next. */
+            readonly state: components["schemas"]["ProblemFixState"];
+            /** @description The proposed, running or applied fix, in the imperative. Null for a manual fix. */
+            readonly action: null | string;
+            /** @description Why no fix runs, or why it needs approval. */
+            readonly note: null | string;
+            /** @description What a user can do about this kind of problem. */
+            readonly advice: string;
+            /** @description Other actions that help. Users run them under their own account. */
+            readonly offers: readonly components["schemas"]["ProposedCall"][];
+        };
+        /** @enum {string} */
+        readonly ProblemFixState: "manual" | "planning" | "proposed" | "running" | "verifying" | "applied";
+        /** @description A problem with its history, oldest first. */
+        readonly ProblemHistory: {
+            readonly problem: components["schemas"]["Problem"];
+            readonly events: readonly components["schemas"]["ProblemEvent"][];
+        };
+        /** @description Problems, worst first. `Count` is the total, and `Error` is why the list may be incomplete. */
+        readonly ProblemPage: {
+            readonly items: readonly components["schemas"]["Problem"][];
+            /** Format: int32 */
+            readonly count: number;
+            readonly error: null | string;
         };
         /** @description A tool call with its JSON arguments and a description (`inWords`) in the imperative. */
         readonly ProposedCall: {
@@ -12726,10 +13002,11 @@ export interface components {
             /** @description True if the session can do nothing but add the second factor that its role requires. */
             readonly enrollmentRequired: boolean;
         };
-        /** @description How long to suppress notifications. Null ends the silence. */
+        /** @description How long to suppress notifications. Null ends the silence. The reason is shown with the problem. */
         readonly SilenceRequest: {
             /** Format: int32 */
             readonly minutes?: null | number;
+            readonly reason?: null | string;
         };
         /**
          * @description A snapshot of a guest. `Current` marks the guest's present state, whose parent is the snapshot that it is based
@@ -13500,9 +13777,11 @@ export type AcceptKeyRequest = components['schemas']['AcceptKeyRequest'];
 export type AccessScope = components['schemas']['AccessScope'];
 export type AccessScopeInput = components['schemas']['AccessScopeInput'];
 export type AccessView = components['schemas']['AccessView'];
+export type AcknowledgeRequest = components['schemas']['AcknowledgeRequest'];
 export type AddClusterRequest = components['schemas']['AddClusterRequest'];
 export type AddPasskeyRequest = components['schemas']['AddPasskeyRequest'];
 export type AddTotpRequest = components['schemas']['AddTotpRequest'];
+export type AffectedResource = components['schemas']['AffectedResource'];
 export type Alert = components['schemas']['Alert'];
 export type AlertPage = components['schemas']['AlertPage'];
 export type AlertSeverity = components['schemas']['AlertSeverity'];
@@ -13782,7 +14061,13 @@ export type PresenceSettingsInput = components['schemas']['PresenceSettingsInput
 export type PresenceState = components['schemas']['PresenceState'];
 export type ProbeRequest = components['schemas']['ProbeRequest'];
 export type ProbeResponse = components['schemas']['ProbeResponse'];
+export type Problem = components['schemas']['Problem'];
 export type ProblemDetails = components['schemas']['ProblemDetails'];
+export type ProblemEvent = components['schemas']['ProblemEvent'];
+export type ProblemFix = components['schemas']['ProblemFix'];
+export type ProblemFixState = components['schemas']['ProblemFixState'];
+export type ProblemHistory = components['schemas']['ProblemHistory'];
+export type ProblemPage = components['schemas']['ProblemPage'];
 export type ProposedCall = components['schemas']['ProposedCall'];
 export type ProvisioningChoices = components['schemas']['ProvisioningChoices'];
 export type ProxmoxLink = components['schemas']['ProxmoxLink'];

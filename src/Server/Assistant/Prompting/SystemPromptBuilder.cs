@@ -79,7 +79,7 @@ internal sealed class SystemPromptBuilder(LiveClusters clusters, IHealthSource h
         var state = health.GetHealth(cluster).State;
         return string.Create(
             CultureInfo.InvariantCulture,
-            $"\nHealth: {state.Level}. {state.Summary} Open alerts: {state.AlertCount}; not checked: {state.UncheckedCount}."
+            $"\nHealth: {state.Level}. {state.Summary} Open problems: {state.ProblemCount}; not checked: {state.UncheckedCount}."
         );
     }
 
@@ -162,7 +162,7 @@ internal sealed class SystemPromptBuilder(LiveClusters clusters, IHealthSource h
         var problems = FindProblems(view).ToList();
         if (problems.Count > 0)
         {
-            text.Append("Problems: ")
+            text.Append("Notable: ")
                 .AppendJoin("; ", problems.Take(MaxProblems))
                 .Append(problems.Count > MaxProblems ? $"; and {problems.Count - MaxProblems} more" : "")
                 .Append(".\n");

@@ -22,7 +22,7 @@ public enum HealthLevel
 /// <param name="Level">The overall health.</param>
 /// <param name="Summary">One or two sentences that explain the level.</param>
 /// <param name="FirstChecksFinished">Whether every kind of check has run since monitoring of this cluster started.</param>
-/// <param name="ProblemCount">Distinct problems. An alert caused by another open alert is not counted.</param>
+/// <param name="ProblemCount">Open problems, including those of backup servers and of Jarvis itself. One cause counts once.</param>
 /// <param name="AlertCount">All open alerts, including acknowledged and silenced ones.</param>
 /// <param name="IncidentCount">Open incidents.</param>
 /// <param name="PendingFixCount">Proposed fixes that await approval.</param>
@@ -45,7 +45,11 @@ public sealed record HealthState(
 /// <param name="Title">A short statement without untrusted text and without a final period.</param>
 /// <param name="Detail">The alert's or incident's summary. May contain untrusted text.</param>
 /// <param name="IncidentId">The open incident for this problem.</param>
-public sealed record HealthProblem(HealthLevel Level, string Target, string Title, string? Detail, string? IncidentId);
+public sealed record HealthProblem(HealthLevel Level, string Target, string Title, string? Detail, string? IncidentId)
+{
+    /// <summary>The ID under <c>/api/problems</c>.</summary>
+    public string Id { get; init; } = "";
+}
 
 /// <summary>A proposed fix. <c>ApprovalId</c> is set once a user has opened the proposal.</summary>
 public sealed record PendingFix(string IncidentId, string Problem, string Action, string? ApprovalId);
@@ -61,4 +65,7 @@ public sealed record HealthDetails(
 internal interface IHealthSource
 {
     HealthDetails GetHealth(LiveCluster cluster);
+
+    /// <summary>Counts the open problems of all clusters and backup servers, each once.</summary>
+    int CountAllProblems();
 }

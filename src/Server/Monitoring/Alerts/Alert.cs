@@ -7,10 +7,10 @@ using Jarvis.Server.Monitoring.Storage;
 namespace Jarvis.Server.Monitoring.Alerts;
 
 /// <summary>
-/// A current or past problem. At most one alert is active per kind and target; its severity can change while it is
+/// A current or past symptom of a problem. At most one alert is active per kind and target; its severity can change while it is
 /// active.
 /// </summary>
-public sealed record Alert : IProjectedEntry<Alert>
+public sealed record Alert : IProjectedEntry<Alert>, IAcknowledgeable
 {
     /// <summary>The <see cref="Cluster"/> of alerts about backup servers. It is not a valid cluster key.</summary>
     internal const string BackupServerCluster = "_pbs";
@@ -43,7 +43,17 @@ public sealed record Alert : IProjectedEntry<Alert>
     public required DateTimeOffset RaisedAt { get; init; }
     public DateTimeOffset? ClearedAt { get; init; }
     public string? AcknowledgedBy { get; init; }
+
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public string? AcknowledgeReason { get; init; }
     public DateTimeOffset? SilencedUntil { get; init; }
+
+    /// <summary>Null if the autonomy level set the silence.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public string? SilencedBy { get; init; }
+
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public string? SilenceReason { get; init; }
 
     /// <summary>
     /// The ID of the parent alert, such as that of a guest's offline node. An alert with a parent gets no notification
@@ -51,8 +61,14 @@ public sealed record Alert : IProjectedEntry<Alert>
     /// </summary>
     public string? Cause { get; init; }
 
+    /// <summary>The ID of the problem. Missing in data formats 1 and 2.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public string? ProblemId { get; init; }
+
     [JsonIgnore]
     public bool IsOpen => ClearedAt is null;
+
+    internal string ProblemKey => ProblemId ?? Id;
 
     internal ResourceRef Resource => ResourceRef.Parse(Target);
 

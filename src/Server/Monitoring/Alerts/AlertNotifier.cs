@@ -1,6 +1,7 @@
 using System.Text.Json;
 using System.Text.Json.Serialization;
 using Jarvis.Server.Events;
+using Jarvis.Server.Monitoring.Problems;
 using Jarvis.Server.Notifications;
 using Jarvis.Server.Notifications.Routing;
 using Jarvis.Server.Platform.Http;
@@ -12,10 +13,30 @@ internal sealed class AlertNotifier() : EventNotifier("alert")
 {
     private const int MaxEvidence = 4;
 
-    public override Notification? Create(EventRow row) =>
-        row.Event.Data?.Deserialize(MonitoringJson.Default.AlertEventData) is { Cause: null } alert
-            ? Create(row, alert)
+    public override Notification? Create(EventRow row)
+    {
+        if (row.Event.Data?.Deserialize(MonitoringJson.Default.AlertEventData) is not { } alert)
+        {
+            return null;
+        }
+
+        if (alert.Cause is null)
+        {
+            return Create(row, alert);
+        }
+
+        // An alert that had its own message before it got a cause must not send reminders.
+        return row.Event.Type is "alert.changed"
+            ? Create(row, alert) with
+            {
+                IsMerged = true,
+                IsResolved = true,
+            }
             : null;
+    }
+
+    internal static string FormatAdvice(string kind) =>
+        ProblemKind.Get(kind).Advice is { Length: > 0 } advice ? $"What to do: {advice}" : "";
 
     internal static Severity ParseSeverity(string severity) =>
         severity.Equals("critical", StringComparison.OrdinalIgnoreCase) ? Severity.Critical : Severity.Warning;
@@ -24,13 +45,16 @@ internal sealed class AlertNotifier() : EventNotifier("alert")
         (evidence ?? []).Take(MaxEvidence).Select(f => EvidenceText.Format(f.Label, f.Value, f.Expected));
 
     private static Notification Create(EventRow row, AlertEventData alert) =>
-        CreateBasic(row, alert.Id, NotificationKind.Problem, DashboardLinks.Alert(alert.Id)) with
+        CreateBasic(row, alert.ProblemId ?? alert.Id, NotificationKind.Problem, DashboardLinks.Alert(alert.Id)) with
         {
             Severity = ParseSeverity(alert.Severity),
+            Part = alert.Id,
+            Rank = ProblemKind.Get(alert.Kind ?? "").Rank,
             Title = alert.Summary,
             Text = JoinLines([
                 row.Event.Summary == alert.Summary ? "" : row.Event.Summary,
                 .. FormatEvidence(alert.Evidence),
+                row.Event.Type is "alert.cleared" ? "" : FormatAdvice(alert.Kind ?? ""),
             ]),
             IsResolved = alert.ClearedAt is not null || row.Event.Type is "alert.cleared",
             NeedsNoReminder = alert.AcknowledgedBy is not null,
@@ -42,6 +66,10 @@ internal sealed class AlertNotifier() : EventNotifier("alert")
 internal sealed record AlertEventData
 {
     public required string Id { get; init; }
+    public string? ProblemId { get; init; }
+
+    public string? Kind { get; init; }
+
     public required string Severity { get; init; }
     public required string Summary { get; init; }
 

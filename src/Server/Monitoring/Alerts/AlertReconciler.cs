@@ -1,5 +1,7 @@
+using System.Data.Common;
 using Jarvis.Server.Clusters.State;
 using Jarvis.Server.Monitoring.Detection;
+using Jarvis.Server.Monitoring.Problems;
 using Jarvis.Server.Monitoring.Remediation;
 using Jarvis.Server.Monitoring.Storage;
 
@@ -14,8 +16,15 @@ internal sealed class AlertReconciler(
     LiveClusters clusters,
     RunbookResolver runbookResolver,
     TimeProvider time
-)
+) : IDisposable
 {
+    private const int MaxRecentAlerts = 50;
+
+    /// <summary>Checks run in parallel, and their alerts must find each other to become one problem.</summary>
+    private readonly SemaphoreSlim _raiseLock = new(1, 1);
+
+    public void Dispose() => _raiseLock.Dispose();
+
     /// <param name="cluster">The cluster key.</param>
     /// <param name="kinds">
     /// The alert kinds that were evaluated. Alerts of these kinds are cleared if they have no condition, unless their
@@ -38,20 +47,18 @@ internal sealed class AlertReconciler(
             await alerts.ClearAsync(duplicate.Id, "Cleared as a duplicate of another alert.", cancellationToken);
         }
 
+        var outages = active.Values.Where(a => ProblemKind.Get(a.Kind).IsNodeOutage).ToList();
+
         // Parent conditions come first, so that dependent alerts can refer to their IDs.
         foreach (var condition in conditions.OrderBy(c => c.Parent is null ? 0 : 1))
         {
-            var cause = condition.Parent is { } key ? active.GetValueOrDefault(key)?.Id : null;
-            if (!active.TryGetValue(condition.Key, out var alert))
+            var alert = active.GetValueOrDefault(condition.Key);
+            var cause = condition.Parent is { } key
+                ? active.GetValueOrDefault(key)?.Id
+                : FindOutage(condition, alert, outages)?.Id;
+            if (alert is null)
             {
-                var raised = CreateAlert(cluster, condition, cause);
-                active[condition.Key] = await alerts.RaiseAsync(
-                    raised with
-                    {
-                        SilencedUntil = await runbookResolver.GetSilencedUntilAsync(raised, cancellationToken),
-                    },
-                    cancellationToken
-                );
+                active[condition.Key] = await RaiseAsync(CreateAlert(cluster, condition, cause), cancellationToken);
             }
             else if (
                 alert.Severity != condition.Severity
@@ -87,6 +94,57 @@ internal sealed class AlertReconciler(
         )
         {
             await alerts.ClearAsync(ended.Id, AlertCatalog.GetClearedSummary(ended), cancellationToken);
+        }
+    }
+
+    /// <summary>What goes wrong on a node while it is down is part of that outage. An earlier alert has its own cause.</summary>
+    private static Alert? FindOutage(AlertCondition condition, Alert? existing, List<Alert> outages) =>
+        ClusterStateTracker.Kinds.Contains(condition.Kind)
+            ? null
+            : outages.Find(outage =>
+                outage.Node == condition.Node && (existing is null || existing.Cause == outage.Id)
+            );
+
+    private async Task<Alert> RaiseAsync(Alert alert, CancellationToken cancellationToken)
+    {
+        var raised = alert with
+        {
+            ProblemId = alert.Id,
+            SilencedUntil = await runbookResolver.GetSilencedUntilAsync(alert, cancellationToken),
+        };
+        if (alert.Cause is not null)
+        {
+            return await alerts.RaiseAsync(raised, cancellationToken);
+        }
+
+        await _raiseLock.WaitAsync(cancellationToken);
+        try
+        {
+            var open = alerts.Active.Where(a => a.Cluster == alert.Cluster).ToList();
+            var cleared = await ListClearedAsync(alert, cancellationToken);
+            return await alerts.RaiseAsync(ProblemLinker.Link(raised, open, cleared), cancellationToken);
+        }
+        finally
+        {
+            _raiseLock.Release();
+        }
+    }
+
+    private async Task<IReadOnlyList<Alert>> ListClearedAsync(Alert alert, CancellationToken cancellationToken)
+    {
+        try
+        {
+            var mentioning = await alerts.Entries.ListMentioningAsync(
+                $"\"{alert.Target}\"",
+                MaxRecentAlerts,
+                cancellationToken
+            );
+            return [.. mentioning.Where(a => a.Cluster == alert.Cluster && !a.IsOpen)];
+        }
+        catch (DbException)
+        {
+            // The alert must still be raised. It then starts a new problem.
+            return [];
         }
     }
 

@@ -21,6 +21,8 @@ internal sealed class AlertStore(AppDb db, EventLog events, TimeProvider time) :
 
     public void Dispose() => Entries.Dispose();
 
+    public Alert? FindActive(string id) => Active.FirstOrDefault(alert => alert.Id == id);
+
     public string NewId() => Guid.CreateVersion7(time.GetUtcNow()).ToString("N");
 
     /// <exception cref="EventStoreUnavailableException">The alert could not be stored and was not raised.</exception>
@@ -38,12 +40,21 @@ internal sealed class AlertStore(AppDb db, EventLog events, TimeProvider time) :
         Func<Alert, Alert?> change,
         string? actor,
         CancellationToken cancellationToken
+    ) => ChangeAsync(id, null, change, actor, cancellationToken);
+
+    /// <summary>Changes an alert, with a sentence that describes the change instead of the alert's summary.</summary>
+    public Task<Alert?> ChangeAsync(
+        string id,
+        string? summary,
+        Func<Alert, Alert?> change,
+        string? actor,
+        CancellationToken cancellationToken
     ) =>
         Entries.ChangeAsync(
             id,
             current =>
                 change(current) is { } updated && updated != current
-                    ? (CreateEvent("alert.changed", updated, updated.Summary, actor), updated)
+                    ? (CreateEvent("alert.changed", updated, summary ?? updated.Summary, actor), updated)
                     : null,
             cancellationToken
         );

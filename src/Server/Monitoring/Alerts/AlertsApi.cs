@@ -6,7 +6,7 @@ using Jarvis.Server.Clusters.History;
 using Jarvis.Server.Clusters.Queries;
 using Jarvis.Server.Clusters.Queries.Checks;
 using Jarvis.Server.Clusters.State;
-using Jarvis.Server.Monitoring.Incidents;
+using Jarvis.Server.Monitoring.Problems;
 using Jarvis.Server.Monitoring.Storage;
 using Jarvis.Server.Platform.Callers;
 using Jarvis.Server.Platform.Http;
@@ -32,8 +32,15 @@ public sealed record UncheckedPage(IReadOnlyList<UncheckedItem> Items);
 /// <summary>The health of every cluster.</summary>
 public sealed record HealthPage(IReadOnlyList<HealthDetails> Items);
 
-/// <summary>How long to suppress notifications. Null ends the silence.</summary>
-public sealed record SilenceRequest([property: Range(1, 43_200)] int? Minutes);
+/// <summary>How long to suppress notifications. Null ends the silence. The reason is shown with the problem.</summary>
+public sealed record SilenceRequest(
+    [property: Range(1, 43_200)] int? Minutes,
+    [property: MaxLength(ProblemActions.MaxReasonLength)] string? Reason = null
+)
+{
+    internal DateTimeOffset? GetEnd(TimeProvider time) =>
+        Minutes is { } minutes ? time.GetUtcNow().AddMinutes(minutes) : null;
+}
 
 /// <summary>
 /// A measure with its default thresholds (<c>Usual</c>) and the thresholds that apply to targets without an override
@@ -152,40 +159,30 @@ internal static class AlertsApi
 
     private static async Task<Results<Ok<Alert>, ProblemHttpResult>> AcknowledgeAsync(
         string id,
+        AcknowledgeRequest? request,
         AlertStore alertStore,
-        IncidentStore incidents,
+        ProblemActions actions,
         ClaimsPrincipal user,
         CancellationToken cancellationToken
     ) =>
-        await IncidentActions.AcknowledgeAlertAsync(id, user.Identity!.Name!, incidents, alertStore, cancellationToken)
-            is { } updated
-            ? TypedResults.Ok(updated)
+        alertStore.FindActive(id) is { } alert
+        && await actions.AcknowledgeAsync(id, user.Identity!.Name!, request?.Reason, cancellationToken)
+            ? TypedResults.Ok(alertStore.FindActive(id) ?? alert)
             : AlertNotFound();
 
     private static async Task<Results<Ok<Alert>, ProblemHttpResult>> SilenceAsync(
         string id,
         SilenceRequest request,
         AlertStore alertStore,
-        IncidentStore incidents,
+        ProblemActions actions,
         TimeProvider time,
         ClaimsPrincipal user,
         CancellationToken cancellationToken
-    )
-    {
-        var until = request.Minutes is { } minutes ? time.GetUtcNow().AddMinutes(minutes) : (DateTimeOffset?)null;
-        return
-            await IncidentActions.SilenceAlertAsync(
-                id,
-                until,
-                user.Identity!.Name!,
-                incidents,
-                alertStore,
-                cancellationToken
-            )
-                is { } updated
-            ? TypedResults.Ok(updated)
+    ) =>
+        alertStore.FindActive(id) is { } alert
+        && await actions.SilenceAsync(id, request.GetEnd(time), user.Identity!.Name!, request.Reason, cancellationToken)
+            ? TypedResults.Ok(alertStore.FindActive(id) ?? alert)
             : AlertNotFound();
-    }
 
     private static async Task<Ok<SettingsPage>> ReadSettingsAsync(
         MonitorSettingsStore store,

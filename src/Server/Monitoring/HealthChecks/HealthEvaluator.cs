@@ -3,12 +3,15 @@ using Jarvis.Server.Clusters.Queries.Checks;
 using Jarvis.Server.Clusters.State;
 using Jarvis.Server.Monitoring.Alerts;
 using Jarvis.Server.Monitoring.Incidents;
+using Jarvis.Server.Monitoring.Problems;
 
 namespace Jarvis.Server.Monitoring.HealthChecks;
 
 /// <summary>Everything that decides the health of one cluster.</summary>
 internal sealed record HealthInputs(ClusterSnapshot Snapshot)
 {
+    public DateTimeOffset Now { get; init; }
+
     public bool IsPaused { get; init; }
     public bool FirstChecksFinished { get; init; }
     public bool IsStoreUnavailable { get; init; }
@@ -18,6 +21,8 @@ internal sealed record HealthInputs(ClusterSnapshot Snapshot)
 
     public IReadOnlyList<Alert> Alerts { get; init; } = [];
     public IReadOnlyList<Incident> Incidents { get; init; } = [];
+    public IReadOnlyList<Problem> BackupServerProblems { get; init; } = [];
+
     public IReadOnlyList<UncheckedItem> Unchecked { get; init; } = [];
 }
 
@@ -52,10 +57,10 @@ internal static class HealthEvaluator
             fixes.Count,
             inputs.Unchecked.Count
         );
-        return new(state, [.. problems.Take(MaxListed)], [.. fixes.Take(MaxListed)]);
+        return new(state, [.. problems.Take(MaxListed).Select(ToHealthProblem)], [.. fixes.Take(MaxListed)]);
     }
 
-    private static (HealthLevel Level, string Summary) Summarize(HealthInputs inputs, List<HealthProblem> problems)
+    private static (HealthLevel Level, string Summary) Summarize(HealthInputs inputs, List<Problem> problems)
     {
         if (GetUnknownReason(inputs) is { } reason)
         {
@@ -103,77 +108,45 @@ internal static class HealthEvaluator
             _ => null,
         };
 
-    /// <summary>Returns one problem per kind and target, worst first.</summary>
-    private static List<HealthProblem> FindProblems(HealthInputs inputs)
+    /// <summary>Returns one problem per cause, worst first.</summary>
+    public static List<Problem> FindProblems(HealthInputs inputs)
     {
-        var alertIds = inputs.Alerts.Select(alert => alert.Id).ToHashSet(StringComparer.Ordinal);
-        var incidentIds = inputs.Incidents.ToLookup(
-            incident => (incident.Kind, incident.Target),
-            incident => incident.Id
-        );
-        HashSet<(string Kind, string Target)> seen = [];
-        List<HealthProblem> problems = [];
-
-        foreach (var alert in inputs.Alerts)
+        var problems = ProblemGroup
+            .FromOpen(inputs.Alerts, inputs.Incidents)
+            .ConvertAll(group => ProblemFactory.Create(group, inputs.Snapshot, inputs.Now));
+        var subjects = inputs
+            .Alerts.Select(alert => ProblemGroup.GetSubject(alert.Kind, alert.Target))
+            .Concat(inputs.Incidents.Select(incident => ProblemGroup.GetSubject(incident.Kind, incident.Target)))
+            .ToHashSet();
+        var failedChecks = inputs
+            .Unchecked.Where(item => item.IsError)
+            .Select(item => (AlertKinds.CheckFailed, item.Target, HealthLevel.Warning));
+        foreach (var (kind, target, level) in FindSnapshotProblems(inputs.Snapshot).Concat(failedChecks))
         {
-            if (alert.Cause is { } cause && alertIds.Contains(cause))
+            if (subjects.Add(ProblemGroup.GetSubject(kind, target)))
             {
-                seen.Add((alert.Kind, alert.Target));
+                problems.Add(ProblemFactory.CreateFault(inputs.Snapshot, kind, target, level));
             }
-            else
-            {
-                Add(alert.Kind, alert.Target, ToLevel(alert.Severity), alert.Summary);
-            }
-        }
-
-        // An incident stays open after its alert has cleared, until the fix is verified.
-        foreach (var incident in inputs.Incidents)
-        {
-            Add(incident.Kind, incident.Target, ToLevel(incident.Severity), incident.Summary);
-        }
-
-        foreach (var (kind, target, level) in FindSnapshotProblems(inputs.Snapshot))
-        {
-            Add(kind, target, level, null);
-        }
-
-        foreach (var item in inputs.Unchecked.Where(item => item.IsError))
-        {
-            Add(AlertKinds.CheckFailed, item.Target, HealthLevel.Warning, null);
         }
 
         // Without the stores, the state is unknown, and their outage explains the jobs.
         if (inputs.FailingJobs.Count > 0 && !inputs.IsStoreUnavailable)
         {
-            var title = $"Errors in Jarvis's background work: {string.Join(", ", inputs.FailingJobs)}";
-            problems.Add(
-                new(
-                    HealthLevel.Warning,
-                    ResourceRef.Cluster,
-                    title,
-                    "Jarvis keeps retrying. The server log has the cause.",
-                    null
-                )
-            );
+            problems.Add(ProblemFactory.CreateForFailingJobs(inputs.FailingJobs));
         }
 
-        return
-        [
-            .. problems
-                .OrderByDescending(problem => problem.Level)
-                .ThenByDescending(problem => problem.Target == ResourceRef.Cluster)
-                .ThenByDescending(problem => ResourceRef.Parse(problem.Target).Kind is ResourceKind.Node)
-                .ThenBy(problem => problem.Title, StringComparer.Ordinal),
-        ];
+        return ProblemFactory.Sort(problems.Concat(inputs.BackupServerProblems));
+    }
 
-        void Add(string kind, string target, HealthLevel level, string? detail)
+    private static HealthProblem ToHealthProblem(Problem problem)
+    {
+        var detail = problem switch
         {
-            if (seen.Add((kind, target)))
-            {
-                var title = ProblemTitles.Create(inputs.Snapshot, kind, target);
-                problems.Add(new(level, target, title, detail, incidentIds[(kind, target)].FirstOrDefault()));
-            }
-        }
+            { Kind: ProblemKind.BackgroundJob } => problem.Fix.Advice,
+            { Since: null } => null,
+            _ => problem.Summary,
+        };
+        return new(problem.Level, problem.Target, problem.Title, detail, problem.IncidentId) { Id = problem.Id };
     }
 
     /// <summary>Faults that are visible before their alert is raised, or while a maintenance window suppresses it.</summary>
@@ -189,7 +162,7 @@ internal static class HealthEvaluator
 
         if (view.Header.Access is { CanSeeNodes: true, CanSeeGuests: true, Missing.Count: > 0 })
         {
-            yield return (ProblemTitles.PartlyVisible, ResourceRef.Cluster, HealthLevel.Warning);
+            yield return (ProblemKind.PartlyVisible, ResourceRef.Cluster, HealthLevel.Warning);
         }
 
         foreach (var node in view.Nodes)
@@ -251,9 +224,6 @@ internal static class HealthEvaluator
 
     private static bool IsOnline(ClusterSnapshot snapshot, string? node) =>
         node is null || snapshot.Node(node) is { Status: NodeStatus.Online, Missing: false };
-
-    private static HealthLevel ToLevel(AlertSeverity severity) =>
-        severity is AlertSeverity.Critical ? HealthLevel.Critical : HealthLevel.Warning;
 
     private static string Count(int count, string noun) =>
         string.Create(CultureInfo.InvariantCulture, $"{count:N0} {noun}{(count == 1 ? "" : "s")}");

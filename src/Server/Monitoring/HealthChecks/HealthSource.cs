@@ -1,36 +1,85 @@
 using Jarvis.Server.Clusters.Queries.Checks;
 using Jarvis.Server.Clusters.State;
+using Jarvis.Server.Events;
 using Jarvis.Server.Monitoring.Alerts;
 using Jarvis.Server.Monitoring.Detection;
 using Jarvis.Server.Monitoring.Incidents;
+using Jarvis.Server.Monitoring.Problems;
+using Jarvis.Server.Notifications.Routing;
 using Jarvis.Server.Platform.Workers;
 
 namespace Jarvis.Server.Monitoring.HealthChecks;
 
 /// <summary>Collects the inputs of <see cref="HealthEvaluator"/> from memory. Makes no call to Proxmox or the database.</summary>
 internal sealed class HealthSource(
+    LiveClusters clusters,
     AlertStore alerts,
     IncidentStore incidents,
     UncheckedItems uncheckedItems,
     FirstCheckTracker checkTracker,
-    WorkerSupervisor workers
+    SimulatedSources demo,
+    WorkerSupervisor workers,
+    TimeProvider time
 ) : IHealthSource
 {
-    public HealthDetails GetHealth(LiveCluster cluster)
+    public HealthDetails GetHealth(LiveCluster cluster) => HealthEvaluator.Evaluate(GetInputs(cluster));
+
+    public int CountAllProblems() => GetAllProblems().Count;
+
+    /// <summary>Returns the problems that <see cref="GetHealth"/> counts.</summary>
+    public List<Problem> GetProblems(LiveCluster cluster) => HealthEvaluator.FindProblems(GetInputs(cluster));
+
+    /// <summary>Returns every problem once, although one outside the clusters is listed with each of them.</summary>
+    public List<Problem> GetAllProblems() =>
+        ProblemFactory.Sort(
+            clusters.All.SelectMany(GetProblems).Concat(GetBackupServerProblems(null)).DistinctBy(problem => problem.Id)
+        );
+
+    /// <summary>Whether a backup server's alert is listed with a cluster. The demo and real systems stay apart.</summary>
+    public bool IsShownWith(Alert alert, LiveCluster cluster)
+    {
+        var subject = new NewEvent
+        {
+            Type = "alert.raised",
+            Severity = Severity.Warning,
+            Source = Source.Monitor,
+            Summary = alert.Summary,
+            Cluster = alert.Cluster,
+            Target = alert.Target,
+        };
+        return demo.IsSimulated(subject) == cluster.Entry.IsDemo;
+    }
+
+    private HealthInputs GetInputs(LiveCluster cluster)
     {
         // Read before the alerts, so that "finished" is never combined with the alerts of an earlier moment.
         var firstChecksFinished = checkTracker.HaveFinished(cluster);
-        return HealthEvaluator.Evaluate(
-            new HealthInputs(cluster.Current)
-            {
-                IsPaused = cluster.Entry.Paused,
-                FirstChecksFinished = firstChecksFinished,
-                IsStoreUnavailable = alerts.Error is not null || incidents.Error is not null,
-                Alerts = [.. alerts.Active.Where(alert => alert.Cluster == cluster.Key)],
-                Incidents = [.. incidents.Open.Where(incident => incident.Cluster == cluster.Key)],
-                FailingJobs = workers.FailingJobs,
-                Unchecked = uncheckedItems.List(cluster),
-            }
+        return new(cluster.Current)
+        {
+            Now = time.GetUtcNow(),
+            IsPaused = cluster.Entry.Paused,
+            FirstChecksFinished = firstChecksFinished,
+            IsStoreUnavailable = alerts.Error is not null || incidents.Error is not null,
+            Alerts = [.. alerts.Active.Where(alert => alert.Cluster == cluster.Key)],
+            Incidents = [.. incidents.Open.Where(incident => incident.Cluster == cluster.Key)],
+            BackupServerProblems = GetBackupServerProblems(cluster),
+            FailingJobs = workers.FailingJobs,
+            Unchecked = uncheckedItems.List(cluster),
+        };
+    }
+
+    private List<Problem> GetBackupServerProblems(LiveCluster? cluster)
+    {
+        var serverAlerts = alerts
+            .Active.Where(alert =>
+                alert.Cluster == Alert.BackupServerCluster && (cluster is null || IsShownWith(alert, cluster))
+            )
+            .ToList();
+        var serverIncidents = incidents.Open.Where(incident =>
+            serverAlerts.Exists(alert => incident.Alerts.Contains(alert.Id))
         );
+        return ProblemGroup
+            .FromOpen(serverAlerts, [.. serverIncidents])
+            .ConvertAll(group => ProblemFactory.Create(group, null, time.GetUtcNow()));
     }
 }

@@ -6,7 +6,7 @@ using Jarvis.Server.Monitoring.Storage;
 namespace Jarvis.Server.Monitoring.Incidents;
 
 /// <summary>An alert that needs action, with its diagnosis and remediation attempts.</summary>
-public sealed record Incident : IProjectedEntry<Incident>
+public sealed record Incident : IProjectedEntry<Incident>, IAcknowledgeable
 {
     /// <summary>
     /// A unique ID of 1 to 64 characters that is never reused. It is the <c>correlation</c> of all the incident's
@@ -29,7 +29,17 @@ public sealed record Incident : IProjectedEntry<Incident>
     public required DateTimeOffset OpenedAt { get; init; }
     public DateTimeOffset? ResolvedAt { get; init; }
     public string? AcknowledgedBy { get; init; }
+
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public string? AcknowledgeReason { get; init; }
     public DateTimeOffset? SilencedUntil { get; init; }
+
+    /// <summary>Null if the autonomy level set the silence.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public string? SilencedBy { get; init; }
+
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public string? SilenceReason { get; init; }
 
     /// <summary>The silence was set by the autonomy level, not by a user. It ends when an operator is needed.</summary>
     public bool Quiet { get; init; }
@@ -69,8 +79,14 @@ public sealed record Incident : IProjectedEntry<Incident>
     public string? Blocked { get; init; }
     public IReadOnlyList<RemediationAttempt> Attempts { get; init; } = [];
 
+    /// <summary>The ID of the problem. Missing in data formats 1 and 2.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public string? ProblemId { get; init; }
+
     [JsonIgnore]
     public bool IsOpen => ResolvedAt is null;
+
+    internal string ProblemKey => ProblemId ?? (Alerts is [var first, ..] ? first : Id);
 
     Incident IProjectedEntry<Incident>.WithoutDiagnosis() =>
         this with

@@ -2,6 +2,7 @@ using System.Text.Json;
 using System.Text.Json.Serialization;
 using Jarvis.Server.Events;
 using Jarvis.Server.Monitoring.Alerts;
+using Jarvis.Server.Monitoring.Problems;
 using Jarvis.Server.Notifications;
 using Jarvis.Server.Notifications.Routing;
 using Jarvis.Server.Platform.Http;
@@ -19,12 +20,14 @@ internal sealed class IncidentNotifier() : EventNotifier("incident")
     private static Notification Create(EventRow row, IncidentEventData incident) =>
         CreateBasic(
             row,
-            incident.Alerts is [var first, ..] ? first : incident.Id,
+            incident.ProblemId ?? incident.PrimaryAlertId,
             NotificationKind.Problem,
             DashboardLinks.Incident(incident.Id)
         ) with
         {
             Severity = AlertNotifier.ParseSeverity(incident.Severity),
+            Part = incident.PrimaryAlertId,
+            Rank = ProblemKind.Get(incident.Kind ?? "").Rank,
             Title = incident.Summary,
             Incident = true,
             Text = JoinLines([
@@ -37,9 +40,12 @@ internal sealed class IncidentNotifier() : EventNotifier("incident")
                 incident.LikelyCause is { } cause ? $"Likely cause: {cause}" : "",
                 incident.ModelCause is { } hypothesis ? $"Possible cause (suggested by a model): {hypothesis}" : "",
                 .. AlertNotifier.FormatEvidence(incident.Evidence),
+                incident.NeedsOperator ? AlertNotifier.FormatAdvice(incident.Kind ?? "") : "",
             ]),
             IsResolved = row.Event.Type is "incident.resolved",
             Urgent = row.Event.Type is "incident.proposed" or "incident.escalated",
+            IsNews = row.Event.Type is "incident.proposed" or "incident.escalated" or "incident.investigated",
+            IsAfterFix = incident.Attempts?.Count > 0,
             IsBeingFixed = incident.State?.ToLowerInvariant() is "acting" or "verifying",
             AwaitsApproval = incident.IsProposed,
             NeedsNoReminder = incident.AcknowledgedBy is not null,
@@ -54,7 +60,7 @@ internal sealed class IncidentNotifier() : EventNotifier("incident")
             return incident.IsProposed ? "" : incident.Blocked ?? "";
         }
 
-        return step.Summary == incident.Summary ? "" : step.Summary;
+        return step.Summary == incident.Summary || step.Type is "incident.diagnosed" ? "" : step.Summary;
     }
 
     private static string DescribeProposal(IncidentEventData incident) =>
@@ -67,7 +73,13 @@ internal sealed class IncidentNotifier() : EventNotifier("incident")
 internal sealed record IncidentEventData
 {
     public required string Id { get; init; }
+    public string? ProblemId { get; init; }
+
+    public string? Kind { get; init; }
+
     public string? State { get; init; }
+
+    public IReadOnlyList<JsonElement>? Attempts { get; init; }
     public required string Severity { get; init; }
     public required string Summary { get; init; }
     public IReadOnlyList<string>? Alerts { get; init; }
@@ -82,6 +94,13 @@ internal sealed record IncidentEventData
 
     /// <summary>While a fix is proposed, the reason why it needs approval.</summary>
     public string? Blocked { get; init; }
+
+    [JsonIgnore]
+    public string PrimaryAlertId => Alerts is [var first, ..] ? first : Id;
+
+    /// <summary>No fix is proposed or running.</summary>
+    [JsonIgnore]
+    public bool NeedsOperator => State?.ToLowerInvariant() is "open" or "diagnosing" or "escalated";
 
     [JsonIgnore]
     public bool IsProposed => string.Equals(State, "proposed", StringComparison.OrdinalIgnoreCase);

@@ -1,5 +1,6 @@
 using System.Collections.Concurrent;
 using System.Data.Common;
+using Jarvis.Server.Clusters.State;
 using Jarvis.Server.Monitoring.Alerts;
 using Jarvis.Server.Monitoring.Remediation;
 using Jarvis.Server.Monitoring.Storage;
@@ -83,12 +84,13 @@ internal sealed partial class IncidentReconciler(
                 await incidents.ChangeAsync(
                     existing.Id,
                     "incident.changed",
-                    $"{existing.Name}: {alert.Summary}",
+                    IncidentSummaries.About(existing.Name, alert.Summary),
                     i =>
                         i with
                         {
                             Alerts = [.. i.Alerts, alert.Id],
                             Kind = alert.Kind is AlertKinds.GuestFlapping ? alert.Kind : i.Kind,
+                            Summary = alert.Kind is AlertKinds.GuestFlapping ? alert.Summary : i.Summary,
                         },
                     null,
                     cancellationToken
@@ -113,8 +115,13 @@ internal sealed partial class IncidentReconciler(
                         Summary = alert.Summary,
                         Alerts = [alert.Id],
                         OpenedAt = time.GetUtcNow(),
+                        ProblemId = alert.ProblemKey,
+                        AcknowledgedBy = alert.AcknowledgedBy,
+                        AcknowledgeReason = alert.AcknowledgeReason,
                         SilencedUntil = alert.SilencedUntil,
-                        Quiet = alert.SilencedUntil is not null,
+                        SilencedBy = alert.SilencedBy,
+                        SilenceReason = alert.SilenceReason,
+                        Quiet = alert.SilencedUntil is not null && alert.SilencedBy is null,
                     },
                     cancellationToken
                 );
@@ -200,7 +207,7 @@ internal sealed partial class IncidentReconciler(
         {
             return await remediation.IsAwaitingReadinessAsync(incident, cancellationToken)
                 ? null
-                : await ResolveAsync(incident, "Recovered", [], cancellationToken);
+                : await ResolveAsync(incident, DescribeEnd(incident), [], cancellationToken);
         }
 
         // A guest that crashes again before its fix is verified has a new alert.
@@ -259,6 +266,23 @@ internal sealed partial class IncidentReconciler(
         return time.GetUtcNow() - cause.ClearedAt > DependentRecoveryTime
             ? await ResolveAsync(incident, "Recovered", [.. remaining.Take(5).Select(a => a.Name)], cancellationToken)
             : null;
+    }
+
+    /// <summary>An alert also clears when its target can no longer be seen, which is not a recovery.</summary>
+    private string DescribeEnd(Incident incident)
+    {
+        if (incident.Cluster == Alert.BackupServerCluster)
+        {
+            return "Recovered";
+        }
+
+        if (runbookResolver.CreateContext(incident) is not { } context)
+        {
+            return "No longer monitored";
+        }
+
+        var isStillDown = IsCrashKind(incident.Kind) && context.Guest is not { Status: GuestStatus.Running };
+        return isStillDown ? "Now off on purpose or unreachable" : "Recovered";
     }
 
     private async Task<Alert> GetPrimaryAlertAsync(Incident incident, CancellationToken cancellationToken) =>

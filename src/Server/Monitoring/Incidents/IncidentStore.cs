@@ -24,6 +24,8 @@ internal sealed class IncidentStore(AppDb db, EventLog events, TimeProvider time
 
     public void Dispose() => Entries.Dispose();
 
+    public Incident? FindOpen(string id) => Open.FirstOrDefault(incident => incident.Id == id);
+
     public string NewId() => Guid.CreateVersion7(time.GetUtcNow()).ToString("N");
 
     /// <exception cref="EventStoreUnavailableException">The incident could not be stored and was not opened.</exception>

@@ -5,6 +5,10 @@ namespace Jarvis.Server.Monitoring.Incidents;
 /// <summary>The summaries of incident events that mention a fix. They say that a fix ran only if its call completed.</summary>
 internal static class IncidentSummaries
 {
+    /// <summary>Names the target before a sentence, unless the sentence starts with it.</summary>
+    public static string About(string name, string sentence) =>
+        sentence.StartsWith(name, StringComparison.Ordinal) ? sentence : $"{name}: {sentence}";
+
     public static string Verifying(string name, string tool, string outcome) =>
         outcome is RemediationAttempt.Completed
             ? $"{name}: ran “{ToolTitles.Format(tool)}”; checking whether it fixed the problem."

@@ -5,6 +5,7 @@ using Jarvis.Safety;
 using Jarvis.Server.Clusters.Actions;
 using Jarvis.Server.Events;
 using Jarvis.Server.Monitoring.Alerts;
+using Jarvis.Server.Monitoring.Problems;
 using Jarvis.Server.Platform.Formatting;
 using Jarvis.Server.Platform.Tools;
 
@@ -14,6 +15,8 @@ namespace Jarvis.Server.Monitoring.Incidents;
 internal sealed class IncidentTools(
     AlertStore alerts,
     IncidentStore incidents,
+    ProblemService problems,
+    ProblemActions actions,
     TargetResolver resolver,
     TimeProvider time
 )
@@ -121,64 +124,69 @@ internal sealed class IncidentTools(
     [
         Tool(Tier.Yellow, Outside = false, Scope = ScopeAccess.AnyScope, Plan = nameof(PlanAcknowledgeIncident)),
         ClusterWide,
-        Description("Acknowledges an incident for the user, which stops its reminders.")
+        Description("Acknowledges a problem for the user, which stops its reminders.")
     ]
     public async Task<AcknowledgeResult> AcknowledgeIncidentAsync(
-        [Length(1, 64), Description("from get_incidents")] string id,
+        [Length(1, 64), Description("from get_problems or get_incidents")] string id,
         ToolRun run,
+        [MaxLength(ProblemActions.MaxReasonLength)] string? reason = null,
         CancellationToken cancellationToken = default
-    ) =>
-        await IncidentActions.AcknowledgeAsync(
-            id,
-            run.Caller.Person ?? run.Caller.Actor,
-            incidents,
-            alerts,
-            cancellationToken
-        )
-            is { } updated
-            ? new(updated.Id, updated.Name, updated.AcknowledgedBy!)
+    )
+    {
+        var user = run.Caller.Person ?? run.Caller.Actor;
+        return await actions.AcknowledgeAsync(id, user, reason, cancellationToken) && FindSubject(id) is { } subject
+            ? new(id, subject.Name, subject.AcknowledgedBy ?? user)
             : throw new ReadFailedException($"No open incident has the ID {id}.");
+    }
 
     [
         Tool(Tier.Yellow, Outside = false, Scope = ScopeAccess.AnyScope, Plan = nameof(PlanSilenceAlert)),
         ClusterWide,
-        Description("Silences an alert's notifications for a while.")
+        Description("Silences a problem's notifications for a while.")
     ]
     public async Task<SilenceResult> SilenceAlertAsync(
-        [Length(1, 64), Description("alert ID from get_alerts")] string id,
+        [Length(1, 64), Description("from get_problems or get_alerts")] string id,
         [Range(1, 43_200)] int minutes,
         ToolRun run,
+        [MaxLength(ProblemActions.MaxReasonLength)] string? reason = null,
         CancellationToken cancellationToken = default
     )
     {
         var until = time.GetUtcNow().AddMinutes(minutes);
         return
-            await IncidentActions.SilenceAlertAsync(
-                id,
-                until,
-                run.Caller.Person ?? run.Caller.Actor,
-                incidents,
-                alerts,
-                cancellationToken
-            )
-                is { } updated
-            ? new(updated.Id, updated.Name, until)
+            FindSubject(id) is { } subject
+            && await actions.SilenceAsync(id, until, run.Caller.Person ?? run.Caller.Actor, reason, cancellationToken)
+            ? new(id, subject.Name, until)
             : throw new ReadFailedException($"No active alert has the ID {id}.");
     }
 
     private Plan PlanAcknowledgeIncident(string id) =>
-        incidents.Open.FirstOrDefault(i => i.Id == id) is { } incident
-            ? new() { Summary = $"Acknowledge the incident for {incident.Name} and stop its reminders." }
+        FindSubject(id) is { } subject
+            ? new() { Summary = $"Acknowledge the problem of {subject.Name} and stop its reminders." }
             : throw new WrongStateException($"No open incident has the ID {id}.");
 
     private Plan PlanSilenceAlert(string id, int minutes) =>
-        alerts.Active.FirstOrDefault(a => a.Id == id) is { } alert
+        FindSubject(id) is { } subject
             ? new()
             {
-                Summary = $"Silence the alert “{alert.Summary}” for {Plural.Format(minutes, "minute")}.",
-                Undo = "end the silence on the Alerts page",
+                Summary = $"Silence the alert “{subject.Summary}” for {Plural.Format(minutes, "minute")}.",
+                Undo = "end the silence on the Problems page",
             }
             : throw new WrongStateException($"No active alert has the ID {id}.");
+
+    /// <summary>Finds the alert or incident with this ID, or the first one of the problem with this ID.</summary>
+    private (string Name, string Summary, string? AcknowledgedBy)? FindSubject(string id)
+    {
+        var group = problems.FindOpenGroup(id);
+        if ((alerts.FindActive(id) ?? group?.Alerts.FirstOrDefault()) is { } alert)
+        {
+            return (alert.Name, alert.Summary, alert.AcknowledgedBy);
+        }
+
+        return group?.Incidents is [var incident, ..]
+            ? (incident.Name, incident.Summary, incident.AcknowledgedBy)
+            : null;
+    }
 }
 
 /// <summary>An active alert. <c>Cause</c> is the alert that caused it. <c>why</c> is the evidence.</summary>

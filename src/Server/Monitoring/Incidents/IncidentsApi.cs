@@ -5,6 +5,7 @@ using System.Text.Json.Serialization;
 using Jarvis.Safety;
 using Jarvis.Server.Events;
 using Jarvis.Server.Monitoring.Alerts;
+using Jarvis.Server.Monitoring.Problems;
 using Jarvis.Server.Monitoring.Remediation;
 using Jarvis.Server.Monitoring.Storage;
 using Jarvis.Server.Platform.Callers;
@@ -155,39 +156,43 @@ internal static class IncidentsApi
 
     private static async Task<Results<Ok<Incident>, ProblemHttpResult>> AcknowledgeAsync(
         string id,
+        AcknowledgeRequest? request,
         IncidentStore incidentStore,
-        AlertStore alerts,
+        ProblemActions actions,
         ClaimsPrincipal user,
         ICallerResolver callerResolver,
         CancellationToken cancellationToken
     ) =>
-        await IncidentActions.AcknowledgeAsync(
+        incidentStore.FindOpen(id) is { } incident
+        && await actions.AcknowledgeAsync(
             id,
             callerResolver.ResolveOperator(user)!.User,
-            incidentStore,
-            alerts,
+            request?.Reason,
             cancellationToken
         )
-            is { } incident
-            ? TypedResults.Ok(incident)
+            ? TypedResults.Ok(incidentStore.FindOpen(id) ?? incident)
             : IncidentNotFound();
 
     private static async Task<Results<Ok<Incident>, ProblemHttpResult>> SilenceAsync(
         string id,
         SilenceRequest request,
         IncidentStore incidentStore,
+        ProblemActions actions,
         TimeProvider time,
         ClaimsPrincipal user,
         ICallerResolver callerResolver,
         CancellationToken cancellationToken
-    )
-    {
-        var userName = callerResolver.ResolveOperator(user)!.User;
-        var until = request.Minutes is { } minutes ? time.GetUtcNow().AddMinutes(minutes) : (DateTimeOffset?)null;
-        return await IncidentActions.SilenceAsync(id, until, userName, incidentStore, cancellationToken) is { } updated
-            ? TypedResults.Ok(updated)
+    ) =>
+        incidentStore.FindOpen(id) is { } incident
+        && await actions.SilenceAsync(
+            id,
+            request.GetEnd(time),
+            callerResolver.ResolveOperator(user)!.User,
+            request.Reason,
+            cancellationToken
+        )
+            ? TypedResults.Ok(incidentStore.FindOpen(id) ?? incident)
             : IncidentNotFound();
-    }
 
     private static async Task<Results<Ok<PlannedFix>, ProblemHttpResult>> PlanAsync(
         string id,

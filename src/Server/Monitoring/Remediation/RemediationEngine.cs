@@ -229,7 +229,7 @@ internal sealed class RemediationEngine(
         {
             return await BlockAsync(
                 incident,
-                "The autonomy level is 0, so the incident is only recorded and no notification is sent.",
+                "The autonomy level is 0, so the problem is only recorded and no notification is sent.",
                 cancellationToken
             );
         }
@@ -240,7 +240,7 @@ internal sealed class RemediationEngine(
                 incident,
                 incident.Kind is AlertKinds.GuestFlapping
                     ? $"{incident.Name} keeps crashing, so another start would not help."
-                    : "No runbook applies to this incident. It needs an operator's attention.",
+                    : "Jarvis has no automatic fix for this problem.",
                 cancellationToken
             );
         }
@@ -555,7 +555,7 @@ internal sealed class RemediationEngine(
         await incidents.ChangeAsync(
             incident.Id,
             "incident.blocked",
-            $"{incident.Name}: {reason}",
+            IncidentSummaries.About(incident.Name, reason),
             i =>
                 i.Attempts.Contains(attempt)
                     ? i with
@@ -679,7 +679,7 @@ internal sealed class RemediationEngine(
         await incidents.ChangeAsync(
             incident.Id,
             "incident.blocked",
-            $"{incident.Name}: {reason}",
+            IncidentSummaries.About(incident.Name, reason),
             i =>
                 i
                     is { State: IncidentState.Acting or IncidentState.Escalated }
@@ -704,7 +704,7 @@ internal sealed class RemediationEngine(
         await incidents.ChangeAsync(
             incident.Id,
             "incident.escalated",
-            $"{incident.Name}: {reason}",
+            IncidentSummaries.About(incident.Name, reason),
             i =>
                 i.State is IncidentState.Escalated
                     ? null

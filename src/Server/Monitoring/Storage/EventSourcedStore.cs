@@ -112,6 +112,18 @@ internal sealed class EventSourcedStore<T>(Projection<T> projection, AppDb db, E
         }
     }
 
+    /// <summary>Lists the records whose JSON contains a text, such as an ID, newest first.</summary>
+    /// <exception cref="DbException">The database cannot be read.</exception>
+    public async Task<IReadOnlyList<T>> ListMentioningAsync(string text, int limit, CancellationToken cancellationToken)
+    {
+        await WaitForWritesAsync(cancellationToken);
+        var rows = await db.ReadAsync(
+            context => ProjectionTable.ListMentioning(context, projection.Family, text, limit),
+            cancellationToken
+        );
+        return [.. rows.Select(projection.Parse).Select(Filter).OfType<T>()];
+    }
+
     /// <exception cref="DbException">The database cannot be read.</exception>
     public async Task<T?> FindAsync(string id, CancellationToken cancellationToken)
     {

@@ -98,6 +98,16 @@ internal static class ProjectionTable
         return [.. records.OrderByDescending(e => e.Id).Take(limit).Select(e => e.Json)];
     }
 
+    /// <summary>Returns the records whose data contains the text, newest first.</summary>
+    public static List<string> ListMentioning(AppDbContext context, string family, string text, int limit) =>
+        [
+            .. Records(context, family)
+                .Where(e => e.Json.Contains(text))
+                .OrderByDescending(e => e.Id)
+                .Take(limit)
+                .Select(e => e.Json),
+        ];
+
     private static IQueryable<ProjectedRecordEntity> Records(AppDbContext context, string family) =>
         context.Set<ProjectedRecordEntity>().Where(e => e.Family == family);
 }

@@ -67,7 +67,7 @@ internal sealed class BrowserPushChannel(ChannelHttpClient http, PushKeys keys) 
                 ["body"] = text,
                 ["href"] = notification.Path ?? DashboardLinks.Overview,
                 ["tag"] = notification.Thread,
-                ["quiet"] = notification.IsResolved,
+                ["quiet"] = notification.IsResolved || message.IsQuiet,
             }.ToJsonString();
         var body = MessageText.Shorten(message.Text, text => Serialize(text).Length <= MaxPayloadBytes);
         var pushMessage = new PushMessage(Serialize(body))

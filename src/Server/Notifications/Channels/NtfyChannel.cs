@@ -58,6 +58,7 @@ internal sealed partial class NtfyChannel(ChannelHttpClient http) : Notification
             ["priority"] = notification switch
             {
                 { IsResolved: true } => 2,
+                _ when message.IsQuiet => 2,
                 { Severity: Severity.Critical } => 5,
                 { Kind: NotificationKind.Digest } => 2,
                 _ => 3,

@@ -22,6 +22,13 @@ internal sealed class NotificationAggregator(
 
     /// <summary>How long a message that cannot be edited may wait for the result of a running fix.</summary>
     private static readonly TimeSpan MaxHold = TimeSpan.FromMinutes(5);
+
+    /// <summary>How long the first push of a problem waits for its cause and fix.</summary>
+    private const int PushHoldSeconds = 10;
+
+    /// <summary>How long after a message a proposed fix or a call for an operator updates it without alerting again.</summary>
+    private static readonly TimeSpan FollowUpWindow = TimeSpan.FromMinutes(5);
+
     private readonly NotificationSettings _settings = ChannelStore.ReadSettings(context);
 
     /// <summary>The new or more severe notifications, which voice clients speak immediately or not at all.</summary>
@@ -30,12 +37,18 @@ internal sealed class NotificationAggregator(
     private TimeSpan ReminderInterval =>
         _settings.ReminderHours > 0 ? TimeSpan.FromHours(_settings.ReminderHours) : NoReminderInterval;
 
-    public void Add(Notification notification)
+    public void Add(Notification update)
     {
-        var previous = FindThread(notification.Thread);
-        // An incident's notifications replace those of its alert.
-        if (previous is { Incident: true } && !notification.Incident)
+        var row = context.Find<NotificationThreadEntity>(update.Thread);
+        var previous = row is null ? null : Deserialize(row.NotificationJson);
+        if (ThreadParts.Combine(previous, update, now) is not { } notification)
         {
+            return;
+        }
+
+        if (notification.IsMerged)
+        {
+            SaveThread(notification, null);
             return;
         }
 
@@ -56,15 +69,14 @@ internal sealed class NotificationAggregator(
         }
 
         var isSilenced = notification.SilencedUntil > now;
-        var shouldAlert =
-            !isSilenced
-            && !notification.IsResolved
-            && (
-                isFirst
-                || notification.Urgent
-                || notification.Severity > previous!.Severity
-                || previous.SilencedUntil > now
-            );
+        var isWorse = isFirst || notification.Severity > previous!.Severity;
+        var mustAlert = isWorse || previous!.SilencedUntil > now;
+        var shouldAlert = !isSilenced && !notification.IsResolved && (mustAlert || notification.Urgent);
+        var isFollowUp = !mustAlert && !notification.IsAfterFix && now - row!.NotifiedAt < FollowUpWindow;
+        if (!isFirst && notification.Title != previous!.Title)
+        {
+            notification = notification with { IsNews = true };
+        }
         // Backdate a silenced thread, so that its reminder is due when the silence ends.
         if (isSilenced)
         {
@@ -73,12 +85,12 @@ internal sealed class NotificationAggregator(
         else
         {
             SaveThread(notification, shouldAlert || isFirst ? now : null);
-            Enqueue(notification, shouldAlert);
+            Enqueue(notification, shouldAlert, isFollowUp);
         }
 
         if (
             shouldAlert
-            && (isFirst || notification.Severity > previous!.Severity)
+            && isWorse
             && NotificationRouter.ShouldSpeak(_settings, notification, getTags(notification), now)
         )
         {
@@ -131,8 +143,9 @@ internal sealed class NotificationAggregator(
             .ConvertTime(time, NotificationRouter.GetTimeZone(_settings))
             .ToString("HH:mm", CultureInfo.InvariantCulture);
 
-    private void Enqueue(Notification notification, bool shouldAlert)
+    private void Enqueue(Notification thread, bool shouldAlert, bool isFollowUp = false)
     {
+        var notification = thread with { Parts = null };
         foreach (
             var path in NotificationRouter.GetPaths(
                 _settings,
@@ -152,6 +165,11 @@ internal sealed class NotificationAggregator(
                 };
             var updateMode = channels.First(c => c.Key == path.Channels[0]).Value;
             var isDecided = notification is { Kind: NotificationKind.Approval, IsResolved: true };
+            var isHeldPush =
+                updateMode is MessageUpdateMode.Replaced && notification is { Part: not null, IsResolved: false };
+            var pushDue = now.AddSeconds(Math.Min(PushHoldSeconds, _settings.GroupSeconds));
+            var isUpdate =
+                isFollowUp && updateMode is not MessageUpdateMode.Immutable && WasSent(notification.Thread, path.Key);
             if (FindPending(notification.Thread, path.Key) is { } pending)
             {
                 if (isDecided)
@@ -169,20 +187,17 @@ internal sealed class NotificationAggregator(
                 }
                 else
                 {
+                    var due =
+                        notification.IsResolved || notification.Urgent ? now : now.AddSeconds(_settings.GroupSeconds);
                     UpdatePending(
                         pending,
                         message,
-                        shouldAlert,
-                        path.QuietUntil
-                            ?? (
-                                notification.IsResolved || notification.Urgent
-                                    ? now
-                                    : now.AddSeconds(_settings.GroupSeconds)
-                            )
+                        shouldAlert && !isUpdate,
+                        path.QuietUntil ?? (isHeldPush ? pushDue : due)
                     );
                 }
             }
-            else if (shouldAlert)
+            else if (shouldAlert && !isUpdate)
             {
                 // Approvals are delayed, because the requester often approves a moment later.
                 var isDelayed =
@@ -190,15 +205,19 @@ internal sealed class NotificationAggregator(
                     || notification.Kind is NotificationKind.Problem or NotificationKind.Visitor
                         && updateMode is MessageUpdateMode.Immutable
                         && !notification.Urgent;
-                var due = isDelayed ? now.AddSeconds(_settings.GroupSeconds) : now;
+                var earliest = isHeldPush ? pushDue : now;
+                var due = isDelayed ? now.AddSeconds(_settings.GroupSeconds) : earliest;
                 Insert(message, path, shouldAlert, path.QuietUntil > due ? path.QuietUntil.Value : due);
             }
             else if (
-                (updateMode is MessageUpdateMode.Live || notification.IsResolved && !isDecided)
-                && WasSent(notification.Thread, path.Key)
+                (
+                    updateMode is MessageUpdateMode.Live
+                    || (notification.IsResolved && !isDecided)
+                    || (isHeldPush && notification.IsNews)
+                ) && WasSent(notification.Thread, path.Key)
             )
             {
-                Insert(message, path, shouldAlert, path.QuietUntil ?? now);
+                Insert(message, path, shouldAlert: false, path.QuietUntil ?? (isHeldPush ? pushDue : now));
             }
         }
     }
@@ -259,9 +278,6 @@ internal sealed class NotificationAggregator(
                     ?? now,
             }
         );
-
-    private Notification? FindThread(string thread) =>
-        context.Find<NotificationThreadEntity>(thread) is { } row ? Deserialize(row.NotificationJson) : null;
 
     private DeliveryEntity? FindPending(string thread, string path) =>
         context

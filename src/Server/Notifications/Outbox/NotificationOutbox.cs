@@ -302,10 +302,6 @@ internal sealed class NotificationOutbox(AppDb db, TimeProvider time) : IDisposa
             cancellationToken
         );
 
-    /// <summary>Counts the problems that are open and not acknowledged.</summary>
-    public Task<int> CountOpenThreadsAsync(CancellationToken cancellationToken) =>
-        db.ReadAsync(context => context.Set<NotificationThreadEntity>().Count(e => e.IsOpen), cancellationToken);
-
     /// <summary>Returns the problems that are open and not acknowledged, least recently notified first.</summary>
     public Task<List<Notification>> ListOpenThreadsAsync(int limit, CancellationToken cancellationToken) =>
         db.ReadAsync(

@@ -209,7 +209,10 @@ internal sealed partial class OutboxDispatcher(
             delivery.PreviousMessageId,
             IsEdit: !delivery.ShouldAlert && delivery.PreviousMessageId is not null,
             delivery.IsPossibleDuplicate
-        );
+        )
+        {
+            IsQuiet = !delivery.ShouldAlert,
+        };
 
     private OutboundMessage CreateCombinedMessage(IReadOnlyList<Delivery> deliveries, Uri? address)
     {

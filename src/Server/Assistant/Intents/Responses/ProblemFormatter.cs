@@ -3,17 +3,33 @@ using Jarvis.Server.Assistant.Loop;
 
 namespace Jarvis.Server.Assistant.Intents.Responses;
 
-/// <summary>Describes alerts and incidents.</summary>
+/// <summary>Describes problems, alerts and incidents.</summary>
 internal sealed class ProblemFormatter(Intent.ToolCalls intent)
 {
-    /// <summary>Describes active alerts, open incidents and, if it was requested, the cluster status.</summary>
+    /// <summary>Describes the open problems, or the cluster status if there are none.</summary>
     public string DescribeProblems(IReadOnlyList<ToolAnswer> answers)
     {
-        var alerts = FindResult("get_alerts");
-        var incidents = FindResult("get_incidents");
-        var clusterSummary = FindResult("get_cluster_status") is { } status
-            ? new ClusterFormatter(intent).DescribeClusters(status, default)
-            : "";
+        var page = FindResult(answers, "get_problems");
+        var problems = page?.ReadRows() ?? [];
+        if (problems.Count == 0)
+        {
+            var status = FindResult(answers, "get_cluster_status") is { } result
+                ? new ClusterFormatter(intent).DescribeClusters(result, default)
+                : "";
+            return $"No problem is open. {status}".TrimEnd();
+        }
+
+        var count = problems.Count + (int)(page?.ReadNumber("notShown") ?? 0);
+        var listed = problems.Take(DisplayFormat.MaxListedProblems).Select(DescribeProblem).ToList();
+        var more = count > listed.Count ? $" And {count - listed.Count} more." : "";
+        return $"{DisplayFormat.Pluralize(count, "problem needs", "problems need")} attention: {string.Join(' ', listed)}{more}";
+    }
+
+    public static string DescribeAlertsAndIncidents(IReadOnlyList<ToolAnswer> answers)
+    {
+        var alerts = FindResult(answers, "get_alerts");
+        var incidents = FindResult(answers, "get_incidents");
+
         // An alert that is caused by another alert is covered by its root cause.
         var rootAlerts = alerts?.ReadRows().Where(a => a.ReadString("cause") is null).ToList();
         var openIncidents = incidents?.ReadRows() ?? [];
@@ -32,15 +48,25 @@ internal sealed class ProblemFormatter(Intent.ToolCalls intent)
                     + moreIncidents
                 : null,
             openIncidents.Count == 0 && rootAlerts is null && incidents is not null ? "No incident is open." : null,
-            // The cluster summary would repeat the same problems.
-            rootAlerts is { Count: > 0 }
-                ? null
-                : clusterSummary,
         ];
         return string.Join(' ', sentences.Where(t => t is { Length: > 0 }));
+    }
 
-        JsonElement? FindResult(string tool) =>
-            answers.Where(a => a.Tool == tool).Select(a => a.Result).FirstOrDefault();
+    private static JsonElement? FindResult(IReadOnlyList<ToolAnswer> answers, string tool) =>
+        answers.Where(a => a.Tool == tool).Select(a => a.Result).FirstOrDefault();
+
+    private static string DescribeProblem(JsonElement problem)
+    {
+        var fix = problem.GetProperty("fix");
+        var next = fix.ReadString("state") switch
+        {
+            "proposed" when fix.ReadString("action") is { } action =>
+                $" A fix awaits your approval: {DisplayFormat.Sentence(action)}",
+            "running" or "verifying" => " A fix is in progress.",
+            _ => "",
+        };
+        var cause = problem.ReadString("cause") is { } text ? $" Likely cause: {DisplayFormat.Sentence(text)}" : "";
+        return $"{DisplayFormat.Sentence(problem.ReadString("summary"))}{cause}{next}";
     }
 
     private static string? DescribeAlerts(JsonElement page, List<JsonElement> rootAlerts, bool hasOpenIncidents)
@@ -53,11 +79,8 @@ internal sealed class ProblemFormatter(Intent.ToolCalls intent)
         }
 
         // A truncated list does not show which of the remaining alerts are root causes, so all alerts are counted.
-        var countsAll = notShown > 0 || rootAlerts.Count == 0;
-        var count = countsAll ? total : rootAlerts.Count;
-        var heading = countsAll
-            ? $"{DisplayFormat.Pluralize(count, "alert is", "alerts are")} active"
-            : $"{DisplayFormat.Pluralize(count, "problem needs", "problems need")} attention";
+        var count = notShown > 0 || rootAlerts.Count == 0 ? total : rootAlerts.Count;
+        var heading = $"{DisplayFormat.Pluralize(count, "alert is", "alerts are")} active";
         IReadOnlyList<JsonElement> candidates = rootAlerts.Count > 0 ? rootAlerts : page.ReadRows();
         var listed = candidates
             .Take(DisplayFormat.MaxListedProblems)

@@ -97,11 +97,7 @@ internal sealed class StatusMatcher(QueryContext context)
             || context.Input.HasPhrase(AttentionPhrases)
         )
         {
-            return new(
-                [new("get_alerts", []), new("get_incidents", []), new("get_cluster_status", [])],
-                Topic.ActiveProblems,
-                true
-            );
+            return new([new("get_problems", []), new("get_cluster_status", [])], Topic.ActiveProblems, true);
         }
 
         if (context.Input.HasAny(OverviewWords) || context.Input.HasPhrase(OverviewPhrases))

@@ -1,0 +1,111 @@
+using System.Text.Json.Serialization;
+using Jarvis.Server.Clusters.State;
+using Jarvis.Server.Events;
+using Jarvis.Server.Monitoring.Alerts;
+using Jarvis.Server.Monitoring.Incidents;
+
+namespace Jarvis.Server.Monitoring.Problems;
+
+/// <summary>One thing that is wrong: all alerts and incidents with the same cause. It is derived, not stored.</summary>
+public sealed record Problem
+{
+    /// <summary>The ID of the problem's first alert. A problem that returns within minutes keeps it.</summary>
+    public required string Id { get; init; }
+
+    /// <summary>The cluster's key, <c>_pbs</c> for a backup server, or null for Jarvis itself.</summary>
+    public required string? Cluster { get; init; }
+
+    /// <summary>Warning or critical.</summary>
+    public required HealthLevel Level { get; init; }
+
+    public required string Kind { get; init; }
+
+    public required string Target { get; init; }
+
+    /// <summary>A short statement without untrusted text and without a final period.</summary>
+    public required string Title { get; init; }
+
+    /// <summary>The most specific description. May contain untrusted text.</summary>
+    public required string Summary { get; init; }
+
+    /// <summary>The summaries of the other alerts with the same cause.</summary>
+    public IReadOnlyList<string> Related { get; init; } = [];
+
+    /// <summary>The target, followed by the other affected resources. <see cref="AffectedCount"/> is the total.</summary>
+    public IReadOnlyList<AffectedResource> Affected { get; init; } = [];
+
+    public int AffectedCount { get; init; }
+
+    /// <summary>The cause that the diagnosis found without a language model.</summary>
+    public string? Cause { get; init; }
+
+    /// <summary>A cause that a language model suggested. It is always labeled as model output.</summary>
+    public string? ModelCause { get; init; }
+
+    /// <summary>The measurements and facts that raised the problem.</summary>
+    public IReadOnlyList<Evidence> Evidence { get; init; } = [];
+
+    public required ProblemFix Fix { get; init; }
+
+    /// <summary>Null for a fault that has no alert.</summary>
+    public DateTimeOffset? Since { get; init; }
+
+    public DateTimeOffset? ResolvedAt { get; init; }
+
+    public string? AcknowledgedBy { get; init; }
+
+    public string? AcknowledgeReason { get; init; }
+
+    /// <summary>Set only while the silence lasts.</summary>
+    public DateTimeOffset? SilencedUntil { get; init; }
+
+    /// <summary>Null if the autonomy level set the silence.</summary>
+    public string? SilencedBy { get; init; }
+
+    public string? SilenceReason { get; init; }
+
+    /// <summary>The leading alert. A problem with neither an alert nor an incident cannot be acknowledged or silenced.</summary>
+    public string? AlertId { get; init; }
+
+    /// <summary>The incident that holds the diagnosis and the fix.</summary>
+    public string? IncidentId { get; init; }
+}
+
+/// <summary>A guest, node or storage, with its display name.</summary>
+public sealed record AffectedResource(string Target, string Name);
+
+/// <summary>What to do about a problem.</summary>
+/// <param name="State">Who acts next.</param>
+/// <param name="Action">The proposed, running or applied fix, in the imperative. Null for a manual fix.</param>
+/// <param name="Note">Why no fix runs, or why it needs approval.</param>
+/// <param name="Advice">What a user can do about this kind of problem.</param>
+public sealed record ProblemFix(ProblemFixState State, string? Action, string? Note, string Advice)
+{
+    /// <summary>Other actions that help. Users run them under their own account.</summary>
+    public IReadOnlyList<ProposedCall> Offers { get; init; } = [];
+}
+
+[JsonConverter(typeof(CamelCaseEnumConverter<ProblemFixState>))]
+public enum ProblemFixState
+{
+    /// <summary>Jarvis has no fix that it can run now.</summary>
+    Manual,
+
+    /// <summary>Jarvis is collecting evidence and planning a fix.</summary>
+    Planning,
+    Proposed,
+    Running,
+    Verifying,
+
+    /// <summary>The problem ended after this fix.</summary>
+    Applied,
+}
+
+/// <summary>Problems, worst first. <c>Count</c> is the total, and <c>Error</c> is why the list may be incomplete.</summary>
+public sealed record ProblemPage(IReadOnlyList<Problem> Items, int Count, string? Error);
+
+/// <summary>A problem with its history, oldest first.</summary>
+public sealed record ProblemHistory(Problem Problem, IReadOnlyList<ProblemEvent> Events);
+
+/// <summary>One step in the history of a problem. <c>Actor</c> is the user who took it.</summary>
+public sealed record ProblemEvent(DateTimeOffset At, string Summary, string? Actor);

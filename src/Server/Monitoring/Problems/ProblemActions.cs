@@ -1,0 +1,131 @@
+using System.Globalization;
+using Jarvis.Server.Monitoring.Alerts;
+using Jarvis.Server.Monitoring.Incidents;
+using Jarvis.Server.Monitoring.Storage;
+
+namespace Jarvis.Server.Monitoring.Problems;
+
+/// <summary>
+/// Acknowledges and silences problems, for routes and tools. A problem has one message, so an action on one of its
+/// alerts or incidents applies to all of them.
+/// </summary>
+internal sealed class ProblemActions(ProblemService problems, AlertStore alerts, IncidentStore incidents)
+{
+    public const int MaxReasonLength = 300;
+
+    /// <summary>Keeps an earlier acknowledgement unless a reason is given. Returns false if no open problem has the ID.</summary>
+    /// <exception cref="EventStoreUnavailableException">The change could not be stored.</exception>
+    public async Task<bool> AcknowledgeAsync(
+        string id,
+        string user,
+        string? reason,
+        CancellationToken cancellationToken
+    )
+    {
+        if (FindRecords(id) is not { } records)
+        {
+            return false;
+        }
+
+        reason = Normalize(reason);
+        var summary = Describe($"{user} acknowledged the problem", reason);
+        foreach (var incident in records.Incidents.Where(NeedsChange))
+        {
+            await incidents.ChangeAsync(
+                incident.Id,
+                "incident.changed",
+                summary,
+                i => i with { AcknowledgedBy = user, AcknowledgeReason = reason },
+                user,
+                cancellationToken
+            );
+        }
+
+        foreach (var alert in records.Alerts.Concat(records.Dependents).Where(NeedsChange))
+        {
+            await alerts.ChangeAsync(
+                alert.Id,
+                summary,
+                a => a with { AcknowledgedBy = user, AcknowledgeReason = reason },
+                user,
+                cancellationToken
+            );
+        }
+
+        return true;
+
+        bool NeedsChange(IAcknowledgeable record) => record.AcknowledgedBy is null || reason is not null;
+    }
+
+    /// <summary>A null <paramref name="until"/> ends the silence. Returns false if no open problem has the ID.</summary>
+    /// <exception cref="EventStoreUnavailableException">The change could not be stored.</exception>
+    public async Task<bool> SilenceAsync(
+        string id,
+        DateTimeOffset? until,
+        string user,
+        string? reason,
+        CancellationToken cancellationToken
+    )
+    {
+        if (FindRecords(id) is not { } records)
+        {
+            return false;
+        }
+
+        var silencedBy = until is null ? null : user;
+        reason = until is null ? null : Normalize(reason);
+        var summary = until is { } end
+            ? Describe(
+                string.Create(
+                    CultureInfo.InvariantCulture,
+                    $"{user} silenced the problem until {end:yyyy-MM-dd HH:mm} UTC"
+                ),
+                reason
+            )
+            : $"{user} ended the silence.";
+        foreach (var incident in records.Incidents)
+        {
+            await incidents.ChangeAsync(
+                incident.Id,
+                "incident.changed",
+                summary,
+                i => i with { SilencedUntil = until, SilencedBy = silencedBy, SilenceReason = reason, Quiet = false },
+                user,
+                cancellationToken
+            );
+        }
+
+        foreach (var alert in records.Alerts)
+        {
+            await alerts.ChangeAsync(
+                alert.Id,
+                summary,
+                a => a with { SilencedUntil = until, SilencedBy = silencedBy, SilenceReason = reason },
+                user,
+                cancellationToken
+            );
+        }
+
+        return true;
+    }
+
+    private static string? Normalize(string? reason) =>
+        string.IsNullOrWhiteSpace(reason) ? null : reason.ReplaceLineEndings(" ").Trim();
+
+    private static string Describe(string action, string? reason) =>
+        reason is null ? $"{action}." : $"{action}: {reason}";
+
+    /// <summary>A dependent alert, such as that of one guest on an offline node, does not stand for the node's problem.</summary>
+    private ProblemGroup? FindRecords(string id)
+    {
+        var group = problems.FindOpenGroup(id);
+        if (group?.Dependents.Find(alert => alert.Id == id) is not { } dependent)
+        {
+            return group;
+        }
+
+        var single = new ProblemGroup(id);
+        single.Alerts.Add(dependent);
+        return single;
+    }
+}

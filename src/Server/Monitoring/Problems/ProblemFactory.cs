@@ -1,0 +1,158 @@
+using Jarvis.Server.Clusters.State;
+using Jarvis.Server.Monitoring.Alerts;
+using Jarvis.Server.Monitoring.Incidents;
+
+namespace Jarvis.Server.Monitoring.Problems;
+
+/// <summary>Describes a problem from its alerts and incidents.</summary>
+internal static class ProblemFactory
+{
+    private const int MaxAffected = 500;
+    private const int MaxRelated = 10;
+
+    public static Problem Create(ProblemGroup group, ClusterSnapshot? snapshot, DateTimeOffset now)
+    {
+        var alerts = group
+            .Alerts.OrderBy(alert => ProblemKind.Get(alert.Kind).Rank)
+            .ThenByDescending(alert => alert.RaisedAt)
+            .ToList();
+        var incident = group
+            .Incidents.OrderByDescending(incident => incident.State is IncidentState.Proposed)
+            .ThenByDescending(incident => incident.OpenedAt)
+            .FirstOrDefault();
+        var lead = alerts.FirstOrDefault() ?? ToAlert(incident!);
+        var severity = alerts.Select(a => a.Severity).Concat(group.Incidents.Select(i => i.Severity)).Max();
+        var affected = alerts
+            .Concat(group.Dependents)
+            .Prepend(lead)
+            .Select(alert => new AffectedResource(alert.Target, alert.Name))
+            .DistinctBy(resource => resource.Target)
+            .ToList();
+        var problem = new Problem
+        {
+            Id = group.Id,
+            Cluster = lead.Cluster,
+            Level = severity is AlertSeverity.Critical ? HealthLevel.Critical : HealthLevel.Warning,
+            Kind = lead.Kind,
+            Target = lead.Target,
+            Title = ProblemTitles.Create(snapshot, lead.Kind, lead.Target),
+            Summary = lead.Summary,
+            Related = [.. alerts.Select(alert => alert.Summary).Except([lead.Summary]).Take(MaxRelated)],
+            Affected = [.. affected.Take(MaxAffected)],
+            AffectedCount = affected.Count,
+            Cause = incident?.LikelyCause,
+            ModelCause = incident?.ModelCause,
+            Evidence = lead.Evidence,
+            Fix = CreateFix(lead.Kind, incident),
+            Since = alerts.Append(lead).Min(alert => alert.RaisedAt),
+            ResolvedAt = alerts.Append(lead).All(alert => !alert.IsOpen) ? alerts.Max(alert => alert.ClearedAt) : null,
+            AlertId = alerts.FirstOrDefault()?.Id,
+            IncidentId = incident?.Id,
+        };
+
+        // An incident's notifications replace those of its alert, and so do its acknowledgement and silence.
+        return AddAttention(problem, incident is null ? lead : incident, now);
+    }
+
+    /// <summary>Describes a fault that has no alert.</summary>
+    public static Problem CreateFault(ClusterSnapshot snapshot, string kind, string target, HealthLevel level)
+    {
+        var resource = ResourceRef.Parse(target);
+        var title = ProblemTitles.Create(snapshot, kind, target);
+        var name = resource.Vmid is { } vmid ? snapshot.Guest(vmid)?.DisplayName : resource.Id;
+        return new()
+        {
+            Id = $"{snapshot.View.Key}~{kind}~{target.Replace('/', '~')}",
+            Cluster = snapshot.View.Key,
+            Level = level,
+            Kind = kind,
+            Target = target,
+            Title = title,
+            Summary = $"{title}.",
+            Affected = [new(target, name ?? snapshot.View.Header.Name)],
+            AffectedCount = 1,
+            Fix = CreateFix(kind, null),
+        };
+    }
+
+    public static Problem CreateForFailingJobs(IReadOnlyList<string> jobs)
+    {
+        var title = $"Errors in Jarvis's background work: {string.Join(", ", jobs)}";
+        return new()
+        {
+            Id = ProblemKind.BackgroundJob,
+            Cluster = null,
+            Level = HealthLevel.Warning,
+            Kind = ProblemKind.BackgroundJob,
+            Target = ResourceRef.Cluster,
+            Title = title,
+            Summary = $"{title}.",
+            Fix = CreateFix(ProblemKind.BackgroundJob, null),
+        };
+    }
+
+    /// <summary>Sorts the worst first: by level, then the cluster, then nodes.</summary>
+    public static List<Problem> Sort(IEnumerable<Problem> problems) =>
+        [
+            .. problems
+                .OrderByDescending(problem => problem.Level)
+                .ThenByDescending(problem => problem.Target == ResourceRef.Cluster)
+                .ThenByDescending(problem => ResourceRef.Parse(problem.Target).Kind is ResourceKind.Node)
+                .ThenBy(problem => problem.Title, StringComparer.Ordinal),
+        ];
+
+    private static Problem AddAttention(Problem problem, IAcknowledgeable source, DateTimeOffset now)
+    {
+        var acknowledged = problem with
+        {
+            AcknowledgedBy = source.AcknowledgedBy,
+            AcknowledgeReason = source.AcknowledgeReason,
+        };
+        return source.SilencedUntil > now
+            ? acknowledged with
+            {
+                SilencedUntil = source.SilencedUntil,
+                SilencedBy = source.SilencedBy,
+                SilenceReason = source.SilenceReason,
+            }
+            : acknowledged;
+    }
+
+    private static ProblemFix CreateFix(string kind, Incident? incident)
+    {
+        var state = incident?.State switch
+        {
+            IncidentState.Open => ProblemFixState.Planning,
+            IncidentState.Proposed => ProblemFixState.Proposed,
+            IncidentState.Acting => ProblemFixState.Running,
+            IncidentState.Verifying => ProblemFixState.Verifying,
+            IncidentState.Resolved when incident.Attempts.Any(a => a.Outcome is RemediationAttempt.Completed) =>
+                ProblemFixState.Applied,
+            _ => ProblemFixState.Manual,
+        };
+        var hasAction = state is not (ProblemFixState.Manual or ProblemFixState.Planning);
+        return new(
+            state,
+            hasAction ? incident!.Proposal?.Description : null,
+            incident?.Blocked,
+            ProblemKind.Get(kind).Advice
+        )
+        {
+            Offers = incident is { IsOpen: true } ? incident.Offers : [],
+        };
+    }
+
+    /// <summary>Stands in for the cleared alert of an incident that is still open.</summary>
+    private static Alert ToAlert(Incident incident) =>
+        new()
+        {
+            Id = incident.Id,
+            Kind = incident.Kind,
+            Cluster = incident.Cluster,
+            Target = incident.Target,
+            Name = incident.Name,
+            Severity = incident.Severity,
+            Summary = incident.Summary,
+            RaisedAt = incident.OpenedAt,
+        };
+}

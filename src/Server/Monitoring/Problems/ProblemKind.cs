@@ -1,0 +1,42 @@
+using System.Collections.Frozen;
+
+namespace Jarvis.Server.Monitoring.Problems;
+
+/// <summary>How a kind of alert appears as a problem. The rows are in <c>problem-kinds.tsv</c>.</summary>
+/// <param name="Family">Alerts of one family on one target are one problem. By default, a kind is its own family.</param>
+/// <param name="Advice">What a user can do.</param>
+/// <param name="Rank">The row's position. Of the alerts of a problem, the one with the lowest rank names it.</param>
+internal sealed record ProblemKind(string Family, string Advice, int Rank)
+{
+    /// <summary>The token lacks some read privileges. No alert has this kind.</summary>
+    public const string PartlyVisible = "partly-visible";
+
+    /// <summary>A background job of the server is failing. No alert has this kind.</summary>
+    public const string BackgroundJob = "background-job";
+
+    private const string NodeOutageFamily = "node";
+
+    public static FrozenDictionary<string, ProblemKind> All { get; } = Load();
+
+    public bool IsNodeOutage => Family is NodeOutageFamily;
+
+    /// <summary>A kind that this version does not know has no advice.</summary>
+    public static ProblemKind Get(string kind) => All.GetValueOrDefault(kind) ?? new(kind, "", int.MaxValue);
+
+    private static FrozenDictionary<string, ProblemKind> Load()
+    {
+        using var reader = new StreamReader(
+            typeof(ProblemKind).Assembly.GetManifestResourceStream("problem-kinds.tsv")!
+        );
+        return reader
+            .ReadToEnd()
+            .Split('\n', StringSplitOptions.RemoveEmptyEntries | StringSplitOptions.TrimEntries)
+            .Skip(1)
+            .Select(line => line.Split('\t'))
+            .Select(
+                (row, rank) =>
+                    KeyValuePair.Create(row[0], new ProblemKind(row[1] is "" ? row[0] : row[1], row[2], rank))
+            )
+            .ToFrozenDictionary(StringComparer.Ordinal);
+    }
+}

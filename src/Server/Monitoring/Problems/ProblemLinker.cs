@@ -1,0 +1,55 @@
+using Jarvis.Server.Monitoring.Alerts;
+
+namespace Jarvis.Server.Monitoring.Problems;
+
+/// <summary>Links a new alert to the problem that it belongs to.</summary>
+internal static class ProblemLinker
+{
+    /// <summary>How soon a problem must return to count as the same one.</summary>
+    public static readonly TimeSpan RecurrenceWindow = TimeSpan.FromMinutes(15);
+
+    /// <summary>
+    /// Returns the alert with the ID and silence of an open or recently cleared problem of its family and target, or
+    /// unchanged if there is none.
+    /// </summary>
+    public static Alert Link(Alert alert, IReadOnlyList<Alert> open, IReadOnlyList<Alert> cleared)
+    {
+        var subject = ProblemGroup.GetSubject(alert.Kind, alert.Target);
+        var earlier = open.FirstOrDefault(IsSameSubject)
+            ?? cleared.FirstOrDefault(a =>
+                IsSameSubject(a) && a.Cause is null && alert.RaisedAt - a.ClearedAt < RecurrenceWindow
+            );
+        if (earlier is null)
+        {
+            return alert;
+        }
+
+        if (earlier.Cause is not null)
+        {
+            earlier = ProblemGroup.FindRoot(earlier, open.ToDictionary(a => a.Id, StringComparer.Ordinal));
+        }
+
+        var linked = alert with { ProblemId = earlier.ProblemKey };
+        if (earlier.SilencedBy is not null && earlier.SilencedUntil > alert.RaisedAt)
+        {
+            linked = linked with
+            {
+                SilencedUntil = earlier.SilencedUntil,
+                SilencedBy = earlier.SilencedBy,
+                SilenceReason = earlier.SilenceReason,
+            };
+        }
+
+        // An acknowledgement does not cover a problem that has returned or become worse.
+        return earlier.IsOpen && alert.Severity <= earlier.Severity
+            ? linked with
+            {
+                AcknowledgedBy = earlier.AcknowledgedBy,
+                AcknowledgeReason = earlier.AcknowledgeReason,
+            }
+            : linked;
+
+        bool IsSameSubject(Alert other) =>
+            other.Target == alert.Target && ProblemGroup.GetSubject(other.Kind, other.Target) == subject;
+    }
+}

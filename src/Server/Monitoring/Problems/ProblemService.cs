@@ -1,0 +1,167 @@
+using Jarvis.Server.Clusters.State;
+using Jarvis.Server.Events;
+using Jarvis.Server.Monitoring.Alerts;
+using Jarvis.Server.Monitoring.HealthChecks;
+using Jarvis.Server.Monitoring.Incidents;
+
+namespace Jarvis.Server.Monitoring.Problems;
+
+/// <summary>Reads open and resolved problems, and their history.</summary>
+internal sealed class ProblemService(
+    HealthSource health,
+    AlertStore alerts,
+    IncidentStore incidents,
+    LiveClusters clusters,
+    EventLog events,
+    TimeProvider time
+)
+{
+    private const int MaxRecords = 200;
+    private const int MaxHistoryRecords = 40;
+    private const int MaxEventsPerRecord = 100;
+
+    /// <summary>Why the lists may be incomplete, or null.</summary>
+    public string? Error => alerts.Error ?? incidents.Error;
+
+    /// <summary>Returns the open problems of one cluster or of all, including every change that has been published.</summary>
+    public async Task<IReadOnlyList<Problem>> ListOpenAsync(LiveCluster? cluster, CancellationToken cancellationToken)
+    {
+        await alerts.Entries.WaitForWritesAsync(cancellationToken);
+        await incidents.Entries.WaitForWritesAsync(cancellationToken);
+        return cluster is null ? health.GetAllProblems() : health.GetProblems(cluster);
+    }
+
+    /// <summary>Returns the problems of the most recent cleared alerts, the last to end first.</summary>
+    public async Task<IReadOnlyList<Problem>> ListResolvedAsync(
+        LiveCluster? cluster,
+        CancellationToken cancellationToken
+    )
+    {
+        var cleared = await alerts.Entries.ListAsync(cluster?.Key, false, null, MaxRecords, cancellationToken);
+        if (cluster is not null)
+        {
+            var ofServers = await alerts.Entries.ListAsync(
+                Alert.BackupServerCluster,
+                false,
+                null,
+                MaxRecords,
+                cancellationToken
+            );
+            cleared = [.. cleared, .. ofServers.Where(alert => health.IsShownWith(alert, cluster))];
+        }
+
+        var resolved = await incidents.Entries.ListAsync(null, false, null, MaxRecords, cancellationToken);
+        var openIds = alerts.Active.Select(a => a.ProblemKey).Concat(incidents.Open.Select(i => i.ProblemKey));
+        return
+        [
+            .. cleared
+                .Where(alert => alert.Cause is null)
+                .Select(alert => alert.ProblemKey)
+                .Except(openIds)
+                .Select(id => Describe(Collect(id, cleared, resolved)))
+                .OrderByDescending(problem => problem.ResolvedAt),
+        ];
+    }
+
+    /// <summary>Finds a problem by its own ID, or by that of an alert or incident. Returns null if there is none.</summary>
+    public async Task<ProblemHistory?> FindAsync(string id, CancellationToken cancellationToken)
+    {
+        var open = await ListOpenAsync(null, cancellationToken);
+        var problemId = FindOpenGroup(id)?.Id ?? await FindProblemIdAsync(id, cancellationToken);
+        var problem = open.FirstOrDefault(p => p.Id == (problemId ?? id));
+        if (problemId is null)
+        {
+            return problem is null ? null : new(problem, []);
+        }
+
+        var records = Collect(
+            problemId,
+            await alerts.Entries.ListMentioningAsync(problemId, MaxRecords, cancellationToken),
+            await incidents.Entries.ListMentioningAsync(problemId, MaxRecords, cancellationToken)
+        );
+        if (problem is null && records.Alerts.Count + records.Incidents.Count == 0)
+        {
+            return null;
+        }
+
+        // The alert of a problem can be cleared while its incident is open, and an earlier one is not open at all.
+        var firstRaisedAt = records.Alerts.Min(alert => (DateTimeOffset?)alert.RaisedAt);
+        problem ??= Describe(records);
+        return new(
+            problem with
+            {
+                Since = firstRaisedAt ?? problem.Since,
+            },
+            await ReadEventsAsync(records, cancellationToken)
+        );
+    }
+
+    /// <summary>Returns the open problem that has this ID, or an alert or incident with it.</summary>
+    public ProblemGroup? FindOpenGroup(string id)
+    {
+        var active = alerts.Active;
+        var open = incidents.Open;
+        return active
+            .Select(alert => alert.Cluster)
+            .Union(open.Select(incident => incident.Cluster))
+            .SelectMany(key =>
+                ProblemGroup.FromOpen([.. active.Where(a => a.Cluster == key)], [.. open.Where(i => i.Cluster == key)])
+            )
+            .FirstOrDefault(group => group.Contains(id));
+    }
+
+    private static ProblemGroup Collect(
+        string id,
+        IReadOnlyList<Alert> candidates,
+        IReadOnlyList<Incident> candidateIncidents
+    )
+    {
+        var group = new ProblemGroup(id);
+        group.Alerts.AddRange(candidates.Where(alert => alert.ProblemKey == id));
+        group.Dependents.AddRange(
+            candidates.Where(alert => alert.ProblemKey != id && group.Alerts.Exists(a => a.Id == alert.Cause))
+        );
+        group.Incidents.AddRange(candidateIncidents.Where(incident => incident.ProblemKey == id));
+        return group;
+    }
+
+    private async Task<string?> FindProblemIdAsync(string id, CancellationToken cancellationToken) =>
+        (await alerts.Entries.FindAsync(id, cancellationToken))?.ProblemKey
+        ?? (await incidents.Entries.FindAsync(id, cancellationToken))?.ProblemKey;
+
+    private Problem Describe(ProblemGroup group)
+    {
+        var cluster = group.Alerts.FirstOrDefault()?.Cluster ?? group.Incidents[0].Cluster;
+        return ProblemFactory.Create(group, clusters.Find(cluster)?.Current, time.GetUtcNow());
+    }
+
+    private async Task<List<ProblemEvent>> ReadEventsAsync(ProblemGroup records, CancellationToken cancellationToken)
+    {
+        var ids = records.Alerts.Select(a => a.Id).Concat(records.Incidents.Select(i => i.Id));
+        List<EventRow> rows = [];
+        foreach (var id in ids.OrderDescending(StringComparer.Ordinal).Take(MaxHistoryRecords))
+        {
+            var query = new EventQuery
+            {
+                Correlation = id,
+                Limit = MaxEventsPerRecord,
+                Audience = EventAudience.Everyone,
+            };
+            rows.AddRange((await events.ReadAsync(query, cancellationToken)).Items);
+        }
+
+        List<ProblemEvent> history = [];
+        foreach (var row in rows.Where(IsNews).OrderBy(row => row.Id))
+        {
+            // An action on a problem is recorded on each of its alerts and incidents.
+            if (history.LastOrDefault()?.Summary != row.Event.Summary)
+            {
+                history.Add(new(row.At, row.Event.Summary, row.Event.Actor));
+            }
+        }
+
+        return history;
+    }
+
+    private static bool IsNews(EventRow row) => row.Event.Type is not ("incident.opened" or "incident.diagnosed");
+}

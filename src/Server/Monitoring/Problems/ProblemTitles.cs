@@ -1,0 +1,30 @@
+using Jarvis.Server.Clusters.State;
+using Jarvis.Server.Monitoring.Alerts;
+
+namespace Jarvis.Server.Monitoring.Problems;
+
+/// <summary>Describes a problem by kind and target alone. An alert's summary can quote task logs and other untrusted text; a title cannot.</summary>
+internal static class ProblemTitles
+{
+    public static string Create(ClusterSnapshot? snapshot, string kind, string target)
+    {
+        var predicate =
+            kind is ProblemKind.PartlyVisible
+                ? "is only partly visible to the API token"
+                : AlertCatalog.Kinds.GetValueOrDefault(kind)?.Title;
+        return $"{DescribeSubject(snapshot, target)} {predicate ?? "has an open alert"}";
+    }
+
+    private static string DescribeSubject(ClusterSnapshot? snapshot, string target)
+    {
+        if (target.Split('/') is ["pbs", var server, ..])
+        {
+            return $"Backup server {server}";
+        }
+
+        var resource = ResourceRef.Parse(target);
+        return resource.Kind is ResourceKind.Cluster or ResourceKind.Other
+            ? "The cluster"
+            : resource.DescribeCapitalized(snapshot);
+    }
+}

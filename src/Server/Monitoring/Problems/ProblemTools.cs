@@ -1,0 +1,74 @@
+using System.ComponentModel;
+using Jarvis.Safety;
+using Jarvis.Server.Clusters.Actions;
+using Jarvis.Server.Clusters.State;
+using Jarvis.Server.Platform.Formatting;
+using Jarvis.Server.Platform.Tools;
+
+namespace Jarvis.Server.Monitoring.Problems;
+
+/// <summary>The list of problems, for the assistant and MCP clients.</summary>
+internal sealed class ProblemTools(ProblemService problems, TargetResolver resolver)
+{
+    private const int MaxAffected = 10;
+
+    [
+        Tool(Tier.Green, Outside = true, Scope = ScopeAccess.AnyScope),
+        Description("What is wrong now, worst first, one row per cause: what is affected, the cause and the fix.")
+    ]
+    public async Task<Rows<ProblemRow>> GetProblemsAsync(
+        ClusterKey? cluster = null,
+        CancellationToken cancellationToken = default
+    )
+    {
+        var clusters = resolver.GetClusters(cluster);
+        if (problems.Error is { } error)
+        {
+            throw new ReadFailedException($"Problems cannot be listed: {error}");
+        }
+
+        var open = await problems.ListOpenAsync(cluster is null ? null : clusters[0], cancellationToken);
+        return new(
+            [.. open.Take(FanOutQuery.MaxRows).Select(ToRow)],
+            Math.Max(0, open.Count - FanOutQuery.MaxRows),
+            [.. clusters.Select(TargetResolver.GetReadProblem).OfType<UnreadSource>()]
+        );
+    }
+
+    private static ProblemRow ToRow(Problem problem) =>
+        new(
+            problem.Id,
+            problem.Cluster,
+            problem.Level,
+            problem.Target,
+            problem.Summary,
+            problem.Related,
+            NameList.Format([.. problem.Affected.Select(resource => resource.Name)], MaxAffected),
+            problem.Cause,
+            problem.Fix with
+            {
+                Offers = [],
+            },
+            problem.Since,
+            problem.AcknowledgedBy,
+            problem.SilencedUntil,
+            problem.SilenceReason ?? problem.AcknowledgeReason
+        );
+}
+
+/// <summary>An open problem. <c>Reason</c> is why a user silenced or acknowledged it.</summary>
+public sealed record ProblemRow(
+    string Id,
+    string? Cluster,
+    HealthLevel Level,
+    string Target,
+    string Summary,
+    IReadOnlyList<string> Related,
+    string Affected,
+    string? Cause,
+    ProblemFix Fix,
+    DateTimeOffset? Since,
+    string? AcknowledgedBy,
+    DateTimeOffset? SilencedUntil,
+    string? Reason
+);

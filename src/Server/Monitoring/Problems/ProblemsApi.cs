@@ -1,0 +1,124 @@
+using System.ComponentModel.DataAnnotations;
+using System.Security.Claims;
+using Jarvis.Server.Clusters.Queries;
+using Jarvis.Server.Clusters.State;
+using Jarvis.Server.Monitoring.Alerts;
+using Jarvis.Server.Monitoring.Incidents;
+using Jarvis.Server.Platform.Callers;
+using Jarvis.Server.Platform.Http;
+using Microsoft.AspNetCore.Http.HttpResults;
+using Microsoft.AspNetCore.Mvc;
+
+namespace Jarvis.Server.Monitoring.Problems;
+
+/// <summary>The reason is shown with the problem.</summary>
+public sealed record AcknowledgeRequest([property: MaxLength(ProblemActions.MaxReasonLength)] string? Reason = null);
+
+/// <summary>Endpoints for problems.</summary>
+internal static class ProblemsApi
+{
+    private const int MaxListed = 500;
+
+    public static void MapProblemsApi(this IEndpointRouteBuilder app)
+    {
+        var problems = app.MapGroup("/api/problems")
+            .WithTags("Monitoring")
+            .AddEndpointFilter(IncidentsApi.HandleStoreErrorsAsync)
+            .WithMetadata(new RequestSizeLimitAttribute(8 * 1024))
+            .ProducesProblem(404)
+            .ProducesProblem(503);
+        problems
+            .MapGet("", ListAsync)
+            .AllowScoped()
+            .RequireAuthorization("viewer")
+            .ProducesProblem(400)
+            .WithSummary("Lists open problems, worst first, or with state=resolved the latest that ended.");
+        problems
+            .MapGet("/{id}", GetAsync)
+            .AllowScoped()
+            .RequireAuthorization("viewer")
+            .WithSummary("Returns a problem and its history, by its own ID or that of an alert or incident.");
+        problems
+            .MapPost("/{id}/acknowledge", AcknowledgeAsync)
+            .AllowScoped()
+            .RequireAuthorization("operator")
+            .WithSummary("Acknowledges a problem and stops its reminders.");
+        problems
+            .MapPost("/{id}/silence", SilenceAsync)
+            .AllowScoped()
+            .RequireAuthorization("operator")
+            .WithSummary("Silences notifications for a problem for a given time.");
+    }
+
+    private static async Task<Results<Ok<ProblemPage>, ProblemHttpResult>> ListAsync(
+        ProblemService problems,
+        LiveClusters clusters,
+        [MaxLength(64)] string? cluster,
+        [MaxLength(300)] string? target,
+        string? state,
+        CancellationToken cancellationToken
+    )
+    {
+        if (state is not (null or "open" or "resolved"))
+        {
+            return ApiError.BadRequest("PROBLEM_STATE", "state must be open or resolved.").ToProblem();
+        }
+
+        LiveCluster? selected = null;
+        if (!string.IsNullOrEmpty(cluster))
+        {
+            selected = ClusterApi.Find(clusters, cluster, out var error);
+            if (selected is null)
+            {
+                return error!;
+            }
+        }
+
+        var all = state is "resolved"
+            ? await problems.ListResolvedAsync(selected, cancellationToken)
+            : await problems.ListOpenAsync(selected, cancellationToken);
+        var items = all.Where(p => target is null || p.Affected.Any(resource => resource.Target == target)).ToList();
+        return TypedResults.Ok(new ProblemPage([.. items.Take(MaxListed)], items.Count, problems.Error));
+    }
+
+    private static async Task<Results<Ok<ProblemHistory>, ProblemHttpResult>> GetAsync(
+        string id,
+        ProblemService problems,
+        CancellationToken cancellationToken
+    ) =>
+        await problems.FindAsync(id, cancellationToken) is { } history
+            ? TypedResults.Ok(history)
+            : ApiError
+                .NotFound("PROBLEM_UNKNOWN", "The problem does not exist, or its history has expired.")
+                .ToProblem();
+
+    private static async Task<Results<Ok<Problem>, ProblemHttpResult>> AcknowledgeAsync(
+        string id,
+        AcknowledgeRequest? request,
+        ProblemActions actions,
+        ProblemService problems,
+        ClaimsPrincipal user,
+        CancellationToken cancellationToken
+    ) =>
+        await actions.AcknowledgeAsync(id, user.Identity!.Name!, request?.Reason, cancellationToken)
+        && await problems.FindAsync(id, cancellationToken) is { } updated
+            ? TypedResults.Ok(updated.Problem)
+            : NotOpen();
+
+    private static async Task<Results<Ok<Problem>, ProblemHttpResult>> SilenceAsync(
+        string id,
+        SilenceRequest request,
+        ProblemActions actions,
+        ProblemService problems,
+        TimeProvider time,
+        ClaimsPrincipal user,
+        CancellationToken cancellationToken
+    ) =>
+        await actions.SilenceAsync(id, request.GetEnd(time), user.Identity!.Name!, request.Reason, cancellationToken)
+        && await problems.FindAsync(id, cancellationToken) is { } updated
+            ? TypedResults.Ok(updated.Problem)
+            : NotOpen();
+
+    private static ProblemHttpResult NotOpen() =>
+        ApiError.NotFound("PROBLEM_UNKNOWN", "The problem has ended, or it sends no notifications.").ToProblem();
+}
