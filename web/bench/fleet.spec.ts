@@ -244,7 +244,7 @@ test('every page shows its data within a second of the click', async ({ page }) 
     Storage: navigate('Storage', tableRow),
     Backups: navigate('Backups', tableRow),
     Updates: navigate('Updates'),
-    Incidents: navigate('Incidents'),
+    Problems: navigate('Problems'),
     Activity: navigate('Activity'),
     Automation: navigate('Automation'),
     Settings: navigate('Settings'),

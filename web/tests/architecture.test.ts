@@ -40,7 +40,7 @@ const FEATURE_LAYERS = {
     'tools',
   ],
   assistant: ['cameras', 'home', 'voice', 'chat', 'spending'],
-  operations: ['incidents', 'approvals', 'automation', 'backups', 'report'],
+  operations: ['problems', 'approvals', 'automation', 'backups', 'report'],
   resources: ['storage', 'guests', 'nodes', 'capacity', 'files', 'updates', 'overview', 'wall'],
 }
 const features = Object.values(FEATURE_LAYERS).flat()

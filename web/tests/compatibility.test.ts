@@ -76,6 +76,10 @@ const urls: readonly (readonly [url: string, values: readonly string[]])[] = [
   ['/backups/drills', ['drills']],
   ['/c/lab/automation/runs', ['lab', 'runs']],
   ['/c/lab/backups/drills', ['lab', 'drills']],
+  ['/problems', []],
+  ['/problems/p1', ['p1']],
+  ['/c/lab/problems', ['lab']],
+  ['/c/lab/problems/p1', ['lab', 'p1']],
 ]
 
 const ids = (items: readonly { readonly id: string }[]) => items.map(({ id }) => id)

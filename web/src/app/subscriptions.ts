@@ -3,6 +3,7 @@ import { subscribeToChat } from '../features/chat/live.ts'
 import { subscribeToHealth } from '../features/clusters/healthLive.ts'
 import { subscribeToClusters } from '../features/clusters/live.ts'
 import { subscribeToEvents } from '../features/events/live.ts'
+import { subscribeToProblems } from '../features/problems/live.ts'
 import { subscribeToGate } from '../features/safety/live.ts'
 import { subscribeToSpending } from '../features/spending/live.ts'
 import { subscribeToTerminals } from '../features/terminal/live.ts'
@@ -17,6 +18,7 @@ export function startSubscriptions(
   void subscribeToEvents(signal, ensureSession)
   void subscribeToGate(signal)
   void subscribeToHealth(signal)
+  void subscribeToProblems(signal)
   void subscribeToSpending(signal)
   void subscribeToChat(signal, ensureSession)
   subscribeToTerminals(signal, ensureSession)

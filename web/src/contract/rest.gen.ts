@@ -10565,6 +10565,8 @@ export interface components {
             readonly summary: string;
             /** @description The evidence for the finding. */
             readonly why: readonly components["schemas"]["Evidence"][];
+            /** @description The kind of finding in a few words. Null for a kind that this version does not know. */
+            readonly title: null | string;
             /** @description Why the finding matters. Null for a kind that this version does not know. */
             readonly impact: null | string;
             /** @description How to fix the finding. Null for a kind that this version does not know. */

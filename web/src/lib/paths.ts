@@ -27,7 +27,7 @@ export type ScopedPage =
   | 'capacity'
   | 'backups'
   | 'updates'
-  | 'incidents'
+  | 'problems'
   | 'activity'
   | 'tasks'
   | 'automation'
@@ -40,7 +40,7 @@ export function scopedPath(cluster: string, page: ScopedPage): string {
   return page === 'overview' ? buildPath('c', cluster) : buildPath('c', cluster, page)
 }
 
-/** The `cluster` of alerts and incidents about backup servers, which belong to no cluster. */
+/** The `cluster` of problems with backup servers, which belong to no cluster. */
 export const BACKUP_SERVER_CLUSTER = '_pbs'
 
 export const BACKUP_SERVERS_PATH = '/backups/servers'

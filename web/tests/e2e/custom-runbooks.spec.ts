@@ -41,7 +41,7 @@ test('corrects, saves, edits and deletes a runbook', async ({ page }) => {
   await checkAccessibility(page, 'the runbook editor')
 
   await editor.fill(RUNBOOK)
-  await expect(page.getByRole('region', { name: 'Past incidents' })).toContainText('None recorded')
+  await expect(page.getByRole('region', { name: 'Past problems' })).toContainText('None recorded')
   await save.click()
   await expect(panel).toContainText('start-crashed')
   await expect(page.getByRole('button', { name: 'Disable Start crashed', exact: true })).toBeVisible()

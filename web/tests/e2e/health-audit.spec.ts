@@ -19,22 +19,23 @@ test.afterEach(async () => {
   await lab?.stop()
 })
 
-test('ignores a finding with a reason and shows it in the printable report', async ({ page }) => {
-  await signIn(page, server.url, '/c/lab/incidents')
-  await page.getByRole('button', { name: 'Run check' }).click()
-  const panel = page.getByRole('region', { name: 'Health check findings' })
-  await expect(panel).toContainText('Last check', { timeout: 60_000 })
+test('ignores a recommendation with a reason and shows it in the printable report', async ({ page }) => {
+  await signIn(page, server.url, '/c/lab/problems')
+  await page.getByRole('button', { name: 'Run health check' }).click()
+  const panel = page.getByRole('region', { name: 'Recommendations' })
+  await expect(panel).toContainText('Last health check', { timeout: 60_000 })
   const showAll = panel.getByRole('button', { name: /^Show all/ })
   if (await showAll.isVisible()) {
     await showAll.click()
   }
 
-  const finding = panel.getByRole('listitem').filter({ hasText: 'root@pam has no second factor.' })
-  await expect(finding).toContainText('One leaked password')
-  await finding.getByRole('button', { name: 'Ignore…' }).click()
+  const recommendation = panel.locator('.recommendation').filter({ hasText: 'root@pam has no second factor' })
+  await expect(recommendation).toContainText('One leaked password')
+  await recommendation.getByText('One leaked password').click()
+  await recommendation.getByRole('button', { name: 'Ignore…' }).click()
   await page.getByRole('dialog').getByLabel('Reason').fill('Reachable only by VPN')
-  await page.getByRole('button', { name: 'Ignore finding' }).click()
-  await expect(panel.getByText('Ignored findings (1)')).toBeVisible()
+  await page.getByRole('button', { name: 'Ignore recommendation' }).click()
+  await expect(panel.getByText('Ignored (1)')).toBeVisible()
 
   await panel.getByRole('link', { name: 'Weekly report' }).click()
   const report = page.getByRole('region', { name: 'Lab' })

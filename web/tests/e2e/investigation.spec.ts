@@ -29,9 +29,9 @@ test('shows the diagnosis of an out-of-memory kill without a model, and investig
   const pageErrors = collectPageErrors(page)
   await sendApiRequest(server, 'PUT', '/api/monitor/autonomy', { level: 1 })
   await lab.injectFault('guest-oom-loop', '102', { seconds: '5' })
-  await signIn(page, server.url, '/c/lab/incidents')
+  await signIn(page, server.url, '/c/lab/problems')
   await page
-    .getByRole('region', { name: 'Open incidents' })
+    .getByRole('region', { name: 'Open problems' })
     .getByRole('link', { name: /stopped unexpectedly/ })
     .click()
 

@@ -11,7 +11,7 @@ import {
 import { getClusterResources } from '../support/proxmox.ts'
 import { Server, Simulator } from '../support/stack.ts'
 
-const SECTIONS = ['Guests', 'Nodes', 'Storage', 'Backups', 'Updates', 'Incidents', 'Activity', 'Automation']
+const SECTIONS = ['Guests', 'Nodes', 'Storage', 'Backups', 'Updates', 'Problems', 'Activity', 'Automation']
 
 let lab: Simulator
 let server: Server
@@ -182,7 +182,7 @@ test('removes a wall display’s token from the URL', async ({ page }) => {
 test('fits a phone and has touch-sized controls', async ({ page }) => {
   await page.setViewportSize({ width: 390, height: 844 })
   await openOverview(page)
-  for (const section of ['Overview', 'Guests', 'Nodes', 'Incidents', 'Storage', 'Activity']) {
+  for (const section of ['Overview', 'Guests', 'Nodes', 'Problems', 'Storage', 'Activity']) {
     if (section === 'Storage' || section === 'Activity') {
       await mainNavigation(page).getByRole('button', { name: 'More' }).click()
       await page.getByRole('dialog', { name: 'More' }).getByRole('link', { name: section }).click()

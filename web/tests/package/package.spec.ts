@@ -127,7 +127,7 @@ test('a new user sets up the package, is notified of a crash and approves the fi
   })
 
   await test.step('see it resolved', async () => {
-    await expectEventually(phone.locator('.incident-state')).toHaveText('Resolved')
+    await expectEventually(phone.locator('.problem-state')).toHaveText('Resolved')
     await saveScreenshot('resolved.png')
     expect((await readGuest(cluster)).status).toBe('running')
     await expectEventually

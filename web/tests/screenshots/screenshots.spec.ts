@@ -52,7 +52,7 @@ const shots: readonly Shot[] = [
 
 const outageShots: readonly Shot[] = [
   { name: 'Offline node', path: '/c/{cluster}/node/{offlineNode}', as: 'admin' },
-  { name: 'Incident', path: '/c/{cluster}/incidents/{incident}', as: 'admin' },
+  { name: 'Problem', path: '/c/{cluster}/problems/{incident}', as: 'admin' },
 ]
 
 const select = (state: string, candidates: readonly Shot[]): Shot[] =>

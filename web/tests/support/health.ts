@@ -1,6 +1,7 @@
 import type { HealthDetails, HealthProblem, HealthState } from '../../src/contract/rest.gen.ts'
 
 export const healthProblem = (change: Partial<HealthProblem> = {}): HealthProblem => ({
+  id: 'p1',
   level: 'critical',
   target: 'node/pve2',
   title: 'Node pve2 is offline',

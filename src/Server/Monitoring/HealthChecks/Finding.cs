@@ -26,6 +26,9 @@ public sealed record Finding : IProjectedEntry<Finding>
     [JsonPropertyName("why")]
     public IReadOnlyList<Evidence> Evidence { get; init; } = [];
 
+    /// <summary>The kind of finding in a few words. Null for a kind that this version does not know.</summary>
+    public string? Title => FindingKind.All.GetValueOrDefault(Kind)?.Title;
+
     /// <summary>Why the finding matters. Null for a kind that this version does not know.</summary>
     public string? Impact => FindingKind.All.GetValueOrDefault(Kind)?.Impact;
 

@@ -26,11 +26,11 @@ export const destinations = {
     key: 'u',
     keywords: 'packages upgrade apt security patches maintenance',
   },
-  incidents: {
-    title: 'Incidents',
-    target: 'incidents',
+  problems: {
+    title: 'Problems',
+    target: 'problems',
     key: 'i',
-    keywords: 'alerts problems findings health checks',
+    keywords: 'alerts incidents findings recommendations health checks',
   },
   activity: { title: 'Activity', target: 'activity', key: 'e', keywords: 'events feed log history' },
   tasks: { title: 'Tasks', target: 'tasks', key: 't', keywords: 'jobs logs activity' },

@@ -68,9 +68,14 @@ export const pages: readonly PageDefinition[] = [
     () => import('../../features/capacity/CapacityPage.tsx'),
   ),
   clusterPage(
+    'problems',
+    ['/c/$cluster/problems/{-$id}', '/problems/{-$id}'],
+    () => import('../../features/problems/ProblemsPage.tsx'),
+  ),
+  clusterPage(
     'incidents',
     ['/c/$cluster/incidents/{-$id}', '/incidents/{-$id}'],
-    () => import('../../features/incidents/IncidentsPage.tsx'),
+    () => import('../../features/problems/IncidentsRedirect.tsx'),
   ),
   clusterPage(
     'updates',

@@ -9,6 +9,8 @@ import { summarizeHealth, useServerHealth } from '../../features/clusters/health
 import { useLiveStatus } from '../../features/clusters/liveStatus.ts'
 import { liveStatusAppearance } from '../../features/clusters/liveStatusAppearance.ts'
 import { useClusterStore } from '../../features/clusters/store.ts'
+import { formatProblemCount } from '../../features/problems/problemDisplay.ts'
+import { useProblems } from '../../features/problems/useProblems.ts'
 import { capitalize } from '../../lib/format.ts'
 import { usePathname } from '../../lib/navigation.ts'
 import { scopedPath } from '../../lib/paths.ts'
@@ -52,11 +54,17 @@ export function ClusterSelector() {
           >
             <ScopeIcon cluster={option.key} />
             {option.name}
+            <ProblemCount scope={option.key} />
           </Link>
         ))}
       </nav>
     </Popover>
   )
+}
+
+function ProblemCount({ scope }: { readonly scope: string }) {
+  const count = useProblems(scope).data?.count ?? 0
+  return count > 0 && <span className="dim"> {formatProblemCount(count)}</span>
 }
 
 function ScopeIcon({ cluster }: { readonly cluster: string }) {

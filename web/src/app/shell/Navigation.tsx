@@ -7,7 +7,7 @@ import { SpendingChip } from '../../features/spending/SpendingChip.tsx'
 import { type NavigationItem, useNavigationItems } from './useNavigationItems.ts'
 
 /** The sections that fit in the bottom bar on a phone. The others are under "More". */
-const PRIMARY_SECTIONS = new Set(['overview', 'guests', 'nodes', 'incidents'])
+const PRIMARY_SECTIONS = new Set(['overview', 'guests', 'nodes', 'problems'])
 
 /** The left rail. On a phone, CSS turns it into a bottom bar. */
 export function Navigation() {

@@ -8,10 +8,10 @@ import { subscribeVisitorToasts } from '../../features/cameras/visitorToasts.tsx
 import { useClusterStore } from '../../features/clusters/store.ts'
 import { useEventStore } from '../../features/events/store.ts'
 import {
-  type ActiveAlerts,
-  type AlertToast,
-  deriveAlertToasts,
-} from '../../features/incidents/alertToasts.ts'
+  createToastState,
+  deriveProblemToasts,
+  type ProblemToast,
+} from '../../features/problems/problemToasts.ts'
 import { showBrowserNotification } from '../../lib/browserNotifications.ts'
 import { navigate } from '../../lib/navigation.ts'
 import './toasts.css'
@@ -21,7 +21,7 @@ const DURATIONS_MS = { error: 12_000, critical: 60_000 } as const
 
 const getClusterName = (key: string) => useClusterStore.getState().clusters[key]?.header.name ?? key
 
-function showAlert({ id, severity, text, subject, count, href }: AlertToast, onClose: () => void): void {
+function showProblem({ id, severity, text, subject, count, href }: ProblemToast, onClose: () => void): void {
   const title = count > 1 ? `${text} (${count} similar)` : text
   toast(title, {
     id,
@@ -39,17 +39,17 @@ function showAlert({ id, severity, text, subject, count, href }: AlertToast, onC
 /** Shows toasts for errors, finished actions and visitors. Routine events appear only under Activity. */
 export default function Toasts() {
   useEffect(() => {
-    const activeAlerts = new Map() as ActiveAlerts
+    const state = createToastState()
     return useEventStore.subscribe(({ latestEvents }, previous) => {
       if (latestEvents === previous.latestEvents || latestEvents.length === 0) {
         return
       }
-      const { shown, resolvedIds } = deriveAlertToasts(latestEvents, activeAlerts, getClusterName, Date.now())
+      const { shown, resolvedIds } = deriveProblemToasts(latestEvents, state, getClusterName, Date.now())
       for (const id of resolvedIds) {
         toast.dismiss(id)
       }
-      for (const alert of shown) {
-        showAlert(alert, () => activeAlerts.delete(alert.id))
+      for (const problem of shown) {
+        showProblem(problem, () => state.visible.delete(problem.id))
       }
     })
   }, [])

@@ -17,7 +17,7 @@ import { useShallow } from 'zustand/react/shallow'
 import { useHasWholeClusters } from '../../features/auth/store.ts'
 import type { Cluster } from '../../features/clusters/clusterState.ts'
 import { useClusterStore } from '../../features/clusters/store.ts'
-import { useHasCriticalIncident, useIncidentCount } from '../../features/incidents/useIncidentCount.ts'
+import { useProblems } from '../../features/problems/useProblems.ts'
 import { usePathname } from '../../lib/navigation.ts'
 import { destinations, getDestinationPath } from '../routing/destinations.ts'
 import { getScopedPage, useScope } from '../routing/scope.ts'
@@ -49,7 +49,7 @@ const SECTIONS: readonly (readonly [SectionId, LucideIcon])[] = [
   ['storage', HardDrive],
   ['backups', Archive],
   ['updates', PackageCheck],
-  ['incidents', TriangleAlert],
+  ['problems', TriangleAlert],
   ['activity', Activity],
   ['automation', Workflow],
   ['home', House],
@@ -91,14 +91,17 @@ function useBadges(scope: string): Partial<Record<SectionId, NavigationBadge>> {
       countResources(Object.values(clusters).filter(({ key }) => scope === '' || key === scope)),
     ),
   )
-  const incidentCount = useIncidentCount(scope)
-  const hasCriticalIncident = useHasCriticalIncident(scope)
+  const problems = useProblems(scope).data
   return {
     guests: { count: counts.guests },
     nodes:
       counts.offlineNodes > 0 ? { count: counts.offlineNodes, problem: 'offline' } : { count: counts.nodes },
     storage: { count: counts.unavailableStorages, problem: 'unavailable' },
-    incidents: { count: incidentCount, problem: 'open', warningOnly: !hasCriticalIncident },
+    problems: {
+      count: problems?.count ?? 0,
+      problem: 'open',
+      warningOnly: problems?.items[0]?.level !== 'critical',
+    },
   }
 }
 

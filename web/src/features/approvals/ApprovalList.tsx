@@ -10,7 +10,7 @@ import { openApprovalDialog } from '../actions/store.ts'
 import { TierBadge } from '../actions/TierBadge.tsx'
 import { type ProposedFixes, proposedFixes, useHealthStore } from '../clusters/healthStore.ts'
 import { useClusterStore } from '../clusters/store.ts'
-import { planFix } from '../incidents/api.ts'
+import { planFix } from '../problems/api.ts'
 import { formatRequester } from '../safety/formatActor.ts'
 import { selectOpenApprovals, useGateStore } from '../safety/store.ts'
 import { useSecondsLeft } from './useSecondsLeft.ts'
@@ -72,7 +72,7 @@ function FixRows({ cluster, fixes, unlistedCount }: ProposedFixes) {
       ))}
       {unlistedCount > 0 && (
         <li className="approval-row">
-          <Link className="link" to={scopedPath(cluster, 'incidents')}>
+          <Link className="link" to={scopedPath(cluster, 'problems')}>
             {unlistedCount} more in {clusterName}
           </Link>
         </li>

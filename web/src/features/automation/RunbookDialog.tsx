@@ -7,9 +7,9 @@ import type { RunbookPlan } from '../../contract/rest.gen.ts'
 import { getApproval } from '../actions/api.ts'
 import { PlanDetails } from '../actions/PlanDetails.tsx'
 import { openApprovalDialog } from '../actions/store.ts'
-import { dryRunRunbook, runRunbook } from '../incidents/api.ts'
-import { EvidenceList } from '../incidents/EvidenceList.tsx'
-import { TargetSelect } from '../incidents/TargetSelect.tsx'
+import { dryRunRunbook, runRunbook } from '../problems/api.ts'
+import { EvidenceList } from '../problems/EvidenceList.tsx'
+import { TargetSelect } from '../problems/TargetSelect.tsx'
 import { formatRunbookName } from './runbookDisplay.ts'
 
 interface Props {

@@ -8,8 +8,8 @@ import type { RunbookRun, RunbookView } from '../../contract/rest.gen.ts'
 import { formatDuration, formatTimestamp } from '../../lib/format.ts'
 import { buildPath } from '../../lib/urlPath.ts'
 import { useHasRole } from '../auth/store.ts'
-import { setRunbookEnabled } from '../incidents/api.ts'
-import { incidentPath } from '../incidents/incidentDisplay.ts'
+import { setRunbookEnabled } from '../problems/api.ts'
+import { problemPath } from '../problems/problemDisplay.ts'
 import { RunbookDialog } from './RunbookDialog.tsx'
 import { formatRunbookName, getRunbookMode } from './runbookDisplay.ts'
 
@@ -86,7 +86,7 @@ const RecentRuns = ({
         ) : (
           <StatusIcon shape="ring" tone="warn" label="not resolved" />
         )}
-        <Link className="link" to={incidentPath({ cluster, id: incident })}>
+        <Link className="link" to={problemPath({ cluster, id: incident })}>
           {name}
         </Link>
         {formatTimestamp(at)} · {outcome ?? 'running'}

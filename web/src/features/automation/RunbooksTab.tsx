@@ -7,8 +7,8 @@ import { useHasRole } from '../auth/store.ts'
 import { useClusterStore } from '../clusters/store.ts'
 import { CustomRunbooks } from '../custom-runbooks/CustomRunbooks.tsx'
 import { RunbookDrafts } from '../custom-runbooks/RunbookDrafts.tsx'
-import { AutonomyStatus } from '../incidents/AutonomyStatus.tsx'
-import { useClusterLabel } from '../incidents/useClusterLabel.ts'
+import { AutonomyStatus } from '../problems/AutonomyStatus.tsx'
+import { useClusterLabel } from '../problems/useClusterLabel.ts'
 import { RunbookRow } from './RunbookRow.tsx'
 import { useRunbooks } from './useRunbooks.ts'
 
@@ -38,7 +38,7 @@ function ClusterRunbooks({ scope, cluster }: { readonly scope: string; readonly 
   return (
     <Panel
       title={clusterLabel ? `Runbooks in ${clusterLabel}` : 'Runbooks'}
-      link={{ label: 'View incidents', to: scopedPath(cluster, 'incidents') }}
+      link={{ label: 'View problems', to: scopedPath(cluster, 'problems') }}
     >
       <QueryBoundary subject="runbooks" query={runbooks} lines={8}>
         {(items) => (

@@ -1,5 +1,5 @@
 import { useLiveQuery } from '../events/useLiveQuery.ts'
-import { getRunbooks } from '../incidents/api.ts'
+import { getRunbooks } from '../problems/api.ts'
 
 export const useRunbooks = (cluster: string) =>
   useLiveQuery({

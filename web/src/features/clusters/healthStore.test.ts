@@ -19,17 +19,13 @@ describe('summarizeHealth', () => {
     })
   })
 
-  it('links the worst problem to its incident and counts problems that are not listed', () => {
-    const problems = [
-      healthProblem({ incidentId: 'i1' }),
-      healthProblem({ level: 'warning', target: 'guest/1', detail: 'Disk 93% full.' }),
-    ]
-    const server = healthDetails({ level: 'critical', problemCount: 814 }, { problems })
+  it('keeps problems out of the notices', () => {
+    const problems = [healthProblem(), healthProblem({ level: 'warning', target: 'guest/1' })]
+    const server = healthDetails({ level: 'critical', problemCount: 2 }, { problems })
     expect(summarizeHealth(buildCluster(), 'live', server)).toMatchObject({
       level: 'critical',
-      headline: { text: 'Node pve2 is offline', href: '/c/a/incidents/i1' },
-      findings: [{ level: 'critical' }, { level: 'warning', text: 'Disk 93% full.', href: '/c/a/guest/1' }],
-      unlistedCount: 812,
+      problemTargets: ['node/pve2', 'guest/1'],
+      notices: [],
     })
   })
 
@@ -62,8 +58,7 @@ describe('summarizeHealth', () => {
   it('lists skipped checks without making them a fault', () => {
     expect(summarizeHealth(buildCluster(), 'live', healthDetails({ uncheckedCount: 2 }))).toMatchObject({
       level: 'good',
-      headline: null,
-      findings: [{ level: 'notice', text: '2 items could not be checked' }],
+      notices: [{ text: '2 items could not be checked', href: '/c/a/problems?show=unchecked' }],
     })
   })
 
@@ -86,15 +81,14 @@ describe('summarizeHealth', () => {
       failed('2026-01-31T02:00:00Z'),
       failed('2026-01-29T03:00:00Z'),
     ]
-    const { findings } = summarizeHealth(buildCluster({ tasks }), 'live', healthDetails())
-    expect(findings[0]?.level).toBe('notice')
-    expect(findings).toHaveLength(1)
-    expect(findings[0]?.text).toMatch(/^Backup on hermes failed 2 times, last at \d\d:15$/)
-    const url = new URL(findings[0]?.href ?? '', 'http://localhost')
+    const { notices } = summarizeHealth(buildCluster({ tasks }), 'live', healthDetails())
+    expect(notices).toHaveLength(1)
+    expect(notices[0]?.text).toMatch(/^Backup on hermes failed 2 times, last at \d\d:15$/)
+    const url = new URL(notices[0]?.href ?? '', 'http://localhost')
     expect([url.pathname, url.searchParams.get('upid')]).toEqual(['/c/a/tasks', tasks[0]?.upid])
   })
 
-  it('lists failed tasks by type and node after the problems, most frequent first', () => {
+  it('lists failed tasks by type and node, most frequent first', () => {
     const tasks = [
       failed('2026-01-31T01:00:00Z', { type: 'qmstart' }),
       failed('2026-01-31T02:00:00Z', { node: 'zeus' }),
@@ -103,9 +97,8 @@ describe('summarizeHealth', () => {
     ]
     const problems = [healthProblem({ title: 'Node zeus is offline' })]
     const server = healthDetails({ level: 'critical', problemCount: 1 }, { problems })
-    const { findings } = summarizeHealth(buildCluster({ tasks }), 'live', server)
-    expect(findings.map((finding) => finding.text.replace(/\d\d:/, ''))).toEqual([
-      'Node zeus is offline',
+    const { notices } = summarizeHealth(buildCluster({ tasks }), 'live', server)
+    expect(notices.map((notice) => notice.text.replace(/\d\d:/, ''))).toEqual([
       'Backup on hermes failed 2 times, last at 00',
       'Backup on zeus failed at 00',
       `${formatTaskType('qmstart')} on hermes failed at 00`,

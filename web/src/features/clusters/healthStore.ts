@@ -1,39 +1,26 @@
 import type { TaskView } from '../../contract/hubs.gen.ts'
-import type {
-  ApprovalView,
-  HealthDetails,
-  HealthLevel,
-  HealthProblem,
-  PendingFix,
-} from '../../contract/rest.gen.ts'
+import type { ApprovalView, HealthDetails, HealthLevel, PendingFix } from '../../contract/rest.gen.ts'
 import { createStore } from '../../lib/createStore.ts'
 import { formatCount, formatShortTime } from '../../lib/format.ts'
-import { scopedPath, targetHref } from '../../lib/paths.ts'
-import { buildPath } from '../../lib/urlPath.ts'
+import { scopedPath } from '../../lib/paths.ts'
 import type { Cluster } from './clusterState.ts'
 import type { LiveStatus } from './liveStatus.ts'
 import { formatTaskType } from './taskNames.ts'
 
-export interface HealthFinding {
-  readonly level: 'critical' | 'warning' | 'notice'
-  /** A short statement. */
-  readonly title: string
-  /** The most specific description. */
+/** Information that is not a problem and does not affect the level. */
+export interface HealthNotice {
   readonly text: string
-  readonly href: string | null
-  /** `node/NAME`, `guest/VMID`, `storage/ID` or `cluster`. Null for a notice. */
-  readonly target: string | null
-  readonly incidentId: string | null
+  readonly href: string
+  /** Set for failed Proxmox tasks. */
+  readonly taskType?: string
 }
 
 export interface HealthSummary {
   readonly level: 'good' | 'warning' | 'critical' | 'unknown'
   readonly summary: string
-  /** The problem that the summary names; also the first of the findings. */
-  readonly headline: HealthFinding | null
-  readonly findings: readonly HealthFinding[]
-  /** Problems beyond those that the server lists. */
-  readonly unlistedCount: number
+  /** The targets of the worst problems, such as `node/pve1`. */
+  readonly problemTargets: readonly string[]
+  readonly notices: readonly HealthNotice[]
 }
 
 interface HealthStore {
@@ -77,17 +64,8 @@ export const taskLogPath = (cluster: string, upid: string): string =>
 
 const getEndTime = (task: TaskView) => Date.parse(task.endedAt ?? task.startedAt)
 
-const createNotice = (text: string, href: string): HealthFinding => ({
-  level: 'notice',
-  title: text,
-  text,
-  href,
-  target: null,
-  incidentId: null,
-})
-
 /** The tasks that failed in the last day, grouped by type and node. */
-function listFailedTasks({ key, tasks, header }: Cluster): HealthFinding[] {
+function listFailedTasks({ key, tasks, header }: Cluster): HealthNotice[] {
   const now = Date.parse(header.observedAt ?? '')
   const groups = new Map<string, { readonly count: number; readonly latest: TaskView }>()
   for (const task of tasks.values()) {
@@ -105,35 +83,24 @@ function listFailedTasks({ key, tasks, header }: Cluster): HealthFinding[] {
     .map(({ count, latest }) => {
       const time = formatShortTime(getEndTime(latest))
       const when = count === 1 ? `at ${time}` : `${count} times, last at ${time}`
-      return createNotice(
-        `${formatTaskType(latest.type)} on ${latest.node} failed ${when}`,
-        taskLogPath(key, latest.upid),
-      )
+      return {
+        text: `${formatTaskType(latest.type)} on ${latest.node} failed ${when}`,
+        href: taskLogPath(key, latest.upid),
+        taskType: latest.type,
+      }
     })
 }
 
-const toFinding = (
-  cluster: string,
-  { level, target, title, detail, incidentId }: HealthProblem,
-): HealthFinding => ({
-  level: level === 'critical' ? 'critical' : 'warning',
-  title,
-  text: detail ?? title,
-  href: incidentId === null ? targetHref(cluster, target) : buildPath('c', cluster, 'incidents', incidentId),
-  target,
-  incidentId,
-})
-
-/** The server's problems, followed by notices that do not affect the level. */
-function listFindings(cluster: Cluster, details: HealthDetails | null): HealthFinding[] {
-  const findings = details?.problems.map((problem) => toFinding(cluster.key, problem)) ?? []
-  findings.push(...listFailedTasks(cluster))
+function listNotices(cluster: Cluster, details: HealthDetails | null): HealthNotice[] {
+  const notices = listFailedTasks(cluster)
   const uncheckedCount = details?.state.uncheckedCount ?? 0
   if (uncheckedCount > 0) {
-    const text = `${formatCount(uncheckedCount, 'item')} could not be checked`
-    findings.push(createNotice(text, scopedPath(cluster.key, 'incidents')))
+    notices.push({
+      text: `${formatCount(uncheckedCount, 'item')} could not be checked`,
+      href: `${scopedPath(cluster.key, 'problems')}?show=unchecked`,
+    })
   }
-  return findings
+  return notices
 }
 
 const LEVELS: Readonly<Record<HealthLevel, HealthSummary['level']>> = {
@@ -168,14 +135,12 @@ export function summarizeHealth(
   server: ServerHealth,
 ): HealthSummary {
   const details = server === 'failed' ? null : server
-  const findings = cluster ? listFindings(cluster, details) : []
-  const unlistedCount = details ? details.state.problemCount - details.problems.length : 0
+  const notices = cluster ? listNotices(cluster, details) : []
+  const problemTargets = details?.problems.map(({ target }) => target) ?? []
   const notLiveSummary = getNotLiveSummary(cluster, live)
   if (!cluster || notLiveSummary || !details) {
     const fallback = server === 'failed' ? 'Cannot load the health state.' : 'Loading the health state…'
-    return { level: 'unknown', summary: notLiveSummary ?? fallback, headline: null, findings, unlistedCount }
+    return { level: 'unknown', summary: notLiveSummary ?? fallback, problemTargets, notices }
   }
-  const level = LEVELS[details.state.level]
-  const headline = level === 'warning' || level === 'critical' ? (findings[0] ?? null) : null
-  return { level, summary: details.state.summary, headline, findings, unlistedCount }
+  return { level: LEVELS[details.state.level], summary: details.state.summary, problemTargets, notices }
 }

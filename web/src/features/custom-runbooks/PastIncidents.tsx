@@ -12,9 +12,9 @@ const RESULTS: Record<RunbookPreviewResult, { readonly label: string; readonly t
 export function PastIncidents({ preview }: { readonly preview: RunbookPreview }) {
   const { matches, matchCount, incidentCount } = preview
   return (
-    <section className="stack" aria-label="Past incidents">
+    <section className="stack" aria-label="Past problems">
       <p>
-        <b>Past incidents:</b>{' '}
+        <b>Past problems:</b>{' '}
         {incidentCount === 0
           ? 'None recorded'
           : `${matchCount} of the last ${incidentCount} matched the trigger.`}

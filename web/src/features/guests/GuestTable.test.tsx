@@ -10,6 +10,7 @@ import {
   clusterHeader,
 } from '../../../tests/support/clusterFixtures.ts'
 import { mockFetch, problemResponse } from '../../../tests/support/mockFetch.ts'
+import { buildCrashLoop, problemsReply } from '../../../tests/support/problems.ts'
 import { renderWithProviders } from '../../../tests/support/render.tsx'
 import type { GuestView } from '../../contract/hubs.gen.ts'
 import { useSessionStore } from '../auth/store.ts'
@@ -58,6 +59,19 @@ it('sorts names in natural order and stores the order in the URL', async () => {
   fireEvent.click(screen.getByText('Name'))
   await waitFor(() => expect(getNames()).toEqual(['base', 'db', 'web-9', 'web-10']))
   await waitFor(() => expect(window.location.search).toBe('?sort=name'))
+})
+
+it('marks only the guests with a problem, with one request for all rows', async () => {
+  const problems = [
+    buildCrashLoop({ cluster: 'lab' }),
+    buildCrashLoop({ id: 'p3', cluster: '_pbs', affected: [{ target: 'guest/101', name: 'web-10 (101)' }] }),
+  ]
+  const requests = mockFetch({ 'GET /api/problems?cluster=lab&state=open': problemsReply(problems) })
+  renderTable(guests)
+  await waitFor(() => expect(getRow(102)?.textContent).toContain('Keeps crashing'))
+  expect(getRow(102)?.dataset.tone).toBe('bad')
+  expect(document.querySelectorAll('.problem-marker')).toHaveLength(1)
+  expect(requests.filter(({ url }) => url.startsWith('/api/problems'))).toHaveLength(1)
 })
 
 it('sorts an unknown CPU usage after zero', () => {

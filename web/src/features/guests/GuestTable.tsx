@@ -11,6 +11,7 @@ import { UnavailableSources } from '../backups/UnavailableSources.tsx'
 import { useBackupCoverage } from '../backups/useBackupCoverage.ts'
 import { formatGuestCounts } from '../clusters/resources/guestFacts.ts'
 import { useScopedClusters } from '../clusters/useScopedClusters.ts'
+import { useProblemLookup } from '../problems/useProblems.ts'
 import { GuestsUnavailable, hasGuestList } from './GuestsUnavailable.tsx'
 import {
   filterGuests,
@@ -47,6 +48,7 @@ export function GuestTable({ cluster, node }: Props) {
   const coverage = useBackupCoverage(cluster)
   const backups = useDeferredValue(coverage.data)
   const addresses = useDeferredValue(useGuestAddresses(clusters))
+  const findProblems = useDeferredValue(useProblemLookup(cluster))
   const isOperator = useHasRole('operator')
   const [params, setParams] = useBufferedQueryParams()
   const [selection, setSelection] = useState<ReadonlySet<string>>(new Set())
@@ -54,8 +56,8 @@ export function GuestTable({ cluster, node }: Props) {
   const showNode = node === undefined
 
   const allRows = useMemo(
-    () => buildGuestRows(clusters, backups?.items ?? [], addresses, node),
-    [clusters, backups, addresses, node],
+    () => buildGuestRows(clusters, backups?.items ?? [], addresses, node, findProblems),
+    [clusters, backups, addresses, node, findProblems],
   )
   // Compared as text, so that a new sort order does not filter the rows and read their sort keys again.
   const filterJson = JSON.stringify(readFilter(params))

@@ -14,6 +14,7 @@ import { getResourceStatus } from '../clusters/resources/resourceStatus.ts'
 import { StatusBadge } from '../clusters/resources/StatusBadge.tsx'
 import { useClusterStore } from '../clusters/store.ts'
 import { useStateChangedAt } from '../events/useStateChangedAt.ts'
+import { ResourceProblems } from '../problems/ResourceProblems.tsx'
 import { OpenTerminalButton } from '../terminal/OpenTerminalButton.tsx'
 import { type NodeTab, nodeTabPath, nodeTabs } from './nodeTabs.ts'
 import '../../components/resource-page.css'
@@ -74,6 +75,7 @@ export function NodeLayout({ cluster, name, tab, subtitle, children }: Props) {
       <div className="resource-figures">
         {isOnline ? <NodeUsage node={node} /> : <OfflineNotice cluster={cluster} node={node} />}
       </div>
+      <ResourceProblems cluster={cluster} target={`node/${name}`} />
       <PageTabs
         label="Node sections"
         tabs={nodeTabs

@@ -4,6 +4,7 @@ import { type Column, DataTable } from '../../components/DataTable.tsx'
 import { Page } from '../../components/Page.tsx'
 import { UsageBar } from '../../components/UsageBar.tsx'
 import type { NodeView } from '../../contract/hubs.gen.ts'
+import type { Problem } from '../../contract/rest.gen.ts'
 import { useClockStore } from '../../lib/clockStore.ts'
 import {
   formatBytes,
@@ -20,10 +21,15 @@ import { AvailabilityNotices } from '../clusters/resources/AvailabilityNotices.t
 import { getStatusRowTone } from '../clusters/resources/resourceStatus.ts'
 import { StatusBadge } from '../clusters/resources/StatusBadge.tsx'
 import { useScopedClusters } from '../clusters/useScopedClusters.ts'
-import { buildNodeRows, type NodeRow } from './nodeRows.ts'
+import { ProblemMarker } from '../problems/ProblemMarker.tsx'
+import { getProblemTone } from '../problems/problemDisplay.ts'
+import { useProblemLookup } from '../problems/useProblems.ts'
+import { type NodeRow as BaseRow, buildNodeRows } from './nodeRows.ts'
 import { nodeTabPath } from './nodeTabs.ts'
 import { Temperature } from './Temperature.tsx'
 import './nodes.css'
+
+type NodeRow = BaseRow & { readonly problems: readonly Problem[] | undefined }
 
 function Uptime({ startedAt }: { readonly startedAt: string | null }) {
   return useClockStore(({ now }) => formatDuration(secondsSince(startedAt, now - (now % 60_000))))
@@ -52,7 +58,12 @@ const allColumns: readonly Column<NodeRow>[] = [
     rowHeader: true,
     alwaysVisible: true,
     value: ({ node }) => node.name,
-    cell: ({ cluster, node }) => <Link to={nodePath(cluster, node.name)}>{node.name}</Link>,
+    cell: ({ cluster, node, problems }) => (
+      <>
+        <Link to={nodePath(cluster, node.name)}>{node.name}</Link>
+        <ProblemMarker problems={problems} target={`node/${node.name}`} />
+      </>
+    ),
   },
   { id: 'cluster', header: 'Cluster', width: 120, value: (row) => row.clusterName },
   {
@@ -147,7 +158,15 @@ const singleClusterColumns = allColumns.filter(({ id }) => id !== 'cluster')
 
 export default function NodesPage({ cluster }: PageProps) {
   const clusters = useScopedClusters(cluster)
-  const rows = useMemo(() => buildNodeRows(clusters), [clusters])
+  const findProblems = useProblemLookup(cluster)
+  const rows = useMemo(
+    () =>
+      buildNodeRows(clusters).map((row) => ({
+        ...row,
+        problems: findProblems(row.cluster, `node/${row.node.name}`),
+      })),
+    [clusters, findProblems],
+  )
   const onlineCount = rows.filter(({ live }) => live !== null).length
   return (
     <Page
@@ -166,7 +185,7 @@ export default function NodesPage({ cluster }: PageProps) {
           rows={rows}
           columns={clusters.length > 1 ? allColumns : singleClusterColumns}
           getRowId={(row) => `${row.cluster}/${row.node.name}`}
-          rowTone={(row) => getStatusRowTone(row.status)}
+          rowTone={(row) => getProblemTone(row.problems) ?? getStatusRowTone(row.status)}
           columnChooserKey="nodes"
           toolbar={
             <span className="dim">

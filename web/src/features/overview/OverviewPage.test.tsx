@@ -1,10 +1,12 @@
 import { act, fireEvent, screen, within } from '@testing-library/react'
 import { afterEach, beforeEach, expect, it, vi } from 'vitest'
 import { buildClusterView, buildGuest, clusterHeader } from '../../../tests/support/clusterFixtures.ts'
-import { healthDetails, healthProblem } from '../../../tests/support/health.ts'
+import { healthDetails } from '../../../tests/support/health.ts'
 import { mockFetch } from '../../../tests/support/mockFetch.ts'
+import { buildFix, buildProblem, problemsReply } from '../../../tests/support/problems.ts'
 import { renderWithProviders } from '../../../tests/support/render.tsx'
 import type { ClusterView } from '../../contract/hubs.gen.ts'
+import type { Problem } from '../../contract/rest.gen.ts'
 import { useClockStore } from '../../lib/clockStore.ts'
 import { useConnectionStore } from '../../lib/connectionStore.ts'
 import { useSessionStore } from '../auth/store.ts'
@@ -31,7 +33,7 @@ function addCluster(key: string, change: Partial<ClusterView> = {}) {
   markClusterUpdated(key)
 }
 
-function renderOverview(cluster: string, incidents: readonly object[] = []) {
+function renderOverview(cluster: string, problems: readonly Problem[] = []) {
   const items = [
     { cluster: 'a', vmid: 102, name: 'guest-102', state: 'none', lastTask: null },
     { cluster: 'a', vmid: 100, name: 'idle', state: 'ok', lastTask: null },
@@ -41,10 +43,7 @@ function renderOverview(cluster: string, incidents: readonly object[] = []) {
       status: 200,
       body: { items, unavailable: [] },
     },
-    'GET /api/incidents?cluster=a&state=open&limit=200': {
-      status: 200,
-      body: { items: incidents, next: null },
-    },
+    [`GET /api/problems?${cluster && `cluster=${cluster}&`}state=open`]: problemsReply(problems),
   })
   renderWithProviders(<OverviewPage cluster={cluster} params={{}} />)
 }
@@ -97,23 +96,31 @@ it('links to the guests without a backup', async () => {
 
 it('links a failed backup to its task log and offers the fix as a button', async () => {
   useSessionStore.setState({ role: 'operator' })
-  const problem = healthProblem({
-    level: 'warning',
-    target: 'guest/100',
-    title: 'Backup failed',
-    incidentId: 'i1',
-  })
-  useHealthStore.setState({
-    all: { a: healthDetails({ level: 'warning', problemCount: 1 }, { problems: [problem] }) },
-  })
+  useHealthStore.setState({ all: { a: healthDetails({ level: 'warning', problemCount: 1 }) } })
   const offers = [{ tool: 'backup_guest', arguments: '{"guest":100}', inWords: 'Back up idle (100)' }]
-  const evidence = [{ what: 'task', seen: 'UPID:pve1:1' }]
-  renderOverview('a', [{ id: 'i1', cluster: 'a', kind: 'backup-failed', state: 'open', evidence, offers }])
+  const evidence = [{ what: 'task', seen: 'UPID:pve1:1', limit: null, at: null }]
+  renderOverview('a', [buildProblem({ kind: 'backup-failed', evidence, fix: buildFix({ offers }) })])
 
   fireEvent.click(await panel('Health').findByRole('button', { name: /^Back up/ }))
   expect(runTool).toHaveBeenCalledWith(expect.objectContaining({ args: { guest: 100, cluster: 'a' } }))
-  const href = screen.getByRole('link', { name: 'Backup failed' }).getAttribute('href')
+  const href = screen.getByRole('link', { name: 'View task log' }).getAttribute('href')
   expect(decodeURIComponent(href ?? '')).toBe('/c/a/tasks?upid=UPID:pve1:1')
+})
+
+it('counts exactly the listed and the linked problems, and lists notices apart', async () => {
+  useHealthStore.setState({
+    all: { a: healthDetails({ level: 'critical', problemCount: 9, uncheckedCount: 2 }) },
+  })
+  renderOverview(
+    'a',
+    Array.from({ length: 9 }, (_, i) => buildProblem({ id: `p${i}` })),
+  )
+  expect(await panel('Health').findByText('9 problems')).toBeTruthy()
+  expect(panel('Health').getAllByRole('listitem')).toHaveLength(4)
+  expect(screen.getByRole('link', { name: 'View 5 more problems' }).getAttribute('href')).toBe(
+    '/c/a/problems',
+  )
+  expect(screen.getByRole('link', { name: '2 items could not be checked' }).closest('li')).toBeNull()
 })
 
 it('shows nothing as healthy once the cluster is unreachable', async () => {

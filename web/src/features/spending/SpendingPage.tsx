@@ -23,7 +23,7 @@ const HISTORY_DAYS = 30
 const categoryLabels = new Map([
   ['', 'Model tests'],
   ['voice', 'Speech recognition and synthesis'],
-  ['monitor', 'Health checks and incident analysis'],
+  ['monitor', 'Health checks and problem analysis'],
   ['others', 'Other users and deleted conversations'],
 ])
 

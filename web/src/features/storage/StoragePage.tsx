@@ -18,6 +18,7 @@ import { StatusBadge } from '../clusters/resources/StatusBadge.tsx'
 import { useScopedClusters } from '../clusters/useScopedClusters.ts'
 import { diskChart } from '../history/chartDefinitions.ts'
 import { MetricHistorySection } from '../history/MetricHistorySection.tsx'
+import { ResourceProblems } from '../problems/ResourceProblems.tsx'
 import { ForecastLabel } from './ForecastLabel.tsx'
 import { StorageContent } from './StorageContent.tsx'
 import type { StorageRow } from './storageRows.ts'
@@ -88,6 +89,7 @@ export default function StoragePage({ cluster, params }: PageProps) {
           />
         </section>
       </div>
+      <ResourceProblems cluster={cluster} target={`storage/${id}`} />
       <div className="storage-overview">
         <SummaryPanel row={row} />
         <MetricHistorySection cluster={cluster} target={`storage/${id}`} charts={charts} />

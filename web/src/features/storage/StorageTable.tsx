@@ -1,16 +1,23 @@
 import { Link } from '@tanstack/react-router'
+import { useMemo } from 'react'
 import { type Column, DataTable } from '../../components/DataTable.tsx'
 import { UsageBar } from '../../components/UsageBar.tsx'
+import type { Problem } from '../../contract/rest.gen.ts'
 import { describeError } from '../../lib/errors.ts'
 import { capitalize, formatBytes, formatCount, UNKNOWN } from '../../lib/format.ts'
 import { nodePath, storagePath } from '../../lib/paths.ts'
 import type { Cluster } from '../clusters/clusterState.ts'
 import { getStatusRowTone } from '../clusters/resources/resourceStatus.ts'
 import { StatusBadge } from '../clusters/resources/StatusBadge.tsx'
+import { ProblemMarker } from '../problems/ProblemMarker.tsx'
+import { getProblemTone } from '../problems/problemDisplay.ts'
+import { useProblemLookup } from '../problems/useProblems.ts'
 import { ForecastLabel } from './ForecastLabel.tsx'
 import type { StorageRow } from './storageRows.ts'
 import { getContentName, USAGE_THRESHOLDS } from './storageText.ts'
 import { useStorageRows } from './useStorageRows.ts'
+
+type Row = StorageRow & { readonly problems: readonly Problem[] | undefined }
 
 const getProblemNodes = ({ outlook }: StorageRow) =>
   outlook?.nodes.filter(({ status }) => status !== 'available') ?? []
@@ -35,14 +42,19 @@ function NodesCell({ row }: { readonly row: StorageRow }) {
   return outlook?.nodes.length ? `Shared, ${formatCount(outlook.nodes.length, 'node')}` : 'Shared'
 }
 
-const allColumns: readonly Column<StorageRow>[] = [
+const allColumns: readonly Column<Row>[] = [
   {
     id: 'name',
     header: 'Name',
     rowHeader: true,
     alwaysVisible: true,
     value: ({ storage }) => storage.name,
-    cell: ({ cluster, storage }) => <Link to={storagePath(cluster, storage)}>{storage.name}</Link>,
+    cell: ({ cluster, storage, problems }) => (
+      <>
+        <Link to={storagePath(cluster, storage)}>{storage.name}</Link>
+        <ProblemMarker problems={problems} target={`storage/${storage.id}`} />
+      </>
+    ),
   },
   { id: 'cluster', header: 'Cluster', width: 110, hideBelow: 'sm', value: (row) => row.clusterName },
   {
@@ -122,11 +134,22 @@ interface Props {
 }
 
 export function StorageTable({ clusters, node }: Props) {
-  const { rows, outlookError } = useStorageRows(clusters, node)
+  const { rows: storageRows, outlookError } = useStorageRows(clusters, node)
+  const findProblems = useProblemLookup(clusters.length === 1 ? (clusters[0]?.key ?? '') : '')
+  const rows = useMemo(
+    () =>
+      storageRows.map((row) => ({
+        ...row,
+        problems: findProblems(row.cluster, `storage/${row.storage.id}`),
+      })),
+    [storageRows, findProblems],
+  )
   const isCompact = node !== undefined
   const fullColumns = clusters.length > 1 ? allColumns : singleClusterColumns
-  const rowTone = (row: StorageRow) =>
-    getStatusRowTone(row.status) ?? (!isCompact && getProblemNodes(row).length > 0 ? 'warn' : undefined)
+  const rowTone = (row: Row) =>
+    getProblemTone(row.problems) ??
+    getStatusRowTone(row.status) ??
+    (!isCompact && getProblemNodes(row).length > 0 ? 'warn' : undefined)
   if (clusters.every(({ storages }) => storages.size === 0)) {
     return null
   }

@@ -19,6 +19,8 @@ import { liveStatusAppearance } from '../clusters/liveStatusAppearance.ts'
 import { type ClusterStatus, useClusterStatuses } from '../clusters/useClusterStatuses.ts'
 import { GlobeView } from '../overview/globe/GlobeView.tsx'
 import { getHeadline } from '../overview/health/headline.ts'
+import { formatProblemCount } from '../problems/problemDisplay.ts'
+import { useProblems } from '../problems/useProblems.ts'
 import { SlideView } from './SlideView.tsx'
 import { useSlides } from './useSlides.ts'
 import './wall.css'
@@ -125,9 +127,18 @@ function Summary({ cluster }: { readonly cluster: ClusterStatus | undefined }) {
   return (
     <p className="wall-summary" role="status" data-level={level}>
       <StatusIcon {...statusAppearance(level)} label={level} />
-      <span>{cluster?.health.summary ?? fallback}</span>
+      <span>{cluster ? <SummaryText cluster={cluster} /> : fallback}</span>
     </p>
   )
+}
+
+function SummaryText({ cluster: { key, health } }: { readonly cluster: ClusterStatus }) {
+  const problems = useProblems(key).data
+  const worst = problems?.items[0]
+  if (!problems || !worst || health.level === 'unknown' || health.level === 'good') {
+    return health.summary
+  }
+  return `${formatProblemCount(problems.count)} · ${worst.title}`
 }
 
 /** Keeps a cluster's state visible while another cluster's slides are shown. */

@@ -6,6 +6,7 @@ import {
   clusterHeader,
 } from '../../../tests/support/clusterFixtures.ts'
 import { healthDetails, healthProblem } from '../../../tests/support/health.ts'
+import { buildProblem } from '../../../tests/support/problems.ts'
 import type { EventView } from '../../contract/hubs.gen.ts'
 import { clusterFromView } from '../clusters/clusterState.ts'
 import { buildSlides } from './slides.ts'
@@ -42,9 +43,22 @@ it('shows problems first', () => {
     [],
     now,
     health,
+    { items: [buildProblem()], count: 1, error: null },
   )
-  expect(first?.title).toBe('Problems')
+  expect(first?.title).toBe('1 problem')
   expect(first?.rows[0]).toMatchObject({ title: 'Node pve2 is offline', state: 'critical' })
+})
+
+it('counts the problems that do not fit, and keeps notices on their own slide', () => {
+  const items = Array.from({ length: 9 }, (_, i) => buildProblem({ id: `p${i}` }))
+  const health = healthDetails({ level: 'critical', problemCount: 9, uncheckedCount: 2 })
+  const [problems, notices] = buildSlides(cluster(), 'live', [], now, health, {
+    items,
+    count: 9,
+    error: null,
+  })
+  expect([problems?.title, problems?.rows.length]).toEqual(['The worst 5 of 9 problems', 5])
+  expect(notices?.rows.map(({ title }) => title)).toEqual(['2 items could not be checked'])
 })
 
 it('lists the five busiest nodes', () => {

@@ -1,8 +1,11 @@
 import type { EventView, NodeView, StorageView } from '../../contract/hubs.gen.ts'
+import type { Problem, ProblemPage } from '../../contract/rest.gen.ts'
 import { formatBytes, formatPercent, formatTimestamp, safeRatio } from '../../lib/format.ts'
 import type { Cluster } from '../clusters/clusterState.ts'
-import { type HealthFinding, type ServerHealth, summarizeHealth } from '../clusters/healthStore.ts'
+import { type HealthNotice, type ServerHealth, summarizeHealth } from '../clusters/healthStore.ts'
 import type { LiveStatus } from '../clusters/liveStatus.ts'
+import { selectNotices } from '../overview/health/selectNotices.ts'
+import { formatProblemCount } from '../problems/problemDisplay.ts'
 
 export interface SlideRow {
   readonly id: string
@@ -35,10 +38,12 @@ const messageRow = (id: string, title: string): SlideRow => ({
   usage: null,
 })
 
-const findingRow = ({ text, level }: HealthFinding, index: number): SlideRow => ({
-  ...messageRow(`${index} ${text}`, text),
-  state: level,
-})
+const problemRow = ({ id, title, level }: Problem): SlideRow => ({ ...messageRow(id, title), state: level })
+
+const noticeRow = ({ text }: HealthNotice): SlideRow => ({ ...messageRow(text, text), state: 'notice' })
+
+const getProblemsTitle = (count: number) =>
+  count > MAX_ROWS ? `The worst ${MAX_ROWS} of ${formatProblemCount(count)}` : formatProblemCount(count)
 
 /** The higher of a node's known CPU and memory usage. */
 function getHighestUsage(node: NodeView): SlideRow['usage'] {
@@ -87,8 +92,10 @@ export function buildSlides(
   events: readonly EventView[] | null,
   now: number,
   server: ServerHealth = null,
+  problems?: ProblemPage,
 ): readonly Slide[] {
-  const { findings, summary } = summarizeHealth(cluster, live, server)
+  const { items = [], count = 0 } = problems ?? {}
+  const { notices, summary } = summarizeHealth(cluster, live, server)
   const isLive = live === 'live'
   const { access } = cluster.header
   const rankByUsage = (subject: string, visible: boolean | undefined, rows: readonly SlideRow[]) => {
@@ -111,7 +118,8 @@ export function buildSlides(
   const errorRows = events?.filter((event) => now - Date.parse(event.at) < RECENT_ERROR_MS).map(eventRow)
   return [
     slide('status', cluster.header.name, isLive ? [] : [messageRow('status', summary)]),
-    slide('problems', 'Problems', findings.map(findingRow)),
+    slide('problems', getProblemsTitle(count), items.map(problemRow)),
+    slide('notices', 'Notes', selectNotices(cluster.key, notices, items).map(noticeRow)),
     slide('nodes', 'Busiest nodes', rankByUsage('nodes', access?.canSeeNodes, nodes.map(nodeRow))),
     slide(
       'storages',

@@ -9,6 +9,7 @@ import { GuestButtons } from '../../../features/guests/detail/GuestButtons.tsx'
 import { GuestStatus } from '../../../features/guests/GuestStatus.tsx'
 import { GuestsUnavailable, hasGuestList } from '../../../features/guests/GuestsUnavailable.tsx'
 import { getHaltReason } from '../../../features/guests/haltReason.ts'
+import { ResourceProblems } from '../../../features/problems/ResourceProblems.tsx'
 import type { PageProps } from '../../../lib/pageProps.ts'
 import { guestPath, scopedPath } from '../../../lib/paths.ts'
 import { guestTabs } from './guestTabs.ts'
@@ -45,6 +46,7 @@ export default function GuestPage({ cluster, params }: PageProps) {
       actions={<GuestButtons cluster={cluster} guest={guest} />}
     >
       <StatusNotice guest={guest} />
+      <ResourceProblems cluster={cluster} target={`guest/${vmid}`} />
       <PageTabs
         label="Guest sections"
         tabs={guestTabs.map(({ id, title }) => ({

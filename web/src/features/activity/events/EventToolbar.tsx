@@ -27,8 +27,8 @@ const TYPE_OPTIONS = [
   ['node', 'Nodes'],
   ['storage', 'Storage'],
   ['task', 'Proxmox tasks'],
-  ['alert', 'Alerts'],
-  ['incident', 'Incidents'],
+  ['alert', 'Problems'],
+  ['incident', 'Investigations and fixes'],
   ['approval', 'Approvals'],
   ['session', 'Sign-ins'],
 ] as const

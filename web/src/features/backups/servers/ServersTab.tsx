@@ -3,7 +3,7 @@ import { useState } from 'react'
 import { EmptyState } from '../../../components/EmptyState.tsx'
 import { QueryBoundary } from '../../../components/QueryBoundary.tsx'
 import { useHasRole, useIsScopedUser } from '../../auth/store.ts'
-import { BackupServerAlerts } from '../../incidents/AlertList.tsx'
+import { BackupServerProblems } from '../../problems/ResourceProblems.tsx'
 import { getServers, PBS_QUERY_KEY } from './api.ts'
 import { AddServerDialog } from './ServerDialogs.tsx'
 import { ServerPanel } from './ServerPanel.tsx'
@@ -42,7 +42,7 @@ function ServerList() {
           ) : (
             <>
               {addButton && <div className="inline">{addButton}</div>}
-              <BackupServerAlerts />
+              <BackupServerProblems />
               {items.map((server) => (
                 <ServerPanel key={server.key} server={server} />
               ))}

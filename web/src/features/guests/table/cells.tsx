@@ -10,6 +10,7 @@ import {
 } from '../../../lib/format.ts'
 import { guestPath } from '../../../lib/paths.ts'
 import { getDiskUsed, getGuestStatus, isActive, isRunning } from '../../clusters/resources/guestFacts.ts'
+import { ProblemMarker } from '../../problems/ProblemMarker.tsx'
 import type { GuestRow } from './guestRows.ts'
 import { useRequestAddress } from './useGuestAddresses.ts'
 
@@ -48,6 +49,7 @@ export function NameCell({ row }: Props) {
       >
         {guest.name}
       </PlainLink>
+      <ProblemMarker problems={row.problems} target={`guest/${guest.vmid}`} />
       <span className="guest-phone-details truncate">
         {guest.vmid}
         {isActive(guest) ? load : ` · ${guest.node}`}

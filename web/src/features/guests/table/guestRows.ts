@@ -1,9 +1,11 @@
 import type { RowTone } from '../../../components/table/columns.ts'
 import type { GuestView } from '../../../contract/hubs.gen.ts'
-import type { GuestAddresses, GuestBackupCoverage } from '../../../contract/rest.gen.ts'
+import type { GuestAddresses, GuestBackupCoverage, Problem } from '../../../contract/rest.gen.ts'
 import type { Cluster } from '../../clusters/clusterState.ts'
 import { countGuests } from '../../clusters/countGuests.ts'
 import { isRunning } from '../../clusters/resources/guestFacts.ts'
+import { getProblemTone } from '../../problems/problemDisplay.ts'
+import type { ProblemLookup } from '../../problems/useProblems.ts'
 import { getHaltReason } from '../haltReason.ts'
 
 export interface GuestRow {
@@ -13,6 +15,7 @@ export interface GuestRow {
   readonly guest: GuestView
   readonly backup: GuestBackupCoverage | undefined
   readonly ip: GuestAddresses | undefined
+  readonly problems: readonly Problem[] | undefined
 }
 
 /** Guest addresses by cluster key and guest ID. */
@@ -28,6 +31,7 @@ function getRow(
   guest: GuestView,
   backup: GuestRow['backup'],
   ip: GuestRow['ip'],
+  problems: GuestRow['problems'],
 ): GuestRow {
   const clusterName = cluster.header.name
   const cached = rowCache.get(guest)
@@ -35,21 +39,31 @@ function getRow(
     cached?.cluster === cluster.key &&
     cached.clusterName === clusterName &&
     cached.backup === backup &&
-    cached.ip === ip
+    cached.ip === ip &&
+    cached.problems === problems
   ) {
     return cached
   }
-  const row = { id: `${cluster.key}/${guest.vmid}`, cluster: cluster.key, clusterName, guest, backup, ip }
+  const row = {
+    id: `${cluster.key}/${guest.vmid}`,
+    cluster: cluster.key,
+    clusterName,
+    guest,
+    backup,
+    ip,
+    problems,
+  }
   rowCache.set(guest, row)
   return row
 }
 
-/** Joins the live guests with their backup state and addresses. Rows are in ID order, which breaks sort ties. */
+/** Joins the live guests with their backup state, addresses and problems. Rows are in ID order, which breaks sort ties. */
 export function buildGuestRows(
   clusters: readonly Cluster[],
   coverage: readonly GuestBackupCoverage[],
   addresses: AddressesByCluster,
   node?: string,
+  findProblems?: ProblemLookup,
 ): readonly GuestRow[] {
   const rows: GuestRow[] = []
   for (const cluster of clusters) {
@@ -59,7 +73,8 @@ export function buildGuestRows(
     for (const guest of cluster.guests.values()) {
       if (node === undefined || guest.node === node) {
         const ip = isRunning(guest) ? addresses[cluster.key]?.[guest.vmid] : undefined
-        rows.push(getRow(cluster, guest, backups.get(guest.vmid), ip))
+        const problems = findProblems?.(cluster.key, `guest/${guest.vmid}`)
+        rows.push(getRow(cluster, guest, backups.get(guest.vmid), ip, problems))
       }
     }
   }
@@ -83,7 +98,10 @@ export function getGrouping(
   }
 }
 
-export function getRowTone({ guest }: GuestRow): RowTone {
+export function getRowTone({ guest, problems }: GuestRow): RowTone {
+  if (problems) {
+    return getProblemTone(problems)
+  }
   if (guest.missing || guest.status === 'unknown') {
     return 'warn'
   }

@@ -56,7 +56,7 @@ function getGuestState(
 }
 
 function listNodes(cluster: ClusterStatus) {
-  const problemTargets = new Set(cluster.health.findings.map(({ target }) => target))
+  const problemTargets = new Set(cluster.health.problemTargets)
   const nodes = [...(cluster.state?.nodes.values() ?? [])]
     .sort((a, b) => a.name.localeCompare(b.name, 'en', { numeric: true }))
     .map((node) => ({ node, state: getNodeState(cluster, node), guests: [] as GuestView[], problemTargets }))

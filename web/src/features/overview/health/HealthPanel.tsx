@@ -1,39 +1,68 @@
 import { Link } from '@tanstack/react-router'
+import { Fragment } from 'react'
 import { Panel } from '../../../components/Panel.tsx'
 import { StatusIcon } from '../../../components/StatusIcon.tsx'
 import { statusAppearance } from '../../../components/statusAppearance.ts'
+import type { Problem } from '../../../contract/rest.gen.ts'
+import { formatCount } from '../../../lib/format.ts'
 import { scopedPath } from '../../../lib/paths.ts'
 import { buildPath } from '../../../lib/urlPath.ts'
 import type { ClusterStatus } from '../../clusters/useClusterStatuses.ts'
+import { ProblemRow } from '../../problems/ProblemRow.tsx'
+import { formatProblemCount } from '../../problems/problemDisplay.ts'
+import { useProblems } from '../../problems/useProblems.ts'
 import type { PanelProps } from '../panelProps.ts'
 import { getCombinedHeadline, getHeadline, sortWorstFirst } from './headline.ts'
-import { ProblemList } from './ProblemList.tsx'
+import { selectNotices } from './selectNotices.ts'
 import './health.css'
 
 const MAX_PROBLEMS = 4
-const MAX_PROBLEMS_PER_CLUSTER = 2
+const MAX_NOTICES = 3
 
 export function HealthPanel({ scope, clusters }: PanelProps) {
   const { level, label, text } = getCombinedHeadline(clusters)
+  const { data, isError } = useProblems(scope)
+  const { items = [], count = 0 } = data ?? {}
+  const shown = items.slice(0, MAX_PROBLEMS)
   const single = clusters.length === 1 ? clusters[0] : undefined
+  // The summary of a live cluster with problems would only repeat the list.
+  const isTextListed = count > 0 && single?.live === 'live' && level !== 'unknown'
+  const canFix = ({ cluster }: Problem) =>
+    clusters.every(({ key, live }) => key !== cluster || live === 'live')
   return (
     <Panel
       title="Health"
       className={`overview-health health-${level}`}
-      link={{ label: 'All incidents', to: scopedPath(scope, 'incidents') }}
+      link={{ label: 'All problems', to: scopedPath(scope, 'problems') }}
     >
       <div data-testid="health" data-level={level}>
         <p className="health-headline" role="status">
           <span className="figure">
             <StatusIcon {...statusAppearance(level)} /> {label}
           </span>{' '}
-          <span>{text}</span>
+          {count > 0 && <span className="health-count">{formatProblemCount(count)}</span>}{' '}
+          {!isTextListed && <span>{text}</span>}
         </p>
-        {single ? (
-          <ProblemList cluster={single} limit={MAX_PROBLEMS} />
-        ) : (
-          sortWorstFirst(clusters).map((cluster) => <ClusterHealth key={cluster.key} cluster={cluster} />)
+        {!single &&
+          sortWorstFirst(clusters).map((cluster) => <ClusterHealth key={cluster.key} cluster={cluster} />)}
+        {isError && <p className="overview-notice text-warn">Cannot load the current problems.</p>}
+        {count > 0 && (
+          <ul className="problem-list" aria-label="Problems">
+            {shown.map((problem) => (
+              <ProblemRow key={problem.id} scope={scope} problem={problem} canFix={canFix(problem)} />
+            ))}
+          </ul>
         )}
+        {count > shown.length && (
+          <p className="overview-notice">
+            <Link className="btn btn-small" to={scopedPath(scope, 'problems')}>
+              View {formatCount(count - shown.length, 'more problem')}
+            </Link>
+          </p>
+        )}
+        {clusters.map((cluster) => (
+          <Notices key={cluster.key} cluster={cluster} problems={items} showName={!single} />
+        ))}
       </div>
     </Panel>
   )
@@ -59,7 +88,39 @@ function ClusterHealth({ cluster }: { readonly cluster: ClusterStatus }) {
           Cluster history
         </Link>
       </div>
-      <ProblemList cluster={cluster} limit={MAX_PROBLEMS_PER_CLUSTER} />
     </div>
+  )
+}
+
+interface NoticesProps {
+  readonly cluster: ClusterStatus
+  readonly problems: readonly Problem[]
+  readonly showName: boolean
+}
+
+/** Failed tasks and skipped checks. They are a footnote, because they are not counted as problems. */
+function Notices({ cluster, problems, showName }: NoticesProps) {
+  const notices = selectNotices(cluster.key, cluster.health.notices, problems)
+  const failedTasks = notices.filter(({ taskType }) => taskType !== undefined)
+  const hidden = failedTasks.slice(MAX_NOTICES)
+  const shown = notices.filter((notice) => !hidden.includes(notice))
+  if (hidden.length > 0) {
+    shown.push({ text: 'More failed tasks', href: scopedPath(cluster.key, 'tasks') })
+  }
+  if (shown.length === 0) {
+    return null
+  }
+  return (
+    <p className="overview-detail health-notices">
+      {showName ? `Notes on ${cluster.name}: ` : 'Notes: '}
+      {shown.map(({ text, href }, index) => (
+        <Fragment key={text}>
+          {index > 0 && ' · '}
+          <Link className="link" to={href} href={href}>
+            {text}
+          </Link>
+        </Fragment>
+      ))}
+    </p>
   )
 }

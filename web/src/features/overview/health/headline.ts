@@ -11,13 +11,9 @@ const LABELS = { good: 'Healthy', warning: 'Warning', critical: 'Critical', unkn
 const SEVERITY = { critical: 3, warning: 2, unknown: 1, good: 0 } as const
 
 export function getHeadline({ live, health }: ClusterStatus): Headline {
-  const { level, summary, findings, unlistedCount } = health
+  const { level, summary } = health
   if (live === 'unreachable') {
     return { level: 'critical', label: 'Unreachable', text: summary }
-  }
-  if (level === 'warning' || level === 'critical') {
-    const count = findings.filter((finding) => finding.level !== 'notice').length + unlistedCount
-    return { level, label: LABELS[level], text: formatCount(count, 'problem') }
   }
   return { level, label: live === 'paused' ? 'Paused' : LABELS[level], text: summary }
 }

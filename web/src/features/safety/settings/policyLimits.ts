@@ -17,7 +17,7 @@ export const policyLimits: readonly LimitField[] = [
   {
     limit: 'writesPerIncident',
     label: 'Runbook changes per hour',
-    hint: 'Per incident, across all runbooks: 1 to 100.',
+    hint: 'Per problem, across all runbooks: 1 to 100.',
   },
   {
     limit: 'requestsPerMinute',

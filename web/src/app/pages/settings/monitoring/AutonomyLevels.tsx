@@ -9,8 +9,8 @@ import { useHasRole } from '../../../../features/auth/store.ts'
 import { formatRunbookName } from '../../../../features/automation/runbookDisplay.ts'
 import { useRunbooks } from '../../../../features/automation/useRunbooks.ts'
 import { useClusterStore } from '../../../../features/clusters/store.ts'
-import { getMonitorStatus, updateAutonomy } from '../../../../features/incidents/api.ts'
-import { AUTONOMY_LEVELS } from '../../../../features/incidents/incidentDisplay.ts'
+import { getMonitorStatus, updateAutonomy } from '../../../../features/problems/api.ts'
+import { AUTONOMY_LEVELS } from '../../../../features/problems/autonomyLevels.ts'
 import './monitoring-settings.css'
 
 const LEVEL_OPTIONS = AUTONOMY_LEVELS.map(({ name, description }, level) => ({

@@ -17,7 +17,7 @@ import {
   createMaintenanceWindow,
   endMaintenanceWindow,
   getMaintenanceWindows,
-} from '../../../../features/incidents/api.ts'
+} from '../../../../features/problems/api.ts'
 import { useClockStore } from '../../../../lib/clockStore.ts'
 import { formatDuration, formatTimestamp } from '../../../../lib/format.ts'
 import { getTimeZone } from '../../../../lib/timeZone.ts'

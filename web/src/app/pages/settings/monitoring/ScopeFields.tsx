@@ -1,7 +1,7 @@
 import { useShallow } from 'zustand/react/shallow'
 import { Select } from '../../../../components/Select.tsx'
 import { useClusterStore } from '../../../../features/clusters/store.ts'
-import { TargetSelect } from '../../../../features/incidents/TargetSelect.tsx'
+import { TargetSelect } from '../../../../features/problems/TargetSelect.tsx'
 
 export interface Scope {
   readonly cluster: string

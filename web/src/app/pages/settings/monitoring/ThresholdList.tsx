@@ -5,7 +5,7 @@ import { QueryBoundary } from '../../../../components/QueryBoundary.tsx'
 import { RowButton } from '../../../../components/RowButton.tsx'
 import type { MeasureSettings, SettingsPage } from '../../../../contract/rest.gen.ts'
 import { useHasRole } from '../../../../features/auth/store.ts'
-import { getMonitorSettings, updateMonitorSettings } from '../../../../features/incidents/api.ts'
+import { getMonitorSettings, updateMonitorSettings } from '../../../../features/problems/api.ts'
 import { ThresholdDialog } from './ThresholdDialog.tsx'
 import {
   applyThresholdChange,

@@ -1,0 +1,55 @@
+import { Link } from '@tanstack/react-router'
+import { StatusIcon } from '../../components/StatusIcon.tsx'
+import type { MonitoredCluster } from '../../contract/rest.gen.ts'
+import { useLiveQuery } from '../events/useLiveQuery.ts'
+import { getMonitorStatus } from './api.ts'
+import { AUTONOMY_LEVELS } from './autonomyLevels.ts'
+import { useClusterLabel } from './useClusterLabel.ts'
+
+/** Shows each cluster's autonomy level and anything that prevents fixes. */
+export function AutonomyStatus({ cluster }: { readonly cluster: string }) {
+  const { data: status } = useLiveQuery({
+    queryKey: ['monitorStatus'],
+    queryFn: getMonitorStatus,
+    cluster,
+    refreshOn: ['monitor.'],
+  })
+  if (!status) {
+    return null
+  }
+  const warning =
+    status.trouble ?? (status.stopped ? 'The kill switch is on: automatic fixes are paused.' : null)
+  return (
+    <div className="inline">
+      {status.clusters
+        .filter((monitored) => cluster === '' || monitored.cluster === cluster)
+        .map((monitored) => (
+          <ClusterAutonomy key={monitored.cluster} scope={cluster} monitored={monitored} />
+        ))}
+      {warning !== null && (
+        <span>
+          <StatusIcon shape="triangle" tone="warn" /> {warning}
+        </span>
+      )}
+    </div>
+  )
+}
+
+function ClusterAutonomy({
+  scope,
+  monitored,
+}: {
+  readonly scope: string
+  readonly monitored: MonitoredCluster
+}) {
+  const clusterLabel = useClusterLabel(scope, monitored.cluster)
+  const level = AUTONOMY_LEVELS[monitored.level]
+  return (
+    <>
+      <Link className="link problem-autonomy" to="/settings/monitoring" title={level?.description}>
+        {clusterLabel ? `Autonomy in ${clusterLabel}` : 'Autonomy'}: {level?.name}
+      </Link>
+      {monitored.mayAct === false && <span>Monitor only: the API token cannot apply fixes.</span>}
+    </>
+  )
+}

@@ -1,0 +1,53 @@
+import { useMutation } from '@tanstack/react-query'
+import { ErrorMessage } from '../../components/ErrorMessage.tsx'
+import type { Problem } from '../../contract/rest.gen.ts'
+import { getApproval } from '../actions/api.ts'
+import { openApprovalDialog } from '../actions/store.ts'
+import { useHasRole, useIsScopedUser } from '../auth/store.ts'
+import { planFix } from './api.ts'
+import { ProposedFixButton } from './ProposedFixButton.tsx'
+
+interface Props {
+  readonly problem: Problem
+  /** Limits the offers in a list, where they also give way to a proposed fix. */
+  readonly maxOffers?: number
+}
+
+/** The fix that awaits approval, and the actions that a user can run instead. */
+export function FixButtons({ problem: { cluster, incidentId, fix }, maxOffers }: Props) {
+  const isOperator = useHasRole('operator')
+  const isScoped = useIsScopedUser()
+  if (!isOperator || cluster === null || fix.state === 'running' || fix.state === 'verifying') {
+    return null
+  }
+  const canReview = fix.state === 'proposed' && incidentId !== null && !isScoped
+  const offers = canReview && maxOffers !== undefined ? [] : fix.offers.slice(0, maxOffers)
+  return (
+    <>
+      {canReview && <ReviewFixButton incidentId={incidentId} />}
+      {offers.map((offer) => (
+        <ProposedFixButton key={`${offer.tool} ${offer.arguments}`} cluster={cluster} offer={offer} />
+      ))}
+    </>
+  )
+}
+
+/** Plans the proposed fix on the current state and opens the approval dialog. */
+function ReviewFixButton({ incidentId }: { readonly incidentId: string }) {
+  const review = useMutation({
+    mutationFn: async () => openApprovalDialog(await getApproval((await planFix(incidentId)).approvalId)),
+  })
+  return (
+    <>
+      <button
+        type="button"
+        className="btn btn-strong"
+        disabled={review.isPending}
+        onClick={() => review.mutate()}
+      >
+        {review.isPending ? 'Planning…' : 'Review fix'}
+      </button>
+      <ErrorMessage error={review.error} />
+    </>
+  )
+}

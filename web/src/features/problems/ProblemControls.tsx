@@ -1,0 +1,114 @@
+import { useMutation } from '@tanstack/react-query'
+import { type ReactNode, useState } from 'react'
+import { ErrorMessage } from '../../components/ErrorMessage.tsx'
+import { Field } from '../../components/Field.tsx'
+import { Form } from '../../components/Form.tsx'
+import { Select } from '../../components/Select.tsx'
+import { TitledDialog } from '../../components/TitledDialog.tsx'
+import type { Problem } from '../../contract/rest.gen.ts'
+import { useHasRole } from '../auth/store.ts'
+import { acknowledgeProblem, silenceProblem } from './api.ts'
+import { refreshProblems } from './live.ts'
+import { useIsSilenced } from './ProblemFacts.tsx'
+
+const MAX_REASON_LENGTH = 300
+
+/** Minutes and label. */
+const SILENCE_DURATIONS = [
+  ['60', '1 hour'],
+  ['480', '8 hours'],
+  ['1440', '24 hours'],
+  ['10080', '7 days'],
+] as const
+
+/** Acknowledges or silences a problem. */
+export function ProblemControls({ problem }: { readonly problem: Problem }) {
+  const { id, title, alertId, incidentId, acknowledgedBy } = problem
+  const isOperator = useHasRole('operator')
+  const isSilenced = useIsSilenced(problem)
+  const [dialog, setDialog] = useState<'acknowledge' | 'silence' | null>(null)
+  const [minutes, setMinutes] = useState<string>(SILENCE_DURATIONS[0][0])
+  const endSilence = useMutation({
+    mutationFn: () => silenceProblem(id, null, null),
+    onSuccess: refreshProblems,
+  })
+  if (!isOperator || (alertId === null && incidentId === null)) {
+    return null
+  }
+  const close = () => setDialog(null)
+  return (
+    <>
+      {acknowledgedBy === null && (
+        <button type="button" className="btn" onClick={() => setDialog('acknowledge')}>
+          Acknowledge… <span className="sr-only">{title}</span>
+        </button>
+      )}
+      {isSilenced ? (
+        <button
+          type="button"
+          className="btn"
+          disabled={endSilence.isPending}
+          onClick={() => endSilence.mutate()}
+        >
+          End silence <span className="sr-only">{title}</span>
+        </button>
+      ) : (
+        <button type="button" className="btn" onClick={() => setDialog('silence')}>
+          Silence… <span className="sr-only">{title}</span>
+        </button>
+      )}
+      <ErrorMessage error={endSilence.error} />
+      {dialog === 'acknowledge' && (
+        <ReasonDialog verb="Acknowledge" send={(reason) => acknowledgeProblem(id, reason)} onClose={close}>
+          <p>
+            <b>{title}.</b> Reminders stop, and the problem stays listed until it is resolved.
+          </p>
+        </ReasonDialog>
+      )}
+      {dialog === 'silence' && (
+        <ReasonDialog
+          verb="Silence"
+          send={(reason) => silenceProblem(id, Number(minutes), reason)}
+          onClose={close}
+        >
+          <p>
+            <b>{title}.</b> Notifications pause, and the problem stays listed until it is resolved.
+          </p>
+          <Select label="Duration" value={minutes} options={SILENCE_DURATIONS} onChange={setMinutes} />
+        </ReasonDialog>
+      )}
+    </>
+  )
+}
+
+interface DialogProps {
+  readonly verb: string
+  readonly send: (reason: string | null) => Promise<Problem>
+  readonly onClose: () => void
+  readonly children: ReactNode
+}
+
+function ReasonDialog({ verb, send, onClose, children }: DialogProps) {
+  const [reason, setReason] = useState('')
+  const save = useMutation({ mutationFn: () => send(reason.trim() || null), onSuccess: refreshProblems })
+  return (
+    <TitledDialog title={`${verb} this problem?`} onClose={onClose}>
+      <Form
+        submitLabel={`${verb} problem`}
+        busy={save.isPending}
+        error={save.error}
+        onSubmit={() => save.mutate(undefined, { onSuccess: onClose })}
+        onCancel={onClose}
+      >
+        {children}
+        <Field
+          label="Reason (optional)"
+          value={reason}
+          maxLength={MAX_REASON_LENGTH}
+          hint="Shown with your name to everyone who sees the problem."
+          onChange={(event) => setReason(event.target.value)}
+        />
+      </Form>
+    </TitledDialog>
+  )
+}

@@ -1,0 +1,151 @@
+import { useQuery } from '@tanstack/react-query'
+import { Link, Navigate } from '@tanstack/react-router'
+import { Badge, type BadgeTone } from '../../components/Badge.tsx'
+import { EmptyState } from '../../components/EmptyState.tsx'
+import { Page } from '../../components/Page.tsx'
+import { Panel } from '../../components/Panel.tsx'
+import { QueryBoundary } from '../../components/QueryBoundary.tsx'
+import type { Problem, ProblemFixState, ProblemHistory } from '../../contract/rest.gen.ts'
+import { describeError } from '../../lib/errors.ts'
+import { formatTimestamp } from '../../lib/format.ts'
+import { scopedPath } from '../../lib/paths.ts'
+import { buildPath } from '../../lib/urlPath.ts'
+import { useHasRole } from '../auth/store.ts'
+import { RunbookDrafts } from '../custom-runbooks/RunbookDrafts.tsx'
+import { getProblem } from './api.ts'
+import { EvidenceList } from './EvidenceList.tsx'
+import { FixButtons } from './FixButtons.tsx'
+import { isTaskId } from './findTaskLogPath.ts'
+import { HistoryPanel } from './HistoryPanel.tsx'
+import { InvestigationPanel } from './investigation/InvestigationPanel.tsx'
+import { ProblemControls } from './ProblemControls.tsx'
+import { ProblemFacts } from './ProblemFacts.tsx'
+import { getOwnCluster, problemPath } from './problemDisplay.ts'
+import { PROBLEMS_KEY, useProblems } from './useProblems.ts'
+
+const STATE_LABELS: Readonly<Record<ProblemFixState, string>> = {
+  manual: 'Needs attention',
+  planning: 'Investigating',
+  proposed: 'Awaiting approval',
+  running: 'Applying fix',
+  verifying: 'Verifying fix',
+  applied: 'Fix applied',
+}
+
+function getState({ resolvedAt, level, fix }: Problem): { label: string; tone: BadgeTone } {
+  if (resolvedAt !== null) {
+    return { label: 'Resolved', tone: 'ok' }
+  }
+  return { label: STATE_LABELS[fix.state], tone: level === 'critical' ? 'bad' : 'warn' }
+}
+
+/** A problem's cause, fix, investigation and history. `id` can also be the ID of one of its alerts or incidents. */
+export function ProblemDetail({ scope, id }: { readonly scope: string; readonly id: string }) {
+  const history = useQuery({
+    queryKey: [PROBLEMS_KEY, scope, 'history', id],
+    queryFn: () => getProblem(id),
+    staleTime: 0,
+  })
+  const open = useProblems(scope).data?.items
+  const problem = history.data?.problem
+  const breadcrumb = [{ label: 'Problems', to: scopedPath(scope, 'problems') }]
+  if (describeError(history.error).status === 404) {
+    // A fault is listed before its alert is raised, and then gets the alert's ID.
+    const successor = open?.find(
+      (other) =>
+        other.id !== id &&
+        other.cluster === problem?.cluster &&
+        other.kind === problem.kind &&
+        other.target === problem.target,
+    )
+    if (successor) {
+      return <Navigate to={problemPath(successor, scope)} replace />
+    }
+    return (
+      <Page title="Problem" breadcrumb={breadcrumb}>
+        <EmptyState title="Problem not found">
+          The problem has ended or expired, or the link is invalid.
+        </EmptyState>
+      </Page>
+    )
+  }
+  // Links in notifications name no cluster.
+  if (problem && scope === '' && getOwnCluster(problem) !== null) {
+    return <Navigate to={problemPath(problem)} replace />
+  }
+  const state = problem && getState(problem)
+  return (
+    <Page
+      title={problem?.title ?? 'Problem'}
+      breadcrumb={breadcrumb}
+      status={
+        state && (
+          <span className="problem-state" role="status">
+            <Badge tone={state.tone}>{state.label}</Badge>
+          </span>
+        )
+      }
+      description={problem && <Period problem={problem} />}
+      actions={problem?.resolvedAt === null && <ProblemControls problem={problem} />}
+    >
+      <QueryBoundary subject="the problem" query={history} lines={9}>
+        {(loaded) => <Sections {...loaded} />}
+      </QueryBoundary>
+    </Page>
+  )
+}
+
+function Period({ problem }: { readonly problem: Problem }) {
+  const { level, since, resolvedAt } = problem
+  const cluster = getOwnCluster(problem)
+  return (
+    <p>
+      Severity: {level}
+      {since !== null && ` · Started ${formatTimestamp(since)}`}
+      {resolvedAt !== null && ` · Resolved ${formatTimestamp(resolvedAt)}`}
+      {cluster !== null && since !== null && (
+        <>
+          {' · '}
+          <Link className="link" to={buildPath('c', cluster, 'past', since)}>
+            View the cluster at that time
+          </Link>
+        </>
+      )}
+    </p>
+  )
+}
+
+function Sections({ problem, events }: ProblemHistory) {
+  const { incidentId, resolvedAt, modelCause } = problem
+  const isAdmin = useHasRole('admin')
+  const cluster = getOwnCluster(problem)
+  const hasIncident = cluster !== null && incidentId !== null
+  const evidence = problem.evidence.filter(({ seen }) => !isTaskId(seen))
+  return (
+    <>
+      <Panel title="Summary">
+        <div className="stack">
+          <ProblemFacts problem={problem} isComplete />
+          <div className="inline problem-buttons">
+            {resolvedAt === null && <FixButtons problem={problem} />}
+          </div>
+        </div>
+      </Panel>
+      {hasIncident && resolvedAt !== null && isAdmin && (
+        <RunbookDrafts cluster={cluster} incident={incidentId} />
+      )}
+      <HistoryPanel problem={problem} events={events} />
+      {hasIncident && (
+        <InvestigationPanel
+          key={incidentId}
+          incident={{ id: incidentId, cluster, guess: modelCause, resolvedAt }}
+        />
+      )}
+      {evidence.length > 0 && (
+        <Panel title="Evidence">
+          <EvidenceList items={evidence} />
+        </Panel>
+      )}
+    </>
+  )
+}

@@ -1,0 +1,150 @@
+import { Link } from '@tanstack/react-router'
+import { Fragment, type ReactNode } from 'react'
+import type { Problem, ProblemFix, ProblemFixState } from '../../contract/rest.gen.ts'
+import { useClockStore } from '../../lib/clockStore.ts'
+import { formatTimestamp } from '../../lib/format.ts'
+import { targetHref } from '../../lib/paths.ts'
+import { findTaskLogPath } from './findTaskLogPath.ts'
+import { isSameText } from './problemDisplay.ts'
+import './problems.css'
+
+const MAX_AFFECTED_IN_LIST = 8
+
+const FIX_PREFIXES: Partial<Record<ProblemFixState, string>> = {
+  proposed: 'Awaiting approval',
+  running: 'Running',
+  verifying: 'Verifying',
+  applied: 'Applied',
+}
+
+interface Props {
+  readonly problem: Problem
+  /** The target whose page shows the facts. It is not listed if it is the only affected resource. */
+  readonly currentTarget?: string | undefined
+  /** Shows all affected resources and related messages, for the problem's own page. */
+  readonly isComplete?: boolean
+}
+
+export const useIsSilenced = ({ silencedUntil }: Problem): boolean =>
+  useClockStore(({ now }) => silencedUntil !== null && Date.parse(silencedUntil) > now)
+
+/** What is affected, the cause, the fix, and who acknowledged or silenced the problem. */
+export function ProblemFacts({ problem, currentTarget, isComplete = false }: Props) {
+  const { title, summary, related, affected, cause, modelCause, fix } = problem
+  const isOpen = problem.resolvedAt === null
+  const hasDetails = !isSameText(summary, title) && !isSameText(summary, cause ?? '')
+  const taskLogPath = findTaskLogPath(problem)
+  return (
+    <dl className="problem-facts" data-complete={isComplete}>
+      {affected.some(({ target }) => target !== currentTarget) && (
+        <Fact label="Affected">
+          <AffectedLinks problem={problem} limit={isComplete ? affected.length : MAX_AFFECTED_IN_LIST} />
+        </Fact>
+      )}
+      {hasDetails && (isComplete || cause === null) && <Fact label="Details">{summary}</Fact>}
+      {isComplete && related.length > 0 && (
+        <Fact label="Related">
+          <ul>
+            {[...new Set(related)].map((text) => (
+              <li key={text}>{text}</li>
+            ))}
+          </ul>
+        </Fact>
+      )}
+      {cause !== null && <Fact label="Cause">{cause}</Fact>}
+      {cause === null && modelCause !== null && (
+        <Fact label="Cause">
+          <span className="dim">Suggested by a language model:</span> {modelCause}
+        </Fact>
+      )}
+      {cause === null && modelCause === null && (isComplete || !hasDetails) && (
+        <Fact label="Cause">
+          <span className="dim">{fix.state === 'planning' ? 'Investigating…' : 'Unknown'}</span>
+        </Fact>
+      )}
+      {(isOpen || fix.state === 'applied') && (
+        <Fact label="Fix">
+          <FixText fix={fix} />
+          {taskLogPath !== null && (
+            <>
+              {' '}
+              <Link className="link" to={taskLogPath} href={taskLogPath}>
+                View task log
+              </Link>
+            </>
+          )}
+        </Fact>
+      )}
+      <StatusFacts problem={problem} />
+    </dl>
+  )
+}
+
+function StatusFacts({ problem }: { readonly problem: Problem }) {
+  const { acknowledgedBy, silencedUntil } = problem
+  const isSilenced = useIsSilenced(problem)
+  return (
+    <>
+      {acknowledgedBy !== null && (
+        <Fact label="Status">
+          {withReason(`Acknowledged by ${acknowledgedBy}`, problem.acknowledgeReason)}
+        </Fact>
+      )}
+      {isSilenced && silencedUntil !== null && (
+        <Fact label="Status">
+          {withReason(
+            `Silenced by ${problem.silencedBy ?? 'Jarvis'} until ${formatTimestamp(silencedUntil)}`,
+            problem.silenceReason,
+          )}
+        </Fact>
+      )}
+    </>
+  )
+}
+
+const withReason = (text: string, reason: string | null) => (reason ? `${text}: ${reason}` : text)
+
+const Fact = ({ label, children }: { readonly label: string; readonly children: ReactNode }) => (
+  <div>
+    <dt>{label}</dt>
+    <dd>{children}</dd>
+  </div>
+)
+
+function AffectedLinks({ problem, limit }: { readonly problem: Problem; readonly limit: number }) {
+  const { cluster, affected, affectedCount } = problem
+  const shown = affected.slice(0, limit)
+  return (
+    <>
+      {shown.map(({ target, name }, index) => (
+        <Fragment key={target}>
+          {index > 0 && ', '}
+          {cluster === null ? (
+            name
+          ) : (
+            <Link className="link" to={targetHref(cluster, target)}>
+              {name}
+            </Link>
+          )}
+        </Fragment>
+      ))}
+      {affectedCount > shown.length && ` and ${(affectedCount - shown.length).toLocaleString('en')} more`}
+    </>
+  )
+}
+
+function FixText({ fix: { state, action, note, advice } }: { readonly fix: ProblemFix }) {
+  const prefix = FIX_PREFIXES[state]
+  return (
+    <>
+      {prefix && action !== null ? (
+        <>
+          <b>{prefix}:</b> {action}
+        </>
+      ) : (
+        advice
+      )}
+      {note !== null && <span className="dim"> {note}</span>}
+    </>
+  )
+}

@@ -1,0 +1,31 @@
+import { Link } from '@tanstack/react-router'
+import type { EarlierIncident } from '../../../contract/rest.gen.ts'
+import { formatTimestamp } from '../../../lib/format.ts'
+import { problemPath } from '../problemDisplay.ts'
+
+interface Props {
+  readonly cluster: string
+  readonly incidents: readonly EarlierIncident[]
+}
+
+export function EarlierProblems({ cluster, incidents }: Props) {
+  return (
+    <div className="stack">
+      <h3>Earlier occurrences</h3>
+      <ul className="stack" aria-label="Earlier occurrences">
+        {incidents.map(({ id, summary, openedAt, resolvedAt, cause, fixes }) => (
+          <li key={id}>
+            <Link className="link" to={problemPath({ cluster, id })}>
+              {summary}
+            </Link>
+            {cause !== null && <p>{cause}</p>}
+            <p className="dim">
+              {formatTimestamp(openedAt)} · {resolvedAt === null ? 'Still open' : 'Resolved'} · Fixes:{' '}
+              {fixes.join(', ') || 'none'}
+            </p>
+          </li>
+        ))}
+      </ul>
+    </div>
+  )
+}

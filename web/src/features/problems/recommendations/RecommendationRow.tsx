@@ -1,0 +1,154 @@
+import { useMutation, useQueryClient } from '@tanstack/react-query'
+import { Link } from '@tanstack/react-router'
+import { type ReactNode, useState } from 'react'
+import { ErrorMessage } from '../../../components/ErrorMessage.tsx'
+import { Field } from '../../../components/Field.tsx'
+import { Form } from '../../../components/Form.tsx'
+import { TitledDialog } from '../../../components/TitledDialog.tsx'
+import type { Finding } from '../../../contract/rest.gen.ts'
+import { formatTimestamp } from '../../../lib/format.ts'
+import { targetHref } from '../../../lib/paths.ts'
+import { useHasRole, useIsScopedUser } from '../../auth/store.ts'
+import { decideFinding } from '../api.ts'
+import { EvidenceList } from '../EvidenceList.tsx'
+import { ProposedFixButton } from '../ProposedFixButton.tsx'
+import { useClusterLabel } from '../useClusterLabel.ts'
+
+const FIX_LABELS: Readonly<Record<string, string>> = {
+  backup_guest: 'Back up now',
+  delete_snapshot: 'Delete snapshot',
+}
+
+function useFindingDecision(id: string, state: 'accepted' | 'dismissed') {
+  const client = useQueryClient()
+  return useMutation({
+    mutationFn: (reason: string | null) => decideFinding(id, state, reason),
+    onSuccess: () => client.invalidateQueries({ queryKey: ['findings'] }),
+  })
+}
+
+interface Props {
+  /** The page's cluster. Empty for all clusters. */
+  readonly scope: string
+  readonly finding: Finding
+}
+
+function Row({
+  scope,
+  finding,
+  status,
+  children,
+}: Props & { readonly status: string; readonly children: ReactNode }) {
+  const { cluster, target, summary, why: evidence } = finding
+  const clusterLabel = useClusterLabel(scope, cluster)
+  return (
+    <li className="problem">
+      <div className="problem-text">
+        <p>
+          <Link className="link" to={targetHref(cluster, target)}>
+            {summary}
+          </Link>{' '}
+          {clusterLabel && <span className="problem-meta">{clusterLabel} · </span>}
+          <span className="problem-meta">{status}</span>
+        </p>
+        {evidence.length > 0 && (
+          <details>
+            <summary>Details</summary>
+            <EvidenceList items={evidence} />
+          </details>
+        )}
+      </div>
+      <div className="inline">{children}</div>
+    </li>
+  )
+}
+
+export function RecommendationRow({ scope, finding }: Props) {
+  const { id, cluster, proposal, state } = finding
+  const isScoped = useIsScopedUser()
+  const canManage = useHasRole('operator') && !isScoped
+  const acknowledge = useFindingDecision(id, 'accepted')
+  const [isIgnoring, setIgnoring] = useState(false)
+  return (
+    <Row
+      scope={scope}
+      finding={finding}
+      status={
+        state === 'accepted' ? `Acknowledged by ${finding.by}` : `Found ${formatTimestamp(finding.foundAt)}`
+      }
+    >
+      {canManage && (
+        <>
+          {proposal && (
+            <ProposedFixButton cluster={cluster} offer={proposal} label={FIX_LABELS[proposal.tool]} />
+          )}
+          {state === 'new' && (
+            <button
+              type="button"
+              className="btn"
+              disabled={acknowledge.isPending}
+              onClick={() => acknowledge.mutate(null)}
+            >
+              Acknowledge
+            </button>
+          )}
+          <button type="button" className="btn" onClick={() => setIgnoring(true)}>
+            Ignore…
+          </button>
+          <ErrorMessage error={acknowledge.error} />
+          {isIgnoring && <IgnoreDialog finding={finding} onClose={() => setIgnoring(false)} />}
+        </>
+      )}
+    </Row>
+  )
+}
+
+export function IgnoredRecommendationRow({ scope, finding }: Props) {
+  const { id, by, reason } = finding
+  const isScoped = useIsScopedUser()
+  const canManage = useHasRole('operator') && !isScoped
+  const restore = useFindingDecision(id, 'accepted')
+  return (
+    <Row scope={scope} finding={finding} status={`Ignored by ${by}: ${reason}`}>
+      {canManage && (
+        <>
+          <button
+            type="button"
+            className="btn"
+            disabled={restore.isPending}
+            onClick={() => restore.mutate(null)}
+          >
+            Stop ignoring
+          </button>
+          <ErrorMessage error={restore.error} />
+        </>
+      )}
+    </Row>
+  )
+}
+
+function IgnoreDialog({ finding, onClose }: { readonly finding: Finding; readonly onClose: () => void }) {
+  const [reason, setReason] = useState('')
+  const ignore = useFindingDecision(finding.id, 'dismissed')
+  return (
+    <TitledDialog title="Ignore this recommendation?" onClose={onClose}>
+      <Form
+        submitLabel="Ignore recommendation"
+        busy={ignore.isPending}
+        canSubmit={reason.trim() !== ''}
+        error={ignore.error}
+        onSubmit={() => ignore.mutate(reason, { onSuccess: onClose })}
+        onCancel={onClose}
+      >
+        <p>{finding.summary}</p>
+        <Field
+          label="Reason"
+          value={reason}
+          maxLength={300}
+          hint="Later health checks will not repeat this recommendation."
+          onChange={(event) => setReason(event.target.value)}
+        />
+      </Form>
+    </TitledDialog>
+  )
+}

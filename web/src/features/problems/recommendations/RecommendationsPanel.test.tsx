@@ -1,0 +1,93 @@
+import { fireEvent, screen } from '@testing-library/react'
+import { afterEach, beforeEach, expect, it, vi } from 'vitest'
+import { mockFetch } from '../../../../tests/support/mockFetch.ts'
+import { renderWithProviders } from '../../../../tests/support/render.tsx'
+import { useSessionStore } from '../../auth/store.ts'
+import { DailyDigest } from '../DailyDigest.tsx'
+import { RecommendationsPanel } from './RecommendationsPanel.tsx'
+
+const summary = 'ci has no backup.'
+const finding = {
+  id: 'f1',
+  cluster: 'lab',
+  target: 'guest/104',
+  kind: 'no-backup',
+  rank: 2,
+  title: 'No recent backup',
+  impact: 'A disk failure loses the data.',
+  fix: 'Back up the guest.',
+  summary,
+  why: [],
+  by: 'admin',
+  foundAt: '2026-06-01T07:00:00Z',
+}
+const findings = (changes: object) => ({
+  status: 200,
+  body: { reports: [], items: [{ ...finding, ...changes }] },
+})
+
+/** The test DOM does not toggle a `details` element on a click. */
+async function expand(title: string) {
+  const details = (await screen.findByText(title)).closest('details') as HTMLDetailsElement
+  details.open = true
+  fireEvent(details, new Event('toggle'))
+}
+
+beforeEach(() => useSessionStore.setState({ role: 'operator' }))
+afterEach(() => vi.unstubAllGlobals())
+
+it('shows who acknowledged a finding', async () => {
+  mockFetch({
+    'GET /api/findings?cluster=lab': [findings({ state: 'new' }), findings({ state: 'accepted' })],
+    'POST /api/findings/f1/decide': { status: 200, body: {} },
+  })
+  renderWithProviders(<RecommendationsPanel cluster="lab" />)
+  await expand('No recent backup')
+  fireEvent.click(await screen.findByRole('button', { name: 'Acknowledge' }))
+  expect(await screen.findByText('Acknowledged by admin')).toBeTruthy()
+})
+
+it('labels a fix with its action and links to the cluster of the finding', async () => {
+  const proposal = { tool: 'backup_guest', arguments: '{"guest":104}', inWords: 'Back up ci (104)' }
+  mockFetch({ 'GET /api/findings': findings({ state: 'new', proposal }) })
+  renderWithProviders(<RecommendationsPanel cluster="" />)
+  await expand('No recent backup')
+  expect(await screen.findByRole('button', { name: 'Back up now' })).toBeTruthy()
+  expect(screen.getByRole('link', { name: summary }).getAttribute('href')).toBe('/c/lab/guest/104')
+})
+
+it('lists one line per kind, most important first', async () => {
+  const others = Array.from({ length: 7 }, (_, i) => ({
+    ...finding,
+    id: `o${i}`,
+    kind: `k${i}`,
+    title: `Kind ${i}`,
+    rank: 9 - i,
+    state: 'new',
+  }))
+  const items = [
+    ...others,
+    ...Array.from({ length: 30 }, (_, i) => ({ ...finding, id: `b${i}`, state: 'new' })),
+  ]
+  mockFetch({ 'GET /api/findings?cluster=lab': { status: 200, body: { reports: [], items } } })
+  const { container } = renderWithProviders(<RecommendationsPanel cluster="lab" />)
+  const getTitles = () => [...container.querySelectorAll('summary b')].map((title) => title.textContent)
+  await screen.findByText('(30)')
+  expect(getTitles()).toEqual(['No recent backup', 'Kind 6', 'Kind 5', 'Kind 4', 'Kind 3', 'Kind 2'])
+  expect(screen.queryByText(summary)).toBeNull()
+  fireEvent.click(screen.getByText('Show all 8 recommendations'))
+  expect(getTitles()).toHaveLength(8)
+
+  await expand('No recent backup')
+  expect(screen.getAllByText(summary)).toHaveLength(10)
+  fireEvent.click(screen.getByText('Show 20 more'))
+  expect(screen.getAllByText(summary)).toHaveLength(30)
+})
+
+it('shows the text of the latest digest', async () => {
+  const items = [{ summary: 'One incident.', at: '2026-06-01T07:00:00Z', data: { text: summary } }]
+  mockFetch({ 'GET /api/events?type=digest.ready&limit=1': { status: 200, body: { items } } })
+  renderWithProviders(<DailyDigest />)
+  await expand('Daily digest')
+  expect((await screen.findByRole('region', { name: 'Daily digest' })).textContent).toContain(summary)
+})
