@@ -76,7 +76,7 @@ test('shows the same problems on every page, and silences one with a reason', as
   await expect(open).toContainText('ran out of memory')
   await expect(open.getByRole('button', { name: 'Silence… Node pve3 is offline' })).toBeVisible()
   await expect(open.getByRole('listitem')).toHaveCount(2)
-  await expect(page.getByRole('main').getByText('2 problems')).toBeVisible()
+  await expect(page.getByRole('main').getByText('2 open')).toBeVisible()
   await expect(mainNavigation(page).getByRole('link', { name: 'Problems' })).toHaveText('Problems 2 open')
   await expect(page.locator('[data-sonner-toast]')).toHaveCount(2)
   await checkAccessibility(page, 'problems')

@@ -42,7 +42,7 @@ export const buildCrashLoop = (change: Partial<Problem> = {}): Problem =>
     id: 'p2',
     kind: 'guest-flapping',
     target: 'guest/102',
-    title: 'db (102) keeps crashing',
+    title: 'Guest db (102) keeps crashing',
     summary: 'db (102) crashed 3 times.',
     affected: [{ target: 'guest/102', name: 'db (102)' }],
     cause: 'The guest ran out of memory.',

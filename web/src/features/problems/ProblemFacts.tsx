@@ -1,6 +1,6 @@
 import { Link } from '@tanstack/react-router'
 import { Fragment, type ReactNode } from 'react'
-import type { Problem, ProblemFix, ProblemFixState } from '../../contract/rest.gen.ts'
+import type { Problem, ProblemFixState } from '../../contract/rest.gen.ts'
 import { useClockStore } from '../../lib/clockStore.ts'
 import { formatTimestamp } from '../../lib/format.ts'
 import { targetHref } from '../../lib/paths.ts'
@@ -33,7 +33,6 @@ export function ProblemFacts({ problem, currentTarget, isComplete = false }: Pro
   const { title, summary, related, affected, cause, modelCause, fix } = problem
   const isOpen = problem.resolvedAt === null
   const hasDetails = !isSameText(summary, title) && !isSameText(summary, cause ?? '')
-  const taskLogPath = findTaskLogPath(problem)
   return (
     <dl className="problem-facts" data-complete={isComplete}>
       {affected.some(({ target }) => target !== currentTarget) && (
@@ -62,19 +61,7 @@ export function ProblemFacts({ problem, currentTarget, isComplete = false }: Pro
           <span className="dim">{fix.state === 'planning' ? 'Investigating…' : 'Unknown'}</span>
         </Fact>
       )}
-      {(isOpen || fix.state === 'applied') && (
-        <Fact label="Fix">
-          <FixText fix={fix} />
-          {taskLogPath !== null && (
-            <>
-              {' '}
-              <Link className="link" to={taskLogPath} href={taskLogPath}>
-                View task log
-              </Link>
-            </>
-          )}
-        </Fact>
-      )}
+      {(isOpen || fix.state === 'applied') && <FixFact problem={problem} />}
       <StatusFacts problem={problem} />
     </dl>
   )
@@ -133,18 +120,25 @@ function AffectedLinks({ problem, limit }: { readonly problem: Problem; readonly
   )
 }
 
-function FixText({ fix: { state, action, note, advice } }: { readonly fix: ProblemFix }) {
+function FixFact({ problem }: { readonly problem: Problem }) {
+  const { state, action, note, advice } = problem.fix
   const prefix = FIX_PREFIXES[state]
+  const taskLogPath = findTaskLogPath(problem)
   return (
-    <>
+    <Fact label="Fix">
       {prefix && action !== null ? (
         <>
           <b>{prefix}:</b> {action}
         </>
       ) : (
         advice
+      )}{' '}
+      {taskLogPath !== null && (
+        <Link className="link" to={taskLogPath} href={taskLogPath}>
+          View task log
+        </Link>
       )}
-      {note !== null && <span className="dim"> {note}</span>}
-    </>
+      {note !== null && <p className="dim problem-note">{note}</p>}
+    </Fact>
   )
 }

@@ -11,15 +11,15 @@ interface Props {
   readonly target: string
 }
 
-/** The row already names the resource, so "db (102) keeps crashing" becomes "Keeps crashing". */
+/** The row already names the resource, so "Node pve2 is offline" becomes "Offline". */
 function shortenTitle({ title, affected, target: subject }: Problem, target: string): string {
   const name = `${affected[0]?.name} `
   const start = title.indexOf(name)
-  const startsWithName = start === 0 || /^(Node|Storage) $/.test(title.slice(0, start))
+  const startsWithName = start === 0 || /^(Guest|Node|Storage) $/.test(title.slice(0, start))
   if (subject !== target || !startsWithName) {
     return title
   }
-  return capitalize(title.slice(start + name.length).replace(/^(is|has) /, ''))
+  return capitalize(title.slice(start + name.length).replace(/^(is|has an?|has) /, ''))
 }
 
 /** Names the worst problem of a resource in its table row. */
@@ -29,13 +29,16 @@ export function ProblemMarker({ problems, target }: Props) {
     return null
   }
   return (
-    <span
-      className={`problem-marker text-${getProblemTone(problems)}`}
-      title={problems.map(({ title }) => title).join('\n')}
-    >
-      <StatusIcon {...statusAppearance(worst.level)} label={worst.level} />
-      {shortenTitle(worst, target)}
-      {problems.length > 1 && ` (+${problems.length - 1})`}
-    </span>
+    <>
+      {' '}
+      <span
+        className={`problem-marker text-${getProblemTone(problems)}`}
+        title={problems.map(({ title }) => title).join('\n')}
+      >
+        <StatusIcon {...statusAppearance(worst.level)} label={worst.level} />
+        {shortenTitle(worst, target)}
+        {problems.length > 1 && ` (+${problems.length - 1})`}
+      </span>
+    </>
   )
 }

@@ -39,7 +39,7 @@ it('shows what each problem affects, its cause and its fix', async () => {
   })
   renderList()
   const [node, guest] = await openProblems().findAllByRole('listitem')
-  expect(screen.getByText('2 problems')).toBeTruthy()
+  expect(screen.getByText('2 open')).toBeTruthy()
   expect(node?.textContent).toMatch(/pve2, ci \(104\) and 3 more.*Check the power and network/)
   expect(screen.getByRole('link', { name: 'ci (104)' }).getAttribute('href')).toBe('/c/a/guest/104')
   expect(guest?.textContent).toMatch(/ran out of memory.*Awaiting approval: Start db \(102\).*Review fix/)
@@ -123,9 +123,9 @@ it('reloads the problems when the health state changes', async () => {
   const session = new AbortController()
   const subscription = subscribeToProblems(session.signal)
   renderList()
-  await screen.findByText('1 problem')
+  await screen.findByText('1 open')
   act(() => useHealthStore.setState({ all: { a: healthDetails({ problemCount: 2 }) } }))
-  expect(await screen.findByText('2 problems')).toBeTruthy()
+  expect(await screen.findByText('2 open')).toBeTruthy()
   session.abort()
   await subscription
 })
@@ -198,5 +198,5 @@ it.each([
   ['guest/104', [buildProblem()], 'Node pve2 is offline'],
 ])('names the worst problem in the row of %s', (target, problems, text) => {
   const { container } = renderWithProviders(<ProblemMarker problems={problems} target={target} />)
-  expect(container.textContent).toBe(text)
+  expect(container.textContent.trim()).toBe(text)
 })

@@ -30,7 +30,9 @@ function Lists({ scope }: { readonly scope: string }) {
     <Page
       title="Problems"
       status={
-        <span role="status">{count > 0 && <b className="problem-count">{formatProblemCount(count)}</b>}</span>
+        <span role="status">
+          {count > 0 && <b className="problem-count">{count.toLocaleString('en')} open</b>}
+        </span>
       }
       actions={<AutonomyStatus cluster={scope} />}
     >
