@@ -43,7 +43,7 @@ internal sealed class PlanRenderer(OutputPolicy output)
             ],
             Warnings =
             [
-                .. call.Tier is Tier.Orange && IsTooLong(output.Redact(GetSummary(call)))
+                .. call.Tier is Tier.Orange && IsTooLong(output.RedactWords(GetSummary(call)))
                     ? (string[])[TruncationNotice]
                     : [],
                 .. call.Consequences.Select(c => Sanitize(c.Text)!),
@@ -72,5 +72,5 @@ internal sealed class PlanRenderer(OutputPolicy output)
 
     private string? Sanitize(string? text) => text is null ? null : Sanitize(text, MaxTextLength);
 
-    private string Sanitize(string text, int maxLength) => PlainText.Shown(output.Redact(text), maxLength);
+    private string Sanitize(string text, int maxLength) => PlainText.Shown(output.RedactWords(text), maxLength);
 }

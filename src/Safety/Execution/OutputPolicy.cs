@@ -66,11 +66,14 @@ internal sealed class OutputPolicy(int maxBytes, SecretRedactor redactor, ToolOu
 
     public string Redact(string text) => redactor.Redact(text);
 
+    /// <summary>Redacts the text of a plan, which must show the approver everything that will run.</summary>
+    public string RedactWords(string text) => redactor.RedactWords(text);
+
     public string Clean(string text) => redactor.Redact(PlainText.Stripped(text));
 
     /// <summary>Redacts canonical arguments for the audit log and the web UI.</summary>
     public string RedactArguments(string canonical) =>
-        redactor.Redact(JsonNode.Parse(canonical), static text => text)?.ToJsonString() ?? "{}";
+        redactor.RedactWords(JsonNode.Parse(canonical))?.ToJsonString() ?? "{}";
 
     internal static string Truncate(string text, int maxBytes)
     {

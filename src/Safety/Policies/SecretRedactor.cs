@@ -1,35 +1,115 @@
+using System.Globalization;
+using System.Text.Json;
 using System.Text.Json.Nodes;
 using System.Text.RegularExpressions;
 
 namespace Jarvis.Safety;
 
-/// <summary>Redacts known secrets and text that looks like a secret.</summary>
+/// <summary>Redacts known secrets, text that looks like a secret, and the settings of guests that can hold one.</summary>
 public sealed partial class SecretRedactor(IReadOnlyList<string> known)
 {
     public const string Blank = "[redacted]";
     private const int MinSecretLength = 6;
+
+    /// <summary>The endings of names whose value is a secret.</summary>
+    private const string SecretWords =
+        @"(?:password|passwd|passphrase|passcode|secret|token|credential|pwd|secret[_\-]key[_\-]base"
+        + @"|(?:api|private|access|secret|encryption|license|recovery|master|auth)[_\- ]?key"
+        + @"|(?<![a-z])(?:(?:db|root|admin|user|require)?pass|pw|psk)|(?-i:(?<=[A-Z0-9_])(?:PASS|KEY|SALT)))";
+
+    // Configuration files store notes with their colons percent-encoded.
+    private const string NameEnd = """(?:["'`]|\*{1,2})?\s{0,3}(?:[=:]|%3A)(?>(?:\*{1,2}(?=\s))?)""";
     private readonly string[] _knownSecrets =
     [
         .. known.Where(s => s.Length >= MinSecretLength).OrderByDescending(s => s.Length),
     ];
 
+    /// <summary>A redactor without known secrets.</summary>
+    public static SecretRedactor Default { get; } = new([]);
+
     public string Redact(string text)
+    {
+        if (text.Length < MinSecretLength)
+        {
+            return text;
+        }
+
+        // Known secrets and private keys go first, because the other patterns could cut them in two.
+        text = SettingMasks.MaskInText(RedactKnown(text));
+        return RedactWords(SecretPhrase().Replace(text, m => m.Groups["name"].Value + Blank));
+    }
+
+    /// <summary>
+    /// Redacts the value of a Proxmox setting for a reader. Notes stay readable, and environment variables and command
+    /// lines keep their names and options. A setting that is not known to be harmless is redacted entirely.
+    /// </summary>
+    public string RedactSetting(string key, string value) =>
+        key is "lxc"
+            ? RedactRawLxcSettings(value)
+            : Redact(SettingMasks.Mask(SettingCatalog.Classify(key, value), value));
+
+    /// <summary>
+    /// Redacts the value of a Proxmox setting that will be stored. Only a value with a fixed format is kept. Free text is
+    /// reduced to its length, which shows most edits.
+    /// </summary>
+    public string RedactStoredSetting(string key, string value) =>
+        SettingCatalog.Classify(key, value) switch
+        {
+            SettingKind.Structured => RedactWords(value),
+            SettingKind.Secret => Blank,
+            SettingKind.Environment when key is "env" => Blank,
+            _ => string.Create(CultureInfo.InvariantCulture, $"[redacted, length {value.Length}]"),
+        };
+
+    /// <summary>
+    /// Redacts single words and private keys, but never the rest of a line. Plans and the audit log use it, so that a
+    /// command cannot hide from its approver behind something that looks like a setting.
+    /// </summary>
+    internal string RedactWords(string text)
+    {
+        text = RedactKnown(text);
+        if (text.Length < MinSecretLength)
+        {
+            return text;
+        }
+
+        text = NamedSecret().Replace(text, m => m.Groups["name"].Value + Blank);
+        text = Authorization().Replace(text, m => m.Groups["scheme"].Value + Blank);
+        text = UserInfo().Replace(text, m => m.Groups["scheme"].Value + Blank + "@");
+        return KnownTokenFormat().Replace(text, Blank);
+    }
+
+    /// <summary>Like <see cref="Redact(JsonNode, Func{string, string})"/>, but with <see cref="RedactWords(string)"/>.</summary>
+    internal JsonNode? RedactWords(JsonNode? node) => RedactNode(node, RedactWords);
+
+    private string RedactKnown(string text)
     {
         foreach (var secret in _knownSecrets)
         {
             text = text.Replace(secret, Blank, StringComparison.Ordinal);
         }
 
-        if (text.Length < MinSecretLength)
+        return PrivateKey().Replace(text, Blank);
+    }
+
+    /// <summary>Proxmox returns a container's raw LXC settings as a JSON list of key and value pairs.</summary>
+    private string RedactRawLxcSettings(string json)
+    {
+        try
         {
-            return text;
+            return JsonNode.Parse(json) is JsonArray pairs
+                ? new JsonArray([.. pairs.Select(RedactPair)]).ToJsonString()
+                : Blank;
+        }
+        catch (JsonException)
+        {
+            return Blank;
         }
 
-        text = PrivateKey().Replace(text, Blank);
-        text = NamedSecret().Replace(text, m => m.Groups["name"].Value + Blank);
-        text = Authorization().Replace(text, m => m.Groups["scheme"].Value + Blank);
-        text = UserInfo().Replace(text, m => m.Groups["scheme"].Value + Blank + "@");
-        return KnownTokenFormat().Replace(text, Blank);
+        JsonNode RedactPair(JsonNode? pair) =>
+            pair is JsonArray and [JsonValue key, JsonValue value]
+                ? new JsonArray(key.ToString(), RedactSetting(key.ToString(), value.ToString()))
+                : JsonValue.Create(Blank);
     }
 
     /// <summary>
@@ -42,24 +122,25 @@ public sealed partial class SecretRedactor(IReadOnlyList<string> known)
     /// redacted entirely.
     /// </summary>
     public JsonNode? Redact(JsonNode? node, Func<string, string> clean) =>
+        RedactNode(node, text => Redact(clean(text)));
+
+    private static JsonNode? RedactNode(JsonNode? node, Func<string, string> redact) =>
         node switch
         {
             JsonObject fields => new JsonObject(
                 fields
                     .Select(f =>
-                        KeyValuePair.Create(CleanAndRedact(f.Key, clean), RedactProperty(f.Key, f.Value, clean))
+                        KeyValuePair.Create(
+                            redact(f.Key),
+                            IsSecretName(f.Key) ? RedactAll(f.Value) : RedactNode(f.Value, redact)
+                        )
                     )
                     .DistinctBy(f => f.Key)
             ),
-            JsonArray items => new JsonArray([.. items.Select(item => Redact(item, clean))]),
-            JsonValue value when value.TryGetValue<string>(out var text) => JsonValue.Create(
-                CleanAndRedact(text, clean)
-            ),
+            JsonArray items => new JsonArray([.. items.Select(item => RedactNode(item, redact))]),
+            JsonValue value when value.TryGetValue<string>(out var text) => JsonValue.Create(redact(text)),
             _ => node?.DeepClone(),
         };
-
-    private JsonNode? RedactProperty(string name, JsonNode? value, Func<string, string> clean) =>
-        IsSecretName(name) ? RedactAll(value) : Redact(value, clean);
 
     // Redacts all values under a secret name, at any depth. Booleans and nulls are not secrets.
     private static JsonNode? RedactAll(JsonNode? value) =>
@@ -67,14 +148,10 @@ public sealed partial class SecretRedactor(IReadOnlyList<string> known)
         {
             JsonObject fields => new JsonObject(fields.Select(f => KeyValuePair.Create(f.Key, RedactAll(f.Value)))),
             JsonArray items => new JsonArray([.. items.Select(RedactAll)]),
-            JsonValue scalar
-                when scalar.GetValueKind()
-                    is System.Text.Json.JsonValueKind.String
-                        or System.Text.Json.JsonValueKind.Number => JsonValue.Create(Blank),
+            JsonValue scalar when scalar.GetValueKind() is JsonValueKind.String or JsonValueKind.Number =>
+                JsonValue.Create(Blank),
             _ => value?.DeepClone(),
         };
-
-    private string CleanAndRedact(string text, Func<string, string> clean) => Redact(clean(text));
 
     [GeneratedRegex(
         @"(?i)(?:\A|[_\-.])(?:password|passwd|passphrase|secret|token|api_?key|private_?key|access_?key"
@@ -83,12 +160,26 @@ public sealed partial class SecretRedactor(IReadOnlyList<string> known)
     private static partial Regex SecretName();
 
     [GeneratedRegex(
-        """(?i)(?<name>\b[a-z0-9_\-.]{0,40}(?:password|passwd|passphrase|secret|token|api[_\-]?key"""
-            + """|private[_\-]?key|access[_\-]?key|credential|pwd)(?:["'`]|\*{1,2})?"""
-            + """\s{0,3}[=:](?>(?:\*{1,2}(?=\s))?)\s{0,3}["']?)"""
-            + """(?!\[redacted\])[^\s"'&,;]+"""
+        @"(?i)(?<name>\b[a-z0-9_\-.]{0,40}" + SecretWords + NameEnd + """\s{0,3}["']?)(?!\[redacted\])[^\s"'&,;]+"""
     )]
     private static partial Regex NamedSecret();
+
+    /// <summary>Matches a value in quotes, a value with punctuation in it, a table cell, and an option's value.</summary>
+    [GeneratedRegex(
+        "(?i)(?<name>"
+            + SecretWords
+            + NameEnd
+            + """ {0,3}(?<quote>["']))(?![\s,;)])(?:(?!\k<quote>)[^\r\n]){1,200}(?=\k<quote>)"""
+            + "|(?<name>"
+            + SecretWords
+            + NameEnd
+            + """ {1,3})(?!\[redacted\])[^\s"']*[^\s"',;]"""
+            + @"|(?<name>\| *\**[a-z ]{0,20}"
+            + SecretWords
+            + @"\** *\| *)[^\s|]+(?= *\|)"
+            + """|(?<name>(?<!\S)--(?:password|passphrase|requirepass|secret|token|api-key) +["']?)[^\s"'\-][^\s"']{3,}"""
+    )]
+    private static partial Regex SecretPhrase();
 
     [GeneratedRegex(
         @"(?i)(?<scheme>\b(?:authorization|proxy-authorization)["":=\s]{1,4}(?:(?:bearer|basic|digest)\s+)?"
@@ -96,7 +187,7 @@ public sealed partial class SecretRedactor(IReadOnlyList<string> known)
     )]
     private static partial Regex Authorization();
 
-    [GeneratedRegex(@"(?i)(?<scheme>\b[a-z][a-z0-9+.\-]{1,20}://)[^\s/@""']{1,200}:[^\s/@""']{0,200}@")]
+    [GeneratedRegex(@"(?i)(?<scheme>\b[a-z][a-z0-9+.\-]{1,20}(?::|%3A)//)[^\s/@""']{1,200}[:%][^\s/@""']{0,200}@")]
     private static partial Regex UserInfo();
 
     [GeneratedRegex(@"-----BEGIN [A-Z ]{0,40}PRIVATE KEY-----[\s\S]*?(?:-----END [A-Z ]{0,40}PRIVATE KEY-----|\z)")]

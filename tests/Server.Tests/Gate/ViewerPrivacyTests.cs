@@ -101,6 +101,30 @@ public sealed class ViewerPrivacyTests
         }
     }
 
+    [Theory]
+    [InlineData("env", "TZ=UTC\0APP_LICENCE=hunter2", "APP_LICENCE=")]
+    [InlineData("entrypoint", "/entry.sh --login hunter2", "/entry.sh --login")]
+    public async Task Secrets_in_settings_reach_neither_viewers_nor_tools(string key, string value, string kept)
+    {
+        await using var rig = await ToolRig.StartAsync();
+        var viewer = (await SignInViewerAsync(rig.Cluster.Server)).Access;
+        await rig.PutToProxmoxAsync("/nodes/pve2/lxc/103/config", (key, value));
+        var guest = $"/api/clusters/{rig.Cluster.Clusters.All[0].Key}/guests/103";
+
+        Assert.Contains("hunter2", await GetAsync(rig, $"{guest}/pending", null), StringComparison.Ordinal);
+        string[] responses =
+        [
+            await GetAsync(rig, $"{guest}/config", viewer),
+            await GetAsync(rig, $"{guest}/pending", viewer),
+            (await rig.ReadAsync("get_guest_config", new { guest = 103 })).ToString(),
+        ];
+        Assert.All(responses, response =>
+        {
+            Assert.Contains(kept, response, StringComparison.Ordinal);
+            Assert.DoesNotContain("hunter2", response, StringComparison.Ordinal);
+        });
+    }
+
     [Fact]
     public void Chat_shows_the_amounts_of_a_spending_cap_only_to_operators()
     {

@@ -8,10 +8,10 @@ namespace Jarvis.Server.Assistant.Memory;
 /// </summary>
 internal static partial class MemorySecretFilter
 {
-    private static readonly SecretRedactor Redactor = new([]);
-
     public static bool ContainsSecret(string text) =>
-        Redactor.Redact(text) != text || StatedSecretPattern().IsMatch(text) || RandomTokenPattern().IsMatch(text);
+        SecretRedactor.Default.Redact(text) != text
+        || StatedSecretPattern().IsMatch(text)
+        || RandomTokenPattern().IsMatch(text);
 
     /// <summary>
     /// Redacts the secrets in a text. Use it for generated text, where no user can correct a rejected value.
@@ -20,7 +20,7 @@ internal static partial class MemorySecretFilter
         RandomTokenPattern()
             .Replace(
                 StatedSecretPattern()
-                    .Replace(Redactor.Redact(text), m => m.Groups["name"].Value + SecretRedactor.Blank),
+                    .Replace(SecretRedactor.Default.Redact(text), m => m.Groups["name"].Value + SecretRedactor.Blank),
                 SecretRedactor.Blank
             );
 

@@ -462,9 +462,12 @@ internal sealed class SnapshotBuilder
                 ? DateTimeOffset.FromUnixTimeSeconds(end)
                 : null,
             state,
-            row.IsRunning ? null : Intern(row.Status)
+            row.IsRunning ? null : Intern(state is TaskState.Failed ? RedactError(row.Status!) : row.Status)
         );
     }
+
+    /// <summary>The error of a VM that fails to start contains its command line, and reaches viewers and events.</summary>
+    private static string RedactError(string error) => Jarvis.Safety.SecretRedactor.Default.Redact(error);
 
     private static HashSet<string> GetUnavailableNodes(IReadOnlyList<NodeView> nodes) =>
         nodes.Where(n => n.Status is not NodeStatus.Online).Select(n => n.Name).ToHashSet(StringComparer.Ordinal);

@@ -14,7 +14,6 @@ internal static class LookupApi
     private const int MaxVolumes = 2_000;
     private const int MaxLogLines = 2_000;
     private const int MaxLineLength = 4_000;
-    private const string Mask = "********";
     private static readonly TimeSpan CacheDuration = TimeSpan.FromSeconds(10);
 
     public static void MapLookupApi(this IEndpointRouteBuilder app)
@@ -250,10 +249,7 @@ internal static class LookupApi
             .. config
                 .Settings.Where(s => s.Key != "digest")
                 .OrderBy(s => s.Key, StringComparer.Ordinal)
-                .Select(s => new ConfigEntry(
-                    s.Key,
-                    s.Key.Contains("password", StringComparison.OrdinalIgnoreCase) ? Mask : s.Value
-                )),
+                .Select(s => new ConfigEntry(s.Key, LookupRedaction.MaskPassword(s.Key, s.Value))),
         ]);
 
     private static IReadOnlyList<SnapshotView> ToSnapshotViews(IReadOnlyList<Snapshot> rows) =>

@@ -1,12 +1,14 @@
+using System.Diagnostics.CodeAnalysis;
 using System.Security.Claims;
+using Jarvis.Safety;
 using Jarvis.Server.Clusters.Queries.Guests;
-using Jarvis.Server.Platform.Callers;
 using Jarvis.Server.Platform.Http;
 
 namespace Jarvis.Server.Clusters.Queries;
 
 /// <summary>
 /// Redacts secrets in notes, settings and task logs for viewers. It runs after the cache, which all roles share.
+/// Operators get the original text, because they edit notes and would otherwise save the redacted form.
 /// </summary>
 internal static class LookupRedaction
 {
@@ -14,29 +16,41 @@ internal static class LookupRedaction
         where T : class => result.Value is { } value ? new(Apply(value, user), null) : result;
 
     public static T Apply<T>(T response, ClaimsPrincipal user)
-        where T : class => ViewerRedactor.AppliesTo(user) ? (T)Redact(response) : response;
+        where T : class => user.IsInRole("operator") || user.IsInRole("admin") ? response : (T)Redact(response);
+
+    /// <summary>Hides a password, such as that of cloud-init, from every role.</summary>
+    [return: NotNullIfNotNull(nameof(value))]
+    public static string? MaskPassword(string key, string? value) =>
+        value is not null && SecretRedactor.IsSecretName(key) ? "********" : value;
+
+    [return: NotNullIfNotNull(nameof(text))]
+    private static string? RedactText(string? text) => text is null ? null : SecretRedactor.Default.Redact(text);
+
+    [return: NotNullIfNotNull(nameof(value))]
+    private static string? RedactSetting(string key, string? value) =>
+        value is null ? null : SecretRedactor.Default.RedactSetting(key, value);
 
     private static object Redact(object response) =>
         response switch
         {
             GuestConfig config => new GuestConfig([
-                .. config.Entries.Select(entry => entry with { Value = ViewerRedactor.Redact(entry.Value) }),
+                .. config.Entries.Select(entry => entry with { Value = RedactSetting(entry.Key, entry.Value) }),
             ]),
             PendingGuestConfig config => new PendingGuestConfig(
-                ViewerRedactor.Redact(config.Notes),
+                RedactText(config.Notes),
                 [.. config.Entries.Select(RedactEntry)]
             ),
             IReadOnlyList<SnapshotView> snapshots => snapshots
-                .Select(snapshot => snapshot with { Description = ViewerRedactor.Redact(snapshot.Description) })
+                .Select(snapshot => snapshot with { Description = RedactText(snapshot.Description) })
                 .ToList(),
             BackupList backups => backups with
             {
-                Items = [.. backups.Items.Select(item => item with { Notes = ViewerRedactor.Redact(item.Notes) })],
+                Items = [.. backups.Items.Select(item => item with { Notes = RedactText(item.Notes) })],
             },
             TaskLog log => log with
             {
-                Exit = ViewerRedactor.Redact(log.Exit),
-                Lines = [.. log.Lines.Select(line => ViewerRedactor.Redact(line))],
+                Exit = RedactText(log.Exit),
+                Lines = [.. log.Lines.Select(line => RedactText(line))],
             },
             _ => response,
         };
@@ -44,7 +58,7 @@ internal static class LookupRedaction
     private static PendingConfigEntry RedactEntry(PendingConfigEntry entry) =>
         entry with
         {
-            Value = ViewerRedactor.Redact(entry.Value),
-            Pending = ViewerRedactor.Redact(entry.Pending),
+            Value = RedactSetting(entry.Key, entry.Value),
+            Pending = RedactSetting(entry.Key, entry.Pending),
         };
 }

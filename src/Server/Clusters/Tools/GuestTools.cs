@@ -9,7 +9,6 @@ namespace Jarvis.Server.Clusters.Tools;
 /// <summary>Read-only tools that query a guest through its node.</summary>
 internal sealed class GuestTools(TargetResolver resolver, TimeProvider time)
 {
-    private const string Mask = "********";
     private const int MaxItems = 40;
     private static readonly TimeSpan GuestAgentTimeout = TimeSpan.FromSeconds(12);
 
@@ -40,10 +39,7 @@ internal sealed class GuestTools(TargetResolver resolver, TimeProvider time)
             config
                 .Settings.Where(s => s.Key != "digest")
                 .OrderBy(s => s.Key, StringComparer.Ordinal)
-                .ToDictionary(
-                    s => s.Key,
-                    s => s.Key.Contains("password", StringComparison.OrdinalIgnoreCase) ? Mask : s.Value
-                )
+                .ToDictionary(s => s.Key, s => SecretRedactor.Default.RedactSetting(s.Key, s.Value))
         );
     }
 

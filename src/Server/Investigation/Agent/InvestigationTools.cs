@@ -15,8 +15,6 @@ internal sealed class InvestigationTools(
     TimeProvider time
 )
 {
-    private static readonly SecretRedactor Redactor = new([]);
-
     [
         Tool(Tier.Green, Outside = true, MinRole = Role.Operator, TimeoutSeconds = 300),
         Description(
@@ -44,7 +42,7 @@ internal sealed class InvestigationTools(
             time.GetUtcNow()
         )
         {
-            Question = question is null ? null : Redactor.Redact(question),
+            Question = question is null ? null : SecretRedactor.Default.Redact(question),
         };
         investigation.Update(r => r with { StartedBy = run.Caller.Person });
         await evidenceReader.Value.ReadAsync(investigation, cancellationToken);

@@ -1,5 +1,6 @@
 using System.Collections.Frozen;
 using System.Text.Json;
+using Jarvis.Safety;
 
 namespace Jarvis.Server.Investigation.Changes;
 
@@ -96,7 +97,7 @@ internal static class ConfigNormalizer
         var text = UnorderedKeys.Contains(key)
             ? string.Join(',', value.Split(',').Order(StringComparer.Ordinal))
             : value;
-        return ConfigRedactor.Redact(key, text).ReplaceLineEndings(" ").Trim();
+        return SecretRedactor.Default.RedactStoredSetting(key, text).ReplaceLineEndings(" ").Trim();
     }
 
     private static string Truncate(string text)

@@ -1,10 +1,10 @@
 using System.Globalization;
 using Jarvis.Proxmox;
 using Jarvis.Proxmox.Wire;
+using Jarvis.Safety;
 using Jarvis.Server.Clusters;
 using Jarvis.Server.Clusters.State;
 using Jarvis.Server.Events;
-using Jarvis.Server.Platform.Callers;
 using TaskState = Jarvis.Server.Clusters.State.TaskState;
 
 namespace Jarvis.Server.Investigation.Changes;
@@ -73,7 +73,7 @@ internal static class TaskEntries
             Upid = task.Upid,
             TaskType = task.Type,
             Error = task.State is TaskState.Failed or TaskState.Unknown
-                ? ViewerRedactor.Redact(task.ExitStatus ?? "no exit status")
+                ? SecretRedactor.Default.Redact(task.ExitStatus ?? "no exit status")
                 : null,
         };
     }

@@ -84,7 +84,7 @@ internal sealed class SettingChanges
         [
             .. ChangedRows.Select(row => new Change(
                 row.Label,
-                row.Format(row.Before),
+                Redact(row.Format(row.Before)),
                 row.Format(row.After) ?? "default"
             )),
         ];
@@ -97,7 +97,7 @@ internal sealed class SettingChanges
         string.Join(
             "; ",
             ChangedRows.Select(row =>
-                $"{row.Label}: {(row.Before is null ? "not set" : Shorten(row.Format(row.Before)!))}"
+                $"{row.Label}: {(row.Before is null ? "not set" : Shorten(Redact(row.Format(row.Before))!))}"
             )
         );
 
@@ -130,6 +130,8 @@ internal sealed class SettingChanges
     }
 
     private static JsonArray ToArray(IEnumerable<string> tags) => [.. tags.Select(tag => (JsonNode)tag)];
+
+    private static string? Redact(string? text) => text is null ? null : SecretRedactor.Default.Redact(text);
 
     private static string Shorten(string text) =>
         text.EnumerateRunes().Count() <= MaxShownLength

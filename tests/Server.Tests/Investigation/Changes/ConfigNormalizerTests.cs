@@ -59,7 +59,7 @@ public sealed class ConfigNormalizerTests
     [InlineData("options", "vers=4.2,soft")]
     [InlineData("a-future-flag", "1")]
     public void Values_with_a_fixed_format_are_kept(string key, string value) =>
-        Assert.Equal(value, ConfigRedactor.Redact(key, value));
+        Assert.Equal(value, Jarvis.Safety.SecretRedactor.Default.RedactStoredSetting(key, value));
 
     [Fact]
     public void An_edit_of_free_text_is_a_change() =>

@@ -13,7 +13,6 @@ namespace Jarvis.Server.Clusters.Queries.Guests;
 internal static class GuestDetailApi
 {
     private const int MaxVmids = 200;
-    private const string Mask = "********";
     private static readonly TimeSpan SystemCacheDuration = TimeSpan.FromSeconds(20);
     private static readonly TimeSpan ConfigCacheDuration = TimeSpan.FromSeconds(2);
 
@@ -49,8 +48,8 @@ internal static class GuestDetailApi
                     .OrderBy(row => row.Key, StringComparer.Ordinal)
                     .Select(row => new PendingConfigEntry(
                         row.Key,
-                        ToMaskedText(row.Key, row.Value),
-                        ToMaskedText(row.Key, row.Pending),
+                        LookupRedaction.MaskPassword(row.Key, ToText(row.Value)),
+                        LookupRedaction.MaskPassword(row.Key, ToText(row.Pending)),
                         row.Delete > 0
                     )),
             ]
@@ -149,12 +148,6 @@ internal static class GuestDetailApi
         }
 
         return vmids.Count <= MaxVmids ? vmids : null;
-    }
-
-    private static string? ToMaskedText(string key, JsonElement? value)
-    {
-        var text = ToText(value);
-        return text is not null && key.Contains("password", StringComparison.OrdinalIgnoreCase) ? Mask : text;
     }
 
     private static string? ToText(JsonElement? value) =>

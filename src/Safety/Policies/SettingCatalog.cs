@@ -1,16 +1,41 @@
 using System.Collections.Frozen;
-using System.Globalization;
 using System.Text.RegularExpressions;
-using Jarvis.Safety;
-using Jarvis.Server.Platform.Callers;
 
-namespace Jarvis.Server.Investigation.Changes;
+namespace Jarvis.Safety;
+
+/// <summary>What the value of a Proxmox setting can contain.</summary>
+internal enum SettingKind
+{
+    /// <summary>A secret, or a setting that is not known to be harmless.</summary>
+    Secret,
+
+    /// <summary>A value with a fixed format.</summary>
+    Structured,
+
+    /// <summary>Text for people, such as notes.</summary>
+    Text,
+
+    /// <summary>A program and its arguments.</summary>
+    Command,
+
+    /// <summary>Arguments for QEMU.</summary>
+    QemuArguments,
+
+    /// <summary>Environment variables.</summary>
+    Environment,
+
+    /// <summary>SMBIOS fields, which can pass credentials to the guest.</summary>
+    Smbios,
+
+    /// <summary>A list of options in any format, such as mount options.</summary>
+    Options,
+}
 
 /// <summary>
-/// Decides which configuration values may be stored. It uses an allowlist, because no pattern finds every secret in a
-/// command line, and storage plugins define their own options.
+/// Classifies Proxmox settings for <see cref="SecretRedactor"/>. It is an allowlist, because no pattern finds every
+/// secret in a command line, and storage plugins define their own options.
 /// </summary>
-internal static partial class ConfigRedactor
+internal static partial class SettingCatalog
 {
     // The options that have a fixed format, without their index: "net" stands for net0.
     private const string GuestOptions = """
@@ -37,13 +62,24 @@ internal static partial class ConfigRedactor
         username vgname zfs-base-path
         """;
 
-    /// <summary>Free text. Its length shows most edits. Raw LXC options are treated in the same way.</summary>
-    private const string TextOptions = "args comments description entrypoint options ovs_options smbios sshkeys";
+    private const string RuntimeOptions =
+        "digest lock parent running-nets-host-mtu runningcpu runningmachine snapstate vmstate";
+
+    private const string TextOptions = """
+        comments description sshkeys lxc.init.cwd lxc.init.gid lxc.init.groups lxc.init.uid lxc.signal.halt
+        lxc.signal.reboot lxc.signal.stop
+        """;
+
+    private const string HarmlessVariables = """
+        DEBIAN_FRONTEND GID HOME HOSTNAME LANG LANGUAGE LC_ALL LD_LIBRARY_PATH LOG_LEVEL NODE_ENV
+        NVIDIA_DRIVER_CAPABILITIES NVIDIA_VISIBLE_DEVICES PATH PGDATA PGID PORT PUID SHELL TERM TZ UID UMASK
+        """;
 
     private static readonly FrozenSet<string> StructuredKeys = ToSet(
-        $"{GuestOptions} {NetworkOptions} {StorageOptions}"
+        $"{GuestOptions} {RuntimeOptions} {NetworkOptions} {StorageOptions}"
     );
     private static readonly FrozenSet<string> TextKeys = ToSet(TextOptions);
+    private static readonly FrozenSet<string> HarmlessVariableNames = ToSet(HarmlessVariables);
 
     [GeneratedRegex(@"\A(?:bond[-_]|bridge[-_]|vlan-|vxlan-|lxc\.(?:cgroup2?|prlimit|sysctl)\.)")]
     private static partial Regex StructuredKeyPrefix { get; }
@@ -57,23 +93,33 @@ internal static partial class ConfigRedactor
     [GeneratedRegex(@"\A/\S* +\S+ +none +(?:(?:r?bind|optional|r[ow]|create=(?:dir|file)),?)+(?: +[0-9]){0,2}\z")]
     private static partial Regex BindMount { get; }
 
-    public static string Redact(string key, string value)
+    [GeneratedRegex(@"\A[\w./:,+\-]*\z")]
+    private static partial Regex PlainValue { get; }
+
+    public static SettingKind Classify(string key, string value)
     {
         var name = key.TrimEnd("0123456789".ToCharArray());
-        if (SecretRedactor.IsSecretName(name))
+        return name switch
         {
-            return SecretRedactor.Blank;
-        }
-
-        if (IsStructured(name, value))
-        {
-            return ViewerRedactor.Redact(value);
-        }
-
-        return TextKeys.Contains(name) || name.StartsWith("lxc.", StringComparison.Ordinal)
-            ? string.Create(CultureInfo.InvariantCulture, $"[redacted, length {value.Length}]")
-            : SecretRedactor.Blank;
+            _ when SecretRedactor.IsSecretName(name) => SettingKind.Secret,
+            _ when IsStructured(name, value) => SettingKind.Structured,
+            _ when TextKeys.Contains(name) => SettingKind.Text,
+            "args" => SettingKind.QemuArguments,
+            "smbios" => SettingKind.Smbios,
+            "entrypoint" or "lxc.init.cmd" or "lxc.execute.cmd" => SettingKind.Command,
+            _ when name.StartsWith("lxc.hook.", StringComparison.Ordinal) => SettingKind.Command,
+            "env" or "lxc.environment" or "lxc.environment.runtime" or "lxc.environment.hooks" =>
+                SettingKind.Environment,
+            "options" or "ovs_options" => SettingKind.Options,
+            _ when name.StartsWith("lxc.", StringComparison.Ordinal) => SettingKind.Options,
+            _ => SettingKind.Secret,
+        };
     }
+
+    /// <summary>The value is checked too, because variables run together in text that has lost its separators.</summary>
+    public static bool IsHarmlessVariable(string name, string value) =>
+        (HarmlessVariableNames.Contains(name) || name.EndsWith("_VERSION", StringComparison.Ordinal))
+        && PlainValue.IsMatch(value);
 
     private static bool IsStructured(string name, string value) =>
         name switch

@@ -1,0 +1,70 @@
+namespace Jarvis.Safety.Tests.Policies;
+
+public sealed class SettingRedactionTests
+{
+    [Theory]
+    [InlineData("env", "TZ=UTC\0APP_X=hunter2\0PG_VERSION=17.1", "TZ=UTC\nAPP_X=[redacted]\nPG_VERSION=17.1")]
+    [InlineData("env", "HOME=/root\nhunter2", "HOME=[redacted]")]
+    [InlineData(
+        "entrypoint",
+        "/entry.sh --login 'a -b hunter2' -v -phunter2",
+        "/entry.sh --login [redacted] -v [redacted]"
+    )]
+    [InlineData("entrypoint", "X=hunter2 app", "[redacted]")]
+    [InlineData("args", "-cpu host,kvm=off -fw_cfg name=opt/a,string=hunter2", "-cpu host,kvm=off -fw_cfg [redacted]")]
+    [InlineData("smbios1", "uuid=0a-1b,serial=aHVudGVyMg==,base64=1", "uuid=0a-1b,[redacted],base64=1")]
+    [InlineData(
+        "lxc",
+        """[["lxc.environment","A=hunter2"],["lxc.idmap","u 0 1 2"],["lxc.hook.mount","unlock hunter2"]]""",
+        """[["lxc.environment","A=[redacted]"],["lxc.idmap","u 0 1 2"],["lxc.hook.mount","unlock [redacted]"]]"""
+    )]
+    [InlineData("lxc", "not a list hunter2", "[redacted]")]
+    [InlineData("cipassword", "hunter2", "[redacted]")]
+    [InlineData("a-future-option", "hunter2", "[redacted]")]
+    [InlineData("scsi1", "iscsi://bob%hunter2@nas/iqn/1", "iscsi://[redacted]@nas/iqn/1")]
+    [InlineData("description", "Wiki. DB_PASS=hunter2 APP_KEY=hunter2", "Wiki. DB_PASS=[redacted] APP_KEY=[redacted]")]
+    [InlineData("description", "pw: a&b;c, API key: \"two words\"", "pw: [redacted], API key: \"[redacted]\"")]
+    [InlineData("description", "| Root password | hunter2 |", "| Root password | [redacted] |")]
+    [InlineData("description", "run --token hunter2 --fast", "run --token [redacted] --fast")]
+    [InlineData("description", "bypass: none, monkey: 1", "bypass: none, monkey: 1")]
+    [InlineData("features", "keyctl=1,nesting=1", "keyctl=1,nesting=1")]
+    [InlineData("lock", "backup", "backup")]
+    public void A_setting_keeps_only_its_harmless_parts(string key, string value, string shown)
+    {
+        Assert.Equal(shown, SecretRedactor.Default.RedactSetting(key, value));
+        Assert.Equal(shown, SecretRedactor.Default.Redact(shown));
+    }
+
+    [Theory]
+    [InlineData(
+        "cores: 2\nlxc.environment.runtime: A=hunter2\nswap: 0",
+        "cores: 2\nlxc.environment.runtime: A=[redacted]\nswap: 0"
+    )]
+    [InlineData("env: TZ=UTCA=hunter2", "env: TZ=[redacted]")]
+    [InlineData("100.conf:args: -object data=hunter2", "100.conf:args: -object [redacted]")]
+    [InlineData("new entrypoint: /app hunter2", "new entrypoint: /app [redacted]")]
+    [InlineData("#password%3A hunter2", "#password%3A [redacted]")]
+    [InlineData(
+        "<root@pam> update VM 100: -cores 2 -args -x hunter2",
+        "<root@pam> update VM 100: -cores 2 -args [redacted]"
+    )]
+    [InlineData(
+        "start failed: command '/usr/bin/kvm -id 100 -name 'a' -x hunter2' failed: got timeout",
+        "start failed: command '/usr/bin/kvm -id 100 [redacted]' failed: got timeout"
+    )]
+    [InlineData("kvm: -fw_cfg string=hunter2: name is missing", "kvm: -fw_cfg [redacted]: name is missing")]
+    [InlineData("env: 'python': No such file or directory", "env: 'python': No such file or directory")]
+    public void Settings_in_files_and_logs_are_redacted(string text, string shown)
+    {
+        Assert.Equal(shown, SecretRedactor.Default.Redact(text));
+        Assert.Equal(shown, SecretRedactor.Default.Redact(shown));
+    }
+
+    [Fact]
+    public void A_command_cannot_hide_from_its_approver_behind_a_setting()
+    {
+        const string Command = "echo lxc.environment: A=1; reboot";
+
+        Assert.Equal(Command, SecretRedactor.Default.RedactWords(Command));
+    }
+}
