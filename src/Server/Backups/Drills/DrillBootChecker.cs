@@ -20,6 +20,7 @@ internal sealed class DrillBootChecker(GuestCommandRunner commands, TimeProvider
 
     public async Task<DrillVerdict> WaitAsync(
         GuestHandle guest,
+        DrillSpec spec,
         bool hasAgent,
         BootCheck check,
         CancellationToken cancellationToken
@@ -29,7 +30,7 @@ internal sealed class DrillBootChecker(GuestCommandRunner commands, TimeProvider
         while (true)
         {
             var uptime = time.GetElapsedTime(startedAt);
-            var (verdict, isFinal) = await ProbeAsync(guest, hasAgent, check, uptime, cancellationToken);
+            var (verdict, isFinal) = await ProbeAsync(guest, spec, hasAgent, check, uptime, cancellationToken);
             if (isFinal || uptime >= check.Timeout)
             {
                 return verdict;
@@ -42,6 +43,7 @@ internal sealed class DrillBootChecker(GuestCommandRunner commands, TimeProvider
     /// <summary>Checks once. A verdict that is not final applies only if the timeout has passed.</summary>
     private async Task<(DrillVerdict Verdict, bool IsFinal)> ProbeAsync(
         GuestHandle guest,
+        DrillSpec spec,
         bool hasAgent,
         BootCheck check,
         TimeSpan uptime,
@@ -58,7 +60,9 @@ internal sealed class DrillBootChecker(GuestCommandRunner commands, TimeProvider
             );
             if (status.Status == "stopped")
             {
-                return (Fail("the guest stopped while it was booting."), true);
+                return await WasStoppedByUserAsync(guest, cancellationToken)
+                    ? (CannotCheck("the temporary guest was stopped in Proxmox."), true)
+                    : (FailUnlessIncomplete(spec, "the guest stopped while it was booting."), true);
             }
 
             if (status.QmpStatus == "io-error")
@@ -66,17 +70,39 @@ internal sealed class DrillBootChecker(GuestCommandRunner commands, TimeProvider
                 return (CannotCheck("the guest was halted by an I/O error. The storage may be full."), true);
             }
 
+            if (status.QmpStatus is "internal-error" or "paused" or "prelaunch" or "suspended")
+            {
+                return (CannotCheck("the VM was paused, or halted by its node."), false);
+            }
+
             if (hasAgent && !await PingAsync(guest, cancellationToken))
             {
-                return (Fail($"the guest agent did not respond within {check.Timeout.TotalSeconds:0} s."), false);
+                var silence = $"the guest agent did not respond within {check.Timeout.TotalSeconds:0} s.";
+                return uptime < check.Timeout
+                    ? (CannotCheck(silence), false)
+                    : (await JudgeSilentAgentAsync(spec, silence, cancellationToken), true);
             }
 
             if (check.Command is { } command)
             {
                 var exitCode = (await commands.RunAsync(guest, command, CommandTimeout, cancellationToken)).ExitCode;
-                return exitCode == 0
-                    ? (Pass("the check command succeeded."), true)
-                    : (Fail($"the check command failed with exit code {exitCode ?? -1}."), false);
+                return exitCode switch
+                {
+                    0 => (Pass("the check command succeeded."), true),
+                    // The codes of a shell that cannot find or run the command, and of SSH that cannot reach the node.
+                    null or 126 or 127 or 255 => (
+                        CannotCheck($"the check command could not be run (exit code {exitCode ?? -1})."),
+                        false
+                    ),
+                    _ => (
+                        FailUnlessIncomplete(
+                            spec,
+                            $"the check command failed with exit code {exitCode}.",
+                            ranCommand: true
+                        ),
+                        false
+                    ),
+                };
             }
 
             if (hasAgent)
@@ -100,6 +126,45 @@ internal sealed class DrillBootChecker(GuestCommandRunner commands, TimeProvider
             return (CannotCheck($"the check command did not finish within {CommandTimeout.TotalSeconds:0} s."), true);
         }
     }
+
+    /// <summary>The agent option does not prove that an agent is installed. Only the original's agent does.</summary>
+    private static async Task<DrillVerdict> JudgeSilentAgentAsync(
+        DrillSpec spec,
+        string silence,
+        CancellationToken cancellationToken
+    )
+    {
+        var source = spec.Source;
+        var original = source with { Guest = source.Cluster.Current.Guest(source.Vmid) ?? source.Guest };
+        if (await PingAsync(original, cancellationToken))
+        {
+            return FailUnlessIncomplete(spec, silence);
+        }
+
+        var name = original.Guest.DisplayName;
+        return CannotCheck(
+            original.Guest.Status is Clusters.State.GuestStatus.Running
+                ? $"{silence} The agent of {name} does not respond either. Install and start it to verify future backups."
+                : $"{silence} {name} is not running, so it is unknown whether an agent is installed."
+        );
+    }
+
+    private static async Task<bool> WasStoppedByUserAsync(GuestHandle guest, CancellationToken cancellationToken)
+    {
+        var tasks = await guest.Client.GetNodeTasksNowAsync(
+            guest.Guest.Node,
+            new() { VmId = guest.Vmid },
+            cancellationToken
+        );
+        return tasks
+            .TakeWhile(task => task.Type is not ("qmstart" or "vzstart"))
+            .Any(task => task.Type is "qmstop" or "qmshutdown" or "vzstop" or "vzshutdown");
+    }
+
+    private static DrillVerdict FailUnlessIncomplete(DrillSpec spec, string reason, bool ranCommand = false) =>
+        DrillIsolation.FindMissingDependency(spec.Config, spec.Source.Type, ranCommand) is { } dependency
+            ? CannotCheck($"{reason} It may need {dependency}, which the temporary guest lacks.")
+            : Fail(reason);
 
     private static async Task<bool> PingAsync(GuestHandle guest, CancellationToken cancellationToken)
     {

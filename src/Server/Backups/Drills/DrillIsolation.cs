@@ -125,5 +125,45 @@ internal static class DrillIsolation
             ?? GetChanges(config).Select(c => c.Key == "delete" ? c.Value : c.Key).FirstOrDefault();
     }
 
+    /// <summary>
+    /// Names something that the temporary guest lacks and that can keep a sound backup from coming up, or returns null.
+    /// A container boots without its mount points, but a check command may read them.
+    /// </summary>
+    public static string? FindMissingDependency(GuestConfig backup, GuestType type, bool ranCommand)
+    {
+        if (backup["entrypoint"] is not (null or "/sbin/init"))
+        {
+            // An application container stops when its program exits, for example because it finds no database.
+            return "the network";
+        }
+
+        if (
+            backup
+                .Boot?.Replace("order=", "", StringComparison.Ordinal)
+                .Split(';')
+                .All(device => GetKind(device) is "net")
+            is true
+        )
+        {
+            return "the network";
+        }
+
+        var backedUp = GetBackedUpVolumes(backup).Select(volume => volume.Slot);
+        var missingVolumes = GuestVolume
+            .From(backup)
+            .Where(v => (type is GuestType.Qemu || ranCommand) && v is { IsCdrom: false, IsUnused: false })
+            .Select(volume => volume.Slot)
+            .Except(backedUp);
+        var missingSettings = backup.Settings.Keys.Where(key =>
+            GetKind(key) is "hostpci" or "virtiofs"
+            || (
+                key.StartsWith("lxc.", StringComparison.Ordinal)
+                && !key.StartsWith("lxc.cgroup", StringComparison.Ordinal)
+            )
+        );
+        var missing = missingVolumes.Concat(missingSettings).Order(StringComparer.Ordinal).ToList();
+        return missing.Count == 0 ? null : string.Join(" or ", missing);
+    }
+
     private static string GetKind(string key) => key.TrimEnd('0', '1', '2', '3', '4', '5', '6', '7', '8', '9');
 }

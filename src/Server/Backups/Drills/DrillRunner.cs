@@ -1,5 +1,4 @@
 using System.Security.Cryptography;
-using System.Text.RegularExpressions;
 using Jarvis.Proxmox;
 using Jarvis.Safety;
 using Jarvis.Server.Clusters.Actions;
@@ -11,7 +10,7 @@ namespace Jarvis.Server.Backups.Drills;
 /// The Proxmox tasks are not reported with <see cref="ToolRun.Started"/>. After a crash, the gate would take the success
 /// of the last task for the success of the drill.
 /// </remarks>
-internal sealed partial class DrillRunner(
+internal sealed class DrillRunner(
     DrillVmidPicker vmidPicker,
     DrillRecorder recorder,
     DrillBootChecker bootChecker,
@@ -108,7 +107,7 @@ internal sealed partial class DrillRunner(
         try
         {
             var restore = await RestoreAsync(drill, spec, run, cancellationToken);
-            if (FindFailure(restore, "The backup could not be restored") is { } restoreFailure)
+            if (DrillTaskErrors.FindFailure(restore, "The backup could not be restored") is { } restoreFailure)
             {
                 return restoreFailure;
             }
@@ -123,8 +122,8 @@ internal sealed partial class DrillRunner(
             var start = await guest.Client.StartGuestAsync(drill.Node, guest.Type, guest.Vmid, cancellationToken);
             await recorder.SaveAsync(drill);
             var started = await guest.Client.WaitAsync(start, null, cancellationToken);
-            var verdict = FindFailure(started, "The backup was restored, but the guest did not start")
-                ?? await bootChecker.WaitAsync(guest, config.HasAgent, check, cancellationToken);
+            var verdict = DrillTaskErrors.FindFailure(started, "The backup was restored, but the guest did not start")
+                ?? await bootChecker.WaitAsync(guest, spec, config.HasAgent, check, cancellationToken);
             if (verdict.Result is RestoreDrillResult.Passed)
             {
                 drill.BootSeconds = Math.Round(time.GetElapsedTime(bootStartedAt).TotalSeconds, 1);
@@ -233,29 +232,4 @@ internal sealed partial class DrillRunner(
 
     private static TaskFailedException NotStarted(string reason) =>
         new($"The restored guest was not started, because {reason}");
-
-    private static DrillVerdict? FindFailure(TaskResult task, string summary)
-    {
-        if (task.Outcome is not (TaskOutcome.Error or TaskOutcome.Unknown))
-        {
-            return null;
-        }
-
-        var cause = task.LastLogLines.Prepend(task.ExitStatus).FirstOrDefault(line => UnrelatedCause().IsMatch(line));
-        var provesNothing = cause is not null || task.Outcome is TaskOutcome.Unknown;
-        return new(
-            provesNothing ? RestoreDrillResult.Inconclusive : RestoreDrillResult.Failed,
-            $"{summary}: {cause ?? task.ExitStatus}"
-        );
-    }
-
-    /// <summary>Matches task errors that are not caused by the backup.</summary>
-    [GeneratedRegex(
-        "no space left|out of space|free space|quota exceeded|cannot allocate memory|permission check failed|"
-            + "is not online|no quorum|interrupted by signal|received interrupt|vcpus allowed|only root can|"
-            + "can't lock file|can't connect|error trying to connect|connection (refused|reset|timed out)|"
-            + "no route to host|(bridge '|volume '[^':]*:iso/)[^']*' does not exist",
-        RegexOptions.IgnoreCase | RegexOptions.CultureInvariant
-    )]
-    private static partial Regex UnrelatedCause();
 }

@@ -36,6 +36,42 @@ public sealed class DrillRulesTests
         bool isOwned
     ) => Assert.Equal(isOwned, DrillOwnership.FindMismatch(CreateDrill(), Parse(config), isOwnRestoreLatest) is null);
 
+    [Theory]
+    [InlineData(GuestType.Qemu, OwnDisk + "boot: order=scsi0;net0\nusb0: host=1:2\nide2: none,media=cdrom", null)]
+    [InlineData(GuestType.Qemu, OwnDisk + "boot: order=net0", "the network")]
+    [InlineData(GuestType.Qemu, OwnDisk + "scsi1: /dev/sdb,backup=0\nhostpci0: mapping=hba", "hostpci0 or scsi1")]
+    [InlineData(GuestType.Lxc, "entrypoint: /app serve", "the network")]
+    [InlineData(GuestType.Lxc, "lxc.idmap: u 0 100000 1000", "lxc.idmap")]
+    [InlineData(GuestType.Lxc, "mp0: /tank/media,mp=/media", null)]
+    public void Copy_that_lacks_a_part_of_the_original_may_not_boot(GuestType type, string config, string? missing) =>
+        Assert.Equal(missing, DrillIsolation.FindMissingDependency(Parse(config), type, ranCommand: false));
+
+    [Theory]
+    [InlineData("vma: restore failed - short vma extent (1 < 2)", RestoreDrillResult.Failed)]
+    [InlineData("restore failed: store 'a', unable to load chunk '0f' - No such file", RestoreDrillResult.Failed)]
+    [InlineData("zstd: Decoding error (36)", RestoreDrillResult.Failed)]
+    [InlineData(
+        "write failed: No space left on device\ntar: Unexpected EOF in archive",
+        RestoreDrillResult.Inconclusive
+    )]
+    [InlineData("kvm: Host doesn't support requested features", RestoreDrillResult.Inconclusive)]
+    [InlineData("unsupported Debian version '14.0'", RestoreDrillResult.Inconclusive)]
+    [InlineData("start failed: got timeout", RestoreDrillResult.Inconclusive)]
+    public void Failed_task_counts_against_the_backup_only_with_proof_of_damage(string log, RestoreDrillResult result)
+    {
+        Assert.True(Upid.TryParse("UPID:pve1:00001234:00005678:65000000:qmrestore:101:root@pam:", out var upid));
+        var task = new TaskResult
+        {
+            Upid = upid,
+            Outcome = TaskOutcome.Error,
+            ExitStatus = "exit code 1",
+            Duration = TimeSpan.Zero,
+            LastLogLines = log.Split('\n'),
+        };
+
+        Assert.Equal(result, DrillTaskErrors.FindFailure(task, "Not restored")?.Result);
+    }
+
     [Fact]
     public void Isolation_disconnects_every_interface_and_removes_host_devices()
     {

@@ -94,6 +94,35 @@ public sealed class RestoreDrillTests
         Assert.Equal("damaged", coverage.GetProperty("state").GetString());
     }
 
+    [Theory]
+    [Trait(TestLevel.Name, TestLevel.Full)]
+    [InlineData("guest-hang", "does not respond either")]
+    [InlineData("guest-crash", "is not running")]
+    public async Task Silent_agent_proves_nothing_unless_the_original_responds(string fault, string reason)
+    {
+        await using var rig = await StartAsync();
+        await rig.FaultAsync("restore-unbootable", "102");
+        await rig.FaultAsync(fault, "102");
+
+        var run = await rig.WaitForRunAsync(await BeginAsync(rig, 102), Step);
+
+        Assert.Contains(reason, run.GetProperty("why").GetString(), StringComparison.Ordinal);
+        Assert.Equal(("inconclusive", "removed"), GetOutcome(await WaitForCleanupAsync(rig)));
+        Assert.Empty(await GetHistoryAsync(rig));
+    }
+
+    [Fact]
+    [Trait(TestLevel.Name, TestLevel.Full)]
+    public async Task Temporary_guest_that_a_user_stops_does_not_count_against_the_backup()
+    {
+        await using var rig = await StartAsync();
+        await BeginAsync(rig, 101);
+
+        await rig.PostToProxmoxAsync($"{await WaitForBootAsync(rig, "lxc")}/status/stop");
+
+        Assert.Equal(("inconclusive", "removed"), GetOutcome(await WaitForCleanupAsync(rig)));
+    }
+
     [Fact]
     [Trait(TestLevel.Name, TestLevel.Full)]
     public async Task Container_with_a_bind_mount_is_tested_without_it()
@@ -131,6 +160,8 @@ public sealed class RestoreDrillTests
     [Trait(TestLevel.Name, TestLevel.Full)]
     [InlineData("write error - No space left on device")]
     [InlineData("error trying to connect: Connection refused (os error 111)")]
+    [InlineData("missing key - manifest was created with key 0a:1b")]
+    [InlineData("an error that says nothing about the data")]
     [InlineData("volume 'local:iso/debian.iso' does not exist")]
     public async Task Full_target_unreachable_server_or_missing_ISO_does_not_count_against_the_backup(string error)
     {
