@@ -1,12 +1,17 @@
 using System.Globalization;
+using System.Text.RegularExpressions;
 
 namespace Jarvis.Server.Backups.Inventory;
 
 /// <summary>A Proxmox job schedule, such as <c>mon..fri 21:00</c>, reduced to its days and the spacing of its runs.</summary>
-internal sealed class CalendarEvent
+internal sealed partial class CalendarEvent
 {
     private const int MaxLength = 128;
     private const int MaxYear = 2199;
+
+    /// <summary>A field of a date or time: <c>*</c> with an optional step, or a list of values and ranges.</summary>
+    private const string Field = @"(?>\*(?:/[0-9]+)?|" + Item + "(?:," + Item + ")*)";
+    private const string Item = @"[0-9]+(?:\.\.[0-9]+)?(?:/[0-9]+)?";
 
     private static readonly string[] WeekdayNames =
     [
@@ -47,9 +52,16 @@ internal sealed class CalendarEvent
 
         text = text.Trim();
         var schedule = new CalendarEvent { IsUtc = text.EndsWith("UTC", StringComparison.Ordinal) };
-        var parts = ExpandAlias(schedule.IsUtc ? text[..^3].TrimEnd() : text)
-            .Split(' ', StringSplitOptions.RemoveEmptyEntries);
-        return parts.Length is >= 1 and <= 3 && parts.All(schedule.TryReadPart) ? schedule : null;
+        var match = Syntax().Match(ExpandAlias(schedule.IsUtc ? text[..^3].TrimEnd() : text));
+        var isValid =
+            match.Length > 0
+            && TryRead("weekdays", schedule.TryReadWeekdays)
+            && TryRead("date", schedule.TryReadDate)
+            && TryRead("time", schedule.TryReadTime);
+        return isValid ? schedule : null;
+
+        bool TryRead(string part, Func<string, bool> read) =>
+            !match.Groups[part].Success || read(match.Groups[part].Value);
     }
 
     public bool RunsOn(DateOnly date) =>
@@ -77,14 +89,15 @@ internal sealed class CalendarEvent
 
     private static int FindWeekday(string name) =>
         Array.FindIndex(WeekdayNames, day =>
-            name.Length >= 3 && day.StartsWith(name, StringComparison.OrdinalIgnoreCase)
+            name.Equals(day, StringComparison.OrdinalIgnoreCase)
+            || name.Equals(day[..3], StringComparison.OrdinalIgnoreCase)
         );
 
     /// <summary>Reads <c>*</c>, or a list of values and ranges with optional steps, such as <c>1,8..20/2</c>.</summary>
     private static bool TryReadValues(string text, int min, int max, out HashSet<int>? values)
     {
         values = null;
-        if (text == "*")
+        if (text is "*" or "*/0")
         {
             return true;
         }
@@ -119,15 +132,13 @@ internal sealed class CalendarEvent
     private static int ReadNumber(string text) =>
         int.TryParse(text, NumberStyles.None, CultureInfo.InvariantCulture, out var number) ? number : -1;
 
-    private bool TryReadPart(string part)
-    {
-        if (char.IsAsciiLetter(part[0]))
-        {
-            return TryReadWeekdays(part);
-        }
-
-        return part.Contains('-', StringComparison.Ordinal) ? TryReadDate(part) : TryReadTime(part);
-    }
+    /// <summary>Weekdays, date and time are each optional but in this order. The spaces between them are optional too.</summary>
+    [GeneratedRegex(
+        @"\A(?:(?<weekdays>[A-Za-z][A-Za-z.,]*)[ \t]*)?"
+            + $"(?:(?<date>{Field}-{Field}(?:-{Field})?)[ \t]*)?"
+            + $@"(?<time>{Field}(?::{Field})?(?::{Field})?)?\z"
+    )]
+    private static partial Regex Syntax();
 
     private bool TryReadWeekdays(string text)
     {
@@ -150,8 +161,7 @@ internal sealed class CalendarEvent
     private bool TryReadDate(string text)
     {
         var fields = text.Split('-');
-        return fields.Length is 2 or 3
-            && (fields.Length == 2 || TryReadValues(fields[0], 0, MaxYear, out _years))
+        return (fields.Length == 2 || TryReadValues(fields[0], 0, MaxYear, out _years))
             && TryReadValues(fields[^2], 1, 12, out _months)
             && TryReadValues(fields[^1], 1, 31, out _days);
     }
@@ -161,7 +171,7 @@ internal sealed class CalendarEvent
         // A single field is the minute of every hour.
         var fields = (text.Contains(':', StringComparison.Ordinal) ? text : $"*:{text}").Split(':');
         if (
-            fields.Length > 3
+            (fields.Length == 3 && !TryReadValues(fields[2], 0, 59, out _))
             || !TryReadValues(fields[0], 0, 23, out var hours)
             || !TryReadValues(fields[1], 0, 59, out var minutes)
         )
