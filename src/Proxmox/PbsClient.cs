@@ -57,8 +57,29 @@ public sealed class PbsClient : IDisposable
             cancellationToken
         );
 
+    /// <summary>Lists the datastores with their usage. Fails as a whole if one file system cannot be read.</summary>
     public Task<IReadOnlyList<PbsUsageRow>> GetDatastoresAsync(CancellationToken cancellationToken) =>
         GetAsync<IReadOnlyList<PbsUsageRow>>("/status/datastore-usage", cancellationToken);
+
+    /// <summary>Lists the datastores with their maintenance mode, without opening them.</summary>
+    public Task<IReadOnlyList<PbsDatastoreRow>> GetDatastoreListAsync(CancellationToken cancellationToken) =>
+        GetAsync<IReadOnlyList<PbsDatastoreRow>>("/admin/datastore", cancellationToken);
+
+    public Task<PbsDatastoreStatusRow> GetDatastoreStatusAsync(string store, CancellationToken cancellationToken) =>
+        GetAsync<PbsDatastoreStatusRow>($"/admin/datastore/{Escape(store)}/status", cancellationToken);
+
+    /// <summary>
+    /// Lists a datastore's latest garbage collections, newest first. The token sees them only with Datastore.Modify, or
+    /// with Sys.Audit on /system/tasks.
+    /// </summary>
+    public Task<IReadOnlyList<PbsTaskListRow>> GetGarbageCollectionTasksAsync(
+        string store,
+        CancellationToken cancellationToken
+    ) =>
+        GetAsync<IReadOnlyList<PbsTaskListRow>>(
+            $"/nodes/localhost/tasks?typefilter=garbage_collection&store={Escape(store)}&limit=2",
+            cancellationToken
+        );
 
     /// <summary>Lists the namespaces at all depths, including the root namespace.</summary>
     public Task<IReadOnlyList<PbsNamespaceRow>> GetNamespacesAsync(string store, CancellationToken cancellationToken) =>
@@ -183,6 +204,12 @@ public sealed class PbsClient : IDisposable
         }
 
         reason = reason[..Math.Min(reason.Length, MaxErrorBytes)].ReplaceLineEndings(" ").Trim();
+        if (reason.StartsWith('<'))
+        {
+            // The server's own errors are plain text.
+            reason = "a proxy returned an error page";
+        }
+
         var kind = status switch
         {
             HttpStatusCode.BadRequest => ProxmoxFailure.BadRequest,
@@ -191,6 +218,9 @@ public sealed class PbsClient : IDisposable
             HttpStatusCode.NotFound or HttpStatusCode.NotImplemented => ProxmoxFailure.NotSupported,
             HttpStatusCode.BadGateway or HttpStatusCode.GatewayTimeout when isWrite => ProxmoxFailure.OutcomeUnknown,
             HttpStatusCode.BadGateway or HttpStatusCode.GatewayTimeout => ProxmoxFailure.Unreachable,
+            // A proxy without a server behind it. Cloudflare has its own codes for that.
+            HttpStatusCode.ServiceUnavailable => ProxmoxFailure.Unreachable,
+            _ when (int)status is 521 or 522 or 523 or 530 => ProxmoxFailure.Unreachable,
             >= HttpStatusCode.InternalServerError => ProxmoxFailure.ServerError,
             _ => ProxmoxFailure.BadAnswer,
         };

@@ -15,5 +15,8 @@ namespace Jarvis.Proxmox;
 [JsonSerializable(typeof(Envelope<IReadOnlyList<PbsNamespaceRow>>))]
 [JsonSerializable(typeof(Envelope<IReadOnlyList<PbsSnapshotRow>>))]
 [JsonSerializable(typeof(Envelope<IReadOnlyList<PbsJobRow>>))]
+[JsonSerializable(typeof(Envelope<IReadOnlyList<PbsDatastoreRow>>))]
+[JsonSerializable(typeof(Envelope<PbsDatastoreStatusRow>))]
+[JsonSerializable(typeof(Envelope<IReadOnlyList<PbsTaskListRow>>))]
 [JsonSerializable(typeof(Envelope<string>))]
 internal sealed partial class PbsJson : JsonSerializerContext;

@@ -1,3 +1,5 @@
+using System.Text.Json.Serialization;
+
 namespace Jarvis.Proxmox.Wire;
 
 // Responses of Proxmox Backup Server. Its keys are in kebab case, and times are Unix seconds.
@@ -9,7 +11,28 @@ public sealed record PbsVersionRow
     public string? Release { get; init; }
 }
 
-/// <summary><c>GET /status/datastore-usage</c>. The sizes need a privilege on the whole datastore.</summary>
+/// <summary><c>GET /admin/datastore</c>, which reads only the configuration and so works while a disk has failed.</summary>
+public sealed record PbsDatastoreRow
+{
+    public required string Store { get; init; }
+
+    /// <summary>The maintenance mode, such as <c>offline</c> or <c>type=read-only,message="new%20disk"</c>.</summary>
+    public string? Maintenance { get; init; }
+
+    /// <summary>mounted, notmounted or nonremovable.</summary>
+    public string? MountStatus { get; init; }
+
+    /// <summary>filesystem or s3.</summary>
+    public string? BackendType { get; init; }
+}
+
+/// <summary><c>GET /admin/datastore/{store}/status</c>. The sizes are 0 without a privilege on the whole datastore.</summary>
+public sealed record PbsDatastoreStatusRow(long? Total, long? Used, long? Avail);
+
+/// <summary>
+/// <c>GET /status/datastore-usage</c>. Without a privilege on the whole datastore, the sizes are missing, or -1 in
+/// version 2.
+/// </summary>
 public sealed record PbsUsageRow
 {
     public required string Store { get; init; }
@@ -24,6 +47,16 @@ public sealed record PbsUsageRow
     /// <summary>mounted, notmounted or nonremovable.</summary>
     public string? MountStatus { get; init; }
     public PbsGcStatus? GcStatus { get; init; }
+
+    /// <summary>filesystem or s3. The sizes and the forecast of a datastore on S3 are those of its local cache.</summary>
+    public string? BackendType { get; init; }
+
+    /// <summary>The used share during the last month. Samples from before the datastore existed are null.</summary>
+    public IReadOnlyList<double?>? History { get; init; }
+    public long? HistoryStart { get; init; }
+
+    /// <summary>The seconds between two samples of <see cref="History"/>.</summary>
+    public long? HistoryDelta { get; init; }
 }
 
 /// <summary>The sizes before and after deduplication that the last garbage collection measured.</summary>
@@ -66,7 +99,7 @@ public sealed record PbsJobRow
     public long? NextRun { get; init; }
     public string? LastRunUpid { get; init; }
 
-    /// <summary>The last task of a garbage collection job.</summary>
+    /// <summary>The last successful garbage collection. Until there is one, the job reports no run at all.</summary>
     public string? Upid { get; init; }
 
     /// <summary>OK, WARNINGS: N, unknown or the error. Null while the job runs, and before its first run.</summary>
@@ -88,6 +121,19 @@ public sealed record PbsJobRow
 
     /// <summary>pull or push. Null means pull.</summary>
     public string? SyncDirection { get; init; }
+}
+
+/// <summary>A row of <c>GET /nodes/{node}/tasks</c>. A running task has no status and no end time.</summary>
+public sealed record PbsTaskListRow
+{
+    public required string Upid { get; init; }
+
+    [JsonPropertyName("worker_id")]
+    public string? WorkerId { get; init; }
+
+    /// <summary>OK, WARNINGS: N, unknown or the error.</summary>
+    public string? Status { get; init; }
+    public long? Endtime { get; init; }
 }
 
 /// <summary>The status is running or stopped. A stopped task has an exit status.</summary>

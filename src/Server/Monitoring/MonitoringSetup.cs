@@ -51,6 +51,7 @@ internal static class MonitoringSetup
             .AddClusterData<LastKnownStateStore>()
             .AddSingleton<MonitorStateRegistry>()
             .AddSingleton<EvaluationContextFactory>()
+            .AddSingleton<ExpectedStorageStates>()
             .AddSingleton<StatusEvaluator>()
             .AddSingleton<CheckRunner>()
             .AddSingleton<MonitorCleanup>()

@@ -18,6 +18,19 @@ internal sealed record UsageAnswer(string Store, string MountStatus, string Back
     public GcStatusAnswer? GcStatus { get; init; }
 }
 
+internal sealed record DatastoreAnswer(string Store, string MountStatus, string BackendType, string? Maintenance);
+
+internal sealed record DatastoreStatusAnswer(long Total, long Used, long Avail);
+
+internal sealed record TaskListAnswer(string Upid, long Starttime, long? Endtime, string? Status)
+{
+    [JsonPropertyName("worker_type")]
+    public required string WorkerType { get; init; }
+
+    [JsonPropertyName("worker_id")]
+    public required string WorkerId { get; init; }
+}
+
 internal record GcStatusAnswer
 {
     public string? Upid { get; init; }
@@ -73,7 +86,10 @@ internal sealed record JobAnswer(string Id, string Store)
     public int? KeepWeekly { get; init; }
 
     // Sync jobs only.
+    public string? Remote { get; init; }
     public string? RemoteStore { get; init; }
+    public string? SyncDirection { get; init; }
+    public bool? RemoveVanished { get; init; }
 }
 
 internal sealed record TaskAnswer(string Upid, string Node, int Pid, int Pstart, long Starttime, string Type)
@@ -96,6 +112,9 @@ internal sealed record TaskAnswer(string Upid, string Node, int Pid, int Pstart,
 [JsonSerializable(typeof(List<NamespaceAnswer>))]
 [JsonSerializable(typeof(List<SnapshotAnswer>))]
 [JsonSerializable(typeof(List<JobAnswer>))]
+[JsonSerializable(typeof(List<DatastoreAnswer>))]
+[JsonSerializable(typeof(DatastoreStatusAnswer))]
+[JsonSerializable(typeof(List<TaskListAnswer>))]
 [JsonSerializable(typeof(TaskAnswer))]
 [JsonSerializable(typeof(Dictionary<string, Dictionary<string, bool>>))]
 [JsonSerializable(typeof(string))]

@@ -15,6 +15,7 @@ public sealed class PbsHost : IAsyncDisposable
     private readonly X509Certificate2 certificate;
     private readonly VirtualPbs pbs;
     private volatile bool asleep;
+    private volatile ProxyError? proxyError;
     private int requestCount;
 
     private PbsHost(PbsHostOptions options, TimeProvider clock)
@@ -46,6 +47,12 @@ public sealed class PbsHost : IAsyncDisposable
                 return Task.CompletedTask;
             }
 
+            if (proxyError is { } error && http.Request.Path.Value!.Contains(error.Path, StringComparison.Ordinal))
+            {
+                http.Response.StatusCode = error.Status;
+                return http.Response.WriteAsync("<html><body><h1>No server</h1></body></html>", http.RequestAborted);
+            }
+
             Interlocked.Increment(ref requestCount);
             return api.ServeAsync(http);
         });
@@ -69,10 +76,7 @@ public sealed class PbsHost : IAsyncDisposable
         {
             using var scope = pbs.Enter();
             asleep = value;
-            foreach (var (_, cluster, storage) in pbs.Datastores.SelectMany(store => store.Attached))
-            {
-                cluster.Read(_ => value ? storage.OfflineOn.Add("*") : storage.OfflineOn.Remove("*"));
-            }
+            UpdateStorages();
         }
     }
 
@@ -166,6 +170,58 @@ public sealed class PbsHost : IAsyncDisposable
         GetDatastore(datastore).Error = error;
     }
 
+    /// <summary>Makes a datastore's file system fail, which also fails the list of all datastores' usage.</summary>
+    public void SetFileSystemError(string datastore, string? error)
+    {
+        using var scope = pbs.Enter();
+        GetDatastore(datastore).FileSystemError = error;
+    }
+
+    /// <summary>Sets the maintenance mode read-only or offline. Null ends it.</summary>
+    public void SetMaintenance(string datastore, string? mode, string? message = null)
+    {
+        using var scope = pbs.Enter();
+        var store = GetDatastore(datastore);
+        (store.MaintenanceMode, store.MaintenanceMessage) = (mode, message);
+        UpdateStorages();
+    }
+
+    /// <summary>Makes a datastore removable, and mounts or unmounts it.</summary>
+    public void SetMounted(string datastore, bool isMounted)
+    {
+        using var scope = pbs.Enter();
+        GetDatastore(datastore).IsMounted = isMounted;
+        UpdateStorages();
+    }
+
+    /// <summary>Moves a datastore to S3. Its sizes and the forecast are then those of its local cache.</summary>
+    public void UseS3(string datastore, DateTimeOffset cacheFullAt)
+    {
+        using var scope = pbs.Enter();
+        var store = GetDatastore(datastore);
+        (store.IsOnS3, store.FullAt) = (true, cacheFullAt);
+    }
+
+    /// <summary>Makes every run of a job fail. The ID of a garbage collection is its datastore. Null repairs the job.</summary>
+    /// <exception cref="ArgumentException">There is no such job.</exception>
+    public void SetJobError(string id, string? error)
+    {
+        using var scope = pbs.Enter();
+        var job = pbs.Jobs.Find(j => j.Id == id) ?? throw new ArgumentException($"no job '{id}'", nameof(id));
+        job.Error = error;
+    }
+
+    /// <summary>Adds a sync job without a schedule that pushes to a remote and removes vanished snapshots there.</summary>
+    public void AddPushJob(string id, string datastore, string remote)
+    {
+        using var scope = pbs.Enter();
+        pbs.Jobs.Add(new(VirtualPbsJob.Sync, id, GetDatastore(datastore)) { PushRemote = remote });
+    }
+
+    /// <summary>Answers like a failing reverse proxy to the requests whose path contains the text. Null ends that.</summary>
+    public void SetProxyError(int? status, string path = "") =>
+        proxyError = status is { } code ? new(code, path) : null;
+
     /// <summary>Stops starting scheduled jobs, so that they become overdue.</summary>
     public void StopScheduler()
     {
@@ -198,7 +254,21 @@ public sealed class PbsHost : IAsyncDisposable
         ).CreateSelfSigned(now.AddDays(-1), now.AddYears(10));
     }
 
+    private void UpdateStorages()
+    {
+        foreach (var store in pbs.Datastores)
+        {
+            var isOffline = asleep || store.GetOpenError() is not null;
+            foreach (var (_, cluster, storage) in store.Attached)
+            {
+                cluster.Read(_ => isOffline ? storage.OfflineOn.Add("*") : storage.OfflineOn.Remove("*"));
+            }
+        }
+    }
+
     private VirtualDatastore GetDatastore(string name) =>
         pbs.Datastores.FirstOrDefault(store => store.Name == name)
         ?? throw new ArgumentException($"no datastore '{name}'; valid names: main and offsite", nameof(name));
+
+    private sealed record ProxyError(int Status, string Path);
 }

@@ -9,6 +9,7 @@ public sealed record PbsHostOptions
     public IPEndPoint Listen { get; init; } = new(IPAddress.Loopback, 0);
 
     /// <summary>The release. Before 3.3 there is no <c>sync-direction</c>, and before 3.2 no <c>/admin/gc</c>.</summary>
+    /// <remarks>Before 3.0, sizes that the token may not see are -1.</remarks>
     public Version Version { get; init; } = new(4, 1, 0);
 
     /// <summary>
@@ -16,4 +17,7 @@ public sealed record PbsHostOptions
     /// collection.
     /// </summary>
     public bool Jobs { get; init; }
+
+    /// <summary>Whether verify jobs skip the snapshots that have been verified before, even if they failed.</summary>
+    public bool IgnoreVerified { get; init; }
 }

@@ -50,7 +50,7 @@ internal sealed class SimulatedPbsApi(VirtualPbs pbs, Version version, string to
         };
     }
 
-    private static JobAnswer Describe(VirtualPbsJob job)
+    private JobAnswer Describe(VirtualPbsJob job)
     {
         var isPrune = job.Type == VirtualPbsJob.Prune;
         return new(job.Id, job.Store.Name)
@@ -60,17 +60,30 @@ internal sealed class SimulatedPbsApi(VirtualPbs pbs, Version version, string to
             LastRunUpid = job.LastRun?.Upid,
             LastRunState = job.LastRun?.Result,
             LastRunEndtime = GetEndTime(job.LastRun),
-            IgnoreVerified = job.Type == VirtualPbsJob.Verify ? false : null,
+            IgnoreVerified = job.Type == VirtualPbsJob.Verify ? pbs.IgnoreVerified : null,
             KeepLast = isPrune ? VirtualPbsJob.KeepLast : null,
             KeepDaily = isPrune ? VirtualPbsJob.KeepDaily : null,
             KeepWeekly = isPrune ? VirtualPbsJob.KeepWeekly : null,
-            RemoteStore = job.Source?.Name,
+            Remote = job.PushRemote,
+            RemoteStore = job.PushRemote is null ? job.Source?.Name : job.Store.Name,
+            SyncDirection = job.PushRemote is null ? null : "push",
+            RemoveVanished = job.PushRemote is null ? null : true,
         };
     }
 
-    private static GcJobAnswer DescribeGc(VirtualPbsJob job)
+    private GcJobAnswer DescribeGc(VirtualPbsJob job)
     {
-        var status = GetGcStatus(job.Store, job.LastRun);
+        // Until one run has succeeded, the server reports no run and counts the next one from now.
+        if (job.LastSuccess is null)
+        {
+            return new(job.Store.Name)
+            {
+                Schedule = job.NextRun is null ? null : "daily",
+                NextRun = job.NextRun is null ? null : VirtualPbs.GetMidnight(pbs.Now).AddDays(1).ToUnixTimeSeconds(),
+            };
+        }
+
+        var status = GetGcStatus(job.Store, job.LastSuccess);
         return new(job.Store.Name)
         {
             Upid = status.Upid,
@@ -115,7 +128,12 @@ internal sealed class SimulatedPbsApi(VirtualPbs pbs, Version version, string to
                 "simulated"
             ),
             ("GET", ["access", "permissions"]) => ListPermissions(),
-            ("GET", ["status", "datastore-usage"]) => pbs.Datastores.Where(CanSee).Select(GetUsage).ToList(),
+            ("GET", ["status", "datastore-usage"]) => pbs
+                .Datastores.Where(store => store.IsMounted is false || CanSee(store))
+                .Select(GetUsage)
+                .ToList(),
+            ("GET", ["admin", "datastore"]) => pbs.Datastores.Where(CanSee).Select(DescribeDatastore).ToList(),
+            ("GET", ["admin", "datastore", var store, "status"]) => GetStatus(Open(store)),
             ("GET", ["admin", "datastore", var store, "namespace"]) => ListNamespaces(Open(store)),
             ("GET", ["admin", "datastore", var store, "snapshots"]) => ListSnapshots(
                 Open(store),
@@ -125,12 +143,13 @@ internal sealed class SimulatedPbsApi(VirtualPbs pbs, Version version, string to
             ("GET", ["admin", "prune"]) => FindJobs(VirtualPbsJob.Prune, Audit, Modify).ConvertAll(Describe),
             ("GET", ["admin", "sync"]) => FindJobs(VirtualPbsJob.Sync, Audit).ConvertAll(Describe),
             ("GET", ["admin", "gc"]) when version >= new Version(3, 2) => FindJobs(VirtualPbsJob.Gc, Audit, Modify)
-                .FindAll(job => job.Store.Error is null)
+                .FindAll(job => job.Store.GetOpenError() is null)
                 .ConvertAll(DescribeGc),
             ("POST", ["admin", "verify", var id, "run"]) => Start(VirtualPbsJob.Verify, id, Verify),
             ("POST", ["admin", "prune", var id, "run"]) => Start(VirtualPbsJob.Prune, id, Modify),
             ("POST", ["admin", "sync", var id, "run"]) => Start(VirtualPbsJob.Sync, id, Backup, Modify),
             ("POST", ["admin", "datastore", var store, "gc"]) => Start(VirtualPbsJob.Gc, store, Modify),
+            ("GET", ["nodes", _, "tasks"]) => ListTasks(request.Query),
             ("GET", ["nodes", _, "tasks", var upid, "status"]) => GetTask(upid),
             _ => throw new BadHttpRequestException($"Path '{path}' not found.", 404),
         };
@@ -146,26 +165,30 @@ internal sealed class SimulatedPbsApi(VirtualPbs pbs, Version version, string to
 
     private UsageAnswer GetUsage(VirtualDatastore store)
     {
-        var answer = new UsageAnswer(store.Name, "nonremovable", "filesystem");
-        if (!pbs.HasAny(store, "", Audit, Backup))
+        var answer = new UsageAnswer(store.Name, store.MountStatus, store.BackendType);
+        if (store.IsMounted is false || !pbs.HasAny(store, "", Audit, Backup))
         {
-            return answer;
+            return version.Major < 3 ? answer with { Total = -1, Used = -1, Avail = -1 } : answer;
         }
 
-        if (store.Error is not null)
+        if (store.GetOpenError() is { } error)
         {
-            return answer with { Error = store.Error };
+            return answer with { Error = error };
         }
 
-        var (total, used) = store.GetUsage();
+        // A file system that cannot be read fails the whole list.
+        var (total, used) = Open(store.Name).GetUsage();
         return answer with
         {
             Total = total,
             Used = used,
             Avail = total - used,
             // Zero means that usage is flat.
-            EstimatedFullDate = 0,
-            GcStatus = GetGcStatus(store, pbs.Jobs.First(j => j.Type == VirtualPbsJob.Gc && j.Store == store).LastRun),
+            EstimatedFullDate = store.FullAt?.ToUnixTimeSeconds() ?? 0,
+            GcStatus = GetGcStatus(
+                store,
+                pbs.Jobs.First(j => j.Type == VirtualPbsJob.Gc && j.Store == store).LastSuccess
+            ),
         };
     }
 
@@ -173,7 +196,46 @@ internal sealed class SimulatedPbsApi(VirtualPbs pbs, Version version, string to
     {
         var store = pbs.Datastores.FirstOrDefault(s => s.Name == name)
             ?? throw new BadHttpRequestException($"no such datastore '{name}'");
-        return store.Error is null ? store : throw new BadHttpRequestException(store.Error);
+        return (store.GetOpenError() ?? store.FileSystemError) is { } error
+            ? throw new BadHttpRequestException(error)
+            : store;
+    }
+
+    private static DatastoreAnswer DescribeDatastore(VirtualDatastore store)
+    {
+        var message = store.MaintenanceMessage is { } text ? $",message=\"{Uri.EscapeDataString(text)}\"" : "";
+        var maintenance = store.MaintenanceMode is null ? null : $"type={store.MaintenanceMode}{message}";
+        return new(store.Name, store.MountStatus, store.BackendType, maintenance);
+    }
+
+    private DatastoreStatusAnswer GetStatus(VirtualDatastore store)
+    {
+        if (!CanSee(store))
+        {
+            throw Forbidden();
+        }
+
+        var (total, used) = pbs.HasAny(store, "", Audit, Backup) ? store.GetUsage() : default;
+        return new(total, used, total - used);
+    }
+
+    /// <summary>A token sees its own tasks and those of the jobs that it could run.</summary>
+    private List<TaskListAnswer> ListTasks(IQueryCollection query)
+    {
+        var store = query["store"].ToString();
+        var tasks =
+            from task in Enumerable.Reverse(pbs.Tasks)
+            let job = pbs.Jobs.First(j => j.Type == task.Type && j.WorkerId == task.WorkerId)
+            where
+                task.AuthId == tokenId || pbs.HasAny(job.Store, "", job.Type == VirtualPbsJob.Verify ? Verify : Modify)
+            where task.Type.Contains(query["typefilter"].ToString(), StringComparison.Ordinal)
+            where store.Length == 0 || store == job.Store.Name
+            select new TaskListAnswer(task.Upid, task.StartedAt.ToUnixTimeSeconds(), GetEndTime(task), task.Result)
+            {
+                WorkerType = task.Type,
+                WorkerId = task.WorkerId,
+            };
+        return [.. tasks.Take(int.TryParse(query["limit"], CultureInfo.InvariantCulture, out var limit) ? limit : 50)];
     }
 
     private List<NamespaceAnswer> ListNamespaces(VirtualDatastore store)
@@ -217,6 +279,23 @@ internal sealed class SimulatedPbsApi(VirtualPbs pbs, Version version, string to
         if (!Array.TrueForAll(privileges, privilege => pbs.HasAny(job.Store, "", privilege)))
         {
             throw Forbidden();
+        }
+
+        var remotePrivileges = pbs.GetPrivileges($"/remote/{job.PushRemote}/{job.Store.Name}");
+        if (
+            job.PushRemote is not null
+            && !(
+                remotePrivileges.Contains("Remote.DatastoreBackup")
+                && remotePrivileges.Contains("Remote.DatastorePrune")
+            )
+        )
+        {
+            throw Forbidden();
+        }
+
+        if (type != VirtualPbsJob.Sync && job.OpenError is { } error)
+        {
+            throw new BadHttpRequestException(error);
         }
 
         return job.LastRun is { Result: null }

@@ -31,6 +31,43 @@ internal sealed class VirtualDatastore(string name)
     /// <summary>Why the datastore cannot be opened.</summary>
     public string? Error { get; set; }
 
+    /// <summary>Why the file system cannot be read although the datastore is open, as with a stale NFS handle.</summary>
+    public string? FileSystemError { get; set; }
+
+    /// <summary>read-only, offline or null.</summary>
+    public string? MaintenanceMode { get; set; }
+
+    public string? MaintenanceMessage { get; set; }
+
+    /// <summary>Null unless the datastore is removable.</summary>
+    public bool? IsMounted { get; set; }
+
+    public bool IsOnS3 { get; set; }
+
+    /// <summary>The server's forecast. Null means that usage is flat.</summary>
+    public DateTimeOffset? FullAt { get; set; }
+
+    public string MountStatus =>
+        IsMounted switch
+        {
+            true => "mounted",
+            false => "notmounted",
+            null => "nonremovable",
+        };
+
+    public string BackendType => IsOnS3 ? "s3" : "filesystem";
+
+    /// <summary>Returns why the server refuses to open the datastore, or null.</summary>
+    public string? GetOpenError(bool forWriting = false)
+    {
+        if (MaintenanceMode is "offline" || (forWriting && MaintenanceMode is not null))
+        {
+            return $"datastore '{name}' is unavailable: {MaintenanceMode} maintenance mode: {MaintenanceMessage}";
+        }
+
+        return IsMounted is false ? $"datastore '{name}' is not mounted" : Error;
+    }
+
     public void AddNamespace(string path)
     {
         var parts = path.Split('/', StringSplitOptions.RemoveEmptyEntries);

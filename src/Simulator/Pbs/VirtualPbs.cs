@@ -43,6 +43,17 @@ internal sealed class VirtualPbsJob(string type, string id, VirtualDatastore sto
     /// <summary>The datastore that a sync job copies.</summary>
     public VirtualDatastore? Source { get; init; }
 
+    /// <summary>The remote that a sync job pushes to. Such a job removes vanished snapshots there.</summary>
+    public string? PushRemote { get; init; }
+
+    /// <summary>The error with which every run fails.</summary>
+    public string? Error { get; set; }
+
+    public VirtualPbsTask? LastSuccess { get; set; }
+
+    /// <summary>Why the job cannot open its datastore, or null.</summary>
+    public string? OpenError => store.GetOpenError(forWriting: type != Verify && PushRemote is null);
+
     /// <summary>Null if the job has no schedule. All schedules are daily.</summary>
     public DateTimeOffset? NextRun { get; set; }
     public VirtualPbsTask? LastRun { get; set; }
@@ -68,6 +79,7 @@ internal sealed class VirtualPbs
     public VirtualPbs(PbsHostOptions options, TimeProvider clock)
     {
         this.clock = clock;
+        IgnoreVerified = options.IgnoreVerified;
         var main = new VirtualDatastore("main");
         var offsite = new VirtualDatastore("offsite");
         Datastores = [main, offsite];
@@ -103,6 +115,8 @@ internal sealed class VirtualPbs
             ],
         };
 
+    public bool IgnoreVerified { get; }
+
     public bool IsSchedulerStopped { get; set; }
 
     public DateTimeOffset Now => clock.GetUtcNow();
@@ -130,7 +144,9 @@ internal sealed class VirtualPbs
         foreach (var job in Jobs)
         {
             FinishIfDue(job, now);
-            if (!IsSchedulerStopped && job.NextRun <= now && job.LastRun is not { Result: null })
+            // A sync job opens its datastores only after it has started.
+            var canStart = !IsSchedulerStopped && (job.Type == VirtualPbsJob.Sync || job.OpenError is null);
+            if (canStart && job.NextRun <= now && job.LastRun is not { Result: null })
             {
                 Start(job, "root@pam", GetMidnight(now));
                 FinishIfDue(job, now);
@@ -148,7 +164,7 @@ internal sealed class VirtualPbs
         return task;
     }
 
-    private static DateTimeOffset GetMidnight(DateTimeOffset at) => new(at.UtcDateTime.Date, TimeSpan.Zero);
+    public static DateTimeOffset GetMidnight(DateTimeOffset at) => new(at.UtcDateTime.Date, TimeSpan.Zero);
 
     private static void Prune(VirtualDatastore store)
     {
@@ -184,7 +200,8 @@ internal sealed class VirtualPbs
     {
         if (job.LastRun is { Result: null } task && task.EndsAt <= now)
         {
-            task.Result = job.Store.Error ?? Run(job, task);
+            task.Result = job.OpenError ?? job.Store.FileSystemError ?? job.Error ?? Run(job, task);
+            job.LastSuccess = task.Result == "OK" ? task : job.LastSuccess;
         }
     }
 
@@ -197,8 +214,8 @@ internal sealed class VirtualPbs
             case VirtualPbsJob.Prune:
                 Prune(job.Store);
                 break;
-            case VirtualPbsJob.Sync:
-                Sync(job.Source!, job.Store, task.StartedAt);
+            case VirtualPbsJob.Sync when job.Source is not null:
+                Sync(job.Source, job.Store, task.StartedAt);
                 break;
         }
 
@@ -208,6 +225,7 @@ internal sealed class VirtualPbs
     private bool Verify(VirtualDatastore store, VirtualPbsTask task)
     {
         var volumes = store.GetSnapshots().Select(s => s.Volume).Where(v => v.Created <= task.StartedAt).ToList();
+        volumes.RemoveAll(volume => IgnoreVerified && volume.Verification is not null);
         foreach (var volume in volumes)
         {
             volume.Verification ??= "ok";

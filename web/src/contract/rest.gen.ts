@@ -11970,7 +11970,11 @@ export interface components {
             readonly current: string;
             readonly next: string;
         };
-        /** @description A datastore. `EstimatedFullAt` is null if usage is not growing or its history is too short. */
+        /**
+         * @description A datastore. `EstimatedFullAt` is null if usage is not growing or its history is too short. With
+         *     `SizesAreS3Cache`, the backups are on S3 and the sizes are those of the local cache. `Paused` is set while
+         *     a user has unmounted the datastore or put it in maintenance, which is not a fault.
+         */
         readonly PbsDatastoreView: {
             readonly name: string;
             /** Format: int64 */
@@ -11985,14 +11989,16 @@ export interface components {
             readonly deduplicationFactor: null | number;
             readonly error: null | string;
             readonly namespaces: readonly components["schemas"]["PbsNamespaceView"][];
+            readonly sizesAreS3Cache: boolean;
+            readonly paused: null | string;
         };
         /** @enum {string} */
-        readonly PbsJobStatus: "ok" | "warning" | "failed" | "overdue" | "running" | "pending" | "disabled" | "unknown";
+        readonly PbsJobStatus: "ok" | "warning" | "failed" | "overdue" | "running" | "pending" | "disabled" | "unknown" | "paused" | "skipped";
         /** @enum {string} */
         readonly PbsJobType: "verify" | "prune" | "sync" | "gc";
         /**
          * @description A job. A garbage collection job has the ID of its datastore. `Details` is the retention of a prune job or the
-         *     direction of a sync job.
+         *     direction of a sync job. `Reason` explains why a job is overdue, paused or skipped, or that it runs too long.
          */
         readonly PbsJobView: {
             readonly type: components["schemas"]["PbsJobType"];
@@ -12007,6 +12013,7 @@ export interface components {
             readonly lastRunAt: null | string;
             /** Format: date-time */
             readonly nextRunAt: null | string;
+            readonly reason: null | string;
         };
         /** @description A privilege that the token lacks on an ACL path, and the feature that needs it. */
         readonly PbsMissingPrivilege: {
@@ -12048,7 +12055,7 @@ export interface components {
             readonly fingerprint?: null | string;
             /** @description USER@REALM!TOKENID:SECRET. A change that keeps the address can omit it. */
             readonly token?: null | string;
-            /** @description The server is powered off at times, so being unreachable raises no alert. */
+            /** @description The server is powered off at times, so neither it nor its storages raise an alert for that. */
             readonly mayBeOffline?: boolean;
         };
         /** @description A connection's settings without the secret, and the commands that grant its missing privileges. */
@@ -12062,7 +12069,7 @@ export interface components {
         };
         /**
          * @description A Proxmox Backup Server. If `Error` is set, its datastores and jobs are unknown. `JobErrors` names the job
-         *     types that could not be listed.
+         *     types that could not be listed. `Asleep` means that it is unreachable and marked as sometimes powered off.
          */
         readonly PbsServerView: {
             readonly key: string;
@@ -12077,6 +12084,7 @@ export interface components {
             readonly datastores: readonly components["schemas"]["PbsDatastoreView"][];
             readonly jobs: readonly components["schemas"]["PbsJobView"][];
             readonly jobErrors: readonly string[];
+            readonly asleep: boolean;
         };
         /** @description The newest matching snapshots, and the number of all matches. */
         readonly PbsSnapshotPage: {

@@ -1,4 +1,5 @@
 using System.Globalization;
+using Jarvis.Safety;
 using Jarvis.Server.Monitoring.Alerts;
 using Jarvis.Server.Monitoring.Detection;
 using Jarvis.Server.Platform.Formatting;
@@ -11,18 +12,17 @@ namespace Jarvis.Server.Backups.Pbs;
 [AlertKind(JobOverdueKind, "has an overdue backup server job")]
 [AlertKind(DatastoreFullKind, "has a datastore that is nearly full")]
 [AlertKind(DatastoreForecastKind, "has a datastore that is forecast to run out of space")]
-internal sealed class PbsAlertConditions(
-    PbsServerState server,
-    bool mayBeOffline,
-    IReadOnlyList<Alert> active,
-    MonitorSettings settings
-)
+[AlertKind(SnapshotsDamagedKind, "has a datastore with damaged backups")]
+internal sealed class PbsAlertConditions(PbsServerState server, IReadOnlyList<Alert> active, MonitorSettings settings)
 {
     public const string UnavailableKind = "pbs-unavailable";
     public const string JobFailedKind = "pbs-job-failed";
     public const string JobOverdueKind = "pbs-job-overdue";
     public const string DatastoreFullKind = "pbs-datastore-full";
     public const string DatastoreForecastKind = "pbs-datastore-forecast";
+    public const string SnapshotsDamagedKind = "pbs-snapshots-damaged";
+    private const int MaxCauseLength = 160;
+    private const int MaxListedGroups = 10;
 
     public static IReadOnlySet<string> Kinds { get; } = AlertCatalog.GetDeclaredKinds(typeof(PbsAlertConditions));
 
@@ -33,11 +33,13 @@ internal sealed class PbsAlertConditions(
         if (server.Error is { } error)
         {
             var conditions = KeepAlerts(target => target.StartsWith($"{ServerTarget}/", StringComparison.Ordinal));
-            if (!(server.IsUnreachable && mayBeOffline))
+            if (!server.IsAsleep)
             {
+                var cause = server.IsUnreachable ? "it is unreachable" : error.Split(". ")[0];
+                var summary = Explain($"Backup server {server.Name} cannot be monitored", cause);
                 conditions.AddRange(
                     server.IsRepeated
-                        ? [CreateUnavailable(ServerTarget, $"Backup server {server.Name} cannot be monitored.", error)]
+                        ? [CreateUnavailable(ServerTarget, summary, error)]
                         : KeepAlerts(target => target == ServerTarget)
                 );
             }
@@ -45,47 +47,120 @@ internal sealed class PbsAlertConditions(
             return conditions;
         }
 
+        List<AlertCondition> datastoreConditions = [.. server.Datastores.SelectMany(CheckDatastore)];
         return
         [
-            .. server.Datastores.SelectMany(CheckDatastore),
-            .. server.Jobs.SelectMany(CheckJob),
+            .. datastoreConditions,
+            .. server.ListFailures.DistinctBy(failure => failure.Path).SelectMany(CheckListFailure),
+            .. server.Jobs.SelectMany(job =>
+                CheckJob(job).Select(condition => condition with { Parent = FindCause(job, datastoreConditions) })
+            ),
             .. server.JobErrors.Keys.SelectMany(type =>
                 KeepAlerts(target => target.StartsWith(GetJobTarget(type, ""), StringComparison.Ordinal))
             ),
         ];
     }
 
-    private string GetJobTarget(PbsJobType type, string id) =>
-        $"{ServerTarget}/{type.ToString().ToLowerInvariant()}/{id}";
+    private static string Explain(string problem, string? cause) =>
+        $"{problem}: {PlainText.Shown((cause ?? "").ReplaceLineEndings(" ").Trim(), MaxCauseLength).TrimEnd('.')}.";
+
+    private string GetJobTarget(PbsJobType type, string id) => $"{ServerTarget}/{type.GetPath()}/{id}";
+
+    private string GetDatastoreTarget(string name) => $"{ServerTarget}/datastore/{name}";
 
     private List<AlertCondition> KeepAlerts(Func<string, bool> isTarget) =>
         [.. active.Where(a => isTarget(a.Target)).Select(AlertCondition.From)];
 
+    private List<AlertCondition> KeepAlerts(string target, params string[] kinds) =>
+        KeepAlerts(t => t == target).FindAll(condition => kinds.Contains(condition.Kind));
+
     private AlertCondition CreateUnavailable(string target, string summary, string error) =>
         new(UnavailableKind, target, null, server.Name, AlertSeverity.Warning, summary, [new("error", error)]);
 
+    private List<AlertCondition> CheckListFailure(PbsListFailure failure)
+    {
+        var target = $"{ServerTarget}/{failure.Path}";
+        var summary = Explain($"The {failure.Content} on {server.Name} cannot be listed", failure.Reason);
+        return failure.IsRepeated
+            ? [CreateUnavailable(target, summary, failure.Reason)]
+            : KeepAlerts(target, UnavailableKind);
+    }
+
     private List<AlertCondition> CheckDatastore(PbsDatastoreState store)
     {
-        var target = $"{ServerTarget}/datastore/{store.Name}";
+        var target = GetDatastoreTarget(store.Name);
         var name = $"{store.Name} on {server.Name}";
-        List<AlertCondition> conditions = [];
-        if (store is { Error: { } error, IsUnmounted: false })
+        List<AlertCondition> conditions = [.. CheckSnapshots(store, target, name), .. CheckUsage(store, target, name)];
+        if (store.Fault is { } fault)
         {
-            conditions.Add(CreateUnavailable(target, $"Datastore {name} is unavailable.", error));
+            conditions.Add(CreateUnavailable(target, Explain($"Datastore {name} is unavailable", fault), fault));
         }
 
-        if (store.Error is not null)
+        // The server omits the garbage collection job of a datastore that it cannot open.
+        var gcTarget = GetJobTarget(PbsJobType.Gc, store.Name);
+        if (store.Error is not null && !server.Jobs.Any(job => GetTarget(job) == gcTarget))
         {
-            // The server also omits the garbage collection job of such a datastore.
-            var gcTarget = GetJobTarget(PbsJobType.Gc, store.Name);
-            conditions.AddRange(KeepAlerts(t => t == gcTarget && !server.Jobs.Any(job => GetTarget(job) == t)));
+            conditions.AddRange(store.IsPaused ? KeepAlerts(gcTarget, JobFailedKind) : KeepAlerts(t => t == gcTarget));
+        }
+
+        return conditions;
+    }
+
+    /// <summary>A verify job skips the snapshots that it has checked before, so its result does not show old damage.</summary>
+    private List<AlertCondition> CheckSnapshots(PbsDatastoreState store, string target, string name)
+    {
+        var groups = (
+            from ns in store.Namespaces
+            from entry in ns.Groups
+            let damaged = entry.Value.Count(snapshot => snapshot.Verification is PbsVerification.Failed)
+            where damaged > 0
+            let path = $"{ns.Name}/{entry.Key.Type}/{entry.Key.Id}".TrimStart('/')
+            orderby entry.Value.Count - damaged, path
+            select (Path: path, Damaged: damaged, Total: entry.Value.Count)
+        ).ToList();
+        if (groups.Count == 0)
+        {
+            var isUnknown =
+                store.Error is not null || server.ListFailures.Any(f => $"{ServerTarget}/{f.Path}" == target);
+            return isUnknown ? KeepAlerts(target, SnapshotsDamagedKind) : [];
+        }
+
+        var count = Plural.Format(groups.Sum(group => group.Damaged), "backup");
+        return
+        [
+            new(
+                SnapshotsDamagedKind,
+                target,
+                null,
+                name,
+                groups.Exists(group => group.Damaged == group.Total) ? AlertSeverity.Critical : AlertSeverity.Warning,
+                $"Datastore {name} holds {count} that failed verification.",
+                [
+                    .. groups
+                        .Take(MaxListedGroups)
+                        .Select(group => new Evidence(
+                            group.Path,
+                            string.Create(CultureInfo.InvariantCulture, $"{group.Damaged} of {group.Total} damaged")
+                        )),
+                ]
+            ),
+        ];
+    }
+
+    private List<AlertCondition> CheckUsage(PbsDatastoreState store, string target, string name)
+    {
+        // The cache of a datastore on S3 fills up by design.
+        if (store.IsCache)
+        {
+            return [];
         }
 
         if (store.UsedFraction * 100 is not { } percent)
         {
-            return [.. conditions, .. KeepAlerts(t => t == target).Where(c => c.Kind != UnavailableKind)];
+            return KeepAlerts(target, DatastoreFullKind, DatastoreForecastKind);
         }
 
+        List<AlertCondition> conditions = [];
         var usage = string.Create(CultureInfo.InvariantCulture, $"{percent:0} %");
         if (GetSeverity(Measure.Storage, DatastoreFullKind, target, percent) is { } fullSeverity)
         {
@@ -118,6 +193,18 @@ internal sealed class PbsAlertConditions(
 
     private string GetTarget(PbsJobView job) => GetJobTarget(job.Type, job.Id);
 
+    /// <summary>Returns the datastore's condition that explains the job's, so that one cause is reported once.</summary>
+    private (string Kind, string Target)? FindCause(PbsJobView job, List<AlertCondition> datastoreConditions)
+    {
+        var foundDamage = job is { Type: PbsJobType.Verify, Status: PbsJobStatus.Failed };
+        return datastoreConditions
+            .Find(condition =>
+                condition.Target == GetDatastoreTarget(job.Datastore)
+                && (condition.Kind is UnavailableKind || (foundDamage && condition.Kind is SnapshotsDamagedKind))
+            )
+            ?.Key;
+    }
+
     private List<AlertCondition> CheckJob(PbsJobView job)
     {
         var target = GetTarget(job);
@@ -126,7 +213,7 @@ internal sealed class PbsAlertConditions(
         {
             PbsJobStatus.Failed => Create(
                 JobFailedKind,
-                $"The {name} failed.",
+                Explain($"The {name} failed", job.LastResult),
                 new("error", job.LastResult ?? "", "OK", job.LastRunAt)
             ),
             PbsJobStatus.Unknown => Create(
@@ -134,23 +221,35 @@ internal sealed class PbsAlertConditions(
                 $"The {name} ended without a result.",
                 new("result", "unknown", "OK", job.LastRunAt)
             ),
-            // A server that has just woken up has not yet started the jobs that it missed.
-            PbsJobStatus.Overdue when server.IsRepeated => Create(
-                JobOverdueKind,
-                $"The {name} is overdue.",
-                new(
-                    "due",
-                    job.NextRunAt?.ToString("u", CultureInfo.InvariantCulture) ?? "",
-                    job.Schedule,
-                    job.NextRunAt
-                )
-            ),
+            // On the first refresh, Jarvis cannot know whether the server has just started.
+            PbsJobStatus.Overdue when server.IsRepeated => CreateOverdue(),
             PbsJobStatus.Overdue => KeepAlerts(t => t == target),
-            PbsJobStatus.Running => KeepAlerts(t => t == target).FindAll(c => c.Kind == JobFailedKind),
+            PbsJobStatus.Running when job.Reason is not null =>
+            [
+                .. CreateOverdue(),
+                .. KeepAlerts(target, JobFailedKind),
+            ],
+            PbsJobStatus.Paused when IsAboutToStart(job) => KeepAlerts(t => t == target),
+            PbsJobStatus.Running or PbsJobStatus.Skipped => KeepAlerts(target, JobFailedKind),
             _ => [],
         };
+
+        List<AlertCondition> CreateOverdue() =>
+            Create(
+                JobOverdueKind,
+                Explain($"The {name} is overdue", job.Reason),
+                new(
+                    "last run",
+                    job.LastRunAt?.ToString("u", CultureInfo.InvariantCulture) ?? "none",
+                    job.Schedule,
+                    job.LastRunAt
+                )
+            );
 
         List<AlertCondition> Create(string kind, string summary, Evidence evidence) =>
             [new(kind, target, null, name, AlertSeverity.Warning, summary, [evidence])];
     }
+
+    private bool IsAboutToStart(PbsJobView job) =>
+        server.HasJustResumed(job.Datastore) && server.FindDatastore(job.Datastore) is not { IsPaused: true };
 }

@@ -25,6 +25,7 @@ internal sealed class PbsConnection : IDisposable
         _onRefreshed = onRefreshed;
         _state = new(settings.Key, settings.Name, settings.Address, settings.Fingerprint)
         {
+            MayBeOffline = settings.MayBeOffline,
             Error = token is null
                 ? $"The stored API token of {settings.Name} cannot be decrypted. Edit the connection and enter it again."
                 : $"The first query of {settings.Name} has not finished yet.",
@@ -124,6 +125,7 @@ internal sealed class PbsConnection : IDisposable
     private PbsServerState CreateErrorState(string? error) =>
         new(Settings.Key, Settings.Name, Settings.Address, Settings.Fingerprint)
         {
+            MayBeOffline = Settings.MayBeOffline,
             Error = error,
             CheckedAt = _time.GetUtcNow(),
             LastSeenAt = _state.LastSeenAt,

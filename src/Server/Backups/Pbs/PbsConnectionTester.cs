@@ -85,7 +85,7 @@ internal sealed class PbsConnectionTester(ClusterConnectionTester clusterTester)
         try
         {
             var privileges = new PbsPrivileges(await client.GetPermissionsAsync(cancellationToken));
-            var datastores = await client.GetDatastoresAsync(cancellationToken);
+            var datastores = await new PbsDatastoreLister(client, privileges).ListAsync(cancellationToken);
             if (datastores.Count > 0 || privileges.Has("/datastore", PbsPrivileges.Audit))
             {
                 return null;

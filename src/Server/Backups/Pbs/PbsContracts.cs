@@ -10,7 +10,7 @@ public sealed record PbsServerList(IReadOnlyList<PbsServerView> Items);
 
 /// <summary>
 /// A Proxmox Backup Server. If <c>Error</c> is set, its datastores and jobs are unknown. <c>JobErrors</c> names the job
-/// types that could not be listed.
+/// types that could not be listed. <c>Asleep</c> means that it is unreachable and marked as sometimes powered off.
 /// </summary>
 public sealed record PbsServerView(
     string Key,
@@ -23,13 +23,18 @@ public sealed record PbsServerView(
     IReadOnlyList<PbsMissingPrivilege> MissingPrivileges,
     IReadOnlyList<PbsDatastoreView> Datastores,
     IReadOnlyList<PbsJobView> Jobs,
-    IReadOnlyList<string> JobErrors
+    IReadOnlyList<string> JobErrors,
+    bool Asleep
 );
 
 /// <summary>A privilege that the token lacks on an ACL path, and the feature that needs it.</summary>
 public sealed record PbsMissingPrivilege(string Privilege, string Path, string NeededTo);
 
-/// <summary>A datastore. <c>EstimatedFullAt</c> is null if usage is not growing or its history is too short.</summary>
+/// <summary>
+/// A datastore. <c>EstimatedFullAt</c> is null if usage is not growing or its history is too short. With
+/// <c>SizesAreS3Cache</c>, the backups are on S3 and the sizes are those of the local cache. <c>Paused</c> is set while
+/// a user has unmounted the datastore or put it in maintenance, which is not a fault.
+/// </summary>
 public sealed record PbsDatastoreView(
     string Name,
     long? TotalBytes,
@@ -38,7 +43,9 @@ public sealed record PbsDatastoreView(
     DateTimeOffset? EstimatedFullAt,
     double? DeduplicationFactor,
     string? Error,
-    IReadOnlyList<PbsNamespaceView> Namespaces
+    IReadOnlyList<PbsNamespaceView> Namespaces,
+    bool SizesAreS3Cache,
+    string? Paused
 );
 
 /// <summary>
@@ -72,11 +79,13 @@ public enum PbsJobStatus
     Pending,
     Disabled,
     Unknown,
+    Paused,
+    Skipped,
 }
 
 /// <summary>
 /// A job. A garbage collection job has the ID of its datastore. <c>Details</c> is the retention of a prune job or the
-/// direction of a sync job.
+/// direction of a sync job. <c>Reason</c> explains why a job is overdue, paused or skipped, or that it runs too long.
 /// </summary>
 public sealed record PbsJobView(
     PbsJobType Type,
@@ -88,7 +97,8 @@ public sealed record PbsJobView(
     PbsJobStatus Status,
     string? LastResult,
     DateTimeOffset? LastRunAt,
-    DateTimeOffset? NextRunAt
+    DateTimeOffset? NextRunAt,
+    string? Reason
 );
 
 /// <summary>The newest matching snapshots, and the number of all matches.</summary>
@@ -135,7 +145,7 @@ public sealed record PbsServerRequest
     [MaxLength(ApiToken.MaxTextLength)]
     public string? Token { get; init; }
 
-    /// <summary>The server is powered off at times, so being unreachable raises no alert.</summary>
+    /// <summary>The server is powered off at times, so neither it nor its storages raise an alert for that.</summary>
     public bool MayBeOffline { get; init; }
 }
 

@@ -8,9 +8,6 @@ namespace Jarvis.Server.Backups.Pbs;
 /// <summary>Interprets the job rows of a Proxmox Backup Server.</summary>
 internal static class PbsJobs
 {
-    /// <summary>The server starts a due job within a minute. The rest allows for clock differences.</summary>
-    public static readonly TimeSpan OverdueAfter = TimeSpan.FromHours(1);
-
     public static PbsJobKind ToKind(this PbsJobType type) =>
         type switch
         {
@@ -29,12 +26,22 @@ internal static class PbsJobs
             _ => "garbage collection",
         };
 
-    public static string GetTitle(this PbsJobView job) =>
-        job.Type is PbsJobType.Gc ? $"garbage collection of {job.Datastore}" : $"{job.Type.GetLabel()} job {job.Id}";
+    /// <summary>The job type's part of an alert target.</summary>
+    public static string GetPath(this PbsJobType type) => type.ToString().ToLowerInvariant();
 
-    public static PbsJobView Create(PbsJobType type, PbsJobRow row, DateTimeOffset now)
+    /// <summary>Names a job by what it works on, because job IDs are usually generated.</summary>
+    public static string GetTitle(this PbsJobView job) =>
+        job.Type is PbsJobType.Gc
+            ? $"garbage collection of datastore {job.Datastore}"
+            : $"{job.Type.GetLabel()} job of {DescribeLocation(job.Datastore, job.Namespace)}";
+
+    public static string DescribeLocation(string datastore, string ns) =>
+        ns.Length == 0 ? $"datastore {datastore}" : $"namespace {ns} of datastore {datastore}";
+
+    /// <summary>Creates the view of a job, judged at the time and with the datastores of <paramref name="server"/>.</summary>
+    public static PbsJobView Create(PbsJobType type, PbsJobRow row, PbsServerState server)
     {
-        var nextRunAt = ToTime(row.NextRun);
+        var (status, reason) = new PbsJobEvaluator(type, row, server).Evaluate();
         return new(
             type,
             row.Id ?? row.Store,
@@ -47,10 +54,11 @@ internal static class PbsJobs
                 PbsJobType.Sync => DescribeSync(row),
                 _ => null,
             },
-            GetStatus(row, isLate: now - nextRunAt > OverdueAfter),
+            status,
             row.LastRunState,
             ToTime(row.LastRunEndtime),
-            nextRunAt
+            ToTime(row.NextRun),
+            reason
         );
     }
 
@@ -65,16 +73,6 @@ internal static class PbsJobs
 
     public static DateTimeOffset? ToTime(long? seconds) =>
         seconds is > 0 and <= TimestampLimits.MaxUnixSeconds ? DateTimeOffset.FromUnixTimeSeconds(seconds.Value) : null;
-
-    private static PbsJobStatus GetStatus(PbsJobRow row, bool isLate) =>
-        row switch
-        {
-            { LastRunState: null } when (row.LastRunUpid ?? row.Upid) is not null => PbsJobStatus.Running,
-            { Disable: true } => PbsJobStatus.Disabled,
-            _ when isLate && ParseResult(row.LastRunState) is not PbsJobStatus.Failed => PbsJobStatus.Overdue,
-            { LastRunState: null } => PbsJobStatus.Pending,
-            _ => ParseResult(row.LastRunState),
-        };
 
     private static string DescribeRetention(PbsJobRow row)
     {

@@ -69,7 +69,7 @@ internal sealed class PbsMonitor(
         var settings = await settingsStore.ReadAsync(cancellationToken);
         var active = alerts.Active.Where(a => a.Cluster == Alert.BackupServerCluster).ToList();
         var conditions = (await registry.ListAsync(cancellationToken))
-            .SelectMany(c => new PbsAlertConditions(c.State, c.Settings.MayBeOffline, active, settings).Evaluate())
+            .SelectMany(c => new PbsAlertConditions(c.State, active, settings).Evaluate())
             .DistinctBy(condition => condition.Key);
         await reconciler.ReconcileAsync(
             Alert.BackupServerCluster,

@@ -1,4 +1,5 @@
 using System.Text.RegularExpressions;
+using Jarvis.Proxmox.Wire;
 
 namespace Jarvis.Server.Backups.Pbs;
 
@@ -20,6 +21,17 @@ internal sealed partial class PbsPrivileges(IReadOnlyDictionary<string, IReadOnl
         (new("Remote.Read", RemotePath, "run sync jobs that pull from a remote"), "RemoteSyncOperator"),
     ];
 
+    /// <summary>The privileges that are reported as missing only if a job needs them.</summary>
+    private static readonly (PbsMissingPrivilege Privilege, string Role)[] RequiredByJobs =
+    [
+        (new("Datastore.Prune", DatastorePath, "run sync jobs that remove vanished snapshots"), "DatastoreAdmin"),
+        (new("Remote.DatastoreBackup", RemotePath, "run sync jobs that push to a remote"), "RemoteSyncPushOperator"),
+        (
+            new("Remote.DatastorePrune", RemotePath, "run push jobs that remove vanished snapshots"),
+            "RemoteDatastorePowerUser"
+        ),
+    ];
+
     /// <summary>The commands that create a read-only token.</summary>
     public static IReadOnlyList<string> SetupCommands =>
         [
@@ -33,7 +45,8 @@ internal sealed partial class PbsPrivileges(IReadOnlyDictionary<string, IReadOnl
         [
             .. (
                 from privilege in missing
-                join required in Required on privilege.Privilege equals required.Privilege.Privilege
+                join required in Required.Concat(RequiredByJobs)
+                    on privilege.Privilege equals required.Privilege.Privilege
                 from authId in (string[])[tokenId.Split('!')[0], tokenId]
                 select $"proxmox-backup-manager acl update {Quote(privilege.Path)} {required.Role} --auth-id {Quote(authId)}"
             ).Distinct(StringComparer.Ordinal),
@@ -58,6 +71,37 @@ internal sealed partial class PbsPrivileges(IReadOnlyDictionary<string, IReadOnl
         }
     }
 
+    /// <summary>Whether the token has a datastore privilege on the datastore or on one of its namespaces.</summary>
+    public bool CanSee(string datastore)
+    {
+        var root = GetPath(datastore, "");
+        return byPath
+            .Keys.Where(path => path.StartsWith($"{root}/", StringComparison.Ordinal))
+            .Append(root)
+            .Any(path => Has(path, Audit) || Has(path, "Datastore.Backup"));
+    }
+
+    /// <summary>Returns the privileges that the token lacks to run a job, each on the path that the server checks.</summary>
+    public IEnumerable<PbsMissingPrivilege> FindLacking(PbsJobType type, PbsJobRow job) =>
+        from needed in GetNeeded(type, job)
+        where !Has(needed.Path, needed.Privilege)
+        join required in Required.Concat(RequiredByJobs) on needed.Privilege equals required.Privilege.Privilege
+        select required.Privilege with
+        {
+            Path = needed.Path,
+        };
+
+    /// <summary>
+    /// Returns what <see cref="FindMissing"/> leaves out for a job. A role on a deeper path replaces the inherited ones,
+    /// so the privilege is reported on the top path if the token has its roles there.
+    /// </summary>
+    public IEnumerable<PbsMissingPrivilege> FindMissingToRun(PbsJobType type, PbsJobRow job) =>
+        from lacking in FindLacking(type, job)
+        join required in RequiredByJobs on lacking.Privilege equals required.Privilege.Privilege
+        let top = required.Privilege.Path
+        let hasRolesOnTop = Has(top, top == RemotePath ? "Remote.Audit" : Audit)
+        select hasRolesOnTop && !Has(top, lacking.Privilege) ? required.Privilege : lacking;
+
     /// <summary>A datastore privilege is reported for the visible datastores that lack it.</summary>
     public IReadOnlyList<PbsMissingPrivilege> FindMissing(IReadOnlyList<string> datastores)
     {
@@ -80,6 +124,38 @@ internal sealed partial class PbsPrivileges(IReadOnlyDictionary<string, IReadOnl
         }
 
         return missing;
+    }
+
+    /// <summary>A sync job of another owner also needs Datastore.Modify, which is left to the server to check.</summary>
+    private static List<(string Privilege, string Path)> GetNeeded(PbsJobType type, PbsJobRow job)
+    {
+        var local = GetPath(job.Store, job.Ns ?? "");
+        if (type is not PbsJobType.Sync)
+        {
+            return [(type is PbsJobType.Verify ? "Datastore.Verify" : "Datastore.Modify", local)];
+        }
+
+        var remote = $"{RemotePath}/{job.Remote}/{job.RemoteStore}";
+        if (job.SyncDirection is "push")
+        {
+            var target = $"{remote}/{job.RemoteNs}".TrimEnd('/');
+            return job.RemoveVanished
+                ? [("Remote.DatastoreBackup", target), ("Remote.DatastorePrune", target)]
+                : [("Remote.DatastoreBackup", target)];
+        }
+
+        List<(string Privilege, string Path)> needed = [("Datastore.Backup", local)];
+        if (job.RemoveVanished)
+        {
+            needed.Add(("Datastore.Prune", local));
+        }
+
+        if (job.Remote is not null)
+        {
+            needed.Add(("Remote.Read", remote));
+        }
+
+        return needed;
     }
 
     private static string Quote(string word) =>

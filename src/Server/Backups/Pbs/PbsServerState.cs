@@ -55,18 +55,48 @@ internal sealed record PbsDatastoreState(string Name)
 
     public double? DeduplicationFactor { get; init; }
 
-    /// <summary>Why the datastore or its namespaces cannot be listed.</summary>
+    /// <summary>Whether the backups are on S3, so that the sizes are those of the local cache.</summary>
+    public bool IsCache { get; init; }
+
+    /// <summary>Why the datastore or its namespaces cannot be listed, as a sentence that names the datastore.</summary>
     public string? Error { get; init; }
+
+    /// <summary>The server's own error, if the datastore is faulty. Null if a user took the datastore away.</summary>
+    public string? Fault { get; init; }
+
+    public PbsMaintenance? Maintenance { get; init; }
+
+    /// <summary>When the datastore was first seen mounted and out of maintenance again.</summary>
+    public DateTimeOffset? ResumedAt { get; init; }
+
+    /// <summary>The start of the usage history, if the datastore is newer than the month that the history covers.</summary>
+    public DateTimeOffset? CreatedAt { get; init; }
 
     /// <summary>Whether the error is only that a removable datastore is not mounted.</summary>
     public bool IsUnmounted { get; init; }
 
     public IReadOnlyList<PbsNamespaceState> Namespaces { get; init; } = [];
 
+    /// <summary>Whether a user unmounted the datastore or put it in maintenance, so that it accepts no backups.</summary>
+    public bool IsPaused => IsUnmounted || Maintenance is not null;
+
+    /// <summary>Whether a user unmounted the datastore or took it offline, so that it cannot be read either.</summary>
+    public bool IsClosed => IsUnmounted || Maintenance is { AllowsReads: false };
+
+    /// <summary>Completes "The datastore is …" while it is paused.</summary>
+    public string? PauseReason => IsUnmounted ? "not mounted" : Maintenance?.Describe();
+
     /// <summary>The used share, from 0 to 1, of the space that backups can use.</summary>
     public double? UsedFraction =>
         UsedBytes + AvailableBytes is > 0 and var usable ? (double?)UsedBytes / usable : null;
 }
+
+/// <summary>A list that failed although the server responds.</summary>
+/// <param name="Path">What the list belongs to: <c>datastore/NAME</c>, or a job type such as <c>verify</c>.</param>
+/// <param name="Content">What is unknown, such as "verify jobs".</param>
+/// <param name="Reason">The server's error.</param>
+/// <param name="IsRepeated">Whether the list also failed in the previous refresh.</param>
+internal sealed record PbsListFailure(string Path, string Content, string Reason, bool IsRepeated);
 
 /// <summary>The immutable result of one refresh of a Proxmox Backup Server.</summary>
 /// <param name="Key">The connection's key.</param>
@@ -76,12 +106,22 @@ internal sealed record PbsDatastoreState(string Name)
 internal sealed record PbsServerState(string Key, string Name, Uri Address, string? Fingerprint)
 {
     public const int DefaultPort = 8007;
+    public static readonly TimeSpan ResumeGracePeriod = TimeSpan.FromMinutes(10);
 
     /// <summary>Why the refresh failed. If set, the state has no datastores and no jobs.</summary>
     public string? Error { get; init; }
 
     /// <summary>Whether the error is that the server did not respond.</summary>
     public bool IsUnreachable { get; init; }
+
+    /// <summary>Whether a user marked the server as sometimes powered off.</summary>
+    public bool MayBeOffline { get; init; }
+
+    /// <summary>Whether the server is unreachable, and a user said to expect that.</summary>
+    public bool IsAsleep => IsUnreachable && MayBeOffline;
+
+    /// <summary>When the server first responded again after a failed refresh.</summary>
+    public DateTimeOffset? ResumedAt { get; init; }
 
     /// <summary>Whether the previous refresh had the same outcome: both succeeded or both failed.</summary>
     public bool IsRepeated { get; init; }
@@ -102,6 +142,8 @@ internal sealed record PbsServerState(string Key, string Name, Uri Address, stri
     public IReadOnlyDictionary<PbsJobType, string> JobErrors { get; init; } =
         ReadOnlyDictionary<PbsJobType, string>.Empty;
 
+    public IReadOnlyList<PbsListFailure> ListFailures { get; init; } = [];
+
     public IReadOnlyList<PbsMissingPrivilege> MissingPrivileges { get; init; } = [];
 
     /// <summary>
@@ -114,11 +156,18 @@ internal sealed record PbsServerState(string Key, string Name, Uri Address, stri
             : string.Equals(Address.IdnHost, server?.Trim('[', ']'), StringComparison.OrdinalIgnoreCase)
                 && Address.Port == (port ?? DefaultPort);
 
+    public PbsDatastoreState? FindDatastore(string? name) => Datastores.FirstOrDefault(store => store.Name == name);
+
+    /// <summary>Whether the server or the datastore came back so recently that jobs and storages may still lag.</summary>
+    public bool HasJustResumed(string datastore) =>
+        CheckedAt - ResumedAt < ResumeGracePeriod
+        || CheckedAt - FindDatastore(datastore)?.ResumedAt < ResumeGracePeriod;
+
     /// <summary>Never returns null: a namespace that is unreachable or not listed has an error.</summary>
     public PbsNamespaceState GetNamespace(string datastore, string? name)
     {
         name ??= "";
-        var store = Datastores.FirstOrDefault(d => d.Name == datastore);
+        var store = FindDatastore(datastore);
         var subject = name.Length == 0 ? $"datastore {datastore}" : $"namespace {name} of datastore {datastore}";
         return store?.Namespaces.FirstOrDefault(n => n.Name == name)
             ?? PbsNamespaceState.Unknown(

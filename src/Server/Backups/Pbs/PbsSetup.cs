@@ -1,3 +1,4 @@
+using Jarvis.Server.Monitoring.Detection;
 using Jarvis.Server.Notifications.Routing;
 using Jarvis.Server.Platform.Workers;
 
@@ -12,6 +13,7 @@ internal static class PbsSetup
             .AddSingleton<PbsRegistry>()
             .AddSingleton<IPbsStateSource>(services => services.GetRequiredService<PbsRegistry>())
             .AddSingleton<ISimulatedSource>(services => services.GetRequiredService<PbsRegistry>())
+            .AddSingleton<IExpectedStorageStateSource, PbsStorageStateSource>()
             .AddSingleton<PbsConnectionTester>()
             .AddSingleton<PbsConnectionService>()
             .AddWorker<PbsMonitor>();

@@ -6,13 +6,17 @@ using Jarvis.Server.Backups.Inventory;
 namespace Jarvis.Server.Backups.Pbs;
 
 /// <summary>
-/// Reads a server's state with seven calls, plus one per datastore and one per namespace. The number of guests does
-/// not matter.
+/// Reads a server's state with eight calls, plus one per datastore and one per namespace. The number of guests does
+/// not matter. Use one instance per refresh.
 /// </summary>
 internal sealed class PbsStateReader(PbsClient client, TimeProvider time)
 {
     public const int MaxNamespacesPerDatastore = 256;
+
+    /// <summary>Each timeout takes minutes, so a datastore that hangs would use up the time of the whole refresh.</summary>
+    private const int MaxTimeoutsPerDatastore = 2;
     private static readonly TimeSpan MaxForecast = TimeSpan.FromDays(3650);
+    private readonly List<PbsListFailure> _failures = [];
 
     public static bool IsUnreachable(ProxmoxException failure) =>
         failure.Kind is ProxmoxFailure.Unreachable or ProxmoxFailure.Timeout;
@@ -28,18 +32,25 @@ internal sealed class PbsStateReader(PbsClient client, TimeProvider time)
             _ => $"Cannot query {server}: {failure.Message}.",
         };
 
+    /// <summary>Returns the server's error text without the HTTP status.</summary>
+    public static string GetReason(ProxmoxException failure) =>
+        string.IsNullOrEmpty(failure.Reason) ? failure.Message : failure.Reason;
+
     /// <summary>Returns the state that follows <paramref name="previous"/>. A failure becomes its error.</summary>
     public async Task<PbsServerState> ReadAsync(PbsServerState previous, CancellationToken cancellationToken)
     {
+        var now = time.GetUtcNow();
         var state = new PbsServerState(previous.Key, previous.Name, previous.Address, previous.Fingerprint)
         {
-            CheckedAt = time.GetUtcNow(),
+            CheckedAt = now,
             LastSeenAt = previous.LastSeenAt,
             Version = previous.Version,
+            MayBeOffline = previous.MayBeOffline,
+            ResumedAt = previous.CheckedAt != default && previous.Error is not null ? now : previous.ResumedAt,
         };
         try
         {
-            state = await ReadContentAsync(state, cancellationToken);
+            state = await ReadContentAsync(state, previous, cancellationToken);
         }
         catch (ProxmoxException failure)
         {
@@ -49,10 +60,6 @@ internal sealed class PbsStateReader(PbsClient client, TimeProvider time)
         var isRepeated = previous.CheckedAt != default && (previous.Error is null) == (state.Error is null);
         return state with { IsRepeated = isRepeated };
     }
-
-    /// <summary>Only a failure of the connection ends the refresh. A slow or refused list affects only itself.</summary>
-    private static bool AffectsOneList(ProxmoxException failure) =>
-        failure.Kind is not (ProxmoxFailure.Unreachable or ProxmoxFailure.Tls or ProxmoxFailure.Unauthorized);
 
     private static PbsSnapshot ToSnapshot(PbsSnapshotRow row) =>
         new(
@@ -68,11 +75,15 @@ internal sealed class PbsStateReader(PbsClient client, TimeProvider time)
             row.Protected
         );
 
-    private async Task<PbsServerState> ReadContentAsync(PbsServerState state, CancellationToken cancellationToken)
+    private async Task<PbsServerState> ReadContentAsync(
+        PbsServerState state,
+        PbsServerState previous,
+        CancellationToken cancellationToken
+    )
     {
         var version = await client.GetVersionAsync(cancellationToken);
         var privileges = new PbsPrivileges(await client.GetPermissionsAsync(cancellationToken));
-        var rows = await client.GetDatastoresAsync(cancellationToken);
+        var listed = await new PbsDatastoreLister(client, privileges).ListAsync(cancellationToken);
         state = state with
         {
             LastSeenAt = state.CheckedAt,
@@ -80,9 +91,9 @@ internal sealed class PbsStateReader(PbsClient client, TimeProvider time)
                 version.Version.Split('.').Length == 2 && version.Release is { } release
                     ? $"{version.Version}.{release}"
                     : version.Version,
-            MissingPrivileges = privileges.FindMissing([.. rows.Select(row => row.Store)]),
+            MissingPrivileges = privileges.FindMissing([.. listed.Select(store => store.Name)]),
         };
-        if (rows.Count == 0 && !privileges.Has("/datastore", PbsPrivileges.Audit))
+        if (listed.Count == 0 && !privileges.Has("/datastore", PbsPrivileges.Audit))
         {
             return state with
             {
@@ -90,95 +101,139 @@ internal sealed class PbsStateReader(PbsClient client, TimeProvider time)
             };
         }
 
-        List<PbsJobView> jobs = [];
-        SortedDictionary<PbsJobType, string> jobErrors = [];
-        foreach (var type in Enum.GetValues<PbsJobType>())
-        {
-            try
-            {
-                var jobRows = await client.GetJobsAsync(type.ToKind(), cancellationToken);
-                jobs.AddRange(
-                    jobRows
-                        .Select(row => PbsJobs.Create(type, row, state.CheckedAt))
-                        .OrderBy(job => job.Id, StringComparer.Ordinal)
-                );
-            }
-            catch (ProxmoxException failure) when (AffectsOneList(failure))
-            {
-                var reason =
-                    failure.Kind is ProxmoxFailure.NotSupported ? "this version does not list them" : failure.Message;
-                jobErrors[type] = $"Cannot list {type.GetLabel()} jobs: {reason}.";
-            }
-        }
-
         List<PbsDatastoreState> datastores = [];
-        foreach (var row in rows.OrderBy(row => row.Store, StringComparer.Ordinal))
+        foreach (var store in listed)
         {
-            datastores.Add(await ReadDatastoreAsync(row, privileges, cancellationToken));
+            var before = previous.FindDatastore(store.Name);
+            var wasStopped = before is { IsPaused: true } or { Fault: not null } && store.Fault is null;
+            var timeLeft = store.EstimatedFullAt - state.CheckedAt;
+            var current = store with
+            {
+                ResumedAt = wasStopped ? state.CheckedAt : before?.ResumedAt,
+                EstimatedFullAt = timeLeft > TimeSpan.Zero && timeLeft < MaxForecast ? store.EstimatedFullAt : null,
+            };
+            datastores.Add(
+                current.Error is null ? await ReadNamespacesAsync(current, privileges, cancellationToken) : current
+            );
         }
 
+        state = await ReadJobsAsync(state with { Datastores = datastores }, privileges, cancellationToken);
         return state with
         {
-            Datastores = datastores,
-            Jobs = jobs,
-            JobErrors = jobErrors,
+            ListFailures = _failures.ConvertAll(failure =>
+                failure with
+                {
+                    IsRepeated = previous.ListFailures.Any(earlier => earlier.Path == failure.Path),
+                }
+            ),
         };
     }
 
-    private async Task<PbsDatastoreState> ReadDatastoreAsync(
-        PbsUsageRow row,
+    private async Task<PbsServerState> ReadJobsAsync(
+        PbsServerState state,
         PbsPrivileges privileges,
         CancellationToken cancellationToken
     )
     {
-        if (row.MountStatus is "notmounted")
+        List<PbsJobView> jobs = [];
+        List<PbsMissingPrivilege> missing = [.. state.MissingPrivileges];
+        SortedDictionary<PbsJobType, string> errors = [];
+        foreach (var type in Enum.GetValues<PbsJobType>())
         {
-            return new(row.Store)
+            var (rows, failure) = await client.TryAsync(
+                client.GetJobsAsync(type.ToKind(), cancellationToken),
+                cancellationToken
+            );
+            if (failure is not null)
             {
-                Error = $"The removable datastore {row.Store} is not mounted.",
-                IsUnmounted = true,
-            };
+                var reason =
+                    failure.Kind is ProxmoxFailure.NotSupported ? "this version does not list them" : failure.Message;
+                errors[type] = $"Cannot list {type.GetLabel()} jobs: {reason}.";
+                if (failure.Kind is not (ProxmoxFailure.NotSupported or ProxmoxFailure.Forbidden))
+                {
+                    _failures.Add(new(type.GetPath(), $"{type.GetLabel()} jobs", GetReason(failure), false));
+                }
+            }
+
+            foreach (var row in (rows ?? []).OrderBy(row => row.Id ?? row.Store, StringComparer.Ordinal))
+            {
+                var completed = type is PbsJobType.Gc ? await AddFailedRunAsync(row, cancellationToken) : row;
+                jobs.Add(PbsJobs.Create(type, completed, state));
+                missing.AddRange(type is PbsJobType.Sync ? privileges.FindMissingToRun(type, row) : []);
+            }
         }
 
-        if (row.Error is not null)
+        return state with
         {
-            return new(row.Store) { Error = $"Datastore {row.Store} is unavailable: {row.Error}" };
-        }
-
-        var fullAt = PbsJobs.ToTime(row.EstimatedFullDate);
-        var timeLeft = fullAt - time.GetUtcNow();
-        var store = new PbsDatastoreState(row.Store)
-        {
-            TotalBytes = row.Total,
-            UsedBytes = row.Used,
-            AvailableBytes = row.Avail,
-            EstimatedFullAt = timeLeft > TimeSpan.Zero && timeLeft < MaxForecast ? fullAt : null,
-            DeduplicationFactor = row.GcStatus is { DiskBytes: > 0 } gc
-                ? (double?)gc.IndexDataBytes / gc.DiskBytes
-                : null,
+            Jobs = jobs,
+            JobErrors = errors,
+            MissingPrivileges = [.. missing.DistinctBy(privilege => (privilege.Privilege, privilege.Path))],
         };
-        IReadOnlyList<PbsNamespaceRow> names;
-        try
+    }
+
+    /// <summary>Until one garbage collection has succeeded, only the task list shows its runs.</summary>
+    private async Task<PbsJobRow> AddFailedRunAsync(PbsJobRow row, CancellationToken cancellationToken)
+    {
+        if (row.Schedule is null || row.Upid is not null || row.LastRunState is not null)
         {
-            names = await client.GetNamespacesAsync(row.Store, cancellationToken);
+            return row;
         }
-        catch (ProxmoxException failure) when (AffectsOneList(failure))
+
+        var (tasks, _) = await client.TryAsync(
+            client.GetGarbageCollectionTasksAsync(row.Store, cancellationToken),
+            cancellationToken
+        );
+        return tasks?.FirstOrDefault(task => task.WorkerId == row.Store) is { } last
+            ? row with
+            {
+                LastRunUpid = last.Upid,
+                LastRunState = last.Status,
+                LastRunEndtime = last.Endtime,
+            }
+            : row;
+    }
+
+    private async Task<PbsDatastoreState> ReadNamespacesAsync(
+        PbsDatastoreState store,
+        PbsPrivileges privileges,
+        CancellationToken cancellationToken
+    )
+    {
+        var (rows, listFailure) = await client.TryAsync(
+            client.GetNamespacesAsync(store.Name, cancellationToken),
+            cancellationToken
+        );
+        if (listFailure is not null)
         {
-            return store with { Error = $"Cannot list the namespaces of {row.Store}: {failure.Message}." };
+            AddFailure(store, $"namespaces of datastore {store.Name}", listFailure);
+            return store with { Error = $"Cannot list the namespaces of {store.Name}: {listFailure.Message}." };
         }
 
         List<PbsNamespaceState> namespaces = [];
-        var limitError = string.Create(
-            CultureInfo.InvariantCulture,
-            $"Jarvis reads only the first {MaxNamespacesPerDatastore} namespaces of a datastore."
-        );
-        foreach (var name in names.Select(n => n.Ns).Order(StringComparer.Ordinal))
+        var timeouts = 0;
+        foreach (var name in rows!.Select(row => row.Ns).Order(StringComparer.Ordinal))
         {
-            namespaces.Add(
-                namespaces.Count < MaxNamespacesPerDatastore
-                    ? await ReadNamespaceAsync(row.Store, name, privileges, cancellationToken)
-                    : PbsNamespaceState.Unknown(name, limitError)
+            var path = PbsPrivileges.GetPath(store.Name, name);
+            if (FindSkipReason(path, namespaces.Count, timeouts, privileges) is { } reason)
+            {
+                namespaces.Add(PbsNamespaceState.Unknown(name, reason));
+                continue;
+            }
+
+            var (snapshots, failure) = await client.TryAsync(
+                client.GetSnapshotsAsync(store.Name, name, cancellationToken),
+                cancellationToken
             );
+            if (failure is null)
+            {
+                namespaces.Add(CreateNamespace(name, snapshots!));
+                continue;
+            }
+
+            timeouts +=
+                failure.Kind is ProxmoxFailure.Timeout || failure.Status is StatusCodes.Status504GatewayTimeout ? 1 : 0;
+            AddFailure(store, $"snapshots in {PbsJobs.DescribeLocation(store.Name, name)}", failure);
+            namespaces.Add(PbsNamespaceState.Unknown(name, $"Cannot list the snapshots in {path}: {failure.Message}."));
         }
 
         return store with
@@ -187,35 +242,40 @@ internal sealed class PbsStateReader(PbsClient client, TimeProvider time)
         };
     }
 
-    private async Task<PbsNamespaceState> ReadNamespaceAsync(
-        string store,
-        string name,
-        PbsPrivileges privileges,
-        CancellationToken cancellationToken
-    )
+    private void AddFailure(PbsDatastoreState store, string content, ProxmoxException failure)
     {
-        // With Datastore.Backup alone, the server lists only the token's own snapshots and reports no error.
-        var path = PbsPrivileges.GetPath(store, name);
-        if (!privileges.Has(path, PbsPrivileges.Audit))
+        if (failure.Kind is not ProxmoxFailure.Forbidden)
         {
-            return PbsNamespaceState.Unknown(name, $"The API token lacks Datastore.Audit on {path}.");
-        }
-
-        try
-        {
-            var rows = await client.GetSnapshotsAsync(store, name, cancellationToken);
-            return new(
-                name,
-                null,
-                rows.Where(row => row.Size is not null && PbsJobs.ToTime(row.BackupTime) is not null)
-                    .OrderByDescending(row => row.BackupTime)
-                    .GroupBy(row => new PbsGroupId(row.BackupType, row.BackupId), ToSnapshot)
-                    .ToDictionary(group => group.Key, group => (IReadOnlyList<PbsSnapshot>)[.. group])
-            );
-        }
-        catch (ProxmoxException failure) when (AffectsOneList(failure))
-        {
-            return PbsNamespaceState.Unknown(name, $"Cannot list the snapshots in {path}: {failure.Message}.");
+            _failures.Add(new($"datastore/{store.Name}", content, GetReason(failure), false));
         }
     }
+
+    private static string? FindSkipReason(string path, int index, int timeouts, PbsPrivileges privileges)
+    {
+        if (index >= MaxNamespacesPerDatastore)
+        {
+            return string.Create(
+                CultureInfo.InvariantCulture,
+                $"Jarvis reads only the first {MaxNamespacesPerDatastore} namespaces of a datastore."
+            );
+        }
+
+        if (timeouts >= MaxTimeoutsPerDatastore)
+        {
+            return $"The snapshots in {path} were not listed, because other namespaces of the datastore timed out.";
+        }
+
+        // With Datastore.Backup alone, the server lists only the token's own snapshots and reports no error.
+        return privileges.Has(path, PbsPrivileges.Audit) ? null : $"The API token lacks Datastore.Audit on {path}.";
+    }
+
+    private static PbsNamespaceState CreateNamespace(string name, IReadOnlyList<PbsSnapshotRow> rows) =>
+        new(
+            name,
+            null,
+            rows.Where(row => row.Size is not null && PbsJobs.ToTime(row.BackupTime) is not null)
+                .OrderByDescending(row => row.BackupTime)
+                .GroupBy(row => new PbsGroupId(row.BackupType, row.BackupId), ToSnapshot)
+                .ToDictionary(group => group.Key, group => (IReadOnlyList<PbsSnapshot>)[.. group])
+        );
 }

@@ -1,6 +1,7 @@
 using System.ComponentModel;
 using System.ComponentModel.DataAnnotations;
 using Jarvis.Proxmox;
+using Jarvis.Proxmox.Wire;
 using Jarvis.Safety;
 using Jarvis.Server.Clusters.Actions;
 using Jarvis.Server.Platform.Tools;
@@ -90,15 +91,6 @@ internal sealed class PbsTools(PbsRegistry registry, TimeProvider time)
             ? new(Tier.Red, $"a {type.GetLabel()} job can delete backups")
             : null;
 
-    private static string? GetRequiredPrivilege(PbsJobType type) =>
-        type switch
-        {
-            PbsJobType.Verify => "Datastore.Verify",
-            // The privileges for a sync job depend on its direction and owner, so the server decides.
-            PbsJobType.Sync => null,
-            _ => "Datastore.Modify",
-        };
-
     private async Task<Plan> PlanRunPbsJobAsync(
         PbsJobType type,
         string job,
@@ -109,7 +101,7 @@ internal sealed class PbsTools(PbsRegistry registry, TimeProvider time)
         try
         {
             var (connection, client) = await GetServerAsync(server, cancellationToken);
-            var view = await GetRunnableJobAsync(connection.Settings.Name, client, type, job, cancellationToken);
+            var view = await GetRunnableJobAsync(connection.State, client, type, job, cancellationToken);
             var location = $"{view.Datastore}/{view.Namespace}".TrimEnd('/');
             return new()
             {
@@ -137,45 +129,65 @@ internal sealed class PbsTools(PbsRegistry registry, TimeProvider time)
         }
     }
 
-    private async Task<PbsJobView> GetRunnableJobAsync(
-        string server,
+    private static async Task<PbsJobView> GetRunnableJobAsync(
+        PbsServerState server,
         PbsClient client,
         PbsJobType type,
         string id,
         CancellationToken cancellationToken
     )
     {
-        List<PbsJobView> jobs;
+        IReadOnlyList<PbsJobRow> rows;
         PbsPrivileges privileges;
         try
         {
-            var rows = await client.GetJobsAsync(type.ToKind(), cancellationToken);
-            jobs = [.. rows.Select(row => PbsJobs.Create(type, row, time.GetUtcNow()))];
+            rows = await client.GetJobsAsync(type.ToKind(), cancellationToken);
             privileges = new(await client.GetPermissionsAsync(cancellationToken));
+            var (configs, _) = await client.TryAsync(
+                client.GetDatastoreListAsync(cancellationToken),
+                cancellationToken
+            );
+            server = server with { Datastores = [.. (configs ?? []).Select(PbsDatastoreLister.FromConfig)] };
         }
         catch (ProxmoxException failure)
         {
-            throw new ReadFailedException(PbsStateReader.Describe(server, failure));
+            throw new ReadFailedException(PbsStateReader.Describe(server.Name, failure));
         }
 
-        var job = jobs.Find(j => j.Id == id)
-            ?? throw new WrongStateException(
-                $"{server} has no {type.GetLabel()} job {PlainText.Shown(id, 64)}. "
-                    + $"Visible jobs: {string.Join(", ", jobs.Select(j => j.Id).DefaultIfEmpty("none"))}.",
+        var row = rows.FirstOrDefault(r => (r.Id ?? r.Store) == id);
+        // The server does not list the garbage collection of a datastore that is closed.
+        var datastore = type is PbsJobType.Gc ? id : row?.Store;
+        var onlyReads = type is PbsJobType.Verify || row?.SyncDirection is "push";
+        if (server.FindDatastore(datastore) is { } store && (onlyReads ? store.IsClosed : store.IsPaused))
+        {
+            throw new WrongStateException(
+                $"Cannot start the {type.GetLabel()} job: datastore {store.Name} is {store.PauseReason}.",
                 "job"
             );
+        }
+
+        if (row is null)
+        {
+            throw new WrongStateException(
+                $"{server.Name} has no {type.GetLabel()} job {PlainText.Shown(id, 64)}. "
+                    + $"Visible jobs: {string.Join(", ", rows.Select(r => r.Id ?? r.Store).DefaultIfEmpty("none"))}.",
+                "job"
+            );
+        }
+
+        var job = PbsJobs.Create(type, row, server);
         if (job.Status is PbsJobStatus.Running or PbsJobStatus.Disabled)
         {
             var state = job.Status is PbsJobStatus.Running ? "already running" : "disabled";
-            throw new WrongStateException($"The {job.GetTitle()} on {server} is {state}.", "job");
+            throw new WrongStateException($"The {job.GetTitle()} on {server.Name} is {state}.", "job");
         }
 
-        var path = PbsPrivileges.GetPath(job.Datastore, job.Namespace);
-        return GetRequiredPrivilege(type) is { } needed && !privileges.Has(path, needed)
-            ? throw new WrongStateException(
-                $"Cannot start the {job.GetTitle()}: the API token lacks {needed} on {path}."
-            )
-            : job;
+        var lacking = privileges.FindLacking(type, row).Select(p => $"{p.Privilege} on {p.Path}").ToList();
+        return lacking.Count == 0
+            ? job
+            : throw new WrongStateException(
+                $"Cannot start the {job.GetTitle()}: the API token lacks {string.Join(" and ", lacking)}."
+            );
     }
 
     /// <summary>Returns the exit status, or null if the task is still running.</summary>

@@ -17,7 +17,8 @@ internal static class PbsViews
             state.MissingPrivileges,
             [.. state.Datastores.Select(ToView)],
             state.Jobs,
-            [.. state.JobErrors.Values]
+            [.. state.JobErrors.Values],
+            state.IsAsleep
         );
 
     /// <summary>Lists the snapshots whose group contains <paramref name="search"/>, newest first.</summary>
@@ -48,7 +49,9 @@ internal static class PbsViews
             store.EstimatedFullAt,
             store.DeduplicationFactor,
             store.Error,
-            [.. store.Namespaces.Select(ToView)]
+            [.. store.Namespaces.Select(ToView)],
+            store.IsCache,
+            store.PauseReason
         );
 
     private static PbsNamespaceView ToView(PbsNamespaceState ns)

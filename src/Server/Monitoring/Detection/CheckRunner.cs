@@ -11,6 +11,7 @@ internal sealed class CheckRunner(
     AlertReconciler alertReconciler,
     MonitorSettingsStore settings,
     EvaluationContextFactory contexts,
+    ExpectedStorageStates expectedStates,
     GuestFileSystems fileSystems,
     CheckPacing pacing,
     FirstCheckTracker checkTracker,
@@ -27,6 +28,7 @@ internal sealed class CheckRunner(
     public async Task EvaluateThresholdsAsync(ClusterMonitorState state, CancellationToken cancellationToken)
     {
         await ReadFileSystemsOnceAsync(state, cancellationToken);
+        await expectedStates.RefreshAsync(state.Cluster, cancellationToken);
         var context = await contexts.CreateAsync(state, cancellationToken);
         if (
             state.Thresholds.Evaluate(
@@ -113,6 +115,7 @@ internal sealed class CheckRunner(
                 await settings.ReadAsync(cancellationToken),
                 cancellationToken
             );
+            await expectedStates.RefreshAsync(state.Cluster, cancellationToken);
             await alertReconciler.ReconcileAsync(
                 state.Cluster.Key,
                 state.Checks.Kinds,
@@ -138,6 +141,7 @@ internal sealed class CheckRunner(
 
     /// <summary>
     /// Drops new conditions on targets in a maintenance window. Existing alerts stay until their condition clears.
+    /// Also drops the conditions that an expected state of a storage explains.
     /// </summary>
     private List<AlertCondition> ExcludeMaintenance(
         ClusterMonitorState state,
@@ -151,7 +155,9 @@ internal sealed class CheckRunner(
             .ToHashSet();
         return
         [
-            .. conditions.Where(w => activeKeys.Contains(w.Key) || context.FindMaintenance(w.Target, w.Node) is null),
+            .. conditions
+                .Where(w => !expectedStates.Explains(state.Cluster, w.Kind, w.Target))
+                .Where(w => activeKeys.Contains(w.Key) || context.FindMaintenance(w.Target, w.Node) is null),
         ];
     }
 }

@@ -24,6 +24,9 @@ internal sealed record HealthInputs(ClusterSnapshot Snapshot)
     public IReadOnlyList<Problem> BackupServerProblems { get; init; } = [];
 
     public IReadOnlyList<UncheckedItem> Unchecked { get; init; } = [];
+
+    /// <summary>Whether a state that a user chose explains a fault, given its alert kind and target.</summary>
+    public Func<string, string, bool> IsExpected { get; init; } = static (_, _) => false;
 }
 
 /// <summary>Computes the health state of a cluster.</summary>
@@ -123,7 +126,7 @@ internal static class HealthEvaluator
             .Select(item => (AlertKinds.CheckFailed, item.Target, HealthLevel.Warning));
         foreach (var (kind, target, level) in FindSnapshotProblems(inputs.Snapshot).Concat(failedChecks))
         {
-            if (subjects.Add(ProblemGroup.GetSubject(kind, target)))
+            if (!inputs.IsExpected(kind, target) && subjects.Add(ProblemGroup.GetSubject(kind, target)))
             {
                 problems.Add(ProblemFactory.CreateFault(inputs.Snapshot, kind, target, level));
             }

@@ -17,6 +17,7 @@ internal sealed class HealthSource(
     IncidentStore incidents,
     UncheckedItems uncheckedItems,
     FirstCheckTracker checkTracker,
+    ExpectedStorageStates expectedStates,
     SimulatedSources demo,
     WorkerSupervisor workers,
     TimeProvider time
@@ -65,6 +66,7 @@ internal sealed class HealthSource(
             BackupServerProblems = GetBackupServerProblems(cluster),
             FailingJobs = workers.FailingJobs,
             Unchecked = uncheckedItems.List(cluster),
+            IsExpected = (kind, target) => expectedStates.Explains(cluster, kind, target),
         };
     }
 

@@ -46,13 +46,14 @@ public sealed class PbsApiTests
 
         var services = rig.Cluster.Server.Services;
         var alerts = services.GetRequiredService<AlertStore>();
-        while (alerts.Active.Count == 0)
+        while (alerts.Active.Count < 2)
         {
             await rig.TickAsync();
         }
 
         await ActivatorUtilities.GetServiceOrCreateInstance<MonitorCleanup>(services).RunAsync(ToolRig.Cancellation);
-        var alert = Assert.Single(alerts.Active);
+        var alert = Assert.Single(alerts.Active, a => a.Cause is not null);
+        Assert.Equal(PbsAlertConditions.SnapshotsDamagedKind, alerts.Active.Single(a => a.Id == alert.Cause).Kind);
         Assert.Equal((PbsAlertConditions.JobFailedKind, "pbs/vault/verify/verify-main"), (alert.Kind, alert.Target));
 
         using var removed = await rig.Cluster.RequestAsync(HttpMethod.Delete, "/api/pbs/vault");
@@ -99,6 +100,8 @@ public sealed class PbsApiTests
             }
         );
         pbs.SetPrivileges("/");
+        // The server lists an unmounted datastore for every token.
+        pbs.SetMounted("offsite", false);
         await AssertRefusedAsync(
             "TOKEN_PRIVILEGES",
             new
@@ -155,6 +158,37 @@ public sealed class PbsApiTests
         using var removed = await rig.Cluster.RequestAsync(HttpMethod.Delete, "/api/clusters/demo");
         Assert.Equal(HttpStatusCode.NoContent, removed.StatusCode);
         Assert.Equal(0, (await rig.Cluster.RequestAsync("/api/pbs")).GetProperty("items").GetArrayLength());
+    }
+
+    [Fact]
+    [Trait(TestLevel.Name, TestLevel.Full)]
+    public async Task A_job_that_the_server_would_refuse_is_not_offered()
+    {
+        await using var rig = await ToolRig.StartAsync();
+        await using var pbs = await StartPbsAsync(rig);
+        pbs.AddPushJob("push", "main", "office");
+        pbs.SetMaintenance("offsite", "read-only", "new disk");
+        await AddAsync(rig, pbs);
+        var push = new { type = "sync", job = "push" };
+
+        await rig.AssertRefusedAsync(
+            "run_pbs_job",
+            new { type = "gc", job = "offsite" },
+            "read-only maintenance mode (new disk)"
+        );
+        await rig.AssertRefusedAsync(
+            "run_pbs_job",
+            push,
+            "lacks Remote.DatastoreBackup on /remote/office/main and Remote.DatastorePrune"
+        );
+        var commands = (await rig.Cluster.RequestAsync("/api/pbs/vault/settings"))
+            .GetProperty("grantCommands")
+            .ToString();
+        Assert.Contains("acl update /remote RemoteSyncPushOperator", commands, StringComparison.Ordinal);
+        Assert.Contains("acl update /remote RemoteDatastorePowerUser", commands, StringComparison.Ordinal);
+
+        pbs.SetPrivileges("/remote", "Remote.Audit", "Remote.DatastoreBackup", "Remote.DatastorePrune");
+        await rig.RunAsync("run_pbs_job", push, confirmed: true);
     }
 
     private static Task<PbsHost> StartPbsAsync(ToolRig rig) =>

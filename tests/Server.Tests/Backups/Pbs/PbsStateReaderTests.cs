@@ -42,7 +42,7 @@ public sealed class PbsStateReaderTests
     {
         await using var pbs = await PbsHost.StartAsync(new(), _clock, Cancellation);
         await ReadAsync(pbs);
-        Assert.Equal(11, pbs.RequestCount);
+        Assert.Equal(12, pbs.RequestCount);
 
         for (var vmid = 100; vmid < 600; vmid++)
         {
@@ -50,7 +50,7 @@ public sealed class PbsStateReaderTests
         }
 
         Assert.Equal(500, (await ReadAsync(pbs)).GetNamespace("main", null).Groups.Count);
-        Assert.Equal(22, pbs.RequestCount);
+        Assert.Equal(24, pbs.RequestCount);
     }
 
     [Fact]

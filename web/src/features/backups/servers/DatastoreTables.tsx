@@ -1,8 +1,9 @@
 import { useMemo, useState } from 'react'
+import { Badge } from '../../../components/Badge.tsx'
 import { type Column, DataTable } from '../../../components/DataTable.tsx'
 import { UsageBar } from '../../../components/UsageBar.tsx'
 import type { PbsDatastoreView, PbsNamespaceView, PbsServerView } from '../../../contract/rest.gen.ts'
-import { formatDate, formatTimestamp, formatUsage, UNKNOWN } from '../../../lib/format.ts'
+import { capitalize, formatDate, formatTimestamp, formatUsage, UNKNOWN } from '../../../lib/format.ts'
 import { SnapshotsDialog } from './SnapshotsDialog.tsx'
 
 interface NamespaceRow extends PbsNamespaceView {
@@ -10,15 +11,37 @@ interface NamespaceRow extends PbsNamespaceView {
   readonly path: string
 }
 
+function Usage({ store }: { readonly store: PbsDatastoreView }) {
+  const { name, error, paused, sizesAreS3Cache, usedFraction } = store
+  if (error !== null) {
+    return paused ? capitalize(paused) : error
+  }
+  return (
+    <>
+      <UsageBar label={`${sizesAreS3Cache ? 'Cache usage' : 'Usage'} of ${name}`} fraction={usedFraction} />
+      {sizesAreS3Cache && <p className="dim">Local cache. The backups are on S3.</p>}
+      {paused && <p className="dim">{capitalize(paused)}</p>}
+    </>
+  )
+}
+
+function Status({ store }: { readonly store: PbsDatastoreView }) {
+  if (store.paused) {
+    return <Badge tone="neutral">Paused</Badge>
+  }
+  return store.error === null ? <Badge tone="ok">Available</Badge> : <Badge tone="bad">Unavailable</Badge>
+}
+
 const datastoreColumns: readonly Column<PbsDatastoreView>[] = [
   { id: 'name', header: 'Datastore', value: (row) => row.name, rowHeader: true },
+  { id: 'status', header: 'Status', cell: (row) => <Status store={row} />, width: 120, hideBelow: 'sm' },
   {
     id: 'usage',
     header: 'Usage',
     value: (row) => row.usedFraction,
-    cell: (row) => row.error ?? <UsageBar label={`Usage of ${row.name}`} fraction={row.usedFraction} />,
+    cell: (row) => <Usage store={row} />,
     wrap: true,
-    width: 260,
+    width: 320,
   },
   {
     id: 'used',
@@ -104,7 +127,7 @@ export function DatastoreTables({ server }: { readonly server: PbsServerView }) 
         rows={server.datastores}
         columns={datastoreColumns}
         getRowId={(row) => row.name}
-        rowTone={(row) => (row.error === null ? undefined : 'warn')}
+        rowTone={(row) => (row.error === null || row.paused ? undefined : 'warn')}
         empty="No datastores"
       />
       {namespaces.length > 0 && (

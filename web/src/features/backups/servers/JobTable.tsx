@@ -21,6 +21,8 @@ const statuses: Readonly<Record<PbsJobStatus, { label: string; tone: BadgeTone }
   pending: { label: 'Not run yet', tone: 'neutral' },
   disabled: { label: 'Disabled', tone: 'neutral' },
   unknown: { label: 'Unknown', tone: 'warn' },
+  paused: { label: 'Paused', tone: 'neutral' },
+  skipped: { label: 'Skipped', tone: 'neutral' },
 }
 
 const disabledReasons: Readonly<Partial<Record<PbsJobStatus, string>>> = {
@@ -38,14 +40,15 @@ const getColumns = (server: string): readonly Column<PbsJobView>[] => [
     id: 'status',
     header: 'Status',
     value: (job) => job.status,
-    cell: ({ status, lastResult }) => (
+    cell: ({ status, lastResult, reason }) => (
       <>
         <Badge tone={statuses[status].tone}>{statuses[status].label}</Badge>
         {status === 'failed' && ` ${lastResult}`}
+        {reason && ` ${capitalize(reason)}`}
       </>
     ),
     wrap: true,
-    width: 200,
+    width: 260,
   },
   {
     id: 'details',

@@ -198,7 +198,7 @@ function SharedFields({ draft, tokenHint, onChange }: SharedFieldsProps) {
       />
       <Checkbox
         label="This server is sometimes powered off"
-        hint="No alert is raised while it is unreachable."
+        hint="While it is unreachable, no alert is raised for it or for the storages that use it."
         checked={draft.mayBeOffline}
         onChange={(mayBeOffline) => onChange({ mayBeOffline })}
       />

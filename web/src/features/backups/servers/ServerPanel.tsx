@@ -63,8 +63,13 @@ export function ServerPanel({ server }: { readonly server: PbsServerView }) {
             <JobTable server={server} />
           </>
         ) : (
-          <Notice title="Status unknown" tone="warn" banner>
+          <Notice
+            title={server.asleep ? 'Probably powered off' : 'Status unknown'}
+            tone={server.asleep ? 'calm' : 'warn'}
+            banner
+          >
             <p>{server.error}</p>
+            {server.asleep && <p>The server is marked as sometimes powered off, so no alert is raised.</p>}
           </Notice>
         )}
         {server.missingPrivileges.length > 0 && (
