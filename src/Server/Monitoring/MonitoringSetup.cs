@@ -56,7 +56,10 @@ internal static class MonitoringSetup
             .AddSingleton<CheckRunner>()
             .AddSingleton<MonitorCleanup>()
             .AddWorker<ClusterMonitor>();
-        builder.Services.AddSingleton<HealthScanReporter>().AddWorker<HealthScanWorker>();
+        builder
+            .Services.AddSingleton<HealthScanReporter>()
+            .AddWorker<HealthScanWorker>()
+            .AddClusterData<FindingCleanup>();
         foreach (var step in ServerTypes.GetSubclasses<IHealthScanStep>())
         {
             builder.Services.AddSingleton(typeof(IHealthScanStep), step);

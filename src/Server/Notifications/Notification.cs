@@ -113,9 +113,9 @@ internal sealed record Notification
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
     public int Rank { get; init; }
 
-    /// <summary>The part now belongs to another problem. It ends without a message.</summary>
+    /// <summary>Another problem causes this part. If it had a message before, only its end updates that message.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
-    public bool IsMerged { get; init; }
+    public bool IsDependent { get; init; }
 
     /// <summary>The cause or the fix has changed, which is worth replacing the message on a phone.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]

@@ -25,14 +25,13 @@ internal sealed class AlertNotifier() : EventNotifier("alert")
             return Create(row, alert);
         }
 
-        // An alert that had its own message before it got a cause must not send reminders.
-        return row.Event.Type is "alert.changed"
-            ? Create(row, alert) with
+        return row.Event.Type is "alert.raised"
+            ? null
+            : Create(row, alert) with
             {
-                IsMerged = true,
-                IsResolved = true,
-            }
-            : null;
+                IsDependent = true,
+                NeedsNoReminder = true,
+            };
     }
 
     internal static string FormatAdvice(string kind) =>

@@ -7,13 +7,14 @@ using Microsoft.Extensions.Options;
 
 namespace Jarvis.Server.Monitoring.Detection;
 
-/// <summary>Clears the alerts of clusters that were removed while the server was down, and applies retention.</summary>
+/// <summary>Closes the alerts and findings of clusters that were removed while the server was down, and applies retention.</summary>
 internal sealed class MonitorCleanup(
     LiveClusters clusters,
     AlertStore alerts,
     IncidentStore incidents,
     LastKnownStateStore lastKnownStates,
     HealthScanWorker healthScans,
+    FindingCleanup findings,
     ClusterStateHistory stateHistory,
     IOptions<MonitoringOptions> options,
     TimeProvider time
@@ -30,6 +31,7 @@ internal sealed class MonitorCleanup(
                 await alerts.ClearAsync(alert.Id, $"{alert.Cluster} is no longer monitored.", cancellationToken);
             }
 
+            await findings.CloseAsync(cluster => clusters.Find(cluster) is null, cancellationToken);
             await lastKnownStates.DeleteOtherClustersAsync([.. clusters.All.Select(c => c.Key)], cancellationToken);
         }
 

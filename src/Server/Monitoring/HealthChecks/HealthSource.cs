@@ -33,7 +33,10 @@ internal sealed class HealthSource(
     /// <summary>Returns every problem once, although one outside the clusters is listed with each of them.</summary>
     public List<Problem> GetAllProblems() =>
         ProblemFactory.Sort(
-            clusters.All.SelectMany(GetProblems).Concat(GetBackupServerProblems(null)).DistinctBy(problem => problem.Id)
+            clusters
+                .All.SelectMany(GetProblems)
+                .Concat(GroupOutsideClusters(alert => clusters.Find(alert.Cluster) is null))
+                .DistinctBy(problem => problem.Id)
         );
 
     /// <summary>Whether a backup server's alert is listed with a cluster. The demo and real systems stay apart.</summary>
@@ -63,25 +66,26 @@ internal sealed class HealthSource(
             IsStoreUnavailable = alerts.Error is not null || incidents.Error is not null,
             Alerts = [.. alerts.Active.Where(alert => alert.Cluster == cluster.Key)],
             Incidents = [.. incidents.Open.Where(incident => incident.Cluster == cluster.Key)],
-            BackupServerProblems = GetBackupServerProblems(cluster),
+            BackupServerProblems = GroupOutsideClusters(alert =>
+                alert.Cluster == Alert.BackupServerCluster && IsShownWith(alert, cluster)
+            ),
             FailingJobs = workers.FailingJobs,
             Unchecked = uncheckedItems.List(cluster),
             IsExpected = (kind, target) => expectedStates.Explains(cluster, kind, target),
         };
     }
 
-    private List<Problem> GetBackupServerProblems(LiveCluster? cluster)
-    {
-        var serverAlerts = alerts
-            .Active.Where(alert =>
-                alert.Cluster == Alert.BackupServerCluster && (cluster is null || IsShownWith(alert, cluster))
-            )
-            .ToList();
-        var serverIncidents = incidents.Open.Where(incident =>
-            serverAlerts.Exists(alert => incident.Alerts.Contains(alert.Id))
-        );
-        return ProblemGroup
-            .FromOpen(serverAlerts, [.. serverIncidents])
-            .ConvertAll(group => ProblemFactory.Create(group, null, time.GetUtcNow()));
-    }
+    private List<Problem> GroupOutsideClusters(Func<Alert, bool> isIncluded) =>
+        [
+            .. alerts
+                .Active.Where(isIncluded)
+                .GroupBy(alert => alert.Cluster)
+                .SelectMany(members =>
+                    ProblemGroup.FromOpen(
+                        [.. members],
+                        [.. incidents.Open.Where(incident => members.Any(alert => incident.Alerts.Contains(alert.Id)))]
+                    )
+                )
+                .Select(group => ProblemFactory.Create(group, null, time.GetUtcNow())),
+        ];
 }

@@ -46,7 +46,7 @@ internal sealed class NotificationAggregator(
             return;
         }
 
-        if (notification.IsMerged)
+        if (update is { IsDependent: true, IsResolved: false })
         {
             SaveThread(notification, null);
             return;

@@ -216,8 +216,11 @@ public sealed class HealthEvaluatorTests
         Assert.Equal("health is unknown", Headline(Inputs(Healthy) with { FirstChecksFinished = false }));
         Assert.Equal("1 problem needs attention", Headline(Inputs(Healthy) with { Alerts = alerts }));
 
-        static string Headline(HealthInputs inputs) =>
-            NotificationScheduler.GetDigestHeadline(0, [HealthEvaluator.Evaluate(inputs).State]);
+        static string Headline(HealthInputs inputs)
+        {
+            var state = HealthEvaluator.Evaluate(inputs).State;
+            return NotificationScheduler.GetDigestHeadline(state.ProblemCount, [state]);
+        }
     }
 
     private static HealthInputs Inputs(ClusterView view) =>

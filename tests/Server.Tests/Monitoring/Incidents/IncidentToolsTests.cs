@@ -63,7 +63,7 @@ public sealed class IncidentToolsTests
 
         Assert.Equal(
             "1 problem needs attention: db (102) stopped unexpectedly. "
-                + "A fix for db (102) awaits your approval: Start db (102) on pve2.",
+                + "A fix awaits your approval: Start db (102) on pve2.",
             await ChatAsync(rig, "what is wrong?")
         );
 
@@ -76,7 +76,7 @@ public sealed class IncidentToolsTests
             step: 10
         );
         Assert.StartsWith(
-            "No alert is active. All is well in ",
+            "No problem is open. All is well in ",
             await ChatAsync(rig, "is anything wrong?"),
             StringComparison.Ordinal
         );

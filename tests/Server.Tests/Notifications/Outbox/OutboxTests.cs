@@ -1,8 +1,10 @@
 using System.Net;
 using System.Text.Json;
 using Jarvis.Server.Events;
+using Jarvis.Server.Monitoring.Alerts;
 using Jarvis.Server.Platform.Secrets;
 using Jarvis.Server.Tests.Cameras;
+using Microsoft.Extensions.DependencyInjection;
 
 namespace Jarvis.Server.Tests.Notifications.Outbox;
 
@@ -463,6 +465,22 @@ public sealed class OutboxTests
             await rig.PostIncidentEventAsync("Open");
             await rig.PostIncidentEventAsync("Open", id: "i2");
             await rig.PostIncidentEventAsync("Resolved", id: "i2");
+            await rig
+                .Server.Services.GetRequiredService<AlertStore>()
+                .RaiseAsync(
+                    new()
+                    {
+                        Id = "a1",
+                        Kind = AlertKinds.GuestCrashed,
+                        Cluster = "lab",
+                        Target = "guest/101",
+                        Name = "web (101)",
+                        Severity = AlertSeverity.Warning,
+                        Summary = "web (101) crashed",
+                        RaisedAt = rig.Server.Time.GetUtcNow(),
+                    },
+                    TestContext.Current.CancellationToken
+                );
             await rig.WaitUntilAsync(() => hook.Requests.Any(IsDigest), TimeSpan.FromSeconds(10));
             await rig.AdvanceAsync(30 * Minute);
             Assert.InRange(heartbeatService.Requests.Count, 2, 9);

@@ -1,0 +1,47 @@
+using Jarvis.Server.Events;
+using Jarvis.Server.Monitoring.Storage;
+using Jarvis.Server.Platform.Persistence;
+
+namespace Jarvis.Server.Monitoring.HealthChecks;
+
+/// <summary>Closes the findings of a removed cluster.</summary>
+internal sealed class FindingCleanup(HealthScanWorker scans) : IClusterData
+{
+    public string? Description => null;
+
+    public async Task OnDeletedAsync(string key)
+    {
+        try
+        {
+            await CloseAsync(cluster => cluster == key, CancellationToken.None);
+        }
+        catch (EventStoreUnavailableException)
+        {
+            // The monitor's periodic cleanup closes them later.
+        }
+    }
+
+    /// <exception cref="EventStoreUnavailableException">A change could not be stored.</exception>
+    public async Task CloseAsync(Func<string, bool> isRemoved, CancellationToken cancellationToken)
+    {
+        await scans.Findings.TryCatchUpAsync(cancellationToken);
+        foreach (var finding in scans.Findings.Open.Where(finding => isRemoved(finding.Cluster)).ToList())
+        {
+            var closed = new NewEvent
+            {
+                Type = "finding.changed",
+                Severity = Severity.Info,
+                Source = Source.Monitor,
+                Summary = $"No longer monitored: {finding.Summary}",
+                Cluster = finding.Cluster,
+                Target = finding.Target,
+                Correlation = finding.Id,
+            };
+            await scans.Findings.ChangeAsync(
+                finding.Id,
+                current => (closed, current with { State = FindingState.Fixed }),
+                cancellationToken
+            );
+        }
+    }
+}

@@ -1,0 +1,158 @@
+using Jarvis.Server.Clusters.State;
+using Jarvis.Server.Monitoring.Alerts;
+using Jarvis.Server.Monitoring.Problems;
+
+namespace Jarvis.Server.Tests.Monitoring.Problems;
+
+public sealed class ProblemGroupTests
+{
+    private static readonly DateTimeOffset Now = new(2026, 3, 1, 12, 0, 0, TimeSpan.Zero);
+
+    [Fact]
+    public void Every_kind_of_alert_has_advice()
+    {
+        var expected = AlertCatalog.Kinds.Keys.Concat([ProblemKind.PartlyVisible, ProblemKind.BackgroundJob]);
+
+        Assert.Equal(expected.Order(StringComparer.Ordinal), ProblemKind.All.Keys.Order(StringComparer.Ordinal));
+        Assert.All(ProblemKind.All.Values, kind => Assert.EndsWith(".", kind.Advice, StringComparison.Ordinal));
+    }
+
+    [Theory]
+    [InlineData("backup-old", "backup-failed", "guest/100")]
+    [InlineData("storage-fills", "storage-full", "storage/nfs")]
+    [InlineData("disk-fills", "disk", "guest/100")]
+    [InlineData("load", "processor", "node/pve1")]
+    public void A_symptom_and_its_cause_are_one_problem_with_the_worst_level(
+        string symptom,
+        string cause,
+        string target
+    )
+    {
+        var problem = Assert.Single(
+            Describe(
+                Create("a", symptom, target) with
+                {
+                    Severity = AlertSeverity.Critical,
+                },
+                Create("b", cause, target)
+            )
+        );
+
+        Assert.Equal(
+            (cause, HealthLevel.Critical, $"{symptom}."),
+            (problem.Kind, problem.Level, Assert.Single(problem.Related))
+        );
+    }
+
+    [Fact]
+    public void Different_causes_and_targets_stay_apart() =>
+        Assert.Equal(
+            3,
+            Describe(
+                Create("a", "backup-failed", "guest/100"),
+                Create("b", "backup-old", "guest/101"),
+                Create("c", "guest-crashed", "guest/100")
+            ).Count
+        );
+
+    [Fact]
+    public void A_chain_of_causes_is_one_problem_that_lists_everything_affected()
+    {
+        var problem = Assert.Single(
+            Describe(
+                Create("c", "guest-unreachable", "guest/100") with
+                {
+                    Cause = "b",
+                },
+                Create("b", "node-offline", "node/pve1") with
+                {
+                    Cause = "a",
+                },
+                Create("a", "quorum-lost", "cluster")
+            )
+        );
+
+        Assert.Equal("a", problem.Id);
+        Assert.Equal(["cluster", "guest/100", "node/pve1"], problem.Affected.Select(resource => resource.Target));
+    }
+
+    [Fact]
+    public void An_old_backup_joins_the_failed_job_of_its_guest()
+    {
+        var problem = Assert.Single(
+            Describe(
+                Create("a", "backup-old", "guest/101"),
+                Create("b", "backup-failed", "guest/100"),
+                Create("c", "backup-failed", "guest/101") with
+                {
+                    Cause = "b",
+                }
+            )
+        );
+
+        Assert.Equal(("b", 2), (problem.Id, problem.AffectedCount));
+    }
+
+    [Theory]
+    [InlineData(14, "first")]
+    [InlineData(16, null)]
+    public void A_problem_that_returns_within_minutes_keeps_its_ID_and_silence_but_not_its_acknowledgement(
+        int minutes,
+        string? problemId
+    )
+    {
+        var earlier = Create("first", "guest-crashed", "guest/100") with
+        {
+            ClearedAt = Now.AddMinutes(-minutes),
+            AcknowledgedBy = "admin",
+            SilencedUntil = Now.AddHours(1),
+            SilencedBy = "admin",
+            SilenceReason = "Testing memory",
+        };
+
+        var linked = ProblemLinker.Link(Create("second", "guest-flapping", "guest/100"), [], [earlier]);
+
+        Assert.Equal(
+            (problemId, problemId is null ? null : "Testing memory", null),
+            (linked.ProblemId, linked.SilenceReason, linked.AcknowledgedBy)
+        );
+    }
+
+    [Theory]
+    [InlineData(AlertSeverity.Warning, "admin")]
+    [InlineData(AlertSeverity.Critical, null)]
+    public void An_acknowledgement_covers_a_new_symptom_unless_it_is_worse(
+        AlertSeverity severity,
+        string? acknowledgedBy
+    )
+    {
+        var failed = Create("a", "backup-failed", "guest/100") with { AcknowledgedBy = "admin" };
+
+        var linked = ProblemLinker.Link(
+            Create("b", "backup-old", "guest/100") with
+            {
+                Severity = severity,
+            },
+            [failed],
+            []
+        );
+
+        Assert.Equal(("a", acknowledgedBy), (linked.ProblemId, linked.AcknowledgedBy));
+    }
+
+    private static List<Server.Monitoring.Problems.Problem> Describe(params Alert[] alerts) =>
+        ProblemGroup.FromOpen(alerts, []).ConvertAll(group => ProblemFactory.Create(group, null, Now));
+
+    private static Alert Create(string id, string kind, string target) =>
+        new()
+        {
+            Id = id,
+            Kind = kind,
+            Cluster = "lab",
+            Target = target,
+            Name = target,
+            Severity = AlertSeverity.Warning,
+            Summary = $"{kind}.",
+            RaisedAt = Now,
+        };
+}

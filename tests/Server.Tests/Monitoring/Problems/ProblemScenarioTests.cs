@@ -1,0 +1,164 @@
+using System.Net;
+using System.Text.Json;
+using Jarvis.Server.Monitoring.Detection;
+using Jarvis.Server.Monitoring.HealthChecks;
+using Jarvis.Server.Monitoring.Incidents;
+using Jarvis.Server.Tests.Consistency;
+using Jarvis.Server.Tests.Notifications;
+using Jarvis.Server.Tests.Operations;
+using Microsoft.Extensions.DependencyInjection;
+
+namespace Jarvis.Server.Tests.Monitoring.Problems;
+
+public sealed class ProblemScenarioTests
+{
+    [Fact]
+    [CoversTools("get_problems")]
+    public async Task Three_crashes_are_one_problem_with_one_message_and_one_history()
+    {
+        await using var phone = await FakeWebhookServer.StartAsync();
+        await using var rig = await RemediationRig.StartAsync(level: 2, settings: [("Auth:AccessMinutes", "60")]);
+        await rig.SendAsync(
+            HttpMethod.Post,
+            "/api/notifications/channels",
+            new
+            {
+                kind = "ntfy",
+                name = "Phone",
+                values = new { url = phone.Address, topic = "lab" },
+            }
+        );
+        List<string> incidentIds = [];
+
+        for (var crash = 1; crash <= 2; crash++)
+        {
+            await rig.FaultAsync("guest-crash", "102");
+            var incident = await rig.WaitForIncidentAsync("guest/102", i => i.State is IncidentState.Proposed);
+            await rig.WaitUntilAsync(
+                () =>
+                    phone.Requests.Count(r =>
+                        r.Body!["message"]!.ToString().Contains("Proposed fix", StringComparison.Ordinal)
+                    ) >= crash,
+                "the push"
+            );
+            incidentIds.Add(incident.Id);
+            await rig.ApproveAsync(incident.Id);
+            await rig.WaitForIncidentAsync("guest/102", i => i.State is IncidentState.Resolved);
+            await rig.AdvanceAsync(TimeSpan.FromSeconds(70), 2);
+        }
+
+        var ended = Assert.Single(await ListAsync(rig, "?state=resolved"));
+        Assert.Equal(
+            ("applied", "Start db (102) on pve2"),
+            (ended.GetProperty("fix").GetText("state"), ended.GetProperty("fix").GetText("action"))
+        );
+        await rig.FaultAsync("guest-crash", "102");
+        await rig.WaitForIncidentAsync("guest/102", i => i.State is IncidentState.Escalated);
+        await rig.WaitUntilAsync(
+            () => GetPushes()[^1].Contains("keeps crashing", StringComparison.Ordinal),
+            "the last push"
+        );
+
+        var problem = Assert.Single(await ListAsync(rig, "?target=guest/102"));
+        Assert.Equal(
+            (ended.GetText("id"), "db (102) keeps crashing."),
+            (problem.GetText("id"), problem.GetText("summary"))
+        );
+        Assert.Empty(await ListAsync(rig, "?state=resolved"));
+        Assert.Equal(
+            [problem.GetText("id")],
+            phone.Requests.Select(r => r.Body!["sequence_id"]!.ToString()).Distinct()
+        );
+
+        // Each crash makes one sound. Everything else replaces the message quietly.
+        Assert.Equal(3, phone.Requests.Count(r => r.Body!["priority"]!.GetValue<int>() > 2));
+        var history = (await rig.SendAsync(HttpMethod.Get, $"/api/problems/{incidentIds[0]}"))
+            .GetProperty("events")
+            .ListStrings()
+            .ToList();
+        Assert.Equal(2, history.Count(text => text is "admin approved the fix: Start db (102) on pve2."));
+        Assert.Contains("db (102) keeps crashing, so another start would not help.", history);
+        var row = Assert.Single((await rig.Tools.ReadAsync("get_problems")).GetProperty("items").EnumerateArray());
+        Assert.Equal((problem.GetText("id"), "db (102)"), (row.GetText("id"), row.GetText("affected")));
+
+        List<string> GetPushes() => [.. phone.Requests.Select(request => request.Body!["title"]!.ToString())];
+    }
+
+    [Fact]
+    public async Task A_node_outage_lists_its_guests_and_shows_the_reasons_that_users_give()
+    {
+        await using var rig = await RemediationRig.StartAsync(level: 1);
+        await rig.FaultAsync("node-off", "pve3");
+        var incident = await rig.WaitForIncidentAsync("node/pve3", i => i is { Alerts.Count: 2, Blocked: not null });
+        var id = Assert.Single(await ListAsync(rig, "?target=guest/104")).GetText("id");
+
+        await rig.SendAsync(
+            HttpMethod.Post,
+            $"/api/problems/{id}/silence",
+            new { minutes = 60, reason = new string('x', 301) },
+            HttpStatusCode.BadRequest
+        );
+        await rig.SendAsync(HttpMethod.Post, $"/api/incidents/{incident.Id}/acknowledge");
+        await rig.SendAsync(
+            HttpMethod.Post,
+            $"/api/problems/{id}/acknowledge",
+            new { reason = " New power supply\nordered " }
+        );
+        var problem = await rig.SendAsync(
+            HttpMethod.Post,
+            $"/api/problems/{id}/silence",
+            new { minutes = 60, reason = "Until it arrives" }
+        );
+
+        Assert.Equal(
+            ["pve3", "ci (104)"],
+            problem.GetProperty("affected").EnumerateArray().Select(a => a.GetText("name"))
+        );
+        Assert.Equal(
+            ("New power supply ordered", "admin", "Until it arrives"),
+            (problem.GetText("acknowledgeReason"), problem.GetText("silencedBy"), problem.GetText("silenceReason"))
+        );
+        var history = (await rig.SendAsync(HttpMethod.Get, $"/api/problems/{id}")).GetProperty("events").ListStrings();
+        Assert.Single(history, "admin acknowledged the problem: New power supply ordered");
+        var unsilenced = await rig.SendAsync(
+            HttpMethod.Post,
+            $"/api/problems/{id}/silence",
+            new { minutes = (int?)null }
+        );
+        Assert.Equal((null, null), (unsilenced.GetText("silencedUntil"), unsilenced.GetText("silenceReason")));
+        await rig.SendAsync(HttpMethod.Get, "/api/problems/nothing", expected: HttpStatusCode.NotFound);
+        await rig.SendAsync(HttpMethod.Get, "/api/problems?cluster=nowhere", expected: HttpStatusCode.NotFound);
+        await rig.SendAsync(HttpMethod.Get, "/api/problems?state=bad", expected: HttpStatusCode.BadRequest);
+    }
+
+    [Fact]
+    public async Task Removing_a_cluster_ends_its_problems_and_recommendations_without_claiming_a_recovery()
+    {
+        await using var rig = await RemediationRig.StartAsync(level: 1, settings: [("Auth:AccessMinutes", "60")]);
+        var host = await rig.Cluster.SimulateAsync(2);
+        var cluster = await rig.Cluster.AddAsync("added", host);
+        await rig.WaitUntilAsync(
+            () =>
+                rig.Cluster.Server.Services.GetRequiredService<MonitorStateRegistry>().GetLastEvaluatedAt(cluster)
+                    is not null,
+            "the first evaluation"
+        );
+        await host.AddFaultAsync("guest-crash", "102", new Dictionary<string, string>(), RemediationRig.Cancellation);
+        var incident = await rig.WaitForIncidentAsync("guest/102", i => i.Evidence.Count > 0, "added");
+        var scans = rig.Cluster.Server.Services.GetRequiredService<HealthScanWorker>();
+        await rig.Tools.WithClockAsync(scans.ScanAsync(requested: true, RemediationRig.Cancellation));
+        Assert.Contains(scans.Findings.Open, finding => finding.Cluster is "added");
+
+        await rig.SendAsync(HttpMethod.Delete, "/api/clusters/added", expected: HttpStatusCode.NoContent);
+        await rig.WaitUntilAsync(() => rig.Incidents.Open.Count == 0, "the end of the incident");
+
+        var history = (await rig.SendAsync(HttpMethod.Get, $"/api/problems/{incident.Id}"))
+            .GetProperty("events")
+            .ListStrings();
+        Assert.Contains("db (102): No longer monitored.", history);
+        Assert.Equal([rig.Lab], scans.Findings.Open.Select(finding => finding.Cluster).Distinct());
+    }
+
+    private static async Task<List<JsonElement>> ListAsync(RemediationRig rig, string query) =>
+        [.. (await rig.SendAsync(HttpMethod.Get, $"/api/problems{query}")).GetProperty("items").EnumerateArray()];
+}

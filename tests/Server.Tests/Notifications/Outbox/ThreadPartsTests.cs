@@ -1,0 +1,67 @@
+using Jarvis.Server.Events;
+using Jarvis.Server.Notifications;
+using Jarvis.Server.Notifications.Outbox;
+
+namespace Jarvis.Server.Tests.Notifications.Outbox;
+
+public sealed class ThreadPartsTests
+{
+    private static readonly DateTimeOffset Now = new(2026, 3, 1, 12, 0, 0, TimeSpan.Zero);
+    private static readonly Notification Failed = Create("a", "The backup failed.", rank: 1);
+    private static readonly Notification Old = Create("b", "The backup is old.", rank: 2) with
+    {
+        Severity = Severity.Critical,
+    };
+
+    [Fact]
+    public void The_cause_names_the_message_and_the_worst_part_sets_its_severity()
+    {
+        var message = Play(Old, Failed)!;
+
+        Assert.Equal(("Critical: The backup failed.", "Also: The backup is old."), (message.Headline, message.Text));
+    }
+
+    [Fact]
+    public void The_message_is_resolved_only_with_its_last_part()
+    {
+        Assert.Equal("Critical: The backup is old.", Play(Failed, Old, Failed with { IsResolved = true })!.Headline);
+        Assert.True(Play(Failed, Old, Failed with { IsResolved = true }, Old with { IsResolved = true })!.IsResolved);
+    }
+
+    [Fact]
+    public void An_incident_replaces_its_own_alert_but_not_the_next_one()
+    {
+        var resolved = Failed with { Incident = true, IsResolved = true };
+
+        Assert.Null(Play(resolved, Failed));
+        Assert.False(Play(resolved, Old)!.IsResolved);
+    }
+
+    [Fact]
+    public void A_silenced_part_does_not_silence_another() =>
+        Assert.Null(Play(Failed with { SilencedUntil = Now.AddHours(1) }, Old)!.SilencedUntil);
+
+    [Fact]
+    public void A_dependent_alert_has_a_message_only_if_it_had_one_before()
+    {
+        var dependent = Failed with { IsDependent = true, IsResolved = true };
+
+        Assert.Null(Play(dependent));
+        Assert.True(Play(Failed, dependent)!.IsResolved);
+    }
+
+    private static Notification? Play(params Notification[] updates) =>
+        updates.Aggregate((Notification?)null, (thread, update) => ThreadParts.Combine(thread, update, Now));
+
+    private static Notification Create(string part, string title, int rank) =>
+        new()
+        {
+            Thread = "a",
+            Part = part,
+            Rank = rank,
+            Kind = NotificationKind.Problem,
+            Severity = Severity.Warning,
+            Title = title,
+            At = Now,
+        };
+}
