@@ -14,7 +14,7 @@ public sealed partial class SecretRedactor(IReadOnlyList<string> known)
     /// <summary>The endings of names whose value is a secret.</summary>
     private const string SecretWords =
         @"(?:password|passwd|passphrase|passcode|secret|token|credential|pwd|secret[_\-]key[_\-]base"
-        + @"|(?:api|private|access|secret|encryption|license|recovery|master|auth)[_\- ]?key"
+        + @"|(?:api|private|access|secret|encryption|license|recovery|master|auth)(?:[_\-]?|(?<!\bno \w+) )key"
         + @"|(?<![a-z])(?:(?:db|root|admin|user|require)?pass|pw|psk)|(?-i:(?<=[A-Z0-9_])(?:PASS|KEY|SALT)))";
 
     // Configuration files store notes with their colons percent-encoded.

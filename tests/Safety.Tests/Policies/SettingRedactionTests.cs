@@ -27,6 +27,7 @@ public sealed class SettingRedactionTests
     [InlineData("description", "| Root password | hunter2 |", "| Root password | [redacted] |")]
     [InlineData("description", "run --token hunter2 --fast", "run --token [redacted] --fast")]
     [InlineData("description", "bypass: none, monkey: 1", "bypass: none, monkey: 1")]
+    [InlineData("description", "It has no API key: the file is empty.", "It has no API key: the file is empty.")]
     [InlineData("features", "keyctl=1,nesting=1", "keyctl=1,nesting=1")]
     [InlineData("lock", "backup", "backup")]
     public void A_setting_keeps_only_its_harmless_parts(string key, string value, string shown)

@@ -31,9 +31,14 @@ internal static class PbsJobs
 
     /// <summary>Names a job by what it works on, because job IDs are usually generated.</summary>
     public static string GetTitle(this PbsJobView job) =>
-        job.Type is PbsJobType.Gc
-            ? $"garbage collection of datastore {job.Datastore}"
-            : $"{job.Type.GetLabel()} job of {DescribeLocation(job.Datastore, job.Namespace)}";
+        job.Type switch
+        {
+            PbsJobType.Gc => $"garbage collection of datastore {job.Datastore}",
+            // The first of the details is the direction and the other side.
+            PbsJobType.Sync =>
+                $"sync job of {DescribeLocation(job.Datastore, job.Namespace)} ({job.Details?.Split(',')[0]})",
+            _ => $"{job.Type.GetLabel()} job of {DescribeLocation(job.Datastore, job.Namespace)}",
+        };
 
     public static string DescribeLocation(string datastore, string ns) =>
         ns.Length == 0 ? $"datastore {datastore}" : $"namespace {ns} of datastore {datastore}";

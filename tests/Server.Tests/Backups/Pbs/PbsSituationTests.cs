@@ -84,6 +84,18 @@ public sealed class PbsSituationTests
     }
 
     [Fact]
+    public async Task A_failed_sync_job_is_named_by_both_of_its_sides()
+    {
+        await using var pbs = await StartAsync();
+        pbs.SetJobError("sync-offsite", "out of space");
+
+        Assert.Equal(
+            ["The sync job of datastore offsite (pull from main) on vault failed: out of space."],
+            await RefreshAsync(pbs)
+        );
+    }
+
+    [Fact]
     public async Task The_cache_of_a_datastore_on_S3_has_no_forecast()
     {
         await using var pbs = await StartAsync();

@@ -18,8 +18,11 @@ function Usage({ store }: { readonly store: PbsDatastoreView }) {
   }
   return (
     <>
-      <UsageBar label={`${sizesAreS3Cache ? 'Cache usage' : 'Usage'} of ${name}`} fraction={usedFraction} />
-      {sizesAreS3Cache && <p className="dim">Local cache. The backups are on S3.</p>}
+      {sizesAreS3Cache ? (
+        'On S3. The size is that of the local cache.'
+      ) : (
+        <UsageBar label={`Usage of ${name}`} fraction={usedFraction} />
+      )}
       {paused && <p className="dim">{capitalize(paused)}</p>}
     </>
   )
