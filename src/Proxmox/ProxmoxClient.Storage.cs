@@ -8,6 +8,10 @@ public sealed partial class ProxmoxClient
     public Task<IReadOnlyList<StorageConfig>> GetStorageConfigAsync(CancellationToken cancellationToken) =>
         ReadAsync<IReadOnlyList<StorageConfig>>(ApiPath.Create("/storage"), options.StorageAge, cancellationToken);
 
+    /// <summary>Returns the configuration of the storages, bypassing the cache and requests in flight.</summary>
+    public Task<IReadOnlyList<StorageConfig>> GetStorageConfigNowAsync(CancellationToken cancellationToken) =>
+        ReadUncachedAsync<IReadOnlyList<StorageConfig>>(ApiPath.Create("/storage"), cancellationToken);
+
     /// <summary>Returns the status and usage of a node's storages. Slow if a network storage is unreachable.</summary>
     public Task<IReadOnlyList<StorageStatus>> GetStoragesAsync(string node, CancellationToken cancellationToken) =>
         GetStoragesAsync(node, options.StorageAge, cancellationToken);

@@ -39,6 +39,9 @@ public sealed record BackupJob
 
     public string? Node { get; init; }
 
+    /// <summary>The path of the hook script.</summary>
+    public string? Script { get; init; }
+
     public string? MailTo { get; init; }
 
     public string? Comment { get; init; }

@@ -80,6 +80,9 @@ public sealed record PbsSnapshotRow
     public long? Size { get; init; }
     public bool Protected { get; init; }
     public PbsVerificationRow? Verification { get; init; }
+
+    /// <summary>The fingerprint of the key that the snapshot is encrypted or signed with.</summary>
+    public string? Fingerprint { get; init; }
 }
 
 /// <summary>The state is ok or failed. The task ID holds the time of the verification.</summary>

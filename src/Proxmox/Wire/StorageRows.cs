@@ -26,6 +26,10 @@ public sealed record StorageConfig
     /// <summary>Null means the datastore's root namespace.</summary>
     public string? Namespace { get; init; }
 
+    /// <summary>The fingerprint of a PBS storage's encryption key, or 1 if the key has none. Never the key itself.</summary>
+    [JsonPropertyName("encryption-key")]
+    public string? EncryptionKey { get; init; }
+
     public string? Export { get; init; }
 
     public string? Pool { get; init; }

@@ -1,5 +1,6 @@
 using Jarvis.Server.Backups.Alerts;
 using Jarvis.Server.Backups.Coverage;
+using Jarvis.Server.Backups.Evaluation;
 using Jarvis.Server.Backups.Inventory;
 using Jarvis.Server.Backups.Jobs;
 using Jarvis.Server.Platform.Telemetry;
@@ -13,10 +14,11 @@ internal static class BackupsSetup
         builder
             .Services.AddSingleton<BackupLister>()
             .AddSingleton<BackupDataReader>()
+            .AddSingleton<BackupTaskHistory>()
             .AddSingleton<BackupStatusReader>()
             .AddSingleton<BackupVolumeReader>();
         builder.Services.AddSingleton<MonitoredBackups>().AddSingleton<IGaugeSource, BackupGaugeSource>();
-        builder.Services.AddSingleton<BackupCoverageService>();
+        builder.Services.AddSingleton<BackupEvaluatorFactory>().AddSingleton<BackupCoverageService>();
         builder.Services.AddSingleton<BackupConfigReader>();
         builder.Services.AddSingleton<CoverageSourceReader>();
         builder.Services.AddSingleton<SharedNamespaceDetector>();

@@ -92,6 +92,7 @@ internal sealed class HealthCheckFaults(VirtualCluster cluster)
             backup.Verification = fault.Parameters.TryGetValue("verification", out var state)
                 ? state
                 : backup.Verification;
+            backup.KeyFingerprint = fault.Parameters.GetValueOrDefault("key");
             storage.Add(backup);
         }
     }

@@ -71,10 +71,10 @@ internal sealed class CheckHarness(ClusterRig rig, LiveCluster cluster, Simulato
         return cluster.Current.View;
     }
 
-    /// <summary>Runs the five-minute checks.</summary>
+    /// <summary>Runs the backup checks and the five-minute checks.</summary>
     public Task<IReadOnlyList<AlertCondition>> RunRoutineAsync() => RunAsync(CheckTier.Routine);
 
-    /// <summary>Runs the half-hourly checks.</summary>
+    /// <summary>Runs the backup checks and the half-hourly checks.</summary>
     public Task<IReadOnlyList<AlertCondition>> RunBackgroundAsync() => RunAsync(CheckTier.Background);
 
     public async Task ReadFileSystemsAsync()
@@ -124,6 +124,7 @@ internal sealed class CheckHarness(ClusterRig rig, LiveCluster cluster, Simulato
             Get<CheckPacing>(),
             rig.Server.Time
         );
+        Assert.Empty(await _checks.RunAsync(CheckTier.Frequent, new(), Cancellation));
         Assert.Empty(await _checks.RunAsync(tier, new(), Cancellation));
         return _checks.Conditions;
     }

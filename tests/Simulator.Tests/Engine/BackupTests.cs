@@ -26,6 +26,21 @@ public sealed class BackupTests
         );
     }
 
+    [Theory]
+    [InlineData(102, true)]
+    [InlineData(103, false)]
+    public void A_backup_in_stop_mode_has_a_shutdown_task_only_for_a_VM(int vmid, bool expected)
+    {
+        var upid = lab.Cluster.Read(c => c.Backups.Backup("pve2", [vmid], ToNfs with { Mode = "stop" }, Lab.Root));
+
+        Assert.Equal("OK", lab.WaitForTask(upid));
+        Assert.True(lab.Guest(vmid).Running);
+        Assert.Equal(
+            expected,
+            lab.Cluster.Tasks.All.Any(task => task.Upid.Type.EndsWith("shutdown", StringComparison.Ordinal))
+        );
+    }
+
     [Fact]
     public void A_node_runs_one_backup_at_a_time()
     {

@@ -9702,7 +9702,7 @@ export interface components {
             readonly disk: null | string;
         };
         /** @enum {string} */
-        readonly BackupCauseKind: "noJob" | "jobDisabled" | "diskExcluded" | "sameNode" | "restoreTestFailed" | "notChecked";
+        readonly BackupCauseKind: "noJob" | "jobDisabled" | "diskExcluded" | "sameNode" | "restoreTestFailed" | "notChecked" | "allDisksExcluded" | "keyMissing" | "jobStorage" | "jobOnOtherNode" | "noCopyOnTarget";
         /** @description The backup state of every guest, worst first, and the sources that could not be read. */
         readonly BackupCoverage: {
             readonly items: readonly components["schemas"]["GuestBackupCoverage"][];
@@ -9753,6 +9753,8 @@ export interface components {
         readonly BackupJobView: {
             readonly cluster: string;
             readonly id: string;
+            /** @description The job's comment, or else its schedule and storage. */
+            readonly name: string;
             readonly enabled: boolean;
             /** @description A calendar event such as `mon..fri 21:00`, in the nodes' time zone. */
             readonly schedule: string;
@@ -9782,8 +9784,26 @@ export interface components {
             readonly items: readonly components["schemas"]["BackupView"][];
             readonly unread: readonly components["schemas"]["UnreadableStorage"][];
         };
+        /**
+         * @description Ordered from worst to best. `none` includes a guest whose backups are all unusable.
+         * @enum {string}
+         */
+        readonly BackupProtection: "none" | "damaged" | "overdue" | "unknown" | "ok" | "ignored";
         /** @enum {string} */
-        readonly BackupResult: "ok" | "failed" | "running";
+        readonly BackupResult: "ok" | "failed" | "running" | "cancelled";
+        /** @description A guest's backups on one storage. `Jobs` names the enabled jobs that write them. */
+        readonly BackupTargetCoverage: {
+            readonly storage: string;
+            readonly jobs: readonly string[];
+            readonly protection: components["schemas"]["BackupProtection"];
+            /** Format: date-time */
+            readonly lastBackupAt: null | string;
+            /** Format: int32 */
+            readonly copies: number;
+            readonly lastResult: null | components["schemas"]["BackupResult"];
+            /** Format: date-time */
+            readonly lastAttemptAt: null | string;
+        };
         /** @description A backup of a guest. */
         readonly BackupView: {
             readonly volume: string;
@@ -10627,12 +10647,17 @@ export interface components {
             readonly name: string;
             readonly node: string;
             readonly type: components["schemas"]["GuestType"];
+            /** @description The worst of the protection, a failed attempt and the state of each target. */
             readonly state: components["schemas"]["BackupCoverageState"];
             /** @description Explains the state. Null if the state is `ok`. */
             readonly reason: null | string;
+            /** @description Whether there is a good, recent backup that can be restored. Attempts do not affect it. */
+            readonly protection: components["schemas"]["BackupProtection"];
+            /** @description Explains the protection. Null if it is `ok`. */
+            readonly protectionReason: null | string;
             /**
              * Format: date-time
-             * @description The time of the newest backup that has not failed verification.
+             * @description The time of the newest backup that can be restored.
              */
             readonly lastBackupAt: null | string;
             /**
@@ -10647,7 +10672,7 @@ export interface components {
             readonly lastRestoreTestAt: null | string;
             /**
              * Format: int32
-             * @description The number of backups on readable storages that have not failed verification.
+             * @description The number of backups on readable storages that can be restored.
              */
             readonly copies: number;
             /**
@@ -10658,7 +10683,16 @@ export interface components {
             /** @description The storage that holds the last backup. */
             readonly storage: null | string;
             readonly lastResult: null | components["schemas"]["BackupResult"];
-            /** @description The task ID (UPID) of a failed or running attempt. */
+            /**
+             * Format: date-time
+             * @description The start of that attempt.
+             */
+            readonly lastAttemptAt: null | string;
+            /** @description Explains a failed attempt. */
+            readonly lastError: null | string;
+            /** @description The storages that a job writes the guest's backups to, or that hold some. */
+            readonly targets: readonly components["schemas"]["BackupTargetCoverage"][];
+            /** @description The task ID (UPID) of a failed, cancelled or running attempt. */
             readonly lastTask: null | string;
             /** @description The gaps in the guest's backups, such as a missing job or an excluded disk. */
             readonly causes: readonly components["schemas"]["BackupCause"][];
@@ -13827,7 +13861,9 @@ export type BackupEntryKind = components['schemas']['BackupEntryKind'];
 export type BackupJobList = components['schemas']['BackupJobList'];
 export type BackupJobView = components['schemas']['BackupJobView'];
 export type BackupList = components['schemas']['BackupList'];
+export type BackupProtection = components['schemas']['BackupProtection'];
 export type BackupResult = components['schemas']['BackupResult'];
+export type BackupTargetCoverage = components['schemas']['BackupTargetCoverage'];
 export type BackupView = components['schemas']['BackupView'];
 export type BreakGlassRequest = components['schemas']['BreakGlassRequest'];
 export type BreakGlassView = components['schemas']['BreakGlassView'];

@@ -41,7 +41,7 @@ public sealed record GuestSelector(
     [Description("VMIDs or exact names")] IReadOnlyList<GuestRef>? Names = null
 );
 
-/// <summary>Applies one action to many guests in sequence, with one plan and one approval.</summary>
+/// <summary>Applies one action to many guests, with one plan and one approval.</summary>
 internal sealed class BulkTools(TargetResolver resolver, ProxmoxTaskRunner taskRunner, TimeProvider time)
 {
     private const int MaxGuests = 100;
@@ -61,7 +61,8 @@ internal sealed class BulkTools(TargetResolver resolver, ProxmoxTaskRunner taskR
     ]
     [Description(
         "Starts, shuts down, stops, restarts, snapshots or backs up many guests in sequence, selected "
-            + "by node, tag, pool or name. Skips guests already in the requested state."
+            + "by node, tag, pool or name. Skips guests already in the requested state. Backups without "
+            + "stop_at_failure run on all nodes at once."
     )]
     public async Task<BulkReport> BulkGuestsAsync(
         BulkAction action,
@@ -78,38 +79,11 @@ internal sealed class BulkTools(TargetResolver resolver, ProxmoxTaskRunner taskR
         var (liveCluster, selected) = SelectGuests(resolver, selector, order, cluster);
         var guests = selected.Where(g => approvedIds.Contains(PlanText.FormatNumber(g.Vmid))).ToList();
         var snapshotName = $"bulk-{time.GetUtcNow().ToString("yyyyMMdd-HHmmss", CultureInfo.InvariantCulture)}";
-        List<BulkStep> steps = [];
-        foreach (var (i, guest) in guests.Index())
-        {
-            if (stopAtFailure && steps.Exists(s => s.Outcome is BulkStep.Failed or BulkStep.Unknown))
-            {
-                steps.Add(new(guest.Vmid, guest.Name, BulkStep.Skipped, null));
-                continue;
-            }
-
-            run.Progress($"{i + 1} of {guests.Count}: {guest.DisplayName}", (double)i / guests.Count);
-            try
-            {
-                var handle = resolver.CreateHandle(liveCluster, guest);
-                var taskReport = await taskRunner.RunAsync(
-                    handle,
-                    $"{action} of {handle.DisplayName}",
-                    token => StartAsync(action, handle, snapshotName, token),
-                    run,
-                    cancellationToken
-                );
-                steps.Add(new(guest.Vmid, guest.Name, BulkStep.Done, taskReport.Upid));
-            }
-            catch (OutcomeUnknownException e)
-            {
-                steps.Add(new(guest.Vmid, guest.Name, BulkStep.Unknown, e.Message));
-            }
-            catch (Exception e)
-                when (e is TaskFailedException or WrongStateException or ProxmoxException or InvalidOperationException)
-            {
-                steps.Add(new(guest.Vmid, guest.Name, BulkStep.Failed, e.Message));
-            }
-        }
+        var results = new BulkStep[guests.Count];
+        var startedCount = 0;
+        var queues = guests.Index().GroupBy(entry => RunsOnAllNodes(action, stopAtFailure) ? entry.Item.Node : "");
+        await Task.WhenAll(queues.Select(RunInSequenceAsync));
+        var steps = results.ToList();
 
         // A caller that confirmed in advance has not seen the plan, so the report repeats what it skipped.
         foreach (var guest in selected.Except(guests))
@@ -124,7 +98,48 @@ internal sealed class BulkTools(TargetResolver resolver, ProxmoxTaskRunner taskR
         var report = new BulkReport(steps);
         BulkStep.ThrowIfUnsuccessful([.. steps.Select(s => s.Outcome)], report.Describe());
         return report;
+
+        async Task RunInSequenceAsync(IEnumerable<(int Index, GuestView Guest)> queue)
+        {
+            var skip = false;
+            foreach (var (index, guest) in queue)
+            {
+                results[index] = skip ? new(guest.Vmid, guest.Name, BulkStep.Skipped, null) : await RunAsync(guest);
+                skip |= stopAtFailure && results[index].Outcome is BulkStep.Failed or BulkStep.Unknown;
+            }
+        }
+
+        async Task<BulkStep> RunAsync(GuestView guest)
+        {
+            var number = Interlocked.Increment(ref startedCount);
+            run.Progress($"{number} of {guests.Count}: {guest.DisplayName}", (number - 1.0) / guests.Count);
+            try
+            {
+                var handle = resolver.CreateHandle(liveCluster, guest);
+                var taskReport = await taskRunner.RunAsync(
+                    handle,
+                    $"{action} of {handle.DisplayName}",
+                    token => StartAsync(action, handle, snapshotName, token),
+                    run,
+                    cancellationToken
+                );
+                return new(guest.Vmid, guest.Name, BulkStep.Done, taskReport.Upid);
+            }
+            catch (OutcomeUnknownException e)
+            {
+                return new(guest.Vmid, guest.Name, BulkStep.Unknown, e.Message);
+            }
+            catch (Exception e)
+                when (e is TaskFailedException or WrongStateException or ProxmoxException or InvalidOperationException)
+            {
+                return new(guest.Vmid, guest.Name, BulkStep.Failed, e.Message);
+            }
+        }
     }
+
+    /// <summary>A node runs one backup at a time. Stopping at the first failure needs a single sequence.</summary>
+    private static bool RunsOnAllNodes(BulkAction action, bool stopAtFailure) =>
+        action is BulkAction.Backup && !stopAtFailure;
 
     private async Task<Plan> PlanBulkGuestsAsync(
         BulkAction action,
@@ -183,7 +198,8 @@ internal sealed class BulkTools(TargetResolver resolver, ProxmoxTaskRunner taskR
         return new()
         {
             Summary =
-                $"{GetVerb(action)} {Plural.Format(planned.Count, "guest")} in {liveCluster.Entry.Name}, one at a time.",
+                $"{GetVerb(action)} {Plural.Format(planned.Count, "guest")} in {liveCluster.Entry.Name}, "
+                + (RunsOnAllNodes(action, stopAtFailure) ? "on all their nodes at once." : "one at a time."),
             Changes =
             [
                 .. planned.Select(g =>

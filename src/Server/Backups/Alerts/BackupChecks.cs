@@ -1,4 +1,5 @@
 using System.Globalization;
+using Jarvis.Server.Backups.Inventory;
 using Jarvis.Server.Clusters.State;
 using Jarvis.Server.Monitoring.Alerts;
 using Jarvis.Server.Monitoring.HealthChecks.Audit;
@@ -19,12 +20,7 @@ internal sealed class BackupChecks : IAuditCheckSet
                     .Where(job => job["enabled"].IsOff)
                     .Select(job => Describe(job, "disabled"))
             ),
-            ForCluster("backup-job-storage", c =>
-                from job in GetStorageJobs(c)
-                let storage = GetStorage(c, job)
-                where storage["disable"].IsOn || !storage["content"].Words.Contains("backup")
-                select Describe(job, job["storage"].Text)
-            ),
+            ForCluster("backup-job-storage", FindJobsWithUnusableStorage),
             ForCluster("backup-no-retention", FindJobsWithoutRetention),
             ForCluster("backup-uncompressed", c =>
                 from job in GetStorageJobs(c)
@@ -53,7 +49,44 @@ internal sealed class BackupChecks : IAuditCheckSet
 
     private static ApiValue GetStorage(AuditContext context, ApiValue job) => context.FindStorage(job["storage"].Text);
 
-    private static Evidence Describe(ApiValue job, string problem) => new($"job {job["id"].Text}", problem);
+    private static Evidence Describe(ApiValue job, string problem)
+    {
+        var schedule = job["schedule"].Exists ? job["schedule"].Text : job["starttime"].Text;
+        var storage = job["storage"].Exists ? job["storage"].Text : null;
+        return new($"job \"{ScheduledBackup.GetName(job["comment"].Text, schedule, storage)}\"", problem);
+    }
+
+    private static IEnumerable<Evidence> FindJobsWithUnusableStorage(AuditContext context) =>
+        from job in GetStorageJobs(context)
+        let obstacle = FindObstacle(context, job)
+        where obstacle is not null
+        select Describe(job, $"{job["storage"].Text} {obstacle}");
+
+    private static string? FindObstacle(AuditContext context, ApiValue job)
+    {
+        var storage = GetStorage(context, job);
+        if (!storage.Exists)
+        {
+            return "does not exist";
+        }
+
+        var config = new Jarvis.Proxmox.Wire.StorageConfig
+        {
+            Storage = job["storage"].Text,
+            Content = storage["content"].Text,
+            Nodes = storage["nodes"].Text,
+            Disable = storage["disable"].IsOn,
+        };
+        var selection = new BackupSelection(job["pool"].Text, job["vmid"].Text, job["all"].IsOn, job["exclude"].Text);
+        return context
+            .Facts.View.Guests.Where(guest => !guest.Missing && selection.Includes(guest))
+            .Select<GuestView, string?>(guest => guest.Node)
+            .Where(node => !job["node"].Exists || node == job["node"].Text)
+            .Distinct()
+            .DefaultIfEmpty()
+            .Select(node => BackupStorageRules.FindObstacle(config, node, job["script"].Exists))
+            .FirstOrDefault(obstacle => obstacle is not null);
+    }
 
     /// <summary>A job's retention overrides the storage's. A Proxmox Backup Server usually prunes by itself.</summary>
     private static IEnumerable<Evidence> FindJobsWithoutRetention(AuditContext context) =>

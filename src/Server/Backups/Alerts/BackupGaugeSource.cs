@@ -1,3 +1,5 @@
+using Jarvis.Server.Backups.Coverage;
+using Jarvis.Server.Backups.Evaluation;
 using Jarvis.Server.Backups.Inventory;
 using Jarvis.Server.Clusters.State;
 using Jarvis.Server.Monitoring.Alerts;
@@ -6,7 +8,7 @@ using Microsoft.Extensions.Options;
 
 namespace Jarvis.Server.Backups.Alerts;
 
-/// <summary>The Prometheus series of the guests' backups, from the last listing. An unknown value has no series.</summary>
+/// <summary>The Prometheus series of the guests' backups, from the last evaluation. An unknown value has no series.</summary>
 internal sealed class BackupGaugeSource(
     LiveClusters clusters,
     MonitoredBackups backups,
@@ -14,12 +16,53 @@ internal sealed class BackupGaugeSource(
     TimeProvider time
 ) : IGaugeSource
 {
-    public IEnumerable<GaugeFamily> Collect() =>
-        GetFamilies(
-            clusters.All.Where(c => !c.Entry.Paused).Select(c => (c.Current.View, backups.GetInventory(c))),
-            options.Value.MaxResources,
-            time.GetUtcNow()
-        );
+    public IEnumerable<GaugeFamily> Collect()
+    {
+        var monitored = clusters.All.Where(c => !c.Entry.Paused).ToList();
+        var maxGuests = options.Value.MaxResources;
+        return
+        [
+            .. GetFamilies(
+                monitored.Select(c => (c.Current.View, backups.GetInventory(c))),
+                maxGuests,
+                time.GetUtcNow()
+            ),
+            .. GetVerdictFamilies(monitored.Select(c => (c.Current, backups.GetVerdicts(c))), maxGuests),
+        ];
+    }
+
+    internal static IEnumerable<GaugeFamily> GetVerdictFamilies(
+        IEnumerable<(ClusterSnapshot Snapshot, IReadOnlyList<BackupVerdict> Verdicts)> clusters,
+        int maxGuests
+    )
+    {
+        var guests = (
+            from cluster in clusters
+            where cluster.Snapshot.View.Header.UnreachableSince is null
+            from verdict in cluster.Verdicts.Take(maxGuests)
+            let guest = cluster.Snapshot.Guest(verdict.Guest.Vmid)
+            where guest is { Missing: false }
+            select (Labels: ResourceGauges.GetGuestLabels(cluster.Snapshot.View.Key, guest), Verdict: verdict)
+        ).ToList();
+        return
+        [
+            new(
+                "jarvis_guest_backup_protected",
+                "1 if the guest has a good, recent backup that can be restored.",
+                from guest in guests
+                let protection = guest.Verdict.Coverage.Protection
+                where protection is not (BackupProtection.Unknown or BackupProtection.Ignored)
+                select new GaugeSample(guest.Labels, protection is BackupProtection.Ok ? 1 : 0)
+            ),
+            new(
+                "jarvis_guest_backup_failed",
+                "1 if a backup failed and no later backup has made up for it.",
+                from guest in guests
+                where guest.Verdict.Coverage.LastResult is not null
+                select new GaugeSample(guest.Labels, guest.Verdict.Failure is null ? 0 : 1)
+            ),
+        ];
+    }
 
     internal static IEnumerable<GaugeFamily> GetFamilies(
         IEnumerable<(ClusterView View, BackupInventory? Inventory)> clusters,
@@ -41,7 +84,7 @@ internal sealed class BackupGaugeSource(
         [
             new(
                 "jarvis_guest_backups",
-                "Backups that have not failed verification.",
+                "Backups that can be restored.",
                 guests.Select(guest => new GaugeSample(guest.Labels, guest.Times.Count))
             ),
             new(

@@ -1,42 +1,31 @@
 using System.Runtime.CompilerServices;
+using Jarvis.Server.Backups.Evaluation;
 using Jarvis.Server.Backups.Inventory;
 using Jarvis.Server.Clusters.State;
 
 namespace Jarvis.Server.Backups.Alerts;
 
-/// <summary>The backups and backup jobs of each cluster, as the monitor's checks last read them.</summary>
-internal sealed class MonitoredBackups(BackupDataReader backupData)
+/// <summary>The backups and verdicts of each cluster, as the monitor last evaluated them.</summary>
+internal sealed class MonitoredBackups
 {
     private readonly ConditionalWeakTable<LiveCluster, BackupInventory> _inventories = [];
-    private readonly ConditionalWeakTable<LiveCluster, IReadOnlyList<ScheduledBackup>> _jobs = [];
+    private readonly ConditionalWeakTable<LiveCluster, IReadOnlyList<BackupVerdict>> _verdicts = [];
 
-    /// <summary>Null until the backups have been listed.</summary>
+    /// <summary>Null until the backups have been listed. An unreadable storage keeps its last listing.</summary>
     public BackupInventory? GetInventory(LiveCluster cluster) =>
         _inventories.TryGetValue(cluster, out var inventory) ? inventory : null;
 
-    /// <summary>Null until the jobs have been read.</summary>
-    public IReadOnlyList<ScheduledBackup>? GetJobs(LiveCluster cluster) =>
-        _jobs.TryGetValue(cluster, out var jobs) ? jobs : null;
+    public IReadOnlyList<BackupVerdict> GetVerdicts(LiveCluster cluster) =>
+        _verdicts.TryGetValue(cluster, out var verdicts) ? verdicts : [];
 
-    /// <summary>Reads the backups and the jobs again. Returns null if the backups cannot be listed.</summary>
-    public async Task<BackupInventory?> RefreshAsync(LiveCluster cluster, CancellationToken cancellationToken)
+    public void Update(LiveCluster cluster, BackupStatus status, IReadOnlyList<BackupVerdict> verdicts)
     {
-        if (await backupData.GetBackupsAsync(cluster, cancellationToken) is not { } listed)
-        {
-            return null;
-        }
+        _verdicts.AddOrUpdate(cluster, verdicts);
 
-        var inventory = listed.WithFallback(GetInventory(cluster));
-        _inventories.AddOrUpdate(cluster, inventory);
-        await RefreshJobsAsync(cluster, cancellationToken);
-        return inventory;
-    }
-
-    public async Task RefreshJobsAsync(LiveCluster cluster, CancellationToken cancellationToken)
-    {
-        if (await backupData.GetBackupJobsAsync(cluster, cancellationToken) is { } jobs)
+        // If the token sees no storage at all, the empty inventory would look like a cluster without backups.
+        if (status.Error is null || status.UnreadableStorages.Count > 0)
         {
-            _jobs.AddOrUpdate(cluster, jobs);
+            _inventories.AddOrUpdate(cluster, status.Inventory.WithFallback(GetInventory(cluster)));
         }
     }
 }

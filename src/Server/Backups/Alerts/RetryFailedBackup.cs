@@ -2,6 +2,8 @@ using System.Text.Json;
 using System.Text.Json.Nodes;
 using System.Text.RegularExpressions;
 using Jarvis.Safety;
+using Jarvis.Server.Backups.Evaluation;
+using Jarvis.Server.Backups.Inventory;
 using Jarvis.Server.Clusters.State;
 using Jarvis.Server.Monitoring.Alerts;
 using Jarvis.Server.Monitoring.Remediation;
@@ -17,6 +19,9 @@ internal sealed partial class RetryFailedBackup : Runbook
 
     /// <summary>A regular run prunes one or two backups. More suggests that the job has a longer retention than the storage.</summary>
     private const int MaxPruned = 2;
+
+    /// <summary>A failed backup deletes its partial file, so a storage that it filled is not completely full afterwards.</summary>
+    private const double NearlyFull = 0.9;
 
     /// <summary>The least intrusive first. Only the first may run without approval.</summary>
     private static readonly (string Mode, bool Prune)[] Variants =
@@ -80,15 +85,22 @@ internal sealed partial class RetryFailedBackup : Runbook
         var facts = context.GetAlertFacts<FailedBackupFacts>();
         var failedUpid = facts?.Upid;
         var storage = facts?.Storage;
-        if (failedUpid is not null && context.Snapshot.View.Storages.All(s => s.Name != storage))
+        if (failedUpid is not null && storage is null)
         {
             storage = await FindStorageInLogAsync(failedUpid, context, cancellationToken);
+        }
+
+        if (facts is not null && FindLastingCause(facts, guest, storage, context.Snapshot.View) is { } cause)
+        {
+            return new RemediationPlan.Blocked(
+                $"A retry of the backup of {guest.DisplayName} would fail again: {cause}"
+            );
         }
 
         var fix = await ChooseVariantAsync(guest, storage, context, cancellationToken);
         var isRecent =
             failedUpid is null
-            || context.Snapshot.View.Tasks.FirstOrDefault(t => t.Upid == failedUpid)?.EndedAt
+            || (facts?.EndedAt ?? context.Snapshot.View.Tasks.FirstOrDefault(t => t.Upid == failedUpid)?.EndedAt)
                 > context.Snapshot.View.Header.ObservedAt - BackupWindow;
         return fix is RemediationPlan.Call { ApprovalReason: null } call && !isRecent
             ? call with
@@ -108,6 +120,48 @@ internal sealed partial class RetryFailedBackup : Runbook
                 .MaxBy(t => t.EndedAt)
                 is { State: TaskState.Ok or TaskState.Warning }
         );
+
+    /// <summary>Returns why the backup would fail again and what to do, or null if a retry can succeed.</summary>
+    private static string? FindLastingCause(
+        FailedBackupFacts facts,
+        GuestView guest,
+        string? storageName,
+        ClusterView view
+    )
+    {
+        var kind = BackupErrors.Classify(facts.Error);
+        var advice = BackupErrors.GetAdvice(facts.Error);
+        if (
+            kind
+            is BackupErrorKind.Permission
+                or BackupErrorKind.Owner
+                or BackupErrorKind.Key
+                or BackupErrorKind.Certificate
+        )
+        {
+            // Jarvis cannot see whether such an error has been corrected.
+            return $"{BackupErrors.Describe(facts.Error)}. {advice} Then back up the guest.";
+        }
+
+        if (storageName is null)
+        {
+            return null;
+        }
+
+        var storage = view.Storages.FirstOrDefault(s =>
+            s.Name == storageName && !s.Missing && s.StatusOn(guest.Node) is not null
+        );
+        if (storage?.StatusOn(guest.Node) is not StorageStatus.Available)
+        {
+            return $"{storageName} is not available on {guest.Node}. {advice ?? "Check the storage under Datacenter → Storage."}";
+        }
+
+        var free = storage.Total - storage.Used;
+        var isFull = storage.Used > NearlyFull * storage.Total || free < (facts.LastSizeBytes ?? guest.Disk);
+        return kind is BackupErrorKind.NoSpace && isFull
+            ? $"{storageName} still has only {Sizes.FormatGib(free)} free. {advice}"
+            : null;
+    }
 
     /// <summary>Picks the first variant that the backup tool's own plan accepts.</summary>
     private static async Task<RemediationPlan> ChooseVariantAsync(

@@ -32,7 +32,7 @@ public sealed record BackupCalendar(DateOnly LastDay, string Days)
                 backup.CreatedAt,
                 backup switch
                 {
-                    { FailedVerification: true } => 'd',
+                    { IsRestorable: false } => 'd',
                     { WasVerified: true } => 'v',
                     _ => 'b',
                 }

@@ -22,12 +22,20 @@ public sealed record GuestBackupCoverage
     public required string Name { get; init; }
     public required string Node { get; init; }
     public required GuestType Type { get; init; }
+
+    /// <summary>The worst of the protection, a failed attempt and the state of each target.</summary>
     public required BackupCoverageState State { get; init; }
 
     /// <summary>Explains the state. Null if the state is <c>ok</c>.</summary>
     public required string? Reason { get; init; }
 
-    /// <summary>The time of the newest backup that has not failed verification.</summary>
+    /// <summary>Whether there is a good, recent backup that can be restored. Attempts do not affect it.</summary>
+    public required BackupProtection Protection { get; init; }
+
+    /// <summary>Explains the protection. Null if it is <c>ok</c>.</summary>
+    public required string? ProtectionReason { get; init; }
+
+    /// <summary>The time of the newest backup that can be restored.</summary>
     public required DateTimeOffset? LastBackupAt { get; init; }
 
     /// <summary>The start of the latest successful verification. Only Proxmox Backup Server verifies backups.</summary>
@@ -36,7 +44,7 @@ public sealed record GuestBackupCoverage
     /// <summary>The end of the latest restore test that passed.</summary>
     public required DateTimeOffset? LastRestoreTestAt { get; init; }
 
-    /// <summary>The number of backups on readable storages that have not failed verification.</summary>
+    /// <summary>The number of backups on readable storages that can be restored.</summary>
     public required int Copies { get; init; }
 
     /// <summary>The size of the last backup.</summary>
@@ -45,10 +53,19 @@ public sealed record GuestBackupCoverage
     /// <summary>The storage that holds the last backup.</summary>
     public required string? Storage { get; init; }
 
-    /// <summary>The result of the last attempt. Null if no attempt is known.</summary>
+    /// <summary>The result of the last attempt, or null. A failure lasts until a backup has made up for it.</summary>
     public required BackupResult? LastResult { get; init; }
 
-    /// <summary>The task ID (UPID) of a failed or running attempt.</summary>
+    /// <summary>The start of that attempt.</summary>
+    public required DateTimeOffset? LastAttemptAt { get; init; }
+
+    /// <summary>Explains a failed attempt.</summary>
+    public required string? LastError { get; init; }
+
+    /// <summary>The storages that a job writes the guest's backups to, or that hold some.</summary>
+    public required IReadOnlyList<BackupTargetCoverage> Targets { get; init; }
+
+    /// <summary>The task ID (UPID) of a failed, cancelled or running attempt.</summary>
     public required string? LastTask { get; init; }
 
     /// <summary>The gaps in the guest's backups, such as a missing job or an excluded disk.</summary>
@@ -74,6 +91,54 @@ public enum BackupResult
     Ok,
     Failed,
     Running,
+    Cancelled,
+}
+
+/// <summary>Ordered from worst to best. <c>none</c> includes a guest whose backups are all unusable.</summary>
+public enum BackupProtection
+{
+    None,
+    Damaged,
+    Overdue,
+    Unknown,
+    Ok,
+    Ignored,
+}
+
+/// <summary>A guest's backups on one storage. <c>Jobs</c> names the enabled jobs that write them.</summary>
+public sealed record BackupTargetCoverage(
+    string Storage,
+    IReadOnlyList<string> Jobs,
+    BackupProtection Protection,
+    DateTimeOffset? LastBackupAt,
+    int Copies,
+    BackupResult? LastResult,
+    DateTimeOffset? LastAttemptAt
+);
+
+/// <summary>A gap in a guest's backups. A guest with a current backup can still have some.</summary>
+public sealed record BackupCause(BackupCauseKind Kind, string Message)
+{
+    /// <summary>The ID of the disabled job.</summary>
+    public string? Job { get; init; }
+
+    /// <summary>The key of the excluded disk, such as <c>scsi1</c>. Null if it cannot be included.</summary>
+    public string? Disk { get; init; }
+}
+
+public enum BackupCauseKind
+{
+    NoJob,
+    JobDisabled,
+    DiskExcluded,
+    SameNode,
+    RestoreTestFailed,
+    NotChecked,
+    AllDisksExcluded,
+    KeyMissing,
+    JobStorage,
+    JobOnOtherNode,
+    NoCopyOnTarget,
 }
 
 [JsonSourceGenerationOptions(JsonSerializerDefaults.Web)]

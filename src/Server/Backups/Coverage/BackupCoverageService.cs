@@ -1,72 +1,45 @@
+using Jarvis.Server.Backups.Evaluation;
+using Jarvis.Server.Backups.Inventory;
 using Jarvis.Server.Clusters.State;
-using Jarvis.Server.Monitoring.Alerts;
-using Jarvis.Server.Monitoring.HealthChecks;
-using AmbientScope = Jarvis.Safety.AmbientScope;
 
 namespace Jarvis.Server.Backups.Coverage;
 
-/// <summary>Combines the backups of clusters with the monitor's thresholds, alerts and dismissed findings.</summary>
-internal sealed class BackupCoverageService(
-    CoverageSourceReader sourceReader,
-    MonitorSettingsStore settingsStore,
-    AlertStore alerts,
-    HealthScanWorker healthScans,
-    TimeProvider time
-)
+/// <summary>Runs the <see cref="BackupEvaluator"/> for a user's request, within the user's scope.</summary>
+internal sealed class BackupCoverageService(CoverageSourceReader sourceReader, BackupEvaluatorFactory evaluators)
 {
     public async Task<BackupCoverage> GetAsync(IReadOnlyList<LiveCluster> clusters, CancellationToken cancellationToken)
     {
-        var settings = await settingsStore.ReadAsync(cancellationToken);
-        await healthScans.Findings.TryCatchUpAsync(cancellationToken);
-        await healthScans.Findings.WaitForWritesAsync(cancellationToken);
-        var allSources = await Task.WhenAll(clusters.Select(c => sourceReader.ReadAsync(c, cancellationToken)));
-
+        var allSources = await Task.WhenAll(
+            clusters.Select(c => sourceReader.ReadAsync(c, BackupStatusReader.CacheDuration, cancellationToken))
+        );
         List<GuestBackupCoverage> items = [];
         List<UnavailableBackupSource> unavailable = [];
         foreach (var (cluster, sources) in clusters.Zip(allSources))
         {
-            var view = cluster.Current.View;
-            var status = sources.Status;
-            var evaluator = new BackupCoverageEvaluator(
-                view,
-                status,
-                new(GetUnscopedView(cluster), status, alerts.Active) { HideJobErrors = !cluster.CanSeeAll() },
-                settings,
-                healthScans.Findings.Open,
-                time.GetUtcNow()
-            )
-            {
-                Config = sources.Config,
-                SharedGroups = sources.SharedGroups,
-                RestoreTests = sources.RestoreTests,
-            };
+            var evaluator = await evaluators.CreateAsync(cluster, sources, cancellationToken);
             items.AddRange(
-                view.Guests.Where(g => !g.Template && !g.Missing)
-                    .Select(evaluator.Evaluate)
+                evaluator
+                    .EvaluateAll(cluster.Current.View)
+                    .Select(verdict => verdict.Coverage)
                     .Select(item =>
-                        item.LastTask is { } task && !cluster.CanSeeTask(task) ? item with { LastTask = null } : item
+                        item.LastTask is { } task && !cluster.CanSeeAll() && !cluster.CanSeeTask(task)
+                            ? item with
+                            {
+                                LastTask = null,
+                            }
+                            : item
                     )
             );
-            unavailable.AddRange(
-                status
-                    .UnreadableStorages.Where(s =>
-                        cluster.CanSeeAll() || cluster.Current.Storage(s.Storage) is not null
-                    )
-                    .Select(s => new UnavailableBackupSource(cluster.Key, s.Storage, s.Reason))
-            );
-            if (status.Error is { } error)
-            {
-                unavailable.Add(new(cluster.Key, null, error));
-            }
+            unavailable.AddRange(GetUnavailable(cluster, sources.Status));
         }
 
         return new([.. items.OrderBy(item => item.State)], unavailable);
     }
 
-    // A scope hides jobs with several guests, but their failure must not leave a guest in the scope looking healthy.
-    private static ClusterView GetUnscopedView(LiveCluster cluster)
-    {
-        using var unscoped = AmbientScope.Enter(null);
-        return cluster.Current.View;
-    }
+    public static IEnumerable<UnavailableBackupSource> GetUnavailable(LiveCluster cluster, BackupStatus status) =>
+        status.Error is { } error
+            ? [new(cluster.Key, null, error)]
+            : status
+                .UnreadableStorages.Where(s => cluster.CanSeeAll() || cluster.Current.Storage(s.Storage) is not null)
+                .Select(s => new UnavailableBackupSource(cluster.Key, s.Storage, s.Reason));
 }

@@ -6,8 +6,23 @@ namespace Jarvis.Server.Backups.Coverage;
 /// <summary>The namespace on a Proxmox Backup Server that a Proxmox VE storage points at.</summary>
 internal sealed record BackupLocation(string Server, int Port, string? Fingerprint, string Datastore, string Namespace)
 {
+    /// <summary>Returns the locations of the PBS storages, by storage name.</summary>
+    public static Dictionary<string, BackupLocation> FromStorages(IReadOnlyDictionary<string, StorageConfig> storages)
+    {
+        Dictionary<string, BackupLocation> locations = [];
+        foreach (var (name, storage) in storages)
+        {
+            if (FromStorage(storage) is { } location)
+            {
+                locations[name] = location;
+            }
+        }
+
+        return locations;
+    }
+
     /// <summary>Returns null for other types of storage.</summary>
-    public static BackupLocation? FromStorage(StorageConfig storage) =>
+    private static BackupLocation? FromStorage(StorageConfig storage) =>
         storage is { Type: "pbs", Server: { } server, Datastore: { } datastore }
             ? new(
                 server,

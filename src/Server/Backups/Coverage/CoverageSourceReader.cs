@@ -6,17 +6,20 @@ using AmbientScope = Jarvis.Safety.AmbientScope;
 namespace Jarvis.Server.Backups.Coverage;
 
 /// <summary>Everything that is known about one cluster's backups. It is not filtered by the caller's scope.</summary>
-internal sealed record CoverageSources(
-    BackupStatus Status,
-    BackupConfig Config,
-    IReadOnlySet<SharedBackupGroup> SharedGroups,
-    ILookup<int, RestoreTestResult> RestoreTests
-);
+internal sealed record CoverageSources(BackupStatus Status)
+{
+    public IReadOnlyList<BackupRun> Runs { get; init; } = [];
 
-/// <summary>Collects a cluster's backups from Proxmox VE and backup servers, with their settings and restore tests.</summary>
+    public IReadOnlySet<SharedBackupGroup> SharedGroups { get; init; } = new HashSet<SharedBackupGroup>();
+
+    /// <summary>The restore tests by VMID, newest first.</summary>
+    public ILookup<int, RestoreTestResult>? RestoreTests { get; init; }
+}
+
+/// <summary>Collects a cluster's backups from Proxmox VE and backup servers, with their tasks and restore tests.</summary>
 internal sealed class CoverageSourceReader(
     BackupStatusReader statusReader,
-    BackupConfigReader configReader,
+    BackupTaskHistory history,
     SharedNamespaceDetector sharedNamespaces,
     IPbsStateSource backupServers,
     IEnumerable<IRestoreTestHistory> testHistories
@@ -24,29 +27,42 @@ internal sealed class CoverageSourceReader(
 {
     private readonly PbsListingMerger _merger = new();
 
-    public async Task<CoverageSources> ReadAsync(LiveCluster cluster, CancellationToken cancellationToken)
+    /// <summary>For a user who is waiting. Reads what is outdated or older than <paramref name="maxAge"/>.</summary>
+    public async Task<CoverageSources> ReadAsync(
+        LiveCluster cluster,
+        TimeSpan maxAge,
+        CancellationToken cancellationToken
+    )
     {
         using var unscoped = AmbientScope.Enter(null);
+        var status = await statusReader.GetAsync(cluster, maxAge, cancellationToken);
+        await sharedNamespaces.RefreshAsync(cluster, cancellationToken);
+        return await CombineAsync(cluster, status, cancellationToken);
+    }
+
+    /// <summary>Returns what was last read, without a call to the cluster. Null before the first listing.</summary>
+    public async Task<CoverageSources?> GetLatestAsync(LiveCluster cluster, CancellationToken cancellationToken) =>
+        statusReader.GetLatest(cluster) is { } status ? await CombineAsync(cluster, status, cancellationToken) : null;
+
+    private async Task<CoverageSources> CombineAsync(
+        LiveCluster cluster,
+        BackupStatus status,
+        CancellationToken cancellationToken
+    )
+    {
         List<RestoreTestResult> tests = [];
-        foreach (var history in testHistories)
+        foreach (var testHistory in testHistories)
         {
-            tests.AddRange(await history.GetResultsAsync(cluster.Key, cancellationToken));
+            tests.AddRange(await testHistory.GetResultsAsync(cluster.Key, cancellationToken));
         }
 
-        var testsByVmid = tests.OrderByDescending(test => test.FinishedAt).ToLookup(test => test.Vmid);
-        var status = await statusReader.GetAsync(cluster, cancellationToken);
-        if (status.ListedAt is null)
-        {
-            return new(status, BackupConfig.Empty, new HashSet<SharedBackupGroup>(), testsByVmid);
-        }
-
-        var locations = await configReader.GetLocationsAsync(cluster, cancellationToken);
+        var locations = BackupLocation.FromStorages(status.Storages);
         var servers = locations.Count == 0 ? [] : await backupServers.GetAllAsync(cancellationToken);
-        return new(
-            _merger.Merge(status, cluster.Current.View, locations, servers),
-            await configReader.GetAsync(cluster, status.Jobs, cancellationToken),
-            await sharedNamespaces.FindAsync(cluster, locations, cancellationToken),
-            testsByVmid
-        );
+        return new(_merger.Merge(status, cluster.Current.View, locations, servers))
+        {
+            Runs = history.GetRuns(cluster),
+            SharedGroups = sharedNamespaces.Find(cluster, locations),
+            RestoreTests = tests.OrderByDescending(test => test.FinishedAt).ToLookup(test => test.Vmid),
+        };
     }
 }

@@ -10,8 +10,9 @@ using StorageStatus = Jarvis.Server.Clusters.State.StorageStatus;
 namespace Jarvis.Server.Backups.Coverage;
 
 /// <summary>
-/// Combines the backups that Proxmox VE lists with those that connected backup servers list. For each PBS storage, the
-/// newer readable listing of its namespace is used.
+/// Combines the backups that Proxmox VE lists with those that connected backup servers list. Either token may see
+/// only a part of a namespace, so each backup group is taken from the newer listing that has it. Also marks the backups
+/// whose encryption key is missing.
 /// </summary>
 internal sealed class PbsListingMerger
 {
@@ -33,7 +34,7 @@ internal sealed class PbsListingMerger
             return status;
         }
 
-        object[] inputs = [locations, .. servers];
+        object[] inputs = [.. servers];
         if (
             !_cache.TryGetValue(status, out var entry)
             || !entry.Inputs.SequenceEqual(inputs, ReferenceEqualityComparer.Instance)
@@ -54,11 +55,9 @@ internal sealed class PbsListingMerger
     )
     {
         var storages = view.Storages.Where(s => !s.Missing && s.Content.Contains("backup")).ToList();
-        var unreadable = status.Error is { } error
-            ? storages.ConvertAll(storage => new UnreadableStorage(storage.Id, error))
-            : [.. status.UnreadableStorages];
+        var unreadable = status.UnreadableStorages.ToList();
         var files = status.Inventory.Files.ToList();
-        List<BackupLocation> counted = [];
+        List<(BackupLocation Location, string StorageId)> counted = [];
         foreach (var storage in storages.Where(s => locations.ContainsKey(s.Name)))
         {
             var location = locations[storage.Name];
@@ -71,29 +70,40 @@ internal sealed class PbsListingMerger
                 && (!isListed || server.CheckedAt >= status.ListedAt)
             )
             {
-                // Proxmox VE hides the groups of other owners, which it could not restore.
-                var groups = isListed
-                    ? files.Where(file => file.StorageId == storage.Id).Select(GetGroup).ToHashSet()
-                    : null;
+                var listed = files.FindAll(file => file.StorageId == storage.Id);
                 files.RemoveAll(file => file.StorageId == storage.Id);
-                files.AddRange(
-                    ToFiles(storage, snapshots).Where(file => groups?.Contains(GetGroup(file)) is not false)
-                );
+                var fromServer = ToFiles(storage, snapshots).ToList();
+                files.AddRange(isListed ? Update(listed, fromServer) : fromServer);
                 unreadable.RemoveAll(u => u.Storage == storage.Id);
                 isListed = true;
             }
 
-            // Two storages for one namespace list the same snapshots.
-            if (counted.Exists(location.IsSameAs))
+            if (isListed)
             {
-                files.RemoveAll(file => file.StorageId == storage.Id);
-            }
-            else if (isListed)
-            {
-                counted.Add(location);
+                counted.Add((location, storage.Id));
             }
         }
 
+        // Two storages for one namespace list the same snapshots. One of them may have the key that the other lacks.
+        var namespaces = counted.ToDictionary(
+            entry => entry.StorageId,
+            entry => counted.Find(other => other.Location.IsSameAs(entry.Location)).StorageId
+        );
+        var distinct = files
+            .Select(file =>
+                status.Storages.TryGetValue(file.Storage, out var config)
+                && BackupStorageRules.LacksKey(config, file.Volume)
+                    ? file with
+                    {
+                        LacksKey = true,
+                    }
+                    : file
+            )
+            .OrderBy(file => file.LacksKey)
+            .DistinctBy(file =>
+                (namespaces.GetValueOrDefault(file.StorageId, file.StorageId), file.VolumeId.Split(':', 2)[^1])
+            )
+            .ToList();
         if (status.Error is not null && counted.Count == 0)
         {
             return status;
@@ -102,10 +112,39 @@ internal sealed class PbsListingMerger
         return status with
         {
             Error = null,
-            Inventory = new(files, storages.FindAll(s => unreadable.Exists(u => u.Storage == s.Id))),
+            Inventory = new(distinct, storages.FindAll(s => unreadable.Exists(u => u.Storage == s.Id))),
             UnreadableStorages = unreadable,
+            SometimesOffStorages =
+            [
+                .. from entry in locations
+                let location = entry.Value
+                where
+                    servers.Any(s => s.MayBeOffline && s.Matches(location.Server, location.Port, location.Fingerprint))
+                select entry.Key,
+            ],
         };
     }
+
+    /// <summary>Leaves out the groups that Proxmox VE hides: they have another owner, so it could not restore them.</summary>
+    private static IEnumerable<BackupFile> Update(List<BackupFile> listed, List<BackupFile> fromServer)
+    {
+        var newer = fromServer.ToLookup(GetGroup);
+        return listed
+            .GroupBy(GetGroup)
+            .SelectMany(group =>
+                newer.Contains(group.Key) ? newer[group.Key].Select(file => KeepKey(file, group)) : group
+            );
+    }
+
+    /// <summary>The server reports no fingerprint for a backup from an old client, which Proxmox VE marks as encrypted.</summary>
+    private static BackupFile KeepKey(BackupFile file, IEnumerable<BackupFile> listed) =>
+        file.Volume.Encrypted is null
+        && listed.FirstOrDefault(other => other.Volume.CTime == file.Volume.CTime)?.Volume.Encrypted is { } key
+            ? file with
+            {
+                Volume = file.Volume with { Encrypted = key },
+            }
+            : file;
 
     private static (GuestType? Type, int? Vmid) GetGroup(BackupFile file) =>
         (BackupOwner.GetGuestType(file.Volume), file.Volume.VmId);
@@ -135,6 +174,8 @@ internal sealed class PbsListingMerger
                     VmId = vmid,
                     CTime = snapshot.Time.ToUnixTimeSeconds(),
                     Size = snapshot.SizeBytes,
+                    Protected = snapshot.Protected,
+                    Encrypted = snapshot.KeyFingerprint,
                     Verification = snapshot.Verification switch
                     {
                         PbsVerification.Ok => Passed,

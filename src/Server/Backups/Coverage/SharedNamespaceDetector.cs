@@ -1,40 +1,46 @@
+using Jarvis.Server.Backups.Inventory;
+using Jarvis.Server.Clusters.Queries.Checks;
 using Jarvis.Server.Clusters.State;
-using AmbientScope = Jarvis.Safety.AmbientScope;
 
 namespace Jarvis.Server.Backups.Coverage;
 
 /// <summary>A backup group on a storage that another cluster's guest writes to as well.</summary>
 internal readonly record struct SharedBackupGroup(string Storage, GuestType Type, int Vmid);
 
-/// <summary>Finds the backup groups whose snapshots cannot be attributed to one cluster.</summary>
-internal sealed class SharedNamespaceDetector(LiveClusters clusters, BackupConfigReader configReader)
+/// <summary>
+/// Finds the backup groups whose snapshots cannot be attributed to one cluster. Call it without a scope: a cluster
+/// outside the caller's scope makes the backups just as ambiguous.
+/// </summary>
+internal sealed class SharedNamespaceDetector(
+    LiveClusters clusters,
+    BackupConfigReader configReader,
+    CheckPacing pacing
+)
 {
-    public async Task<IReadOnlySet<SharedBackupGroup>> FindAsync(
-        LiveCluster cluster,
-        IReadOnlyDictionary<string, BackupLocation> locations,
-        CancellationToken cancellationToken
-    )
+    /// <summary>Reads the storages of the other clusters, for a user who is waiting.</summary>
+    public async Task RefreshAsync(LiveCluster cluster, CancellationToken cancellationToken)
     {
-        HashSet<SharedBackupGroup> groups = [];
-        if (locations.Count == 0)
+        foreach (var other in clusters.All.Where(c => c.Key != cluster.Key && UsesPbs(cluster) && UsesPbs(c)))
         {
-            return groups;
+            pacing.BeginBurst(other);
+            await configReader.GetStoragesAsync(other, BackupStatusReader.CacheDuration, cancellationToken);
         }
-
-        // A cluster outside the caller's scope makes the backups just as ambiguous.
-        using var unscoped = AmbientScope.Enter(null);
-        foreach (var other in clusters.All.Where(c => c.Key != cluster.Key))
-        {
-            var otherLocations = await configReader.GetLocationsAsync(other, cancellationToken);
-            groups.UnionWith(
-                from storage in locations
-                where otherLocations.Values.Any(storage.Value.IsSameAs)
-                from guest in other.Current.View.Guests
-                where !guest.Missing
-                select new SharedBackupGroup(storage.Key, guest.Type, guest.Vmid)
-            );
-        }
-
-        return groups;
     }
+
+    public IReadOnlySet<SharedBackupGroup> Find(
+        LiveCluster cluster,
+        IReadOnlyDictionary<string, BackupLocation> locations
+    ) =>
+        (
+            from other in clusters.All
+            where other.Key != cluster.Key
+            let otherLocations = BackupLocation.FromStorages(configReader.GetLastStorages(other))
+            from storage in locations
+            where otherLocations.Values.Any(storage.Value.IsSameAs)
+            from guest in other.Current.View.Guests
+            where !guest.Missing
+            select new SharedBackupGroup(storage.Key, guest.Type, guest.Vmid)
+        ).ToHashSet();
+
+    private static bool UsesPbs(LiveCluster cluster) => cluster.Current.View.Storages.Any(s => s.Type == "pbs");
 }

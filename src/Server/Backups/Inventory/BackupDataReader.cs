@@ -1,6 +1,5 @@
-using System.Globalization;
-using System.Text.RegularExpressions;
 using Jarvis.Proxmox;
+using Jarvis.Server.Clusters.Polling;
 using Jarvis.Server.Clusters.Queries;
 using Jarvis.Server.Clusters.Queries.Checks;
 using Jarvis.Server.Clusters.State;
@@ -10,18 +9,8 @@ using StorageStatus = Jarvis.Server.Clusters.State.StorageStatus;
 
 namespace Jarvis.Server.Backups.Inventory;
 
-/// <summary>
-/// The result of a backup job for each guest: an error, or null on success. For an extremely long log, only the first
-/// guests are included.
-/// </summary>
-internal sealed record BackupLog(
-    IReadOnlyDictionary<int, string?> ErrorsByVmid,
-    bool IsComplete,
-    VzdumpCommand? Command
-);
-
 /// <summary>Reads backups, jobs and task logs within the polling budget. Null means that they could not be read.</summary>
-internal sealed partial class BackupDataReader(
+internal sealed class BackupDataReader(
     LookupService lookupService,
     BackgroundReader reader,
     BackupLister backupLister,
@@ -31,8 +20,11 @@ internal sealed partial class BackupDataReader(
     private const int LogPageLines = 5_000;
     private const int MaxLogPages = 40;
 
-    /// <summary>Lists the backups on each storage separately. Null only when no storage is listed and the token may not see any.</summary>
-    public async Task<BackupInventory?> GetBackupsAsync(LiveCluster cluster, CancellationToken cancellationToken)
+    /// <summary>Lists the backups on each storage separately. Fails only if no storage can be listed.</summary>
+    public async Task<ApiResult<BackupListing>> GetBackupsAsync(
+        LiveCluster cluster,
+        CancellationToken cancellationToken
+    )
     {
         var storages = cluster.Current.View.Storages.Where(s => !s.Missing && s.Content.Contains("backup")).ToList();
         if (storages.Count == 0)
@@ -40,17 +32,23 @@ internal sealed partial class BackupDataReader(
             var empty = await ReadAsync(null);
             var failure = empty.Error is { Status: StatusCodes.Status403Forbidden } ? empty.Error : null;
             uncheckedItems.Record(cluster, ResourceRef.Cluster, "backups", failure);
-            return empty.Value is null ? null : new([], []);
+            return empty;
         }
 
         uncheckedItems.Record(cluster, ResourceRef.Cluster, "backups", null);
         List<BackupFile> files = [];
-        List<StorageView> unreadable = [];
+        List<UnreadableStorage> unreadable = [];
+        List<ApiError> errors = [];
         // Sequential, because listing all storages at once might never fit into the call budget.
         foreach (var sameName in storages.GroupBy(s => s.Name))
         {
             var listing = await ReadAsync(sameName.Key);
             files.AddRange(listing.Value?.Items ?? []);
+            if (listing.Error is { } listingError)
+            {
+                errors.Add(listingError);
+            }
+
             foreach (var storage in sameName)
             {
                 var target = storage.Ref;
@@ -67,16 +65,22 @@ internal sealed partial class BackupDataReader(
                     storage.Status is StorageStatus.Available
                     && listing.Error is null or { Status: StatusCodes.Status502BadGateway };
                 uncheckedItems.Add(cluster, target, "backups", reason, isError);
-                unreadable.Add(storage);
+                unreadable.Add(new(storage.Id, reason));
             }
         }
 
-        return new(files, unreadable);
+        if (unreadable.Count == storages.Count)
+        {
+            return errors.Find(error => error.Status is StatusCodes.Status403Forbidden)
+                ?? BackupLister.NoReadableStorageError(unreadable);
+        }
+
+        return new BackupListing(files, unreadable);
 
         Task<ApiResult<BackupListing>> ReadAsync(string? storage) =>
             lookupService.RunInBackgroundAsync(
                 cluster,
-                () => backupLister.ReadAsync(cluster, null, storage, cancellationToken),
+                () => backupLister.ReadNowAsync(cluster, storage, cancellationToken),
                 cancellationToken
             );
     }
@@ -97,17 +101,47 @@ internal sealed partial class BackupDataReader(
         );
     }
 
+    /// <summary>Reads the newest finished backup tasks from a node's own task list.</summary>
+    public async Task<IReadOnlyList<TaskView>?> GetBackupTasksAsync(
+        LiveCluster cluster,
+        string node,
+        int limit,
+        CancellationToken cancellationToken
+    )
+    {
+        var filter = new TaskFilter
+        {
+            Type = "vzdump",
+            Limit = limit,
+            IncludeRunning = false,
+        };
+        var result = await lookupService.RunInBackgroundAsync(
+            cluster,
+            () =>
+                lookupService.QueryAsync(
+                    cluster,
+                    $"backup tasks of {node}",
+                    TimeSpan.MinValue,
+                    1,
+                    client => client.GetNodeTasksNowAsync(node, filter, CancellationToken.None),
+                    cancellationToken
+                ),
+            cancellationToken
+        );
+        uncheckedItems.Record(cluster, ResourceRef.Node(node), "backup tasks", result.Error);
+        return result.Value?.Select(row => SnapshotBuilder.BuildTask(row, text => text)).OfType<TaskView>().ToList();
+    }
+
     /// <summary>Reads the result for each guest from the log of a backup job.</summary>
     public Task<BackupLog?> GetBackupLogAsync(LiveCluster cluster, string upid, CancellationToken cancellationToken) =>
         reader.QueryAsync(
             cluster,
             $"log of {upid}",
-            2,
+            1,
             async client =>
             {
                 // vzdump logs up to 100 progress lines for each VM, so an early failure is far from the end.
-                Dictionary<int, string?> errorsByVmid = [];
-                VzdumpCommand? command = null;
+                var parser = new BackupLogParser();
                 for (var page = 0; page < MaxLogPages; page++)
                 {
                     var lines = await client.GetTaskLogAsync(
@@ -116,26 +150,19 @@ internal sealed partial class BackupDataReader(
                         LogPageLines,
                         CancellationToken.None
                     );
-                    command ??= lines.Select(l => VzdumpCommand.Parse(l.T)).FirstOrDefault(c => c is not null);
-                    foreach (var match in lines.Select(l => BackupResultLine().Match(l.T ?? "")).Where(m => m.Success))
+                    foreach (var line in lines)
                     {
-                        var vmid = int.Parse(match.Groups["vmid"].Value, CultureInfo.InvariantCulture);
-                        errorsByVmid[vmid] = match.Groups["why"] is { Success: true } reason ? reason.Value : null;
+                        parser.Add(line.T ?? "");
                     }
 
                     if (lines.Count < LogPageLines)
                     {
-                        return new BackupLog(errorsByVmid, IsComplete: true, command);
+                        return parser.Build(isComplete: true);
                     }
                 }
 
-                return new BackupLog(errorsByVmid, IsComplete: false, command);
+                return parser.Build(isComplete: false);
             },
             cancellationToken
         );
-
-    [GeneratedRegex(
-        @"ERROR: Backup of (?:VM|CT) (?<vmid>\d{3,9}) failed - (?<why>.{0,300})|INFO: Finished Backup of (?:VM|CT) (?<vmid>\d{3,9})"
-    )]
-    private static partial Regex BackupResultLine();
 }

@@ -28,18 +28,17 @@ internal sealed class BackupInventory(IReadOnlyList<BackupFile> files, IReadOnly
     public IEnumerable<BackupFile> GetBackups(GuestView guest) =>
         _byVmid[guest.Vmid].Where(f => BackupOwner.BelongsTo(f.Volume, guest));
 
-    /// <summary>When the guest's backups were taken, newest first, without those that failed verification.</summary>
+    /// <summary>When the guest's backups were taken, newest first, without those that cannot be restored.</summary>
     public IReadOnlyList<DateTimeOffset> GetRestorableTimes(GuestView guest) =>
         [
             .. GetBackups(guest)
-                .Where(f => !f.FailedVerification)
+                .Where(f => f.IsRestorable)
                 .Select(f => DateTimeOffset.FromUnixTimeSeconds(f.Volume.CTime!.Value)),
         ];
 
-    /// <summary>False if the storage could not be listed and no backup of the guest is known from it.</summary>
-    public bool CanSee(GuestView guest, string? storage) =>
-        !unreadableStorages.Any(s => s.Name == storage && s.StatusOn(guest.Node) is not null)
-        || GetBackups(guest).Any(f => f.Storage == storage);
+    /// <summary>Whether some of the guest's backups are known only from an earlier listing.</summary>
+    public bool HasUnreadableBackups(GuestView guest) =>
+        unreadableStorages.Any(s => GetBackups(guest).Any(f => f.StorageId == s.Id));
 
     /// <summary>
     /// Unreadable storages that the guest's node can write to, and that may therefore contain newer backups.

@@ -18,6 +18,11 @@ internal sealed record BackupFile(string Storage, StorageVolume Volume)
 
     public bool FailedVerification => Volume.Verification?.State is "failed";
 
+    /// <summary>Whether the backup is encrypted with a key that its storage does not have.</summary>
+    public bool LacksKey { get; init; }
+
+    public bool IsRestorable => !FailedVerification && !LacksKey;
+
     public bool WasVerified => Volume.Verification?.State is "ok" or "failed";
 
     public string VolumeId => Volume.VolId;
@@ -62,9 +67,12 @@ internal sealed class BackupLister(LookupService lookupService)
         CancellationToken cancellationToken
     ) => ListAsync(cluster, vmid, storage, bypassCache: false, cancellationToken);
 
-    /// <summary>Lists the backups of all guests on all storages, bypassing the caches.</summary>
-    public Task<ApiResult<BackupListing>> ReadAllNowAsync(LiveCluster cluster, CancellationToken cancellationToken) =>
-        ListAsync(cluster, null, null, bypassCache: true, cancellationToken);
+    /// <summary>Lists the backups of all guests on one storage or on all, bypassing the caches.</summary>
+    public Task<ApiResult<BackupListing>> ReadNowAsync(
+        LiveCluster cluster,
+        string? storage,
+        CancellationToken cancellationToken
+    ) => ListAsync(cluster, null, storage, bypassCache: true, cancellationToken);
 
     private async Task<ApiResult<BackupListing>> ListAsync(
         LiveCluster cluster,
@@ -106,7 +114,7 @@ internal sealed class BackupLister(LookupService lookupService)
 
         var result = await lookupService.ListStorageAsync(
             cluster,
-            bypassCache ? "all backups now" : $"backups {vmid} {storage}",
+            bypassCache ? $"backups now {storage}" : $"backups {vmid} {storage}",
             bypassCache ? TimeSpan.MinValue : CacheDuration,
             Math.Max(1, readable.Count),
             async client => await Task.WhenAll(readable.Select(s => ReadAsync(client, s, vmid, bypassCache))),
@@ -180,7 +188,7 @@ internal sealed class BackupLister(LookupService lookupService)
             : "Proxmox reports the storage's status as unknown.";
     }
 
-    private static ApiError NoReadableStorageError(IEnumerable<UnreadableStorage> unreadable) =>
+    public static ApiError NoReadableStorageError(IEnumerable<UnreadableStorage> unreadable) =>
         new(
             StatusCodes.Status502BadGateway,
             "STORAGE_UNREADABLE",

@@ -23,6 +23,9 @@ internal sealed class BackupSelection(string? pool, string? vmids, bool all, str
             : (all || _excluded.Count > 0) && !_excluded.Contains(guest.Vmid);
     }
 
+    /// <summary>Whether the guest is selected by its ID, as opposed to by a pool or "all".</summary>
+    public bool Lists(GuestView guest) => string.IsNullOrEmpty(pool) && _vmids.Contains(guest.Vmid);
+
     public static HashSet<int> ParseIds(string? list) =>
         [
             .. (list ?? "")

@@ -3,16 +3,17 @@ using Jarvis.Server.Clusters.Polling;
 using Jarvis.Server.Clusters.Queries;
 using Jarvis.Server.Clusters.Registry;
 using Jarvis.Server.Clusters.State;
+using Jarvis.Server.Platform.Http;
 using AmbientScope = Jarvis.Safety.AmbientScope;
+using StorageConfig = Jarvis.Proxmox.Wire.StorageConfig;
 
 namespace Jarvis.Server.Backups.Inventory;
 
-/// <summary>A cluster's backups and backup jobs, and the logs of its latest failed backup tasks by task ID.</summary>
+/// <summary>A cluster's backups, its backup jobs and the settings that affect them.</summary>
 internal sealed record BackupStatus(
     BackupInventory Inventory,
     IReadOnlyList<UnreadableStorage> UnreadableStorages,
-    IReadOnlyList<ScheduledBackup> Jobs,
-    IReadOnlyDictionary<string, BackupLog> FailedTaskLogs
+    IReadOnlyList<ScheduledBackup> Jobs
 )
 {
     /// <summary>The reason why nothing is known about the cluster's backups, or null.</summary>
@@ -24,50 +25,70 @@ internal sealed record BackupStatus(
     /// <summary>False if the jobs could not be read, in which case an empty list proves nothing.</summary>
     public bool AreJobsKnown { get; init; }
 
-    public static BackupStatus Unknown(string error) =>
-        new(new([], []), [], [], new Dictionary<string, BackupLog>()) { Error = error };
+    /// <summary>The settings of the storages that the token can see, by name. Includes disabled storages.</summary>
+    public IReadOnlyDictionary<string, StorageConfig> Storages { get; init; } = new Dictionary<string, StorageConfig>();
+
+    /// <summary>The names of the storages whose backup server is marked as sometimes powered off.</summary>
+    public IReadOnlyList<string> SometimesOffStorages { get; init; } = [];
+
+    public BackupConfig Config { get; init; } = BackupConfig.Empty;
+
+    public static BackupStatus Unknown(string error) => new(new([], []), [], []) { Error = error };
+
+    public BackupStatus WithListing(BackupListing listing, ClusterSnapshot snapshot)
+    {
+        var unreadable = listing
+            .UnreadableStorages.Where(u => snapshot.Storage(u.Storage) is { Missing: false })
+            .ToList();
+        return this with
+        {
+            Error = null,
+            Inventory = new(listing.Items, [.. unreadable.Select(u => snapshot.Storage(u.Storage)!)]),
+            UnreadableStorages = unreadable,
+        };
+    }
 }
 
 /// <summary>
-/// Reads a cluster's backups on demand, with one call per storage, and caches them until a backup task ends.
+/// Reads a cluster's backups, with one call per storage, and caches them until a backup task ends. Users and the
+/// monitor share the result. It is not filtered by the caller's scope.
 /// </summary>
 internal sealed class BackupStatusReader(
     BackupLister backupLister,
     BackupDataReader backupData,
+    BackupConfigReader configReader,
+    BackupTaskHistory history,
     ClusterClients clients,
     TimeProvider clock
 )
 {
-    private const int MaxLogs = 16;
-    private static readonly TimeSpan CacheDuration = TimeSpan.FromMinutes(5);
+    public static readonly TimeSpan CacheDuration = TimeSpan.FromMinutes(5);
     private static readonly TimeSpan RetryInterval = TimeSpan.FromSeconds(30);
 
     // Keyed by connection, so that a new token or address starts with an empty cache.
     private readonly ConditionalWeakTable<ClusterConnection, Entry> _entries = [];
+    private readonly ConditionalWeakTable<ClusterConnection, BackupStatus> _latest = [];
     private readonly Lock _lock = new();
 
-    public async Task<BackupStatus> GetAsync(LiveCluster cluster, CancellationToken cancellationToken)
+    /// <summary>For a user who is waiting: lists all storages at once, outside the call budget.</summary>
+    public async Task<BackupStatus> GetAsync(LiveCluster cluster, TimeSpan maxAge, CancellationToken cancellationToken)
     {
-        if (DescribeUnavailable(cluster) is { } reason)
+        using var unscoped = AmbientScope.Enter(null);
+        if (FindConnection(cluster, out var reason) is not { } connection)
         {
             return BackupStatus.Unknown(reason);
         }
 
-        if (clients.Find(cluster) is not { } connection)
-        {
-            return BackupStatus.Unknown($"{cluster.Entry.Name} is not connected.");
-        }
-
-        // The cache is shared by all callers. They must return only the part that is in their scope.
-        using var unscoped = AmbientScope.Enter(null);
+        connection.Budget.MarkAsBurst();
+        await history.RefreshAsync(cluster, cancellationToken);
         Entry? entry;
         lock (_lock)
         {
-            var inputs = GetInputs(cluster.Current.View);
-            if (!_entries.TryGetValue(connection, out entry) || !entry.IsCurrent(inputs))
+            var inputs = GetInputs(cluster);
+            if (!_entries.TryGetValue(connection, out entry) || !entry.IsCurrent(inputs, maxAge))
             {
                 var previous = entry?.Status;
-                var status = Task.Run(() => ReadAsync(cluster, connection, previous), CancellationToken.None);
+                var status = Task.Run(() => ReadAfterAsync(cluster, connection, previous), CancellationToken.None);
                 entry = new(status, inputs, Freshness.FromNow(clock));
                 _entries.AddOrUpdate(connection, entry);
             }
@@ -75,6 +96,45 @@ internal sealed class BackupStatusReader(
 
         return await entry.Status.WaitAsync(cancellationToken);
     }
+
+    /// <summary>For the monitor: lists one storage at a time, and waits for the call budget.</summary>
+    public async Task RefreshAsync(LiveCluster cluster, CancellationToken cancellationToken)
+    {
+        if (FindConnection(cluster, out _) is not { } connection)
+        {
+            return;
+        }
+
+        var inputs = GetInputs(cluster);
+        var age = Freshness.FromNow(clock);
+        _entries.TryGetValue(connection, out var before);
+        var status = await ReadAsync(cluster, connection, backupData.GetBackupsAsync, cancellationToken);
+        lock (_lock)
+        {
+            // A user's read or a change of a job in the meantime is newer.
+            _entries.TryGetValue(connection, out var current);
+            if (ReferenceEquals(current, before))
+            {
+                _entries.AddOrUpdate(connection, new(Task.FromResult(status), inputs, age));
+            }
+        }
+    }
+
+    /// <summary>Returns the result of the last read, whoever requested it, or null before the first. Makes no call.</summary>
+    public BackupStatus? GetLatest(LiveCluster cluster)
+    {
+        if (FindConnection(cluster, out var reason) is not { } connection)
+        {
+            return BackupStatus.Unknown(reason);
+        }
+
+        return _latest.TryGetValue(connection, out var status) ? status : null;
+    }
+
+    /// <summary>Whether a backup was created or deleted, or a job or storage has changed, since the last read.</summary>
+    public bool IsOutdated(LiveCluster cluster) =>
+        clients.Find(cluster) is { } connection
+        && (!_entries.TryGetValue(connection, out var entry) || !entry.Covers(GetInputs(cluster)));
 
     /// <summary>Makes the next call read the cluster again, because a job has changed.</summary>
     public void Invalidate(LiveCluster cluster)
@@ -86,6 +146,13 @@ internal sealed class BackupStatusReader(
                 _entries.AddOrUpdate(connection, entry with { IsOutdated = true });
             }
         }
+    }
+
+    private ClusterConnection? FindConnection(LiveCluster cluster, out string reason)
+    {
+        var unavailable = DescribeUnavailable(cluster);
+        reason = unavailable ?? $"{cluster.Entry.Name} is not connected.";
+        return unavailable is null ? clients.Find(cluster) : null;
     }
 
     private static string? DescribeUnavailable(LiveCluster cluster) =>
@@ -100,96 +167,95 @@ internal sealed class BackupStatusReader(
         };
 
     /// <summary>The finished tasks and storage states that a listing accounts for. A new one outdates it.</summary>
-    private static HashSet<string> GetInputs(ClusterView view) =>
-        [
-            .. view
-                .Tasks.Where(t => t is { Type: "vzdump" or "imgdel" or "unknownimgdel", State: not TaskState.Running })
-                .Select(t => t.Upid),
-            .. view.Storages.Where(s => s.Content.Contains("backup")).Select(s => $"{s.Id} {s.Status}"),
-        ];
-
-    private async Task<BackupStatus> ReadAsync(
-        LiveCluster cluster,
-        ClusterConnection connection,
-        Task<BackupStatus>? previous
-    )
+    private HashSet<string> GetInputs(LiveCluster cluster)
     {
-        // A user is waiting, so these calls do not queue for the background budget.
-        connection.Budget.MarkAsBurst();
+        var view = cluster.Current.View;
+        return
+        [
+            .. history.GetRuns(cluster).Select(run => run.Task.Upid),
+            .. view
+                .Tasks.Where(t => t is { Type: "imgdel" or "unknownimgdel", State: not TaskState.Running })
+                .Select(t => t.Upid),
+            .. view.Storages.Where(s => s.Content.Contains("backup")).Select(s => $"{s.Id} {s.Status} {s.Missing}"),
+        ];
+    }
+
+    private async Task<BackupStatus> ReadAfterAsync(LiveCluster cluster, ClusterConnection connection, Task? previous)
+    {
         if (previous is not null)
         {
             // Otherwise this read could join a listing that began before the backup ended.
             await Task.WhenAny(previous);
         }
 
-        // The jobs are read even if no storage is readable, because a backup server may list the backups instead.
+        return await ReadAsync(
+            cluster,
+            connection,
+            (liveCluster, token) => backupLister.ReadNowAsync(liveCluster, null, token),
+            CancellationToken.None
+        );
+    }
+
+    private async Task<BackupStatus> ReadAsync(
+        LiveCluster cluster,
+        ClusterConnection connection,
+        Func<LiveCluster, CancellationToken, Task<ApiResult<BackupListing>>> list,
+        CancellationToken cancellationToken
+    )
+    {
         var listedAt = clock.GetUtcNow();
-        var result = await backupLister.ReadAllNowAsync(cluster, CancellationToken.None);
-        var listing = result.Value ?? new([], []);
+        var result = await list(cluster, cancellationToken);
         var snapshot = cluster.Current;
-        var unreadable = listing
-            .UnreadableStorages.Where(u => snapshot.Storage(u.Storage) is { Missing: false })
-            .ToList();
-        var earlier = previous is { IsCompletedSuccessfully: true } ? await previous : null;
-        var jobs = await backupData.GetBackupJobsAsync(cluster, CancellationToken.None);
-        return new(
-            new(listing.Items, [.. unreadable.Select(u => snapshot.Storage(u.Storage)!)]),
-            unreadable,
-            // Without the jobs, each guest's schedule is inferred from its backups.
-            jobs ?? earlier?.Jobs ?? [],
-            await ReadFailedTaskLogsAsync(cluster, earlier)
-        )
+        var listing = result.Value
+            ?? new(
+                [],
+                [
+                    .. snapshot
+                        .View.Storages.Where(s => s.Content.Contains("backup"))
+                        .Select(s => new UnreadableStorage(s.Id, result.Error!.Detail)),
+                ]
+            );
+
+        // The jobs are read even if no storage is readable, because a backup server may list the backups instead.
+        // Without them, each guest's schedule is inferred from its backups.
+        _latest.TryGetValue(connection, out var earlier);
+        var jobs = await backupData.GetBackupJobsAsync(cluster, cancellationToken)
+            ?? (earlier is { AreJobsKnown: true } ? earlier.Jobs : null);
+        var status = new BackupStatus(new([], []), [], jobs ?? []).WithListing(listing, snapshot) with
         {
             Error = result.Error?.Detail,
             ListedAt = listedAt,
-            AreJobsKnown = jobs is not null || earlier is { AreJobsKnown: true },
+            AreJobsKnown = jobs is not null,
+            // A new backup can have a new encryption key, so the settings must be as recent as the listing.
+            Storages = await configReader.GetStoragesAsync(cluster, TimeSpan.MinValue, cancellationToken),
+            Config = await configReader.GetAsync(cluster, jobs ?? [], cancellationToken),
         };
-    }
-
-    private async Task<Dictionary<string, BackupLog>> ReadFailedTaskLogsAsync(
-        LiveCluster cluster,
-        BackupStatus? earlier
-    )
-    {
-        var snapshot = cluster.Current;
-        // Jobs come first: only the log says which of their guests failed.
-        var tasks = snapshot
-            .View.Tasks.Where(t => t is { Type: "vzdump", State: TaskState.Failed })
-            .OrderBy(t => t.Target.Length > 0)
-            .ThenByDescending(t => t.StartedAt)
-            .Take(MaxLogs);
-        Dictionary<string, BackupLog> logs = [];
-        foreach (var task in tasks)
+        lock (_lock)
         {
-            var log = earlier?.FailedTaskLogs.GetValueOrDefault(task.Upid);
-            if (log is null && snapshot.Node(task.Node) is { Status: NodeStatus.Online })
+            if (!_latest.TryGetValue(connection, out var latest) || latest.ListedAt <= listedAt)
             {
-                log = await backupData.GetBackupLogAsync(cluster, task.Upid, CancellationToken.None);
-            }
-
-            if (log is not null)
-            {
-                logs[task.Upid] = log;
+                _latest.AddOrUpdate(connection, status);
             }
         }
 
-        return logs;
+        return status;
     }
 
     private sealed record Entry(Task<BackupStatus> Status, HashSet<string> Inputs, Freshness Age)
     {
         public bool IsOutdated { get; init; }
 
-        public bool IsCurrent(HashSet<string> inputs) =>
-            !IsOutdated
-            && inputs.IsSubsetOf(Inputs)
+        public bool Covers(HashSet<string> inputs) => !IsOutdated && inputs.IsSubsetOf(Inputs);
+
+        public bool IsCurrent(HashSet<string> inputs, TimeSpan maxAge) =>
+            Covers(inputs)
             && Status switch
             {
                 { IsCompleted: false } => true,
                 { IsCompletedSuccessfully: true, Result: { Error: null, UnreadableStorages.Count: 0 } } => Age.IsWithin(
-                    CacheDuration
+                    maxAge
                 ),
-                _ => Age.IsWithin(RetryInterval),
+                _ => Age.IsWithin(maxAge) && Age.IsWithin(RetryInterval),
             };
     }
 }

@@ -29,10 +29,23 @@ internal sealed record ScheduledBackup(
     /// <summary>The offset of the time zone that the schedule follows.</summary>
     public TimeSpan UtcOffset { get; init; }
 
+    public string? Comment { get; init; }
+
+    public bool HasHookScript { get; init; }
+
+    public string Name => GetName(Comment, ScheduleText, Storage);
+
     /// <summary>False for a disabled job, and for one whose last date has passed.</summary>
     public bool WillRun => Enabled && (NextRun is not null || !Schedule.IsLimitedToYears);
 
     public bool Covers(GuestView guest) => (Node is null || Node == guest.Node) && Selection.Includes(guest);
+
+    /// <summary>A null storage is unknown, and so is the node's default that a job without a storage uses.</summary>
+    public bool MayWriteTo(string? storage) => Storage is null || storage is null || Storage == storage;
+
+    /// <summary>Returns a job's name for users. Proxmox generates the ID, which says nothing.</summary>
+    public static string GetName(string? comment, string? schedule, string? storage) =>
+        string.IsNullOrWhiteSpace(comment) ? $"{schedule} to {storage ?? "the default storage"}" : comment.Trim();
 
     /// <summary>Makes one call, and a second for the time zone if a job does not run every day.</summary>
     public static async Task<IReadOnlyList<ScheduledBackup>> ReadAllAsync(
@@ -68,6 +81,8 @@ internal sealed record ScheduledBackup(
             Enabled = job.Enabled is not false,
             Node = string.IsNullOrEmpty(job.Node) ? null : job.Node,
             Storage = job.Storage,
+            Comment = job.Comment,
+            HasHookScript = !string.IsNullOrEmpty(job.Script),
             NextRun = job.NextRun is > 0 and <= TimestampLimits.MaxUnixSeconds
                 ? DateTimeOffset.FromUnixTimeSeconds(job.NextRun.Value)
                 : null,

@@ -13,6 +13,9 @@ public sealed record BackupJobView
 {
     public required string Cluster { get; init; }
     public required string Id { get; init; }
+
+    /// <summary>The job's comment, or else its schedule and storage.</summary>
+    public required string Name { get; init; }
     public required bool Enabled { get; init; }
 
     /// <summary>A calendar event such as <c>mon..fri 21:00</c>, in the nodes' time zone.</summary>

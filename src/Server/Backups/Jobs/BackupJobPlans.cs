@@ -64,7 +64,6 @@ internal static class BackupJobPlans
     }
 
     public static Plan ForRun(
-        string id,
         BackupJobSettings job,
         IReadOnlyList<KeyValuePair<string, string>> options,
         ClusterView view
@@ -75,8 +74,7 @@ internal static class BackupJobPlans
         return new()
         {
             Summary =
-                $"Run backup job {id}: back up {Plural.Format(guests.Count, "guest")} to "
-                + $"{job["storage"] ?? "the default storage"}.",
+                $"Run {job.Description} now: back up {Plural.Format(guests.Count, "guest")}, on all their nodes at once.",
             Changes = [new("new backups", null, ListNames(guests))],
             Touches = GetInterruptedGuests(job, guests, view),
             Warnings =

@@ -26,7 +26,7 @@ internal sealed class BackupJobRunTools(TargetResolver resolver, ProxmoxTaskRunn
         ),
         ClusterWide
     ]
-    [Description("Runs a backup job now, one node at a time, and prunes old backups by the job's retention.")]
+    [Description("Runs a backup job now, on all nodes at once, and prunes old backups by the job's retention.")]
     public async Task<BackupJobRunReport> RunBackupJobAsync(
         [Description("ID from get_backup_jobs"), MaxLength(BackupJobTools.MaxIdLength)] string job,
         ToolRun run,
@@ -38,44 +38,43 @@ internal sealed class BackupJobRunTools(TargetResolver resolver, ProxmoxTaskRunn
         var settings = await BackupJobTools.ReadJobAsync(client, job, cancellationToken);
         var options = await client.GetBackupJobOptionsAsync(job, cancellationToken);
         var nodes = settings.SelectGuests(liveCluster.Current.View).Select(guest => guest.Node).Distinct();
-        List<TaskReport> tasks = [];
-        List<string> errors = [];
-        foreach (var node in nodes.Order(StringComparer.Ordinal))
+
+        // As in a scheduled run, all nodes start together, and a failure on one does not stop the others.
+        var results = await Task.WhenAll(nodes.Order(StringComparer.Ordinal).Select(RunOnNodeAsync));
+        var errors = results.Select(result => result.Error).OfType<string>().ToList();
+        return errors.Count == 0
+            ? new(liveCluster.Key, job, [.. results.Select(result => result.Task!)])
+            : throw new TaskFailedException(string.Join(' ', errors));
+
+        async Task<(TaskReport? Task, string? Error)> RunOnNodeAsync(string node)
         {
             if (liveCluster.Current.Node(node) is not { Status: NodeStatus.Online })
             {
-                errors.Add($"{node} is not online, so its guests were not backed up.");
-                continue;
+                return (null, $"{node} is not online, so its guests were not backed up.");
             }
 
-            // As in a scheduled run, a failure on one node does not stop the others.
-            var operation = $"Running backup job {job} on {node}";
+            var operation = $"Running {settings.Description} on {node}";
             try
             {
-                tasks.Add(
-                    await taskRunner.RunAsync(
-                        liveCluster,
-                        client,
-                        operation,
-                        token => client.RunBackupJobAsync(node, options, token),
-                        run,
-                        cancellationToken
-                    )
+                var task = await taskRunner.RunAsync(
+                    liveCluster,
+                    client,
+                    operation,
+                    token => client.RunBackupJobAsync(node, options, token),
+                    run,
+                    cancellationToken
                 );
+                return (task, null);
             }
             catch (TaskFailedException e)
             {
-                errors.Add(e.Message);
+                return (null, e.Message);
             }
             catch (ProxmoxException e) when (PermissionDenial.FromRequest(e, resolver.GetTokenId(liveCluster)) is null)
             {
-                errors.Add($"{operation}: {e.Message}");
+                return (null, $"{operation}: {e.Message}");
             }
         }
-
-        return errors.Count == 0
-            ? new(liveCluster.Key, job, tasks)
-            : throw new TaskFailedException(string.Join(' ', errors));
     }
 
     private async Task<Plan> PlanRunBackupJobAsync(string job, ClusterKey? cluster, CancellationToken cancellationToken)
@@ -87,13 +86,13 @@ internal sealed class BackupJobRunTools(TargetResolver resolver, ProxmoxTaskRunn
         if (options.FirstOrDefault(o => o.Key is "script" or "dumpdir" or "tmpdir").Key is { } rootOnly)
         {
             throw new WrongStateException(
-                $"Cannot run backup job {job}: Proxmox allows its {rootOnly} option only for root@pam. Run it in Proxmox."
+                $"Cannot run {settings.Description}: Proxmox allows its {rootOnly} option only for root@pam. Run it in Proxmox."
             );
         }
 
         var view = liveCluster.Current.View;
         return settings.SelectGuests(view).Count == 0
-            ? throw new WrongStateException($"Cannot run backup job {job}: it selects no existing guest.")
-            : BackupJobPlans.ForRun(job, settings, options, view);
+            ? throw new WrongStateException($"Cannot run {settings.Description}: it selects no existing guest.")
+            : BackupJobPlans.ForRun(settings, options, view);
     }
 }

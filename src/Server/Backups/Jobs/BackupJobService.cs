@@ -76,6 +76,7 @@ internal sealed class BackupJobService(LookupService lookupService, BackupStatus
         {
             Cluster = view.Key,
             Id = job.Id,
+            Name = ScheduledBackup.GetName(settings["comment"], settings["schedule"], settings["storage"]),
             Enabled = settings.Enabled,
             Schedule = settings["schedule"] ?? "",
             NextRunAt =

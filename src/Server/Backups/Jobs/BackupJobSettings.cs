@@ -23,6 +23,9 @@ internal sealed class BackupJobSettings
 
     public string Mode => this["mode"] ?? "snapshot";
 
+    /// <summary>Names the job in a plan's summary, which may not hold free text such as the job's comment.</summary>
+    public string Description => $"backup job \"{ScheduledBackup.GetName(null, this["schedule"], this["storage"])}\"";
+
     public bool All => this["all"] == "1";
 
     public IReadOnlyList<int> Guests => [.. BackupSelection.ParseIds(this["vmid"]).Order()];

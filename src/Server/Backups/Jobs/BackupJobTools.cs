@@ -218,7 +218,7 @@ internal sealed class BackupJobTools(TargetResolver resolver, BackupJobService j
             enabled
         );
         return BackupJobPlans.ForChange(
-            $"Change backup job {job} on {view.Key}.",
+            $"Change {before.Description} on {view.Key}.",
             before,
             edit.ApplyTo(before, view),
             view
@@ -238,7 +238,7 @@ internal sealed class BackupJobTools(TargetResolver resolver, BackupJobService j
             ? resolver.GetGuest(only, cluster).Guest.DisplayName
             : $"{guests.Count} guests";
         return BackupJobPlans.ForChange(
-            $"Add {subject} to backup job {job}.",
+            $"Add {subject} to {before.Description}.",
             before,
             AddGuests(before, guests, cluster),
             liveCluster.Current.View

@@ -21,7 +21,11 @@ internal readonly record struct PbsSnapshot(
     PbsVerification Verification,
     DateTimeOffset? VerifiedAt,
     bool Protected
-);
+)
+{
+    /// <summary>The fingerprint of the key that the snapshot is encrypted or signed with, or null.</summary>
+    public string? KeyFingerprint { get; init; }
+}
 
 /// <summary>A backup group, such as <c>vm/100</c>. The type is <c>vm</c>, <c>ct</c> or <c>host</c>.</summary>
 internal readonly record struct PbsGroupId(string Type, string Id);

@@ -73,7 +73,10 @@ internal sealed class PbsStateReader(PbsClient client, TimeProvider time)
             },
             PbsUpid.GetStartTime(row.Verification?.Upid),
             row.Protected
-        );
+        )
+        {
+            KeyFingerprint = row.Fingerprint,
+        };
 
     private async Task<PbsServerState> ReadContentAsync(
         PbsServerState state,

@@ -2,14 +2,20 @@ using System.Collections.Concurrent;
 using System.Data.Common;
 using System.Runtime.CompilerServices;
 using Jarvis.Server.Backups.Coverage;
+using Jarvis.Server.Backups.Inventory;
+using Jarvis.Server.Clusters.Queries.Checks;
 using Jarvis.Server.Clusters.State;
 using Jarvis.Server.Monitoring.Detection;
 
 namespace Jarvis.Server.Backups.Pbs;
 
 /// <summary>Reports the storages whose backup server is asleep, or whose datastore is closed or on S3.</summary>
-internal sealed class PbsStorageStateSource(PbsRegistry registry, BackupConfigReader configReader, TimeProvider time)
-    : IExpectedStorageStateSource
+internal sealed class PbsStorageStateSource(
+    PbsRegistry registry,
+    BackupConfigReader configReader,
+    CheckPacing pacing,
+    TimeProvider time
+) : IExpectedStorageStateSource
 {
     /// <summary>A server that is shutting down may still respond after its storage has become inactive.</summary>
     private static readonly TimeSpan ShutdownTime = TimeSpan.FromMinutes(2);
@@ -27,7 +33,11 @@ internal sealed class PbsStorageStateSource(PbsRegistry registry, BackupConfigRe
             return [];
         }
 
-        var locations = await configReader.GetLocationsAsync(cluster, cancellationToken);
+        // Thresholds must not wait for the call budget.
+        pacing.BeginBurst(cluster);
+        var locations = BackupLocation.FromStorages(
+            await configReader.GetStoragesAsync(cluster, BackupStatusReader.CacheDuration, cancellationToken)
+        );
         List<(string, ExpectedStorageState)> states = [];
         foreach (var storage in storages)
         {

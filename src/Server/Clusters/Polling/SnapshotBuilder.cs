@@ -424,7 +424,7 @@ internal sealed class SnapshotBuilder
         var old = before.ToDictionary(t => t.Upid, StringComparer.Ordinal);
         return
         [
-            .. rows.Select(BuildTask)
+            .. rows.Select(row => BuildTask(row, Intern))
                 .OfType<TaskView>()
                 .OrderByDescending(t => t.State is TaskState.Running)
                 .ThenByDescending(t => t.StartedAt)
@@ -435,7 +435,8 @@ internal sealed class SnapshotBuilder
         ];
     }
 
-    private TaskView? BuildTask(ClusterTask row)
+    /// <summary>Returns null if the row has no valid task ID. <c>intern</c> lets equal strings share memory.</summary>
+    internal static TaskView? BuildTask(ClusterTask row, Func<string, string> intern)
     {
         if (!Jarvis.Proxmox.Upid.TryParse(row.Upid, out var upid))
         {
@@ -451,18 +452,19 @@ internal sealed class SnapshotBuilder
                 var s when s.StartsWith("WARNINGS", StringComparison.Ordinal) => TaskState.Warning,
                 _ => TaskState.Failed,
             };
+        var status = state is TaskState.Failed ? RedactError(row.Status!) : row.Status;
         return new(
             row.Upid,
-            Intern(upid.Node),
-            Intern(upid.Type),
+            intern(upid.Node),
+            intern(upid.Type),
             upid.Id,
-            Intern(upid.User),
+            intern(upid.User),
             upid.StartTime,
             row.EndTime is { } end and >= 0 and <= TimestampLimits.MaxUnixSeconds
                 ? DateTimeOffset.FromUnixTimeSeconds(end)
                 : null,
             state,
-            row.IsRunning ? null : Intern(state is TaskState.Failed ? RedactError(row.Status!) : row.Status)
+            row.IsRunning || status is null ? null : intern(status)
         );
     }
 

@@ -10,7 +10,7 @@ namespace Jarvis.Server.Monitoring.Checks;
 /// </summary>
 internal interface IAlertCheck
 {
-    /// <summary>The time between runs. Below 30 minutes it is rounded to 5 minutes, and otherwise to 30.</summary>
+    /// <summary>The time between runs. It is rounded to 15 seconds below one minute, to 5 minutes below 30, and otherwise to 30.</summary>
     TimeSpan Interval { get; }
 
     /// <summary>Whether the check uses what other checks have read, and therefore also runs after them each time.</summary>

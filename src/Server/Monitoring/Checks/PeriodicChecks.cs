@@ -7,11 +7,13 @@ using Jarvis.Server.Platform.Scheduling;
 namespace Jarvis.Server.Monitoring.Checks;
 
 /// <summary>
-/// Runs the <see cref="IAlertCheck"/>s of one cluster in two tiers, one API call at a time. A check that cannot run keeps
+/// Runs the <see cref="IAlertCheck"/>s of one cluster in tiers, one API call at a time. A check that cannot run keeps
 /// its previous result. Not thread-safe.
 /// </summary>
 internal sealed class PeriodicChecks
 {
+    /// <summary>For checks that react to events, and make no call in most of their runs.</summary>
+    public static readonly TimeSpan FrequentInterval = TimeSpan.FromSeconds(15);
     public static readonly TimeSpan RoutineInterval = TimeSpan.FromMinutes(5);
     public static readonly TimeSpan BackgroundInterval = TimeSpan.FromMinutes(30);
 
@@ -49,7 +51,14 @@ internal sealed class PeriodicChecks
 
     /// <summary>Returns the interval of the tier that runs a check with the given interval.</summary>
     public static TimeSpan GetPassInterval(TimeSpan interval) =>
-        interval < BackgroundInterval ? RoutineInterval : BackgroundInterval;
+        interval switch
+        {
+            _ when interval < TimeSpan.FromMinutes(1) => FrequentInterval,
+            _ when interval < BackgroundInterval => RoutineInterval,
+            _ => BackgroundInterval,
+        };
+
+    public static bool IsFrequent(IAlertCheck check) => GetPassInterval(check.Interval) == FrequentInterval;
 
     public static bool IsDue(TimeSpan sinceLastRun, TimeSpan interval)
     {
@@ -64,7 +73,12 @@ internal sealed class PeriodicChecks
         CancellationToken cancellationToken
     )
     {
-        var pass = tier is CheckTier.Routine ? RoutineInterval : BackgroundInterval;
+        var pass = tier switch
+        {
+            CheckTier.Frequent => FrequentInterval,
+            CheckTier.Routine => RoutineInterval,
+            _ => BackgroundInterval,
+        };
         List<Exception> errors = [];
         foreach (var entry in _entries)
         {

@@ -19,6 +19,7 @@ internal sealed class CheckRunner(
     TimeProvider time
 )
 {
+    public const string FrequentJob = "backup checks";
     public const string RoutineJob = "five-minute checks";
     public const string BackgroundJob = "half-hourly checks";
     public const string FileSystemsJob = "guest file systems";
@@ -59,6 +60,12 @@ internal sealed class CheckRunner(
 
         state.FirstChecksStarted = true;
         pacing.BeginBurst(state.Cluster);
+        await supervisor.RunAsync(
+            FrequentJob,
+            state.Cluster.Key,
+            token => RunChecksAsync(state, CheckTier.Frequent, token),
+            cancellationToken
+        );
         await supervisor.RunAsync(
             RoutineJob,
             state.Cluster.Key,
@@ -107,23 +114,19 @@ internal sealed class CheckRunner(
         }
 
         // The routine and background tiers share their state.
-        await state.ChecksLock.WaitAsync(cancellationToken);
+        var (checks, checksLock) =
+            tier is CheckTier.Frequent
+                ? (state.FrequentChecks, state.FrequentChecksLock)
+                : (state.Checks, state.ChecksLock);
+        await checksLock.WaitAsync(cancellationToken);
         try
         {
-            var errors = await state.Checks.RunAsync(
-                tier,
-                await settings.ReadAsync(cancellationToken),
-                cancellationToken
-            );
+            var errors = await checks.RunAsync(tier, await settings.ReadAsync(cancellationToken), cancellationToken);
             await expectedStates.RefreshAsync(state.Cluster, cancellationToken);
             await alertReconciler.ReconcileAsync(
                 state.Cluster.Key,
-                state.Checks.Kinds,
-                ExcludeMaintenance(
-                    state,
-                    await contexts.CreateAsync(state, cancellationToken),
-                    state.Checks.Conditions
-                ),
+                checks.Kinds,
+                ExcludeMaintenance(state, await contexts.CreateAsync(state, cancellationToken), checks.Conditions),
                 cancellationToken
             );
             if (errors.Count > 0)
@@ -135,7 +138,7 @@ internal sealed class CheckRunner(
         }
         finally
         {
-            state.ChecksLock.Release();
+            checksLock.Release();
         }
     }
 

@@ -47,6 +47,15 @@ internal sealed class ClusterMonitor(
                     checks.EvaluateThresholdsAsync,
                     FirstChecksDelay
                 ),
+                RunForEachClusterAsync(
+                    CheckRunner.FrequentJob,
+                    PeriodicChecks.FrequentInterval,
+                    (state, token) =>
+                        state.FirstChecksStarted
+                            ? checks.RunChecksAsync(state, CheckTier.Frequent, token)
+                            : Task.CompletedTask,
+                    FirstChecksDelay + PeriodicChecks.FrequentInterval
+                ),
                 RunForEachClusterAsync(CheckRunner.RoutineJob, routine, (state, token) =>
                     checks.RunChecksAsync(state, CheckTier.Routine, token)
                 ),

@@ -10,6 +10,7 @@ internal sealed class ClusterMonitorState(
     ClusterStateTracker tracker,
     ThresholdEvaluator thresholdEvaluator,
     PeriodicChecks checks,
+    PeriodicChecks frequentChecks,
     GuestStopAnalyzer stopAnalyzer,
     Action onProbeCompleted
 ) : IDisposable
@@ -26,6 +27,9 @@ internal sealed class ClusterMonitorState(
 
     /// <summary>Must be held while using <see cref="Checks"/>.</summary>
     public SemaphoreSlim ChecksLock { get; } = new(1, 1);
+
+    /// <summary>Must be held while using <see cref="FrequentChecks"/>.</summary>
+    public SemaphoreSlim FrequentChecksLock { get; } = new(1, 1);
 
     public LiveCluster Cluster => cluster;
 
@@ -46,6 +50,9 @@ internal sealed class ClusterMonitorState(
 
     public ThresholdEvaluator Thresholds => thresholdEvaluator;
     public PeriodicChecks Checks => checks;
+
+    /// <summary>Separate from the other checks, whose paced runs take minutes.</summary>
+    public PeriodicChecks FrequentChecks => frequentChecks;
 
     /// <summary>Evaluates nodes and guests. Not thread-safe.</summary>
     public EvaluationResult? Evaluate(EvaluationContext context)

@@ -9,6 +9,7 @@ internal enum CheckTier
 {
     Status,
     Thresholds,
+    Frequent,
     Routine,
     Background,
 }

@@ -78,12 +78,14 @@ internal sealed class MonitorStateRegistry(
             }
 
             var activeAlerts = alerts.Active.Where(a => a.Cluster == cluster.Key).ToList();
+            var checks = ServerTypes.CreateAll<IAlertCheck>(services).ToLookup(PeriodicChecks.IsFrequent);
             _monitored[cluster] = (
                 new(
                     cluster,
                     new(activeAlerts, await LoadLastKnownAsync(cluster, cancellationToken)),
                     new(cluster.Key, activeAlerts, vmid => fileSystems.GetUsage(cluster, vmid)),
-                    new(cluster, ServerTypes.CreateAll<IAlertCheck>(services), activeAlerts, pacing, time),
+                    new(cluster, checks[false], activeAlerts, pacing, time),
+                    new(cluster, checks[true], activeAlerts, pacing, time),
                     stopAnalyzer,
                     RequestEvaluation
                 ),

@@ -225,6 +225,7 @@ internal static class ContentApi
 
         json.WriteOptionalString("subtype"u8, volume.Subtype);
         json.WriteFlag("protected"u8, volume.Protected);
+        json.WriteOptionalString("encrypted"u8, volume.KeyFingerprint);
         if (volume.Verification is { } state)
         {
             json.WriteStartObject("verification"u8);

@@ -384,7 +384,7 @@ internal sealed class BackupService(VirtualCluster cluster)
         if (wasRunning)
         {
             run.Log("INFO: stopping guest");
-            cluster.Power.PowerOff(guest);
+            StopForBackup(node, guest);
             cluster.Power.PowerOn(guest);
         }
 
@@ -467,6 +467,19 @@ internal sealed class BackupService(VirtualCluster cluster)
             );
             BackupNext(run, node, remaining, storage, options, failureCount + 1);
         }
+    }
+
+    /// <summary>vzdump stops a VM with <c>qm shutdown</c>, which is a task of its own, and a container directly.</summary>
+    private void StopForBackup(VirtualNode node, VirtualGuest guest)
+    {
+        if (guest.Kind == GuestKind.Qemu)
+        {
+            cluster.Tasks.Launch(node, "qmshutdown", VirtualGuest.FormatVmId(guest.VmId), Principal.Root, run =>
+                run.Complete()
+            );
+        }
+
+        cluster.Power.PowerOff(guest);
     }
 
     private string? FindWriteError(VirtualStorage storage, VirtualNode node, long bytes)

@@ -27,4 +27,7 @@ internal sealed class StorageVolume
 
     /// <summary>ok or failed on a backup server; null elsewhere.</summary>
     public string? Verification { get; set; }
+
+    /// <summary>The fingerprint of the key that a backup is encrypted with.</summary>
+    public string? KeyFingerprint { get; set; }
 }

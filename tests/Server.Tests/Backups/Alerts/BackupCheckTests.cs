@@ -1,4 +1,4 @@
-using Jarvis.Server.Backups.Alerts;
+using Jarvis.Server.Backups.Evaluation;
 using Jarvis.Server.Clusters.State;
 using Jarvis.Server.Monitoring.Alerts;
 using Jarvis.Server.Tests.Monitoring;
@@ -86,7 +86,7 @@ public sealed class BackupCheckTests
 
         var alerts = await lab.RunBackgroundAsync();
 
-        Assert.All(alerts, alert => Assert.Equal(StoredBackupsCheck.VerificationKind, alert.Kind));
+        Assert.All(alerts, alert => Assert.Equal(BackupDamageCheck.VerificationKind, alert.Kind));
         Assert.Equal(
             [("guest/101", AlertSeverity.Warning), ("guest/102", AlertSeverity.Critical)],
             alerts.Select(a => (a.Target, a.Severity))

@@ -1,6 +1,6 @@
 using System.Globalization;
 using Jarvis.Proxmox.Wire;
-using Jarvis.Server.Backups.Alerts;
+using Jarvis.Server.Backups.Evaluation;
 using Jarvis.Server.Backups.Inventory;
 using Jarvis.Server.Clusters.State;
 using Jarvis.Server.Monitoring.Alerts;

@@ -1,4 +1,5 @@
 using Jarvis.Server.Backups.Alerts;
+using Jarvis.Server.Backups.Evaluation;
 using Jarvis.Server.Monitoring.Alerts;
 using Jarvis.Server.Monitoring.Remediation;
 using Jarvis.Server.Monitoring.Runbooks;
@@ -41,12 +42,42 @@ public sealed class RetryFailedBackupTests
         Assert.Contains("local-lvm", unusable.Reason, StringComparison.Ordinal);
     }
 
-    private static async Task<RemediationPlan> PrepareAsync(CheckHarness lab, int vmid, string storage = "nfs")
+    [Fact]
+    public async Task A_retry_that_must_fail_for_the_same_reason_is_not_proposed()
+    {
+        const string noSpace = "vma_queue_write: write error - No space left on device";
+        await using var lab = await CheckHarness.StartAsync();
+        Assert.IsType<RemediationPlan.Call>(await PrepareAsync(lab, 103, "nfs", noSpace));
+
+        await lab.FaultAsync("disk-fill", "nfs", ("to-percent", "96"));
+        await lab.AdvanceAsync(TimeSpan.FromSeconds(30));
+
+        (string Storage, string Error, string Expected)[] cases =
+        [
+            ("nfs", noSpace, "free. Delete old backups"),
+            ("gone", "could not get storage information for 'gone'", "gone is not available on pve2. Select another"),
+            ("local", "backup owner check failed (a@pbs != b@pbs)", "change the owner"),
+            ("local", "encryption configured but no encryption key file found!", "Upload the key"),
+            ("local", "unable to open file - Permission denied", "access was denied"),
+        ];
+        foreach (var (storage, error, expected) in cases)
+        {
+            var plan = Assert.IsType<RemediationPlan.Blocked>(await PrepareAsync(lab, 103, storage, error));
+            Assert.Contains(expected, plan.Reason, StringComparison.Ordinal);
+        }
+    }
+
+    private static async Task<RemediationPlan> PrepareAsync(
+        CheckHarness lab,
+        int vmid,
+        string storage = "nfs",
+        string error = "job errors"
+    )
     {
         var context = lab.Get<RunbookResolver>()
             .CreateContext("lab1", AlertKinds.BackupFailed, $"guest/{vmid}", null, "incident")! with
         {
-            Facts = AlertFacts.Write(new FailedBackupFacts(default, null, "job errors", storage)),
+            Facts = AlertFacts.Write(new FailedBackupFacts(default, null, error, storage)),
         };
         return await new RetryFailedBackup().PlanAsync(context, CheckHarness.Cancellation);
     }

@@ -1,5 +1,5 @@
 using System.Text.Json;
-using Jarvis.Server.Backups.Alerts;
+using Jarvis.Server.Backups.Evaluation;
 using Jarvis.Server.Monitoring.Alerts;
 using Jarvis.Server.Monitoring.Checks;
 using Jarvis.Server.Monitoring.Detection;

@@ -167,7 +167,10 @@ public sealed class HardwareCheckTests
         Assert.True(view.Header.Quorate);
         Assert.Empty(await lab.RunRoutineAsync());
         Assert.Empty(lab.EvaluateThresholds());
-        Assert.Equal([("node checks", false)], lab.Unchecked.Select(item => (item.Check, item.IsError)));
+        Assert.Equal(
+            [("node checks", false), ("backups", false)],
+            lab.Unchecked.Select(item => (item.Check, item.IsError))
+        );
     }
 
     [Fact]

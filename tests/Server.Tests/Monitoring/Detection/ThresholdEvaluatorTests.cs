@@ -1,4 +1,4 @@
-using Jarvis.Server.Backups.Alerts;
+using Jarvis.Server.Backups.Evaluation;
 using Jarvis.Server.Clusters.State;
 using Jarvis.Server.Monitoring.Alerts;
 using Jarvis.Server.Monitoring.Detection;
@@ -143,13 +143,13 @@ public sealed class ThresholdEvaluatorTests
             );
             Assert.Equal(
                 $"web has not been backed up since {backups[0]:yyyy-MM-dd}.",
-                MissingBackupScan.DescribeMissingBackups("web", backups, now)
+                BackupAgeCheck.DescribeMissingBackups("web", backups, now)
             );
         }
 
-        Assert.Equal("web has no backup.", MissingBackupScan.DescribeMissingBackups("web", [], now));
-        Assert.Null(MissingBackupScan.DescribeMissingBackups("web", [now.AddDays(-6)], now));
-        Assert.Null(MissingBackupScan.DescribeMissingBackups("web", [now.AddDays(-15), now.AddDays(-16)], now));
+        Assert.Equal("web has no backup.", BackupAgeCheck.DescribeMissingBackups("web", [], now));
+        Assert.Null(BackupAgeCheck.DescribeMissingBackups("web", [now.AddDays(-6)], now));
+        Assert.Null(BackupAgeCheck.DescribeMissingBackups("web", [now.AddDays(-15), now.AddDays(-16)], now));
     }
 
     [Fact]

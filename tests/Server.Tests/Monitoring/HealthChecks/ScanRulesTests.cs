@@ -1,5 +1,5 @@
 using Jarvis.Proxmox.Wire;
-using Jarvis.Server.Backups.Alerts;
+using Jarvis.Server.Backups.Evaluation;
 using Jarvis.Server.Monitoring.Checks;
 using Jarvis.Server.Monitoring.HealthChecks;
 
@@ -13,7 +13,7 @@ public sealed class ScanRulesTests
     [InlineData(8, true)]
     [InlineData(7, false)]
     public void A_single_backup_is_too_old_after_a_week(int ageDays, bool fires) =>
-        Assert.Equal(fires, MissingBackupScan.DescribeMissingBackups("web", [Now.AddDays(-ageDays)], Now) is not null);
+        Assert.Equal(fires, BackupAgeCheck.DescribeMissingBackups("web", [Now.AddDays(-ageDays)], Now) is not null);
 
     [Theory]
     [InlineData(3, true)]

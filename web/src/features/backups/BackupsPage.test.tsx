@@ -5,7 +5,7 @@ import { buildClusterView, buildDelta } from '../../../tests/support/clusterFixt
 import { mockFetch } from '../../../tests/support/mockFetch.ts'
 import { renderWithProviders } from '../../../tests/support/render.tsx'
 import type { TaskView } from '../../contract/hubs.gen.ts'
-import type { BackupCoverageState, GuestBackupCoverage } from '../../contract/rest.gen.ts'
+import type { BackupProtection, GuestBackupCoverage } from '../../contract/rest.gen.ts'
 import { useSessionStore } from '../auth/store.ts'
 import { applyDelta, clusterFromView } from '../clusters/clusterState.ts'
 import { setCluster } from '../clusters/store.ts'
@@ -13,7 +13,7 @@ import BackupsPage from './BackupsPage.tsx'
 
 const COVERAGE = 'GET /api/backups/coverage?cluster=lab'
 
-const buildItem = (vmid: number, state: BackupCoverageState): GuestBackupCoverage => ({
+const buildItem = (vmid: number, state: BackupProtection): GuestBackupCoverage => ({
   cluster: 'lab',
   vmid,
   name: `guest-${vmid}`,
@@ -21,6 +21,11 @@ const buildItem = (vmid: number, state: BackupCoverageState): GuestBackupCoverag
   type: 'vm',
   state,
   reason: null,
+  protection: state,
+  protectionReason: null,
+  lastAttemptAt: null,
+  lastError: null,
+  targets: [],
   lastBackupAt: null,
   lastVerifiedAt: null,
   lastRestoreTestAt: null,
@@ -46,13 +51,46 @@ afterEach(() => vi.unstubAllGlobals())
 
 it('lists guests without a backup first and links a failed backup to its log', async () => {
   useSessionStore.setState({ role: 'operator' })
-  const failed = { ...buildItem(101, 'failed'), lastResult: 'failed', lastTask: 'UPID:pve1:1' } as const
+  const failed = {
+    ...buildItem(101, 'ok'),
+    state: 'failed',
+    lastError: 'The last backup failed.',
+    lastResult: 'failed',
+    lastTask: 'UPID:pve1:1',
+  } as const
   mockFetch({ [COVERAGE]: respondWith(buildItem(100, 'ok'), failed, buildItem(102, 'none')) })
   renderPage()
   expect(await screen.findAllByText('Back up now…')).toHaveLength(3)
-  expect(getStatuses()).toEqual(['No backup', 'Failed', 'Backed up'])
+  expect(getStatuses()).toEqual(['No backup', 'Backed up', 'Backed up'])
+  expect(screen.getByText('Last attempt failed: 1')).toBeTruthy()
   const logUrl = decodeURIComponent(screen.getByText('Failed (log)').getAttribute('href') ?? '')
   expect(logUrl).toBe('/c/lab/tasks?upid=UPID:pve1:1')
+})
+
+it('counts a guest without a backup whatever its last attempt, and shows each target', async () => {
+  useSessionStore.setState({ role: 'operator' })
+  const failed: GuestBackupCoverage = {
+    ...buildItem(100, 'none'),
+    state: 'failed',
+    lastResult: 'failed',
+    targets: [
+      {
+        storage: 'pbs',
+        jobs: ['nightly'],
+        protection: 'none',
+        lastBackupAt: null,
+        copies: 0,
+        lastResult: 'failed',
+        lastAttemptAt: null,
+      },
+    ],
+  }
+  mockFetch({ [COVERAGE]: respondWith(failed, { ...buildItem(101, 'none'), lastResult: 'cancelled' }) })
+  renderPage()
+  expect(await screen.findByText('2 guests have no backup')).toBeTruthy()
+  expect(screen.getByText('Back up these 2 now…')).toBeTruthy()
+  expect(screen.getByText('Cancelled')).toBeTruthy()
+  expect(screen.getByTitle('0 backups. Job: nightly').textContent).toBe('pbs: no backup, failed')
 })
 
 it('shows the cause with its fix, and dates the days of the calendar', async () => {

@@ -12,7 +12,7 @@ import type { PageProps } from '../../lib/pageProps.ts'
 import { useHasRole } from '../auth/store.ts'
 import { useClusterStore } from '../clusters/store.ts'
 import { toCoverageCsvRows } from './backupCsv.ts'
-import { BACKUP_STATES } from './backupStates.ts'
+import { BACKUP_STATES, hasBackupState } from './backupStates.ts'
 import { CalendarLegend } from './CalendarStrip.tsx'
 import { getCoverageColumns } from './coverageColumns.tsx'
 import { AddToJobDialog, type AddToJobTarget } from './jobs/AddToJobDialog.tsx'
@@ -48,11 +48,11 @@ export default function CoverageTab({ cluster }: PageProps) {
 
 function StateCounts({ items }: Pick<BackupCoverage, 'items'>) {
   return Object.entries(BACKUP_STATES).map(([state, { label, tone }]) => {
-    const count = items.filter((item) => item.state === state).length
+    const count = items.filter((item) => hasBackupState(item, state)).length
     return (
       count > 0 && (
         <Badge key={state} tone={tone}>
-          {label}: {count.toLocaleString('en')}
+          {state === 'failed' ? 'Last attempt failed' : label}: {count.toLocaleString('en')}
         </Badge>
       )
     )
@@ -82,8 +82,8 @@ function CoverageTable({
   )
   const rows = useMemo(() => {
     const words = search.toLowerCase().split(/\s+/)
-    return coverage.items.filter(({ name, vmid, node, storage }) => {
-      const text = `${name} ${vmid} ${node} ${storage ?? ''}`.toLowerCase()
+    return coverage.items.filter(({ name, vmid, node, targets }) => {
+      const text = `${name} ${vmid} ${node} ${targets.map(({ storage }) => storage).join(' ')}`.toLowerCase()
       return words.every((word) => text.includes(word))
     })
   }, [coverage.items, search])

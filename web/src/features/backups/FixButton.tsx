@@ -4,7 +4,11 @@ import { useActionsBlocked } from '../actions/useActionsBlocked.ts'
 import type { AddToJobTarget } from './jobs/AddToJobDialog.tsx'
 
 const isFixable = ({ kind, disk }: BackupCause) =>
-  kind === 'noJob' || kind === 'jobDisabled' || kind === 'sameNode' || disk !== null
+  kind === 'noJob' ||
+  kind === 'jobDisabled' ||
+  kind === 'jobOnOtherNode' ||
+  kind === 'sameNode' ||
+  disk !== null
 
 interface Props {
   readonly item: GuestBackupCoverage
@@ -20,7 +24,7 @@ export function FixButton({ item: { cluster, vmid, name, state, causes }, onAddT
   }
   if (cause.job !== null) {
     const request = {
-      title: `Change backup job ${cause.job}`,
+      title: `Change the backup job of ${name}`,
       tool: 'update_backup_job',
       args: { job: cause.job, enabled: true, cluster },
       confirmLabel: 'Enable job',

@@ -1,10 +1,11 @@
 import { Notice } from '../../components/Notice.tsx'
 import type { GuestBackupCoverage } from '../../contract/rest.gen.ts'
 import { formatCount } from '../../lib/format.ts'
+import { ActionButton } from '../actions/ActionButton.tsx'
 import { useHasRole } from '../auth/store.ts'
 import type { AddToJobTarget } from './jobs/AddToJobDialog.tsx'
 
-/** The most guests that `add_to_backup_job` accepts. */
+/** The most guests that `add_to_backup_job` and `bulk_guests` accept. */
 const MAX_GUESTS = 100
 
 interface Props {
@@ -13,27 +14,59 @@ interface Props {
   readonly onAddToJob: (target: AddToJobTarget) => void
 }
 
-/** Counts the guests without a backup, and offers to add those without a job to one. */
+const groupByCluster = (items: readonly GuestBackupCoverage[]): AddToJobTarget[] =>
+  [...new Set(items.map(({ cluster }) => cluster))].map((cluster) => ({
+    cluster,
+    guests: items.filter((item) => item.cluster === cluster).slice(0, MAX_GUESTS),
+  }))
+
+function BackUpGuestsButton({
+  target,
+  suffix,
+}: {
+  readonly target: AddToJobTarget
+  readonly suffix: string
+}) {
+  const { cluster, guests } = target
+  const request = {
+    title: `Back up ${formatCount(guests.length, 'guest')}`,
+    tool: 'bulk_guests',
+    args: {
+      action: 'backup',
+      selector: { names: guests.map(({ vmid }) => vmid) },
+      stop_at_failure: false,
+      cluster,
+    },
+    confirmLabel: 'Back up now',
+  }
+  return (
+    <ActionButton cluster={cluster} request={request}>
+      Back up {guests.length === 1 ? guests[0]?.name : `these ${guests.length}`}
+      {suffix} now…
+    </ActionButton>
+  )
+}
+
+/** Counts the guests without a backup, and offers to back them up and to add those without a job to one. */
 export function MissingBackupsNotice({ items, showCluster, onAddToJob }: Props) {
   const isOperator = useHasRole('operator')
-  const missing = items.filter(({ state }) => state === 'none')
+  const missing = items.filter(({ protection }) => protection === 'none')
   if (missing.length === 0) {
     return null
   }
   const withoutJob = missing.filter(({ causes }) => causes.some(({ kind }) => kind === 'noJob'))
-  const targets = [...new Set(withoutJob.map(({ cluster }) => cluster))].map((cluster) => ({
-    cluster,
-    guests: withoutJob.filter((item) => item.cluster === cluster).slice(0, MAX_GUESTS),
-  }))
+  const getSuffix = ({ cluster }: AddToJobTarget) => (showCluster ? ` of ${cluster}` : '')
   return (
     <Notice title={`${formatCount(missing.length, 'guest has', 'guests have')} no backup`} tone="bad" banner>
-      {targets.length === 0 && <p>Wait for the next scheduled run, or run the job now on the Jobs tab.</p>}
       {isOperator && (
         <div className="inline backup-fixes">
-          {targets.map((target) => (
+          {groupByCluster(missing).map((target) => (
+            <BackUpGuestsButton key={target.cluster} target={target} suffix={getSuffix(target)} />
+          ))}
+          {groupByCluster(withoutJob).map((target) => (
             <button key={target.cluster} type="button" className="btn" onClick={() => onAddToJob(target)}>
               Add {formatCount(target.guests.length, 'guest')}
-              {showCluster && ` of ${target.cluster}`} to a job…
+              {getSuffix(target)} to a job…
             </button>
           ))}
         </div>

@@ -17,6 +17,8 @@ export const toCoverageCsvRows = (items: readonly GuestBackupCoverage[]): CsvVal
     'Last verified',
     'Last restore test',
     'Causes',
+    'Protection',
+    'Last attempt',
   ],
   ...items.map((item) => [
     item.cluster,
@@ -33,6 +35,8 @@ export const toCoverageCsvRows = (items: readonly GuestBackupCoverage[]): CsvVal
     item.lastVerifiedAt,
     item.lastRestoreTestAt,
     item.causes.map(({ message }) => message).join(' '),
+    item.protection,
+    item.lastAttemptAt,
   ]),
 ]
 

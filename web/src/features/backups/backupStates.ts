@@ -1,5 +1,5 @@
 import type { BadgeTone } from '../../components/Badge.tsx'
-import type { BackupCoverageState, GuestBackupCoverage } from '../../contract/rest.gen.ts'
+import type { BackupCoverageState, BackupResult, GuestBackupCoverage } from '../../contract/rest.gen.ts'
 
 interface StateInfo {
   readonly label: string
@@ -18,10 +18,21 @@ export const BACKUP_STATES: Readonly<Record<BackupCoverageState, StateInfo>> = {
   ignored: { label: 'Ignored', tone: 'neutral', rank: 6 },
 }
 
+export const RESULT_LABELS: Readonly<Record<BackupResult, string>> = {
+  ok: 'Succeeded',
+  failed: 'Failed',
+  running: 'Running…',
+  cancelled: 'Cancelled',
+}
+
+/** `failed` selects by the last attempt, and every other state by the protection. A guest can match both. */
+export const hasBackupState = (coverage: GuestBackupCoverage | undefined, state: string): boolean =>
+  state === 'failed' ? Boolean(coverage?.lastError) : coverage?.protection === state
+
 /** The sort key for the last backup. A guest without a backup sorts as the oldest. */
 export function getBackupTime(coverage: GuestBackupCoverage | undefined): number | null {
   if (coverage?.lastBackupAt) {
     return Date.parse(coverage.lastBackupAt)
   }
-  return !coverage || coverage.state === 'unknown' ? null : 0
+  return !coverage || coverage.protection === 'unknown' ? null : 0
 }

@@ -2,14 +2,14 @@ import { Link } from '@tanstack/react-router'
 import { Badge } from '../../components/Badge.tsx'
 import type { Column } from '../../components/DataTable.tsx'
 import { Elapsed } from '../../components/Elapsed.tsx'
-import type { BackupResult, GuestBackupCoverage } from '../../contract/rest.gen.ts'
-import { formatBytes, UNKNOWN } from '../../lib/format.ts'
+import type { BackupTargetCoverage, GuestBackupCoverage } from '../../contract/rest.gen.ts'
+import { formatBytes, formatCount, UNKNOWN } from '../../lib/format.ts'
 import { guestPath, scopedPath } from '../../lib/paths.ts'
 import { useRunningAction } from '../actions/useRunningAction.ts'
 import { formatGuestId } from '../clusters/resources/guestFacts.ts'
 import { useClusterStore } from '../clusters/store.ts'
 import { BackUpButton } from './BackUpButton.tsx'
-import { BACKUP_STATES, getBackupTime } from './backupStates.ts'
+import { BACKUP_STATES, getBackupTime, RESULT_LABELS } from './backupStates.ts'
 import { CalendarStrip } from './CalendarStrip.tsx'
 import { FixButton } from './FixButton.tsx'
 import { formatBackupTime } from './formatBackupTime.ts'
@@ -20,12 +20,6 @@ interface CellProps {
 }
 
 type AddToJob = (target: AddToJobTarget) => void
-
-const RESULT_LABELS: Readonly<Record<BackupResult, string>> = {
-  ok: 'Succeeded',
-  failed: 'Failed',
-  running: 'Running…',
-}
 
 function ResultCell({ item }: CellProps) {
   if (item.lastResult === null) {
@@ -44,24 +38,52 @@ function ResultCell({ item }: CellProps) {
 }
 
 /** The reason for the state, followed by the causes that it does not mention. */
-function Details({ item: { state, reason, causes } }: CellProps) {
-  const summary = state === 'none' ? null : reason
-  const messages = causes.map(({ message }) => message).filter((message) => !summary?.includes(message))
+function Details({ item: { state, reason, protectionReason, lastError, causes } }: CellProps) {
+  // The badge already says that there is no backup.
+  const details = state === 'none' ? [] : [reason, protectionReason, lastError]
+  const summaries = [...new Set(details)].filter((text) => text !== null)
+  const messages = causes
+    .map(({ message }) => message)
+    .filter((message) => !summaries.some((summary) => summary.includes(message)))
   return (
     <ul className="backup-causes">
-      {(summary === null ? messages : [summary, ...messages]).map((message) => (
+      {[...summaries, ...messages].map((message) => (
         <li key={message}>{message}</li>
       ))}
     </ul>
   )
 }
 
-function TargetCell({ item: { storage, sizeBytes } }: CellProps) {
+function TargetStatus({ target }: { readonly target: BackupTargetCoverage }) {
+  const { protection, lastBackupAt, lastResult } = target
+  const { label, tone } = BACKUP_STATES[protection]
+  const showsAge = lastBackupAt !== null && (protection === 'ok' || protection === 'overdue')
   return (
     <>
-      <div>{storage ?? UNKNOWN}</div>
-      {sizeBytes !== null && <div className="dim">{formatBytes(sizeBytes)}</div>}
+      <span className={protection === 'ok' ? 'dim' : `text-${tone}`}>
+        {showsAge ? <Elapsed since={lastBackupAt} /> : label.toLowerCase()}
+        {showsAge && protection === 'overdue' && ', overdue'}
+      </span>
+      {lastResult === 'failed' && <span className="text-bad">, failed</span>}
     </>
+  )
+}
+
+const describeTarget = ({ jobs, copies }: BackupTargetCoverage) =>
+  `${formatCount(copies, 'backup')}. ${jobs.length > 0 ? `Job: ${jobs.join(', ')}` : 'No job'}`
+
+function TargetsCell({ item: { targets } }: CellProps) {
+  if (targets.length === 0) {
+    return UNKNOWN
+  }
+  return (
+    <ul className="backup-causes">
+      {targets.map((target) => (
+        <li key={target.storage} title={describeTarget(target)}>
+          {target.storage}: <TargetStatus target={target} />
+        </li>
+      ))}
+    </ul>
   )
 }
 
@@ -90,11 +112,12 @@ export function getCoverageColumns(
   const columns: readonly (Column<GuestBackupCoverage> | false)[] = [
     {
       id: 'status',
-      header: 'Status',
-      value: ({ state }) => BACKUP_STATES[state].rank,
-      cell: ({ state, reason }) => (
-        <Badge tone={BACKUP_STATES[state].tone} title={reason ?? undefined}>
-          {BACKUP_STATES[state].label}
+      header: 'Protection',
+      // Among equally protected guests, a failed attempt comes first.
+      value: ({ protection, state }) => BACKUP_STATES[protection].rank * 10 + BACKUP_STATES[state].rank,
+      cell: ({ protection, protectionReason }) => (
+        <Badge tone={BACKUP_STATES[protection].tone} title={protectionReason ?? undefined}>
+          {BACKUP_STATES[protection].label}
         </Badge>
       ),
       width: 108,
@@ -163,10 +186,11 @@ export function getCoverageColumns(
     },
     {
       id: 'target',
-      header: 'Target, size',
+      header: 'Targets',
       value: ({ storage }) => storage,
-      cell: (item) => <TargetCell item={item} />,
-      width: 96,
+      cell: (item) => <TargetsCell item={item} />,
+      width: 150,
+      wrap: true,
       hideBelow: 'lg',
     },
     {
@@ -195,10 +219,10 @@ export function getCoverageColumns(
     },
     {
       id: 'result',
-      header: 'Result',
+      header: 'Last attempt',
       value: ({ lastResult }) => lastResult,
       cell: (item) => <ResultCell item={item} />,
-      width: 108,
+      width: 120,
       hideBelow: 'md',
     },
     {

@@ -89,7 +89,14 @@ it('stores the search in the URL and clears it', async () => {
 })
 
 it('shows addresses and filters by backup status', async () => {
-  const item = { cluster: 'lab', vmid: 103, state: 'none', reason: null, lastBackupAt: null }
+  const item = {
+    cluster: 'lab',
+    vmid: 103,
+    state: 'none',
+    protection: 'none',
+    reason: null,
+    lastBackupAt: null,
+  }
   mockFetch({
     [COVERAGE]: { status: 200, body: { items: [item], unavailable: [] } },
     'GET /api/clusters/lab/guest-addresses': {

@@ -1,11 +1,12 @@
 import { Link } from '@tanstack/react-router'
 import { Panel } from '../../components/Panel.tsx'
 import { QueryBoundary } from '../../components/QueryBoundary.tsx'
-import type { BackupCoverage, BackupCoverageState, GuestBackupCoverage } from '../../contract/rest.gen.ts'
+import type { BackupCoverage, BackupProtection, GuestBackupCoverage } from '../../contract/rest.gen.ts'
 import { formatCount } from '../../lib/format.ts'
 import { scopedPath } from '../../lib/paths.ts'
 import { buildPath } from '../../lib/urlPath.ts'
 import { BackUpButton } from '../backups/BackUpButton.tsx'
+import { BACKUP_STATES } from '../backups/backupStates.ts'
 import { useBackupCoverage } from '../backups/useBackupCoverage.ts'
 import { taskLogPath } from '../clusters/healthStore.ts'
 import { summarizeBackups } from './backupSummary.ts'
@@ -14,11 +15,10 @@ import type { PanelProps } from './panelProps.ts'
 
 const MAX_GUESTS = 3
 
-const STATES: Readonly<Record<BackupCoverageState, { readonly label: string; readonly tone: string }>> = {
+const STATES: Readonly<Record<BackupProtection, { readonly label: string; readonly tone: string }>> = {
   ok: { label: 'Backed up', tone: 'ok' },
   overdue: { label: 'Overdue', tone: 'warn' },
   damaged: { label: 'Damaged', tone: 'bad' },
-  failed: { label: 'Failed', tone: 'bad' },
   none: { label: 'No backup', tone: 'bad' },
   ignored: { label: 'Ignored', tone: 'neutral' },
   unknown: { label: 'Unknown', tone: 'unknown' },
@@ -42,7 +42,7 @@ export function BackupCoveragePanel({ scope, clusters }: PanelProps) {
 function Coverage({ scope, clusters, coverage }: PanelProps & { readonly coverage: BackupCoverage }) {
   const { total, counts, problems } = summarizeBackups(coverage, clusters)
   const segments = Object.entries(STATES)
-    .map(([state, display]) => ({ ...display, count: counts[state as BackupCoverageState] }))
+    .map(([state, display]) => ({ ...display, count: counts[state as BackupProtection] }))
     .filter(({ count }) => count > 0)
   const noBackupUrl = `${scopedPath(scope, 'guests')}?backup=none`
   const [unavailable] = coverage.unavailable
@@ -106,10 +106,10 @@ function GuestRow({
           {name}
         </Link>
         {logUrl === null ? (
-          <span className="overview-detail">{STATES[state].label}</span>
+          <span className="overview-detail">{BACKUP_STATES[state].label}</span>
         ) : (
           <Link className="link overview-detail" to={logUrl} href={logUrl}>
-            Failed: view log
+            Last attempt failed: view log
           </Link>
         )}
       </div>

@@ -35,8 +35,8 @@ function addCluster(key: string, change: Partial<ClusterView> = {}) {
 
 function renderOverview(cluster: string, problems: readonly Problem[] = []) {
   const items = [
-    { cluster: 'a', vmid: 102, name: 'guest-102', state: 'none', lastTask: null },
-    { cluster: 'a', vmid: 100, name: 'idle', state: 'ok', lastTask: null },
+    { cluster: 'a', vmid: 102, name: 'guest-102', state: 'none', protection: 'none', lastTask: null },
+    { cluster: 'a', vmid: 100, name: 'idle', state: 'ok', protection: 'ok', lastTask: null },
   ]
   mockFetch({
     [`GET /api/backups/coverage${cluster && `?cluster=${cluster}`}`]: {

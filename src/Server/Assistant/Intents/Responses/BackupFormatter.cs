@@ -40,9 +40,16 @@ internal sealed class BackupFormatter(Intent.ToolCalls intent, DateTimeOffset no
         var singular = $"{noun} has";
         var plural = $"{noun}s have";
         var withoutBackupCount = without.Count + (int)(result.ReadNumber("withoutNotShown") ?? 0);
+        var unknown = (int)(result.ReadNumber("unknown") ?? 0);
+        var ignored = (int)(result.ReadNumber("ignored") ?? 0);
+        var remarks =
+            (unknown == 0 ? "" : $" The backups of {DisplayFormat.Pluralize(unknown, "guest")} cannot be checked.")
+            + (
+                ignored == 0 ? "" : $" Ignored by a user: {DisplayFormat.Pluralize(ignored, "guest")} without a backup."
+            );
         if (intent.Target?.Guest is { } guest)
         {
-            return DescribeGuestBackups(guest, newest, result.ReadRows("unread").Count > 0)
+            return DescribeGuestBackups(guest, newest, result.ReadRows("unread").Count > 0 || unknown > 0)
                 + result.DescribeUnavailable();
         }
 
@@ -60,9 +67,13 @@ internal sealed class BackupFormatter(Intent.ToolCalls intent, DateTimeOffset no
         var missing = DisplayFormat.Capitalize(DisplayFormat.Pluralize(withoutBackupCount, singular, plural));
         if (intent.Topic is Topic.NoBackup)
         {
-            return withoutBackupCount == 0
-                ? $"Every {singular} a backup{age}.{result.DescribeUnavailable()}"
-                : $"{missing} no backup{age}: {names}.{result.DescribeUnavailable()}";
+            var answer = (withoutBackupCount, remarks) switch
+            {
+                (0, "") => $"Every {singular} a backup{age}.",
+                (0, _) => $"{remarks.TrimStart()} Every other {singular} a backup{age}.",
+                _ => $"{missing} no backup{age}: {names}.{remarks}",
+            };
+            return answer + result.DescribeUnavailable();
         }
 
         var backedUpCount = newest.Count + (int)(result.ReadNumber("newestNotShown") ?? 0);
@@ -71,7 +82,12 @@ internal sealed class BackupFormatter(Intent.ToolCalls intent, DateTimeOffset no
             newest.Count > 0
                 ? $", the newest from {DisplayFormat.Ago(newest.Max(n => n.ReadTimestamp("at")), now)}"
                 : "";
-        var gaps = withoutBackupCount == 0 ? "None is missing a backup." : $"{missing} none: {names}.";
+        var gaps = (withoutBackupCount, remarks) switch
+        {
+            (0, "") => "None is missing a backup.",
+            (0, _) => remarks.TrimStart(),
+            _ => $"{missing} none: {names}.{remarks}",
+        };
         return $"{backedUp} a backup{newestAge}. {gaps}{result.DescribeUnavailable()}";
     }
 
@@ -88,6 +104,11 @@ internal sealed class BackupFormatter(Intent.ToolCalls intent, DateTimeOffset no
         if (backup.ReadString("verified") is "failed")
         {
             return $"The newest backup of {guest.Name}, from {age}, failed verification on {storage} and may not be restorable.";
+        }
+
+        if (backup.ReadBoolean("keyMissing") is true)
+        {
+            return $"The newest backup of {guest.Name}, from {age}, cannot be restored: {storage} does not have its encryption key.";
         }
 
         var count = (int?)backup.ReadNumber("backups") is 1

@@ -22,7 +22,8 @@ internal static class RestorabilityFormatter
         [
             (state, backupAt) switch
             {
-                ("unknown", _) => $"I cannot tell whether {name} can be restored.",
+                ("unknown", _) when guest.ReadString("protection") is not "ok" =>
+                    $"I cannot tell whether {name} can be restored.",
                 (_, null) => $"No, there is no usable backup of {name}.",
                 ("ok", _) when causes.All(c => c.ReadString("kind") is not ("restoreTestFailed" or "diskExcluded")) =>
                     $"Yes, {name} has a current backup.",

@@ -65,9 +65,9 @@ function AddToJobForm({ target, jobs, onClose }: Props & { readonly jobs: readon
     tool: 'add_to_backup_job',
     args: { job: form.choice('job', ids), guests: vmids, cluster },
   }
-  const options = suitable.map(({ id, comment, schedule, storage, guestCount }) => ({
+  const options = suitable.map(({ id, name, schedule, storage, guestCount }) => ({
     value: id,
-    label: comment ?? id,
+    label: name,
     detail: `${schedule}, to ${storage ?? 'the default storage'}, ${formatCount(guestCount, 'guest')}`,
   }))
   return (

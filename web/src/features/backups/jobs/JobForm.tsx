@@ -110,7 +110,7 @@ export function JobForm({ cluster, job, guests = [], onClose }: Props) {
   }
   const args = { ...readArguments(form, job !== undefined), cluster }
   const request = job
-    ? { title: `Change backup job ${job.id}`, tool: 'update_backup_job', args: { ...args, job: job.id } }
+    ? { title: `Change backup job "${job.name}"`, tool: 'update_backup_job', args: { ...args, job: job.id } }
     : { title: 'Create backup job', tool: 'create_backup_job', args }
   const selection = form.raw('selection')
   return (

@@ -55,7 +55,7 @@ export default function JobsTab({ cluster }: PageProps) {
       </QueryBoundary>
       {editing && (
         <TitledDialog
-          title={editing.job ? `Edit backup job ${editing.job.id}` : 'Create backup job'}
+          title={editing.job ? `Edit backup job "${editing.job.name}"` : 'Create backup job'}
           wide
           onClose={close}
         >

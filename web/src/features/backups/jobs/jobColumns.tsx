@@ -17,9 +17,9 @@ function describeSelection({ all, pool, exclude, node, guestCount }: BackupJobVi
 }
 
 function Actions({ job, onEdit }: { readonly job: BackupJobView; readonly onEdit: () => void }) {
-  const { id, cluster } = job
+  const { id, name, cluster } = job
   const request = {
-    title: `Run backup job ${id}`,
+    title: `Run backup job "${name}"`,
     tool: 'run_backup_job',
     args: { job: id, cluster },
     confirmLabel: 'Run job',
@@ -52,8 +52,8 @@ export function getJobColumns(
     {
       id: 'job',
       header: 'Job',
-      value: ({ id, comment }) => comment ?? id,
-      cell: ({ id, comment }) => <span title={id}>{comment ?? id}</span>,
+      value: ({ name }) => name,
+      cell: ({ id, name }) => <span title={id}>{name}</span>,
       rowHeader: true,
       wrap: true,
     },

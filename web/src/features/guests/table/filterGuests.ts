@@ -1,5 +1,6 @@
 import type { Column, Sort } from '../../../components/table/columns.ts'
 import type { QueryParams } from '../../../hooks/useQueryParams.ts'
+import { hasBackupState } from '../../backups/backupStates.ts'
 import { getGuestStatus } from '../../clusters/resources/guestFacts.ts'
 import type { GuestRow } from './guestRows.ts'
 
@@ -55,7 +56,7 @@ export function filterGuests(rows: readonly GuestRow[], filter: GuestFilter): re
       (filter.node === '' || guest.node === filter.node) &&
       (filter.pool === '' || guest.pool === filter.pool) &&
       (filter.tag === '' || guest.tags.includes(filter.tag)) &&
-      (filter.backup === '' || row.backup?.state === filter.backup) &&
+      (filter.backup === '' || hasBackupState(row.backup, filter.backup)) &&
       (words.length === 0 || matchesSearch(row, words))
     )
   })

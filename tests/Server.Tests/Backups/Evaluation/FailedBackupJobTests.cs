@@ -1,4 +1,5 @@
 using Jarvis.Server.Backups.Alerts;
+using Jarvis.Server.Backups.Evaluation;
 using Jarvis.Server.Backups.Inventory;
 using Jarvis.Server.Clusters.State;
 using Jarvis.Server.Monitoring.Alerts;
@@ -6,40 +7,50 @@ using Jarvis.Server.Monitoring.Detection;
 using Jarvis.Server.Tests.Clusters;
 using Jarvis.Server.Tests.Monitoring;
 
-namespace Jarvis.Server.Tests.Backups.Alerts;
+namespace Jarvis.Server.Tests.Backups.Evaluation;
 
 public sealed class FailedBackupJobTests
 {
     private const string StorageError = "could not activate storage 'pbs': connection refused";
     private readonly Dictionary<string, BackupLog> _logs = [];
     private readonly List<TaskView> _tasks = [];
-    private FailedBackupJobTracker _tracker = new([]);
+    private IReadOnlyList<AlertCondition> _active = [];
+    private DateTimeOffset _now = Readings.Start;
 
     [Fact]
-    public async Task A_storage_failure_lasts_until_the_guests_of_that_storage_are_backed_up()
+    public void A_storage_failure_lasts_until_the_guests_of_that_storage_are_backed_up()
     {
         AddTask(0, StorageError, null);
         AddTask(1, "OK", "101 102 --storage nfs", 101, 102);
         AddTask(2, "OK", "--storage pbs --exclude 102 --all 1", 101);
-        Assert.Equal($"A backup job on pve1 failed: {StorageError}", Assert.Single(await CheckAsync()).Summary);
+        var conditions = Check();
+        Assert.Equal(
+            [("node/pve1", null), ("guest/102", "node/pve1")],
+            conditions.Select(c => (c.Target, c.Parent?.Target))
+        );
+        Assert.StartsWith(
+            "A backup job to pbs on pve1 failed: the storage is not reachable. Not backed up: ",
+            conditions[0].Summary,
+            StringComparison.Ordinal
+        );
 
         AddTask(3, "OK", "102 --mode snapshot --storage pbs", 102);
-        Assert.Empty(await CheckAsync());
+        Assert.Empty(Check());
     }
 
     [Fact]
-    public async Task A_failure_without_details_ends_with_the_next_run_at_the_same_time()
+    public void A_failure_without_details_ends_with_the_next_run_at_the_same_time()
     {
         AddTask(0, "hook script failed", null);
         AddTask(1, "OK", "101 --storage nfs", 101);
-        Assert.Single(await CheckAsync());
+        Assert.Single(Check());
 
         AddTask(24, "OK", "101 --storage nfs", 101);
-        Assert.Empty(await CheckAsync());
+        Assert.Empty(Check());
     }
 
     [Fact]
-    public async Task A_job_that_lists_a_deleted_guest_is_reported_for_the_node()
+    public void A_job_that_lists_a_deleted_guest_is_reported_for_the_node()
     {
         var task = AddTask(0, "job errors", "101 999 --storage nfs", 101);
         _logs[task.Upid] = _logs[task.Upid] with
@@ -47,16 +58,16 @@ public sealed class FailedBackupJobTests
             ErrorsByVmid = new Dictionary<int, string?> { [101] = null, [999] = "unable to find VM '999'" },
         };
 
-        Assert.Equal((AlertKinds.BackupFailed, "node/pve1"), Assert.Single(await CheckAsync()).Key);
+        Assert.Equal((AlertKinds.BackupFailed, "node/pve1"), Assert.Single(Check()).Key);
     }
 
     [Fact]
-    public async Task A_failure_survives_the_task_list_and_a_restart_for_two_days()
+    public void A_failure_survives_the_task_list_and_a_restart_for_two_days()
     {
-        AddTask(0, StorageError, null);
-        var condition = Assert.Single(await CheckAsync());
+        AddTask(0, "hook script failed", null);
+        var condition = Assert.Single(Check());
         _tasks.Clear();
-        Assert.Single(await CheckAsync());
+        Assert.Single(Check());
 
         var alert = new Alert
         {
@@ -71,17 +82,18 @@ public sealed class FailedBackupJobTests
             Facts = condition.Facts,
             RaisedAt = Readings.Start,
         };
-        _tracker = new([AlertCondition.From(alert)]);
+        _active = [AlertCondition.From(alert)];
         AddTask(47, "OK", "101 --storage nfs", 101);
-        Assert.Equal(condition.Evidence, Assert.Single(await CheckAsync()).Evidence);
+        Assert.Equal(condition.Evidence, Assert.Single(Check()).Evidence);
 
         AddTask(49, "OK", "101 --storage nfs", 101);
-        Assert.Empty(await CheckAsync());
+        Assert.Empty(Check());
     }
 
     private TaskView AddTask(int hour, string exitStatus, string? arguments, params int[] finished)
     {
         var start = Readings.Start.AddHours(hour);
+        _now = start;
         var state = exitStatus == "OK" ? TaskState.Ok : TaskState.Failed;
         var task = new TaskView($"task-{hour}", "pve1", "vzdump", "", "root@pam", start, start, state, exitStatus);
         _tasks.Add(task);
@@ -93,14 +105,27 @@ public sealed class FailedBackupJobTests
         return task;
     }
 
-    private Task<IReadOnlyList<AlertCondition>> CheckAsync()
+    private IReadOnlyList<AlertCondition> Check()
     {
         var job = new ScheduledBackup("job", "daily", CalendarEvent.Parse("daily")!, new(null, "101,102", false, null))
         {
             Storage = "pbs",
         };
-        return _tracker.CheckAsync(new TrackerHarness().View with { Tasks = _tasks }, [job], task =>
-            Task.FromResult(_logs.GetValueOrDefault(task.Upid))
+        var view = new TrackerHarness().View;
+        var status = new BackupStatus(new([], []), [], [job]) { AreJobsKnown = true };
+        var attempts = new BackupAttempts(
+            view,
+            status,
+            [.. _tasks.Select(task => new BackupRun(task, _logs[task.Upid]))],
+            _active,
+            _now
         );
+        var verdicts = new BackupEvaluator(view, new(status), attempts, new(), [], _now).EvaluateAll(view);
+        _active = new BackupAlertBuilder(view, _active, new HashSet<string>()).Build(
+            verdicts,
+            attempts.FindFailedJobs(verdicts.Select(verdict => verdict.Failure).OfType<BackupAttempt>()),
+            null
+        );
+        return _active;
     }
 }

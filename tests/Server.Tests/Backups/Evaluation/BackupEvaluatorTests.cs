@@ -1,12 +1,13 @@
 using Jarvis.Server.Backups.Coverage;
+using Jarvis.Server.Backups.Evaluation;
 using Jarvis.Server.Backups.Inventory;
 using Jarvis.Server.Clusters.State;
 using Jarvis.Server.Monitoring.HealthChecks;
 using static Jarvis.Server.Tests.Clusters.Readings;
 
-namespace Jarvis.Server.Tests.Backups.Coverage;
+namespace Jarvis.Server.Tests.Backups.Evaluation;
 
-public sealed class BackupCoverageEvaluatorTests
+public sealed class BackupEvaluatorTests
 {
     private static readonly ClusterView View = Build(
         Reading(0, Node("pve1"), Guest(100), Storage("nfs", "pve1", shared: true))
@@ -96,12 +97,9 @@ public sealed class BackupCoverageEvaluatorTests
     )
     {
         var log = new BackupLog(new Dictionary<int, string?> { [100] = error, [101] = "timeout" }, true, null);
-        var status = CreateStatus(CreateBackup(backupAgeDays)) with
-        {
-            FailedTaskLogs = new Dictionary<string, BackupLog> { ["job"] = log },
-        };
+        var status = CreateStatus(CreateBackup(backupAgeDays));
 
-        var item = Evaluate(status, CreateFailedJobTask("job errors"));
+        var item = Evaluate(status, CreateFailedJob("job errors") with { Log = log });
 
         Assert.Equal(expected, item.State);
         Assert.Equal(expected is BackupCoverageState.Failed ? "job" : null, item.LastTask);
@@ -112,7 +110,7 @@ public sealed class BackupCoverageEvaluatorTests
     {
         var status = CreateStatus(CreateBackup(2)) with { Jobs = [CreateJob("02:30")] };
 
-        var item = Evaluate(status, CreateFailedJobTask("could not activate storage 'nfs': not online"));
+        var item = Evaluate(status, CreateFailedJob("could not activate storage 'nfs': not online"));
 
         Assert.Equal(BackupCoverageState.Failed, item.State);
         Assert.Equal(BackupResult.Failed, item.LastResult);
@@ -122,11 +120,13 @@ public sealed class BackupCoverageEvaluatorTests
     public void A_job_with_hidden_errors_still_counts_as_failed()
     {
         var status = CreateStatus(CreateBackup(2)) with { Jobs = [CreateJob("02:30")] };
-        var view = View with { Tasks = [CreateFailedJobTask("could not activate storage 'nfs': not online")] };
+        BackupRun[] runs = [CreateFailedJob("could not activate storage 'nfs': not online")];
 
-        var attempt = new BackupAttempts(view, status, []) { HideJobErrors = true }.FindLatest(view.Guests[0]);
+        var attempt = Assert.Single(
+            new BackupAttempts(View, status, runs, [], Start) { HideJobErrors = true }.Get(View.Guests[0], [])
+        );
 
-        Assert.Equal("the job ended before it reached this guest", attempt?.Error);
+        Assert.Equal("the job ended before it reached this guest", attempt.Error);
     }
 
     [Theory]
@@ -171,8 +171,8 @@ public sealed class BackupCoverageEvaluatorTests
         var view = Build(Reading(0, Node("pve1"), Guest(100), Storage("local", "pve1", shared: false)));
         var local = CreateBackup(1) with { StorageId = "pve1/local" };
         IEnumerable<BackupCauseKind> FindCauses(params BackupFile[] backups) =>
-            new BackupCauseFinder(view, CreateStatus(backups), BackupConfig.Empty)
-                .Find(view.Guests[0], null)
+            new BackupCauseFinder(view, CreateStatus(backups))
+                .Find(view.Guests[0], [.. backups], [], null)
                 .Select(cause => cause.Kind);
 
         Assert.Equal([BackupCauseKind.SameNode], FindCauses(local));
@@ -185,12 +185,9 @@ public sealed class BackupCoverageEvaluatorTests
     {
         var status = CreateStatus(CreateBackup(1));
         RestoreTestResult[] tests = [new(100, Start, "The guest did not boot."), new(100, Start.AddDays(-7), null)];
-        var evaluator = new BackupCoverageEvaluator(View, status, new(View, status, []), new(), [], Start)
-        {
-            RestoreTests = tests.ToLookup(test => test.Vmid),
-        };
+        var evaluator = CreateEvaluator(new(status) { RestoreTests = tests.ToLookup(test => test.Vmid) });
 
-        var item = evaluator.Evaluate(View.Guests[0]);
+        var item = evaluator.Evaluate(View.Guests[0]).Coverage;
 
         Assert.Equal(Start.AddDays(-7), item.LastRestoreTestAt);
         Assert.Equal(BackupCauseKind.RestoreTestFailed, Assert.Single(item.Causes).Kind);
@@ -208,12 +205,9 @@ public sealed class BackupCoverageEvaluatorTests
     {
         var status = CreateStatus(CreateBackup(1), CreateBackup(2));
         RestoreTestResult[] tests = [new(100, Start, error, Start.AddDays(-testedAgeDays))];
-        var evaluator = new BackupCoverageEvaluator(View, status, new(View, status, []), new(), [], Start)
-        {
-            RestoreTests = tests.ToLookup(test => test.Vmid),
-        };
+        var evaluator = CreateEvaluator(new(status) { RestoreTests = tests.ToLookup(test => test.Vmid) });
 
-        var item = evaluator.Evaluate(View.Guests[0]);
+        var item = evaluator.Evaluate(View.Guests[0]).Coverage;
 
         Assert.Equal(expected, item.State);
         Assert.Equal(expected is BackupCoverageState.Ok, item.Reason is null);
@@ -231,25 +225,193 @@ public sealed class BackupCoverageEvaluatorTests
         Assert.Equal(new string('?', 30), BackupCalendar.Create([], null, false, Start).Days);
     }
 
-    private static GuestBackupCoverage Evaluate(BackupStatus status, TaskView? task = null, Finding? finding = null)
+    [Fact]
+    public void A_failure_changes_the_last_attempt_but_not_the_protection()
     {
-        var view = View with { Tasks = task is null ? [] : [task] };
-        var evaluator = new BackupCoverageEvaluator(
-            view,
-            status,
-            new(view, status, []),
+        var run = CreateFailedJob("job errors") with
+        {
+            Log = ParseLog("ERROR: Backup of VM 100 failed - VM is locked (snapshot)"),
+        };
+
+        var backedUp = Evaluate(CreateStatus(CreateBackup(1)), run);
+        var neverBackedUp = Evaluate(CreateStatus(), run);
+
+        Assert.Equal((BackupProtection.Ok, BackupResult.Failed), (backedUp.Protection, backedUp.LastResult));
+        Assert.Equal("The last backup to nfs failed: VM is locked (snapshot).", backedUp.LastError);
+        Assert.Equal(
+            (BackupProtection.None, BackupResult.Failed),
+            (neverBackedUp.Protection, neverBackedUp.LastResult)
+        );
+    }
+
+    [Theory]
+    [InlineData("interrupted by signal", "ERROR: Backup of VM 100 failed - interrupted by signal")]
+    [InlineData("job errors", "ERROR: Backup of VM 100 failed - command 'tar' failed: interrupted by signal")]
+    [InlineData("unexpected status", "ERROR: interrupted by signal")]
+    public void A_stopped_task_is_cancelled_however_it_ends(string exitStatus, string line)
+    {
+        var run = CreateFailedJob(exitStatus) with { Log = ParseLog("INFO: Starting Backup of VM 100 (qemu)", line) };
+
+        var item = Evaluate(CreateStatus(CreateBackup(1)), run);
+
+        Assert.Equal((BackupCoverageState.Ok, BackupResult.Cancelled), (item.State, item.LastResult));
+    }
+
+    [Fact]
+    public void A_full_disk_is_found_in_the_line_of_the_compressor()
+    {
+        var log = ParseLog(
+            "INFO: Starting Backup of VM 100 (qemu)",
+            "zstd: error 70 : Write error : cannot write block : No space left on device",
+            "ERROR: Backup of VM 100 failed - vma_queue_write: write error - Broken pipe"
+        );
+
+        var item = Evaluate(CreateStatus(), CreateFailedJob("job errors") with { Log = log });
+
+        Assert.Equal("The last backup to nfs failed: there is no space left for the backup.", item.LastError);
+    }
+
+    [Theory]
+    [InlineData(null, null, false)]
+    [InlineData("aa:bb", null, true)]
+    [InlineData("1", null, true)]
+    [InlineData("aa:bb", "cc:dd", true)]
+    [InlineData("aa:bb", "AA:BB:cc", false)]
+    [InlineData("aa:bb", "1", false)]
+    [InlineData(null, "aa:bb", false)]
+    public void A_backup_needs_the_key_that_encrypted_it(string? backupKey, string? storageKey, bool isMissing) =>
+        Assert.Equal(
+            isMissing,
+            BackupStorageRules.LacksKey(
+                new() { Storage = "pbs", EncryptionKey = storageKey },
+                new() { VolId = "pbs:a", Encrypted = backupKey }
+            )
+        );
+
+    [Theory]
+    [InlineData("backup", "pve2", false, false, "nfs is not available on pve1.")]
+    [InlineData("iso", null, false, false, "nfs is not allowed to hold backups.")]
+    [InlineData("backup", null, true, false, "nfs is disabled.")]
+    [InlineData("backup", null, true, true, null)]
+    [InlineData("iso,backup", "pve2,pve1", false, false, null)]
+    public void A_job_whose_storage_cannot_be_used_is_a_cause(
+        string content,
+        string? nodes,
+        bool disabled,
+        bool hasScript,
+        string? expected
+    )
+    {
+        var status = CreateScheduledStatus(CreateJob("02:30") with { HasHookScript = hasScript }) with
+        {
+            Storages = new Dictionary<string, Jarvis.Proxmox.Wire.StorageConfig>
+            {
+                ["nfs"] = new()
+                {
+                    Storage = "nfs",
+                    Content = content,
+                    Nodes = nodes,
+                    Disable = disabled,
+                },
+            },
+        };
+
+        Assert.Equal(
+            expected is null ? [] : [$"Backup job \"02:30 to nfs\" cannot work: {expected}"],
+            Evaluate(status).Causes.Select(cause => cause.Message)
+        );
+    }
+
+    [Fact]
+    public void A_second_job_that_stayed_on_the_old_node_or_has_stored_nothing_is_a_cause()
+    {
+        var second = CreateJob("04:00") with { Storage = "usb", Comment = "off-site" };
+        var view = Build(
+            Reading(
+                0,
+                Node("pve1"),
+                Guest(100),
+                Storage("nfs", "pve1", shared: true),
+                Storage("usb", "pve1", shared: true)
+            )
+        );
+        IEnumerable<string> FindCauses(ScheduledBackup job) =>
+            CreateEvaluator(new(CreateScheduledStatus(CreateJob("02:30"), job)), view: view)
+                .Evaluate(view.Guests[0])
+                .Coverage.Causes.Select(cause => cause.Message);
+
+        Assert.Equal(
+            ["Backup job \"off-site\" runs only on pve2, but the guest is on pve1."],
+            FindCauses(second with { Node = "pve2" })
+        );
+        Assert.Equal(["Backup job \"off-site\" has not stored a backup of this guest on usb."], FindCauses(second));
+    }
+
+    [Fact]
+    public void Backups_without_any_disk_do_not_protect_the_guest()
+    {
+        ExcludedDisk[] disks = [new(100, "scsi0", true) { LeavesNoDisk = true }];
+        var status = CreateScheduledStatus(CreateJob("02:30")) with
+        {
+            Config = new(disks.ToLookup(disk => disk.Vmid), TimeSpan.Zero, null),
+        };
+
+        var item = Evaluate(status);
+
+        Assert.Equal((BackupProtection.Damaged, BackupCoverageState.Damaged), (item.Protection, item.State));
+        Assert.Contains("All disks are excluded", item.ProtectionReason, StringComparison.Ordinal);
+    }
+
+    private static BackupLog ParseLog(params string[] lines)
+    {
+        var parser = new BackupLogParser();
+        parser.Add("INFO: starting new backup job: vzdump 100 101 --storage nfs");
+        Array.ForEach(lines, parser.Add);
+        return parser.Build(isComplete: true);
+    }
+
+    private static GuestBackupCoverage Evaluate(BackupStatus status, BackupRun? run = null, Finding? finding = null) =>
+        CreateEvaluator(new(status) { Runs = run is null ? [] : [run] }, finding).Evaluate(View.Guests[0]).Coverage;
+
+    private static BackupEvaluator CreateEvaluator(
+        CoverageSources sources,
+        Finding? finding = null,
+        ClusterView? view = null
+    ) =>
+        new(
+            view ?? View,
+            sources,
+            new(view ?? View, sources.Status, sources.Runs, [], Start),
             new(),
             finding is null ? [] : [finding],
             Start
         );
-        return evaluator.Evaluate(view.Guests[0]);
-    }
 
-    private static TaskView CreateFailedJobTask(string error) =>
-        new("job", "pve1", "vzdump", "", "root@pam", Start.AddHours(-9), Start.AddHours(-8), TaskState.Failed, error);
+    private static BackupRun CreateFailedJob(string error) =>
+        new(
+            new(
+                "job",
+                "pve1",
+                "vzdump",
+                "",
+                "root@pam",
+                Start.AddHours(-9),
+                Start.AddHours(-8),
+                TaskState.Failed,
+                error
+            ),
+            null
+        );
 
-    private static BackupStatus CreateStatus(params BackupFile[] backups) =>
-        new(new(backups, []), [], [], new Dictionary<string, BackupLog>());
+    private static BackupStatus CreateStatus(params BackupFile[] backups) => new(new(backups, []), [], []);
+
+    private static BackupStatus CreateScheduledStatus(params ScheduledBackup[] jobs) =>
+        CreateStatus(CreateBackup(1)) with
+        {
+            Jobs = jobs,
+            ListedAt = Start,
+            AreJobsKnown = true,
+        };
 
     private static ScheduledBackup CreateJob(string schedule) =>
         new("nightly", schedule, CalendarEvent.Parse(schedule)!, new(null, "100", false, null))

@@ -5,7 +5,7 @@ using Jarvis.Server.Monitoring.Alerts;
 using Jarvis.Server.Monitoring.Detection;
 using Jarvis.Server.Platform.Formatting;
 
-namespace Jarvis.Server.Backups.Alerts;
+namespace Jarvis.Server.Backups.Evaluation;
 
 /// <summary>Decides whether a guest's newest backup is overdue, by the schedules of its backup jobs.</summary>
 internal static class BackupAgeCheck
@@ -25,20 +25,50 @@ internal static class BackupAgeCheck
     /// <summary>A run of a more frequent job can take longer than its interval, and backups are listed every 30 minutes.</summary>
     private static readonly TimeSpan MinInterval = TimeSpan.FromHours(3);
 
+    /// <summary>The age at which a backup that nothing renews no longer counts as recent.</summary>
+    private static readonly TimeSpan MaxUnscheduledAge = TimeSpan.FromDays(7);
+
+    public static bool IsStale(DateTimeOffset backup, DateTimeOffset now) => now - backup > MaxUnscheduledAge;
+
+    /// <summary>
+    /// Describes a guest's lack of backups, given its backup times newest first. Returns null if the backups are fine
+    /// or their intervals show whether they are overdue.
+    /// </summary>
+    public static string? DescribeMissingBackups(
+        string guestName,
+        IReadOnlyList<DateTimeOffset> backups,
+        DateTimeOffset now
+    )
+    {
+        if (backups is not [var last, ..])
+        {
+            return $"{guestName} has no backup.";
+        }
+
+        return GetBackupIntervalDays(backups) is null && IsStale(last, now)
+            ? string.Create(
+                CultureInfo.InvariantCulture,
+                $"{guestName} has not been backed up since {last:yyyy-MM-dd}."
+            )
+            : null;
+    }
+
     /// <param name="guest">The guest.</param>
     /// <param name="backups">The times of its backups, newest first.</param>
     /// <param name="jobs">The jobs that cover it. Without any, the schedule is inferred from the backups.</param>
     /// <param name="now">The current time.</param>
     /// <param name="threshold">The thresholds, in missed runs.</param>
+    /// <param name="storage">Names the storage in the summary, if the backups and jobs are only those of one.</param>
     public static AlertCondition? Check(
         GuestView guest,
         IReadOnlyList<DateTimeOffset> backups,
         IReadOnlyList<ScheduledBackup> jobs,
         DateTimeOffset now,
-        AlertThreshold threshold
+        AlertThreshold threshold,
+        string? storage = null
     )
     {
-        // A token that may not list backups gets an empty list, so having none is left to the health check.
+        // A guest without any backup is a finding of the health check.
         if (jobs.Count == 0 || backups is not [var last, ..])
         {
             return CheckByUsualInterval(guest, backups, now, threshold);
@@ -52,7 +82,7 @@ internal static class BackupAgeCheck
                 GetBackupIntervalDays(backups) is null
                 || CheckByUsualInterval(guest, backups, now, threshold) is not null;
             return isLate && (now - last).TotalDays >= Math.Max(DisabledJobDays, threshold.Warning ?? 0)
-                ? Create(guest, last, now, AlertSeverity.Warning, jobs, ", and no active backup job covers it")
+                ? Create(guest, last, now, AlertSeverity.Warning, jobs, storage, ", and no active backup job covers it")
                 : null;
         }
 
@@ -60,7 +90,7 @@ internal static class BackupAgeCheck
         var state = ThresholdState
             .FromSeverity(null)
             .Next(Measure.BackupAge, threshold with { ForMinutes = 0 }, missed, TimeSpan.Zero, false);
-        return state.Severity is { } severity ? Create(guest, last, now, severity, active, "") : null;
+        return state.Severity is { } severity ? Create(guest, last, now, severity, active, storage, "") : null;
     }
 
     /// <summary>
@@ -187,10 +217,12 @@ internal static class BackupAgeCheck
         DateTimeOffset now,
         AlertSeverity severity,
         IEnumerable<ScheduledBackup> jobs,
+        string? storage,
         string remark
     )
     {
         var name = guest.DisplayName;
+        var place = storage is null ? "" : $" on {storage}";
         var age = now - last;
         var ageText = age.TotalDays < 1 ? Plural.Format(age.TotalHours, "hour") : Plural.Format(age.TotalDays, "day");
         return new(
@@ -199,10 +231,10 @@ internal static class BackupAgeCheck
             guest.Node,
             name,
             severity,
-            $"The last backup of {name} is {ageText} old{remark}.",
+            $"The last backup of {name}{place} is {ageText} old{remark}.",
             [
                 new("last backup", last.ToString("u", CultureInfo.InvariantCulture), null, last),
-                .. jobs.Take(4).Select(job => new Evidence($"backup job {job.Id}", Describe(job))),
+                .. jobs.Take(4).Select(job => new Evidence($"backup job \"{job.Name}\"", Describe(job))),
             ]
         )
         {

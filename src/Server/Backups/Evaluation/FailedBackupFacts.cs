@@ -1,11 +1,27 @@
+using System.Text.Json.Serialization;
 using Jarvis.Server.Monitoring.Alerts;
 
-namespace Jarvis.Server.Backups.Alerts;
+namespace Jarvis.Server.Backups.Evaluation;
 
-/// <summary>The facts of a guest's failed backup. <c>Storage</c> is null if the task did not name it.</summary>
+/// <summary>The facts of a failed backup of one or more guests. <c>Storage</c> is null if the task did not name it.</summary>
 internal sealed record FailedBackupFacts(DateTimeOffset StartedAt, string? Upid, string Error, string? Storage)
     : IAlertFacts<FailedBackupFacts>
 {
+    /// <summary>The VMIDs of the affected guests. Null in alerts of earlier releases.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public IReadOnlyList<int>? Guests { get; init; }
+
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public DateTimeOffset? EndedAt { get; init; }
+
+    /// <summary>The size of the guest's last good backup.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public long? LastSizeBytes { get; init; }
+
+    /// <summary>Whether the whole job failed before it reached the guest.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public bool IsJobFailure { get; init; }
+
     public static FailedBackupFacts? FromLegacyEvidence(IReadOnlyList<Evidence> evidence) =>
         evidence is [{ At: { } startedAt } error, ..]
             ? new(

@@ -1,0 +1,292 @@
+using Jarvis.Server.Backups.Evaluation;
+using Jarvis.Server.Backups.Inventory;
+using Jarvis.Server.Clusters.State;
+using Jarvis.Server.Monitoring.Alerts;
+using Jarvis.Server.Monitoring.Detection;
+using Jarvis.Server.Platform.Formatting;
+using AlertKey = (string Kind, string Target);
+
+namespace Jarvis.Server.Backups.Alerts;
+
+/// <summary>Turns verdicts into alert conditions. The guests that one cause affects get a common parent.</summary>
+/// <param name="view">The cluster.</param>
+/// <param name="previous">The last result.</param>
+/// <param name="offlineStorages">The targets of the active alerts for unavailable storages.</param>
+internal sealed class BackupAlertBuilder(
+    ClusterView view,
+    IReadOnlyList<AlertCondition> previous,
+    IReadOnlySet<string> offlineStorages
+)
+{
+    private const int MaxNames = 3;
+    private const int MaxTasks = 4;
+    private const int MaxGuestsInFacts = 100;
+
+    private readonly Dictionary<AlertKey, AlertCondition> _previous = previous
+        .DistinctBy(condition => condition.Key)
+        .ToDictionary(condition => condition.Key);
+
+    private readonly List<AlertCondition> _conditions = [];
+
+    /// <param name="verdicts">The verdicts of all guests.</param>
+    /// <param name="failedJobs">The failed tasks that are no guest's own failure, newest first.</param>
+    /// <param name="lastKnown">The backups, including those last seen on storages that are now unreadable.</param>
+    public IReadOnlyList<AlertCondition> Build(
+        List<BackupVerdict> verdicts,
+        List<BackupRun> failedJobs,
+        BackupInventory? lastKnown
+    )
+    {
+        var failed = verdicts.FindAll(verdict => verdict.Failure is not null);
+        var jobParents = AddFailedJobs(failedJobs, failed);
+        var failureParents = AddFailedGuests(failed, jobParents);
+        var keyParents = AddMissingKeys(verdicts);
+        foreach (var verdict in verdicts)
+        {
+            // An unreadable storage neither raises nor clears an alert.
+            var guest = verdict.Guest;
+            var overdue = verdict.Overdue ?? Keep(AlertKinds.BackupOverdue, guest, verdict.IsIncomplete);
+            var mayHideDamage = verdict.IsIncomplete || lastKnown?.HasUnreadableBackups(guest) is true;
+            Add(overdue, failureParents.GetValueOrDefault(guest.Vmid));
+            Add(verdict.FailedVerification ?? Keep(BackupDamageCheck.VerificationKind, guest, mayHideDamage), null);
+            if (verdict.MissingKey is { } missingKey)
+            {
+                Add(missingKey, keyParents.GetValueOrDefault(verdict.MissingKeyStorage!));
+            }
+            else if (Keep(BackupDamageCheck.KeyKind, guest, mayHideDamage) is { } kept)
+            {
+                var parent = previous.FirstOrDefault(c => c.Kind == kept.Kind && c.Resource.StorageId is not null);
+                Add(parent, null);
+                Add(kept, parent?.Key);
+            }
+        }
+
+        return [.. _conditions.DistinctBy(condition => condition.Key)];
+    }
+
+    private AlertCondition? Keep(string kind, GuestView guest, bool isUnknown) =>
+        isUnknown ? _previous.GetValueOrDefault((kind, guest.Ref)) : null;
+
+    private void Add(AlertCondition? condition, AlertKey? parent)
+    {
+        if (condition is not null)
+        {
+            _conditions.Add(condition with { Parent = parent });
+        }
+    }
+
+    /// <summary>Adds one alert per node. Returns the top alert for each task, by task ID.</summary>
+    private Dictionary<string, AlertKey> AddFailedJobs(List<BackupRun> failedJobs, List<BackupVerdict> failed)
+    {
+        Dictionary<string, AlertKey> parents = [];
+        foreach (var sameStorage in failedJobs.GroupBy(run => run.Task.Node).GroupBy(runs => runs.First().Storage))
+        {
+            // A job fails on every node that cannot reach its storage.
+            var storage = sameStorage.Key;
+            var upids = sameStorage.SelectMany(runs => runs).Select(run => run.Task.Upid).ToHashSet<string?>();
+            var guests = failed.FindAll(verdict => upids.Contains(verdict.Failure!.Upid));
+            AlertKey? first = null;
+            foreach (var runs in sameStorage.OrderBy(runs => runs.Key, StringComparer.Ordinal))
+            {
+                var parent = FindOfflineStorage(storage, runs.Key) ?? first;
+                var condition = CreateFailedJob([.. runs], parent is null ? guests : []);
+                Add(condition, parent);
+                first ??= storage is null || parent is not null ? null : condition.Key;
+                foreach (var run in runs)
+                {
+                    parents[run.Task.Upid] = parent ?? condition.Key;
+                }
+            }
+        }
+
+        return parents;
+    }
+
+    /// <summary>Returns the parent of each guest's alert, by VMID.</summary>
+    private Dictionary<int, AlertKey?> AddFailedGuests(
+        List<BackupVerdict> failed,
+        Dictionary<string, AlertKey> jobParents
+    )
+    {
+        var parents = failed.ToDictionary(
+            verdict => verdict.Guest.Vmid,
+            verdict =>
+                jobParents.TryGetValue(verdict.Failure!.Upid ?? "", out var job)
+                    ? job
+                    : FindOfflineStorage(verdict.Failure.Storage, verdict.Guest.Node)
+        );
+
+        // Failures belong together if they are of one task, or of the jobs that write to one storage.
+        var groups = failed
+            .Where(verdict => parents[verdict.Guest.Vmid] is null)
+            .GroupBy(verdict =>
+                (verdict.Failure!.Storage, Task: verdict.IsFailureScheduled ? null : verdict.Failure.Upid)
+            )
+            .Where(group => group.Count() > 1 && group.Key.Storage is not null)
+            .SelectMany(group => group)
+            .GroupBy(verdict => verdict.Failure!.Storage!)
+            .ToList();
+        foreach (var group in groups)
+        {
+            var members = group.ToList();
+            var condition = FindStorage(group.Key, members[0].Guest.Node) is { } storage
+                ? CreateFailedGroup(storage, members)
+                : null;
+            Add(condition, null);
+
+            // A storage that is not listed cannot have an alert, so the first guest stands in.
+            foreach (var member in members.Skip(condition is null ? 1 : 0))
+            {
+                parents[member.Guest.Vmid] = condition?.Key ?? (AlertKinds.BackupFailed, members[0].Guest.Ref);
+            }
+        }
+
+        foreach (var verdict in failed)
+        {
+            Add(CreateFailedGuest(verdict), parents[verdict.Guest.Vmid]);
+        }
+
+        return parents;
+    }
+
+    /// <summary>Adds an alert for each storage that lacks the key of several guests. Returns them by storage name.</summary>
+    private Dictionary<string, AlertKey?> AddMissingKeys(List<BackupVerdict> verdicts)
+    {
+        Dictionary<string, AlertKey?> parents = [];
+        foreach (var group in verdicts.Where(v => v.MissingKey is not null).GroupBy(v => v.MissingKeyStorage!))
+        {
+            var members = group.ToList();
+            if (members.Count > 1 && FindStorage(group.Key, members[0].Guest.Node) is { } storage)
+            {
+                var condition = new AlertCondition(
+                    BackupDamageCheck.KeyKind,
+                    storage.Ref,
+                    storage.Node,
+                    storage.Name,
+                    members.Max(member => member.MissingKey!.Severity),
+                    BackupDamageCheck.DescribeMissingKey(ListNames(members), storage.Name),
+                    [new("what to do", BackupDamageCheck.KeyAdvice)]
+                );
+                Add(condition, null);
+                parents[group.Key] = condition.Key;
+            }
+        }
+
+        return parents;
+    }
+
+    private StorageView? FindStorage(string? name, string node) =>
+        view.Storages.FirstOrDefault(s => s.Name == name && !s.Missing && (s.Node ?? node) == node);
+
+    private AlertKey? FindOfflineStorage(string? name, string node) =>
+        FindStorage(name, node) is { } storage && offlineStorages.Contains(storage.Ref)
+            ? (AlertKinds.StorageOffline, storage.Ref)
+            : null;
+
+    private static AlertCondition CreateFailedGuest(BackupVerdict verdict)
+    {
+        var guest = verdict.Guest;
+        var failure = verdict.Failure!;
+        return new(
+            AlertKinds.BackupFailed,
+            guest.Ref,
+            guest.Node,
+            guest.DisplayName,
+            AlertSeverity.Warning,
+            $"The backup of {guest.DisplayName}{DescribeTarget(failure.Storage)} failed: {BackupErrors.Describe(failure.Error!)}.",
+            GetEvidence(failure)
+        )
+        {
+            Facts = AlertFacts.Write(
+                CreateFacts(failure, [verdict]) with
+                {
+                    LastSizeBytes = verdict.Coverage.SizeBytes,
+                }
+            ),
+        };
+    }
+
+    private static AlertCondition CreateFailedGroup(StorageView storage, List<BackupVerdict> members)
+    {
+        var causes = members.GroupBy(member => BackupErrors.Describe(member.Failure!.Error!)).ToList();
+        var mainCause = causes.MaxBy(cause => cause.Count())!;
+        var failure = mainCause.First().Failure!;
+        var others = causes.Count > 1 ? ", among other errors" : "";
+        return new(
+            AlertKinds.BackupFailed,
+            storage.Ref,
+            storage.Node,
+            storage.Name,
+            AlertSeverity.Warning,
+            $"The backups of {ListNames(members)} to {storage.Name} failed: {mainCause.Key}{others}.",
+            GetEvidence(failure)
+        )
+        {
+            Facts = AlertFacts.Write(CreateFacts(failure, members)),
+        };
+    }
+
+    private static AlertCondition CreateFailedJob(List<BackupRun> runs, List<BackupVerdict> guests)
+    {
+        var node = runs[0].Task.Node;
+        var error = BackupAttempts.GetJobError(runs[0]);
+        var tasks = runs.Take(MaxTasks)
+            .Select(run => new FailedJobTask(
+                run.Task.Upid,
+                run.Task.StartedAt,
+                run.Task.EndedAt,
+                BackupErrors.Shorten(BackupAttempts.GetJobError(run))
+            ))
+            .ToList();
+        var affected = guests.Count == 0 ? "" : $" Not backed up: {ListNames(guests)}.";
+        return new(
+            AlertKinds.BackupFailed,
+            ResourceRef.Node(node),
+            node,
+            node,
+            AlertSeverity.Warning,
+            $"A backup job{DescribeTarget(runs[0].Storage)} on {node} failed: {BackupErrors.Describe(error)}.{affected}",
+            [
+                .. tasks.Select(task => new Evidence("backup job", task.Error, "OK", task.EndedAt)),
+                new("task", tasks[0].Upid),
+                .. GetAdvice(error),
+            ]
+        )
+        {
+            Facts = AlertFacts.Write(new FailedJobFacts(tasks)),
+        };
+    }
+
+    private static FailedBackupFacts CreateFacts(BackupAttempt failure, List<BackupVerdict> affected) =>
+        new(failure.StartedAt, failure.Upid, BackupErrors.Shorten(failure.Error!), failure.Storage)
+        {
+            EndedAt = failure.EndedAt,
+            IsJobFailure = failure.IsJobFailure,
+            Guests = [.. affected.Take(MaxGuestsInFacts).Select(verdict => verdict.Guest.Vmid)],
+        };
+
+    private static List<Evidence> GetEvidence(BackupAttempt failure)
+    {
+        List<Evidence> evidence = [new("backup", BackupErrors.Shorten(failure.Error!), "OK", failure.StartedAt)];
+        if (failure.Upid is { } upid)
+        {
+            // The dashboard shows it as a link to the task's log.
+            evidence.Add(new("task", upid));
+        }
+
+        if (failure.Storage is { } storage)
+        {
+            evidence.Add(new("storage", storage));
+        }
+
+        return [.. evidence, .. GetAdvice(failure.Error!)];
+    }
+
+    private static Evidence[] GetAdvice(string error) =>
+        BackupErrors.GetAdvice(error) is { } advice ? [new("what to do", advice)] : [];
+
+    private static string DescribeTarget(string? storage) => storage is null ? "" : $" to {storage}";
+
+    private static string ListNames(List<BackupVerdict> verdicts) =>
+        NameList.Format(verdicts.ConvertAll(verdict => verdict.Guest.DisplayName), MaxNames);
+}

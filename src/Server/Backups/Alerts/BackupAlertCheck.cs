@@ -1,0 +1,120 @@
+using Jarvis.Server.Backups.Coverage;
+using Jarvis.Server.Backups.Evaluation;
+using Jarvis.Server.Backups.Inventory;
+using Jarvis.Server.Clusters.Queries.Checks;
+using Jarvis.Server.Clusters.State;
+using Jarvis.Server.Monitoring.Alerts;
+using Jarvis.Server.Monitoring.Checks;
+using Jarvis.Server.Monitoring.Detection;
+
+namespace Jarvis.Server.Backups.Alerts;
+
+/// <summary>Keeps the evaluator's sources current, and reports its verdicts as alerts.</summary>
+[AlertKind(AlertKinds.BackupFailed, "has a failed backup")]
+[AlertKind(AlertKinds.BackupOverdue, "has no recent backup")]
+[AlertKind(BackupDamageCheck.VerificationKind, "has a backup that failed verification")]
+[AlertKind(BackupDamageCheck.KeyKind, "has backups whose encryption key is missing")]
+internal sealed class BackupAlertCheck(
+    BackupTaskHistory history,
+    BackupStatusReader statusReader,
+    CoverageSourceReader sourceReader,
+    BackupEvaluatorFactory evaluators,
+    MonitoredBackups monitored,
+    AlertStore alerts,
+    CheckPacing pacing,
+    TimeProvider time
+) : IAlertCheck
+{
+    /// <summary>A listing is expensive, and a script can end one backup task after another.</summary>
+    private static readonly TimeSpan MinListingInterval = TimeSpan.FromMinutes(2);
+
+    /// <summary>Backups also age, and backup servers also report news, while nothing happens in the cluster.</summary>
+    private static readonly TimeSpan MaxEvaluationInterval = TimeSpan.FromMinutes(1);
+
+    private Task? _listing;
+    private long? _listedAt;
+    private long _evaluatedAt;
+    private BackupStatus? _evaluatedStatus;
+    private IReadOnlyList<BackupRun> _evaluatedRuns = [];
+
+    public TimeSpan Interval => PeriodicChecks.FrequentInterval;
+
+    public async Task<IReadOnlyList<AlertCondition>?> EvaluateAsync(
+        AlertCheckContext context,
+        CancellationToken cancellationToken
+    )
+    {
+        var cluster = context.Cluster;
+        await history.RefreshAsync(cluster, cancellationToken);
+        await RefreshListingAsync(context, cancellationToken);
+        var status = statusReader.GetLatest(cluster);
+        var runs = history.GetRuns(cluster);
+        var isUnchanged =
+            ReferenceEquals(status, _evaluatedStatus)
+            && runs.SequenceEqual(_evaluatedRuns, ReferenceEqualityComparer.Instance)
+            && time.GetElapsedTime(_evaluatedAt) < MaxEvaluationInterval;
+        if (isUnchanged || await sourceReader.GetLatestAsync(cluster, cancellationToken) is not { } sources)
+        {
+            return null;
+        }
+
+        var evaluator = await evaluators.CreateAsync(
+            cluster,
+            sources,
+            context.Settings,
+            context.Previous,
+            cancellationToken
+        );
+        var view = cluster.Current.View;
+        var verdicts = evaluator.EvaluateAll(view);
+        monitored.Update(cluster, sources.Status, verdicts);
+        _evaluatedStatus = status;
+        _evaluatedRuns = runs;
+        _evaluatedAt = time.GetTimestamp();
+        return new BackupAlertBuilder(view, context.Previous, GetOfflineStorages(cluster)).Build(
+            verdicts,
+            evaluator.Attempts.FindFailedJobs(verdicts.Select(verdict => verdict.Failure).OfType<BackupAttempt>()),
+            monitored.GetInventory(cluster)
+        );
+    }
+
+    /// <summary>
+    /// Only the first listing is awaited. A later one waits for the call budget and for slow storages, which must not
+    /// delay the alert for a failed task.
+    /// </summary>
+    private async Task RefreshListingAsync(AlertCheckContext context, CancellationToken cancellationToken)
+    {
+        if (_listing is { IsCompleted: false })
+        {
+            return;
+        }
+
+        if (_listing?.Exception is { } error)
+        {
+            context.ReportError(error.GetBaseException());
+        }
+
+        _listing = null;
+        var age = _listedAt is { } listedAt ? time.GetElapsedTime(listedAt) : TimeSpan.MaxValue;
+        if (pacing.IsBursting(context.Cluster))
+        {
+            _listedAt = time.GetTimestamp();
+            await statusReader.RefreshAsync(context.Cluster, cancellationToken);
+        }
+        else if (
+            age >= PeriodicChecks.BackgroundInterval
+            || age >= MinListingInterval && statusReader.IsOutdated(context.Cluster)
+        )
+        {
+            _listedAt = time.GetTimestamp();
+            _listing = statusReader.RefreshAsync(context.Cluster, cancellationToken);
+        }
+    }
+
+    private HashSet<string> GetOfflineStorages(LiveCluster cluster) =>
+        [
+            .. alerts
+                .Active.Where(alert => alert.Cluster == cluster.Key && alert.Kind is AlertKinds.StorageOffline)
+                .Select(alert => alert.Target),
+        ];
+}

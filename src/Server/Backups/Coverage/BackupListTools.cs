@@ -1,0 +1,242 @@
+using System.ComponentModel;
+using System.ComponentModel.DataAnnotations;
+using Jarvis.Safety;
+using Jarvis.Server.Backups.Evaluation;
+using Jarvis.Server.Backups.Inventory;
+using Jarvis.Server.Clusters.Actions;
+using Jarvis.Server.Clusters.State;
+using Jarvis.Server.Clusters.Tools;
+using Jarvis.Server.Platform.Tools;
+
+namespace Jarvis.Server.Backups.Coverage;
+
+/// <summary>The read-only tool that lists backups.</summary>
+internal sealed class BackupListTools(
+    TargetResolver resolver,
+    CoverageSourceReader sourceReader,
+    BackupEvaluatorFactory evaluators,
+    BackupLister backupLister,
+    TimeProvider time
+)
+{
+    private static readonly TimeSpan MaxListingAge = TimeSpan.FromSeconds(10);
+
+    [
+        Tool(Tier.Green, Outside = false, Scope = ScopeAccess.AnyScope),
+        Description(
+            "The newest backup of each guest, and the guests with no backup or only outdated ones. "
+                + "Guests whose backups may be on an unreadable storage (field 'unread') are only counted, as 'unknown'."
+        )
+    ]
+    public async Task<BackupReport> GetBackupsAsync(
+        [Target(Kind.Guest, Effect = Effect.Reads)] GuestRef? guest = null,
+        StorageId? storage = null,
+        [Range(1, 3650)] int? maxAgeDays = null,
+        ClusterKey? cluster = null,
+        CancellationToken cancellationToken = default
+    )
+    {
+        var newest = new List<NewestBackup>();
+        var withoutBackup = new List<GuestWithoutBackup>();
+        var unread = new List<UnreadSource>();
+        var unknown = 0;
+        var ignored = 0;
+        var clusters = resolver.GetClusters(cluster);
+        foreach (var liveCluster in clusters)
+        {
+            if (storage is { } storageId && liveCluster.Current.View.Storages.All(s => s.Name != storageId.Value))
+            {
+                throw new ReadFailedException($"{liveCluster.Key} has no storage {storageId}.");
+            }
+
+            var sources = await ReadAsync(liveCluster, guest, cancellationToken);
+            var unreadable = BackupCoverageService
+                .GetUnavailable(liveCluster, sources.Status)
+                .Where(u => storage is null || u.Storage?.Split('/')[^1] == storage.Value.Value)
+                .ToList();
+            if ((sources.Status.Error ?? DescribeUnreadable(liveCluster, storage, unreadable)) is { } error)
+            {
+                if (clusters.Count == 1)
+                {
+                    throw new ReadFailedException(error);
+                }
+
+                unread.Add(new(liveCluster.Key, error));
+                continue;
+            }
+
+            unread.AddRange(unreadable.Select(u => new UnreadSource($"{liveCluster.Key}/{u.Storage}", u.Reason)));
+            var guests = liveCluster
+                .Current.View.Guests.Where(g => !g.Missing && (guest is null || g.Vmid == guest.Value.Id.Value))
+                .ToDictionary(g => g.Vmid);
+            var listed = sources
+                .Status.Inventory.Files.Where(f => f.Volume.VmId is > 0 && BackupOwner.IsVisible(f.Volume, liveCluster))
+                .Where(f => storage is null || f.Storage == storage.Value.Value)
+                .Where(f =>
+                    guest is null
+                    || (guests.Count == 0 ? f.Volume.VmId == guest.Value.Id.Value : FindOwner(f) is not null)
+                )
+                .OrderByDescending(f => f.Volume.CTime)
+                .ToList();
+            newest.AddRange(
+                listed
+                    .GroupBy(f => (Vmid: f.Volume.VmId!.Value, Name: FindOwner(f)?.Name))
+                    .Select(g => CreateNewestBackup(liveCluster, g.Key.Name, g.Key.Vmid, [.. g]))
+            );
+            var evaluator = await evaluators.CreateAsync(liveCluster, sources, cancellationToken);
+            foreach (var item in guests.Values.Where(g => !g.Template).Select(g => evaluator.Evaluate(g).Coverage))
+            {
+                var target = item.Targets.FirstOrDefault(t => t.Storage == storage?.Value);
+                var last = storage is null ? item.LastBackupAt : target?.LastBackupAt;
+                if (last is not null && !(AgeInDays(last) > maxAgeDays))
+                {
+                    continue;
+                }
+
+                switch (storage is null ? item.Protection : target?.Protection)
+                {
+                    case BackupProtection.Unknown:
+                        unknown++;
+                        break;
+                    case BackupProtection.Ignored:
+                        ignored++;
+                        break;
+                    default:
+                        withoutBackup.Add(new(liveCluster.Key, item.Vmid, item.Name, last is not null));
+                        break;
+                }
+            }
+
+            GuestView? FindOwner(BackupFile file) =>
+                guests.TryGetValue(file.Volume.VmId!.Value, out var owner) && BackupOwner.BelongsTo(file.Volume, owner)
+                    ? owner
+                    : null;
+        }
+
+        if (unread.Count > 0 && clusters.Count > 1 && clusters.All(c => unread.Any(u => u.Source == c.Key)))
+        {
+            throw new ReadFailedException(string.Join(' ', unread.Select(u => $"{u.Source}: {u.Reason}")));
+        }
+
+        var rows = newest.OrderByDescending(b => b.AgeDays ?? double.MaxValue).ToList();
+        return new(
+            [.. rows.Take(FanOutQuery.MaxRows)],
+            [.. withoutBackup.Take(FanOutQuery.MaxRows)],
+            Math.Max(0, rows.Count - FanOutQuery.MaxRows),
+            Math.Max(0, withoutBackup.Count - FanOutQuery.MaxRows),
+            unread
+        )
+        {
+            Unknown = unknown,
+            Ignored = ignored,
+        };
+    }
+
+    /// <summary>Describes the requested storage if it is unreadable on every node.</summary>
+    private static string? DescribeUnreadable(
+        LiveCluster cluster,
+        StorageId? storage,
+        List<UnavailableBackupSource> unreadable
+    ) =>
+        unreadable.Count > 0 && unreadable.Count == cluster.Current.View.Storages.Count(s => s.Name == storage?.Value)
+            ? BackupLister
+                .NoReadableStorageError(
+                    unreadable.Select(u => new Clusters.Queries.UnreadableStorage(u.Storage!, u.Reason))
+                )
+                .Detail
+            : null;
+
+    private async Task<CoverageSources> ReadAsync(
+        LiveCluster cluster,
+        GuestRef? guest,
+        CancellationToken cancellationToken
+    )
+    {
+        var sources = await sourceReader.ReadAsync(cluster, MaxListingAge, cancellationToken);
+        if (guest is null || sources.Status is not { Error: not null, ListedAt: not null })
+        {
+            return sources;
+        }
+
+        // A token that cannot list all backups may still be allowed to list those of one guest.
+        var result = await backupLister.ReadAsync(cluster, guest.Value.Id.Value, null, cancellationToken);
+        return result.Value is { } listing
+            ? sources with
+            {
+                Status = sources.Status.WithListing(listing, cluster.Unfiltered),
+            }
+            : sources;
+    }
+
+    private double? AgeInDays(DateTimeOffset? at) =>
+        at is { } then ? Math.Round((time.GetUtcNow() - then).TotalDays, 1) : null;
+
+    private NewestBackup CreateNewestBackup(
+        LiveCluster liveCluster,
+        string? guestName,
+        int vmid,
+        IReadOnlyList<BackupFile> all
+    )
+    {
+        var (storage, volume) = all[0];
+        var at = UnixTime.FromSeconds(volume.CTime);
+        return new(
+            liveCluster.Key,
+            vmid,
+            guestName,
+            at,
+            AgeInDays(at),
+            volume.VolId,
+            storage,
+            volume.Size,
+            volume.Protected is true,
+            volume.Verification?.State,
+            all.Count
+        )
+        {
+            KeyMissing = all[0].LacksKey,
+        };
+    }
+}
+
+/// <summary>
+/// The newest backup of each guest, oldest first, and the guests with no backup or only outdated ones.
+/// </summary>
+public sealed record BackupReport(
+    IReadOnlyList<NewestBackup> Newest,
+    IReadOnlyList<GuestWithoutBackup> WithoutBackup,
+    int NewestNotShown,
+    int WithoutNotShown,
+    IReadOnlyList<UnreadSource> Unread
+)
+{
+    /// <summary>The number of guests whose backups may be on a storage that cannot be read.</summary>
+    public int Unknown { get; init; }
+
+    /// <summary>The number of guests without a backup that a user has chosen to ignore.</summary>
+    public int Ignored { get; init; }
+}
+
+/// <summary>A guest's newest backup. <c>Name</c> is null if the guest no longer exists.</summary>
+public sealed record NewestBackup(
+    string Cluster,
+    int Vmid,
+    string? Name,
+    DateTimeOffset? At,
+    double? AgeDays,
+    string Volume,
+    string Storage,
+    long? Bytes,
+    bool Protected,
+    string? Verified,
+    int Backups
+)
+{
+    /// <summary>Whether the backup is encrypted with a key that its storage does not have.</summary>
+    public bool KeyMissing { get; init; }
+}
+
+/// <summary>
+/// A guest without a recent backup. <c>HasOlder</c> is set if it has one that exceeds the requested age.
+/// </summary>
+public sealed record GuestWithoutBackup(string Cluster, int Vmid, string Name, bool HasOlder);

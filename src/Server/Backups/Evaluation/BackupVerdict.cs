@@ -1,0 +1,31 @@
+using Jarvis.Server.Backups.Coverage;
+using Jarvis.Server.Clusters.State;
+using Jarvis.Server.Monitoring.Detection;
+
+namespace Jarvis.Server.Backups.Evaluation;
+
+/// <summary>The evaluator's result for one guest: its coverage, and the facts behind its alerts and findings.</summary>
+internal sealed record BackupVerdict(GuestView Guest, GuestBackupCoverage Coverage)
+{
+    /// <summary>The newest failure that no later backup has made up for.</summary>
+    public BackupAttempt? Failure { get; init; }
+
+    /// <summary>Whether a job is going to repeat the failed backup.</summary>
+    public bool IsFailureScheduled { get; init; }
+
+    /// <summary>Set if all backups are overdue, or those on one job's storage.</summary>
+    public AlertCondition? Overdue { get; init; }
+
+    public AlertCondition? FailedVerification { get; init; }
+
+    public AlertCondition? MissingKey { get; init; }
+
+    /// <summary>The storage that lacks the key.</summary>
+    public string? MissingKeyStorage { get; init; }
+
+    /// <summary>Describes a guest without a usable backup, or with only one old one that no job renews.</summary>
+    public string? Missing { get; init; }
+
+    /// <summary>Whether a storage that could change the verdict was not readable.</summary>
+    public bool IsIncomplete { get; init; }
+}

@@ -1,0 +1,66 @@
+using System.Globalization;
+using System.Text.RegularExpressions;
+
+namespace Jarvis.Server.Backups.Inventory;
+
+/// <summary>
+/// The result of a backup task for each guest: an error, or null on success. For an extremely long log, only the first
+/// guests are included.
+/// </summary>
+internal sealed record BackupLog(
+    IReadOnlyDictionary<int, string?> ErrorsByVmid,
+    bool IsComplete,
+    VzdumpCommand? Command
+)
+{
+    /// <summary>The guest whose backup had begun, but has no result.</summary>
+    public int? UnfinishedVmid { get; init; }
+
+    /// <summary>Whether the task received a request to stop.</summary>
+    public bool WasInterrupted { get; init; }
+}
+
+/// <summary>Builds a <see cref="BackupLog"/> line by line. Stateful: use one instance per log.</summary>
+internal sealed partial class BackupLogParser
+{
+    private readonly Dictionary<int, string?> _errorsByVmid = [];
+    private VzdumpCommand? _command;
+    private int? _currentVmid;
+    private string? _noSpaceLine;
+    private bool _wasInterrupted;
+
+    public void Add(string line)
+    {
+        _command ??= VzdumpCommand.Parse(line);
+        _wasInterrupted |= line.Contains("ERROR: ", StringComparison.Ordinal) && BackupErrors.IsInterruption(line);
+        var match = GuestLine().Match(line);
+        if (!match.Success)
+        {
+            // The compressor reports a full disk. vzdump itself sees only a broken pipe or an exit code.
+            _noSpaceLine ??= BackupErrors.Classify(line) is BackupErrorKind.NoSpace ? line : null;
+            return;
+        }
+
+        var vmid = int.Parse(match.Groups["vmid"].Value, CultureInfo.InvariantCulture);
+        _currentVmid = match.Groups["start"].Success ? vmid : null;
+        if (_currentVmid is null)
+        {
+            _errorsByVmid[vmid] = match.Groups["error"].Success ? SelectError(match.Groups["error"].Value) : null;
+        }
+
+        _noSpaceLine = null;
+    }
+
+    public BackupLog Build(bool isComplete) =>
+        new(_errorsByVmid, isComplete, _command) { UnfinishedVmid = _currentVmid, WasInterrupted = _wasInterrupted };
+
+    private string SelectError(string error) =>
+        BackupErrors.Shorten(
+            _noSpaceLine is not null && BackupErrors.Classify(error) is BackupErrorKind.Other ? _noSpaceLine : error
+        );
+
+    [GeneratedRegex(
+        @"(?:ERROR: |INFO: Finished |(?<start>INFO: Starting ))Backup of (?:VM|CT) (?<vmid>[0-9]{3,9})(?: failed - (?<error>.*))?"
+    )]
+    private static partial Regex GuestLine();
+}
