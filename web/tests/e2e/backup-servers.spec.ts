@@ -57,7 +57,8 @@ test('adds a backup server, lists its snapshots, runs a job, shows its outage an
   await lab.stop()
   await server.api('/api/pbs/vault/refresh', {})
   await server.api('/api/pbs/vault/refresh', {})
-  await page.goto(`${server.url}/c/demo/problems`)
+  // The demo cluster does not list the problems of a real backup server.
+  await page.goto(`${server.url}/problems`)
   const problem = page.getByRole('listitem').filter({ hasText: 'Backup server vault cannot be monitored' })
   await problem.locator('a[href="/backups/servers"]').click()
   await expect(page.getByRole('region', { name: 'Problems' })).toContainText('cannot be monitored')

@@ -140,7 +140,7 @@ test.describe('on a phone', () => {
     await server.kill()
     await server.run()
     await signIn(page, server.url, `/incidents/${incident?.id}`)
-    await expect(page).toHaveURL(`${server.url}/c/lab/problems/${incident?.id}`)
+    await expect(page).toHaveURL(`${server.url}/c/lab/problems/${incident?.alerts[0]}`)
     const reviewButton = page.getByRole('button', { name: 'Review fix' })
     await expect(reviewButton).toBeInViewport()
     await reviewButton.tap()

@@ -16,8 +16,8 @@ export default function WeeklyReportPage() {
   const send = useMutation({ mutationFn: sendWeeklyReport })
   const actions = (
     <div className="inline report-controls">
-      <Link className="btn" to="/incidents">
-        Back to incidents
+      <Link className="btn" to="/problems">
+        Back to problems
       </Link>
       {isAdmin && (
         <button type="button" className="btn" disabled={send.isPending} onClick={() => send.mutate()}>
