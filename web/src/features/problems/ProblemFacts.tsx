@@ -128,7 +128,7 @@ function FixFact({ problem }: { readonly problem: Problem }) {
     <Fact label="Fix">
       {prefix && action !== null ? (
         <>
-          <b>{prefix}:</b> {action}
+          <b>{prefix}:</b> {action.replace(/\.$/, '')}.
         </>
       ) : (
         advice
