@@ -7,9 +7,9 @@ using Jarvis.Server.Platform.Formatting;
 namespace Jarvis.Server.Backups.Pbs;
 
 /// <summary>Derives the alert conditions of one server. An alert stays active while its subject is unknown.</summary>
-[AlertKind(UnavailableKind, "has an unavailable backup server or datastore")]
-[AlertKind(JobFailedKind, "has a failed backup server job")]
-[AlertKind(JobOverdueKind, "has an overdue backup server job")]
+[AlertKind(UnavailableKind, "is partly or fully unavailable")]
+[AlertKind(JobFailedKind, "has a failed job")]
+[AlertKind(JobOverdueKind, "has an overdue job")]
 [AlertKind(DatastoreFullKind, "has a datastore that is nearly full")]
 [AlertKind(DatastoreForecastKind, "has a datastore that is forecast to run out of space")]
 [AlertKind(SnapshotsDamagedKind, "has a datastore with damaged backups")]
