@@ -21,7 +21,7 @@ internal static partial class BackupErrors
 {
     private const int MaxLength = 300;
 
-    /// <summary>The first match wins, so an error that wraps others, such as a failed activation, comes last.</summary>
+    /// <summary>The first match wins, so an error that wraps others, such as a failed activation, comes after them.</summary>
     private static readonly KnownError[] Known =
     [
         new(BackupErrorKind.Cancelled, ["interrupted by signal", "received interrupt"], "it was cancelled", null),
@@ -90,6 +90,12 @@ internal static partial class BackupErrors
             ["could not activate storage", "could not connect to server", "client error (Connect)"],
             "the storage is not reachable",
             "Check that the storage's server is running and reachable from the node."
+        ),
+        new(
+            BackupErrorKind.Other,
+            ["write error - Broken pipe", "write error - Input/output error"],
+            "writing to the storage broke off",
+            "Check the storage's free space and its connection to the node."
         ),
     ];
 
