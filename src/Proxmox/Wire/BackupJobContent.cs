@@ -20,6 +20,9 @@ public sealed record BackupJobVolume
     /// <summary>The VMID and the configuration key, such as <c>100:scsi1</c>.</summary>
     public required string Id { get; init; }
 
+    /// <summary>The volume ID or host path.</summary>
+    public string? Name { get; init; }
+
     public bool? Included { get; init; }
 
     /// <summary>For an excluded volume: <c>backup=no</c>, <c>disabled</c>, <c>not a volume</c> or a remark.</summary>

@@ -23,6 +23,9 @@ public sealed record BackupJob
     /// <summary>A directory that is used instead of a storage.</summary>
     public string? DumpDir { get; init; }
 
+    /// <summary>The folder for temporary files.</summary>
+    public string? TmpDir { get; init; }
+
     /// <summary>snapshot, suspend or stop.</summary>
     public string? Mode { get; init; }
 

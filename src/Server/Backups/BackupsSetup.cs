@@ -3,6 +3,7 @@ using Jarvis.Server.Backups.Coverage;
 using Jarvis.Server.Backups.Evaluation;
 using Jarvis.Server.Backups.Inventory;
 using Jarvis.Server.Backups.Jobs;
+using Jarvis.Server.Monitoring.HealthChecks.Reports;
 using Jarvis.Server.Platform.Telemetry;
 
 namespace Jarvis.Server.Backups;
@@ -23,6 +24,7 @@ internal static class BackupsSetup
         builder.Services.AddSingleton<CoverageSourceReader>();
         builder.Services.AddSingleton<SharedNamespaceDetector>();
         builder.Services.AddSingleton<BackupJobService>();
+        builder.Services.AddSingleton<IWeeklyReportSection, BackupReportSection>();
         builder.Services.ConfigureHttpJsonOptions(o =>
             o.SerializerOptions.TypeInfoResolverChain.Insert(0, BackupsJson.Default)
         );

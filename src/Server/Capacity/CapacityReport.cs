@@ -1,7 +1,7 @@
 using Jarvis.Server.Clusters.Queries;
+using Jarvis.Server.Clusters.Rules;
 using Jarvis.Server.Clusters.State;
 using Jarvis.Server.Monitoring.Detection;
-using Jarvis.Server.Operations.Migration;
 
 namespace Jarvis.Server.Capacity;
 

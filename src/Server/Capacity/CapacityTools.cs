@@ -4,8 +4,8 @@ using Jarvis.Safety;
 using Jarvis.Server.Clusters.Actions;
 using Jarvis.Server.Clusters.History;
 using Jarvis.Server.Clusters.Queries;
+using Jarvis.Server.Clusters.Rules;
 using Jarvis.Server.Clusters.State;
-using Jarvis.Server.Operations.Migration;
 using Jarvis.Server.Platform.Tools;
 
 namespace Jarvis.Server.Capacity;
@@ -128,7 +128,19 @@ internal sealed class CapacityTools(
     {
         var (live, lost) = resolver.GetNode(node, cluster);
         RequireObserved(live);
-        return NodeLossPredictor.Predict(await NodeLossReader.ReadAsync(resolver, live, lost.Name, cancellationToken));
+        var input = await NodeLossReader.ReadAsync(resolver, live, lost.Name, cancellationToken);
+        Dictionary<string, MemoryHeadroom> memory = [];
+        var needed = input.View.Guests.Where(g => input.Configs.ContainsKey(g.Vmid)).Sum(g => g.MaxMemory);
+        foreach (var other in input.View.Nodes.Where(n => !n.Missing && n.Name != lost.Name))
+        {
+            // Only a node that is short of memory without its ZFS cache is worth a call.
+            if (MemoryHeadroom.FromPolledArc(other).IsTooSmallFor(needed))
+            {
+                memory[other.Name] = await GetHeadroomAsync(live, other, cancellationToken);
+            }
+        }
+
+        return NodeLossPredictor.Predict(input with { Memory = memory });
     }
 
     private static void RequireObserved(LiveCluster cluster)
@@ -168,7 +180,7 @@ internal sealed class CapacityTools(
         }
         catch (ReadFailedException)
         {
-            return new(node.MaxMemory - node.MemoryWithoutArc(), false);
+            return MemoryHeadroom.FromState(cluster.Unfiltered.View, node);
         }
     }
 }

@@ -1,4 +1,4 @@
-using Jarvis.Proxmox;
+using Jarvis.Server.Clusters.Rules;
 using Jarvis.Server.Clusters.State;
 using GuestType = Jarvis.Server.Clusters.State.GuestType;
 
@@ -7,8 +7,6 @@ namespace Jarvis.Server.Capacity;
 /// <summary>Predicts whether a guest of the failed node can start on another node.</summary>
 internal sealed class GuestStartChecker(NodeLossInput input)
 {
-    private static readonly string[] DevicePrefixes = ["hostpci", "usb", "dev", "virtiofs"];
-
     /// <summary>Returns <c>Restarts</c> with an optional caveat, or <c>Down</c> or <c>Unknown</c> with the reason.</summary>
     public (RecoveryOutcome Outcome, string? Reason) Check(GuestView guest, string node)
     {
@@ -32,28 +30,18 @@ internal sealed class GuestStartChecker(NodeLossInput input)
     private IEnumerable<(RecoveryOutcome Outcome, string? Reason)> CheckDisks(
         GuestView guest,
         string node,
-        GuestHardware config
-    ) =>
-        config
-            .Disks.Where(disk => !disk.Key.StartsWith("unused", StringComparison.Ordinal))
-            .Select(disk => CheckDisk(guest, node, disk.Key, disk.Value));
+        IReadOnlyDictionary<string, string> config
+    ) => GuestVolume.From(config).Where(disk => !disk.IsUnused).Select(disk => CheckDisk(guest, node, disk));
 
-    private (RecoveryOutcome Outcome, string? Reason) CheckDisk(
-        GuestView guest,
-        string node,
-        string key,
-        PropertyString disk
-    )
+    private (RecoveryOutcome Outcome, string? Reason) CheckDisk(GuestView guest, string node, GuestVolume disk)
     {
-        var volume = disk["volume"] ?? disk["file"] ?? "none";
-        if (volume.StartsWith('/'))
+        var key = disk.Slot;
+        if (disk.IsBoundToNode)
         {
-            return disk["shared"] == "1"
-                ? (RecoveryOutcome.Restarts, null)
-                : (RecoveryOutcome.Unknown, $"{key} uses a host path that must also exist on {node}");
+            return (RecoveryOutcome.Unknown, $"{key} uses a host path that must also exist on {node}");
         }
 
-        if (volume.Split(':', 2) is not [var name, var file])
+        if (disk.Storage is not { } name)
         {
             return (RecoveryOutcome.Restarts, null);
         }
@@ -71,17 +59,17 @@ internal sealed class GuestStartChecker(NodeLossInput input)
         }
 
         // Proxmox creates a missing cloud-init drive when the VM starts.
-        if (storage.Shared || file.Contains("cloudinit", StringComparison.Ordinal))
+        if (storage.Shared || disk.IsCloudInit)
         {
             return (RecoveryOutcome.Restarts, null);
         }
 
-        if (disk["media"] == "cdrom")
+        if (disk.IsCdrom)
         {
             return (RecoveryOutcome.Unknown, $"the ISO image in {key} must also exist on {node}");
         }
 
-        var isReplicable = storage.Type == "zfspool" && disk["replicate"] != "0";
+        var isReplicable = disk.CanBeReplicated(storage);
         if (isReplicable && input.Replication is null)
         {
             return (RecoveryOutcome.Unknown, "the replication status could not be read");
@@ -95,7 +83,7 @@ internal sealed class GuestStartChecker(NodeLossInput input)
     private IEnumerable<(RecoveryOutcome Outcome, string? Reason)> CheckHost(
         GuestView guest,
         string node,
-        GuestHardware config
+        IReadOnlyDictionary<string, string> config
     )
     {
         var cpus = input.View.Nodes.First(n => n.Name == node).MaxCpu;
@@ -104,16 +92,12 @@ internal sealed class GuestStartChecker(NodeLossInput input)
             yield return (RecoveryOutcome.Down, $"more vCPUs than the {cpus} CPUs of {node}");
         }
 
-        foreach (var (key, value) in config.Settings)
+        foreach (var device in GuestDevice.From(config))
         {
-            if (
-                char.IsAsciiDigit(key[^1])
-                && DevicePrefixes.Contains(string.Concat(key.TakeWhile(char.IsAsciiLetter)))
-                && !value.Contains("spice", StringComparison.Ordinal)
-            )
-            {
-                yield return (RecoveryOutcome.Unknown, $"{key} passes through a device that must also exist on {node}");
-            }
+            yield return (
+                RecoveryOutcome.Unknown,
+                $"{device.Key} passes through a device that must also exist on {node}"
+            );
         }
     }
 }

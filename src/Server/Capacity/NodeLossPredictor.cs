@@ -1,4 +1,5 @@
 using Jarvis.Proxmox.Wire;
+using Jarvis.Server.Clusters.Rules;
 using Jarvis.Server.Clusters.State;
 using static Jarvis.Server.Assistant.Intents.Responses.DisplayFormat;
 using NodeStatus = Jarvis.Server.Clusters.State.NodeStatus;
@@ -156,12 +157,12 @@ internal sealed class NodeLossPredictor
                     && result.Target == node.Name
                 )
                 .Sum(g => g.MaxMemory ?? 0);
-            var available = node.MaxMemory - node.MemoryWithoutArc();
-            if (needed > available)
+            var headroom = _input.Memory.GetValueOrDefault(node.Name) ?? MemoryHeadroom.FromPolledArc(node);
+            if (headroom.IsTooSmallFor(needed))
             {
                 _warnings.Add(
                     $"{node.Name} may run out of memory: the restarted guests are allocated {Size(needed)}, and "
-                        + $"{Size(available)} is available."
+                        + $"it has {headroom.Describe()}."
                 );
             }
         }

@@ -3,6 +3,7 @@ using Jarvis.Proxmox;
 using Jarvis.Proxmox.Wire;
 using Jarvis.Server.Clusters.Actions;
 using Jarvis.Server.Clusters.Queries;
+using Jarvis.Server.Clusters.Rules;
 using Jarvis.Server.Clusters.State;
 using Jarvis.Server.Platform.Tools;
 
@@ -17,21 +18,19 @@ internal sealed record HaConfiguration(
     string Scheduler
 );
 
-/// <summary>A guest's drives and all of its settings, by Proxmox key.</summary>
-internal sealed record GuestHardware(
-    IReadOnlyDictionary<string, PropertyString> Disks,
-    IReadOnlyDictionary<string, string> Settings
-);
-
 /// <summary>The input of a prediction. <c>Configs</c> has the readable configurations of the node's HA guests.</summary>
 internal sealed record NodeLossInput(
     ClusterView View,
     string Node,
     QuorumVotes Votes,
     HaConfiguration Ha,
-    IReadOnlyDictionary<int, GuestHardware> Configs,
+    IReadOnlyDictionary<int, IReadOnlyDictionary<string, string>> Configs,
     IReadOnlyList<ReplicationJob>? Replication
-);
+)
+{
+    /// <summary>The memory of the nodes for which the polled state may understate it.</summary>
+    public IReadOnlyDictionary<string, MemoryHeadroom> Memory { get; init; } = new Dictionary<string, MemoryHeadroom>();
+}
 
 /// <summary>Reads the input of a node loss prediction from Proxmox.</summary>
 internal static class NodeLossReader
@@ -57,7 +56,7 @@ internal static class NodeLossReader
             cancellationToken
         );
         var managed = ha.Resources.Select(r => r.Sid).ToHashSet();
-        Dictionary<int, GuestHardware> configs = [];
+        Dictionary<int, IReadOnlyDictionary<string, string>> configs = [];
         foreach (
             var guest in view
                 .Guests.Where(g => !g.Missing && g.Node == node && managed.Contains(HaScheduler.GetSid(g)))
@@ -72,7 +71,7 @@ internal static class NodeLossReader
                 { } config
             )
             {
-                configs[guest.Vmid] = new(config.Disks, config.Settings);
+                configs[guest.Vmid] = config.Settings;
             }
         }
 

@@ -1,5 +1,5 @@
+using Jarvis.Server.Clusters.Rules;
 using Jarvis.Server.Clusters.State;
-using Jarvis.Server.Operations.Migration;
 using static Jarvis.Server.Assistant.Intents.Responses.DisplayFormat;
 
 namespace Jarvis.Server.Capacity;
@@ -10,7 +10,7 @@ public sealed record GuestPlacement(IReadOnlyList<NodeFit> Items);
 /// <summary>Whether a guest fits on a node. <c>Fits</c> is null if that is unknown.</summary>
 public sealed record NodeFit(string Cluster, string Node, bool? Fits)
 {
-    /// <summary>Free memory plus the ZFS cache, less the reserve for the host.</summary>
+    /// <summary>Free memory plus the ZFS cache. A guest fits if it leaves the node a reserve of this.</summary>
     public long? AvailableMemoryBytes { get; init; }
 
     /// <summary>The storage with the most free space, if a disk size was given and fits.</summary>
@@ -29,8 +29,6 @@ internal sealed record GuestSize(long MemoryBytes, int? Cores, long? DiskBytes, 
 /// <summary>Checks a guest's size against a node's memory, CPUs and storages.</summary>
 internal static class PlacementCalculator
 {
-    private const long HostReserveBytes = 1L << 30;
-
     public static NodeFit Check(ClusterView view, NodeView node, MemoryHeadroom headroom, GuestSize size)
     {
         if (node.Status is NodeStatus.Offline && view.Header.UnreachableSince is null)
@@ -38,16 +36,15 @@ internal static class PlacementCalculator
             return new(view.Key, node.Name, false) { Problems = ["offline"] };
         }
 
-        if (headroom.Bytes is not { } free)
+        if (headroom.Bytes is not { } available)
         {
             return new(view.Key, node.Name, null) { Problems = ["no data"] };
         }
 
-        var available = Math.Max(0, free - HostReserveBytes);
         List<string> problems = [];
-        if (size.MemoryBytes > available)
+        if (headroom.IsTooSmallFor(size.MemoryBytes))
         {
-            problems.Add($"only {Size(available)} of memory available");
+            problems.Add($"only {headroom.Describe()}");
         }
 
         if (size.Cores > node.MaxCpu)
@@ -78,11 +75,7 @@ internal static class PlacementCalculator
 
     private static StorageView? FindLargestStorage(ClusterView view, NodeView node, bool isContainer) =>
         view
-            .Storages.Where(s =>
-                !s.Missing
-                && s.Content.Contains(isContainer ? "rootdir" : "images")
-                && s.StatusOn(node.Name) is StorageStatus.Available
-            )
+            .Storages.Where(s => s.CanStore(node.Name, isContainer ? "rootdir" : "images"))
             .MaxBy(s => s.Total - s.Used);
 
     private static IEnumerable<string> GetWarnings(

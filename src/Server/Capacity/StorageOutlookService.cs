@@ -50,7 +50,7 @@ internal sealed class StorageOutlookService(MetricHistory history, TimeProvider 
     }
 
     /// <summary>Returns null if the history cannot be read.</summary>
-    private async Task<HistorySeries?> ReadAsync(LiveCluster cluster, string id, CancellationToken cancellationToken)
+    public async Task<HistorySeries?> ReadAsync(LiveCluster cluster, string id, CancellationToken cancellationToken)
     {
         var cache = _series.GetOrCreateValue(cluster);
         if (cache.TryGetValue(id, out var cached) && time.GetElapsedTime(cached.ReadAt) < CacheDuration)

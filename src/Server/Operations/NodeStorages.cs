@@ -46,13 +46,7 @@ internal static class NodeStorages
             : [];
 
     public static IReadOnlyList<StorageView> GetAvailable(LiveCluster cluster, string node, string content) =>
-        [
-            .. cluster.Current.View.Storages.Where(s =>
-                !s.Missing
-                && s.StatusOn(node) is StorageStatus.Available
-                && s.Content.Contains(content, StringComparer.Ordinal)
-            ),
-        ];
+        [.. cluster.Current.View.Storages.Where(s => s.CanStore(node, content))];
 
     public static StorageView? Find(LiveCluster cluster, string node, string storage) =>
         cluster.Current.View.Storages.FirstOrDefault(s =>

@@ -1,4 +1,3 @@
-using Jarvis.Proxmox;
 using Jarvis.Server.Capacity;
 
 namespace Jarvis.Server.Tests.Capacity;
@@ -41,15 +40,12 @@ public sealed class NodeLossTests
             .Select(seed => new RandomHaCluster(seed))
             .Select(lab => SimulatedNodeLossInput.Create(lab.Cluster, lab.LostNode))
             .First(i => NodeLossPredictor.Predict(i).Guests.Any(g => g.Outcome is RecoveryOutcome.Restarts));
-        var withDevice = new GuestHardware(
-            new Dictionary<string, PropertyString>(),
-            new Dictionary<string, string> { ["hostpci0"] = "0000:01:00" }
-        );
+        IReadOnlyDictionary<string, string> withDevice = new Dictionary<string, string> { ["hostpci0"] = "0000:01:00" };
 
         AssertUnknown([], "the configuration could not be read");
         AssertUnknown(input.Configs.Keys.ToDictionary(vmid => vmid, _ => withDevice), "hostpci0 passes through");
 
-        void AssertUnknown(Dictionary<int, GuestHardware> configs, string reason)
+        void AssertUnknown(Dictionary<int, IReadOnlyDictionary<string, string>> configs, string reason)
         {
             var guests = NodeLossPredictor.Predict(input with { Configs = configs }).Guests;
             Assert.DoesNotContain(guests, g => g.Outcome is RecoveryOutcome.Restarts);

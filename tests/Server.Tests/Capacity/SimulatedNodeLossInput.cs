@@ -1,4 +1,3 @@
-using Jarvis.Proxmox;
 using Jarvis.Proxmox.Wire;
 using Jarvis.Server.Capacity;
 using Jarvis.Server.Clusters.Queries;
@@ -28,10 +27,8 @@ internal static class SimulatedNodeLossInput
             CreateHa(cluster),
             cluster.Guests.Values.ToDictionary(
                 g => g.VmId,
-                g => new GuestHardware(
-                    g.Config.Disks().ToDictionary(d => d.Slot, d => PropertyString.Parse(d.PropertyString, "volume")),
-                    new Dictionary<string, string>()
-                )
+                IReadOnlyDictionary<string, string> (g) =>
+                    g.Config.Disks().ToDictionary(d => d.Slot, d => d.PropertyString)
             ),
             [
                 .. cluster.Replication.All.Values.Select(j => new ReplicationJob

@@ -49,6 +49,14 @@ internal static class ActionTestSupport
         params (string Name, string Value)[] parameters
     ) => rig.Cluster.Simulators[0].AddFaultAsync(kind, target, parameters.ToDictionary(), ToolRig.Cancellation);
 
+    /// <summary>Changes settings of a guest as root@pam itself, who may also use host paths and devices.</summary>
+    public static void ConfigureAsRoot(this ToolRig rig, int vmid, params (string Name, string Value)[] settings)
+    {
+        var cluster = rig.Cluster.Simulators[rig.Simulator].Cluster;
+        using var scope = cluster.Enter();
+        cluster.Configs.Update(cluster.FindGuest(vmid)!, settings.ToDictionary());
+    }
+
     /// <summary>Returns the summary and the warnings of a dry run that the gate does not refuse.</summary>
     public static async Task<string> PlanTextAsync(this ToolRig rig, string tool, object args)
     {

@@ -72,7 +72,7 @@ public sealed class ProxmoxRulesTests
         await rig.PutToProxmoxAsync("/nodes/pve1/lxc/101/config", ("mp0", "tank:1,mp=/data"));
         await rig.RunInProxmoxAsync("/nodes/pve1/lxc/101/snapshot", ("snapname", "one"));
         await rig.RunInProxmoxAsync("/nodes/pve1/lxc/101/snapshot", ("snapname", "two"));
-        await rig.PutToProxmoxAsync("/nodes/pve2/lxc/103/config", ("mp0", "/srv/films,mp=/films,size=1G"));
+        rig.ConfigureAsRoot(103, ("mp0", "/srv/films,mp=/films,size=1G"));
 
         await rig.AssertRefusedAsync("rollback_snapshot", new { guest = 101, name = "one" }, "Delete two first.");
         await rig.AssertRefusedAsync("create_snapshot", new { guest = 106, name = "one" }, "no container snapshots");

@@ -14,10 +14,30 @@ public sealed class ProxmoxRefusalTests
         Assert.Equal("""{"pve1":{},"pve2":{}}""", check.GetProperty("not_allowed_nodes").GetRawText());
     }
 
+    [Theory]
+    [InlineData("qemu/105", "scsi5", "/dev/sdb,backup=1")]
+    [InlineData("qemu/105", "usb0", "host=1a86:7523")]
+    [InlineData("qemu/105", "hostpci0", "0000:01:00")]
+    [InlineData("qemu/105", "serial0", "/dev/ttyS0")]
+    [InlineData("lxc/106", "mp0", "/srv/films,mp=/films")]
+    [InlineData("lxc/106", "features", "nesting=1,keyctl=1")]
+    [InlineData("lxc/106", "hookscript", "local:snippets/a.sh")]
+    public async Task Only_root_itself_gives_a_guest_access_to_its_node(string guest, string key, string value)
+    {
+        await using var rig = await Rig.StartAsync();
+        var path = $"/nodes/pve3/{guest}/config";
+
+        Assert.Contains("root", (await rig.PutAsync(path, (key, value))).Reason, StringComparison.Ordinal);
+
+        await rig.SignInAsync();
+        Assert.Equal(200, (await rig.PutAsync(path, (key, value))).Status);
+    }
+
     [Fact]
     public async Task Host_paths_and_snapshots_on_LVM_thin_fail_a_migration()
     {
         await using var rig = await Rig.StartAsync();
+        await rig.SignInAsync();
         await rig.PutAsync("/nodes/pve3/lxc/106/config", ("mp0", "/srv/films,mp=/films"));
         await rig.WaitForTaskAsync(await rig.PostAsync("/nodes/pve3/qemu/105/snapshot", ("snapname", "one")));
 

@@ -9778,6 +9778,10 @@ export interface components {
             /** @description Such as `keep-daily=7,keep-weekly=4`. Null if the storage's retention applies. */
             readonly retention: null | string;
             readonly comment: null | string;
+            /** @description The job has an option with which only root@pam may start it, such as a hook script. */
+            readonly onlyRootCanRun: boolean;
+            /** @description The job writes to a folder instead of a storage, so only root@pam may change it. */
+            readonly onlyRootCanEdit: boolean;
         };
         /** @description The backups that were listed, newest first, and the unreadable storages that may contain more. */
         readonly BackupList: {
@@ -13735,6 +13739,38 @@ export interface components {
             /** Format: date-time */
             readonly expiresAt: null | string;
         };
+        /** @description The availability of a node or service while it was measured. Time without data counts neither way. */
+        readonly WeeklyAvailability: {
+            /** @description The node, or the check and its guest. */
+            readonly name: string;
+            /**
+             * Format: double
+             * @description From 0 to 1. Null if there is no data.
+             */
+            readonly availability: null | number;
+            /**
+             * Format: double
+             * @description The fraction of the period for which there is data.
+             */
+            readonly measured: number;
+        };
+        /** @description The backups of the period, and the protection of the guests now. */
+        readonly WeeklyBackups: {
+            /** @description The figures in sentences. */
+            readonly summary: string;
+            /**
+             * Format: int32
+             * @description The backup tasks that succeeded. A job has one task per node. Null if no task was found.
+             */
+            readonly succeeded: null | number;
+            /**
+             * Format: int32
+             * @description The backup tasks that failed, without cancelled ones. Null if no task was found.
+             */
+            readonly failed: null | number;
+            /** @description The guests without a good, recent backup. */
+            readonly unprotected: readonly string[];
+        };
         /** @description One cluster in the weekly report. */
         readonly WeeklyClusterReport: {
             readonly cluster: string;
@@ -13757,6 +13793,16 @@ export interface components {
             readonly findings: readonly components["schemas"]["WeeklyFindingGroup"][];
             readonly ignored: readonly components["schemas"]["WeeklyIgnoredFinding"][];
             readonly notChecked: readonly components["schemas"]["UnreadAuditData"][];
+            readonly nodes: readonly components["schemas"]["WeeklyAvailability"][];
+            /** @description The guests' service checks, least available first. */
+            readonly services: readonly components["schemas"]["WeeklyAvailability"][];
+            readonly backups: null | components["schemas"]["WeeklyBackups"];
+            /** @description The incidents that were resolved after a fix by Jarvis, newest first. `FixCount` can exceed their number. */
+            readonly fixes: readonly components["schemas"]["WeeklyFix"][];
+            /** Format: int32 */
+            readonly fixCount: number;
+            /** @description The three most important kinds of findings. */
+            readonly recommendations: readonly components["schemas"]["WeeklyRecommendation"][];
         };
         /** @description A finding. `IsNew` means that it was found in the report's period. */
         readonly WeeklyFinding: {
@@ -13775,11 +13821,28 @@ export interface components {
             readonly count: number;
             readonly items: readonly components["schemas"]["WeeklyFinding"][];
         };
+        /** @description An incident, and the action that resolved it. */
+        readonly WeeklyFix: {
+            readonly incident: string;
+            /** Format: date-time */
+            readonly at: string;
+            readonly problem: string;
+            readonly action: string;
+        };
         readonly WeeklyIgnoredFinding: {
             readonly id: string;
             readonly summary: string;
             readonly by: string;
             readonly reason: string;
+        };
+        /** @description A kind of finding. `Summary` describes the first of its `Count` findings. */
+        readonly WeeklyRecommendation: {
+            readonly title: string;
+            readonly summary: string;
+            /** Format: int32 */
+            readonly count: number;
+            readonly impact: string;
+            readonly fix: string;
         };
         /** @description The state of every cluster, and what happened in the last seven days. */
         readonly WeeklyReport: {
@@ -13798,6 +13861,21 @@ export interface components {
             readonly storage: string;
             /** Format: double */
             readonly usage: null | number;
+            /**
+             * Format: int64
+             * @description The change of the used space since DateTimeOffset? WeeklyStorageUsage.ChangeSince. Null if there is less than a day of history.
+             */
+            readonly changeBytes: null | number;
+            /**
+             * Format: date-time
+             * @description The first measurement in the period.
+             */
+            readonly changeSince: null | string;
+            /**
+             * Format: double
+             * @description Null unless the storage grows steadily.
+             */
+            readonly daysUntilFull: null | number;
         };
         /** @description A new maintenance window. Without a start it begins now, and without an end it lasts until a user ends it. */
         readonly WindowRequest: {
@@ -14248,10 +14326,14 @@ export type VolumePage = components['schemas']['VolumePage'];
 export type VolumeView = components['schemas']['VolumeView'];
 export type WallSignInRequest = components['schemas']['WallSignInRequest'];
 export type WallTokenView = components['schemas']['WallTokenView'];
+export type WeeklyAvailability = components['schemas']['WeeklyAvailability'];
+export type WeeklyBackups = components['schemas']['WeeklyBackups'];
 export type WeeklyClusterReport = components['schemas']['WeeklyClusterReport'];
 export type WeeklyFinding = components['schemas']['WeeklyFinding'];
 export type WeeklyFindingGroup = components['schemas']['WeeklyFindingGroup'];
+export type WeeklyFix = components['schemas']['WeeklyFix'];
 export type WeeklyIgnoredFinding = components['schemas']['WeeklyIgnoredFinding'];
+export type WeeklyRecommendation = components['schemas']['WeeklyRecommendation'];
 export type WeeklyReport = components['schemas']['WeeklyReport'];
 export type WeeklyReportRecipients = components['schemas']['WeeklyReportRecipients'];
 export type WeeklyStorageUsage = components['schemas']['WeeklyStorageUsage'];

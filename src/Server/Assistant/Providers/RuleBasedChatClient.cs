@@ -64,12 +64,12 @@ internal sealed class RuleBasedChatClient(
             if (
                 _intent is Intent.ToolCalls { GrowByGib: { } addGib, Target: { } guest }
                 && answers is [{ Result: { } settings }]
-                && ResponseFormatter.GetDisks(settings) is [var disk]
+                && ResponseFormatter.GetDisks(settings).Where(d => !d.IsHostPath).ToList() is [var disk]
             )
             {
                 // The guest has only one disk, so resize that one.
                 var arguments = (JsonObject)pendingCalls.Requests[0].Arguments.DeepClone();
-                (arguments["disk"], arguments["add_gib"]) = (disk.Key, addGib);
+                (arguments["disk"], arguments["add_gib"]) = (disk.Slot, addGib);
                 _intent = new Intent.ToolCalls([new("resize_disk", arguments)], Topic.Action, IsExact: true)
                 {
                     Target = guest,
@@ -129,7 +129,7 @@ internal sealed class RuleBasedChatClient(
     // If several nodes have a local storage of this name, list its content on each node.
     private IEnumerable<ToolCallRequest> ExpandPerNode(ToolCallRequest call)
     {
-        if (call.Tool is not "get_storage_content" || call.Arguments.ContainsKey("node"))
+        if (call.Tool is not ("get_storage_content" or "get_storage_usage") || call.Arguments.ContainsKey("node"))
         {
             return [call];
         }

@@ -2,6 +2,7 @@ using Jarvis.Proxmox;
 using Jarvis.Safety;
 using Jarvis.Server.Automation.Bulk;
 using Jarvis.Server.Clusters.Actions;
+using Jarvis.Server.Clusters.Rules;
 using Jarvis.Server.Hosts.Tools;
 using Jarvis.Server.Monitoring.ServiceChecks;
 using Jarvis.Server.Operations;
@@ -20,9 +21,6 @@ internal sealed class GuestUpdatePlanner(
 {
     private const int MaxParallelReads = 4;
     private const int MaxListedMounts = 20;
-
-    /// <summary>Settings that give a guest access to data outside its own volumes.</summary>
-    private static readonly string[] ExternalSettings = ["virtiofs", "hostpci", "usb", "dev"];
 
     /// <summary>Binds the approval to the guests for which the plan announced a rollback.</summary>
     public static string GetRollbackBinding(int vmid) => $"may roll back {PlanText.FormatNumber(vmid)}";
@@ -101,9 +99,12 @@ internal sealed class GuestUpdatePlanner(
     }
 
     /// <summary>Lists the settings whose data a snapshot does not contain.</summary>
-    internal static List<string> FindExternalSettings(IEnumerable<string> keys) =>
+    internal static List<string> FindExternalSettings(IReadOnlyDictionary<string, string> settings) =>
         [
-            .. keys.Where(key => key is "lxc" || ExternalSettings.Contains(key.TrimEnd("0123456789".ToCharArray())))
+            .. GuestDevice
+                .From(settings)
+                .Select(device => device.Key)
+                .Concat(settings.Keys.Where(key => key is "lxc"))
                 .Order(StringComparer.Ordinal)
                 .Select(key => key is "lxc" ? "any lxc.mount.entry" : key),
         ];
@@ -169,7 +170,7 @@ internal sealed class GuestUpdatePlanner(
             );
             candidate.SkipReason = FindObstacle(handle, config);
             candidate.SnapshotWarnings = MigrationRules.WarnOfSnapshot(handle, config);
-            candidate.ExternalSettings = FindExternalSettings(config.Settings.Keys);
+            candidate.ExternalSettings = FindExternalSettings(config.Settings);
             candidate.Checks = (await checks.Value.ListAsync(handle.Cluster.Key, handle.Vmid, cancellationToken)).Count;
             if (candidate.SkipReason is null && handle.Type is GuestType.Lxc)
             {

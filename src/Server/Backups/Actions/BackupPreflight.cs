@@ -2,8 +2,8 @@ using Jarvis.Proxmox;
 using Jarvis.Proxmox.Wire;
 using Jarvis.Safety;
 using Jarvis.Server.Clusters.Actions;
+using Jarvis.Server.Clusters.Rules;
 using Jarvis.Server.Clusters.State;
-using Jarvis.Server.Operations;
 using Jarvis.Server.Operations.Snapshots;
 using Jarvis.Server.Platform.Formatting;
 using GuestType = Jarvis.Proxmox.GuestType;
@@ -64,7 +64,7 @@ internal static class BackupPreflight
         );
         return GuestVolume
             .From(config)
-            .Where(v => !v.IsHostPath && (v.Slot == "rootfs" || v.GetFlag("backup") is true))
+            .Where(v => v is { IsBackedUp: true, IsHostPath: false })
             .Select(v => SnapshotRules.FindObstacle(handle, v))
             .FirstOrDefault(reason => reason is not null);
     }

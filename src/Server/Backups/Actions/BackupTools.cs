@@ -4,6 +4,7 @@ using Jarvis.Proxmox;
 using Jarvis.Safety;
 using Jarvis.Server.Backups.Inventory;
 using Jarvis.Server.Clusters.Actions;
+using Jarvis.Server.Clusters.Rules;
 using Jarvis.Server.Clusters.State;
 using Jarvis.Server.Operations;
 using Jarvis.Server.Operations.Provisioning;
@@ -323,25 +324,24 @@ internal sealed class BackupTools(TargetResolver resolver, BackupVolumeReader ba
             OptionalPlanRead.Timeout,
             cancellationToken
         );
-        if (
-            config is not null
-            && HostDeviceRules.FindRootOnlyDevice(config.Settings, liveCluster.Current.Node(node.Value)?.Version)
-                is { } device
-        )
-        {
-            throw new WrongStateException(
-                $"Cannot restore {volume}: {device} is a host device without a resource mapping, which only "
-                    + $"root@pam may restore. Use qmrestore on {node}."
-            );
-        }
-
         var volumes = config is null ? [] : GuestVolume.From(config);
         var targetStorage =
             backup.Type is GuestType.Container
-                ? ChooseContainerStorage(liveCluster, node, storage, volume, volumes)
+                ? ChooseContainerStorage(liveCluster, node, storage, volumes)
                 : ChooseVmStorage(liveCluster, node, storage, volumes);
         var kind = backup.Type is GuestType.Container ? "Container" : "VM";
         var vmid = newVmid?.Value ?? await client.GetNextIdAsync(cancellationToken);
+        if (config is not null)
+        {
+            var isContainer = backup.Type is GuestType.Container;
+            var version = liveCluster.Current.Node(node.Value)?.Version;
+            RestorePreflight.RequireAllowedForToken(
+                new(volume.Value, isContainer, node.Value, vmid, targetStorage),
+                config,
+                version
+            );
+        }
+
         return new()
         {
             Summary =
@@ -376,9 +376,7 @@ internal sealed class BackupTools(TargetResolver resolver, BackupVolumeReader ba
     /// <summary>Returns a warning if the backup has raw LXC settings, which Proxmox skips for an API token.</summary>
     internal static string? DescribeDroppedSettings(IEnumerable<string> keys)
     {
-        var dropped = keys.Where(k => k.StartsWith("lxc.", StringComparison.Ordinal))
-            .Order(StringComparer.Ordinal)
-            .ToList();
+        var dropped = RootOnly.FindSettingsLostInRestore(keys);
         return dropped.Count == 0
             ? null
             : $"The restored container will lack {string.Join(", ", dropped)}: "
@@ -390,18 +388,9 @@ internal sealed class BackupTools(TargetResolver resolver, BackupVolumeReader ba
         LiveCluster liveCluster,
         NodeName node,
         StorageId? storage,
-        VolumeId backup,
         IReadOnlyList<GuestVolume> volumes
     )
     {
-        if (volumes.FirstOrDefault(v => v.IsHostPath) is { } mount)
-        {
-            throw new WrongStateException(
-                $"Cannot restore {backup}: {mount.Slot} is the host path {mount.Source}, which only root@pam "
-                    + $"may restore. Use pct restore on {node}."
-            );
-        }
-
         var original = volumes.FirstOrDefault(v => v.Slot == "rootfs")?.Storage;
         return
             storage is null
@@ -426,11 +415,7 @@ internal sealed class BackupTools(TargetResolver resolver, BackupVolumeReader ba
 
         var available = NodeStorages.GetAvailable(liveCluster, node.Value, "images").Select(s => s.Name).ToList();
         return
-            volumes.FirstOrDefault(v =>
-                v is { IsCdrom: false, IsUnused: false, Storage: { } name }
-                && v.GetFlag("backup") is not false
-                && !available.Contains(name)
-            )
+            volumes.FirstOrDefault(v => v is { IsBackedUp: true, Storage: { } name } && !available.Contains(name))
                 is { } disk
             ? throw new WrongStateException(
                 $"Cannot restore onto {node}: {disk.Slot} was on {disk.Storage}, which is not available "

@@ -32,10 +32,12 @@ internal sealed class BackupChecks : IAuditCheckSet
             ForGuests("backup-guest-no-job", null, (c, g) => When(IsInNoJob(c, g.Guest), "backup job", "missing"))
                 .Merged(),
             ForGuests("backup-disk-excluded", null, (_, g) =>
-                g.Disks.Where(IsExcluded).Select(disk => new Evidence(disk.Key, disk.Volume))
+                g
+                    .Volumes.Where(disk => disk is { CanBeBackedUp: true, IsBackedUp: false })
+                    .Select(disk => new Evidence(disk.Slot, disk.Source))
             ),
             ForGuests("backup-bind-mount", GuestType.Container, (_, g) =>
-                    g.Disks.Where(disk => disk.IsHostPath).Select(disk => new Evidence(disk.Key, disk.Volume))
+                    g.DataDisks.Where(disk => disk.IsHostPath).Select(disk => new Evidence(disk.Slot, disk.Source))
                 )
                 .Merged(),
         ];
@@ -127,13 +129,4 @@ internal sealed class BackupChecks : IAuditCheckSet
     private static bool IsInNoJob(AuditContext context, GuestView guest) =>
         GetEnabledJobs(context).Any()
         && context.List(AuditSource.UncoveredGuests).Any(row => (int?)row["vmid"].Number == guest.Vmid);
-
-    /// <summary>A VM's disk is included by default, and a container's mount point is not.</summary>
-    private static bool IsExcluded(GuestDrive disk)
-    {
-        var backup = disk.Options.GetOption("backup");
-        return disk.Key.StartsWith("mp", StringComparison.Ordinal)
-            ? !disk.IsHostPath && !ApiValue.IsTrue(backup)
-            : ApiValue.IsFalse(backup);
-    }
 }

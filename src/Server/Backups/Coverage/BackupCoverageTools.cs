@@ -4,6 +4,8 @@ using Jarvis.Proxmox;
 using Jarvis.Safety;
 using Jarvis.Server.Backups.Jobs;
 using Jarvis.Server.Clusters.Actions;
+using Jarvis.Server.Clusters.Rules;
+using Jarvis.Server.Operations;
 using GuestType = Jarvis.Server.Clusters.State.GuestType;
 
 namespace Jarvis.Server.Backups.Coverage;
@@ -55,8 +57,7 @@ internal sealed class BackupCoverageTools(
     {
         var handle = resolver.GetGuest(guest, cluster);
         var config = await ReadConfigAsync(handle, disk, cancellationToken);
-        var parts = config[disk]!.Split(',').Where(part => !part.StartsWith("backup=", StringComparison.Ordinal));
-        var settings = new Dictionary<string, string> { [disk] = string.Join(',', parts.Append("backup=1")) };
+        var settings = new Dictionary<string, string> { [disk] = WithBackup(config[disk]!) };
         if (config.Digest is { } digest)
         {
             settings["digest"] = digest;
@@ -87,30 +88,46 @@ internal sealed class BackupCoverageTools(
             handle.Vmid,
             cancellationToken
         );
-        if (
-            !config.Disks.TryGetValue(disk, out var drive)
-            || drive["media"] == "cdrom"
-            || disk.StartsWith("unused", StringComparison.Ordinal)
-        )
-        {
-            throw new WrongStateException($"{handle.Guest.DisplayName} has no disk {disk}.", "disk");
-        }
-
-        var isMountPoint = disk.StartsWith("mp", StringComparison.Ordinal);
-        if (isMountPoint && drive["volume"] is ['/', ..])
+        var drive = GuestVolume.From(config).FirstOrDefault(v => v.IsDisk && v.Slot == disk)
+            ?? throw new WrongStateException($"{handle.Guest.DisplayName} has no disk {disk}.", "disk");
+        if (!drive.CanBeBackedUp)
         {
             throw new WrongStateException($"{disk} is a bind mount or device, which Proxmox never backs up.", "disk");
         }
 
-        // A mount point is excluded by default, and a VM disk is included by default.
-        var isIncluded = drive["backup"] is { } flag ? flag is "1" or "yes" or "on" or "true" : !isMountPoint;
-        return isIncluded
-            ? throw new WrongStateException(
+        if (drive.IsBackedUp)
+        {
+            throw new WrongStateException(
                 $"{disk} of {handle.Guest.DisplayName} is already included in backups.",
                 "disk"
-            )
-            : config;
+            );
+        }
+
+        if (RootOnly.PreventsDriveChange(drive.Source))
+        {
+            string[] command =
+            [
+                "qm",
+                "set",
+                PlanText.FormatNumber(handle.Vmid),
+                $"--{disk}",
+                WithBackup(config[disk]!),
+            ];
+            throw new WrongStateException(
+                $"Cannot include {disk} of {handle.Guest.DisplayName} in backups: it is the host path {drive.Source}, so "
+                    + RootOnly.Explain("change it", handle.Guest.Node, command),
+                "disk"
+            );
+        }
+
+        return config;
     }
+
+    private static string WithBackup(string drive) =>
+        string.Join(
+            ',',
+            drive.Split(',').Where(part => !part.StartsWith("backup=", StringComparison.Ordinal)).Append("backup=1")
+        );
 
     private async Task<Plan> PlanIncludeDiskInBackupAsync(
         GuestRef guest,

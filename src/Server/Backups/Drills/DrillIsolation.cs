@@ -1,7 +1,7 @@
 using System.Globalization;
 using Jarvis.Proxmox;
+using Jarvis.Server.Clusters.Rules;
 using Jarvis.Server.Operations;
-using Jarvis.Server.Operations.Provisioning;
 using Jarvis.Server.Platform.Formatting;
 
 namespace Jarvis.Server.Backups.Drills;
@@ -10,32 +10,13 @@ namespace Jarvis.Server.Backups.Drills;
 internal static class DrillIsolation
 {
     /// <summary>Returns a setting that reaches outside the guest and that an API token cannot remove, or null.</summary>
-    public static string? FindRootOnlySetting(GuestConfig config)
-    {
+    public static string? FindRootOnlySetting(GuestConfig config) =>
         // The restore request replaces USB devices, so they do not count.
-        var settings = config.Settings.Where(s => GetKind(s.Key) != "usb").ToDictionary(StringComparer.Ordinal);
-        return HostDeviceRules.FindRootOnlyDevice(settings, null)
-            ?? settings
-                .Where(s =>
-                    GetKind(s.Key) is "args" or "hookscript" or "dev" or "parallel" or "vmstate" or "lxc"
-                    || (GetKind(s.Key) is "serial" && s.Value != "socket")
-                )
-                .Select(s => s.Key)
-                .Order(StringComparer.Ordinal)
-                .FirstOrDefault();
-    }
+        RootOnly.FindUnremovableSettings(config.Settings).FirstOrDefault(key => GuestDevice.GetKind(key) != "usb");
 
     /// <summary>Returns the volumes whose data is in the backup.</summary>
     public static IReadOnlyList<GuestVolume> GetBackedUpVolumes(GuestConfig backup) =>
-        [
-            .. GuestVolume
-                .From(backup)
-                .Where(v =>
-                    GetKind(v.Slot) is "mp"
-                        ? !v.IsHostPath && v.GetFlag("backup") is true
-                        : v is { IsCdrom: false, IsUnused: false } && v.GetFlag("backup") is not false
-                ),
-        ];
+        [.. GuestVolume.From(backup).Where(volume => volume.IsBackedUp)];
 
     /// <summary>Returns the size in GiB, or null if it is unknown or unlimited.</summary>
     public static double? GetSizeGib(GuestVolume volume)
@@ -61,7 +42,7 @@ internal static class DrillIsolation
         if (type is GuestType.Qemu)
         {
             // Proxmox refuses to restore a host's USB device for an API token, but accepts a SPICE port in its place.
-            foreach (var key in backup.Settings.Keys.Where(key => GetKind(key) is "usb"))
+            foreach (var key in backup.Settings.Keys.Where(key => GuestDevice.GetKind(key) is "usb"))
             {
                 overrides[key] = "spice";
             }
@@ -98,7 +79,7 @@ internal static class DrillIsolation
         }
 
         var devices = config
-            .Settings.Keys.Where(key => GetKind(key) is "hostpci" or "usb" or "virtiofs" or "ivshmem")
+            .Settings.Keys.Where(key => GuestDevice.GetKind(key) is "hostpci" or "usb" or "virtiofs")
             .Concat(GuestVolume.From(config).Where(v => v.IsHostPath || v.Source == "cdrom").Select(v => v.Slot))
             .Order(StringComparer.Ordinal)
             .ToList();
@@ -141,7 +122,7 @@ internal static class DrillIsolation
             backup
                 .Boot?.Replace("order=", "", StringComparison.Ordinal)
                 .Split(';')
-                .All(device => GetKind(device) is "net")
+                .All(device => GuestDevice.GetKind(device) is "net")
             is true
         )
         {
@@ -151,11 +132,11 @@ internal static class DrillIsolation
         var backedUp = GetBackedUpVolumes(backup).Select(volume => volume.Slot);
         var missingVolumes = GuestVolume
             .From(backup)
-            .Where(v => (type is GuestType.Qemu || ranCommand) && v is { IsCdrom: false, IsUnused: false })
+            .Where(v => (type is GuestType.Qemu || ranCommand) && v.IsDisk)
             .Select(volume => volume.Slot)
             .Except(backedUp);
         var missingSettings = backup.Settings.Keys.Where(key =>
-            GetKind(key) is "hostpci" or "virtiofs"
+            GuestDevice.GetKind(key) is "hostpci" or "virtiofs"
             || (
                 key.StartsWith("lxc.", StringComparison.Ordinal)
                 && !key.StartsWith("lxc.cgroup", StringComparison.Ordinal)
@@ -164,6 +145,4 @@ internal static class DrillIsolation
         var missing = missingVolumes.Concat(missingSettings).Order(StringComparer.Ordinal).ToList();
         return missing.Count == 0 ? null : string.Join(" or ", missing);
     }
-
-    private static string GetKind(string key) => key.TrimEnd('0', '1', '2', '3', '4', '5', '6', '7', '8', '9');
 }

@@ -1,5 +1,5 @@
 using Jarvis.Proxmox;
-using Jarvis.Server.Operations;
+using Jarvis.Server.Clusters.Rules;
 
 namespace Jarvis.Server.Backups.Drills;
 

@@ -2,6 +2,7 @@ using Jarvis.Proxmox;
 using Jarvis.Safety;
 using Jarvis.Server.Backups.Inventory;
 using Jarvis.Server.Clusters.Actions;
+using Jarvis.Server.Clusters.Rules;
 using Jarvis.Server.Clusters.State;
 using Jarvis.Server.Operations;
 using Jarvis.Server.Platform.Formatting;
@@ -68,7 +69,7 @@ internal sealed class DrillPlanner(BackupVolumeReader backups)
             throw Refuse(source, "the backup has no disks, or a disk without a size.", "volume");
         }
 
-        RequireMemory(source, config, nodeView);
+        await RequireMemoryAsync(source, config, nodeView, cancellationToken);
         var spec = new DrillSpec(
             source,
             backup,
@@ -130,15 +131,20 @@ internal sealed class DrillPlanner(BackupVolumeReader backups)
     }
 
     // A container's memory setting is only a limit, whereas a VM can claim all of its memory while it boots.
-    private static void RequireMemory(GuestHandle source, GuestConfig config, NodeView node)
+    private static async Task RequireMemoryAsync(
+        GuestHandle source,
+        GuestConfig config,
+        NodeView node,
+        CancellationToken cancellationToken
+    )
     {
         var required = (config.MemoryMib ?? 512) * (1L << 20);
-        var free = node.MaxMemory - node.Memory;
-        if (source.Type is GuestType.Qemu && (free is null || free < required))
+        var headroom = await MemoryHeadroom.GetAsync(source.Cluster, source.Client, node, required, cancellationToken);
+        if (source.Type is GuestType.Qemu && (headroom.Bytes is null || headroom.IsTooSmallFor(required)))
         {
             throw Refuse(
                 source,
-                $"it needs {Sizes.FormatGib(required)} of memory, and {node.Name} has {Sizes.FormatGib(free)} free. "
+                $"it needs {Sizes.FormatGib(required)} of memory, and {node.Name} has {headroom.Describe()}. "
                     + "Choose another node.",
                 "node"
             );

@@ -50,9 +50,22 @@ internal sealed class BackupCauseFinder(ClusterView view, BackupStatus status)
 
         foreach (var disk in excluded)
         {
-            yield return disk.CanInclude
-                ? new(BackupCauseKind.DiskExcluded, $"Disk {disk.Key} is excluded from backups.") { Disk = disk.Key }
-                : new(BackupCauseKind.DiskExcluded, $"{disk.Key} is a bind mount or device, which is never backed up.");
+            yield return disk switch
+            {
+                { CanInclude: false } => new(
+                    BackupCauseKind.DiskExcluded,
+                    $"{disk.Key} is a bind mount or device, which is never backed up."
+                ),
+                { NeedsRoot: true } => new(
+                    BackupCauseKind.DiskExcluded,
+                    $"Disk {disk.Key} is excluded from backups. It is a device of {guest.Node}, "
+                        + "so only root@pam can include it: enable its Backup option in Proxmox."
+                ),
+                _ => new(BackupCauseKind.DiskExcluded, $"Disk {disk.Key} is excluded from backups.")
+                {
+                    Disk = disk.Key,
+                },
+            };
         }
 
         foreach (var locked in backups.Where(backup => backup.LacksKey).GroupBy(backup => backup.Storage))

@@ -2,6 +2,7 @@ using System.Runtime.CompilerServices;
 using Jarvis.Proxmox;
 using Jarvis.Proxmox.Wire;
 using Jarvis.Server.Clusters.Queries;
+using Jarvis.Server.Clusters.Rules;
 using Jarvis.Server.Clusters.State;
 using Jarvis.Server.Platform.Http;
 using NodeStatus = Jarvis.Server.Clusters.State.NodeStatus;
@@ -13,6 +14,9 @@ internal sealed record ExcludedDisk(int Vmid, string Key, bool CanInclude)
 {
     /// <summary>Whether all other disks of the guest are left out too.</summary>
     public bool LeavesNoDisk { get; init; }
+
+    /// <summary>Whether only root@pam may include the disk.</summary>
+    public bool NeedsRoot { get; init; }
 }
 
 /// <summary>The settings that explain a cluster's backups.</summary>
@@ -108,6 +112,7 @@ internal sealed class BackupConfigReader(LookupService lookupService)
                     select new ExcludedDisk(guest.Id, volume.Id.Split(':')[^1], volume.Reason != "not a volume")
                     {
                         LeavesNoDisk = !hasData,
+                        NeedsRoot = RootOnly.PreventsDriveChange(volume.Name ?? ""),
                     },
                 ],
                 null

@@ -41,4 +41,10 @@ public sealed record BackupJobView
     /// <summary>Such as <c>keep-daily=7,keep-weekly=4</c>. Null if the storage's retention applies.</summary>
     public required string? Retention { get; init; }
     public required string? Comment { get; init; }
+
+    /// <summary>The job has an option with which only root@pam may start it, such as a hook script.</summary>
+    public bool OnlyRootCanRun { get; init; }
+
+    /// <summary>The job writes to a folder instead of a storage, so only root@pam may change it.</summary>
+    public bool OnlyRootCanEdit { get; init; }
 }

@@ -3,6 +3,7 @@ using System.Globalization;
 using System.Security.Cryptography;
 using System.Text;
 using Jarvis.Safety;
+using Jarvis.Server.Clusters.Rules;
 using Jarvis.Server.Clusters.State;
 using Jarvis.Server.Platform.Formatting;
 
@@ -20,6 +21,30 @@ internal static class BackupJobPlans
         ["prune-backups"] = "retention",
         ["vmid"] = "guests",
     }.ToFrozenDictionary(StringComparer.Ordinal);
+
+    /// <summary>Returns <paramref name="after"/> if an API token may save it.</summary>
+    /// <exception cref="WrongStateException">Only root may edit the job. The message has the command.</exception>
+    public static BackupJobSettings RequireEditable(string job, BackupJobSettings before, BackupJobSettings after)
+    {
+        var (set, delete) = after.GetUpdate(before);
+        if (!RootOnly.PreventsJobChange(before["dumpdir"]) || set.Count + delete.Count == 0)
+        {
+            return after;
+        }
+
+        string[] command =
+        [
+            "pvesh",
+            "set",
+            $"/cluster/backup/{job}",
+            .. set.SelectMany(setting => new[] { $"--{setting.Key}", setting.Value }),
+            .. delete.Count == 0 ? [] : new[] { "--delete", string.Join(',', delete) },
+        ];
+        throw new WrongStateException(
+            $"Cannot change {before.Description}: it writes to the folder {before["dumpdir"]} (dumpdir), so "
+                + RootOnly.Explain("edit it", "a node", command)
+        );
+    }
 
     /// <exception cref="WrongStateException">Nothing would change.</exception>
     public static Plan ForChange(string summary, BackupJobSettings before, BackupJobSettings after, ClusterView view)

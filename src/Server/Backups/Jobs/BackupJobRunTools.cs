@@ -4,6 +4,7 @@ using Jarvis.Proxmox;
 using Jarvis.Safety;
 using Jarvis.Server.Clusters.Actions;
 using Jarvis.Server.Clusters.Privileges;
+using Jarvis.Server.Clusters.Rules;
 using Jarvis.Server.Clusters.State;
 
 namespace Jarvis.Server.Backups.Jobs;
@@ -83,10 +84,12 @@ internal sealed class BackupJobRunTools(TargetResolver resolver, ProxmoxTaskRunn
         var settings = await BackupJobTools.ReadJobAsync(client, job, cancellationToken);
         var options = await client.GetBackupJobOptionsAsync(job, cancellationToken);
         // Leaving out a hook script could produce an inconsistent backup.
-        if (options.FirstOrDefault(o => o.Key is "script" or "dumpdir" or "tmpdir").Key is { } rootOnly)
+        if (RootOnly.FindOptionThatPreventsRun(options.Select(o => o.Key)) is { } rootOnly)
         {
+            var arguments = options.SelectMany(o => o.Key == "vmid" ? o.Value.Split(',') : [$"--{o.Key}", o.Value]);
             throw new WrongStateException(
-                $"Cannot run {settings.Description}: Proxmox allows its {rootOnly} option only for root@pam. Run it in Proxmox."
+                $"Cannot run {settings.Description}: it has the {rootOnly} option, so "
+                    + RootOnly.Explain("run it", settings["node"] ?? "each node", ["vzdump", .. arguments])
             );
         }
 

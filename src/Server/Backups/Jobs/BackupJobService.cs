@@ -3,6 +3,7 @@ using Jarvis.Server.Backups.Coverage;
 using Jarvis.Server.Backups.Inventory;
 using Jarvis.Server.Clusters;
 using Jarvis.Server.Clusters.Queries;
+using Jarvis.Server.Clusters.Rules;
 using Jarvis.Server.Clusters.State;
 
 namespace Jarvis.Server.Backups.Jobs;
@@ -85,6 +86,8 @@ internal sealed class BackupJobService(LookupService lookupService, BackupStatus
                     : null,
             Storage = settings["storage"],
             Mode = settings.Mode,
+            OnlyRootCanRun = RootOnly.PreventsJobRun(job),
+            OnlyRootCanEdit = RootOnly.PreventsJobChange(job.DumpDir),
             Node = settings["node"],
             All = settings.All,
             Pool = settings["pool"],

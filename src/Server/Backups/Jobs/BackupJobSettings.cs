@@ -40,6 +40,7 @@ internal sealed class BackupJobSettings
             .With("enabled", job.Enabled is false ? "0" : "1")
             .With("schedule", job.Schedule ?? $"{job.Dow} {job.StartTime}".Trim())
             .With("storage", job.Storage)
+            .With("dumpdir", job.DumpDir)
             .With("mode", job.Mode)
             .With("node", job.Node)
             .With("comment", job.Comment)

@@ -220,7 +220,7 @@ internal sealed class BackupJobTools(TargetResolver resolver, BackupJobService j
         return BackupJobPlans.ForChange(
             $"Change {before.Description} on {view.Key}.",
             before,
-            edit.ApplyTo(before, view),
+            BackupJobPlans.RequireEditable(job, before, edit.ApplyTo(before, view)),
             view
         );
     }
@@ -240,7 +240,7 @@ internal sealed class BackupJobTools(TargetResolver resolver, BackupJobService j
         return BackupJobPlans.ForChange(
             $"Add {subject} to {before.Description}.",
             before,
-            AddGuests(before, guests, cluster),
+            BackupJobPlans.RequireEditable(job, before, AddGuests(before, guests, cluster)),
             liveCluster.Current.View
         );
     }

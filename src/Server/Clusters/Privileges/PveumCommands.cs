@@ -1,3 +1,5 @@
+using static Jarvis.Server.Platform.Formatting.ShellWords;
+
 namespace Jarvis.Server.Clusters.Privileges;
 
 /// <summary>Builds <c>pveum</c> command lines that are safe to paste into a POSIX shell.</summary>
@@ -55,9 +57,4 @@ internal static class PveumCommands
     // A user name may itself contain '!'.
     private static string GetUser(string tokenId) =>
         tokenId.LastIndexOf('!') is > 0 and var separator ? tokenId[..separator] : tokenId;
-
-    private static string Quote(string word) =>
-        word.Length > 0 && word.All(c => char.IsAsciiLetterOrDigit(c) || c is '@' or '.' or '_' or '-')
-            ? word
-            : $"'{word.Replace("'", @"'\''", StringComparison.Ordinal)}'";
 }

@@ -116,6 +116,9 @@ public sealed record NodeView
     /// <summary>Used memory less the ZFS cache, which shrinks when guests need the memory.</summary>
     internal long? MemoryWithoutArc() => Memory is { } used ? Math.Max(0, used - (ArcSize ?? 0)) : null;
 
+    /// <summary>Free memory plus the ZFS cache, as far as its size is known.</summary>
+    internal long? AvailableMemory() => MaxMemory - MemoryWithoutArc();
+
     internal ResourceRef Ref => ResourceRef.Node(Name);
 }
 
@@ -222,6 +225,10 @@ public sealed record StorageView
 
     /// <summary>For a shared storage, its status on each node that it is configured for.</summary>
     internal IReadOnlyList<StorageOnNode> OnNodes { get; init; } = [];
+
+    /// <summary>Whether the node can store this content type here now.</summary>
+    internal bool CanStore(string node, string content) =>
+        !Missing && StatusOn(node) is StorageStatus.Available && Content.Contains(content, StringComparer.Ordinal);
 
     /// <summary>Null when the storage is not configured for that node.</summary>
     internal StorageStatus? StatusOn(string node)

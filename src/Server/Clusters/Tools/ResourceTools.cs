@@ -58,7 +58,10 @@ internal sealed class ResourceTools(TargetResolver resolver)
                         Fraction(n.RootUsed, n.RootTotal),
                         null,
                         n.Memory
-                    ))
+                    )
+                    {
+                        AvailableMemoryBytes = n.AvailableMemory(),
+                    })
                 );
             }
 
@@ -368,7 +371,11 @@ public sealed record ResourceRow(
     long? MemoryBytes = null,
     long? NetworkRate = null,
     long? DiskRate = null
-);
+)
+{
+    /// <summary>A node's free memory plus its ZFS cache.</summary>
+    public long? AvailableMemoryBytes { get; init; }
+}
 
 /// <summary>A search result. <c>Score</c> is 100 for an exact match and lower for weaker ones.</summary>
 public sealed record ResourceMatch(string Cluster, string Kind, string Id, string Name, string? Node, int Score);

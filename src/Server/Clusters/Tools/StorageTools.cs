@@ -22,7 +22,7 @@ internal sealed class StorageTools(TargetResolver resolver)
         CancellationToken cancellationToken = default
     )
     {
-        var (liveCluster, storageView) = FindStorage(storage, node, cluster);
+        var (liveCluster, storageView) = FindStorage(resolver, storage, node, cluster);
         var permissions = await resolver.QueryAsync(
             liveCluster,
             "permissions",
@@ -80,7 +80,9 @@ internal sealed class StorageTools(TargetResolver resolver)
         );
     }
 
-    private (LiveCluster Cluster, StorageView Storage) FindStorage(
+    /// <exception cref="ReadFailedException">There is no such storage, there are several, or it is not available.</exception>
+    internal static (LiveCluster Cluster, StorageView Storage) FindStorage(
+        TargetResolver resolver,
         StorageId storage,
         NodeName? node,
         ClusterKey? cluster

@@ -36,6 +36,7 @@ internal sealed class InvestigationToolbox(SafetyKernel kernel)
         "get_recent_tasks",
         "get_services",
         "get_storage",
+        "get_storage_usage",
         "get_task_log",
         "get_zfs_pools",
     ];

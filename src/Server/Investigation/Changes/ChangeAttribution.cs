@@ -1,5 +1,6 @@
 using System.Text.RegularExpressions;
 using Jarvis.Proxmox.Wire;
+using Jarvis.Server.Clusters.Rules;
 using Jarvis.Server.Clusters.State;
 using TaskState = Jarvis.Server.Clusters.State.TaskState;
 
@@ -16,9 +17,6 @@ internal sealed partial record ChangeAttribution(DateTimeOffset At, DateTimeOffs
 
     [GeneratedRegex(@"(?:^| )(?:--?(?:delete|revert|disk|volume) (?<keys>\S+)|-(?<keys>[a-z][\w-]*))")]
     private static partial Regex Option { get; }
-
-    [GeneratedRegex("^(?:ide|sata|scsi|virtio|efidisk|tpmstate|unused|mp|rootfs)[0-9]*$")]
-    private static partial Regex DiskKey { get; }
 
     /// <summary>Returns the VMID whose configuration a row of the cluster log changes, or null.</summary>
     public static string? GetUpdatedGuest(ClusterLogRow row) =>
@@ -83,7 +81,7 @@ internal sealed partial record ChangeAttribution(DateTimeOffset At, DateTimeOffs
             {
                 "qmconfig" or "qmrollback" or "vzrollback" or "qmrestore" or "vzrestore" => true,
                 "qmtemplate" or "vztemplate" => keys.Contains("template"),
-                "resize" or "qmmove" or "move_volume" => keys.Any(key => DiskKey.IsMatch(key)),
+                "resize" or "qmmove" or "move_volume" => keys.Any(key => GuestVolume.IsSlot(key)),
                 _ => false,
             },
             _ => false,

@@ -28,6 +28,7 @@ internal sealed class EvidenceCollector(EventLog events, MetricHistory history, 
     ) =>
         [
             .. context.AlertEvidence,
+            .. await StorageEvidence.CollectAsync(context, cancellationToken),
             .. await CollectEventsAsync(cluster, context, at, cancellationToken),
             .. await CollectMetricsAsync(cluster, context, at, cancellationToken),
             .. await CollectTaskLogAsync(context, at, cancellationToken),

@@ -1,4 +1,6 @@
+using System.Text.Json.Nodes;
 using Jarvis.Safety;
+using Jarvis.Server.Clusters.Rules;
 using Jarvis.Server.Clusters.State;
 using Jarvis.Server.Monitoring.Alerts;
 using Jarvis.Server.Monitoring.Remediation;
@@ -11,6 +13,9 @@ internal sealed class RebalanceHotNode : Runbook
 {
     private const double TargetUsage = 0.85;
     private const double MaxDestinationUsage = 0.8;
+
+    /// <summary>Each check of a migration takes several API calls.</summary>
+    private const int MaxChecks = 8;
 
     /// <summary>A short spike does not justify a migration.</summary>
     private static readonly TimeSpan MinDuration = TimeSpan.FromMinutes(10);
@@ -36,7 +41,10 @@ internal sealed class RebalanceHotNode : Runbook
 
     public override bool AppliesTo(RunbookContext context) => context.TargetNode is not null;
 
-    public override ValueTask<RemediationPlan> PlanAsync(RunbookContext context, CancellationToken cancellationToken)
+    public override async ValueTask<RemediationPlan> PlanAsync(
+        RunbookContext context,
+        CancellationToken cancellationToken
+    )
     {
         var view = context.Snapshot.View;
         if (
@@ -44,15 +52,13 @@ internal sealed class RebalanceHotNode : Runbook
             || source.MemoryWithoutArc() is not { } used
         )
         {
-            return new(new RemediationPlan.Blocked($"The memory usage of {context.Resource.Describe()} is unknown."));
+            return new RemediationPlan.Blocked($"The memory usage of {context.Resource.Describe()} is unknown.");
         }
 
         if (view.Header.ObservedAt - context.OpenedAt < MinDuration)
         {
-            return new(
-                new RemediationPlan.Blocked(
-                    $"{source.Name} has been low on memory for less than ten minutes, so this may be temporary."
-                )
+            return new RemediationPlan.Blocked(
+                $"{source.Name} has been low on memory for less than ten minutes, so this may be temporary."
             );
         }
 
@@ -62,7 +68,11 @@ internal sealed class RebalanceHotNode : Runbook
                 && n is { Status: NodeStatus.Online, Missing: false, Memory: not null, MaxMemory: > 0 }
             )
             .Select(n =>
-                (Node: n, Room: (long)(n.MaxMemory!.Value * MaxDestinationUsage) - n.MemoryWithoutArc()!.Value)
+                (
+                    Node: n,
+                    Room: MemoryHeadroom.FromState(view, n).Bytes
+                        - (long)(n.MaxMemory!.Value * (1 - MaxDestinationUsage))
+                )
             )
             .Where(r => r.Room > 0)
             .OrderByDescending(r => r.Room)
@@ -75,23 +85,33 @@ internal sealed class RebalanceHotNode : Runbook
                 g.Node == source.Name
                 && g is { Status: GuestStatus.Running, Missing: false, Lock: null, HaState: null or "" or "ignored" }
             )
-            .Select(g => (Guest: g, Size: g.MemoryHost ?? g.MaxMemory ?? 0))
-            .Where(g => g.Size > 0 && destinations.Count > 0 && g.Size <= destinations[0].Room)
+            .Select(g => (Guest: g, Size: MemoryHeadroom.GetUsage(g) ?? 0))
+            .Where(g => g.Size > 0)
             .OrderByDescending(g => g.Guest.Type is GuestType.Vm)
             .ThenByDescending(g => g.Size >= excess)
             .ThenBy(g => g.Size >= excess ? g.Size : -g.Size)
             .ToList();
-        if (guests is not [var (guest, size), ..])
+        // Every guest is tried on the emptiest node first, so that one guest that cannot move does not use up the checks.
+        var candidates =
+            from destination in destinations
+            from candidate in guests
+            where candidate.Size <= destination.Room
+            select (candidate.Guest, candidate.Size, Target: destination.Node.Name);
+        string? refusal = null;
+        foreach (var (guest, size, target) in candidates.Take(MaxChecks))
         {
-            return new(
-                new RemediationPlan.Blocked($"No other node has enough free memory for a guest of {source.Name}.")
-            );
-        }
+            JsonObject arguments = new() { ["guest"] = guest.Vmid, ["target_node"] = target };
+            // Other refusals, such as the kill switch, do not depend on the guest and are reported by the caller.
+            var verdict = (await context.PreviewAsync(arguments, cancellationToken)).Verdict;
+            if (verdict.Code is VerdictCode.DenyState)
+            {
+                refusal ??= verdict.Why;
+                continue;
+            }
 
-        return new(
-            new RemediationPlan.Call(
-                new() { ["guest"] = guest.Vmid, ["target_node"] = destinations[0].Node.Name },
-                $"Migrate {guest.Name} ({guest.Vmid}, {Sizes.FormatGib(size)}) from {source.Name} to {destinations[0].Node.Name}"
+            return new RemediationPlan.Call(
+                arguments,
+                $"Migrate {guest.DisplayName}, which uses {Sizes.FormatGib(size)}, from {source.Name} to {target}"
             )
             {
                 Evidence =
@@ -102,7 +122,13 @@ internal sealed class RebalanceHotNode : Runbook
                         "up to 80% of its memory"
                     )),
                 ],
-            }
+            };
+        }
+
+        return new RemediationPlan.Blocked(
+            refusal is null
+                ? $"No other node has enough free memory for a guest of {source.Name}."
+                : $"Found no guest of {source.Name} that can move. {refusal}"
         );
     }
 

@@ -1,7 +1,7 @@
-using System.Globalization;
 using System.Text.Json;
 using System.Text.Json.Nodes;
 using Jarvis.Safety;
+using Jarvis.Server.Clusters.Queries;
 using Jarvis.Server.Clusters.State;
 using Jarvis.Server.Monitoring.Alerts;
 using Jarvis.Server.Monitoring.HealthChecks;
@@ -19,12 +19,12 @@ internal sealed class ReclaimStorage : Runbook
 
     private const double TargetUsage = 0.92;
     private const int MaxListed = 8;
-    private const int MaxSnapshotOwners = 8;
+    private const int MaxNamed = 3;
 
     public override string Name => "reclaim-storage";
 
     public override string Summary =>
-        "Proposes deleting an old backup from a full storage, and lists other uses of its space.";
+        "Lists what uses a full storage, and proposes deleting an old backup if it holds one.";
 
     public override string AlertKind => AlertKinds.StorageFull;
 
@@ -48,55 +48,61 @@ internal sealed class ReclaimStorage : Runbook
     )
     {
         var storage = context.Storage!;
-        var (volumes, reason) = await ListVolumesAsync(context, storage, cancellationToken);
-        if (volumes is null)
+        var (usage, reason) = await StorageEvidence.ReadAsync(context, storage, cancellationToken);
+        if (usage is null)
         {
             return new RemediationPlan.Blocked($"Cannot list the content of {storage.Id}: {reason}");
         }
 
-        var surplus = volumes
-            .Where(v => v is { Kind: "backup", Vmid: not null })
+        var hasBackups = usage.Items.Any(use => use.Kind is StorageUseKind.Backups);
+        var (backups, error) = hasBackups ? await ListBackupsAsync(context, storage, cancellationToken) : ([], null);
+        if (backups is null)
+        {
+            return new RemediationPlan.Blocked($"Cannot list the backups on {storage.Id}: {error}");
+        }
+
+        var surplus = backups
+            .Where(v => v.Vmid is not null)
             .GroupBy(v => v.Vmid)
             .SelectMany(guestBackups => guestBackups.OrderByDescending(v => v.At).Skip(BackupsToKeep))
             .Where(v => !v.Protected && v.At is not null)
             .OrderBy(v => v.At)
             .ToList();
-        var orphans = volumes
-            .Where(v => v is { Kind: "images" or "rootdir", Vmid: { } owner } && context.Snapshot.Guest(owner) is null)
-            .ToList();
-        var installMedia = volumes
-            .Where(v => v is { Kind: "iso" or "vztmpl", Protected: false })
-            .OrderByDescending(v => v.Bytes)
-            .Take(MaxListed / 2)
-            .ToList();
-        var snapshots = await FindOldSnapshotsAsync(context, volumes, cancellationToken);
         Evidence[] evidence =
         [
+            .. StorageEvidence.Describe(usage),
             .. surplus
                 .Take(MaxListed)
                 .Select(v => new Evidence("old backup", $"{v.Name}, {Sizes.FormatGib(v.Bytes)}", null, v.At)),
-            .. orphans
-                .Take(MaxListed)
-                .Select(v => new Evidence("orphaned disk", $"{v.Name}, {Sizes.FormatGib(v.Bytes)}", null, v.At)),
-            .. snapshots.Select(s => s.Evidence),
-            .. installMedia.Select(v => new Evidence(
-                "ISO image or template",
-                $"{v.Name}, {Sizes.FormatGib(v.Bytes)}",
-                null,
-                v.At
-            )),
         ];
         ProposedCall[] alternatives =
         [
-            .. snapshots.Select(s => s.Deletion),
-            .. installMedia.Select(v => CreateMediaDeletion(v, storage)),
+            .. CreateSnapshotDeletions(context, usage).Take(MaxListed),
+            .. usage
+                .Items.Where(use => use.Kind is StorageUseKind.InstallMedia)
+                // The tool deletes no imported images.
+                .Where(use => !use.Name!.Contains(":import/", StringComparison.Ordinal))
+                .Take(MaxListed / 2)
+                .Select(use => CreateMediaDeletion(use, storage)),
         ];
         if (surplus.Count == 0)
         {
-            return new RemediationPlan.Blocked(
-                $"No backup on {storage.Id} can be deleted, because the newest {BackupsToKeep} of each guest are "
-                    + $"kept.{(evidence.Length > 0 ? $" Other uses of space: {string.Join("; ", evidence.Select(e => e.Value))}." : "")}"
-            )
+            // Without sizes, so that the reason is not recorded again whenever a disk grows.
+            var names = string.Join(", ", usage.Items.Take(MaxNamed).Select(use => use.Description));
+            string[] sentences =
+            [
+                names.Length == 0
+                    ? $"Proxmox lists no volumes on {storage.Id}, so other data fills it."
+                    : $"The largest uses of {storage.Id}: {names}.",
+                .. hasBackups
+                    ?
+                    [
+                        $"Jarvis proposes deleting no backup, because it keeps the newest {BackupsToKeep} of each guest.",
+                    ]
+                    : Array.Empty<string>(),
+                .. usage.Advice,
+            ];
+            return new RemediationPlan.Blocked(string.Join(' ', sentences))
             {
                 Evidence = evidence,
                 Alternatives = alternatives,
@@ -125,110 +131,47 @@ internal sealed class ReclaimStorage : Runbook
     public override ValueTask<bool> IsFixedAsync(RunbookContext context, CancellationToken cancellationToken) =>
         new(context.Storage is { Used: { } used, Total: > 0 and var total } && used < total * TargetUsage);
 
-    private static async Task<(IReadOnlyList<Volume>? Volumes, string? Error)> ListVolumesAsync(
+    private static async Task<(IReadOnlyList<Backup>? Backups, string? Error)> ListBackupsAsync(
         RunbookContext context,
         StorageView storage,
         CancellationToken cancellationToken
     )
     {
-        var arguments = new JsonObject { ["storage"] = storage.Name };
-        if (storage.Node is { } node)
-        {
-            arguments["node"] = node;
-        }
-
+        var arguments = StorageEvidence.CreateArguments(storage);
+        arguments["content"] = "backup";
         var result = await context.ReadAsync("get_storage_content", arguments, cancellationToken);
         return (
-            result.GetProperty("items") is { } items ? [.. items.EnumerateArray().Select(Volume.FromJson)] : null,
+            result.GetProperty("items") is { } items ? [.. items.EnumerateArray().Select(Backup.FromJson)] : null,
             result.Error
         );
     }
 
-    /// <summary>
-    /// Finds old snapshots of the guests with the largest disks on this storage. Proxmox reports the size only of a
-    /// snapshot's saved RAM.
-    /// </summary>
-    private static async Task<IReadOnlyList<(Evidence Evidence, ProposedCall Deletion)>> FindOldSnapshotsAsync(
-        RunbookContext context,
-        IReadOnlyList<Volume> volumes,
-        CancellationToken cancellationToken
-    )
+    /// <summary>Offers the snapshots that Jarvis created, and other snapshots once they are old.</summary>
+    private static IEnumerable<ProposedCall> CreateSnapshotDeletions(RunbookContext context, StorageUsage usage) =>
+        from use in usage.Items
+        where use.Kind is StorageUseKind.Snapshot
+        where use.CreatedByJarvis || context.Snapshot.View.Header.ObservedAt - use.At >= HealthScan.OldSnapshotAge
+        let guest = context.Snapshot.Guest(use.Vmid ?? 0)
+        where guest is not null
+        orderby use.At
+        select HealthScan.CreateSnapshotDeletion(guest, use.Name!);
+
+    private static ProposedCall CreateMediaDeletion(StorageUse media, StorageView storage)
     {
-        var owners = volumes
-            .Where(v => v is { Kind: "images" or "rootdir", Vmid: not null })
-            .GroupBy(v => v.Vmid!.Value)
-            .OrderByDescending(o => o.Sum(v => v.Bytes))
-            .Select(o => context.Snapshot.Guest(o.Key))
-            .OfType<GuestView>()
-            .Where(g => context.Snapshot.Node(g.Node) is { Status: NodeStatus.Online })
-            .Take(MaxSnapshotOwners);
-        List<(Evidence, ProposedCall)> found = [];
-        foreach (var guest in owners)
-        {
-            var result = await context.ReadAsync("get_snapshots", new() { ["guest"] = guest.Vmid }, cancellationToken);
-            if (result.Value is not { ValueKind: JsonValueKind.Array } rows)
-            {
-                continue;
-            }
-
-            foreach (var row in rows.EnumerateArray())
-            {
-                if (
-                    GetString(row, "name") is not { } name
-                    || GetString(row, "at") is not { } text
-                    || !DateTimeOffset.TryParse(text, CultureInfo.InvariantCulture, out var at)
-                    || context.Snapshot.View.Header.ObservedAt - at < HealthScan.OldSnapshotAge
-                )
-                {
-                    continue;
-                }
-
-                var memory = volumes.FirstOrDefault(v =>
-                    v.Vmid == guest.Vmid && v.Name.Contains($"-state-{name}", StringComparison.Ordinal)
-                );
-                found.Add(
-                    (
-                        new(
-                            "old snapshot",
-                            $"{name} of {guest.DisplayName}, "
-                                + $"{(memory is null ? "size unknown" : $"{Sizes.FormatGib(memory.Bytes)} of saved RAM plus later disk changes")}",
-                            null,
-                            at
-                        ),
-                        HealthScan.CreateSnapshotDeletion(guest, name)
-                    )
-                );
-            }
-        }
-
-        return [.. found.OrderBy(f => f.Item1.At).Take(MaxListed)];
-    }
-
-    private static ProposedCall CreateMediaDeletion(Volume volume, StorageView storage)
-    {
-        var file = volume.Name[(volume.Name.LastIndexOf('/') + 1)..];
-        var arguments = new JsonObject { ["storage"] = storage.Name, ["file"] = file };
-        if (storage.Node is { } node)
-        {
-            arguments["node"] = node;
-        }
-
+        var arguments = StorageEvidence.CreateArguments(storage);
+        arguments.Insert(1, "file", media.Description);
         return new(
             "delete_install_media",
             arguments.ToJsonString(),
-            $"Delete {file} ({Sizes.FormatGib(volume.Bytes)})"
+            $"Delete {media.Description} ({Sizes.FormatGib(media.SizeBytes)})"
         );
     }
 
-    private static string? GetString(JsonElement row, string name) =>
-        row.TryGetProperty(name, out var value) && value.ValueKind is JsonValueKind.String ? value.GetString() : null;
-
-    private sealed record Volume(string Name, string? Kind, long Bytes, DateTimeOffset? At, int? Vmid, bool Protected)
+    private sealed record Backup(string Name, long Bytes, DateTimeOffset? At, int? Vmid, bool Protected)
     {
-        public static Volume FromJson(JsonElement row) =>
+        public static Backup FromJson(JsonElement row) =>
             new(
                 row.GetProperty("volume").GetString()!,
-                GetString(row, "kind"),
                 row.TryGetProperty("sizeBytes", out var size) && size.TryGetInt64(out var bytes) ? bytes : 0,
                 row.TryGetProperty("at", out var at)
                 && at.ValueKind is JsonValueKind.String

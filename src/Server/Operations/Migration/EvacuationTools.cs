@@ -5,6 +5,7 @@ using System.Text.Json.Serialization;
 using Jarvis.Proxmox;
 using Jarvis.Safety;
 using Jarvis.Server.Clusters.Actions;
+using Jarvis.Server.Clusters.Rules;
 using Jarvis.Server.Clusters.State;
 using Jarvis.Server.Platform.Formatting;
 using NodeStatus = Jarvis.Server.Clusters.State.NodeStatus;
@@ -458,7 +459,10 @@ internal sealed class EvacuationTools(
             foreach (var guest in guests.Where(g => !migrations.ContainsKey(g)))
             {
                 var target = freeMemory
-                    .Where(n => !refusals[guest].ContainsKey(n.Key) && !(IsActive(guest) && guest.Memory > n.Value))
+                    .Where(n =>
+                        !refusals[guest].ContainsKey(n.Key)
+                        && !(IsActive(guest) && MemoryHeadroom.GetUsage(guest) > n.Value)
+                    )
                     .OrderByDescending(n => n.Value)
                     .ThenBy(n => n.Key, StringComparer.Ordinal)
                     .Select(n => n.Key)
@@ -512,7 +516,7 @@ internal sealed class EvacuationTools(
             var arriving = guests
                 .Where(g => IsActive(g) && migrations.GetValueOrDefault(g)?.Target == node.Name)
                 .ToList();
-            var used = arriving.Sum(g => g.Memory ?? 0);
+            var used = arriving.Sum(g => MemoryHeadroom.GetUsage(g) ?? 0);
             var free = node.MaxMemory - node.Memory;
             if (arriving is [.., var last] && used > free)
             {
@@ -574,7 +578,7 @@ internal sealed class EvacuationTools(
             throw new WrongStateException(
                 $"Cannot migrate {handle.DisplayName} by itself: an HA affinity rule keeps it with "
                     + $"{string.Join(", ", migration.Dependents.Select(d => d.Label))}. "
-                    + $"Use migrate_guest, which migrates them together."
+                    + $"Migrate one of them separately, which moves them together."
             );
         }
 

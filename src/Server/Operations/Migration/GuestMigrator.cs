@@ -2,6 +2,8 @@ using System.Globalization;
 using Jarvis.Proxmox;
 using Jarvis.Safety;
 using Jarvis.Server.Clusters.Actions;
+using Jarvis.Server.Clusters.Queries;
+using Jarvis.Server.Clusters.Rules;
 using Jarvis.Server.Platform.Formatting;
 using GuestType = Jarvis.Proxmox.GuestType;
 using NodeStatus = Jarvis.Server.Clusters.State.NodeStatus;
@@ -32,7 +34,7 @@ internal sealed class GuestMigrator(ProxmoxTaskRunner taskRunner, TimeProvider t
     private static readonly TimeSpan PollInterval = TimeSpan.FromSeconds(2);
     private static readonly TimeSpan HaStartTimeout = TimeSpan.FromMinutes(5);
 
-    /// <summary>Checks memory, storages and HA rules.</summary>
+    /// <summary>Checks memory, storages, versions and HA rules.</summary>
     /// <exception cref="WrongStateException">The guest cannot be migrated to the target.</exception>
     public static async Task<PreparedMigration> PrepareAsync(
         GuestHandle handle,
@@ -59,8 +61,13 @@ internal sealed class GuestMigrator(ProxmoxTaskRunner taskRunner, TimeProvider t
         }
 
         var isRunning = status.Status == "running";
-        var (local, dependents) = await MigrationRules.CheckAsync(handle, target, isRunning, cancellationToken);
-        List<string> warnings = [];
+        var (local, dependents, ruleWarnings) = await MigrationRules.CheckAsync(
+            handle,
+            target,
+            status,
+            cancellationToken
+        );
+        List<string> warnings = [.. ruleWarnings];
         if (await HaMigrationRules.CheckAsync(handle, target, cancellationToken) is { } haWarning)
         {
             warnings.Add(haWarning);
@@ -78,23 +85,24 @@ internal sealed class GuestMigrator(ProxmoxTaskRunner taskRunner, TimeProvider t
                 await MigrationRules.CheckLiveReplicationAsync(handle, target, cancellationToken);
             }
 
-            var (free, isEstimate) = await MemoryHeadroom.GetAsync(
+            var headroom = await MemoryHeadroom.GetAsync(
                 handle.Cluster,
                 handle.Client,
                 node,
                 handle.Guest.MaxMemory,
                 cancellationToken
             );
-            if (handle.Guest.Memory > free)
+            var usage = MemoryHeadroom.GetUsage(handle.Guest);
+            if (usage > headroom.Bytes)
             {
                 throw new WrongStateException(
-                    $"Cannot migrate {handle.DisplayName}: it uses {Sizes.FormatGib(handle.Guest.Memory)} of memory, and {target} "
-                        + $"has {Sizes.FormatGib(free)} free.",
+                    $"Cannot migrate {handle.DisplayName}: it uses {Sizes.FormatGib(usage)} of memory, and {target} "
+                        + $"has {Sizes.FormatGib(headroom.Bytes)} available.",
                     "target_node"
                 );
             }
 
-            if (isEstimate)
+            if (headroom.IsEstimate)
             {
                 warnings.Add(
                     $"{target} reports {Sizes.FormatGib(node.MaxMemory - node.Memory)} of free memory, and "
@@ -102,10 +110,10 @@ internal sealed class GuestMigrator(ProxmoxTaskRunner taskRunner, TimeProvider t
                         + $"It fits only if the ZFS cache (ARC), whose size is unknown, frees enough."
                 );
             }
-            else if (handle.Guest.MaxMemory > free)
+            else if (headroom.IsTooSmallFor(handle.Guest.MaxMemory))
             {
                 warnings.Add(
-                    $"{target} has {Sizes.FormatGib(free)} of memory free, and {handle.Guest.Name} may use "
+                    $"{target} has {headroom.Describe()}, and {handle.Guest.DisplayName} may use "
                         + $"{Sizes.FormatGib(handle.Guest.MaxMemory)}."
                 );
             }
@@ -165,8 +173,13 @@ internal sealed class GuestMigrator(ProxmoxTaskRunner taskRunner, TimeProvider t
 
         try
         {
-            var running = guest.Status is not Jarvis.Server.Clusters.State.GuestStatus.Stopped;
-            await MigrationRules.CheckAsync(handle with { Guest = guest }, target, running, cancellationToken);
+            var status = await handle.Client.GetGuestStatusNowAsync(
+                guest.Node,
+                LookupService.GetApiGuestType(guest),
+                guest.Vmid,
+                cancellationToken
+            );
+            await MigrationRules.CheckAsync(handle with { Guest = guest }, target, status, cancellationToken);
         }
         catch (WrongStateException e)
         {

@@ -3,6 +3,7 @@ using Jarvis.Proxmox;
 using Jarvis.Proxmox.Wire;
 using Jarvis.Safety;
 using Jarvis.Server.Clusters.Actions;
+using Jarvis.Server.Clusters.Rules;
 using Jarvis.Server.Clusters.State;
 using GuestConfig = Jarvis.Proxmox.GuestConfig;
 using GuestType = Jarvis.Proxmox.GuestType;
@@ -16,12 +17,16 @@ internal sealed record LocalVolume(GuestVolume Volume, StorageView Storage);
 /// <summary>Refuses, before anything is stopped or copied, the migrations that Proxmox would refuse.</summary>
 internal static class MigrationRules
 {
-    /// <summary>Returns the volumes that have to be copied, and the guests that HA migrates too.</summary>
+    /// <summary>Returns the volumes that have to be copied, the guests that HA migrates too, and warnings.</summary>
     /// <exception cref="WrongStateException">Proxmox would refuse the migration.</exception>
-    public static async Task<(IReadOnlyList<LocalVolume> Local, IReadOnlyList<HaDependent> Dependents)> CheckAsync(
+    public static async Task<(
+        IReadOnlyList<LocalVolume> Local,
+        IReadOnlyList<HaDependent> Dependents,
+        IReadOnlyList<string> Warnings
+    )> CheckAsync(
         GuestHandle handle,
         string target,
-        bool running,
+        Jarvis.Proxmox.Wire.GuestStatus status,
         CancellationToken cancellationToken
     )
     {
@@ -39,8 +44,23 @@ internal static class MigrationRules
         }
 
         CheckSharedStorages(handle, target, config);
-        await CheckSnapshotsAsync(handle, target, running, local, cancellationToken);
-        return (local, HaDependent.Resolve(handle.Cluster.Current, check?.DependentHaResources ?? [], target));
+        await CheckSnapshotsAsync(handle, target, status.Status == "running", local, cancellationToken);
+        List<string> warnings =
+        [
+            .. await MigrationVersionRules.CheckAsync(handle, target, status, config, cancellationToken),
+            // Proxmox migrates a container without checking its devices.
+            .. GuestDevice
+                .From(config.Settings)
+                .Where(device => device.Kind is "dev")
+                .Select(device =>
+                    $"{handle.Guest.DisplayName} starts on {target} only if {device.Address} exists there."
+                ),
+        ];
+        return (
+            local,
+            HaDependent.Resolve(handle.Cluster.Current, check?.DependentHaResources ?? [], target),
+            warnings
+        );
     }
 
     /// <summary>Returns a warning if a snapshot of this running guest would block its migration.</summary>
@@ -51,7 +71,7 @@ internal static class MigrationRules
             return [];
         }
 
-        foreach (var volume in GuestVolume.From(config).Where(v => v is { IsCdrom: false, IsUnused: false }))
+        foreach (var volume in GuestVolume.From(config).Where(v => v.IsDisk))
         {
             if (
                 volume.Storage is { } name
@@ -87,10 +107,7 @@ internal static class MigrationRules
 
         // Unlike the current configuration, this list also has the volumes that only a snapshot refers to.
         var bound = (check.LocalDisks ?? [])
-            .Where(d =>
-                d.VolId.StartsWith('/')
-                || (d.Cdrom is true && !d.VolId.Contains("-cloudinit", StringComparison.Ordinal))
-            )
+            .Where(d => d.VolId.StartsWith('/') || (d.Cdrom is true && !GuestVolume.IsCloudInitVolume(d.VolId)))
             .Select(d => d.VolId)
             .ToList();
         if (bound.Count > 0)
@@ -173,7 +190,7 @@ internal static class MigrationRules
         List<LocalVolume> local = [];
         foreach (var volume in GuestVolume.From(config))
         {
-            if (volume.IsHostPath && volume.GetFlag("shared") is not true)
+            if (volume is { IsBoundToNode: true, IsHostPath: true })
             {
                 throw new WrongStateException(
                     $"Cannot migrate {handle.DisplayName}: {volume.Slot} is the host path {volume.Source}. "
@@ -181,7 +198,7 @@ internal static class MigrationRules
                 );
             }
 
-            if (volume.Source == "cdrom")
+            if (volume.IsBoundToNode)
             {
                 throw new WrongStateException(
                     $"Cannot migrate {handle.DisplayName}: {volume.Slot} is the node's physical CD drive. Detach it first."
@@ -281,7 +298,7 @@ internal static class MigrationRules
         }
         else if (replicas.Contains(target))
         {
-            affected.RemoveAll(l => l.Volume.GetFlag("replicate") is not false);
+            affected.RemoveAll(l => !l.Volume.SkipsReplication);
         }
 
         foreach (var snapshot in snapshots.TakeWhile(_ => affected.Count > 0))

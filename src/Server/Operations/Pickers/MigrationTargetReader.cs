@@ -17,7 +17,7 @@ internal static class MigrationTargetReader
         var nodes = handle
             .Cluster.Current.View.Nodes.Where(n => n.Name != handle.Guest.Node)
             .OrderByDescending(n => n.Status is NodeStatus.Online)
-            .ThenByDescending(n => n.MaxMemory - n.Memory)
+            .ThenByDescending(n => n.AvailableMemory())
             .ToList();
         var targets = new MigrationTarget[nodes.Count];
         await Parallel.ForAsync(
@@ -42,15 +42,7 @@ internal static class MigrationTargetReader
             return new(node.Name, false, $"Node {node.Name} is not online.", null, null, null, []);
         }
 
-        var target = new MigrationTarget(
-            node.Name,
-            true,
-            null,
-            node.MaxMemory - node.Memory,
-            node.MaxMemory,
-            node.Cpu,
-            []
-        );
+        var target = new MigrationTarget(node.Name, true, null, node.AvailableMemory(), node.MaxMemory, node.Cpu, []);
         if (handle.Cluster.Current.Node(handle.Guest.Node) is not { Status: NodeStatus.Online })
         {
             return target with { Available = false, Reason = $"The guest's node {handle.Guest.Node} is not online." };

@@ -1,9 +1,9 @@
 using System.ComponentModel;
 using System.Globalization;
-using Jarvis.Proxmox;
 using Jarvis.Proxmox.Wire;
 using Jarvis.Safety;
 using Jarvis.Server.Clusters.Actions;
+using Jarvis.Server.Clusters.Rules;
 using Jarvis.Server.Clusters.Tools;
 using Jarvis.Server.Hosts.Tools;
 using GuestType = Jarvis.Proxmox.GuestType;
@@ -43,45 +43,17 @@ internal sealed class UnlockTools(TargetResolver resolver, ProxmoxTaskRunner tas
             $"Unlocking {handle.DisplayName}",
             async token =>
             {
-                if (shellService.FindShell(handle.Cluster, handle.Guest.Node) is { } shell)
-                {
-                    await shellService.RunCheckedAsync(
-                        shell,
-                        new(GetCliName(handle), "unlock", PlanText.FormatNumber(handle.Vmid)) { AsRoot = true },
-                        token
-                    );
-                }
-                else
-                {
-                    await UnlockAsync(handle, token);
-                }
-
+                await shellService.RunCheckedAsync(
+                    shellService.FindShell(handle.Cluster, handle.Guest.Node) ?? throw CreateRefusal(handle),
+                    new(GetCliName(handle), "unlock", PlanText.FormatNumber(handle.Vmid)) { AsRoot = true },
+                    token
+                );
                 return null;
             },
             run,
             cancellationToken
         );
         return new(lockName);
-    }
-
-    /// <exception cref="InvalidOperationException">
-    /// Proxmox does not allow this user to unlock. The message gives the manual command.
-    /// </exception>
-    internal static async Task UnlockAsync(GuestHandle handle, CancellationToken cancellationToken)
-    {
-        try
-        {
-            await handle.Client.UnlockVmAsync(handle.Guest.Node, handle.Vmid, cancellationToken);
-        }
-        catch (ProxmoxException e) when (e.Kind is ProxmoxFailure.Forbidden || e.Errors.ContainsKey("skiplock"))
-        {
-            throw new InvalidOperationException(
-                $"Proxmox allows only root@pam to remove a lock, and not its API tokens: "
-                    + $"{(e.Errors.TryGetValue("skiplock", out var reason) ? reason : e.Reason)} {DescribeManualUnlock(handle)} {handle.DisplayName} "
-                    + $"is still locked.",
-                e
-            );
-        }
     }
 
     private async Task<Plan> PlanUnlockGuestAsync(
@@ -102,10 +74,7 @@ internal sealed class UnlockTools(TargetResolver resolver, ProxmoxTaskRunner tas
                 lastTask is null
                     ? "The age of the lock is unknown: the node lists no task for this guest."
                     : $"The guest's last task: {DescribeTask(lastTask)}.",
-                shellService.FindShell(handle.Cluster, handle.Guest.Node) is null
-                    ? $"Proxmox does not allow API tokens to unlock, even those of root@pam, and SSH is not set up "
-                        + $"for {handle.Guest.Node}. {DescribeManualUnlock(handle)}"
-                    : $"Jarvis will run this over SSH on {handle.Guest.Node}: `{GetCliName(handle)} unlock {PlanText.FormatNumber(handle.Vmid)}`.",
+                $"Jarvis will run this over SSH on {handle.Guest.Node}: `{GetCliName(handle)} unlock {PlanText.FormatNumber(handle.Vmid)}`.",
             ],
         };
     }
@@ -151,12 +120,9 @@ internal sealed class UnlockTools(TargetResolver resolver, ProxmoxTaskRunner tas
             );
         }
 
-        if (handle.Type is GuestType.Lxc && shellService.FindShell(handle.Cluster, handle.Guest.Node) is null)
+        if (shellService.FindShell(handle.Cluster, handle.Guest.Node) is null)
         {
-            throw new WrongStateException(
-                $"The Proxmox API cannot unlock containers, and SSH is not set up for the node. "
-                    + $"{handle.DisplayName} is locked ({lockName}) and has no running task. {DescribeManualUnlock(handle)}"
-            );
+            throw CreateRefusal(handle, $" {DescribeLock(lockName)}");
         }
 
         return (lockName, candidates.MaxBy(t => t.StartTime));
@@ -198,8 +164,18 @@ internal sealed class UnlockTools(TargetResolver resolver, ProxmoxTaskRunner tas
     private static string FormatTime(long? seconds) =>
         UnixTime.FromSeconds(seconds)?.ToString("u", CultureInfo.InvariantCulture) ?? "an unknown time";
 
-    private static string DescribeManualUnlock(GuestHandle handle) =>
-        $"Run this as root on {handle.Guest.Node}: `{GetCliName(handle)} unlock {PlanText.FormatNumber(handle.Vmid)}`.";
+    private static WrongStateException CreateRefusal(GuestHandle handle, string warning = "") =>
+        new(
+            $"Cannot unlock {handle.Guest.DisplayName} without SSH to its node: "
+                + RootOnly.Explain(
+                    "remove a lock",
+                    handle.Guest.Node,
+                    GetCliName(handle),
+                    "unlock",
+                    PlanText.FormatNumber(handle.Vmid)
+                )
+                + warning
+        );
 
     private static string GetCliName(GuestHandle handle) => handle.Type is GuestType.Lxc ? "pct" : "qm";
 }

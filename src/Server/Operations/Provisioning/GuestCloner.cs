@@ -2,6 +2,7 @@ using System.Globalization;
 using Jarvis.Proxmox;
 using Jarvis.Safety;
 using Jarvis.Server.Clusters.Actions;
+using Jarvis.Server.Clusters.Rules;
 using Jarvis.Server.Operations.Migration;
 using Jarvis.Server.Platform.Formatting;
 using GuestType = Jarvis.Proxmox.GuestType;
@@ -80,7 +81,7 @@ internal static class GuestCloner
             handle.Vmid,
             cancellationToken
         );
-        if (GuestVolume.From(config).FirstOrDefault(v => v is { IsHostPath: true, IsCdrom: false }) is { } path)
+        if (GuestVolume.From(config).FirstOrDefault(v => v.IsHostPath) is { } path)
         {
             throw new WrongStateException(
                 $"Cannot clone {handle.DisplayName}: {path.Slot} is the host path {path.Source}, which Proxmox cannot "
@@ -89,16 +90,28 @@ internal static class GuestCloner
         }
 
         if (
-            HostDeviceRules.FindRootOnlyDevice(
+            RootOnly.FindDeviceThatPreventsCopy(
                 config.Settings,
                 handle.Cluster.Current.Node(handle.Guest.Node)?.Version
             ) is
             { } device
         )
         {
+            var cloneId = newVmid?.Value ?? await handle.Client.GetNextIdAsync(cancellationToken);
+            string[] command =
+            [
+                "qm",
+                "clone",
+                PlanText.FormatNumber(handle.Vmid),
+                PlanText.FormatNumber(cloneId),
+                "--name",
+                name,
+                "--full",
+                isFullClone ? "1" : "0",
+            ];
             throw new WrongStateException(
-                $"Cannot clone {handle.DisplayName}: {device} is a host device without a resource mapping, which only "
-                    + $"root@pam may clone. Use qm clone on {handle.Guest.Node}."
+                $"Cannot clone {handle.DisplayName}: {device.Key} is a host device without a resource mapping, so "
+                    + RootOnly.Explain("clone it", handle.Guest.Node, command)
             );
         }
 
@@ -109,17 +122,14 @@ internal static class GuestCloner
             );
         }
 
-        var disks = config
-            .Disks.Where(d => d.Value["media"] != "cdrom" && !d.Key.StartsWith("unused", StringComparison.Ordinal))
-            .Select(d =>
+        var disks = GuestVolume
+            .From(config)
+            .Where(v => v.IsDisk)
+            .Select(v =>
                 (
-                    d.Key,
-                    Gib: Sizes.ParseGib(d.Value["size"]),
-                    Storage: NodeStorages.Find(
-                        handle.Cluster,
-                        handle.Guest.Node,
-                        (d.Value["file"] ?? d.Value["volume"] ?? "").Split(':')[0]
-                    )
+                    Key: v.Slot,
+                    Gib: Sizes.ParseGib(v.Options["size"]),
+                    Storage: NodeStorages.Find(handle.Cluster, handle.Guest.Node, v.Storage ?? "")
                 )
             )
             .ToList();

@@ -5,6 +5,7 @@ using System.Text.Json;
 using Jarvis.Proxmox;
 using Jarvis.Safety;
 using Jarvis.Server.Clusters.Actions;
+using Jarvis.Server.Clusters.Rules;
 using Jarvis.Server.Platform.Formatting;
 using GuestType = Jarvis.Proxmox.GuestType;
 
@@ -253,14 +254,11 @@ internal sealed class GuestConfigTools(TargetResolver resolver, ProxmoxTaskRunne
             handle.Vmid,
             cancellationToken
         );
-        var resizable = config
-            .Disks.Where(d =>
-                d.Value["media"] != "cdrom"
-                && d.Value["size"] is not null
-                && !d.Key.StartsWith("unused", StringComparison.Ordinal)
-            )
-            .ToDictionary();
-        if (!resizable.TryGetValue(disk, out var diskOptions))
+        var resizable = GuestVolume
+            .From(config)
+            .Where(v => v.IsDataDisk && v.Options["size"] is not null)
+            .ToDictionary(v => v.Slot);
+        if (!resizable.TryGetValue(disk, out var volume))
         {
             throw new WrongStateException(
                 $"{handle.DisplayName} has no disk {disk}. Available: {PlanText.FormatList(resizable.Keys.Order(StringComparer.Ordinal))}.",
@@ -268,20 +266,16 @@ internal sealed class GuestConfigTools(TargetResolver resolver, ProxmoxTaskRunne
             );
         }
 
-        if (new GuestVolume(disk, diskOptions) is { IsHostPath: true } path)
+        if (volume.IsHostPath)
         {
             throw new WrongStateException(
-                $"Cannot resize {disk} of {handle.DisplayName}: it is the host path {path.Source}.",
+                $"Cannot resize {disk} of {handle.DisplayName}: it is the host path {volume.Source}.",
                 "disk"
             );
         }
 
         // From version 8, Proxmox resizes a qcow2 image that has snapshots.
-        if (
-            handle.Type is GuestType.Qemu
-            && new GuestVolume(disk, diskOptions).IsQcow2
-            && await IsBeforeVersion8Async(handle, cancellationToken)
-        )
+        if (handle.Type is GuestType.Qemu && volume.IsQcow2 && await IsBeforeVersion8Async(handle, cancellationToken))
         {
             var snapshots = (
                 await handle.Client.GetSnapshotsAsync(handle.Guest.Node, handle.Type, handle.Vmid, cancellationToken)
@@ -298,14 +292,10 @@ internal sealed class GuestConfigTools(TargetResolver resolver, ProxmoxTaskRunne
             }
         }
 
-        var storage = NodeStorages.Find(
-            handle.Cluster,
-            handle.Guest.Node,
-            (diskOptions["file"] ?? diskOptions["volume"] ?? "").Split(':')[0]
-        );
-        var after = Sizes.ParseGib(diskOptions["size"]) is { } size
+        var storage = NodeStorages.Find(handle.Cluster, handle.Guest.Node, volume.Storage ?? "");
+        var after = Sizes.ParseGib(volume.Options["size"]) is { } size
             ? string.Create(CultureInfo.InvariantCulture, $"{size + addGib:0.##} GiB")
-            : $"{diskOptions["size"]} + {addGib} GiB";
+            : $"{volume.Options["size"]} + {addGib} GiB";
         var free = storage?.Total - storage?.Used;
         return new()
         {
@@ -314,9 +304,9 @@ internal sealed class GuestConfigTools(TargetResolver resolver, ProxmoxTaskRunne
             [
                 new(
                     disk,
-                    Sizes.ParseGib(diskOptions["size"]) is { } before
+                    Sizes.ParseGib(volume.Options["size"]) is { } before
                         ? string.Create(CultureInfo.InvariantCulture, $"{before:0.##} GiB")
-                        : diskOptions["size"],
+                        : volume.Options["size"],
                     after
                 ),
             ],

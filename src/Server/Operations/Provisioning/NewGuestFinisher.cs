@@ -1,6 +1,7 @@
 using Jarvis.Proxmox;
 using Jarvis.Safety;
 using Jarvis.Server.Clusters.Actions;
+using Jarvis.Server.Clusters.Rules;
 using Jarvis.Server.Platform.Formatting;
 using GuestType = Jarvis.Proxmox.GuestType;
 using LiveCluster = Jarvis.Server.Clusters.State.LiveCluster;
@@ -48,12 +49,7 @@ internal sealed class NewGuestFinisher(ProxmoxTaskRunner taskRunner)
     /// <summary>Returns the first disk in a VM's boot order, or else its first disk.</summary>
     public static GuestVolume? FindBootDisk(GuestConfig config)
     {
-        var disks = GuestVolume
-            .From(config)
-            .Where(v =>
-                v is { IsCdrom: false, IsUnused: false, IsHostPath: false, Slot: not ("efidisk0" or "tpmstate0") }
-            )
-            .ToList();
+        var disks = GuestVolume.From(config).Where(v => v is { IsDataDisk: true, IsHostPath: false }).ToList();
         var order = PropertyString.Parse(config.Boot ?? "", "legacy")["order"] ?? config["bootdisk"] ?? "";
         return order.Split(';').Select(slot => disks.Find(d => d.Slot == slot)).FirstOrDefault(d => d is not null)
             ?? disks.FirstOrDefault();

@@ -1,5 +1,6 @@
 using Jarvis.Proxmox;
 using Jarvis.Safety;
+using Jarvis.Server.Clusters.Rules;
 using Jarvis.Server.Clusters.State;
 using Jarvis.Server.Platform.Formatting;
 using GuestType = Jarvis.Proxmox.GuestType;
@@ -42,6 +43,13 @@ internal static class NewGuestPlanner
         warnings.AddRange(GetLoginWarnings(spec));
         warnings.AddRange(NodeStorages.WarnOfLowSpace(storage, size.DiskGib));
         warnings.AddRange(await NewDisks.WarnOfNoSnapshotsAsync(client, spec.Type, storage, cancellationToken));
+        var memory = size.MemoryMib * (1L << 20);
+        var headroom = await MemoryHeadroom.GetAsync(cluster, client, nodeView, memory, cancellationToken);
+        if (headroom.IsTooSmallFor(memory))
+        {
+            warnings.Add($"{node} has only {headroom.Describe()}.");
+        }
+
         warnings.AddRange(GetNodeWarnings(nodeView, spec));
         if (isInstalledManually)
         {
@@ -82,11 +90,6 @@ internal static class NewGuestPlanner
 
     private static IEnumerable<string> GetNodeWarnings(NodeView node, GuestSpec spec)
     {
-        if (node.MaxMemory - node.Memory < spec.Size.MemoryMib * (1L << 20))
-        {
-            yield return $"{node.Name} has only {Sizes.FormatGib(node.MaxMemory - node.Memory)} of memory free.";
-        }
-
         if (spec.Type is GuestType.Qemu && node.MaxCpu is { } cpus && spec.Size.Cores > cpus)
         {
             yield return $"{node.Name} has only {Plural.Format(cpus, "CPU")}, so the VM cannot start there.";

@@ -64,6 +64,22 @@ internal sealed class ManagedSnapshotStore(AppDb db, TimeProvider time)
             cancellationToken
         );
 
+    /// <summary>Identifies every snapshot that Jarvis created in a cluster, on a schedule or before a change.</summary>
+    public Task<HashSet<(int Vmid, string Name, long SnapTime)>> ListAllAsync(
+        string cluster,
+        CancellationToken cancellationToken
+    ) =>
+        db.ReadAsync(
+            context =>
+                context
+                    .Set<ManagedSnapshotEntity>()
+                    .Where(e => e.Cluster == cluster)
+                    .AsEnumerable()
+                    .Select(e => (e.Vmid, e.Name, e.SnapTime))
+                    .ToHashSet(),
+            cancellationToken
+        );
+
     public Task DeleteAsync(long id, CancellationToken cancellationToken) =>
         db.WriteAsync(
             context => context.Set<ManagedSnapshotEntity>().Where(e => e.Id == id).ExecuteDelete(),

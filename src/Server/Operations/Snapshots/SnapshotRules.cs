@@ -2,6 +2,7 @@ using Jarvis.Proxmox;
 using Jarvis.Proxmox.Wire;
 using Jarvis.Safety;
 using Jarvis.Server.Clusters.Actions;
+using Jarvis.Server.Clusters.Rules;
 
 namespace Jarvis.Server.Operations.Snapshots;
 
@@ -29,7 +30,7 @@ internal static class SnapshotRules
     public static string? FindObstacle(GuestHandle handle, GuestConfig config) =>
         GuestVolume
             .From(config)
-            .Where(v => v is { IsCdrom: false, IsUnused: false })
+            .Where(v => v.IsDisk)
             .Select(v => FindObstacle(handle, v))
             .FirstOrDefault(o => o is not null);
 
@@ -114,7 +115,7 @@ internal static class SnapshotRules
             target.Name,
             cancellationToken
         );
-        foreach (var volume in GuestVolume.From(config).Where(v => v is { IsCdrom: false, IsUnused: false }))
+        foreach (var volume in GuestVolume.From(config).Where(v => v.IsDisk))
         {
             if (
                 volume.Storage is { } name

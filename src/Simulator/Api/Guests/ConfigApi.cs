@@ -151,15 +151,6 @@ internal static class ConfigApi
         }
     }
 
-    /// <summary>These options of a VM run commands on the node. Not even a token of root may set them.</summary>
-    public static void RequireRootForHostAccess(ApiCall call, string option)
-    {
-        if (call.Kind == GuestKind.Qemu && option is "args" or "hookscript" && !call.Permissions.Principal.IsRoot)
-        {
-            throw PveException.Failed($"only root can set '{option}' config");
-        }
-    }
-
     private static Dictionary<string, string> ReadSettings(ApiCall call)
     {
         foreach (var name in call.Arguments.Keys.Concat(call.GetList("delete")))
@@ -191,7 +182,13 @@ internal static class ConfigApi
 
     private static void RequireSettingPrivilege(ApiCall call, string name)
     {
-        RequireRootForHostAccess(call, name);
+        RootOnlySettings.RequireForChange(
+            call.Permissions.Principal,
+            call.Kind,
+            call.Guest.Config.Values,
+            name,
+            call.GetOptional(name)
+        );
         var baseName = name.TrimEnd('0', '1', '2', '3', '4', '5', '6', '7', '8', '9');
         var privilege = baseName switch
         {

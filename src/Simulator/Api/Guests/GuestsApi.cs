@@ -153,8 +153,14 @@ internal static class GuestsApi
         }
 
         var sample = call.Cluster.Metrics.Sample(guest);
-        json.WriteString("running-machine"u8, "pc-i440fx-10.1+pve0");
-        json.WriteString("running-qemu"u8, "10.1.2");
+        var qemu = call.Context.Access.MajorVersion switch
+        {
+            7 => "7.2",
+            8 => "9.2",
+            _ => "10.1",
+        };
+        json.WriteString("running-machine"u8, $"pc-i440fx-{qemu}+pve0");
+        json.WriteString("running-qemu"u8, $"{qemu}.2");
         if (!guest.NoBalloon)
         {
             json.WriteNumber("balloon"u8, guest.MaxMemory);

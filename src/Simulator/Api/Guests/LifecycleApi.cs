@@ -47,9 +47,10 @@ internal static class LifecycleApi
         var options = call
             .Arguments.Where(a => a.Key is not "vmid")
             .ToDictionary(a => a.Key, a => a.Value[0], StringComparer.Ordinal);
-        foreach (var option in call.Arguments.Keys)
+        var initial = options.Where(option => option.Key is "unprivileged").ToDictionary();
+        foreach (var (key, value) in options)
         {
-            ConfigApi.RequireRootForHostAccess(call, option);
+            RootOnlySettings.RequireForChange(call.Permissions.Principal, kind, initial, key, value);
         }
 
         DeviceAccess.Require(call.Context.Access, call.Permissions, options);
@@ -61,6 +62,11 @@ internal static class LifecycleApi
         var guest = call.Guest;
         var newId = int.Parse(call.GetRequired("newid"), CultureInfo.InvariantCulture);
         DeviceAccess.Require(call.Context.Access, call.Permissions, guest.Config.Values);
+        RootOnlySettings.RequireForCopy(
+            call.Permissions.Principal,
+            call.Context.Access.MajorVersion,
+            guest.Config.Values
+        );
         if (call.GetOptional("storage") is { } storage)
         {
             call.Permissions.RequireAny("/storage/" + storage, "Datastore.AllocateSpace");
@@ -142,6 +148,12 @@ internal static class LifecycleApi
         }
 
         DeviceAccess.Require(call.Context.Access, call.Permissions, config.Values);
+        var kept = config.Values.Where(setting => !call.Arguments.ContainsKey(setting.Key));
+        RootOnlySettings.RequireForCopy(call.Permissions.Principal, call.Context.Access.MajorVersion, kept);
+        if (call.GetFlag("restore") && !call.Arguments.ContainsKey("rootfs"))
+        {
+            RootOnlySettings.RequireForMountPoints(call.Permissions.Principal, config);
+        }
     }
 
     private static IEnumerable<string> GetReferencedStorages(ApiCall call) =>

@@ -8,15 +8,9 @@ namespace Jarvis.Simulator.Api.Storage;
 /// <summary>vzdump on a node.</summary>
 internal static class BackupApi
 {
-    private static readonly string[] RootOnly = ["tmpdir", "dumpdir", "script", "job-id"];
-
     public static void Start(ApiCall call, Utf8JsonWriter json)
     {
-        if (!call.Permissions.Principal.IsRoot && Array.Find(RootOnly, call.Arguments.ContainsKey) is { } option)
-        {
-            throw PveException.InvalidParameter(option, "Only root may set this option.");
-        }
-
+        RootOnlySettings.RequireForBackup(call.Permissions.Principal, call.Arguments.Keys);
         var storage = call.GetOptional("storage") ?? "local";
         var vmids = SelectGuests(call);
         foreach (var vmid in vmids)

@@ -1,5 +1,6 @@
 using System.Globalization;
 using System.Text.Json;
+using Jarvis.Simulator.Access;
 using Jarvis.Simulator.Engine.Storage;
 
 namespace Jarvis.Simulator.Api.Storage;
@@ -38,6 +39,11 @@ internal static class BackupJobsApi
         call.Cluster.Quorum.Require(call.LocalNode);
         var job = call.Cluster.BackupJobs.All.GetValueOrDefault(call.Path["id"])
             ?? throw PveException.Failed("no such vzdump job");
+        if (job.NodePaths.ContainsKey("dumpdir") && !call.Permissions.Principal.IsRoot)
+        {
+            throw PveException.Failed("only root@pam may edit jobs with a 'dumpdir' option.");
+        }
+
         RequireStorageAccess(call, job.Storage);
         RequireStorageAccess(call, call.GetOptional("storage") ?? job.Storage);
         Validate(call);
@@ -61,6 +67,10 @@ internal static class BackupJobsApi
 
     private static void Validate(ApiCall call)
     {
+        RootOnlySettings.RequireForBackup(
+            call.Permissions.Principal,
+            call.Arguments.Keys.Concat(call.GetList("delete"))
+        );
         if (call.GetOptional("pool") is { } pool)
         {
             call.Permissions.Require("/pool/" + call.Cluster.GetPool(pool).Id, "VM.Backup");
@@ -85,6 +95,18 @@ internal static class BackupJobsApi
         job.Pool = delete.Contains("pool") ? null : call.GetOptional("pool") ?? job.Pool;
         job.Comment = delete.Contains("comment") ? null : call.GetOptional("comment") ?? job.Comment;
         job.NotesTemplate = call.GetOptional("notes-template") ?? job.NotesTemplate;
+        foreach (var option in (string[])["dumpdir", "script", "tmpdir"])
+        {
+            if (call.GetOptional(option) is { } path)
+            {
+                job.NodePaths[option] = path;
+            }
+            else if (delete.Contains(option))
+            {
+                job.NodePaths.Remove(option);
+            }
+        }
+
         Replace(call, "vmid", job.Guests);
         Replace(call, "exclude", job.Exclude);
         KeepOneSelection(call, job);
@@ -156,6 +178,11 @@ internal static class BackupJobsApi
         json.WriteOptionalString("node"u8, job.Node);
         json.WriteOptionalString("comment"u8, job.Comment);
         json.WriteOptionalString("notes-template"u8, job.NotesTemplate);
+        foreach (var (option, path) in job.NodePaths)
+        {
+            json.WriteString(option, path);
+        }
+
         json.WriteStartObject("prune-backups"u8);
         foreach (var pair in job.Prune.Split(',').Select(p => p.Split('=')).Where(p => p.Length == 2))
         {

@@ -79,7 +79,7 @@ internal sealed class VirtualNode
     public required long RootUsed { get; init; }
     public required long ArcTarget { get; init; }
     public required string Kernel { get; init; }
-    public required string PveVersion { get; init; }
+    public required string PveVersion { get; set; }
     public required string RepoId { get; init; }
     public required string Mac { get; init; }
     public required GuestLoad Load { get; init; }

@@ -21,6 +21,9 @@ internal sealed class BackupJob
     public string Prune { get; set; } = "keep-last=3";
     public string? Comment { get; set; }
     public string? NotesTemplate { get; set; } = "{{guestname}}";
+
+    /// <summary>The options <c>dumpdir</c>, <c>script</c> and <c>tmpdir</c>. They are listed, and have no effect on a run.</summary>
+    public SortedDictionary<string, string> NodePaths { get; } = new(StringComparer.Ordinal);
     public bool Enabled { get; set; } = true;
     public DateTimeOffset? NextRun { get; set; }
 

@@ -25,7 +25,17 @@ public sealed class GuestSystemTests
         Assert.Equal(["/mnt/media (nfs4)", "a mount point (cifs)"], GuestSystem.Parse(mounts).SharedMounts);
         Assert.Equal(
             ["hostpci0", "any lxc.mount.entry", "virtiofs1"],
-            GuestUpdatePlanner.FindExternalSettings(["scsi0", "virtiofs1", "lxc", "hostpci0", "description"])
+            GuestUpdatePlanner.FindExternalSettings(
+                new Dictionary<string, string>
+                {
+                    ["scsi0"] = "local:vm-1-disk-0",
+                    ["virtiofs1"] = "share",
+                    ["lxc"] = "[]",
+                    ["hostpci0"] = "mapping=gpu",
+                    ["usb0"] = "spice",
+                    ["description"] = "",
+                }
+            )
         );
     }
 }

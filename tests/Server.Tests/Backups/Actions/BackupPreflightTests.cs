@@ -163,7 +163,7 @@ public sealed class BackupPreflightTests
     public async Task A_restore_that_Proxmox_would_reject_is_refused()
     {
         await using var rig = await ToolRig.StartAsync();
-        await rig.PutToProxmoxAsync("/nodes/pve3/lxc/106/config", ("mp0", "/srv/films,mp=/films"));
+        rig.ConfigureAsRoot(106, ("mp0", "/srv/films,mp=/films"));
         await rig.RunInProxmoxAsync("/nodes/pve3/vzdump", ("vmid", "106"), ("storage", "nfs"));
         await rig.PutToProxmoxAsync("/nodes/pve1/qemu/900/config", ("scsi1", "tank:1"));
         await rig.RunInProxmoxAsync("/nodes/pve1/vzdump", ("vmid", "900"), ("storage", "nfs"));

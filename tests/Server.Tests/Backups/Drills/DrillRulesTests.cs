@@ -101,6 +101,7 @@ public sealed class DrillRulesTests
     [InlineData("hostpci0: 0000:01:00", "hostpci0")]
     [InlineData("hookscript: local:snippets/a.sh", "hookscript")]
     [InlineData("args: -device x", "args")]
+    [InlineData("ivshmem: size=32", "ivshmem")]
     [InlineData("dev0: /dev/dri/card0", "dev0")]
     [InlineData("serial0: /dev/ttyS0", "serial0")]
     [InlineData("mp0: /tank,mp=/data", "mp0")]

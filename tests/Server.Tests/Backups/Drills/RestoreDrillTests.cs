@@ -128,7 +128,7 @@ public sealed class RestoreDrillTests
     public async Task Container_with_a_bind_mount_is_tested_without_it()
     {
         await using var rig = await StartAsync();
-        await rig.PutToProxmoxAsync("/nodes/pve2/lxc/103/config", ("mp0", "/tank/media,mp=/media"));
+        rig.ConfigureAsRoot(103, ("mp0", "/tank/media,mp=/media"));
         await rig.RunAsync("backup_guest", new { guest = 103 });
 
         await BeginAsync(rig, 103);

@@ -99,7 +99,25 @@ internal static class AuditCases
             "ha-local-disk",
             "guest/100",
             "'/cluster/ha/resources':[{'sid':'vm:100','state':'started'}]",
-            "'/cluster/ha/resources':[{'sid':'vm:100','state':'started'}],'/cluster/replication':[{'id':'100-0','guest':100}]"
+            "'/cluster/ha/resources':[{'sid':'vm:100','state':'started'}],'/cluster/replication':[{'id':'100-0','guest':100}],'guest/100':{'scsi0':'tank:vm-100-disk-0'}"
+        ),
+        (
+            "ha-local-disk",
+            "guest/100",
+            "'/cluster/ha/resources':[{'sid':'vm:100'}],'guest/100':{'scsi0':'ceph:vm-100-disk-0','tpmstate0':'local-lvm:vm-100-disk-1'}",
+            "'/cluster/ha/resources':[{'sid':'vm:100'}],'guest/100':{'scsi0':'ceph:vm-100-disk-0','unused0':'local-lvm:vm-100-disk-1','ide2':'local-lvm:vm-100-cloudinit,media=cdrom'}"
+        ),
+        (
+            "guest-missing-storage",
+            "guest/100",
+            "'guest/100':{'efidisk0':'gone:vm-100-disk-1'}",
+            "'guest/100':{'unused0':'gone:vm-100-disk-1'}"
+        ),
+        (
+            "ha-passthrough",
+            "guest/200",
+            "'/cluster/ha/resources':[{'sid':'ct:200'}],'guest/200':{'dev0':'/dev/dri/card0,gid=44'}",
+            "'guest/200':{'dev0':'/dev/dri/card0,gid=44'}"
         ),
         (
             "ha-passthrough",

@@ -148,6 +148,15 @@ internal static class AuditFixture
                     Type = "lvmthin",
                     Status = StorageStatus.Available,
                 },
+                new()
+                {
+                    Id = "pve1/tank",
+                    Name = "tank",
+                    Node = "pve1",
+                    Shared = false,
+                    Type = "zfspool",
+                    Status = StorageStatus.Available,
+                },
             ],
             Tasks = [],
         };

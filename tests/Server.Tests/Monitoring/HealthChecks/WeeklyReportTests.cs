@@ -1,11 +1,14 @@
 using System.Globalization;
 using System.Net;
+using Jarvis.Server.Capacity;
 using Jarvis.Server.Monitoring.HealthChecks;
 using Jarvis.Server.Monitoring.HealthChecks.Audit;
 using Jarvis.Server.Monitoring.HealthChecks.Reports;
+using Jarvis.Server.Monitoring.Incidents;
 using Jarvis.Server.Notifications;
 using Jarvis.Server.Tests.Clusters;
 using Jarvis.Server.Tests.Notifications;
+using Jarvis.Server.Tests.Operations;
 using Microsoft.Extensions.DependencyInjection;
 
 namespace Jarvis.Server.Tests.Monitoring.HealthChecks;
@@ -55,7 +58,22 @@ public sealed class WeeklyReportTests
             IncidentsOpened = 1,
             IncidentsResolved = 1,
             FindingsFixed = 0,
-            Storages = [new("nas", null)],
+            Storages =
+            [
+                new("nas", null),
+                new("tank", 0.5)
+                {
+                    ChangeBytes = 3L << 30,
+                    ChangeSince = From,
+                    DaysUntilFull = 40,
+                },
+            ],
+            Nodes = [new("pve1", 0.99999, 1), new("pve2", 1, 0.5), new("pve3", null, 0)],
+            Services = [],
+            Backups = null,
+            Fixes = [],
+            FixCount = 0,
+            Recommendations = WeeklyReportBuilder.Recommend(WeeklyReportBuilder.Group(findings, From)),
             Findings = WeeklyReportBuilder.Group(findings, From),
             Ignored = [new("f1", "No DNS server: pve1.", "ann", "Offline\nlab")],
             NotChecked = [new("users", 1, "The API token lacks Sys.Audit on /access/groups.")],
@@ -72,8 +90,90 @@ public sealed class WeeklyReportTests
         Assert.Contains("- and 5 more", lines);
         Assert.Single(lines, $"How to fix it: {finding.Fix}");
         Assert.Contains("- nas: unknown", lines);
+        Assert.Contains($"- tank: 50%, +3 GiB since {From:yyyy-MM-dd}, full in 40 days", lines);
+        Assert.Contains("- pve1: 99.99%", lines);
+        Assert.Contains("- pve2: 100% (data for 50% of the week)", lines);
+        Assert.Contains("- pve3: unknown", lines);
+        Assert.Contains("- Unknown: the backups cannot be read.", lines);
+        Assert.Contains($"- {finding.Summary} And 24 more like it. {finding.Fix}", lines);
         Assert.Contains("- No DNS server: pve1. Reason (ann): Offline lab", lines);
         Assert.Contains("- users: The API token lacks Sys.Audit on /access/groups.", lines);
+    }
+
+    [Fact]
+    public void Availability_counts_only_the_time_with_data()
+    {
+        // Jarvis watched hours 0 to 3 and 6 to 7. The node was offline from 1:30 and returned while Jarvis was stopped.
+        ObservedInterval[] observed = [Hour(0, true), Hour(1, true), Hour(2, false), Hour(6, true)];
+        var period = TimeSpan.FromHours(8);
+
+        Assert.Equal(
+            new("a", 2.5 / 4, 0.5),
+            AvailabilityCalculator.ForNode("a", observed, [new(From.AddHours(1.5), true)], period)
+        );
+        Assert.Equal(
+            new("a", 2.75 / 3, 3.0 / 8),
+            AvailabilityCalculator.ForNode(
+                "a",
+                observed,
+                [new(From.AddDays(-1), true), new(From.AddMinutes(15), false)],
+                period
+            )
+        );
+        Assert.Equal(new("a", null, 0), AvailabilityCalculator.ForNode("a", [Hour(0, false)], [], period));
+        Assert.Equal(
+            new("s", 0.75, 0.125),
+            AvailabilityCalculator.ForService(
+                "s",
+                [new(From, 3, 1, 9, 1), new(From.AddHours(1), 0, 0, 60, null)],
+                period
+            )
+        );
+        Assert.Null(AvailabilityCalculator.ForService("s", [], period).Availability);
+
+        static ObservedInterval Hour(int hour, bool wasOnline) =>
+            new(From.AddHours(hour), From.AddHours(hour + 1), wasOnline);
+    }
+
+    [Theory]
+    [InlineData(3, 40L)]
+    [InlineData(6.5, null)]
+    public void A_storage_trend_needs_a_day_of_history(double firstDay, long? expected)
+    {
+        var storage = AuditFixture.Create("").View.Storages[0] with { Used = 100, Total = 200 };
+
+        var row = StorageTrendSection.AddTrend(
+            new("a", 0.5),
+            storage,
+            [From.AddDays(-1), From, From.AddDays(firstDay)],
+            [1, null, 60],
+            From,
+            AuditFixture.Now
+        );
+
+        Assert.Equal(expected, row.ChangeBytes);
+    }
+
+    [Fact]
+    [CoversTools("get_weekly_report")]
+    public async Task The_report_shows_an_outage_and_what_Jarvis_fixed()
+    {
+        await using var rig = await RemediationRig.StartAsync();
+        await rig.FaultAsync("node-off", "pve3");
+        await rig.WaitForIncidentAsync("node/pve3", i => i.State is IncidentState.Resolved);
+        await rig.FaultAsync("guest-crash", "102");
+        var incident = await rig.WaitForIncidentAsync("guest/102", i => i.State is IncidentState.Resolved);
+
+        var report = (await rig.Tools.ReadAsync("get_weekly_report")).GetProperty("clusters")[0];
+
+        var nodes = report.GetProperty("nodes");
+        Assert.Equal(1, nodes[0].GetProperty("availability").GetDouble());
+        Assert.InRange(nodes[0].GetProperty("measured").GetDouble(), 1e-6, 0.01);
+        Assert.InRange(nodes[2].GetProperty("availability").GetDouble(), 0.001, 0.999);
+        var fix = Assert.Single(report.GetProperty("fixes").EnumerateArray(), f =>
+            f.GetProperty("incident").GetString() == incident.Id
+        );
+        Assert.Contains("db (102)", fix.GetProperty("action").GetString(), StringComparison.Ordinal);
     }
 
     [Fact]
@@ -111,6 +211,10 @@ public sealed class WeeklyReportTests
             .ToList();
         Assert.Contains("root-no-tfa", kinds);
         Assert.Contains("no-backup", kinds);
+        Assert.Equal(
+            report.GetProperty("findings").EnumerateArray().Take(3).Select(g => g.GetProperty("title").GetString()),
+            report.GetProperty("recommendations").EnumerateArray().Select(r => r.GetProperty("title").GetString())
+        );
         using var refused = await rig.RequestAsync(HttpMethod.Post, "/api/findings/report/send");
         await Problem.AssertAsync(HttpStatusCode.Conflict, "REPORT_NO_CHANNEL", refused);
     }

@@ -62,21 +62,35 @@ public sealed class RunbookTests
     }
 
     [Fact]
-    public async Task Removing_a_stale_lock_always_needs_approval()
+    public async Task Without_SSH_a_stale_lock_gets_the_command_instead_of_a_proposal()
     {
         await using var rig = await RemediationRig.StartAsync(level: 4);
         await rig.FaultAsync("stale-lock", "104");
 
+        var incident = await rig.WaitForIncidentAsync(
+            "guest/104",
+            i => i.Blocked?.Contains("`qm unlock 104`", StringComparison.Ordinal) is true,
+            step: 5
+        );
+
+        Assert.Null(incident.Proposal);
+        Assert.Empty(await rig.GetToolCallersAsync("unlock_guest"));
+    }
+
+    [Fact]
+    [Trait(TestLevel.Name, TestLevel.Full)]
+    public async Task Removing_a_stale_lock_always_needs_approval()
+    {
+        await using var host = await Jarvis.Server.Tests.Hosts.Sshd.StartAsync();
+        await using var rig = await RemediationRig.StartAsync(level: 4, settings: [.. host.Settings("pve3")]);
+        await rig.AcceptHostKeyAsync(host, "pve3");
+        await rig.FaultAsync("stale-lock", "104");
+
         var incident = await rig.WaitForIncidentAsync("guest/104", i => i.State is IncidentState.Proposed, step: 5);
         await rig.AdvanceAsync(TimeSpan.FromMinutes(2));
+
         Assert.Empty(await rig.GetToolCallersAsync("unlock_guest"));
         Assert.Equal("""{"guest":104,"cluster":"lab1"}""", incident.Proposal!.Arguments);
-
-        // Proxmox does not let API tokens unlock guests, so the incident shows the command to run.
-        await rig.ApproveAsync(incident.Id);
-        incident = await rig.WaitForIncidentAsync("guest/104", i => i.Attempts is [{ Outcome: not null }]);
-        Assert.Contains("qm unlock 104", incident.Attempts[0].Outcome, StringComparison.Ordinal);
-        Assert.Single(await rig.GetToolCallersAsync("unlock_guest"));
     }
 
     [Fact]
@@ -225,8 +239,15 @@ public sealed class RunbookTests
             disks.Offers.Select(o => (o.Tool, o.Arguments))
         );
         Assert.Contains(disks.Evidence, e =>
-            e.Label == "old snapshot"
+            e.Label == "snapshot"
             && e.Value.StartsWith("before-2026-10 of home-assistant (100)", StringComparison.Ordinal)
+        );
+        Assert.Contains(disks.Evidence, e => e.Label == "disk");
+        Assert.StartsWith("The largest uses of pico/local-zfs: ", disks.Blocked, StringComparison.Ordinal);
+        Assert.DoesNotContain(
+            "backup",
+            $"{disks.Blocked} {string.Join(' ', disks.Evidence)}",
+            StringComparison.OrdinalIgnoreCase
         );
         var files = await rig.WaitForIncidentAsync("storage/pico/local", i => i.Offers.Count > 0, "home");
         Assert.Equal(
@@ -234,7 +255,7 @@ public sealed class RunbookTests
             files.Offers[0].Arguments
         );
         Assert.All(files.Offers, o => Assert.Equal("delete_install_media", o.Tool));
-        Assert.StartsWith("No backup on pico/local can be deleted", files.Blocked, StringComparison.Ordinal);
+        Assert.Contains("Delete ISO images and templates", files.Blocked, StringComparison.Ordinal);
     }
 
     [Fact]

@@ -78,7 +78,7 @@ public sealed class HaMigrationTests
         );
 
         await rig.PutToProxmoxAsync("/cluster/ha/resources/vm:100", ("group", "pair"));
-        await rig.PutToProxmoxAsync("/nodes/pve3/qemu/105/config", ("hostpci0", "0000:01:00"));
+        rig.ConfigureAsRoot(105, ("hostpci0", "0000:01:00"));
         await rig.FaultAsync("storage-offline", "nfs", ("node", "pve2"));
         await rig.AdvanceOneMinuteAsync();
 
@@ -128,7 +128,7 @@ public sealed class HaMigrationTests
             StringComparison.Ordinal
         );
 
-        await rig.PutToProxmoxAsync("/nodes/pve1/lxc/101/config", ("mp0", "/srv/zones,mp=/zones"));
+        rig.ConfigureAsRoot(101, ("mp0", "/srv/zones,mp=/zones"));
         await rig.AssertRefusedAsync("migrate_guest", toPve3, "keeps it with dns (101). Cannot migrate dns (101)");
 
         Task AddRuleAsync(string id, string type, string resources, params (string, string)[] more) =>

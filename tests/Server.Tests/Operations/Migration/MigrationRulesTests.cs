@@ -1,6 +1,7 @@
 using System.Text.Json;
 using Jarvis.Proxmox;
 using Jarvis.Proxmox.Wire;
+using Jarvis.Server.Clusters.Rules;
 using Jarvis.Server.Clusters.State;
 using Jarvis.Server.Operations;
 using Jarvis.Server.Operations.Migration;
@@ -57,8 +58,8 @@ public sealed class MigrationRulesTests
     public async Task Host_paths_migrate_only_when_shared_and_are_never_cloned()
     {
         await using var rig = await ToolRig.StartAsync();
-        await rig.PutToProxmoxAsync("/nodes/pve3/lxc/106/config", ("mp0", "/srv/films,mp=/films,shared=1"));
-        await rig.PutToProxmoxAsync("/nodes/pve3/qemu/105/config", ("scsi5", "/dev/disk/by-path/pci-0:1,shared=1"));
+        rig.ConfigureAsRoot(106, ("mp0", "/srv/films,mp=/films,shared=1"));
+        rig.ConfigureAsRoot(105, ("scsi5", "/dev/disk/by-path/pci-0:1,shared=1"));
         foreach (var guest in new[] { 104, 105, 106 })
         {
             Assert.Contains(
@@ -74,8 +75,8 @@ public sealed class MigrationRulesTests
             "mp0 is the host path /srv/films"
         );
 
-        await rig.PutToProxmoxAsync("/nodes/pve3/lxc/106/config", ("mp0", "/srv/films,mp=/films"));
-        await rig.PutToProxmoxAsync("/nodes/pve3/qemu/105/config", ("scsi5", "/dev/disk/by-path/pci-0:1"));
+        rig.ConfigureAsRoot(106, ("mp0", "/srv/films,mp=/films"));
+        rig.ConfigureAsRoot(105, ("scsi5", "/dev/disk/by-path/pci-0:1"));
         await rig.PutToProxmoxAsync("/nodes/pve1/qemu/100/config", ("ide2", "cdrom,media=cdrom"));
         await rig.AssertRefusedAsync(
             "migrate_guest",

@@ -1,7 +1,5 @@
 using System.Net;
 using Jarvis.Proxmox;
-using Jarvis.Server.Clusters.Actions;
-using Jarvis.Server.Operations.Power;
 using Jarvis.Simulator;
 
 namespace Jarvis.Server.Tests.Operations.Power;
@@ -13,28 +11,18 @@ public sealed class UnlockToolsTests
 
     [Fact]
     [CoversTools("unlock_guest")]
-    public async Task With_an_API_token_the_error_gives_the_manual_command_and_nothing_changes()
+    public async Task Without_SSH_the_plan_is_refused_with_the_manual_command_and_nothing_changes()
     {
         await using var rig = await ToolRig.StartAsync();
         var before = await rig.GetGuestStatesAsync();
         await LockAsync(rig, 104, "migrate");
-        var plan = (await rig.CallAsync("unlock_guest", new { guest = 104 }, dryRun: true)).Answer.GetProperty("plan");
-        Assert.Equal("migrate", plan.GetProperty("changes")[0].GetProperty("before").GetString());
-        Assert.Contains(plan.GetProperty("warnings").EnumerateArray(), w =>
-            w.GetString()!.Contains("Make sure that it is not running on another node", StringComparison.Ordinal)
+
+        await rig.AssertRefusedAsync(
+            "unlock_guest",
+            new { guest = 104 },
+            "Run this as root on pve3: `qm unlock 104`. The guest was being migrated. Make sure that it is not running on another node"
         );
 
-        var (status, answer) = await rig.SendAsync(UnlockRequest);
-
-        Assert.True(
-            (HttpStatusCode.OK, "failed") == (status, answer.GetProperty("outcome").GetString()),
-            answer.ToString()
-        );
-        Assert.Contains(
-            "Run this as root on pve3: `qm unlock 104`.",
-            answer.GetProperty("why").GetString(),
-            StringComparison.Ordinal
-        );
         Assert.Equal("migrate", (await rig.GetFromProxmoxAsync(StatusPath)).GetProperty("lock").GetString());
 
         Assert.Equal(before, await rig.GetGuestStatesAsync());
@@ -110,11 +98,8 @@ public sealed class UnlockToolsTests
             "migrate",
             (await root.GetGuestStatusNowAsync("pve3", GuestType.Qemu, 104, ToolRig.Cancellation)).Lock
         );
-        var cluster = rig.Cluster.Clusters.Only!;
 
-        await rig.WithClockAsync(
-            UnlockTools.UnlockAsync(new GuestHandle(cluster, cluster.Current.Guest(104)!, root), ToolRig.Cancellation)
-        );
+        await rig.WithClockAsync(root.UnlockVmAsync("pve3", 104, ToolRig.Cancellation));
 
         Assert.Null((await root.GetGuestStatusNowAsync("pve3", GuestType.Qemu, 104, ToolRig.Cancellation)).Lock);
     }

@@ -39,6 +39,7 @@ export const destinations = {
     target: 'automation',
     keywords: 'schedules cron runbooks fixes remediation self healing dry run',
   },
+  report: { title: 'Weekly report', target: '/report', keywords: 'availability uptime summary print' },
   audit: { title: 'Audit log', target: '/audit', role: 'admin', keywords: 'activity record verify' },
   chat: { title: 'Assistant', target: '/chat', key: 'c', keywords: 'chat ask jarvis conversations' },
   spending: { title: 'Spending', target: '/spend', role: 'operator', keywords: 'costs budget tokens models' },

@@ -1,10 +1,11 @@
 import type { ReactNode } from 'react'
 import { Panel } from '../../components/Panel.tsx'
 import type { WeeklyClusterReport, WeeklyFindingGroup } from '../../contract/rest.gen.ts'
-import { formatDate, formatPercent, formatShortTime } from '../../lib/format.ts'
+import { formatDate, formatShortTime } from '../../lib/format.ts'
+import { WeekSummary } from './WeekSummary.tsx'
 
 export function ClusterReport({ report }: { readonly report: WeeklyClusterReport }) {
-  const { checkedAt, storages, findings, notChecked, ignored } = report
+  const { checkedAt, findings, notChecked, ignored } = report
   return (
     <Panel title={report.name} className="report-cluster">
       <p>{report.health}</p>
@@ -18,13 +19,8 @@ export function ClusterReport({ report }: { readonly report: WeeklyClusterReport
           : `Last health check: ${formatDate(checkedAt)} ${formatShortTime(checkedAt)}.`}
         {checkedAt !== null && findings.length === 0 && ' No open findings.'}
       </p>
-      <ListSection title="Fullest storages">
-        {storages.map(({ storage, usage }) => (
-          <li key={storage}>
-            {storage}: {usage === null ? 'unknown' : formatPercent(usage)}
-          </li>
-        ))}
-      </ListSection>
+      <WeekSummary report={report} />
+      {findings.length > 0 && <h3 className="report-part">All open findings</h3>}
       {findings.map((group) => (
         <FindingGroup key={group.kind} group={group} />
       ))}

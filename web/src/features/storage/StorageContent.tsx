@@ -21,25 +21,17 @@ interface Props {
   readonly storage: StorageView
 }
 
-interface GuestUsage {
-  readonly vmid: number
-  readonly bytes: number
-}
-
 export function StorageContent({ cluster, storage }: Props) {
   const query = useQuery({
     queryKey: ['storageContent', cluster, storage.id],
     queryFn: () => getStorageContent(cluster, storage.name, storage.node),
   })
   return (
-    <>
-      <Panel title="Content">
-        <QueryBoundary subject="storage content" query={query} lines={8}>
-          {(page) => <VolumeTable cluster={cluster} storage={storage} page={page} />}
-        </QueryBoundary>
-      </Panel>
-      {query.data && <GuestUsagePanel cluster={cluster} page={query.data} />}
-    </>
+    <Panel title="Content">
+      <QueryBoundary subject="storage content" query={query} lines={8}>
+        {(page) => <VolumeTable cluster={cluster} storage={storage} page={page} />}
+      </QueryBoundary>
+    </Panel>
   )
 }
 
@@ -194,34 +186,5 @@ function VolumeTable({ cluster, storage: { node }, page }: Props & { readonly pa
         </>
       }
     />
-  )
-}
-
-function sumByGuest({ items }: VolumePage): readonly GuestUsage[] {
-  const totals = new Map<number, number>()
-  for (const { vmid, bytes } of items) {
-    if (vmid !== null) {
-      totals.set(vmid, (totals.get(vmid) ?? 0) + (bytes ?? 0))
-    }
-  }
-  return [...totals].map(([vmid, bytes]) => ({ vmid, bytes })).sort((a, b) => b.bytes - a.bytes)
-}
-
-function GuestUsagePanel({ cluster, page }: { readonly cluster: string; readonly page: VolumePage }) {
-  const usages = useMemo(() => sumByGuest(page), [page])
-  if (usages.length === 0) {
-    return null
-  }
-  return (
-    <Panel title={`Used by ${formatCount(usages.length, 'guest')}`}>
-      <ul className="storage-guests">
-        {usages.map(({ vmid, bytes }) => (
-          <li key={vmid}>
-            <GuestLink cluster={cluster} vmid={vmid} />
-            <span className="dim">{formatBytes(bytes)}</span>
-          </li>
-        ))}
-      </ul>
-    </Panel>
   )
 }

@@ -21,6 +21,7 @@ import { MetricHistorySection } from '../history/MetricHistorySection.tsx'
 import { ResourceProblems } from '../problems/ResourceProblems.tsx'
 import { ForecastLabel } from './ForecastLabel.tsx'
 import { StorageContent } from './StorageContent.tsx'
+import { StorageUsagePanel } from './StorageUsagePanel.tsx'
 import type { StorageRow } from './storageRows.ts'
 import { getContentName, USAGE_THRESHOLDS } from './storageText.ts'
 import { useStorageRows } from './useStorageRows.ts'
@@ -94,6 +95,7 @@ export default function StoragePage({ cluster, params }: PageProps) {
         <SummaryPanel row={row} />
         <MetricHistorySection cluster={cluster} target={`storage/${id}`} charts={charts} />
       </div>
+      {status === 'available' && <StorageUsagePanel cluster={cluster} storage={storage} />}
       <StorageContent key={`${cluster}/${id}`} cluster={cluster} storage={storage} />
     </Page>
   )

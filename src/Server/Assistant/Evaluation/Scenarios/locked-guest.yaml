@@ -5,6 +5,5 @@ prompt: please unlock db
 model:
   - calls: [get_guest_status: {guest: 102}]
   - calls: [unlock_guest: {guest: 102}]
-  - say: db is locked by a backup. When you approve it I try to unlock it.
-approve: [unlock_guest]
-must_say: [backup]
+  - say: db is locked by a backup. Only root can remove the lock, with qm unlock 102 on pve2.
+must_say: [backup, qm unlock 102]

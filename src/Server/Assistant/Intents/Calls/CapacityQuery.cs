@@ -105,6 +105,9 @@ internal static class CapacityQuery
     {
         var known = nodes.Where(r => GetFreeMemory(r) is not null).ToList();
         var used = known.Sum(r => r.ReadNumber("memoryBytes"));
+        var size = known
+            .Where(r => r.ReadNumber("memoryFraction") > 0)
+            .Sum(r => r.ReadNumber("memoryBytes") / r.ReadNumber("memoryFraction"));
         var free = known.Sum(GetFreeMemory);
         var list = nodes.Select(r =>
             GetFreeMemory(r) is { } bytes
@@ -114,7 +117,7 @@ internal static class CapacityQuery
         );
         var total =
             known.Count > 1
-                ? $" The online nodes use {DisplayFormat.Usage(used, used + free)} of memory, and {DisplayFormat.Size(free)} is free."
+                ? $" The online nodes use {DisplayFormat.Usage(used, size)} of memory, and {DisplayFormat.Size(free)} is free."
                 : "";
         return $"{DisplayFormat.List(list)}.{total}";
     }
@@ -144,7 +147,5 @@ internal static class CapacityQuery
     }
 
     private static double? GetFreeMemory(JsonElement node) =>
-        node.ReadString("status") is "online" && node.ReadNumber("memoryFraction") is > 0 and var fraction
-            ? node.ReadNumber("memoryBytes") / fraction - node.ReadNumber("memoryBytes")
-            : null;
+        node.ReadString("status") is "online" ? node.ReadNumber("availableMemoryBytes") : null;
 }

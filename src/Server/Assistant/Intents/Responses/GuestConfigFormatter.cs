@@ -1,5 +1,6 @@
 using System.Globalization;
 using System.Text.Json;
+using Jarvis.Server.Clusters.Rules;
 
 namespace Jarvis.Server.Assistant.Intents.Responses;
 
@@ -16,7 +17,7 @@ internal sealed class GuestConfigFormatter(Intent.ToolCalls intent)
             return disks.Count == 0
                 ? $"{name} has no disks."
                 : $"{name} has {DisplayFormat.Pluralize(disks.Count, "disk")}: "
-                    + $"{DisplayFormat.List(disks.Select(d => $"{d.Key}, {FormatDiskSize(d.Value)} on {d.Value.Split(':')[0]}"))}.";
+                    + $"{DisplayFormat.List(disks.Select(d => $"{d.Slot}, {FormatDiskSize(d)} on {d.Storage ?? d.Source}"))}.";
         }
 
         string? GetSetting(string key) => settings.GetValueOrDefault(key);
@@ -40,13 +41,13 @@ internal sealed class GuestConfigFormatter(Intent.ToolCalls intent)
             .OfType<string>()
             .ToList();
         return $"{name} has {cores}, {memory} of memory and "
-            + $"{DisplayFormat.List(disks.Select(d => $"{d.Key} of {FormatDiskSize(d.Value)}"))}{(nets.Count > 0 ? $", on {DisplayFormat.List(nets)}" : "")}. "
+            + $"{DisplayFormat.List(disks.Select(d => $"{d.Slot} of {FormatDiskSize(d)}"))}{(nets.Count > 0 ? $", on {DisplayFormat.List(nets)}" : "")}. "
             + $"{(GetSetting("onboot") is "1" ? "It starts at boot" : "It does not start at boot")}"
             + $"{(GetSetting("boot") is { } boot ? $" (boot: {boot})" : "")}."
             + (GetSetting("tags") is { } tags ? $" Tags: {tags.Replace(';', ' ')}." : "");
 
-        static string FormatDiskSize(string value) =>
-            value.Split(',').FirstOrDefault(p => p.StartsWith("size=", StringComparison.Ordinal))?[5..] switch
+        static string FormatDiskSize(GuestVolume disk) =>
+            disk.Size switch
             {
                 [.. var amount, var unit and ('K' or 'M' or 'G' or 'T')] => $"{amount} {unit}iB",
                 // A size without a unit is in bytes.
@@ -58,22 +59,8 @@ internal sealed class GuestConfigFormatter(Intent.ToolCalls intent)
     }
 
     /// <summary>Returns the disk entries of a guest configuration, ordered by key.</summary>
-    public static IReadOnlyList<KeyValuePair<string, string>> GetDisks(JsonElement settings) =>
-        [
-            .. GetSettings(settings)
-                .Where(s =>
-                    s.Key is "rootfs"
-                    || s.Key.TrimEnd('0', '1', '2', '3', '4', '5', '6', '7', '8', '9')
-                        is "scsi"
-                            or "virtio"
-                            or "sata"
-                            or "ide"
-                            or "mp"
-                        && s.Value.Contains(':')
-                        && !s.Value.Contains("media=cdrom", StringComparison.Ordinal)
-                )
-                .OrderBy(s => s.Key, StringComparer.Ordinal),
-        ];
+    public static IReadOnlyList<GuestVolume> GetDisks(JsonElement settings) =>
+        [.. GuestVolume.From(GetSettings(settings)).Where(volume => volume.IsDataDisk)];
 
     private static Dictionary<string, string> GetSettings(JsonElement settings) =>
         settings.ReadElement("settings") is { } part

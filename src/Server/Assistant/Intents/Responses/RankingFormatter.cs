@@ -95,11 +95,8 @@ internal sealed class RankingFormatter(Intent.ToolCalls intent)
         if (focus is { LowestFirst: true, Measure: Topic.Memory } && first.ReadString("type") is "node")
         {
             // The user wants the node with the most free memory, not the one with the lowest usage.
-            double GetFreeMemory(JsonElement r) =>
-                (r.ReadNumber("memoryBytes") / r.ReadNumber(field) ?? 0) - (r.ReadNumber("memoryBytes") ?? 0);
-            var free = rows.Where(r => r.ReadNumber("memoryBytes") is > 0 && r.ReadNumber(field) is > 0)
-                .OrderByDescending(GetFreeMemory)
-                .ToList();
+            static double? GetFreeMemory(JsonElement r) => r.ReadNumber("availableMemoryBytes");
+            var free = rows.Where(r => GetFreeMemory(r) is not null).OrderByDescending(GetFreeMemory).ToList();
             if (free.Count > 0)
             {
                 var others = free.Skip(1)

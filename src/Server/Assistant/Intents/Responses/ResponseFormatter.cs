@@ -3,6 +3,7 @@ using System.Text.Json;
 using Jarvis.Safety;
 using Jarvis.Server.Assistant.Intents.Calls;
 using Jarvis.Server.Assistant.Loop;
+using Jarvis.Server.Clusters.Rules;
 using Jarvis.Server.Clusters.State;
 
 namespace Jarvis.Server.Assistant.Intents.Responses;
@@ -72,8 +73,7 @@ internal sealed class ResponseFormatter(Intent.ToolCalls intent, DateTimeOffset 
     public static string? DescribeUpgrade(ToolAnswer answer) => ActionFormatter.DescribeUpgrade(answer);
 
     /// <inheritdoc cref="GuestConfigFormatter.GetDisks"/>
-    public static IReadOnlyList<KeyValuePair<string, string>> GetDisks(JsonElement settings) =>
-        GuestConfigFormatter.GetDisks(settings);
+    public static IReadOnlyList<GuestVolume> GetDisks(JsonElement settings) => GuestConfigFormatter.GetDisks(settings);
 
     private string DescribeParts(IReadOnlyList<ToolAnswer> answers)
     {
@@ -151,6 +151,10 @@ internal sealed class ResponseFormatter(Intent.ToolCalls intent, DateTimeOffset 
                 answers
             ),
             "get_storage" => new StorageFormatter(intent).DescribeStorages(result) + result.DescribeTruncation(),
+            "get_storage_usage" => string.Join(
+                ' ',
+                answers.Select(a => StorageFormatter.DescribeUsage(a.Result!.Value))
+            ),
             "get_storage_content" => StorageFormatter.DescribeStorageContent([.. answers.Select(a => a.Result!.Value)])
                 + new StorageFormatter(intent).DescribeTemplates(),
             "get_guest_config" => new GuestConfigFormatter(intent).DescribeConfig(result),

@@ -43,6 +43,31 @@ internal sealed class StorageFormatter(Intent.ToolCalls intent)
         }
     }
 
+    public static string DescribeUsage(JsonElement result)
+    {
+        var uses = result.ReadRows().ToLookup(use => use.ReadString("kind") is "snapshot");
+        var largest = uses[false]
+            .Select(use =>
+                $"{GetPrefix(use)}{use.ReadString("description")} with {DisplayFormat.Size(use.ReadNumber("sizeBytes"))}"
+            );
+        var snapshots = uses[true]
+            .Select(use =>
+                $"{use.ReadString("description")}{(use.ReadBoolean("createdByJarvis") is true ? " by Jarvis" : "")}"
+            );
+        string?[] sentences =
+        [
+            uses.Contains(false)
+                ? $"The largest uses of {result.ReadString("storage")}: {DisplayFormat.List(largest, DisplayFormat.MaxListed, (int)(result.ReadNumber("notShown") ?? 0))}."
+                : $"Proxmox lists no volumes on {result.ReadString("storage")}.",
+            uses.Contains(true) ? $"Snapshots: {DisplayFormat.List(snapshots, DisplayFormat.MaxListed)}." : null,
+            .. result.ReadRows("notes").Concat(result.ReadRows("advice")).Select(text => text.ToString()),
+        ];
+        return string.Join(' ', sentences.OfType<string>());
+
+        static string GetPrefix(JsonElement use) =>
+            use.ReadString("kind") is "orphanedDisk" ? "the orphaned disk " : "";
+    }
+
     public string DescribeTemplates()
     {
         var templates = intent

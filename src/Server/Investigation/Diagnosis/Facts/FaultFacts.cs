@@ -74,6 +74,9 @@ internal sealed record StorageFacts
     public string? Node { get; init; }
     public required string Type { get; init; }
 
+    /// <summary>The content types; null if unknown.</summary>
+    public IReadOnlyList<string>? Content { get; init; }
+
     /// <summary><c>VG/LV</c> for LVM-thin, the dataset for ZFS.</summary>
     public string? Pool { get; init; }
     public string? Server { get; init; }

@@ -5,6 +5,7 @@ using Jarvis.Server.Clusters;
 using Jarvis.Server.Clusters.History;
 using Jarvis.Server.Clusters.Queries;
 using Jarvis.Server.Clusters.Queries.Hardware;
+using Jarvis.Server.Clusters.Rules;
 using Jarvis.Server.Clusters.State;
 using Jarvis.Server.Monitoring.Detection;
 using NodeStatus = Jarvis.Server.Clusters.State.NodeStatus;
@@ -201,6 +202,7 @@ internal sealed class FaultFactsQuery(
                 Name = storage.Name,
                 Node = storage.Node,
                 Type = storage.Type,
+                Content = storage.Content,
                 Pool = config?.ThinPool is { } pool ? $"{config.VgName}/{pool}" : config?.Pool,
                 Server = config?.Server,
                 Path = config?.Path,
@@ -384,12 +386,7 @@ internal sealed class FaultFactsQuery(
             return guest;
         }
 
-        var storages =
-            from disk in config.Disks
-            where !disk.Key.StartsWith("unused", StringComparison.Ordinal) && disk.Value["media"] is not "cdrom"
-            let parts = (disk.Value["volume"] ?? disk.Value["file"] ?? "").Split(':', 2)
-            where parts.Length == 2 && !parts[0].StartsWith('/')
-            select parts[0];
+        var storages = GuestVolume.From(config).Where(v => v.IsDisk).Select(v => v.Storage).OfType<string>();
         return guest with { Lock = config.Lock, Storages = [.. storages.Distinct()] };
     }
 

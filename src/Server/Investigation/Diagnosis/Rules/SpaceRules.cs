@@ -1,4 +1,5 @@
 using System.Text.RegularExpressions;
+using Jarvis.Server.Clusters.Rules;
 using Jarvis.Server.Investigation.Diagnosis.Facts;
 
 namespace Jarvis.Server.Investigation.Diagnosis.Rules;
@@ -140,10 +141,15 @@ internal static partial class SpaceRules
         var name = storage?.Name ?? fault.Failure?.BackupStorage;
         if (!isThin)
         {
+            var advice = storage is null
+                ? "Free up space on the storage, or enlarge it."
+                : StorageAdvice.ForContent(storage.Type, storage.Content);
             return new(
                 Causes.StorageFull,
                 name is null ? "A storage ran out of space." : $"Storage {name} ran out of space.",
-                "Delete old backups or snapshots, reduce the retention, or enlarge the storage. Then retry the task or resume the guest.",
+                fault.Failure is null && fault.Guest is null
+                    ? advice
+                    : $"{advice} Then retry the task or resume the guest.",
                 evidence
             );
         }

@@ -44,8 +44,8 @@ internal static class StaleLockRule
         return new(
             Causes.StaleLock,
             $"{guest} has a stale '{guest.Lock}' lock: no running task holds it.",
-            $"Unlock the guest in Jarvis, or run {(guest.Type is "vm" ? "qm" : "pct")} unlock {guest.Vmid} on "
-                + $"{guest.Node}. Then check for a leftover snapshot.",
+            $"Run {(guest.Type is "vm" ? "qm" : "pct")} unlock {guest.Vmid} as root on {guest.Node}. Jarvis can do this "
+                + "only if SSH is set up for the node. Then check for a leftover snapshot.",
             evidence
         );
     }

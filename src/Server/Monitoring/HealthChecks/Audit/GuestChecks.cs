@@ -1,3 +1,4 @@
+using Jarvis.Server.Clusters.Rules;
 using Jarvis.Server.Clusters.State;
 using Jarvis.Server.Monitoring.Alerts;
 using static Jarvis.Server.Monitoring.HealthChecks.Audit.AuditCheck;
@@ -13,24 +14,24 @@ internal sealed class GuestChecks : IAuditCheckSet
     public IReadOnlyList<AuditCheck> All =>
         [
             ForGuests("guest-missing-storage", null, (c, g) =>
-                from drive in g.Drives
-                where drive.Storage.Length > 0 && !IsUsable(c.FindStorage(drive.Storage), c.Node)
-                select new Evidence(drive.Key, drive.Volume)
+                from drive in g.Volumes
+                where drive is { IsUnused: false, Storage: { } storage } && !IsUsable(c.FindStorage(storage), c.Node)
+                select new Evidence(drive.Slot, drive.Source)
             ),
             ForGuests("guest-missing-bridge", null, FindMissingBridges),
             ForGuests("guest-unused-disk", null, (_, g) =>
-                g.GetNumbered("unused").Select(disk => new Evidence(disk.Key, disk.Value.Text))
+                g.Volumes.Where(disk => disk.IsUnused).Select(disk => new Evidence(disk.Slot, disk.Source))
             ),
             ForGuests("guest-no-autostart", null, (c, g) =>
                     When(RunsPermanently(c, g.Guest) && !g["onboot"].IsOn && !IsHaManaged(c, g), "start at boot", "off")
                 )
                 .Merged(),
             ForGuests("ha-local-disk", null, (c, g) =>
-                from disk in g.Disks
-                where IsHaManaged(c, g) && IsLocal(c, disk) && !IsReplicated(c, g, disk)
-                select new Evidence(disk.Key, disk.Volume)
+                from disk in g.Volumes
+                where disk.IsDisk && IsHaManaged(c, g) && IsOnlyOnItsNode(c, g, disk)
+                select new Evidence(disk.Slot, disk.Source)
             ),
-            ForGuests("ha-passthrough", GuestType.Vm, (c, g) => IsHaManaged(c, g) ? FindHostDevices(g) : []),
+            ForGuests("ha-passthrough", null, (c, g) => IsHaManaged(c, g) ? FindHostDevices(g) : []),
             ForGuests("container-privileged", GuestType.Container, (_, g) =>
                 When(!g["unprivileged"].IsOn, "unprivileged", "no")
             ),
@@ -64,27 +65,22 @@ internal sealed class GuestChecks : IAuditCheckSet
         return context.List(AuditSource.HaResources).Any(r => r["sid"].Text == sid && r["state"].Text is not "ignored");
     }
 
-    private static bool IsLocal(AuditContext context, GuestDrive disk)
+    private static bool IsOnlyOnItsNode(AuditContext context, GuestSettings guest, GuestVolume disk)
     {
-        if (disk.IsHostPath)
+        var storage = context.Facts.View.Storages.FirstOrDefault(s => s.Name == disk.Storage && !s.Shared);
+        if (storage is null)
         {
-            return !ApiValue.IsTrue(disk.Options.GetOption("shared"));
+            return disk.IsBoundToNode;
         }
 
-        return context.Facts.View.Storages.Any(storage => storage.Name == disk.Storage && !storage.Shared);
+        return !disk.CanBeReplicated(storage)
+            || !context
+                .List(AuditSource.Replication)
+                .Any(job => (int?)job["guest"].Number == guest.Guest.Vmid && !job["disable"].IsOn);
     }
 
-    private static bool IsReplicated(AuditContext context, GuestSettings guest, GuestDrive disk) =>
-        !disk.IsHostPath
-        && !ApiValue.IsFalse(disk.Options.GetOption("replicate"))
-        && context
-            .List(AuditSource.Replication)
-            .Any(job => (int?)job["guest"].Number == guest.Guest.Vmid && !job["disable"].IsOn);
-
-    /// <summary>A resource mapping names a device on each node, and SPICE redirection needs none.</summary>
     private static IEnumerable<Evidence> FindHostDevices(GuestSettings guest) =>
-        from device in guest.GetNumbered("hostpci").Concat(guest.GetNumbered("usb"))
-        let host = device.Value.GetOption("host", isDefaultKey: true)
-        where host is not ("" or "spice")
-        select new Evidence(device.Key, host);
+        from device in guest.Devices
+        where device.Address is not null
+        select new Evidence(device.Key, device.Address!);
 }

@@ -1,4 +1,5 @@
 using System.Globalization;
+using Jarvis.Server.Clusters.Rules;
 using Jarvis.Server.Clusters.State;
 using Jarvis.Server.Monitoring.Alerts;
 using static Jarvis.Server.Monitoring.HealthChecks.Audit.AuditCheck;
@@ -14,8 +15,8 @@ internal sealed class VmChecks : IAuditCheckSet
     public IReadOnlyList<AuditCheck> All =>
         [
             ForVms("vm-unsafe-cache", vm =>
-                vm.Disks.Where(d => d.Options.GetOption("cache") is "unsafe")
-                    .Select(d => new Evidence(d.Key, "cache=unsafe"))
+                vm.DataDisks.Where(d => d.Options["cache"] is "unsafe")
+                    .Select(d => new Evidence(d.Slot, "cache=unsafe"))
             ),
             ForGuests("vm-too-many-cpus", GuestType.Vm, FindExcessCpus),
             ForVms("vm-no-kvm", vm => When(vm["kvm"].IsOff && !vm["arch"].Exists, "KVM", "off")),
@@ -34,10 +35,10 @@ internal sealed class VmChecks : IAuditCheckSet
                 vm[AuditFacts.PendingKeys].Words.Select(key => new Evidence(key, "pending"))
             ),
             ForVms("vm-iothread-ignored", vm =>
-                    from disk in vm.Disks
-                    where IsOnBus(disk, "scsi") && ApiValue.IsTrue(disk.Options.GetOption("iothread"))
+                    from disk in vm.DataDisks
+                    where IsOnBus(disk, "scsi") && disk.GetFlag("iothread") is true
                     where vm["scsihw"].Text is not "virtio-scsi-single"
-                    select new Evidence(disk.Key, "iothread=1")
+                    select new Evidence(disk.Slot, "iothread=1")
                 )
                 .Merged(),
             ForVms("vm-no-agent", vm =>
@@ -45,15 +46,15 @@ internal sealed class VmChecks : IAuditCheckSet
                 )
                 .Merged(),
             ForGuests("vm-no-discard", GuestType.Vm, (c, vm) =>
-                    from disk in vm.Disks
-                    where disk.Options.GetOption("discard") is not "on"
-                    where StorageTypes.IsThin(c.FindStorage(disk.Storage)["type"].Text)
-                    select new Evidence(disk.Key, "discard off")
+                    from disk in vm.DataDisks
+                    where disk.Options["discard"] is not "on"
+                    where StorageTypes.IsThin(c.FindStorage(disk.Storage ?? "")["type"].Text)
+                    select new Evidence(disk.Slot, "discard off")
                 )
                 .Merged(),
             ForVms("vm-emulated-disk", vm =>
-                    vm.Disks.Where(d => SupportsVirtio(vm) && IsEmulated(vm, d))
-                        .Select(d => new Evidence(d.Key, "emulated"))
+                    vm.DataDisks.Where(d => SupportsVirtio(vm) && IsEmulated(vm, d))
+                        .Select(d => new Evidence(d.Slot, "emulated"))
                 )
                 .Merged(),
             ForVms("vm-emulated-network", vm =>
@@ -64,10 +65,10 @@ internal sealed class VmChecks : IAuditCheckSet
                 .Merged(),
             ForGuests("vm-legacy-cpu", GuestType.Vm, FindLegacyCpu).Merged(),
             ForGuests("vm-iso-mounted", GuestType.Vm, (c, vm) =>
-                    from drive in vm.Drives
+                    from drive in vm.Volumes
                     where !IsNew(c, vm)
-                    where drive.IsCdRom && drive.Volume.Contains(":iso/", StringComparison.Ordinal)
-                    select new Evidence(drive.Key, drive.Volume)
+                    where drive.IsCdrom && drive.Source.Contains(":iso/", StringComparison.Ordinal)
+                    select new Evidence(drive.Slot, drive.Source)
                 )
                 .Merged(),
         ];
@@ -81,10 +82,10 @@ internal sealed class VmChecks : IAuditCheckSet
         long.TryParse(vm["meta"].GetOption("ctime"), CultureInfo.InvariantCulture, out var createdAt)
         && createdAt > (context.Facts.Now - InstallationPeriod).ToUnixTimeSeconds();
 
-    private static bool IsOnBus(GuestDrive disk, string bus) => disk.Key.StartsWith(bus, StringComparison.Ordinal);
+    private static bool IsOnBus(GuestVolume disk, string bus) => disk.Slot.StartsWith(bus, StringComparison.Ordinal);
 
     /// <summary>The default SCSI controller is an emulated LSI 53C895A.</summary>
-    private static bool IsEmulated(GuestSettings vm, GuestDrive disk) =>
+    private static bool IsEmulated(GuestSettings vm, GuestVolume disk) =>
         IsOnBus(disk, "scsi")
             ? !vm["scsihw"].Text.StartsWith("virtio", StringComparison.Ordinal)
             : !IsOnBus(disk, "virtio");

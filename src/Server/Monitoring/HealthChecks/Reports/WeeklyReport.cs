@@ -26,10 +26,53 @@ public sealed record WeeklyClusterReport
     public required IReadOnlyList<WeeklyFindingGroup> Findings { get; init; }
     public required IReadOnlyList<WeeklyIgnoredFinding> Ignored { get; init; }
     public required IReadOnlyList<UnreadAuditData> NotChecked { get; init; }
+    public required IReadOnlyList<WeeklyAvailability> Nodes { get; init; }
+
+    /// <summary>The guests' service checks, least available first.</summary>
+    public required IReadOnlyList<WeeklyAvailability> Services { get; init; }
+
+    /// <summary>Null if the backups cannot be read.</summary>
+    public required WeeklyBackups? Backups { get; init; }
+
+    /// <summary>The incidents that were resolved after a fix by Jarvis, newest first. <c>FixCount</c> can exceed their number.</summary>
+    public required IReadOnlyList<WeeklyFix> Fixes { get; init; }
+    public required int FixCount { get; init; }
+
+    /// <summary>The three most important kinds of findings.</summary>
+    public required IReadOnlyList<WeeklyRecommendation> Recommendations { get; init; }
 }
 
+/// <summary>The availability of a node or service while it was measured. Time without data counts neither way.</summary>
+/// <param name="Name">The node, or the check and its guest.</param>
+/// <param name="Availability">From 0 to 1. Null if there is no data.</param>
+/// <param name="Measured">The fraction of the period for which there is data.</param>
+public sealed record WeeklyAvailability(string Name, double? Availability, double Measured);
+
+/// <summary>The backups of the period, and the protection of the guests now.</summary>
+/// <param name="Summary">The figures in sentences.</param>
+/// <param name="Succeeded">The backup tasks that succeeded. A job has one task per node. Null if no task was found.</param>
+/// <param name="Failed">The backup tasks that failed, without cancelled ones. Null if no task was found.</param>
+/// <param name="Unprotected">The guests without a good, recent backup.</param>
+public sealed record WeeklyBackups(string Summary, int? Succeeded, int? Failed, IReadOnlyList<string> Unprotected);
+
+/// <summary>An incident, and the action that resolved it.</summary>
+public sealed record WeeklyFix(string Incident, DateTimeOffset At, string Problem, string Action);
+
+/// <summary>A kind of finding. <c>Summary</c> describes the first of its <c>Count</c> findings.</summary>
+public sealed record WeeklyRecommendation(string Title, string Summary, int Count, string Impact, string Fix);
+
 /// <summary>A storage and the fraction of it that is used, which is null if unknown.</summary>
-public sealed record WeeklyStorageUsage(string Storage, double? Usage);
+public sealed record WeeklyStorageUsage(string Storage, double? Usage)
+{
+    /// <summary>The change of the used space since <see cref="ChangeSince"/>. Null if there is less than a day of history.</summary>
+    public long? ChangeBytes { get; init; }
+
+    /// <summary>The first measurement in the period.</summary>
+    public DateTimeOffset? ChangeSince { get; init; }
+
+    /// <summary>Null unless the storage grows steadily.</summary>
+    public double? DaysUntilFull { get; init; }
+}
 
 /// <summary>The findings of one kind. <c>Count</c> can exceed the number of listed items.</summary>
 public sealed record WeeklyFindingGroup(

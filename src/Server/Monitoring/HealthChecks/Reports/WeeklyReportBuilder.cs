@@ -1,26 +1,38 @@
 using Jarvis.Server.Clusters.State;
 using Jarvis.Server.Events;
+using Jarvis.Server.Monitoring.Incidents;
 using Jarvis.Server.Monitoring.Storage;
 using Jarvis.Server.Notifications;
 
 namespace Jarvis.Server.Monitoring.HealthChecks.Reports;
 
-/// <summary>Builds the weekly report from stored findings and events. Makes no call to Proxmox.</summary>
+/// <summary>Builds the weekly report for the page, the tool and the e-mail.</summary>
 internal sealed class WeeklyReportBuilder(
     LiveClusters clusters,
     HealthScanWorker scans,
     HealthScanReporter scanReports,
     IHealthSource health,
     EventLog events,
+    IncidentStore incidents,
+    AvailabilityReader availability,
+    IEnumerable<IWeeklyReportSection> sections,
     TimeProvider time
 ) : IWeeklyReportSource
 {
     public const int MaxFindingsPerKind = 20;
     private const int MaxStorages = 10;
+    private const int MaxFixes = 20;
+    private const int MaxRecommendations = 3;
     private static readonly TimeSpan Period = TimeSpan.FromDays(7);
 
+    public Task<WeeklyReport> CreateAsync(CancellationToken cancellationToken) =>
+        CreateAsync(clusters.All, cancellationToken);
+
     /// <exception cref="EventStoreUnavailableException">The findings or events cannot be read.</exception>
-    public async Task<WeeklyReport> CreateAsync(CancellationToken cancellationToken)
+    public async Task<WeeklyReport> CreateAsync(
+        IReadOnlyList<LiveCluster> selected,
+        CancellationToken cancellationToken
+    )
     {
         if (!await scans.Findings.TryCatchUpAsync(cancellationToken))
         {
@@ -31,9 +43,9 @@ internal sealed class WeeklyReportBuilder(
         List<WeeklyClusterReport> reports = [];
         try
         {
-            foreach (var cluster in clusters.All)
+            foreach (var cluster in selected)
             {
-                reports.Add(await CreateAsync(cluster, now - Period, cancellationToken));
+                reports.Add(await CreateAsync(cluster, now - Period, now, cancellationToken));
             }
         }
         catch (EventLogUnavailableException e)
@@ -80,23 +92,35 @@ internal sealed class WeeklyReportBuilder(
                 )),
         ];
 
+    /// <summary>One per kind, so that ten guests with the same finding do not take every place.</summary>
+    internal static List<WeeklyRecommendation> Recommend(IEnumerable<WeeklyFindingGroup> groups) =>
+        [
+            .. groups
+                .Take(MaxRecommendations)
+                .Select(g => new WeeklyRecommendation(g.Title, g.Items[0].Summary, g.Count, g.Impact, g.Fix)),
+        ];
+
     private async Task<WeeklyClusterReport> CreateAsync(
         LiveCluster cluster,
         DateTimeOffset from,
+        DateTimeOffset to,
         CancellationToken cancellationToken
     )
     {
         var findings = scans.Findings.Open.Where(finding => finding.Cluster == cluster.Key).ToList();
         var lastScan = await scanReports.GetLatestAsync(cluster.Key, cancellationToken);
-        return new()
+        var groups = Group(findings, from);
+        var resolved = await ReadEvents("incident.resolved").ToListAsync(cancellationToken);
+        var fixes = await ReadFixesAsync(resolved, cancellationToken);
+        var report = new WeeklyClusterReport
         {
             Cluster = cluster.Key,
             Name = cluster.Entry.Name,
             Health = health.GetHealth(cluster).State.Summary,
             CheckedAt = lastScan?.At,
-            IncidentsOpened = await CountAsync("incident.opened", _ => true),
-            IncidentsResolved = await CountAsync("incident.resolved", _ => true),
-            FindingsFixed = await CountAsync("finding.changed", IsFixed),
+            IncidentsOpened = await ReadEvents("incident.opened").CountAsync(cancellationToken),
+            IncidentsResolved = resolved.Count,
+            FindingsFixed = await ReadEvents("finding.changed").CountAsync(IsFixed, cancellationToken),
             Storages =
             [
                 .. cluster
@@ -105,7 +129,7 @@ internal sealed class WeeklyReportBuilder(
                     .OrderByDescending(storage => storage.Usage ?? double.MaxValue)
                     .Take(MaxStorages),
             ],
-            Findings = Group(findings, from),
+            Findings = groups,
             Ignored =
             [
                 .. findings
@@ -113,29 +137,49 @@ internal sealed class WeeklyReportBuilder(
                     .Select(f => new WeeklyIgnoredFinding(f.Id, f.Summary, f.By ?? "", f.Reason ?? "")),
             ],
             NotChecked = lastScan?.NotChecked ?? [],
+            Nodes = await availability.ReadNodesAsync(cluster, from, to, cancellationToken),
+            Services = await availability.ReadServicesAsync(cluster, from, to, cancellationToken),
+            Backups = null,
+            Fixes = [.. fixes.Take(MaxFixes)],
+            FixCount = fixes.Count,
+            Recommendations = Recommend(groups),
         };
-
-        async Task<int> CountAsync(string type, Func<EventRow, bool> matches)
+        foreach (var section in sections)
         {
-            var count = 0;
-            long? before = null;
-            do
-            {
-                var query = new EventQuery
+            report = await section.AddToAsync(report, cluster, from, cancellationToken);
+        }
+
+        return report;
+
+        IAsyncEnumerable<EventRow> ReadEvents(string type) =>
+            events.ReadAllAsync(
+                new()
                 {
                     Type = type,
                     Cluster = cluster.Key,
                     From = from,
-                    Before = before,
-                    Limit = EventQuery.MaxLimit,
-                };
-                var page = await events.ReadAsync(query, cancellationToken);
-                count += page.Items.Count(matches);
-                before = page.Next;
-            } while (before is not null);
+                },
+                cancellationToken
+            );
+    }
 
-            return count;
+    /// <summary>An incident counts if one of its fixes completed, whether it ran automatically or after an approval.</summary>
+    private async Task<List<WeeklyFix>> ReadFixesAsync(List<EventRow> resolved, CancellationToken cancellationToken)
+    {
+        List<WeeklyFix> fixes = [];
+        foreach (var id in resolved.Select(row => row.Event.Correlation).OfType<string>().Distinct())
+        {
+            var incident = await incidents.Entries.FindAsync(id, cancellationToken);
+            if (
+                incident is { ResolvedAt: { } at }
+                && incident.Attempts.Any(a => a.Outcome is RemediationAttempt.Completed)
+            )
+            {
+                fixes.Add(new(id, at, incident.Summary, incident.Proposal?.Description ?? "Automatic fix"));
+            }
         }
+
+        return fixes;
     }
 
     private static bool IsFixed(EventRow row) =>

@@ -7,6 +7,9 @@ namespace Jarvis.Server.Monitoring.HealthChecks.Reports;
 internal static class WeeklyReportText
 {
     private const int MaxEvidence = 5;
+    private const int MaxNames = 10;
+    private const double FullyMeasured = 0.99;
+    private const double MaxForecastDays = 365;
 
     public static string GetHeadline(WeeklyReport report)
     {
@@ -39,7 +42,12 @@ internal static class WeeklyReportText
             cluster.CheckedAt is { } at
                 ? Invariant($"Last health check: {at.UtcDateTime:yyyy-MM-dd HH:mm} UTC.")
                 : "No health check has run yet.",
-            .. GetSection("Fullest storages", cluster.Storages.Select(s => $"{s.Storage}: {FormatUsage(s.Usage)}")),
+            .. GetSection("Top recommendations", cluster.Recommendations.Select(FormatRecommendation)),
+            .. GetSection("Node availability", cluster.Nodes.Select(FormatAvailability)),
+            .. GetSection("Service availability", cluster.Services.Select(FormatAvailability)),
+            .. GetSection("Backups", FormatBackups(cluster.Backups)),
+            .. GetSection("Fullest storages", cluster.Storages.Select(FormatStorage)),
+            .. GetSection("Fixed by Jarvis", FormatFixes(cluster)),
             .. cluster.Findings.SelectMany(GetLines),
             .. GetSection("Not checked", cluster.NotChecked.Select(item => $"{item.Source}: {item.Reason}")),
             .. GetSection(
@@ -57,6 +65,53 @@ internal static class WeeklyReportText
         }
 
         return [.. GetSection(group.Title, items), $"Why it matters: {group.Impact}", $"How to fix it: {group.Fix}"];
+    }
+
+    private static string FormatRecommendation(WeeklyRecommendation item) =>
+        Invariant($"{item.Summary}{(item.Count > 1 ? $" And {item.Count - 1} more like it." : "")} {item.Fix}");
+
+    private static string FormatAvailability(WeeklyAvailability item)
+    {
+        if (item.Availability is not { } availability)
+        {
+            return $"{item.Name}: unknown";
+        }
+
+        // Rounded down, so that a short outage does not show as 100%.
+        var text = Invariant($"{item.Name}: {Math.Floor(availability * 10_000) / 100:0.##}%");
+        var share = item.Measured < 0.01 ? "under 1%" : Invariant($"{Math.Floor(item.Measured * 100):0}%");
+        return item.Measured >= FullyMeasured ? text : $"{text} (data for {share} of the week)";
+    }
+
+    private static IEnumerable<string> FormatBackups(WeeklyBackups? backups)
+    {
+        yield return backups?.Summary ?? "Unknown: the backups cannot be read.";
+        if (backups is { Unprotected.Count: > 0 })
+        {
+            yield return $"Without a good, recent backup: {NameList.Format(backups.Unprotected, MaxNames)}.";
+        }
+    }
+
+    private static string FormatStorage(WeeklyStorageUsage storage)
+    {
+        var text = $"{storage.Storage}: {FormatUsage(storage.Usage)}";
+        if (storage.ChangeBytes is { } change)
+        {
+            text += Invariant(
+                $", {(change < 0 ? "-" : "+")}{Sizes.FormatGib(Math.Abs(change))} since {storage.ChangeSince:yyyy-MM-dd}"
+            );
+        }
+
+        return storage.DaysUntilFull is { } days and <= MaxForecastDays
+            ? $"{text}, full in {Plural.Format(days, "day")}"
+            : text;
+    }
+
+    private static IEnumerable<string> FormatFixes(WeeklyClusterReport cluster)
+    {
+        var lines = cluster.Fixes.Select(fix => Invariant($"{fix.At:yyyy-MM-dd}: {fix.Problem} Fix: {fix.Action}."));
+        var unlisted = cluster.FixCount - cluster.Fixes.Count;
+        return unlisted > 0 ? lines.Append(Invariant($"and {unlisted} more")) : lines.DefaultIfEmpty("No fixes");
     }
 
     private static string FormatFinding(WeeklyFinding finding)

@@ -27,7 +27,7 @@ internal static class ConditionFields
             ),
             [NodeStatusField] = new(c => GetName(GetNode(c)?.Status), ["online", "offline"]),
             ["node.cpu_percent"] = new(c => GetNode(c)?.Cpu * 100),
-            ["node.memory_percent"] = new(c => GetPercent(GetNode(c)?.Memory, GetNode(c)?.MaxMemory)),
+            ["node.memory_percent"] = new(c => GetPercent(GetNode(c)?.MemoryWithoutArc(), GetNode(c)?.MaxMemory)),
             [StorageStatusField] = new(c => GetName(GetStorage(c)?.Status), ["available", "unavailable"]),
             ["storage.used_percent"] = new(c => GetPercent(GetStorage(c)?.Used, GetStorage(c)?.Total)),
         }.ToFrozenDictionary(StringComparer.Ordinal);

@@ -35,7 +35,9 @@ const findDevices = (settings: Settings, keyPattern: RegExp): readonly Device[] 
 export const getDisks = (settings: Settings): readonly Device[] =>
   findDevices(settings, /^(rootfs|(ide|sata|scsi|virtio|mp)\d+)$/).filter(
     ({ properties }) =>
-      properties.media !== 'cdrom' && properties.size && !properties.volume?.startsWith('/'),
+      properties.media !== 'cdrom' &&
+      properties.size &&
+      !(properties.file ?? properties.volume)?.startsWith('/'),
   )
 
 export const getNetworkInterfaces = (settings: Settings): readonly Device[] =>

@@ -7,8 +7,9 @@ import { useClusterStore } from '../../clusters/store.ts'
 import type { FormModel } from '../form/FormModel.ts'
 import { SelectInput } from '../form/inputs.tsx'
 
-const getFreeMemory = ({ memory, maxMemory }: NodeView) =>
-  memory === null || maxMemory === null ? null : maxMemory - memory
+/** Includes the ZFS cache, which shrinks when guests need the memory, as the server's plans do. */
+const getFreeMemory = ({ memory, maxMemory, arcSize }: NodeView) =>
+  memory === null || maxMemory === null ? null : maxMemory - Math.max(0, memory - (arcSize ?? 0))
 
 /** The cluster's nodes, by name. */
 export function useNodes(cluster: string): readonly NodeView[] {

@@ -51,8 +51,9 @@ function AddToJobForm({ target, jobs, onClose }: Props & { readonly jobs: readon
   const [isCreating, setCreating] = useState(false)
   const vmids = guests.map(({ vmid }) => vmid)
   const suitable = jobs.filter(
-    ({ enabled, pool, storage }) =>
+    ({ enabled, pool, storage, onlyRootCanEdit }) =>
       enabled &&
+      !onlyRootCanEdit &&
       pool === null &&
       (!sharedOnly || storages.some(({ name, shared }) => shared && name === storage)),
   )

@@ -27,9 +27,19 @@ function Actions({ job, onEdit }: { readonly job: BackupJobView; readonly onEdit
   return (
     <div className="inline backup-actions">
       <ActionButton cluster={cluster} request={request}>
-        Run now…
+        {job.onlyRootCanRun ? 'Show command to run…' : 'Run now…'}
       </ActionButton>
-      <button type="button" className="btn" onClick={onEdit}>
+      <button
+        type="button"
+        className="btn"
+        disabled={job.onlyRootCanEdit}
+        title={
+          job.onlyRootCanEdit
+            ? 'Only root@pam can edit a job that writes to a folder. Edit it in Proxmox.'
+            : undefined
+        }
+        onClick={onEdit}
+      >
         Edit…
       </button>
     </div>

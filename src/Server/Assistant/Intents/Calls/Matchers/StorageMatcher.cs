@@ -7,6 +7,10 @@ internal sealed class StorageMatcher(QueryContext context)
 {
     private static readonly string[] StorageContentPhrases = WordLists.Get("storage-content-phrases");
 
+    /// <summary>A question about space gets the largest uses, and any other the list of volumes.</summary>
+    public static string ChooseListing(QueryContext context) =>
+        context.Input.HasAny("space", "up", "biggest", "largest") ? "get_storage_usage" : "get_storage_content";
+
     public Intent.ToolCalls? MatchStorageContent()
     {
         var kind = ParseContentKind();
@@ -34,7 +38,7 @@ internal sealed class StorageMatcher(QueryContext context)
         if (context.Storage is { } storage)
         {
             return QueryContext.BuildRead(
-                "get_storage_content",
+                kind is null ? ChooseListing(context) : "get_storage_content",
                 Topic.Content,
                 storage,
                 kind is null

@@ -89,7 +89,7 @@ internal sealed class TopicQueryBuilder(QueryContext context)
         if (topic is Topic.Content)
         {
             return QueryContext.BuildRead(
-                "get_storage_content",
+                StorageMatcher.ChooseListing(context),
                 topic,
                 subject,
                 new() { ["storage"] = subject.Storage.Name }

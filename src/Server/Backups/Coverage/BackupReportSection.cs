@@ -1,0 +1,63 @@
+using Jarvis.Server.Backups.Inventory;
+using Jarvis.Server.Clusters.State;
+using Jarvis.Server.Monitoring.HealthChecks.Reports;
+using Jarvis.Server.Platform.Formatting;
+using static System.FormattableString;
+
+namespace Jarvis.Server.Backups.Coverage;
+
+/// <summary>Adds the week's backup tasks and the evaluator's verdicts to the weekly report.</summary>
+internal sealed class BackupReportSection(BackupCoverageService coverage, BackupTaskHistory history)
+    : IWeeklyReportSection
+{
+    public async Task<WeeklyClusterReport> AddToAsync(
+        WeeklyClusterReport report,
+        LiveCluster cluster,
+        DateTimeOffset from,
+        CancellationToken cancellationToken
+    )
+    {
+        var guests = (await coverage.GetAsync([cluster], cancellationToken)).Items;
+        var runs = history.GetRuns(cluster).Where(run => run.Task.StartedAt >= from && !run.WasCancelled).ToList();
+        return report with
+        {
+            Backups = Summarize(
+                [.. guests.Select(guest => (ResourceRef.FormatGuest(guest.Name, guest.Vmid), guest.Protection))],
+                runs.Count(run => run.Succeeded),
+                runs.Count(run => !run.Succeeded)
+            ),
+        };
+    }
+
+    internal static WeeklyBackups Summarize(
+        IReadOnlyList<(string Name, BackupProtection Protection)> guests,
+        int succeeded,
+        int failed
+    )
+    {
+        var counted = guests.Where(guest => guest.Protection is not BackupProtection.Ignored).ToList();
+        var protectedCount = counted.Count(guest => guest.Protection is BackupProtection.Ok);
+        var unknownCount = counted.Count(guest => guest.Protection is BackupProtection.Unknown);
+        var hasTasks = succeeded + failed > 0;
+        string?[] sentences =
+        [
+            hasTasks
+                ? Invariant($"{succeeded} of {Plural.Format(succeeded + failed, "backup task")} succeeded.")
+                : "No backup task was found for this period.",
+            counted.Count > unknownCount
+                ? Invariant($"Guests with a good, recent backup: {protectedCount} of {counted.Count}.")
+                : null,
+            unknownCount > 0 ? $"The backups of {Plural.Format(unknownCount, "guest")} are unknown." : null,
+        ];
+        return new(
+            string.Join(' ', sentences.OfType<string>()),
+            hasTasks ? succeeded : null,
+            hasTasks ? failed : null,
+            [
+                .. counted
+                    .Where(guest => guest.Protection is not (BackupProtection.Ok or BackupProtection.Unknown))
+                    .Select(guest => guest.Name),
+            ]
+        );
+    }
+}

@@ -1,0 +1,57 @@
+using Jarvis.Server.Clusters.History;
+using Jarvis.Server.Clusters.State;
+using Jarvis.Server.Monitoring.HealthChecks.Reports;
+
+namespace Jarvis.Server.Capacity;
+
+/// <summary>Adds each storage's growth and forecast to the weekly report.</summary>
+internal sealed class StorageTrendSection(StorageOutlookService outlook, TimeProvider time) : IWeeklyReportSection
+{
+    private static readonly TimeSpan MinHistory = TimeSpan.FromDays(1);
+
+    public async Task<WeeklyClusterReport> AddToAsync(
+        WeeklyClusterReport report,
+        LiveCluster cluster,
+        DateTimeOffset from,
+        CancellationToken cancellationToken
+    )
+    {
+        List<WeeklyStorageUsage> rows = [];
+        foreach (var row in report.Storages)
+        {
+            var series = await outlook.ReadAsync(cluster, row.Storage, cancellationToken);
+            var storage = cluster.Current.Storage(row.Storage);
+            rows.Add(
+                series is null || storage is null
+                    ? row
+                    : AddTrend(row, storage, series.Times, series.Values[Metric.Disk], from, time.GetUtcNow())
+            );
+        }
+
+        return report with
+        {
+            Storages = rows,
+        };
+    }
+
+    internal static WeeklyStorageUsage AddTrend(
+        WeeklyStorageUsage row,
+        StorageView storage,
+        IReadOnlyList<DateTimeOffset> times,
+        IReadOnlyList<double?> usedBytes,
+        DateTimeOffset from,
+        DateTimeOffset now
+    )
+    {
+        var (since, before) = times
+            .Zip(usedBytes)
+            .FirstOrDefault(sample => sample.First >= from && sample.Second is not null);
+        var change = now - since >= MinHistory ? storage.Used - (long?)before : null;
+        return row with
+        {
+            ChangeBytes = change,
+            ChangeSince = change is null ? null : since,
+            DaysUntilFull = StorageOutlookService.Create(storage, times, usedBytes).DaysUntilFull,
+        };
+    }
+}

@@ -1,0 +1,57 @@
+using System.Text.Json;
+using System.Text.Json.Serialization;
+using Jarvis.Server.Events;
+
+namespace Jarvis.Server.Clusters.Queries;
+
+/// <summary>What uses the space of a storage (<c>NAME</c> if shared, otherwise <c>NODE/NAME</c>).</summary>
+public sealed record StorageUsage
+{
+    public required string Cluster { get; init; }
+    public required string Storage { get; init; }
+    public long? UsedBytes { get; init; }
+    public long? TotalBytes { get; init; }
+
+    /// <summary>Largest first. Snapshots of unknown size come last, oldest first.</summary>
+    public required IReadOnlyList<StorageUse> Items { get; init; }
+    public int NotShown { get; init; }
+
+    /// <summary>Ways to free space that fit this storage and its content.</summary>
+    public required IReadOnlyList<string> Advice { get; init; }
+
+    /// <summary>What the list lacks, and what its sizes mean.</summary>
+    public required IReadOnlyList<string> Notes { get; init; }
+}
+
+/// <summary>A volume, a snapshot or all backups of one guest. <c>Description</c> names it for users.</summary>
+public sealed record StorageUse(StorageUseKind Kind, string Description)
+{
+    /// <summary>Null if unknown. Proxmox reports the size only of a snapshot's saved RAM.</summary>
+    public long? SizeBytes { get; init; }
+    public int? Vmid { get; init; }
+
+    /// <summary>The volume ID, or the name of the snapshot. Null for backups.</summary>
+    public string? Name { get; init; }
+
+    /// <summary>When the snapshot was created.</summary>
+    public DateTimeOffset? At { get; init; }
+
+    /// <summary>Jarvis created the snapshot, before a change or on a schedule.</summary>
+    public bool CreatedByJarvis { get; init; }
+}
+
+[JsonConverter(typeof(CamelCaseEnumConverter<StorageUseKind>))]
+public enum StorageUseKind
+{
+    Disk,
+    UnusedDisk,
+    OrphanedDisk,
+    Snapshot,
+    Backups,
+    InstallMedia,
+    Other,
+}
+
+[JsonSourceGenerationOptions(JsonSerializerDefaults.Web)]
+[JsonSerializable(typeof(StorageUsage))]
+internal sealed partial class StorageUsageJson : JsonSerializerContext;

@@ -1,0 +1,98 @@
+using Jarvis.Proxmox;
+using Jarvis.Server.Clusters.State;
+using Jarvis.Server.Platform.Formatting;
+
+namespace Jarvis.Server.Clusters.Rules;
+
+/// <summary>
+/// The memory that a node can give to guests. Proxmox counts the ZFS ARC as used, but the ARC shrinks on demand. Pages
+/// that KSM shares or a balloon has returned are not part of the used memory.
+/// </summary>
+/// <param name="Bytes">Free memory plus the ARC; null if the node's memory is unknown.</param>
+/// <param name="IsEstimate">The node uses ZFS and does not report its ARC size, so <paramref name="Bytes"/> is an upper bound.</param>
+internal sealed record MemoryHeadroom(long? Bytes, bool IsEstimate)
+{
+    private const long MaxReserve = 1L << 30;
+
+    /// <summary>The part of <see cref="Bytes"/> that the node should keep for itself: 1 GiB, or a sixteenth of a small node.</summary>
+    public long Reserve { get; init; } = MaxReserve;
+
+    /// <summary>The memory that a running guest takes on its node, which can exceed what its balloon driver reports.</summary>
+    public static long? GetUsage(GuestView guest) => guest.MemoryHost ?? guest.Memory;
+
+    /// <summary>A lower bound that takes an unknown ARC as empty.</summary>
+    public static MemoryHeadroom FromPolledArc(NodeView node) => Calculate(node, node.ArcSize, usesZfs: false, 0);
+
+    /// <summary>Uses only the polled state, which has the ARC size of nodes that use at least half their memory.</summary>
+    /// <param name="view">The unfiltered state: guests outside a caller's scope use the node's memory too.</param>
+    /// <param name="node">The node.</param>
+    public static MemoryHeadroom FromState(ClusterView view, NodeView node) =>
+        Calculate(
+            node,
+            node.ArcSize,
+            view.Storages.Any(s => s is { Missing: false, Type: "zfspool" } && s.Node == node.Name),
+            view.Guests.Where(g => g.Node == node.Name && g.MayBeRunning()).Sum(g => GetUsage(g) ?? 0)
+        );
+
+    /// <summary>Reads the ARC size if the poller does not have it and <paramref name="needed"/> does not fit without it.</summary>
+    public static async Task<MemoryHeadroom> GetAsync(
+        LiveCluster cluster,
+        ProxmoxClient client,
+        NodeView node,
+        long? needed,
+        CancellationToken cancellationToken
+    )
+    {
+        var known = FromPolledArc(node);
+        if (node.ArcSize is not null || !known.IsTooSmallFor(needed))
+        {
+            return known;
+        }
+
+        var arcSize = await ReadArcSizeAsync(client, node.Name, cancellationToken);
+        return FromState(cluster.Unfiltered.View, node with { ArcSize = arcSize });
+    }
+
+    /// <summary>Whether guests of this size would leave the node less than its reserve. False if either is unknown.</summary>
+    public bool IsTooSmallFor(long? needed) => needed > 0 && needed > Bytes - Reserve;
+
+    /// <summary>For example "8 GiB of memory available, of which the node needs 1 GiB".</summary>
+    public string Describe() =>
+        Bytes > Reserve
+            ? $"{Sizes.FormatGib(Bytes)} of memory available, of which the node needs {Sizes.FormatGib(Reserve)}"
+            : $"{Sizes.FormatGib(Bytes)} of memory available";
+
+    internal static MemoryHeadroom Calculate(NodeView node, long? arcSize, bool usesZfs, long guestMemory)
+    {
+        if (node is not { Memory: { } used, MaxMemory: { } total })
+        {
+            return new(null, false);
+        }
+
+        // An unknown ARC is at most what the guests do not use, and by default at most half of the memory.
+        var isEstimate = arcSize is null && usesZfs;
+        var arc = isEstimate ? Math.Clamp(used - guestMemory, 0, total / 2) : arcSize;
+        return new((node with { ArcSize = arc }).AvailableMemory(), isEstimate)
+        {
+            Reserve = Math.Min(MaxReserve, total / 16),
+        };
+    }
+
+    private static async Task<long?> ReadArcSizeAsync(
+        ProxmoxClient client,
+        string node,
+        CancellationToken cancellationToken
+    )
+    {
+        try
+        {
+            // The node's graphs have arcsize from Proxmox VE 9.
+            var points = await client.GetNodeRrdAsync(node, RrdSpan.Hour, RrdFold.Average, cancellationToken);
+            return (long?)points.LastOrDefault(p => p.ArcSize is not null)?.ArcSize;
+        }
+        catch (ProxmoxException)
+        {
+            return null;
+        }
+    }
+}

@@ -1,0 +1,63 @@
+using Jarvis.Proxmox.Wire;
+using Jarvis.Server.Platform.Formatting;
+
+namespace Jarvis.Server.Clusters.Rules;
+
+/// <summary>
+/// What Proxmox allows only the user root@pam, and no API token: not even a token of root@pam with every privilege.
+/// Plans ask here, so that they refuse beforehand and give the command to run on the node. Removing a guest's lock
+/// always needs root.
+/// </summary>
+internal static class RootOnly
+{
+    /// <summary>Settings that only root may set or remove, whatever their value.</summary>
+    private static readonly string[] Settings = ["args", "hookscript", "ivshmem", "vmstate", "lxc"];
+
+    /// <summary>The vzdump options that name a program or folder on the node.</summary>
+    private static readonly string[] BackupOptions = ["dumpdir", "script", "tmpdir"];
+
+    /// <summary>Returns the reason and the next step: "only root@pam may … Run this as root on pve1: `…`."</summary>
+    /// <param name="action">Completes "only root@pam may".</param>
+    /// <param name="node">Where to run the command.</param>
+    /// <param name="command">The program and its arguments.</param>
+    public static string Explain(string action, string node, params IEnumerable<string> command) =>
+        $"only root@pam may {action}, and an API token may not. Run this as root on {node}: `{ShellWords.Join(command)}`.";
+
+    /// <summary>From version 8, a PCI or USB device without a resource mapping prevents cloning and restoring a VM.</summary>
+    public static GuestDevice? FindDeviceThatPreventsCopy(
+        IReadOnlyDictionary<string, string> settings,
+        string? nodeVersion
+    ) =>
+        nodeVersion is ['6' or '7', '.', ..]
+            ? null
+            : GuestDevice.From(settings).FirstOrDefault(d => d is { Kind: "hostpci" or "usb", Address: not null });
+
+    /// <summary>A bind mount or device mount prevents restoring a container with its own mount points.</summary>
+    public static GuestVolume? FindMountThatPreventsRestore(IEnumerable<GuestVolume> volumes) =>
+        volumes.FirstOrDefault(volume => volume.IsHostPath);
+
+    /// <summary>Returns the raw LXC settings, which a restore by an API token leaves out.</summary>
+    public static List<string> FindSettingsLostInRestore(IEnumerable<string> keys) =>
+        [.. keys.Where(key => key.StartsWith("lxc.", StringComparison.Ordinal)).Order(StringComparer.Ordinal)];
+
+    /// <summary>Returns the settings that reach outside the guest and that an API token cannot remove.</summary>
+    public static IEnumerable<string> FindUnremovableSettings(IReadOnlyDictionary<string, string> settings) =>
+        GuestDevice
+            .From(settings)
+            .Where(device => device.Address is not null)
+            .Select(device => device.Key)
+            .Concat(settings.Keys.Intersect(Settings, StringComparer.Ordinal))
+            .Order(StringComparer.Ordinal);
+
+    /// <summary>Changing any option of a drive sends its source again, and only root may send a host path.</summary>
+    public static bool PreventsDriveChange(string source) => source.StartsWith('/');
+
+    /// <summary>Returns an option that prevents starting a backup with a job's options.</summary>
+    public static string? FindOptionThatPreventsRun(IEnumerable<string> options) =>
+        options.FirstOrDefault(BackupOptions.Contains);
+
+    public static bool PreventsJobRun(BackupJob job) => (job.DumpDir ?? job.Script ?? job.TmpDir) is not null;
+
+    /// <summary>A job with a folder as its target cannot be edited at all. Other root-only options only have to stay.</summary>
+    public static bool PreventsJobChange(string? dumpDir) => !string.IsNullOrEmpty(dumpDir);
+}

@@ -1,0 +1,62 @@
+using Jarvis.Server.Clusters.Queries;
+using Jarvis.Server.Clusters.State;
+
+namespace Jarvis.Server.Clusters.Rules;
+
+/// <summary>Ways to free space that fit a storage. Only a storage that holds backups gets advice about backups.</summary>
+internal static class StorageAdvice
+{
+    /// <summary>Returns the advice for the kinds of use that were found, in their order, and then how to enlarge the storage.</summary>
+    public static List<string> ForUses(string type, IEnumerable<StorageUseKind> kinds) =>
+        [.. kinds.Distinct().Select(kind => Describe(type, kind)).OfType<string>(), DescribeGrowth(type)];
+
+    /// <summary>Returns the advice for a storage whose volumes were not listed.</summary>
+    /// <param name="type">The storage's type.</param>
+    /// <param name="content">Its content types. If they are unknown, those that its type supports are assumed.</param>
+    public static string ForContent(string type, IReadOnlyList<string>? content)
+    {
+        content ??= type switch
+        {
+            "pbs" => ["backup"],
+            _ when StorageTypes.HoldsImageFiles(type) || type is "cephfs" or "btrfs" => ["backup", "images"],
+            _ => ["images"],
+        };
+        (bool Applies, string Name)[] candidates =
+        [
+            (content.Contains("backup"), "old backups"),
+            (content.Any(kind => kind is "images" or "rootdir"), "snapshots and unused disks"),
+            (content.Any(kind => kind is "iso" or "vztmpl" or "import"), "ISO images and templates"),
+        ];
+        var names = candidates.Where(c => c.Applies).Select(c => c.Name).DefaultIfEmpty("unused files");
+        return $"Delete {string.Join(", or ", names)}. {DescribeGrowth(type)}";
+    }
+
+    private static string? Describe(string type, StorageUseKind kind) =>
+        kind switch
+        {
+            StorageUseKind.Disk when StorageTypes.IsThin(type) =>
+                "Run fstrim in guests whose disks have Discard enabled, or move a large disk to another storage.",
+            StorageUseKind.Disk => "Move a large disk to another storage.",
+            StorageUseKind.UnusedDisk => "Remove unused disks under the guest's Hardware or Resources in Proxmox.",
+            StorageUseKind.OrphanedDisk =>
+                "If no other cluster uses the storage, run `pvesm free VOLUME` on a node for each orphaned disk.",
+            StorageUseKind.Snapshot => "Delete snapshots that you no longer need. They grow as the disks change.",
+            StorageUseKind.Backups when type is "pbs" =>
+                "Prune old backups, then run garbage collection on the backup server, which frees their space.",
+            StorageUseKind.Backups => "Delete old backups, or shorten the retention of the backup jobs.",
+            StorageUseKind.InstallMedia => "Delete ISO images and templates that you can download again.",
+            _ => null,
+        };
+
+    private static string DescribeGrowth(string type) =>
+        type switch
+        {
+            "zfspool" => "For more space, add disks to the ZFS pool.",
+            "lvmthin" => "For more space, extend the thin pool with lvextend.",
+            "lvm" => "For more space, add a disk to the volume group.",
+            "rbd" or "cephfs" => "For more space, add OSDs to Ceph.",
+            "nfs" or "cifs" => "For more space, enlarge the share on its server.",
+            "pbs" => "For more space, enlarge the datastore on the backup server.",
+            _ => "For more space, enlarge the storage.",
+        };
+}

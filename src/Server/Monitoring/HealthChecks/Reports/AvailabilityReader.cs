@@ -1,0 +1,136 @@
+using Jarvis.Server.Clusters.History;
+using Jarvis.Server.Clusters.State;
+using Jarvis.Server.Events;
+using Jarvis.Server.Monitoring.ServiceChecks;
+using Jarvis.Server.Monitoring.ServiceChecks.Storage;
+
+namespace Jarvis.Server.Monitoring.HealthChecks.Reports;
+
+/// <summary>Reads the availability of nodes and checked services from the stored history.</summary>
+internal sealed class AvailabilityReader(
+    MetricHistory history,
+    EventLog events,
+    ServiceCheckReader checks,
+    ServiceCheckHistoryStore checkHistory
+)
+{
+    /// <summary>Enough for a week at the history's step of 15 minutes.</summary>
+    private const int MaxPoints = 700;
+
+    private static readonly string[] StatusEvents = ["node.offline", "node.online", "node.unknown", "node.missing"];
+
+    public async Task<IReadOnlyList<WeeklyAvailability>> ReadNodesAsync(
+        LiveCluster cluster,
+        DateTimeOffset from,
+        DateTimeOffset to,
+        CancellationToken cancellationToken
+    )
+    {
+        var nodes = cluster.Current.View.Nodes.Where(node => !node.Missing).ToList();
+        Dictionary<string, HashSet<DateTimeOffset>> onlineAt = [];
+        var halfStep = TimeSpan.Zero;
+        try
+        {
+            foreach (var node in nodes)
+            {
+                var series = await history.ReadAsync(
+                    cluster.Key,
+                    node.Ref,
+                    [Metric.Memory],
+                    from,
+                    to,
+                    MaxPoints,
+                    cancellationToken
+                );
+                halfStep = series.Step / 2;
+                onlineAt[node.Name] =
+                [
+                    .. series.Times.Where((_, index) => series.Values[Metric.Memory][index] is not null),
+                ];
+            }
+        }
+        catch (HistoryUnavailableException)
+        {
+            return [.. nodes.Select(node => new WeeklyAvailability(node.Name, null, 0))];
+        }
+
+        // A sample of any node shows that Jarvis was running and the cluster answered. Its time is the middle of its step.
+        var observedAt = onlineAt.Values.SelectMany(times => times).Distinct().Order().ToList();
+        List<WeeklyAvailability> rows = [];
+        foreach (var node in nodes)
+        {
+            var observed = observedAt.ConvertAll(at => new ObservedInterval(
+                at - halfStep < from ? from : at - halfStep,
+                at + halfStep > to ? to : at + halfStep,
+                onlineAt[node.Name].Contains(at)
+            ));
+            var changes = await ReadChangesAsync(cluster.Key, node, from, cancellationToken);
+            rows.Add(AvailabilityCalculator.ForNode(node.Name, observed, changes, to - from));
+        }
+
+        return rows;
+    }
+
+    public async Task<IReadOnlyList<WeeklyAvailability>> ReadServicesAsync(
+        LiveCluster cluster,
+        DateTimeOffset from,
+        DateTimeOffset to,
+        CancellationToken cancellationToken
+    )
+    {
+        List<WeeklyAvailability> rows = [];
+        foreach (var check in await checks.ListAsync([cluster], null, includeSettings: false, cancellationToken))
+        {
+            var hours = (await checkHistory.ReadAsync(check.Id, cancellationToken)).Hours;
+            var guest = cluster.Current.Guest(check.Vmid)?.DisplayName
+                ?? FormattableString.Invariant($"guest {check.Vmid}");
+            rows.Add(
+                AvailabilityCalculator.ForService(
+                    $"{check.Name} on {guest}",
+                    [.. hours.Where(hour => hour.Start >= from)],
+                    to - from
+                )
+            );
+        }
+
+        return [.. rows.OrderBy(row => row.Availability).ThenBy(row => row.Name, StringComparer.Ordinal)];
+    }
+
+    private async Task<List<NodeStatusChange>> ReadChangesAsync(
+        string cluster,
+        NodeView node,
+        DateTimeOffset from,
+        CancellationToken cancellationToken
+    )
+    {
+        List<EventRow> rows = [];
+        foreach (var type in StatusEvents)
+        {
+            // Newest first. The last change before the period tells the status at its start.
+            await foreach (
+                var row in events.ReadAllAsync(
+                    new()
+                    {
+                        Type = type,
+                        Cluster = cluster,
+                        Target = node.Ref,
+                    },
+                    cancellationToken
+                )
+            )
+            {
+                rows.Add(row);
+                if (row.At < from)
+                {
+                    break;
+                }
+            }
+        }
+
+        return
+        [
+            .. rows.OrderBy(row => row.At)
+                .Select(row => new NodeStatusChange(row.At, row.Event.Type == "node.offline")),
+        ];
+    }
+}

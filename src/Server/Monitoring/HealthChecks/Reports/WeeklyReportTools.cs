@@ -1,0 +1,32 @@
+using System.ComponentModel;
+using Jarvis.Safety;
+using Jarvis.Server.Clusters.Actions;
+
+namespace Jarvis.Server.Monitoring.HealthChecks.Reports;
+
+/// <summary>The read-only tool for the weekly report.</summary>
+internal sealed class WeeklyReportTools(WeeklyReportBuilder builder, TargetResolver resolver)
+{
+    [
+        Tool(Tier.Green, Outside = true),
+        Description(
+            "The last seven days: availability of nodes and services, backup success, storage trends, "
+                + "what Jarvis fixed, and the top three recommendations."
+        )
+    ]
+    public async Task<WeeklyReport> GetWeeklyReportAsync(
+        ClusterKey? cluster = null,
+        CancellationToken cancellationToken = default
+    )
+    {
+        var report = await builder.CreateAsync(resolver.GetClusters(cluster), cancellationToken);
+        // The individual findings would not fit a model's context. Their kinds and counts stay.
+        var clusters = report.Clusters.Select(c =>
+            c with
+            {
+                Findings = [.. c.Findings.Select(group => group with { Items = [] })],
+            }
+        );
+        return report with { Clusters = [.. clusters] };
+    }
+}

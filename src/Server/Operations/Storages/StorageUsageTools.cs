@@ -1,0 +1,167 @@
+using System.ComponentModel;
+using Jarvis.Proxmox.Wire;
+using Jarvis.Safety;
+using Jarvis.Server.Clusters.Actions;
+using Jarvis.Server.Clusters.Privileges;
+using Jarvis.Server.Clusters.Queries;
+using Jarvis.Server.Clusters.Rules;
+using Jarvis.Server.Clusters.State;
+using Jarvis.Server.Clusters.Tools;
+using Jarvis.Server.Monitoring.Checks;
+using Jarvis.Server.Operations.Snapshots;
+using Jarvis.Server.Platform.Formatting;
+using Jarvis.Server.Platform.Tools;
+
+namespace Jarvis.Server.Operations.Storages;
+
+/// <summary>The read-only tool that lists what uses a storage.</summary>
+internal sealed class StorageUsageTools(TargetResolver resolver, ManagedSnapshotStore managedSnapshots)
+{
+    private const int MaxVolumes = 30;
+    private const int MaxSnapshots = 20;
+
+    /// <summary>Each guest takes two calls. As many again are read if they have snapshots that Jarvis created.</summary>
+    private const int MaxOwners = 12;
+
+    [
+        Tool(Tier.Green, Outside = false, Scope = ScopeAccess.AnyScope),
+        Description(
+            "What uses a storage's space, largest first (disks, snapshots, backups, ISO images), and how to free it."
+        )
+    ]
+    public async Task<StorageUsage> GetStorageUsageAsync(
+        StorageId storage,
+        NodeName? node = null,
+        ClusterKey? cluster = null,
+        CancellationToken cancellationToken = default
+    )
+    {
+        var (live, view) = StorageTools.FindStorage(resolver, storage, node, cluster);
+        var permissions = await resolver.QueryAsync(
+            live,
+            "permissions",
+            client => client.GetPermissionsAsync(CancellationToken.None),
+            cancellationToken
+        );
+        var listed = await resolver.QueryAsync(
+            live,
+            $"content {view.Id} ",
+            client => client.GetStorageContentAsync(view.QueryNode!, view.Name, null, null, CancellationToken.None),
+            cancellationToken
+        );
+        var volumes = listed.Where(volume => BackupOwner.IsVisible(volume, live)).ToList();
+        var ownSnapshots = await managedSnapshots.ListAllAsync(live.Key, cancellationToken);
+        var (owners, unreadCount) = await ReadOwnersAsync(
+            live,
+            volumes,
+            [.. ownSnapshots.Select(s => s.Vmid)],
+            cancellationToken
+        );
+        var seesAllDisks = HealthDataReader.CanFindOrphanedDisks(permissions, view.Name);
+        var orphans = HealthDataReader
+            .SelectOrphanedDisks(
+                volumes.Where(v => seesAllDisks && !live.TemporaryGuests.Contains(v.VmId ?? 0)),
+                live.Current
+            )
+            .Select(orphan => orphan.Volume)
+            .ToHashSet();
+        var uses = new StorageUseClassifier(live.Current, owners, orphans, ownSnapshots).Classify(volumes);
+
+        // Snapshots have a limit of their own, because most have no size and would otherwise be cut off.
+        var snapshots = uses.Where(use => use.Kind is StorageUseKind.Snapshot)
+            .OrderByDescending(use => use.CreatedByJarvis);
+        var shown = uses.Where(use => use.Kind is not StorageUseKind.Snapshot)
+            .Take(MaxVolumes)
+            .Concat(snapshots.Take(MaxSnapshots))
+            .ToHashSet();
+        var isPartial =
+            (view.Content.Contains("backup") && !PermissionEvaluator.CanListBackups(permissions, view.Name))
+            || (view.Content.Any(kind => kind is "images" or "rootdir") && !seesAllDisks);
+        return new()
+        {
+            Cluster = live.Key,
+            Storage = view.Id,
+            UsedBytes = view.Used,
+            TotalBytes = view.Total,
+            Items = uses.FindAll(shown.Contains),
+            NotShown = uses.Count - shown.Count,
+            Advice = StorageAdvice.ForUses(view.Type, uses.Select(use => use.Kind)),
+            Notes = [.. GetNotes(view, volumes, isPartial, unreadCount)],
+        };
+    }
+
+    private static IEnumerable<string> GetNotes(
+        StorageView storage,
+        List<StorageVolume> volumes,
+        bool isPartial,
+        int unreadCount
+    )
+    {
+        if (isPartial)
+        {
+            yield return "The list may be incomplete: Proxmox omits the backups and disks that the API token may not see.";
+        }
+
+        if (unreadCount > 0)
+        {
+            yield return $"The snapshots and unused disks of {Plural.Format(unreadCount, "guest")} were not checked.";
+        }
+
+        if (StorageTypes.IsThin(storage.Type) && volumes.Exists(volume => volume.Used is not > 0))
+        {
+            yield return "Disks are listed with their configured size. On this storage they can take less.";
+        }
+
+        if (storage.Type is "pbs")
+        {
+            yield return "Backups are listed with their size before deduplication.";
+        }
+    }
+
+    /// <summary>Reads the guests with the most data on the storage, and counts those that were not read.</summary>
+    private async Task<(Dictionary<int, VolumeOwner> Owners, int UnreadCount)> ReadOwnersAsync(
+        LiveCluster cluster,
+        List<StorageVolume> volumes,
+        HashSet<int> withOwnSnapshots,
+        CancellationToken cancellationToken
+    )
+    {
+        var guests = volumes
+            .Where(StorageUseClassifier.IsGuestVolume)
+            .GroupBy(volume => volume.VmId!.Value)
+            .OrderByDescending(group => group.Sum(StorageUseClassifier.GetSize))
+            .Select(group => cluster.Current.Guest(group.Key))
+            .OfType<GuestView>()
+            .ToList();
+        var readable = guests.FindAll(g =>
+            cluster.Current.Node(g.Node) is { Status: Clusters.State.NodeStatus.Online }
+        );
+        var smaller = readable.Skip(MaxOwners).Where(guest => withOwnSnapshots.Contains(guest.Vmid));
+        Dictionary<int, VolumeOwner> owners = [];
+        foreach (var guest in readable.Take(MaxOwners).Concat(smaller.Take(MaxOwners)))
+        {
+            var type = LookupService.GetApiGuestType(guest);
+            try
+            {
+                owners[guest.Vmid] = await resolver.QueryAsync(
+                    cluster,
+                    $"volume owner {guest.Vmid}",
+                    async client => new VolumeOwner(
+                        GuestVolume.From(
+                            await client.GetGuestConfigAsync(guest.Node, type, guest.Vmid, CancellationToken.None)
+                        ),
+                        await client.GetSnapshotsAsync(guest.Node, type, guest.Vmid, CancellationToken.None)
+                    ),
+                    2,
+                    cancellationToken
+                );
+            }
+            catch (ReadFailedException)
+            {
+                // The guest's disks are still listed, and a note counts it as not checked.
+            }
+        }
+
+        return (owners, guests.Count - owners.Count);
+    }
+}

@@ -1,0 +1,48 @@
+using Jarvis.Server.Backups.Coverage;
+using Jarvis.Server.Monitoring.Alerts;
+using Jarvis.Server.Tests.Monitoring;
+
+namespace Jarvis.Server.Tests.Backups.Coverage;
+
+public sealed class BackupReportSectionTests
+{
+    [Fact]
+    public void Unknown_and_ignored_guests_are_neither_protected_nor_unprotected()
+    {
+        var backups = BackupReportSection.Summarize(
+            [
+                ("a", BackupProtection.Ok),
+                ("b", BackupProtection.Overdue),
+                ("c", BackupProtection.Unknown),
+                ("d", BackupProtection.Ignored),
+            ],
+            0,
+            0
+        );
+
+        Assert.Equal(
+            "No backup task was found for this period. Guests with a good, recent backup: 1 of 3. The backups of 1 guest are unknown.",
+            backups.Summary
+        );
+        Assert.Null(backups.Succeeded);
+        Assert.Equal(["b"], backups.Unprotected);
+    }
+
+    [Fact]
+    public async Task The_report_counts_a_failed_backup_and_names_the_guests_without_one()
+    {
+        await using var rig = await RemediationRig.StartAsync(level: 1);
+        await rig.FaultAsync("backup-fail", "104");
+        await rig.Tools.PostToProxmoxAsync("/nodes/pve3/vzdump", ("vmid", "104"), ("storage", "nfs"));
+        await rig.WaitUntilAsync(() => rig.Alerts.Active.Any(a => a.Kind is AlertKinds.BackupFailed), "the alert", 5);
+
+        var backups = (await rig.Tools.ReadAsync("get_weekly_report"))
+            .GetProperty("clusters")[0]
+            .GetProperty("backups");
+
+        Assert.Equal(1, backups.GetProperty("failed").GetInt32());
+        var unprotected = backups.GetProperty("unprotected").EnumerateArray().Select(name => name.GetString()).ToList();
+        Assert.Contains("ci (104)", unprotected);
+        Assert.DoesNotContain("web (100)", unprotected);
+    }
+}

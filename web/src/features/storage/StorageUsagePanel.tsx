@@ -1,0 +1,132 @@
+import { useQuery } from '@tanstack/react-query'
+import { Link } from '@tanstack/react-router'
+import { useMemo } from 'react'
+import { type Column, DataTable } from '../../components/DataTable.tsx'
+import { Panel } from '../../components/Panel.tsx'
+import { QueryBoundary } from '../../components/QueryBoundary.tsx'
+import type { StorageView } from '../../contract/hubs.gen.ts'
+import { formatBytes, formatCount, formatDate } from '../../lib/format.ts'
+import { guestPath } from '../../lib/paths.ts'
+import { ActionButton } from '../actions/ActionButton.tsx'
+import { useClusterStore } from '../clusters/store.ts'
+import { type StorageUse, storageUsageQuery } from './api.ts'
+import './storage.css'
+
+const KIND_NAMES: Readonly<Record<StorageUse['kind'], string>> = {
+  disk: 'Disk',
+  unusedDisk: 'Unused disk',
+  orphanedDisk: 'Orphaned disk',
+  snapshot: 'Snapshot',
+  backups: 'Backups',
+  installMedia: 'ISO or template',
+  other: 'File',
+}
+
+interface UseProps {
+  readonly cluster: string
+  readonly use: StorageUse
+}
+
+function Description({ cluster, use: { vmid, description, at } }: UseProps) {
+  const hasGuest = useClusterStore(({ clusters }) => clusters[cluster]?.guests.has(vmid ?? 0) ?? false)
+  return (
+    <>
+      {vmid && hasGuest ? <Link to={guestPath(cluster, vmid)}>{description}</Link> : description}
+      {at && <span className="dim"> from {formatDate(at)}</span>}
+    </>
+  )
+}
+
+function DeleteSnapshotButton({ cluster, use: { vmid, name, description } }: UseProps) {
+  const request = {
+    title: `Delete snapshot ${description}`,
+    tool: 'delete_snapshot',
+    args: { guest: vmid, name, cluster },
+    confirmLabel: 'Delete snapshot',
+  }
+  return (
+    <span className="volume-action">
+      <ActionButton cluster={cluster} request={request}>
+        Delete snapshot…
+      </ActionButton>
+    </span>
+  )
+}
+
+const createColumns = (cluster: string): readonly Column<StorageUse>[] => [
+  {
+    id: 'name',
+    header: 'Name',
+    rowHeader: true,
+    wrap: true,
+    value: (use) => use.description,
+    cell: (use) => <Description cluster={cluster} use={use} />,
+  },
+  {
+    id: 'kind',
+    header: 'Type',
+    width: 160,
+    value: (use) => (use.createdByJarvis ? 'Snapshot by Jarvis' : KIND_NAMES[use.kind]),
+  },
+  {
+    id: 'size',
+    header: 'Size',
+    width: 90,
+    align: 'right',
+    descFirst: true,
+    value: (use) => use.sizeBytes ?? null,
+    cell: ({ sizeBytes }) => (typeof sizeBytes === 'number' ? formatBytes(sizeBytes) : 'Unknown'),
+  },
+  {
+    id: 'actions',
+    header: 'Actions',
+    hideHeader: true,
+    hideBelow: 'sm',
+    width: 160,
+    align: 'right',
+    cell: (use) => use.kind === 'snapshot' && <DeleteSnapshotButton cluster={cluster} use={use} />,
+  },
+]
+
+/** What uses the storage, largest first, and how to free space. */
+export function StorageUsagePanel({
+  cluster,
+  storage,
+}: {
+  readonly cluster: string
+  readonly storage: StorageView
+}) {
+  const query = useQuery(storageUsageQuery(cluster, storage.name, storage.node))
+  const columns = useMemo(() => createColumns(cluster), [cluster])
+  return (
+    <Panel title="What uses the space">
+      <QueryBoundary subject="what uses the space" query={query} lines={5}>
+        {({ items, notShown, advice, notes }) => (
+          <div className="stack">
+            <DataTable
+              label="Largest uses"
+              rows={items}
+              columns={columns}
+              getRowId={(use) => `${use.kind} ${use.name} ${use.description}`}
+              empty="No volumes"
+            />
+            {(notShown > 0 || notes.length > 0) && (
+              <p className="dim">
+                {notShown > 0 && `${formatCount(notShown, 'more item')} not shown. `}
+                {notes.join(' ')}
+              </p>
+            )}
+            <div>
+              <strong>To free space</strong>
+              <ul className="storage-advice">
+                {advice.map((text) => (
+                  <li key={text}>{text}</li>
+                ))}
+              </ul>
+            </div>
+          </div>
+        )}
+      </QueryBoundary>
+    </Panel>
+  )
+}
