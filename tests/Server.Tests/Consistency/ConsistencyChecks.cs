@@ -1,0 +1,213 @@
+using System.Globalization;
+using System.Text.Json;
+using System.Text.RegularExpressions;
+using Jarvis.Server.Clusters.State;
+using Jarvis.Server.Tests.Assistant.Memory;
+
+namespace Jarvis.Server.Tests.Consistency;
+
+/// <summary>What must hold after every step. Each check returns the disagreements that it finds.</summary>
+internal sealed partial class ConsistencyChecks(ConsistencyWorld world)
+{
+    private static readonly string[] InternalNames =
+    [
+        .. ProductCatalogue
+            .Instance.Tools.Select(tool => tool.Name)
+            .Where(name => name.Contains('_', StringComparison.Ordinal)),
+    ];
+
+    /// <summary>The paths that a web test checks against the router, with <c>x1</c> for an ID and <c>lab</c> for a cluster.</summary>
+    private static readonly HashSet<string> KnownLinks =
+    [
+        .. File.ReadLines(Path.Combine(TestEncoderModel.FindRepositoryRoot(), "web/tests/support/serverLinks.gen.tsv"))
+            .Select(line => line.Split('\t')[^1]),
+    ];
+
+    private readonly List<string> _texts = [];
+    private readonly HashSet<string> _checkedLinks = [];
+
+    public async Task<List<string>> RunAsync()
+    {
+        _texts.Clear();
+        var problems = await world.ListAsync("/api/problems");
+        var messages = world
+            .Webhook.Requests.Select(request => JsonElement.Parse(request.Body!.ToJsonString()))
+            .ToList();
+        return
+        [
+            .. await CheckCountsAsync(problems),
+            .. await CheckMessagesAsync(problems, messages),
+            .. await CheckLinksAsync(problems, messages),
+            .. await CheckBackupsAsync(problems),
+            .. await CheckFalseAlarmsAsync(),
+            .. await CheckTextsAsync(problems, messages),
+        ];
+    }
+
+    private async Task<IEnumerable<string>> CheckCountsAsync(List<JsonElement> problems)
+    {
+        var health = (await world.ListAsync("/api/monitor/health"))[0];
+        var chat = await world.ChatAsync("what is wrong?");
+        _texts.Add(chat);
+        var chatCount = ChatCount().Match(chat).Groups[1].Value;
+        var counts = new Dictionary<string, int>
+        {
+            ["the cluster's list"] = (await world.GetAsync($"/api/problems?cluster={world.Rig.Lab}"))
+                .GetProperty("count")
+                .GetInt32(),
+            ["the health state"] = health.GetProperty("state").GetProperty("problemCount").GetInt32(),
+            ["the health rows"] = health.GetProperty("problems").GetArrayLength(),
+            ["the chat"] = chatCount.Length == 0 ? 0 : int.Parse(chatCount, CultureInfo.InvariantCulture),
+            ["MCP"] = (await world.CallMcpAsync("get_problems")).Split("\"advice\"").Length - 1,
+        };
+        return counts
+            .Where(count => count.Value != problems.Count)
+            .Select(count => $"{count.Key} has {count.Value} problems instead of {problems.Count}");
+    }
+
+    /// <summary>Each problem with an alert has one open message, and no other message is open.</summary>
+    private async Task<IEnumerable<string>> CheckMessagesAsync(List<JsonElement> problems, List<JsonElement> messages)
+    {
+        List<string> open = [];
+        foreach (var thread in messages.Where(m => m.GetText("kind") is "problem").GroupBy(m => m.GetText("thread")!))
+        {
+            if (!thread.Last().GetProperty("over").GetBoolean() && !world.Silenced.Contains(thread.Key))
+            {
+                open.Add((await world.GetAsync($"/api/problems/{thread.Key}")).GetProperty("problem").GetText("id")!);
+            }
+        }
+
+        var notified = problems.Where(p =>
+            p.GetText("since") is not null && !world.Silenced.Contains(p.GetText("id")!)
+        );
+        return
+        [
+            .. notified
+                .Where(p => !open.Contains(p.GetText("id")!))
+                .Select(p => $"no open message for: {p.GetText("title")}"),
+            .. open.Except(problems.Select(p => p.GetText("id")))
+                .Select(id => $"the message of the ended problem {id} is still open"),
+        ];
+    }
+
+    private async Task<IEnumerable<string>> CheckLinksAsync(List<JsonElement> problems, List<JsonElement> messages)
+    {
+        List<string> errors = [];
+        foreach (var link in messages.Select(m => new Uri(m.GetText("url")!).PathAndQuery).Where(_checkedLinks.Add))
+        {
+            var id = LinkId().Match(link).Value;
+            if (
+                !KnownLinks.Contains(
+                    LinkId().Replace(link, "x1").Replace(world.Rig.Lab, "lab", StringComparison.Ordinal)
+                )
+            )
+            {
+                errors.Add($"no page has the path {link}");
+            }
+            else if (id.Length > 0)
+            {
+                await world.GetAsync(
+                    link.StartsWith("/approvals", StringComparison.Ordinal)
+                        ? $"/api/approvals/{id}"
+                        : $"/api/problems/{id}"
+                );
+            }
+        }
+
+        foreach (var problem in problems)
+        {
+            var id = problem.GetText("id");
+            foreach (
+                var key in new[] { id, problem.GetText("alertId"), problem.GetText("incidentId") }
+                    .OfType<string>()
+                    .Distinct()
+            )
+            {
+                var history = await world.GetAsync($"/api/problems/{Uri.EscapeDataString(key)}");
+                _texts.AddRange(history.GetProperty("events").ListStrings());
+                if (history.GetProperty("problem").GetText("id") != id)
+                {
+                    errors.Add($"{key} does not lead to: {problem.GetText("title")}");
+                }
+            }
+
+            foreach (
+                var target in problem
+                    .GetProperty("affected")
+                    .EnumerateArray()
+                    .Select(resource => resource.GetText("target")!)
+            )
+            {
+                if (
+                    !Exists(target)
+                    || !(await world.ListAsync($"/api/problems?target={target}")).Exists(p => p.GetText("id") == id)
+                )
+                {
+                    errors.Add($"the page of {target} does not show: {problem.GetText("title")}");
+                }
+            }
+        }
+
+        return errors;
+    }
+
+    /// <summary>Coverage and the problems agree on whose last backup failed.</summary>
+    private async Task<IEnumerable<string>> CheckBackupsAsync(List<JsonElement> problems)
+    {
+        var coverage = await world.ListAsync("/api/backups/coverage");
+        _texts.AddRange(coverage.Select(guest => guest.GetText("reason") ?? ""));
+        var failed = coverage
+            .Where(guest => guest.GetText("lastResult") is "failed")
+            .Select(guest => $"guest/{guest.GetProperty("vmid")}")
+            .ToHashSet();
+        var reported = problems
+            .Where(problem => problem.GetText("kind") is "backup-failed")
+            .SelectMany(problem => problem.GetProperty("affected").EnumerateArray())
+            .Select(resource => resource.GetText("target")!)
+            .Where(target => ResourceRef.Parse(target).Kind is ResourceKind.Guest);
+        failed.SymmetricExceptWith(reported);
+        return failed.Select(guest => $"coverage and the problems disagree on the last backup of {guest}");
+    }
+
+    private async Task<IEnumerable<string>> CheckFalseAlarmsAsync() =>
+        (await world.ListAsync("/api/alerts?limit=200"))
+            .Where(alert => !world.Faulted.Contains(alert.GetText("target")!) && alert.GetText("cause") is null)
+            .Select(alert => $"an alert without a fault: {alert.GetText("summary")}");
+
+    private async Task<IEnumerable<string>> CheckTextsAsync(List<JsonElement> problems, List<JsonElement> messages)
+    {
+        // A call's tool and arguments are for the dashboard's buttons.
+        string[] hidden = ["tool", "arguments"];
+        var findings = await world.ListAsync("/api/findings");
+        var resolved = await world.ListAsync("/api/problems?state=resolved");
+        return problems
+            .Concat(messages)
+            .Concat(findings)
+            .Concat(resolved)
+            .SelectMany(element => element.ListStrings(hidden))
+            .Concat(_texts)
+            .Where(text =>
+                InternalCode().IsMatch(text) || InternalNames.Any(name => text.Contains(name, StringComparison.Ordinal))
+            )
+            .Distinct()
+            .Select(text => $"a text for users has an internal name: {text}");
+    }
+
+    private bool Exists(string target)
+    {
+        var view = world.Rig.Snapshot.View;
+        return target == ResourceRef.Cluster
+            || view.Guests.Any(g => g.Ref == target)
+            || view.Nodes.Any(n => n.Ref == target)
+            || view.Storages.Any(s => s.Ref == target);
+    }
+
+    [GeneratedRegex(@"^(\d+) problems? needs? attention")]
+    private static partial Regex ChatCount();
+
+    [GeneratedRegex("[0-9a-f]{16,}")]
+    private static partial Regex LinkId();
+
+    [GeneratedRegex(@"UPID:|\b(ALLOW|DENY|CONFIRM|NEEDS?)_[A-Z_]+")]
+    private static partial Regex InternalCode();
+}

@@ -1,0 +1,102 @@
+using System.Net;
+using System.Text.Json;
+using Jarvis.Server.Tests.Gate;
+using Jarvis.Server.Tests.Monitoring;
+using Jarvis.Server.Tests.Notifications;
+
+namespace Jarvis.Server.Tests.Consistency;
+
+/// <summary>A server with a webhook and an MCP key, and the record of what one sequence of steps did to it.</summary>
+internal sealed class ConsistencyWorld(RemediationRig rig, FakeWebhookServer webhook, string apiKey, int seed)
+    : IAsyncDisposable
+{
+    public RemediationRig Rig => rig;
+
+    public FakeWebhookServer Webhook => webhook;
+
+    public Random Random { get; } = new(seed);
+
+    /// <summary>The targets that a fault has touched. Only these may have alerts.</summary>
+    public HashSet<string> Faulted { get; } = new(StringComparer.Ordinal);
+
+    /// <summary>The faults that are still active.</summary>
+    public List<string> Faults { get; } = [];
+
+    /// <summary>The problems that a user silenced. They send no more messages, not even their end.</summary>
+    public HashSet<string> Silenced { get; } = new(StringComparer.Ordinal);
+
+    public static async Task<ConsistencyWorld> StartAsync(int seed)
+    {
+        var webhook = await FakeWebhookServer.StartAsync();
+        var rig = await RemediationRig.StartAsync(
+            level: seed % 2 == 0 ? 3 : 2,
+            settings: [("Auth:AccessMinutes", "60")]
+        );
+        await rig.SendAsync(
+            HttpMethod.Post,
+            "/api/notifications/channels",
+            new
+            {
+                kind = "webhook",
+                name = "Hook",
+                values = new { url = webhook.Address },
+            }
+        );
+        await rig.SendAsync(HttpMethod.Put, "/api/notifications/settings", new { address = "https://jarvis.example" });
+        var admin = (await rig.Cluster.Server.SignInAsync()).Access;
+        var apiKey = await ApiKeyTests.AddAsync(
+            rig.Cluster.Server,
+            admin,
+            new
+            {
+                name = "mcp",
+                role = "viewer",
+                ceiling = "green",
+            }
+        );
+        return new(rig, webhook, apiKey, seed);
+    }
+
+    public T Pick<T>(params IReadOnlyList<T> choices) => choices[Random.Next(choices.Count)];
+
+    public Task<JsonElement> GetAsync(string path) => rig.Tools.WithClockAsync(rig.SendAsync(HttpMethod.Get, path));
+
+    public async Task<List<JsonElement>> ListAsync(string path) =>
+        [.. (await GetAsync(path)).GetProperty("items").EnumerateArray()];
+
+    public async Task<string> ChatAsync(string message) =>
+        (await rig.Tools.WithClockAsync(rig.SendAsync(HttpMethod.Post, "/api/chat", new { message })))
+            .GetProperty("text")
+            .GetString()!;
+
+    /// <summary>Calls a tool as a user, and returns whether it completed. The state may have made the call impossible.</summary>
+    public async Task<bool> TryRunAsync(string tool, object arguments)
+    {
+        var bearer = (await rig.Cluster.Server.SignInAsync()).Access;
+        var (status, answer) = await rig.Tools.CallAsync(tool, arguments, confirmed: true, bearer, respondAsync: true);
+        if (status is not HttpStatusCode.OK)
+        {
+            return false;
+        }
+
+        var ended = await rig.Tools.WaitForRunAsync(answer, TimeSpan.FromSeconds(3), bearer);
+        return ended.GetProperty("outcome").GetString() is "completed";
+    }
+
+    /// <summary>Returns the text of an MCP tool's result.</summary>
+    public async Task<string> CallMcpAsync(string tool)
+    {
+        var parameters = JsonSerializer.Serialize(new { name = tool, arguments = new { } });
+        var text = await rig.Tools.WithClockAsync(
+            ApiKeyTests.SendMcpAsync(rig.Tools, apiKey, "tools/call", parameters)
+        );
+        var result = JsonElement.Parse(text[text.IndexOf('{', StringComparison.Ordinal)..]).GetProperty("result");
+        return result.GetProperty("content")[0].GetProperty("text").GetString()!;
+    }
+
+    public async ValueTask DisposeAsync()
+    {
+        await rig.DisposeAsync();
+        await webhook.DisposeAsync();
+    }
+}
