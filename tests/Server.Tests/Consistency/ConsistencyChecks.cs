@@ -38,7 +38,7 @@ internal sealed partial class ConsistencyChecks(ConsistencyWorld world)
             .. await CheckCountsAsync(problems),
             .. await CheckMessagesAsync(problems, messages),
             .. await CheckLinksAsync(problems, messages),
-            .. await CheckBackupsAsync(problems),
+            .. await CheckBackupsAsync(),
             .. await CheckFalseAlarmsAsync(),
             .. await CheckTextsAsync(problems, messages),
         ];
@@ -151,8 +151,8 @@ internal sealed partial class ConsistencyChecks(ConsistencyWorld world)
         return errors;
     }
 
-    /// <summary>Coverage and the problems agree on whose last backup failed.</summary>
-    private async Task<IEnumerable<string>> CheckBackupsAsync(List<JsonElement> problems)
+    /// <summary>Coverage, the alerts and the health check agree on each guest.</summary>
+    private async Task<IEnumerable<string>> CheckBackupsAsync()
     {
         var coverage = await world.ListAsync("/api/backups/coverage");
         _texts.AddRange(coverage.Select(guest => guest.GetText("reason") ?? ""));
@@ -160,13 +160,24 @@ internal sealed partial class ConsistencyChecks(ConsistencyWorld world)
             .Where(guest => guest.GetText("lastResult") is "failed")
             .Select(guest => $"guest/{guest.GetProperty("vmid")}")
             .ToHashSet();
-        var reported = problems
-            .Where(problem => problem.GetText("kind") is "backup-failed")
-            .SelectMany(problem => problem.GetProperty("affected").EnumerateArray())
-            .Select(resource => resource.GetText("target")!)
+        var reported = (await world.ListAsync("/api/alerts?active=true"))
+            .Where(alert => alert.GetText("kind") is "backup-failed")
+            .Select(alert => alert.GetText("target")!)
             .Where(target => ResourceRef.Parse(target).Kind is ResourceKind.Guest);
         failed.SymmetricExceptWith(reported);
-        return failed.Select(guest => $"coverage and the problems disagree on the last backup of {guest}");
+        var isProtected = coverage
+            .Where(guest => guest.GetText("protection") is "ok")
+            .Select(guest => $"guest/{guest.GetProperty("vmid")}");
+        var saidToHaveNone = (await world.ListAsync("/api/findings"))
+            .Where(finding => finding.GetText("kind") is "no-backup")
+            .Select(finding => finding.GetText("target"));
+        return
+        [
+            .. failed.Select(guest => $"coverage and the alerts disagree on the last backup of {guest}"),
+            .. saidToHaveNone
+                .Intersect(isProtected)
+                .Select(guest => $"the health check says that {guest} has no backup"),
+        ];
     }
 
     private async Task<IEnumerable<string>> CheckFalseAlarmsAsync() =>
@@ -176,8 +187,8 @@ internal sealed partial class ConsistencyChecks(ConsistencyWorld world)
 
     private async Task<IEnumerable<string>> CheckTextsAsync(List<JsonElement> problems, List<JsonElement> messages)
     {
-        // A call's tool and arguments are for the dashboard's buttons.
-        string[] hidden = ["tool", "arguments"];
+        // These are for the dashboard's buttons and links.
+        string[] hidden = ["tool", "arguments", "taskId"];
         var findings = await world.ListAsync("/api/findings");
         var resolved = await world.ListAsync("/api/problems?state=resolved");
         return problems

@@ -12341,6 +12341,8 @@ export interface components {
             readonly modelCause: null | string;
             /** @description The measurements and facts that raised the problem. */
             readonly evidence: readonly components["schemas"]["Evidence"][];
+            /** @description The Proxmox task whose log shows the problem. */
+            readonly taskId: null | string;
             readonly fix: components["schemas"]["ProblemFix"];
             /**
              * Format: date-time

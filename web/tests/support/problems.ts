@@ -29,6 +29,7 @@ export const buildProblem = (change: Partial<Problem> = {}): Problem => ({
   resolvedAt: null,
   acknowledgedBy: null,
   acknowledgeReason: null,
+  taskId: null,
   silencedUntil: null,
   silencedBy: null,
   silenceReason: null,

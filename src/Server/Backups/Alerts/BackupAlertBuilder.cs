@@ -165,7 +165,7 @@ internal sealed class BackupAlertBuilder(
                     storage.Name,
                     members.Max(member => member.MissingKey!.Severity),
                     BackupDamageCheck.DescribeMissingKey(ListNames(members), storage.Name),
-                    [new("what to do", BackupDamageCheck.KeyAdvice)]
+                    [new(Evidence.AdviceLabel, BackupDamageCheck.KeyAdvice)]
                 );
                 Add(condition, null);
                 parents[group.Key] = condition.Key;
@@ -283,7 +283,7 @@ internal sealed class BackupAlertBuilder(
     }
 
     private static Evidence[] GetAdvice(string error) =>
-        BackupErrors.GetAdvice(error) is { } advice ? [new("what to do", advice)] : [];
+        BackupErrors.GetAdvice(error) is { } advice ? [new(Evidence.AdviceLabel, advice)] : [];
 
     private static string DescribeTarget(string? storage) => storage is null ? "" : $" to {storage}";
 

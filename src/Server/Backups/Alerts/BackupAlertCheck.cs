@@ -6,6 +6,7 @@ using Jarvis.Server.Clusters.State;
 using Jarvis.Server.Monitoring.Alerts;
 using Jarvis.Server.Monitoring.Checks;
 using Jarvis.Server.Monitoring.Detection;
+using Jarvis.Server.Monitoring.HealthChecks;
 
 namespace Jarvis.Server.Backups.Alerts;
 
@@ -21,6 +22,7 @@ internal sealed class BackupAlertCheck(
     BackupEvaluatorFactory evaluators,
     MonitoredBackups monitored,
     AlertStore alerts,
+    HealthScanWorker healthScans,
     CheckPacing pacing,
     TimeProvider time
 ) : IAlertCheck
@@ -68,6 +70,7 @@ internal sealed class BackupAlertCheck(
         var view = cluster.Current.View;
         var verdicts = evaluator.EvaluateAll(view);
         monitored.Update(cluster, sources.Status, verdicts);
+        await ResolveFindingsAsync(cluster, verdicts, cancellationToken);
         _evaluatedStatus = status;
         _evaluatedRuns = runs;
         _evaluatedAt = time.GetTimestamp();
@@ -108,6 +111,28 @@ internal sealed class BackupAlertCheck(
         {
             _listedAt = time.GetTimestamp();
             _listing = statusReader.RefreshAsync(context.Cluster, cancellationToken);
+        }
+    }
+
+    /// <summary>The next health check can be hours away, and would contradict the coverage until then.</summary>
+    private async Task ResolveFindingsAsync(
+        LiveCluster cluster,
+        List<BackupVerdict> verdicts,
+        CancellationToken cancellationToken
+    )
+    {
+        var findings = healthScans
+            .Findings.Open.Where(finding =>
+                finding.Cluster == cluster.Key
+                && finding is { Kind: BackupEvaluator.MissingFindingKind, State: not FindingState.Dismissed }
+            )
+            .ToLookup(finding => finding.Target);
+        var backedUp = verdicts.Where(verdict =>
+            verdict is { Missing: null, Coverage.Protection: BackupProtection.Ok }
+        );
+        foreach (var finding in backedUp.SelectMany(verdict => findings[verdict.Guest.Ref]))
+        {
+            await healthScans.ResolveAsync(finding, cancellationToken);
         }
     }
 

@@ -34,14 +34,17 @@ internal sealed class AlertNotifier() : EventNotifier("alert")
             };
     }
 
-    internal static string FormatAdvice(string kind) =>
-        ProblemKind.Get(kind).Advice is { Length: > 0 } advice ? $"What to do: {advice}" : "";
+    internal static string FormatAdvice(string? kind, IReadOnlyList<Evidence>? evidence) =>
+        ProblemKind.GetAdvice(kind ?? "", evidence ?? []) is { Length: > 0 } advice ? $"What to do: {advice}" : "";
 
     internal static Severity ParseSeverity(string severity) =>
         severity.Equals("critical", StringComparison.OrdinalIgnoreCase) ? Severity.Critical : Severity.Warning;
 
-    internal static IEnumerable<string> FormatEvidence(IReadOnlyList<EvidenceEventData>? evidence) =>
-        (evidence ?? []).Take(MaxEvidence).Select(f => EvidenceText.Format(f.Label, f.Value, f.Expected));
+    internal static IEnumerable<string> FormatEvidence(IReadOnlyList<Evidence>? evidence) =>
+        (evidence ?? [])
+            .Where(item => item.IsFact)
+            .Take(MaxEvidence)
+            .Select(f => EvidenceText.Format(f.Label, f.Value, f.Expected));
 
     private static Notification Create(EventRow row, AlertEventData alert) =>
         CreateBasic(row, alert.ProblemId ?? alert.Id, NotificationKind.Problem, DashboardLinks.Alert(alert.Id)) with
@@ -53,7 +56,7 @@ internal sealed class AlertNotifier() : EventNotifier("alert")
             Text = JoinLines([
                 row.Event.Summary == alert.Summary ? "" : row.Event.Summary,
                 .. FormatEvidence(alert.Evidence),
-                row.Event.Type is "alert.cleared" ? "" : FormatAdvice(alert.Kind ?? ""),
+                row.Event.Type is "alert.cleared" ? "" : FormatAdvice(alert.Kind, alert.Evidence),
             ]),
             IsResolved = alert.ClearedAt is not null || row.Event.Type is "alert.cleared",
             NeedsNoReminder = alert.AcknowledgedBy is not null,
@@ -74,15 +77,9 @@ internal sealed record AlertEventData
 
     /// <summary>The evidence for the alert.</summary>
     [JsonPropertyName("why")]
-    public IReadOnlyList<EvidenceEventData>? Evidence { get; init; }
+    public IReadOnlyList<Evidence>? Evidence { get; init; }
     public DateTimeOffset? ClearedAt { get; init; }
     public string? AcknowledgedBy { get; init; }
     public DateTimeOffset? SilencedUntil { get; init; }
     public string? Cause { get; init; }
 }
-
-internal sealed record EvidenceEventData(
-    [property: JsonPropertyName("what")] string Label,
-    [property: JsonPropertyName("seen")] string Value,
-    [property: JsonPropertyName("limit")] string? Expected = null
-);

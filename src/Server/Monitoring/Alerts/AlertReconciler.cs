@@ -49,6 +49,8 @@ internal sealed class AlertReconciler(
 
         var outages = active.Values.Where(a => ProblemKind.Get(a.Kind).IsNodeOutage).ToList();
 
+        var children = conditions.Where(c => c.Parent is not null).ToLookup(c => c.Parent);
+
         // Parent conditions come first, so that dependent alerts can refer to their IDs.
         foreach (var condition in conditions.OrderBy(c => c.Parent is null ? 0 : 1))
         {
@@ -58,7 +60,13 @@ internal sealed class AlertReconciler(
                 : FindOutage(condition, alert, outages)?.Id;
             if (alert is null)
             {
-                active[condition.Key] = await RaiseAsync(CreateAlert(cluster, condition, cause), cancellationToken);
+                active[condition.Key] = await RaiseAsync(
+                    CreateAlert(cluster, condition, cause) with
+                    {
+                        ProblemId = FindAdoptedProblem(condition, children, active),
+                    },
+                    cancellationToken
+                );
             }
             else if (
                 alert.Severity != condition.Severity
@@ -105,11 +113,22 @@ internal sealed class AlertReconciler(
                 outage.Node == condition.Node && (existing is null || existing.Cause == outage.Id)
             );
 
+    /// <summary>A failure that spreads from one guest to several stays one problem when it gets a common alert.</summary>
+    private static string? FindAdoptedProblem(
+        AlertCondition parent,
+        ILookup<(string Kind, string Target)?, AlertCondition> children,
+        Dictionary<(string Kind, string Target), Alert> active
+    ) =>
+        children[parent.Key]
+            .Select(child => active.GetValueOrDefault(child.Key))
+            .FirstOrDefault(alert => alert is { Cause: null } && alert.Kind == parent.Kind)
+            ?.ProblemKey;
+
     private async Task<Alert> RaiseAsync(Alert alert, CancellationToken cancellationToken)
     {
         var raised = alert with
         {
-            ProblemId = alert.Id,
+            ProblemId = alert.ProblemKey,
             SilencedUntil = await runbookResolver.GetSilencedUntilAsync(alert, cancellationToken),
         };
         if (alert.Cause is not null)

@@ -11,4 +11,14 @@ public sealed record Evidence(
     [property: JsonPropertyName("seen")] string Value,
     [property: JsonPropertyName("limit")] string? Expected = null,
     DateTimeOffset? At = null
-);
+)
+{
+    /// <summary>Its value replaces the general advice for the alert's kind.</summary>
+    internal const string AdviceLabel = "what to do";
+
+    /// <summary>A task's ID is for a link to its log, and is never shown as text.</summary>
+    internal bool IsTaskId => Value.StartsWith("UPID:", StringComparison.Ordinal);
+
+    /// <summary>Whether this is a fact to show, rather than advice or a link.</summary>
+    internal bool IsFact => !IsTaskId && Label is not AdviceLabel;
+}

@@ -35,7 +35,7 @@ internal sealed record EvaluationResult(
     "stopped unexpectedly",
     Cleared = "{name} is running again or is intentionally off."
 )]
-[AlertKind(AlertKinds.GuestFlapping, "keeps stopping", Cleared = "{name} has not crashed recently.")]
+[AlertKind(AlertKinds.GuestFlapping, "keeps crashing", Cleared = "{name} has not crashed recently.")]
 [AlertKind(AlertKinds.GuestPaused, "is paused", Cleared = "{name} is running again or is intentionally off.")]
 [AlertKind(
     AlertKinds.GuestDiskError,

@@ -66,6 +66,22 @@ internal sealed class HealthScanWorker(
             cancellationToken
         );
 
+    /// <summary>Closes a finding that is known to be fixed, without waiting for the next health check.</summary>
+    /// <exception cref="EventStoreUnavailableException">The change could not be stored.</exception>
+    public Task ResolveAsync(Finding finding, CancellationToken cancellationToken) =>
+        Findings.ChangeAsync(
+            finding.Id,
+            current =>
+                (
+                    CreateEvent("finding.changed", current, $"Resolved: {current.Summary}", null),
+                    current with
+                    {
+                        State = FindingState.Fixed,
+                    }
+                ),
+            cancellationToken
+        );
+
     /// <summary>Runs a health check now. Returns false if one is already running.</summary>
     /// <remarks>A check that a user requested runs without pauses.</remarks>
     public async Task<bool> ScanAsync(bool requested, CancellationToken cancellationToken)
@@ -169,18 +185,7 @@ internal sealed class HealthScanWorker(
         var currentKeys = found.Select(f => (f.Kind, f.Target)).ToHashSet();
         foreach (var previous in existing.Values.Where(IsResolved))
         {
-            await Findings.ChangeAsync(
-                previous.Id,
-                current =>
-                    (
-                        CreateEvent("finding.changed", current, $"Resolved: {current.Summary}", null),
-                        current with
-                        {
-                            State = FindingState.Fixed,
-                        }
-                    ),
-                cancellationToken
-            );
+            await ResolveAsync(previous, cancellationToken);
         }
 
         await reporter.WriteAsync(

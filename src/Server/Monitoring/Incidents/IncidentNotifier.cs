@@ -40,7 +40,7 @@ internal sealed class IncidentNotifier() : EventNotifier("incident")
                 incident.LikelyCause is { } cause ? $"Likely cause: {cause}" : "",
                 incident.ModelCause is { } hypothesis ? $"Possible cause (suggested by a model): {hypothesis}" : "",
                 .. AlertNotifier.FormatEvidence(incident.Evidence),
-                incident.NeedsOperator ? AlertNotifier.FormatAdvice(incident.Kind ?? "") : "",
+                incident.NeedsOperator ? AlertNotifier.FormatAdvice(incident.Kind, incident.Evidence) : "",
             ]),
             IsResolved = row.Event.Type is "incident.resolved",
             Urgent = row.Event.Type is "incident.proposed" or "incident.escalated",
@@ -85,7 +85,7 @@ internal sealed record IncidentEventData
     public IReadOnlyList<string>? Alerts { get; init; }
     public string? AcknowledgedBy { get; init; }
     public DateTimeOffset? SilencedUntil { get; init; }
-    public IReadOnlyList<EvidenceEventData>? Evidence { get; init; }
+    public IReadOnlyList<Evidence>? Evidence { get; init; }
     public string? LikelyCause { get; init; }
 
     [JsonPropertyName("guess")]

@@ -45,6 +45,9 @@ public sealed record Problem
     /// <summary>The measurements and facts that raised the problem.</summary>
     public IReadOnlyList<Evidence> Evidence { get; init; } = [];
 
+    /// <summary>The Proxmox task whose log shows the problem.</summary>
+    public string? TaskId { get; init; }
+
     public required ProblemFix Fix { get; init; }
 
     /// <summary>Null for a fault that has no alert.</summary>

@@ -42,8 +42,9 @@ internal static class ProblemFactory
             AffectedCount = affected.Count,
             Cause = incident?.LikelyCause,
             ModelCause = incident?.ModelCause,
-            Evidence = lead.Evidence,
-            Fix = CreateFix(lead.Kind, incident),
+            Evidence = [.. lead.Evidence.Where(item => item.IsFact)],
+            TaskId = lead.Evidence.FirstOrDefault(item => item.IsTaskId)?.Value,
+            Fix = CreateFix(ProblemKind.GetAdvice(lead.Kind, lead.Evidence), incident),
             Since = alerts.Append(lead).Min(alert => alert.RaisedAt),
             ResolvedAt = alerts.Append(lead).All(alert => !alert.IsOpen) ? alerts.Max(alert => alert.ClearedAt) : null,
             AlertId = alerts.FirstOrDefault()?.Id,
@@ -71,7 +72,7 @@ internal static class ProblemFactory
             Summary = $"{title}.",
             Affected = [new(target, name ?? snapshot.View.Header.Name)],
             AffectedCount = 1,
-            Fix = CreateFix(kind, null),
+            Fix = CreateFix(ProblemKind.Get(kind).Advice, null),
         };
     }
 
@@ -87,7 +88,7 @@ internal static class ProblemFactory
             Target = ResourceRef.Cluster,
             Title = title,
             Summary = $"{title}.",
-            Fix = CreateFix(ProblemKind.BackgroundJob, null),
+            Fix = CreateFix(ProblemKind.Get(ProblemKind.BackgroundJob).Advice, null),
         };
     }
 
@@ -118,7 +119,7 @@ internal static class ProblemFactory
             : acknowledged;
     }
 
-    private static ProblemFix CreateFix(string kind, Incident? incident)
+    private static ProblemFix CreateFix(string advice, Incident? incident)
     {
         var state = incident?.State switch
         {
@@ -131,12 +132,7 @@ internal static class ProblemFactory
             _ => ProblemFixState.Manual,
         };
         var hasAction = state is not (ProblemFixState.Manual or ProblemFixState.Planning);
-        return new(
-            state,
-            hasAction ? incident!.Proposal?.Description : null,
-            incident?.Blocked,
-            ProblemKind.Get(kind).Advice
-        )
+        return new(state, hasAction ? incident!.Proposal?.Description : null, incident?.Blocked, advice)
         {
             Offers = incident is { IsOpen: true } ? incident.Offers : [],
         };

@@ -28,6 +28,7 @@ internal static class ThreadParts
         var open = parts
             .Where(part => !part.IsResolved)
             .OrderBy(part => part.SilencedUntil > now)
+            .ThenBy(part => part.IsDependent)
             .ThenByDescending(part => part.AwaitsApproval)
             .ThenBy(part => part.Rank)
             .ThenByDescending(part => part.Incident)
@@ -46,7 +47,7 @@ internal static class ThreadParts
     private static Notification Describe(List<Notification> open, DateTimeOffset now)
     {
         var lead = open[0];
-        var titles = open.Select(part => part.Title).Except([lead.Title]).ToList();
+        var titles = open.Where(part => !part.IsDependent).Select(part => part.Title).Except([lead.Title]).ToList();
         var lines = titles.Take(MaxOtherTitles).Select(title => $"Also: {title}").ToList();
         if (titles.Count > MaxOtherTitles)
         {

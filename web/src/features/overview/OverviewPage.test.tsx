@@ -98,8 +98,8 @@ it('links a failed backup to its task log and offers the fix as a button', async
   useSessionStore.setState({ role: 'operator' })
   useHealthStore.setState({ all: { a: healthDetails({ level: 'warning', problemCount: 1 }) } })
   const offers = [{ tool: 'backup_guest', arguments: '{"guest":100}', inWords: 'Back up idle (100)' }]
-  const evidence = [{ what: 'task', seen: 'UPID:pve1:1', limit: null, at: null }]
-  renderOverview('a', [buildProblem({ kind: 'backup-failed', evidence, fix: buildFix({ offers }) })])
+  const taskId = 'UPID:pve1:1'
+  renderOverview('a', [buildProblem({ kind: 'backup-failed', taskId, fix: buildFix({ offers }) })])
 
   fireEvent.click(await panel('Health').findByRole('button', { name: /^Back up/ }))
   expect(runTool).toHaveBeenCalledWith(expect.objectContaining({ args: { guest: 100, cluster: 'a' } }))

@@ -15,7 +15,6 @@ import { RunbookDrafts } from '../custom-runbooks/RunbookDrafts.tsx'
 import { getProblem } from './api.ts'
 import { EvidenceList } from './EvidenceList.tsx'
 import { FixButtons } from './FixButtons.tsx'
-import { isTaskId } from './findTaskLogPath.ts'
 import { HistoryPanel } from './HistoryPanel.tsx'
 import { InvestigationPanel } from './investigation/InvestigationPanel.tsx'
 import { ProblemControls } from './ProblemControls.tsx'
@@ -120,7 +119,7 @@ function Sections({ problem, events }: ProblemHistory) {
   const isAdmin = useHasRole('admin')
   const cluster = getOwnCluster(problem)
   const hasIncident = cluster !== null && incidentId !== null
-  const evidence = problem.evidence.filter(({ seen }) => !isTaskId(seen))
+  const { evidence } = problem
   return (
     <>
       <Panel title="Summary">
