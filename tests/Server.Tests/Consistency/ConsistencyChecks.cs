@@ -165,6 +165,13 @@ internal sealed partial class ConsistencyChecks(ConsistencyWorld world)
             .Select(alert => alert.GetText("target")!)
             .Where(target => ResourceRef.Parse(target).Kind is ResourceKind.Guest);
         failed.SymmetricExceptWith(reported);
+
+        // A retry is the last attempt while it runs, and the alert waits for its result.
+        failed.ExceptWith(
+            coverage
+                .Where(guest => guest.GetText("lastResult") is "running")
+                .Select(guest => $"guest/{guest.GetProperty("vmid")}")
+        );
         var isProtected = coverage
             .Where(guest => guest.GetText("protection") is "ok")
             .Select(guest => $"guest/{guest.GetProperty("vmid")}");

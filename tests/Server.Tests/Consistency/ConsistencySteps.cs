@@ -1,5 +1,4 @@
 using System.Globalization;
-using System.Net;
 using Jarvis.Server.Clusters.State;
 using Jarvis.Server.Monitoring.Incidents;
 
@@ -108,7 +107,7 @@ internal static class ConsistencySteps
     private static async Task<string?> RunHealthCheckAsync(ConsistencyWorld world)
     {
         var before = (await world.GetAsync("/api/findings")).GetProperty("roundAt").ToString();
-        await world.Rig.SendAsync(HttpMethod.Post, "/api/findings/round", expected: HttpStatusCode.Accepted);
+        await world.SendAsync(HttpMethod.Post, "/api/findings/round");
         while ((await world.GetAsync("/api/findings")).GetProperty("roundAt").ToString() == before)
         {
             await world.Rig.AdvanceAsync(TimeSpan.FromSeconds(2));
@@ -134,7 +133,11 @@ internal static class ConsistencySteps
     {
         var guest = PickGuest(world, FaultGuests);
         world.Faulted.Add(guest.Ref);
-        var fault = await world.Rig.FaultAsync("backup-fail", guest.Vmid.ToString(CultureInfo.InvariantCulture));
+        var fault = await world.Rig.FaultAsync(
+            "backup-fail",
+            guest.Vmid.ToString(CultureInfo.InvariantCulture),
+            ("error", world.Pick("No space left on device", "got timeout"))
+        );
         await world.TryRunAsync("backup_guest", new { guest = guest.Vmid, storage = "nfs" });
         await world.Rig.RemoveFaultAsync(fault);
         return $"a backup of {guest.DisplayName} fails";
@@ -196,7 +199,7 @@ internal static class ConsistencySteps
 
         var problem = world.Pick(problems);
         var id = problem.GetText("id")!;
-        await world.Rig.SendAsync(HttpMethod.Post, $"/api/problems/{id}/{action}", body);
+        await world.SendAsync(HttpMethod.Post, $"/api/problems/{id}/{action}", body);
         if (action is "silence")
         {
             world.Silenced.Add(id);

@@ -10,6 +10,10 @@ namespace Jarvis.Server.Tests.Consistency;
 internal sealed class ConsistencyWorld(RemediationRig rig, FakeWebhookServer webhook, string apiKey, int seed)
     : IAsyncDisposable
 {
+    private static readonly TimeSpan SignInInterval = TimeSpan.FromMinutes(30);
+
+    private (string Token, DateTimeOffset At)? _session;
+
     public RemediationRig Rig => rig;
 
     public FakeWebhookServer Webhook => webhook;
@@ -59,20 +63,29 @@ internal sealed class ConsistencyWorld(RemediationRig rig, FakeWebhookServer web
 
     public T Pick<T>(params IReadOnlyList<T> choices) => choices[Random.Next(choices.Count)];
 
-    public Task<JsonElement> GetAsync(string path) => rig.Tools.WithClockAsync(rig.SendAsync(HttpMethod.Get, path));
+    public Task<JsonElement> GetAsync(string path) => SendAsync(HttpMethod.Get, path);
+
+    /// <summary>Sends a request that must succeed. It reuses its session, because sign-ins have a rate limit.</summary>
+    public async Task<JsonElement> SendAsync(HttpMethod method, string path, object? body = null)
+    {
+        using var response = await rig.Tools.WithClockAsync(
+            rig.Cluster.RequestAsync(method, path, body, await GetTokenAsync())
+        );
+        var text = await response.Content.ReadAsStringAsync(RemediationRig.Cancellation);
+        Assert.True(response.IsSuccessStatusCode, $"{method} {path}: {response.StatusCode} {text}");
+        return text.Length == 0 ? default : JsonElement.Parse(text);
+    }
 
     public async Task<List<JsonElement>> ListAsync(string path) =>
         [.. (await GetAsync(path)).GetProperty("items").EnumerateArray()];
 
     public async Task<string> ChatAsync(string message) =>
-        (await rig.Tools.WithClockAsync(rig.SendAsync(HttpMethod.Post, "/api/chat", new { message })))
-            .GetProperty("text")
-            .GetString()!;
+        (await SendAsync(HttpMethod.Post, "/api/chat", new { message })).GetProperty("text").GetString()!;
 
     /// <summary>Calls a tool as a user, and returns whether it completed. The state may have made the call impossible.</summary>
     public async Task<bool> TryRunAsync(string tool, object arguments)
     {
-        var bearer = (await rig.Cluster.Server.SignInAsync()).Access;
+        var bearer = await GetTokenAsync();
         var (status, answer) = await rig.Tools.CallAsync(tool, arguments, confirmed: true, bearer, respondAsync: true);
         if (status is not HttpStatusCode.OK)
         {
@@ -98,5 +111,15 @@ internal sealed class ConsistencyWorld(RemediationRig rig, FakeWebhookServer web
     {
         await rig.DisposeAsync();
         await webhook.DisposeAsync();
+    }
+
+    private async Task<string> GetTokenAsync()
+    {
+        if (_session is null || rig.Now - _session.Value.At > SignInInterval)
+        {
+            _session = ((await rig.Cluster.Server.SignInAsync()).Access, rig.Now);
+        }
+
+        return _session.Value.Token;
     }
 }

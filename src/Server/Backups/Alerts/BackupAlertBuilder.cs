@@ -183,10 +183,11 @@ internal sealed class BackupAlertBuilder(
             ? (AlertKinds.StorageOffline, storage.Ref)
             : null;
 
-    private static AlertCondition CreateFailedGuest(BackupVerdict verdict)
+    private AlertCondition CreateFailedGuest(BackupVerdict verdict)
     {
         var guest = verdict.Guest;
         var failure = verdict.Failure!;
+        var storage = FindStorage(failure.Storage, guest.Node);
         return new(
             AlertKinds.BackupFailed,
             guest.Ref,
@@ -201,6 +202,7 @@ internal sealed class BackupAlertBuilder(
                 CreateFacts(failure, [verdict]) with
                 {
                     LastSizeBytes = verdict.Coverage.SizeBytes,
+                    FreeBytes = storage?.Total - storage?.Used,
                 }
             ),
         };

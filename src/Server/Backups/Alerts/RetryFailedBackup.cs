@@ -23,6 +23,9 @@ internal sealed partial class RetryFailedBackup : Runbook
     /// <summary>A failed backup deletes its partial file, so a storage that it filled is not completely full afterwards.</summary>
     private const double NearlyFull = 0.9;
 
+    /// <summary>Smaller changes of the free space happen without anyone making room.</summary>
+    private const long MinFreedBytes = 1L << 30;
+
     /// <summary>The least intrusive first. Only the first may run without approval.</summary>
     private static readonly (string Mode, bool Prune)[] Variants =
     [
@@ -158,8 +161,19 @@ internal sealed partial class RetryFailedBackup : Runbook
 
         var free = storage.Total - storage.Used;
         var isFull = storage.Used > NearlyFull * storage.Total || free < (facts.LastSizeBytes ?? guest.Disk);
-        return kind is BackupErrorKind.NoSpace && isFull
-            ? $"{storageName} still has only {Sizes.FormatGib(free)} free. {advice}"
+        if (kind is not BackupErrorKind.NoSpace)
+        {
+            return null;
+        }
+
+        if (isFull)
+        {
+            return $"{storageName} still has only {Sizes.FormatGib(free)} free. {advice}";
+        }
+
+        // A quota or the node's temporary directory can run out while the storage shows free space.
+        return free - facts.FreeBytes < MinFreedBytes
+            ? $"no space has been freed on {storageName} since it failed. {advice} If the storage has room, check its quota and the node's temporary directory."
             : null;
     }
 

@@ -3,7 +3,6 @@ using System.Runtime.CompilerServices;
 using Jarvis.Proxmox.Wire;
 using Jarvis.Server.Backups.Inventory;
 using Jarvis.Server.Backups.Pbs;
-using Jarvis.Server.Clusters.Queries;
 using Jarvis.Server.Clusters.State;
 using StorageStatus = Jarvis.Server.Clusters.State.StorageStatus;
 

@@ -18,6 +18,10 @@ internal sealed record FailedBackupFacts(DateTimeOffset StartedAt, string? Upid,
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public long? LastSizeBytes { get; init; }
 
+    /// <summary>The free space of the storage when the failure was detected.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public long? FreeBytes { get; init; }
+
     /// <summary>Whether the whole job failed before it reached the guest.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
     public bool IsJobFailure { get; init; }

@@ -71,7 +71,7 @@ internal sealed class PbsDatastoreLister(PbsClient client, PbsPrivileges privile
         return rows;
     }
 
-    private PbsDatastoreState Create(PbsUsageRow row, PbsDatastoreRow? config)
+    private static PbsDatastoreState Create(PbsUsageRow row, PbsDatastoreRow? config)
     {
         var store = new PbsDatastoreState(row.Store)
         {

@@ -111,6 +111,22 @@ public sealed class RunbookTests
     }
 
     [Fact]
+    public async Task A_backup_that_ran_out_of_space_is_not_retried_while_none_has_been_freed()
+    {
+        await using var rig = await RemediationRig.StartAsync();
+        await FailToBackUpAsync(rig, "write error - No space left on device");
+
+        var incident = await rig.WaitForIncidentAsync("guest/102", i => i.Blocked is not null, step: 2);
+
+        Assert.StartsWith(
+            "A retry of the backup of db (102) would fail again: no space has been freed on local",
+            incident.Blocked,
+            StringComparison.Ordinal
+        );
+        Assert.Empty(await rig.GetToolCallersAsync("backup_guest"));
+    }
+
+    [Fact]
     public async Task A_backup_that_fails_again_is_escalated()
     {
         await using var rig = await RemediationRig.StartAsync();
@@ -175,9 +191,9 @@ public sealed class RunbookTests
     }
 
     /// <returns>The ID of the injected fault.</returns>
-    private static async Task<string> FailToBackUpAsync(RemediationRig rig)
+    private static async Task<string> FailToBackUpAsync(RemediationRig rig, string error = "got timeout")
     {
-        var fault = await rig.FaultAsync("backup-fail", "102");
+        var fault = await rig.FaultAsync("backup-fail", "102", ("error", error));
         await rig.Tools.PostToProxmoxAsync(
             "/nodes/pve2/vzdump",
             ("vmid", "102"),
