@@ -9,7 +9,7 @@ internal sealed class IncidentCausePublisher(IncidentStore incidents)
 
     public async Task PublishDiagnosisAsync(InvestigationRun run, CancellationToken cancellationToken)
     {
-        if (run.Result.Diagnosis is not { Cause: not null, Summary: var cause })
+        if (run.Result.Diagnosis is not { Cause: not null, Summary: var cause, NextStep: var nextStep })
         {
             return;
         }
@@ -18,7 +18,7 @@ internal sealed class IncidentCausePublisher(IncidentStore incidents)
             run.Id,
             EventType,
             $"{run.Incident!.Name}: the diagnosis found a likely cause.",
-            i => i.LikelyCause == cause ? null : i with { LikelyCause = cause },
+            i => i.LikelyCause == cause ? null : i with { LikelyCause = cause, NextStep = nextStep },
             null,
             cancellationToken
         );

@@ -34,8 +34,10 @@ internal sealed class AlertNotifier() : EventNotifier("alert")
             };
     }
 
-    internal static string FormatAdvice(string? kind, IReadOnlyList<Evidence>? evidence) =>
-        ProblemKind.GetAdvice(kind ?? "", evidence ?? []) is { Length: > 0 } advice ? $"What to do: {advice}" : "";
+    internal static string FormatAdvice(string? kind, IReadOnlyList<Evidence>? evidence, string? nextStep = null) =>
+        ProblemKind.GetAdvice(kind ?? "", evidence ?? [], nextStep) is { Length: > 0 } advice
+            ? $"What to do: {advice}"
+            : "";
 
     internal static Severity ParseSeverity(string severity) =>
         severity.Equals("critical", StringComparison.OrdinalIgnoreCase) ? Severity.Critical : Severity.Warning;

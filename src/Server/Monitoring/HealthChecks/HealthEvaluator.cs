@@ -122,7 +122,7 @@ internal static class HealthEvaluator
             .Concat(inputs.Incidents.Select(incident => ProblemGroup.GetSubject(incident.Kind, incident.Target)))
             .ToHashSet();
         var failedChecks = inputs
-            .Unchecked.Where(item => item.IsError)
+            .Unchecked.Where(item => item.IsError && IsOnline(inputs.Snapshot, FindNode(inputs.Snapshot, item.Target)))
             .Select(item => (AlertKinds.CheckFailed, item.Target, HealthLevel.Warning));
         foreach (var (kind, target, level) in FindSnapshotProblems(inputs.Snapshot).Concat(failedChecks))
         {
@@ -224,6 +224,14 @@ internal static class HealthEvaluator
             { Used: { } used, Total: { } total } when total > 0 && used > NearlyFull * total => AlertKinds.StorageFull,
             _ => null,
         };
+
+    private static string? FindNode(ClusterSnapshot snapshot, string target)
+    {
+        var resource = ResourceRef.Parse(target);
+        return resource.Vmid is { } vmid
+            ? snapshot.Guest(vmid)?.Node
+            : resource.NodeName ?? resource.StorageParts?.Node;
+    }
 
     private static bool IsOnline(ClusterSnapshot snapshot, string? node) =>
         node is null || snapshot.Node(node) is { Status: NodeStatus.Online, Missing: false };

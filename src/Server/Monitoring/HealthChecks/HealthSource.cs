@@ -39,7 +39,7 @@ internal sealed class HealthSource(
                 .DistinctBy(problem => problem.Id)
         );
 
-    /// <summary>Whether a backup server's alert is listed with a cluster. The demo and real systems stay apart.</summary>
+    /// <summary>Whether a backup server's alert is listed with a cluster. The demo and real systems stay apart if both exist.</summary>
     public bool IsShownWith(Alert alert, LiveCluster cluster)
     {
         var subject = new NewEvent
@@ -51,7 +51,8 @@ internal sealed class HealthSource(
             Cluster = alert.Cluster,
             Target = alert.Target,
         };
-        return demo.IsSimulated(subject) == cluster.Entry.IsDemo;
+        var isSimulated = demo.IsSimulated(subject);
+        return cluster.Entry.IsDemo == isSimulated || clusters.All.All(other => other.Entry.IsDemo != isSimulated);
     }
 
     private HealthInputs GetInputs(LiveCluster cluster)

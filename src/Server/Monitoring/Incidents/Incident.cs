@@ -54,6 +54,10 @@ public sealed record Incident : IProjectedEntry<Incident>, IAcknowledgeable
     /// <summary>The cause that the diagnosis found without a language model.</summary>
     public string? LikelyCause { get; init; }
 
+    /// <summary>What to do about the likely cause.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public string? NextStep { get; init; }
+
     /// <summary>
     /// The cause and confidence from a language model's investigation. It is always labeled as model output.
     /// </summary>
@@ -93,6 +97,7 @@ public sealed record Incident : IProjectedEntry<Incident>, IAcknowledgeable
         {
             Evidence = [],
             LikelyCause = null,
+            NextStep = null,
             ModelCause = null,
             Proposal = null,
             Offers = [],
@@ -115,7 +120,7 @@ public sealed record Incident : IProjectedEntry<Incident>, IAcknowledgeable
 
         if (LikelyCause is not null || ModelCause is not null)
         {
-            return this with { LikelyCause = null, ModelCause = null };
+            return this with { LikelyCause = null, NextStep = null, ModelCause = null };
         }
 
         if (Alerts.Count > 1)

@@ -40,7 +40,9 @@ internal sealed class IncidentNotifier() : EventNotifier("incident")
                 incident.LikelyCause is { } cause ? $"Likely cause: {cause}" : "",
                 incident.ModelCause is { } hypothesis ? $"Possible cause (suggested by a model): {hypothesis}" : "",
                 .. AlertNotifier.FormatEvidence(incident.Evidence),
-                incident.NeedsOperator ? AlertNotifier.FormatAdvice(incident.Kind, incident.Evidence) : "",
+                incident.NeedsOperator
+                    ? AlertNotifier.FormatAdvice(incident.Kind, incident.Evidence, incident.NextStep)
+                    : "",
             ]),
             IsResolved = row.Event.Type is "incident.resolved",
             Urgent = row.Event.Type is "incident.proposed" or "incident.escalated",
@@ -87,6 +89,8 @@ internal sealed record IncidentEventData
     public DateTimeOffset? SilencedUntil { get; init; }
     public IReadOnlyList<Evidence>? Evidence { get; init; }
     public string? LikelyCause { get; init; }
+
+    public string? NextStep { get; init; }
 
     [JsonPropertyName("guess")]
     public string? ModelCause { get; init; }

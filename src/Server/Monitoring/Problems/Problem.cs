@@ -50,7 +50,7 @@ public sealed record Problem
 
     public required ProblemFix Fix { get; init; }
 
-    /// <summary>Null for a fault that has no alert.</summary>
+    /// <summary>When the problem last began. Null for a fault that has no alert.</summary>
     public DateTimeOffset? Since { get; init; }
 
     public DateTimeOffset? ResolvedAt { get; init; }

@@ -44,7 +44,7 @@ internal static class ProblemFactory
             ModelCause = incident?.ModelCause,
             Evidence = [.. lead.Evidence.Where(item => item.IsFact)],
             TaskId = lead.Evidence.FirstOrDefault(item => item.IsTaskId)?.Value,
-            Fix = CreateFix(ProblemKind.GetAdvice(lead.Kind, lead.Evidence), incident),
+            Fix = CreateFix(ProblemKind.GetAdvice(lead.Kind, lead.Evidence, incident?.NextStep), incident),
             Since = alerts.Append(lead).Min(alert => alert.RaisedAt),
             ResolvedAt = alerts.Append(lead).All(alert => !alert.IsOpen) ? alerts.Max(alert => alert.ClearedAt) : null,
             AlertId = alerts.FirstOrDefault()?.Id,

@@ -24,9 +24,9 @@ internal sealed record ProblemKind(string Family, string Advice, int Rank)
     /// <summary>A kind that this version does not know has no advice.</summary>
     public static ProblemKind Get(string kind) => All.GetValueOrDefault(kind) ?? new(kind, "", int.MaxValue);
 
-    /// <summary>Returns the advice in an alert's evidence, or else the general advice for its kind.</summary>
-    public static string GetAdvice(string kind, IEnumerable<Evidence> evidence) =>
-        evidence.FirstOrDefault(item => item.Label is Evidence.AdviceLabel)?.Value ?? Get(kind).Advice;
+    /// <summary>Returns the most specific advice: that in an alert's evidence, the diagnosis's, or that for its kind.</summary>
+    public static string GetAdvice(string kind, IEnumerable<Evidence> evidence, string? nextStep) =>
+        evidence.FirstOrDefault(item => item.Label is Evidence.AdviceLabel)?.Value ?? nextStep ?? Get(kind).Advice;
 
     private static FrozenDictionary<string, ProblemKind> Load()
     {

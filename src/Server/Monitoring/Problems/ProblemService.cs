@@ -84,16 +84,7 @@ internal sealed class ProblemService(
             return null;
         }
 
-        // The alert of a problem can be cleared while its incident is open, and an earlier one is not open at all.
-        var firstRaisedAt = records.Alerts.Min(alert => (DateTimeOffset?)alert.RaisedAt);
-        problem ??= Describe(records);
-        return new(
-            problem with
-            {
-                Since = firstRaisedAt ?? problem.Since,
-            },
-            await ReadEventsAsync(records, cancellationToken)
-        );
+        return new(problem ?? Describe(records), await ReadEventsAsync(records, cancellationToken));
     }
 
     /// <summary>Returns the open problem that has this ID, or an alert or incident with it.</summary>

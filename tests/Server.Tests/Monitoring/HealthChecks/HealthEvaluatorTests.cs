@@ -176,6 +176,26 @@ public sealed class HealthEvaluatorTests
         Assert.Equal((expected, 1), (state.Level, state.UncheckedCount));
     }
 
+    [Theory]
+    [InlineData("node/pve1")]
+    [InlineData("guest/101")]
+    [InlineData("storage/pve1/local")]
+    public void A_check_that_failed_on_an_offline_node_is_part_of_the_outage(string target)
+    {
+        var view = Healthy with
+        {
+            Nodes =
+            [
+                .. Healthy.Nodes.Select(node => node.Name is "pve1" ? node with { Status = NodeStatus.Offline } : node),
+            ],
+        };
+        var item = new UncheckedItem("lab", target, "backups", "reason", Readings.Start, Readings.Start, true);
+
+        var problem = Assert.Single(HealthEvaluator.FindProblems(Inputs(view) with { Unchecked = [item] }));
+
+        Assert.Equal(AlertKinds.NodeOffline, problem.Kind);
+    }
+
     [Fact]
     public void An_incident_counts_after_its_alert_has_cleared()
     {

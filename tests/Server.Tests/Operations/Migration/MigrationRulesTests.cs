@@ -3,7 +3,6 @@ using Jarvis.Proxmox;
 using Jarvis.Proxmox.Wire;
 using Jarvis.Server.Clusters.Rules;
 using Jarvis.Server.Clusters.State;
-using Jarvis.Server.Operations;
 using Jarvis.Server.Operations.Migration;
 
 namespace Jarvis.Server.Tests.Operations.Migration;
