@@ -11156,6 +11156,8 @@ export interface components {
             readonly hadGuestAgent?: null | boolean;
             /** @description The cause that the diagnosis found without a language model. */
             readonly likelyCause: null | string;
+            /** @description What to do about the likely cause. */
+            readonly nextStep?: null | string;
             /** @description The cause and confidence from a language model's investigation. It is always labeled as model output. */
             readonly guess: null | string;
             readonly runbook: null | string;
@@ -12346,7 +12348,7 @@ export interface components {
             readonly fix: components["schemas"]["ProblemFix"];
             /**
              * Format: date-time
-             * @description Null for a fault that has no alert.
+             * @description When the problem last began. Null for a fault that has no alert.
              */
             readonly since: null | string;
             /** Format: date-time */
