@@ -18,7 +18,6 @@ internal sealed class BackupAlertBuilder(
     IReadOnlySet<string> offlineStorages
 )
 {
-    private const int MaxNames = 3;
     private const int MaxTasks = 4;
     private const int MaxGuestsInFacts = 100;
 
@@ -40,29 +39,50 @@ internal sealed class BackupAlertBuilder(
         var failed = verdicts.FindAll(verdict => verdict.Failure is not null);
         var jobParents = AddFailedJobs(failedJobs, failed);
         var failureParents = AddFailedGuests(failed, jobParents);
-        var keyParents = AddMissingKeys(verdicts);
+        List<AlertCondition?> byStorage = [];
         foreach (var verdict in verdicts)
         {
             // An unreadable storage neither raises nor clears an alert.
             var guest = verdict.Guest;
-            var overdue = verdict.Overdue ?? Keep(AlertKinds.BackupOverdue, guest, verdict.IsIncomplete);
             var mayHideDamage = verdict.IsIncomplete || lastKnown?.HasUnreadableBackups(guest) is true;
-            Add(overdue, failureParents.GetValueOrDefault(guest.Vmid));
-            Add(verdict.FailedVerification ?? Keep(BackupDamageCheck.VerificationKind, guest, mayHideDamage), null);
-            if (verdict.MissingKey is { } missingKey)
+            var overdue = WithStorage(verdict.Overdue, verdict.OverdueStorage)
+                ?? Keep(AlertKinds.BackupOverdue, guest, verdict.IsIncomplete);
+            if (verdict.Failure is null)
             {
-                Add(missingKey, keyParents.GetValueOrDefault(verdict.MissingKeyStorage!));
+                byStorage.Add(overdue);
             }
-            else if (Keep(BackupDamageCheck.KeyKind, guest, mayHideDamage) is { } kept)
+            else
             {
-                var parent = previous.FirstOrDefault(c => c.Kind == kept.Kind && c.Resource.StorageId is not null);
-                Add(parent, null);
-                Add(kept, parent?.Key);
+                Add(overdue, failureParents[guest.Vmid]);
             }
+
+            byStorage.Add(
+                WithStorage(verdict.FailedVerification, verdict.FailedVerificationStorage)
+                    ?? Keep(BackupDamageCheck.VerificationKind, guest, mayHideDamage)
+            );
+            byStorage.Add(
+                WithStorage(verdict.MissingKey, verdict.MissingKeyStorage)
+                    ?? Keep(BackupDamageCheck.KeyKind, guest, mayHideDamage)
+            );
         }
 
-        return [.. _conditions.DistinctBy(condition => condition.Key)];
+        var overdueByParent = _conditions.Where(c => c.Kind is AlertKinds.BackupOverdue).ToLookup(c => c.Parent);
+        return
+        [
+            .. _conditions
+                .Select(condition => BackupAlertGroups.AddOverdue(condition, [.. overdueByParent[condition.Key]]))
+                .Concat(new BackupAlertGroups(view).Group(byStorage.OfType<AlertCondition>()))
+                .DistinctBy(condition => condition.Key),
+        ];
     }
+
+    private static AlertCondition? WithStorage(AlertCondition? condition, string? storage) =>
+        condition is null || storage is null
+            ? condition
+            : condition with
+            {
+                Facts = AlertFacts.Write(new BackupStorageFacts(storage)),
+            };
 
     private AlertCondition? Keep(string kind, GuestView guest, bool isUnknown) =>
         isUnknown ? _previous.GetValueOrDefault((kind, guest.Ref)) : null;
@@ -149,34 +169,7 @@ internal sealed class BackupAlertBuilder(
         return parents;
     }
 
-    /// <summary>Adds an alert for each storage that lacks the key of several guests. Returns them by storage name.</summary>
-    private Dictionary<string, AlertKey?> AddMissingKeys(List<BackupVerdict> verdicts)
-    {
-        Dictionary<string, AlertKey?> parents = [];
-        foreach (var group in verdicts.Where(v => v.MissingKey is not null).GroupBy(v => v.MissingKeyStorage!))
-        {
-            var members = group.ToList();
-            if (members.Count > 1 && FindStorage(group.Key, members[0].Guest.Node) is { } storage)
-            {
-                var condition = new AlertCondition(
-                    BackupDamageCheck.KeyKind,
-                    storage.Ref,
-                    storage.Node,
-                    storage.Name,
-                    members.Max(member => member.MissingKey!.Severity),
-                    BackupDamageCheck.DescribeMissingKey(ListNames(members), storage.Name),
-                    [new(Evidence.AdviceLabel, BackupDamageCheck.KeyAdvice)]
-                );
-                Add(condition, null);
-                parents[group.Key] = condition.Key;
-            }
-        }
-
-        return parents;
-    }
-
-    private StorageView? FindStorage(string? name, string node) =>
-        view.Storages.FirstOrDefault(s => s.Name == name && !s.Missing && (s.Node ?? node) == node);
+    private StorageView? FindStorage(string? name, string node) => BackupStorageRules.Find(view, name, node);
 
     private AlertKey? FindOfflineStorage(string? name, string node) =>
         FindStorage(name, node) is { } storage && offlineStorages.Contains(storage.Ref)
@@ -290,5 +283,5 @@ internal sealed class BackupAlertBuilder(
     private static string DescribeTarget(string? storage) => storage is null ? "" : $" to {storage}";
 
     private static string ListNames(List<BackupVerdict> verdicts) =>
-        NameList.Format(verdicts.ConvertAll(verdict => verdict.Guest.DisplayName), MaxNames);
+        NameList.Format(verdicts.ConvertAll(verdict => verdict.Guest.DisplayName), BackupAlertGroups.MaxNames);
 }

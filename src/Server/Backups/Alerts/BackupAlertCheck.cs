@@ -12,8 +12,8 @@ namespace Jarvis.Server.Backups.Alerts;
 
 /// <summary>Keeps the evaluator's sources current, and reports its verdicts as alerts.</summary>
 [AlertKind(AlertKinds.BackupFailed, "has a failed backup")]
-[AlertKind(AlertKinds.BackupOverdue, "has no recent backup")]
-[AlertKind(BackupDamageCheck.VerificationKind, "has a backup that failed verification")]
+[AlertKind(AlertKinds.BackupOverdue, "has an overdue backup")]
+[AlertKind(BackupDamageCheck.VerificationKind, "has a damaged backup")]
 [AlertKind(BackupDamageCheck.KeyKind, "has backups whose encryption key is missing")]
 internal sealed class BackupAlertCheck(
     BackupTaskHistory history,
@@ -123,14 +123,16 @@ internal sealed class BackupAlertCheck(
     {
         var findings = healthScans
             .Findings.Open.Where(finding =>
-                finding.Cluster == cluster.Key
-                && finding is { Kind: BackupEvaluator.MissingFindingKind, State: not FindingState.Dismissed }
+                finding.Cluster == cluster.Key && finding.State is not FindingState.Dismissed
             )
-            .ToLookup(finding => finding.Target);
-        var backedUp = verdicts.Where(verdict =>
-            verdict is { Missing: null, Coverage.Protection: BackupProtection.Ok }
-        );
-        foreach (var finding in backedUp.SelectMany(verdict => findings[verdict.Guest.Ref]))
+            .ToLookup(finding => (finding.Kind, finding.Target));
+        var backedUp = verdicts
+            .Where(verdict => verdict is { Missing: null, Coverage.Protection: not BackupProtection.Unknown })
+            .SelectMany(verdict => findings[(BackupEvaluator.MissingFindingKind, verdict.Guest.Ref)]);
+        var copied = verdicts
+            .Where(verdict => verdict is { MissingCopy: null, AreTargetsKnown: true })
+            .SelectMany(verdict => findings[(BackupEvaluator.MissingCopyFindingKind, verdict.Guest.Ref)]);
+        foreach (var finding in backedUp.Concat(copied))
         {
             await healthScans.ResolveAsync(finding, cancellationToken);
         }

@@ -6,7 +6,7 @@ using Jarvis.Server.Monitoring.HealthChecks;
 
 namespace Jarvis.Server.Backups.Alerts;
 
-/// <summary>Reports the guests that the evaluator finds without a backup, or with only one old one.</summary>
+/// <summary>Reports the guests that the evaluator finds without a backup, with only one old one, or with none on a job's storage.</summary>
 internal sealed class MissingBackupScan(
     BackupStatusReader statusReader,
     CoverageSourceReader sourceReader,
@@ -33,6 +33,15 @@ internal sealed class MissingBackupScan(
             }
 
             var guest = verdict.Guest;
+            if (verdict.AreTargetsKnown)
+            {
+                scan.Checked.Add((BackupEvaluator.MissingCopyFindingKind, guest.Ref));
+                if (verdict.MissingCopy is { } missingCopy)
+                {
+                    scan.AddFinding(BackupEvaluator.MissingCopyFindingKind, guest.Ref, missingCopy, []);
+                }
+            }
+
             scan.Checked.Add((Kind, guest.Ref));
             if (verdict.Missing is { } summary)
             {

@@ -24,8 +24,8 @@ internal sealed class BackupListTools(
     [
         Tool(Tier.Green, Outside = false, Scope = ScopeAccess.AnyScope),
         Description(
-            "The newest backup of each guest, and the guests with no backup or only outdated ones. "
-                + "Guests whose backups may be on an unreadable storage (field 'unread') are only counted, as 'unknown'."
+            "The newest backup of each guest, the guests with none (within max_age_days), and 'problems': overdue, "
+                + "damaged or failed backups. 'unknown' counts guests whose backups may be on an 'unread' storage."
         )
     ]
     public async Task<BackupReport> GetBackupsAsync(
@@ -38,6 +38,7 @@ internal sealed class BackupListTools(
     {
         var newest = new List<NewestBackup>();
         var withoutBackup = new List<GuestWithoutBackup>();
+        var problems = new List<GuestBackupProblem>();
         var unread = new List<UnreadSource>();
         var unknown = 0;
         var ignored = 0;
@@ -88,12 +89,23 @@ internal sealed class BackupListTools(
             {
                 var target = item.Targets.FirstOrDefault(t => t.Storage == storage?.Value);
                 var last = storage is null ? item.LastBackupAt : target?.LastBackupAt;
-                if (last is not null && !(AgeInDays(last) > maxAgeDays))
+                var hasBackup = last is not null && !(AgeInDays(last) > maxAgeDays);
+                var protection = storage is null ? item.Protection : target?.Protection ?? BackupProtection.None;
+                var state = storage is null ? item.State : GetState(item, target);
+                if (
+                    state is BackupCoverageState.Failed or BackupCoverageState.Damaged or BackupCoverageState.Overdue
+                    || state is BackupCoverageState.Unknown && hasBackup
+                )
+                {
+                    problems.Add(new(liveCluster.Key, item.Vmid, item.Name, state, protection));
+                }
+
+                if (hasBackup)
                 {
                     continue;
                 }
 
-                switch (storage is null ? item.Protection : target?.Protection)
+                switch (protection)
                 {
                     case BackupProtection.Unknown:
                         unknown++;
@@ -129,8 +141,25 @@ internal sealed class BackupListTools(
         {
             Unknown = unknown,
             Ignored = ignored,
+            Problems = [.. problems.OrderBy(problem => problem.State).Take(FanOutQuery.MaxRows)],
+            ProblemsNotShown = Math.Max(0, problems.Count - FanOutQuery.MaxRows),
         };
     }
+
+    /// <summary>Returns the part of a guest's state that concerns one storage.</summary>
+    private static BackupCoverageState GetState(GuestBackupCoverage item, BackupTargetCoverage? target) =>
+        target?.Protection switch
+        {
+            _ when item.State is BackupCoverageState.Failed && target?.LastResult is BackupResult.Failed =>
+                BackupCoverageState.Failed,
+            BackupProtection.Damaged => BackupCoverageState.Damaged,
+            BackupProtection.Overdue => BackupCoverageState.Overdue,
+            BackupProtection.Unknown => BackupCoverageState.Unknown,
+            BackupProtection.Ok when item.Protection is BackupProtection.Damaged && item.Storage == target.Storage =>
+                BackupCoverageState.Damaged,
+            BackupProtection.Ok => BackupCoverageState.Ok,
+            _ => BackupCoverageState.None,
+        };
 
     /// <summary>Describes the requested storage if it is unreadable on every node.</summary>
     private static string? DescribeUnreadable(
@@ -200,7 +229,7 @@ internal sealed class BackupListTools(
 }
 
 /// <summary>
-/// The newest backup of each guest, oldest first, and the guests with no backup or only outdated ones.
+/// The newest backup of each guest, oldest first, the guests without a backup, and those with backup problems.
 /// </summary>
 public sealed record BackupReport(
     IReadOnlyList<NewestBackup> Newest,
@@ -215,7 +244,24 @@ public sealed record BackupReport(
 
     /// <summary>The number of guests without a backup that a user has chosen to ignore.</summary>
     public int Ignored { get; init; }
+
+    /// <summary>
+    /// The guests whose backups are failed, damaged or overdue, worst first. Also those that have a backup, but whose
+    /// state is unknown.
+    /// </summary>
+    public IReadOnlyList<GuestBackupProblem> Problems { get; init; } = [];
+
+    public int ProblemsNotShown { get; init; }
 }
+
+/// <summary>The evaluator's verdict on a guest, limited to the storage if one was requested.</summary>
+public sealed record GuestBackupProblem(
+    string Cluster,
+    int Vmid,
+    string Name,
+    BackupCoverageState State,
+    BackupProtection Protection
+);
 
 /// <summary>A guest's newest backup. <c>Name</c> is null if the guest no longer exists.</summary>
 public sealed record NewestBackup(

@@ -10,6 +10,9 @@ namespace Jarvis.Server.Backups.Evaluation;
 /// <summary>Decides whether a guest's newest backup is overdue, by the schedules of its backup jobs.</summary>
 internal static class BackupAgeCheck
 {
+    /// <summary>The label of the evidence whose time is that of the overdue backup.</summary>
+    public const string LastBackupLabel = "last backup";
+
     /// <summary>The age at which a backup is reported although its jobs were disabled on purpose.</summary>
     private const double DisabledJobDays = 30;
 
@@ -146,7 +149,7 @@ internal static class BackupAgeCheck
             ),
             [
                 new(
-                    "last backup",
+                    LastBackupLabel,
                     backups[0].ToString("u", CultureInfo.InvariantCulture),
                     string.Create(
                         CultureInfo.InvariantCulture,
@@ -233,7 +236,7 @@ internal static class BackupAgeCheck
             severity,
             $"The last backup of {name}{place} is {ageText} old{remark}.",
             [
-                new("last backup", last.ToString("u", CultureInfo.InvariantCulture), null, last),
+                new(LastBackupLabel, last.ToString("u", CultureInfo.InvariantCulture), null, last),
                 .. jobs.Take(4).Select(job => new Evidence($"backup job \"{job.Name}\"", Describe(job))),
             ]
         )

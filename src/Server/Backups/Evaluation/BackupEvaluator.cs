@@ -21,6 +21,10 @@ internal sealed class BackupEvaluator(
 )
 {
     public const string MissingFindingKind = "no-backup";
+    public const string MissingCopyFindingKind = "backup-job-no-copy";
+
+    /// <summary>Proxmox reports the end of a task in whole seconds.</summary>
+    private static readonly TimeSpan TaskTimeResolution = TimeSpan.FromSeconds(1);
 
     private readonly BackupStatus _status = sources.Status;
     private readonly BackupCauseFinder _causeFinder = new(view, sources.Status);
@@ -39,9 +43,11 @@ internal sealed class BackupEvaluator(
 
     public BackupVerdict Evaluate(GuestView guest)
     {
-        var backups = _status.Inventory.GetBackups(guest).ToList();
+        var listed = _status.Inventory.GetBackups(guest).ToList();
+        var guestAttempts = attempts.Get(guest, listed);
+        var backups = AddUnlistedBackups(guest, listed, guestAttempts);
         var jobs = _status.Jobs.Where(job => job.Covers(guest)).ToList();
-        var subject = new Subject(guest, backups, jobs, attempts.Get(guest, backups));
+        var subject = new Subject(guest, backups, jobs, guestAttempts);
         var last = subject.Restorable.FirstOrDefault();
         var tests = sources.RestoreTests?[guest.Vmid].ToList() ?? [];
         var targets = EvaluateTargets(subject);
@@ -118,12 +124,72 @@ internal sealed class BackupEvaluator(
             Failure = failure,
             IsFailureScheduled = failure is not null && jobs.Exists(j => j.WillRun && j.MayWriteTo(failure.Storage)),
             Overdue = late,
+            OverdueStorage = targets.MaxBy(target => target.Overdue?.Severity) is { Overdue: not null } lateTarget
+                ? lateTarget.Coverage.Storage
+                : last?.Storage,
             FailedVerification = failedVerification,
+            FailedVerificationStorage = damaged?.Storage,
             MissingKey = missingKey,
             MissingKeyStorage = withoutKey?.Storage,
             Missing = protection.Value is BackupProtection.Unknown ? null : missing,
+            MissingCopy = DescribeMissingCopy(guest, coverage),
+            AreTargetsKnown = _status.AreJobsKnown && doubt is null,
             IsIncomplete = unreadable is not null,
         };
+    }
+
+    /// <summary>
+    /// Adds the backups of tasks that succeeded after the listing began. Such a task ends a failure at once, so the
+    /// guest must not stay overdue until the next listing.
+    /// </summary>
+    private List<BackupFile> AddUnlistedBackups(
+        GuestView guest,
+        List<BackupFile> listed,
+        List<BackupAttempt> guestAttempts
+    )
+    {
+        List<BackupFile> unlisted = [];
+        foreach (var attempt in guestAttempts)
+        {
+            var isUnlisted =
+                attempt.Result is BackupResult.Ok
+                && attempt.EndedAt + TaskTimeResolution > _status.ListedAt
+                && !listed.Exists(backup => backup.Storage == attempt.Storage && backup.CreatedAt >= attempt.StartedAt);
+            if (isUnlisted && BackupStorageRules.Find(view, attempt.Storage, guest.Node) is { } storage)
+            {
+                var createdAt = attempt.StartedAt.ToUnixTimeSeconds();
+                unlisted.Add(
+                    new(
+                        storage.Name,
+                        new()
+                        {
+                            VolId = "",
+                            VmId = guest.Vmid,
+                            CTime = createdAt,
+                        }
+                    )
+                    {
+                        StorageId = storage.Id,
+                    }
+                );
+            }
+        }
+
+        return unlisted.Count == 0 ? listed : [.. unlisted.Concat(listed).OrderByDescending(b => b.CreatedAt)];
+    }
+
+    /// <summary>A guest without any backup and a job without a usable storage have their own findings.</summary>
+    private static string? DescribeMissingCopy(GuestView guest, GuestBackupCoverage coverage)
+    {
+        if (coverage.Copies == 0 || coverage.Causes.Any(cause => cause.Kind is BackupCauseKind.JobStorage))
+        {
+            return null;
+        }
+
+        var empty = coverage.Targets.FirstOrDefault(t => t.Protection is BackupProtection.None && t.Jobs.Count > 0);
+        return empty is null
+            ? null
+            : $"Backup job \"{empty.Jobs[0]}\" has no backup of {guest.DisplayName} on {empty.Storage} yet.";
     }
 
     private static string DescribeFailure(BackupAttempt failure) =>

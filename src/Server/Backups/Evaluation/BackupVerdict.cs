@@ -16,7 +16,13 @@ internal sealed record BackupVerdict(GuestView Guest, GuestBackupCoverage Covera
     /// <summary>Set if all backups are overdue, or those on one job's storage.</summary>
     public AlertCondition? Overdue { get; init; }
 
+    /// <summary>The storage whose backups are overdue. Meaningful only with <see cref="Overdue"/>.</summary>
+    public string? OverdueStorage { get; init; }
+
     public AlertCondition? FailedVerification { get; init; }
+
+    /// <summary>The storage that holds the damaged backup.</summary>
+    public string? FailedVerificationStorage { get; init; }
 
     public AlertCondition? MissingKey { get; init; }
 
@@ -25,6 +31,12 @@ internal sealed record BackupVerdict(GuestView Guest, GuestBackupCoverage Covera
 
     /// <summary>Describes a guest without a usable backup, or with only one old one that no job renews.</summary>
     public string? Missing { get; init; }
+
+    /// <summary>Describes a guest that has backups, but none on the storage of one of its enabled jobs.</summary>
+    public string? MissingCopy { get; init; }
+
+    /// <summary>Whether the jobs and their storages could be read, so that <see cref="MissingCopy"/> is reliable.</summary>
+    public bool AreTargetsKnown { get; init; }
 
     /// <summary>Whether a storage that could change the verdict was not readable.</summary>
     public bool IsIncomplete { get; init; }

@@ -1,4 +1,5 @@
 using Jarvis.Proxmox.Wire;
+using Jarvis.Server.Clusters.State;
 
 namespace Jarvis.Server.Backups.Inventory;
 
@@ -7,6 +8,10 @@ internal static class BackupStorageRules
 {
     /// <summary>Proxmox reports this instead of a fingerprint for a key that is too old to have one.</summary>
     private const string UnknownKey = "1";
+
+    /// <summary>Returns the storage that a node knows by this name, or null if the cluster does not list it.</summary>
+    public static StorageView? Find(ClusterView view, string? name, string node) =>
+        view.Storages.FirstOrDefault(s => s.Name == name && !s.Missing && (s.Node ?? node) == node);
 
     /// <summary>Returns why every backup to the storage fails, such as "is disabled", or null.</summary>
     /// <param name="storage">The storage's settings.</param>

@@ -131,11 +131,13 @@ internal sealed class BackupTaskHistory(
         }
     }
 
-    /// <summary>The log of a successful task is needed only if the task may have made up for a failure.</summary>
+    /// <summary>The log of a successful task is needed only if the task may have ended a failure or an overdue backup.</summary>
     private List<string> SelectUnreadLogs(LiveCluster cluster, NodeHistory node)
     {
         var hasAlert = alerts.Active.Any(alert =>
-            alert.Kind is AlertKinds.BackupFailed && alert.Cluster == cluster.Key && alert.Node == node.Name
+            alert.Kind is AlertKinds.BackupFailed or AlertKinds.BackupOverdue
+            && alert.Cluster == cluster.Key
+            && alert.Node == node.Name
         );
         lock (_lock)
         {

@@ -88,7 +88,11 @@ public sealed class BackupCheckTests
 
         Assert.All(alerts, alert => Assert.Equal(BackupDamageCheck.VerificationKind, alert.Kind));
         Assert.Equal(
-            [("guest/101", AlertSeverity.Warning), ("guest/102", AlertSeverity.Critical)],
+            [
+                ("storage/nfs", AlertSeverity.Critical),
+                ("guest/101", AlertSeverity.Warning),
+                ("guest/102", AlertSeverity.Critical),
+            ],
             alerts.Select(a => (a.Target, a.Severity))
         );
         Assert.Contains(

@@ -164,10 +164,14 @@ public sealed class BackupScheduleTests
         var alerts = await lab.RunBackgroundAsync();
 
         Assert.Equal(
-            [(AlertKinds.BackupOverdue, "guest/102"), (AlertKinds.BackupOverdue, "guest/104")],
+            [
+                (AlertKinds.BackupOverdue, "storage/nfs"),
+                (AlertKinds.BackupOverdue, "guest/102"),
+                (AlertKinds.BackupOverdue, "guest/104"),
+            ],
             alerts.Select(c => c.Key)
         );
-        Assert.StartsWith("02:30, next run 2026-06-02", alerts[0].Evidence[1].Value, StringComparison.Ordinal);
+        Assert.StartsWith("02:30, next run 2026-06-02", alerts[1].Evidence[1].Value, StringComparison.Ordinal);
 
         await lab.FaultAsync("errors", "*", ("path", "/cluster/backup"));
         await lab.AdvanceAsync(TimeSpan.FromMinutes(2));

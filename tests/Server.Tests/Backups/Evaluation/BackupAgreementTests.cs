@@ -7,6 +7,7 @@ using Jarvis.Server.Clusters.State;
 using Jarvis.Server.Monitoring.Alerts;
 using Jarvis.Server.Monitoring.Checks;
 using Jarvis.Server.Monitoring.HealthChecks;
+using Jarvis.Server.Monitoring.Problems;
 using Jarvis.Server.Platform.Telemetry;
 using Jarvis.Server.Tests.Monitoring;
 using Microsoft.Extensions.DependencyInjection;
@@ -165,8 +166,154 @@ public sealed class BackupAgreementTests
         Assert.Equal([104, 106], alerts[0].GetFacts<FailedBackupFacts>()!.Guests!);
     }
 
-    /// <summary>Returns the guests without a backup.</summary>
-    private static async Task<List<int>> AssertMissingBackupsAgreeAsync(CheckHarness lab)
+    [Fact]
+    public async Task A_failed_group_is_as_severe_as_its_oldest_backup()
+    {
+        await using var lab = await CheckHarness.StartAsync();
+        var oldest = lab.Rig.Server.Time.GetUtcNow().AddDays(-20);
+        await lab.FaultAsync("backups-stored", "nfs", ("vmid", "104"), ("ages", "3,4,5"));
+        await lab.FaultAsync("backups-stored", "nfs", ("vmid", "106"), ("ages", "20,21,22"));
+        await lab.FaultAsync("backup-fail", "*");
+        await BackUpAsync(lab, "pve3", "104,106", "nfs");
+
+        var alerts = await lab.RunRoutineAsync();
+
+        var parent = Assert.Single(alerts, alert => alert.Parent is null);
+        Assert.Equal((AlertKinds.BackupFailed, AlertSeverity.Critical), (parent.Kind, parent.Severity));
+        Assert.EndsWith(
+            FormattableString.Invariant($" The oldest last backup is from {oldest:yyyy-MM-dd}."),
+            parent.Summary,
+            StringComparison.Ordinal
+        );
+        Assert.All(alerts.Where(alert => alert.Kind == parent.Kind && alert.Parent is not null), alert =>
+            Assert.Equal(AlertSeverity.Warning, alert.Severity)
+        );
+    }
+
+    [Theory]
+    [InlineData(AlertKinds.BackupOverdue, "10,11,12", "ok", "are overdue. The oldest last backup is from ")]
+    [InlineData(BackupDamageCheck.VerificationKind, "0.2,1.2", "failed", "on nfs failed verification.")]
+    public async Task The_guests_of_one_storage_keep_one_parent_alert_while_it_is_unreadable(
+        string kind,
+        string ages,
+        string verification,
+        string summary
+    )
+    {
+        await using var lab = await CheckHarness.StartAsync();
+        await lab.FaultAsync("backups-stored", "nfs", ("vmid", "100"), ("ages", ages), ("verification", verification));
+        await lab.FaultAsync("backups-stored", "nfs", ("vmid", "101"), ("ages", ages), ("verification", verification));
+        async Task AssertGroupedAsync()
+        {
+            var alerts = await lab.RunRoutineAsync();
+            Assert.Equal(
+                [("storage/nfs", null), ("guest/100", "storage/nfs"), ("guest/101", "storage/nfs")],
+                alerts.Select(alert => (alert.Target, alert.Parent?.Target))
+            );
+            Assert.All(alerts, alert => Assert.Equal((kind, AlertSeverity.Critical), (alert.Kind, alert.Severity)));
+            Assert.Contains(summary, alerts[0].Summary, StringComparison.Ordinal);
+        }
+
+        await AssertGroupedAsync();
+
+        await lab.FaultAsync("errors", "*", ("path", "/nodes/pve1/storage/nfs"));
+        await lab.AdvanceAsync(TimeSpan.FromSeconds(31));
+        await AssertGroupedAsync();
+
+        lab.Simulator.Cluster.Read(cluster => cluster.Storages["nfs"].Enabled = false);
+        await lab.AdvanceAsync(TimeSpan.FromSeconds(31));
+        Assert.Equal(
+            [("guest/100", null), ("guest/101", "guest/100")],
+            (await lab.RunRoutineAsync()).Select(alert => (alert.Target, alert.Parent?.Target))
+        );
+    }
+
+    [Fact]
+    public async Task The_chat_and_the_tool_name_failed_damaged_and_overdue_guests()
+    {
+        await using var lab = await CheckHarness.StartAsync();
+        await lab.FaultAsync("backups-stored", "nfs", ("vmid", "100"), ("ages", "10,11,12"));
+        await lab.FaultAsync("backups-stored", "nfs", ("vmid", "101"), ("ages", "0.2,1.2"), ("verification", "failed"));
+        await lab.FaultAsync("backups-stored", "nfs", ("vmid", "102"), ("ages", "20,21,22"));
+        await lab.FaultAsync("backup-fail", "102");
+        await BackUpAsync(lab, "pve2", "102", "nfs");
+        async Task<IEnumerable<string>> ReadProblemsAsync(object arguments) =>
+            (await lab.Tools.ReadAsync("get_backups", arguments))
+                .GetProperty("problems")
+                .EnumerateArray()
+                .Select(problem => $"{Text(problem, "vmid")} {Text(problem, "state")}");
+
+        Assert.Equal(["102 failed", "101 damaged", "100 overdue"], await ReadProblemsAsync(new { }));
+        Assert.Equal(["102 failed", "101 damaged", "100 overdue"], await ReadProblemsAsync(new { storage = "nfs" }));
+        Assert.Empty(await ReadProblemsAsync(new { storage = "local" }));
+        string[] questions = ["are my backups ok?", "how are my backups?", "which guests have no backup?"];
+        foreach (var question in questions)
+        {
+            Assert.EndsWith(
+                " The last backup failed for db (102). Backups are damaged for dns (101). "
+                    + "Backups are overdue for db (102) and web (100).",
+                await lab.ChatAsync(question),
+                StringComparison.Ordinal
+            );
+        }
+
+        Assert.EndsWith(
+            " The last backup attempt failed. A new backup is overdue.",
+            await lab.ChatAsync("is db backed up?"),
+            StringComparison.Ordinal
+        );
+    }
+
+    [Fact]
+    public async Task A_job_that_has_stored_nothing_is_a_recommendation_until_its_first_backup()
+    {
+        await using var lab = await CheckHarness.StartAsync();
+        await lab.FaultAsync("backups-stored", "nfs", ("vmid", "103"), ("ages", "0.2,1.2"));
+        await AddJobAsync(lab, "103,104", "local");
+        static bool IsMissingCopy(Finding finding) => finding.Kind is BackupEvaluator.MissingCopyFindingKind;
+
+        Assert.Equal(
+            "Backup job \"23:00 to local\" has no backup of cache (103) on local yet.",
+            Assert.Single((await ScanAsync(lab)).Findings, IsMissingCopy).Summary
+        );
+
+        await BackUpAsync(lab, "pve2", "103", "local");
+        var scan = await ScanAsync(lab);
+        Assert.DoesNotContain(scan.Findings, IsMissingCopy);
+        Assert.Contains((BackupEvaluator.MissingCopyFindingKind, "guest/103"), scan.Checked);
+    }
+
+    [Fact]
+    public async Task Findings_close_without_a_health_check_once_there_are_backups_even_overdue_ones()
+    {
+        await using var lab = await CheckHarness.StartAsync();
+        await lab.FaultAsync("backups-stored", "nfs", ("vmid", "103"), ("ages", "0.2,1.2"));
+        await AddJobAsync(lab, "103", "local");
+        var worker = lab.Get<HealthScanWorker>();
+        await worker.ScanAsync(requested: true, CheckHarness.Cancellation);
+        IEnumerable<string> GetTargets() =>
+            worker
+                .Findings.Open.Where(f =>
+                    f.Kind is BackupEvaluator.MissingFindingKind or BackupEvaluator.MissingCopyFindingKind
+                )
+                .Select(finding => finding.Target)
+                .Order(StringComparer.Ordinal);
+        Assert.Equal(["guest/103", "guest/104", "guest/105", "guest/106"], GetTargets());
+
+        await lab.FaultAsync("backups-stored", "nfs", ("vmid", "105"), ("ages", "10,11,12"));
+        await BackUpAsync(lab, "pve2", "103", "local");
+        await lab.RunRoutineAsync();
+
+        Assert.Equal(["guest/104", "guest/106"], GetTargets());
+    }
+
+    [Theory]
+    [InlineData(BackupDamageCheck.VerificationKind, "Storage pbs has a damaged backup")]
+    [InlineData(AlertKinds.BackupOverdue, "Storage pbs has an overdue backup")]
+    public void A_title_starts_with_the_verdict_so_that_a_table_can_cut_it_off(string kind, string expected) =>
+        Assert.Equal(expected, ProblemTitles.Create(null, kind, "storage/pbs"));
+
+    private static async Task<HealthScan> ScanAsync(CheckHarness lab)
     {
         lab.Get<CheckPacing>().BeginBurst(lab.Cluster);
         var scan = new HealthScan(
@@ -179,6 +326,13 @@ public sealed class BackupAgreementTests
         await ActivatorUtilities
             .CreateInstance<MissingBackupScan>(lab.Rig.Server.Services)
             .RunAsync(scan, CheckHarness.Cancellation);
+        return scan;
+    }
+
+    /// <summary>Returns the guests without a backup.</summary>
+    private static async Task<List<int>> AssertMissingBackupsAgreeAsync(CheckHarness lab)
+    {
+        var findings = (await ScanAsync(lab)).Findings.Where(f => f.Kind is BackupEvaluator.MissingFindingKind);
         var missing = (await GetCoverageAsync(lab))
             .Where(item => Text(item.Value, "protection") == "none")
             .Select(item => item.Key)
@@ -186,7 +340,7 @@ public sealed class BackupAgreementTests
             .ToList();
         var report = await lab.Tools.ReadAsync("get_backups");
 
-        Assert.Equal(missing, scan.Findings.Select(finding => ResourceRef.Parse(finding.Target).Vmid!.Value).Order());
+        Assert.Equal(missing, findings.Select(finding => ResourceRef.Parse(finding.Target).Vmid!.Value).Order());
         Assert.Equal(
             missing,
             report

@@ -362,6 +362,42 @@ public sealed class BackupEvaluatorTests
         Assert.Contains("All disks are excluded", item.ProtectionReason, StringComparison.Ordinal);
     }
 
+    [Theory]
+    [InlineData(-60, 20, BackupProtection.Ok, 2)]
+    [InlineData(-60, 0, BackupProtection.Ok, 1)]
+    [InlineData(60, 20, BackupProtection.Overdue, 1)]
+    public void A_successful_task_counts_as_a_backup_until_the_next_listing(
+        int listedAfterSeconds,
+        int listedAgeDays,
+        BackupProtection expected,
+        int copies
+    )
+    {
+        var status = CreateStatus(CreateBackup(listedAgeDays)) with
+        {
+            Jobs = [CreateJob("02:30")],
+            ListedAt = Start.AddSeconds(listedAfterSeconds),
+        };
+        var task = new TaskView(
+            "job",
+            "pve1",
+            "vzdump",
+            "",
+            "root@pam",
+            Start.AddMinutes(-5),
+            Start,
+            TaskState.Ok,
+            "OK"
+        );
+        BackupRun run = new(task, ParseLog("INFO: Finished Backup of VM 100 (00:05:00)"));
+
+        var verdict = CreateEvaluator(new(status) { Runs = [run] }).Evaluate(View.Guests[0]);
+
+        Assert.Equal((expected, copies), (verdict.Coverage.Protection, verdict.Coverage.Copies));
+        Assert.Equal(expected, Assert.Single(verdict.Coverage.Targets).Protection);
+        Assert.Equal(expected is BackupProtection.Ok, verdict.Overdue is null);
+    }
+
     private static BackupLog ParseLog(params string[] lines)
     {
         var parser = new BackupLogParser();

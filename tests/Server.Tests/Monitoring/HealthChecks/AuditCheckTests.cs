@@ -5,10 +5,11 @@ namespace Jarvis.Server.Tests.Monitoring.HealthChecks;
 
 public sealed class AuditCheckTests
 {
-    /// <summary>The kinds that <see cref="ScanRulesTests"/> covers.</summary>
+    /// <summary>The kinds that <see cref="ScanRulesTests"/> and the backup tests cover.</summary>
     private static readonly string[] UsageKinds =
     [
         "no-backup",
+        "backup-job-no-copy",
         "crashes",
         "updates",
         "clock",

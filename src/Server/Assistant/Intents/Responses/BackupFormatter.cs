@@ -6,6 +6,17 @@ namespace Jarvis.Server.Assistant.Intents.Responses;
 /// <summary>Describes backups and snapshots.</summary>
 internal sealed class BackupFormatter(Intent.ToolCalls intent, DateTimeOffset now)
 {
+    private const int MaxNames = 20;
+
+    /// <summary>For each verdict: the heading of a list of guests, and the sentence about a single guest.</summary>
+    private static readonly (string Verdict, string Heading, string Sentence)[] ProblemTexts =
+    [
+        ("failed", "The last backup failed for", "The last backup attempt failed."),
+        ("damaged", "Backups are damaged for", "The guest has a damaged backup."),
+        ("overdue", "Backups are overdue for", "A new backup is overdue."),
+        ("unknown", "Backups cannot be fully checked for", "Its backups cannot be fully checked."),
+    ];
+
     public string DescribeSnapshots(JsonElement result)
     {
         var rows = result.ReadRows();
@@ -25,6 +36,8 @@ internal sealed class BackupFormatter(Intent.ToolCalls intent, DateTimeOffset no
     {
         var newest = result.ReadRows("newest");
         var without = result.ReadRows("withoutBackup");
+        var problems = result.ReadRows("problems");
+        var problemsNotShown = (int)(result.ReadNumber("problemsNotShown") ?? 0);
         var noun = "guest";
         // A truncated report cannot be filtered, so it stays a report on all guests.
         if (
@@ -34,6 +47,7 @@ internal sealed class BackupFormatter(Intent.ToolCalls intent, DateTimeOffset no
         {
             noun = intent.Focus.Type is GuestType.Vm ? "VM" : "container";
             newest = [.. newest.Where(r => ids.Contains($"{r.ReadString("cluster")}/{r.ReadString("vmid")}"))];
+            problems = [.. problems.Where(r => ids.Contains($"{r.ReadString("cluster")}/{r.ReadString("vmid")}"))];
             without = [.. without.Where(r => ids.Contains($"{r.ReadString("cluster")}/{r.ReadString("vmid")}"))];
         }
 
@@ -50,6 +64,11 @@ internal sealed class BackupFormatter(Intent.ToolCalls intent, DateTimeOffset no
         if (intent.Target?.Guest is { } guest)
         {
             return DescribeGuestBackups(guest, newest, result.ReadRows("unread").Count > 0 || unknown > 0)
+                + string.Concat(
+                    ProblemTexts
+                        .Where(text => problems.Any(problem => HasVerdict(problem, text.Verdict)))
+                        .Select(text => $" {text.Sentence}")
+                )
                 + result.DescribeUnavailable();
         }
 
@@ -61,10 +80,11 @@ internal sealed class BackupFormatter(Intent.ToolCalls intent, DateTimeOffset no
         };
         var names = DisplayFormat.List(
             without.Select(w => w.ReadString("name") ?? $"{w.ReadNumber("vmid")}"),
-            20,
+            MaxNames,
             withoutBackupCount - without.Count
         );
         var missing = DisplayFormat.Capitalize(DisplayFormat.Pluralize(withoutBackupCount, singular, plural));
+        var verdicts = DescribeProblems(problems, problemsNotShown);
         if (intent.Topic is Topic.NoBackup)
         {
             var answer = (withoutBackupCount, remarks) switch
@@ -73,7 +93,7 @@ internal sealed class BackupFormatter(Intent.ToolCalls intent, DateTimeOffset no
                 (0, _) => $"{remarks.TrimStart()} Every other {singular} a backup{age}.",
                 _ => $"{missing} no backup{age}: {names}.{remarks}",
             };
-            return answer + result.DescribeUnavailable();
+            return answer + verdicts + result.DescribeUnavailable();
         }
 
         var backedUpCount = newest.Count + (int)(result.ReadNumber("newestNotShown") ?? 0);
@@ -84,11 +104,30 @@ internal sealed class BackupFormatter(Intent.ToolCalls intent, DateTimeOffset no
                 : "";
         var gaps = (withoutBackupCount, remarks) switch
         {
-            (0, "") => "None is missing a backup.",
-            (0, _) => remarks.TrimStart(),
-            _ => $"{missing} none: {names}.{remarks}",
+            (0, "") when verdicts.Length == 0 => " None is missing a backup.",
+            (0, _) => remarks,
+            _ => $" {missing} none: {names}.{remarks}",
         };
-        return $"{backedUp} a backup{newestAge}. {gaps}{result.DescribeUnavailable()}";
+        return $"{backedUp} a backup{newestAge}.{gaps}{verdicts}{result.DescribeUnavailable()}";
+    }
+
+    /// <summary>A failed attempt hides the protection in the state, so a guest can have two verdicts.</summary>
+    private static bool HasVerdict(JsonElement problem, string verdict) =>
+        problem.ReadString("state") == verdict || problem.ReadString("protection") == verdict;
+
+    private static string DescribeProblems(IReadOnlyList<JsonElement> problems, int notShown)
+    {
+        var sentences =
+            from text in ProblemTexts
+            let names = problems
+                .Where(problem => HasVerdict(problem, text.Verdict))
+                .Select(problem => $"{problem.ReadString("name")} ({problem.ReadString("vmid")})")
+                .ToList()
+            where names.Count > 0
+            select $" {text.Heading} {DisplayFormat.List(names, MaxNames)}.";
+        var more =
+            notShown == 0 ? "" : $" Not listed: {DisplayFormat.Pluralize(notShown, "guest")} with backup problems.";
+        return string.Concat(sentences) + more;
     }
 
     private string DescribeGuestBackups(GuestView guest, IReadOnlyList<JsonElement> newest, bool isIncomplete)
