@@ -106,7 +106,7 @@ public sealed class RunbookTests
         // By default, the tool would choose the shared storage.
         Assert.Contains("\"storage\":\"local\"", incident.Proposal!.Arguments, StringComparison.Ordinal);
         Assert.Contains(incident.Evidence, e =>
-            e.Label == "task log" && e.Value.Contains("No space left", StringComparison.Ordinal)
+            e.Label == "task log" && e.Value.Contains("got timeout", StringComparison.Ordinal)
         );
     }
 
